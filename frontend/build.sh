@@ -20,7 +20,7 @@ wasm_target=$CARGO_TARGET_DIR/wasm
 wasm=$wasm_target/wasm32-unknown-unknown/$folder/frontend.wasm
 
 style() {
-  # As the program itself joins them (server/src/http/page_files/inside.rs).
+  # As the program itself joins them (server/src/http/assets/embedded.rs).
   sed -n 's/^@import "\(.*\)";$/\1/p' "$REPO/style/main.css" | (cd "$REPO/style" && xargs cat) >"$part/pkg/menagerie.css"
   cp -r "$REPO/style/assets/." "$part/"
 }

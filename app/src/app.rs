@@ -27,13 +27,13 @@ pub fn App() -> impl IntoView {
     state::provide_live();
     state::provide_theme();
     state::provide_announcer();
-    let all = || {
-        let framed = NestedRoute::new(Pattern(""), || erased(Layout())).ssr_mode(SsrMode::Async).child(routes(table::FRAMED));
-        NestedRoute::new(Base, || erased(Outlet())).ssr_mode(SsrMode::Async).child((routes(table::ALONE), framed))
+    let all_routes = || {
+        let with_layout = NestedRoute::new(Pattern(""), || erased(Layout())).ssr_mode(SsrMode::Async).child(routes(table::WITH_LAYOUT));
+        NestedRoute::new(Base, || erased(Outlet())).ssr_mode(SsrMode::Async).child((routes(table::PUBLIC), with_layout))
     };
     view! {
         <Router>
-            <Routes fallback=|| erased(NotFound()) children=RouteChildren::to_children(all)/>
+            <Routes fallback=|| erased(NotFound()) children=RouteChildren::to_children(all_routes)/>
         </Router>
     }
 }

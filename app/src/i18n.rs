@@ -5,11 +5,11 @@ mod loaded;
 #[cfg(test)]
 mod tests;
 
-use menagerie_i18n::Words;
+use menagerie_i18n::Messages;
 use menagerie_model::Language;
 
 #[cfg(not(feature = "ssr"))]
-pub use self::loaded::{are_there_for_pages, load_for_pages};
+pub use self::loaded::{has_page_catalogue, load_page_catalogue};
 
 /// Returns the language of the page being rendered, which the request handler has put into the context.
 #[cfg(feature = "ssr")]
@@ -20,26 +20,26 @@ pub fn language() -> Language {
 /// Returns the document's language.
 #[cfg(not(feature = "ssr"))]
 pub fn language() -> Language {
-    static OF_DOCUMENT: std::sync::OnceLock<Language> = std::sync::OnceLock::new();
-    *OF_DOCUMENT.get_or_init(|| {
+    static DOCUMENT_LANGUAGE: std::sync::OnceLock<Language> = std::sync::OnceLock::new();
+    *DOCUMENT_LANGUAGE.get_or_init(|| {
         let lang = leptos::prelude::document().document_element().and_then(|html| html.get_attribute("lang"));
         lang.and_then(|tag| Language::from_tag(&tag)).unwrap_or_default()
     })
 }
 
 /// Returns the messages in the current language.
-pub fn words() -> &'static Words {
-    Words::of(language())
+pub fn messages() -> &'static Messages {
+    Messages::for_language(language())
 }
 
 /// Returns `true`: the server has all messages compiled in.
 #[cfg(feature = "ssr")]
-pub const fn are_there_for_pages() -> bool {
+pub const fn has_page_catalogue() -> bool {
     true
 }
 
 /// Resolves to `true` at once: the server has all messages compiled in.
 #[cfg(feature = "ssr")]
-pub fn load_for_pages() -> impl Future<Output = bool> {
+pub fn load_page_catalogue() -> impl Future<Output = bool> {
     std::future::ready(true)
 }

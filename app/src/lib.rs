@@ -6,11 +6,11 @@
 #![recursion_limit = "512"]
 
 mod app;
+mod components;
 mod i18n;
 mod layout;
 mod on_demand;
 mod pages;
-mod parts;
 #[cfg(feature = "ssr")]
 pub mod response;
 pub mod server_fns;
@@ -21,7 +21,7 @@ mod ui;
 
 pub use crate::app::App;
 #[cfg(feature = "ssr")]
-pub use crate::state::Company;
+pub use crate::state::OidcName;
 
 /// Hydrates the page, which is served under the path `base`.
 ///
@@ -30,12 +30,12 @@ pub use crate::state::Company;
 pub async fn hydrate(base: String) -> bool {
     menagerie_routes::set_base(&base);
     leptos::server_fn::client::set_server_url(menagerie_routes::base());
-    let shows_fleet = leptos::prelude::document().query_selector(".fleet-page").is_ok_and(|found| found.is_some());
-    if !shows_fleet && ui::load_problems().await.is_none() {
+    let is_fleet_page = leptos::prelude::document().query_selector(".fleet-page").is_ok_and(|element| element.is_some());
+    if !is_fleet_page && ui::load_error_renderer().await.is_none() {
         return false;
     }
-    let early = state::Early::begin();
+    let guard = state::HydrationGuard::begin();
     leptos::mount::hydrate_from_async(leptos::tachys::dom::body(), App).await.forget();
-    early.end();
+    guard.end();
     true
 }

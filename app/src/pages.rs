@@ -4,11 +4,9 @@
 mod access;
 mod alert_rules;
 mod alerts;
-mod apart;
 mod audit;
 mod backups;
 mod clients;
-mod company;
 mod configure;
 mod create;
 mod credentials;
@@ -16,6 +14,7 @@ mod delete;
 mod ensemble;
 mod findings;
 mod fleet;
+mod lazy;
 mod login;
 mod logs;
 mod manifest;
@@ -23,6 +22,7 @@ mod new_operator;
 mod not_found;
 mod object;
 mod objects;
+mod oidc;
 mod operation;
 mod operations;
 mod operator;
@@ -56,7 +56,7 @@ mod znode_search;
 mod znode_usage;
 mod znodes;
 
-pub use apart::Page;
+pub use lazy::Page;
 pub use not_found::NotFound;
 // No link leads to the status page and it has no scripts, so the browser never renders it.
 #[cfg(not(feature = "ssr"))]

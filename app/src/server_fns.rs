@@ -1,13 +1,13 @@
 //! The data that pages read from the server. Changes don't pass through here: they are plain form posts.
 
+mod codec;
 mod declare;
 mod error;
 pub(crate) mod json;
-mod told;
 
 use menagerie_model::{
     EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
-    access::{CompanyPage, CompanyQuery, CredentialsPage, PeoplePage, PeopleQuery, SessionsPage, TokensPage, Why, WhyQuery},
+    access::{AccessExplanation, AccessQuery, CredentialsPage, OidcPage, OidcQuery, SessionsPage, TokensPage, UsersPage, UsersQuery},
     action::{
         create::CreateForm,
         forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
@@ -28,7 +28,7 @@ use menagerie_model::{
         FleetPage, FleetQuery,
         findings::FindingsPage,
         objects::{ObjectPlan, ObjectQuery, ObjectsPage},
-        search::Found,
+        search::SearchHit,
         what_if::{WhatIfPage, WhatIfQuery},
     },
     kubernetes::manifest::{Manifest, ManifestQuery},
@@ -49,9 +49,9 @@ use menagerie_model::{
     },
 };
 
+pub(crate) use self::codec::{PageResource, page_resource};
 use self::declare::reads;
-pub use self::error::UnreadError;
-pub(crate) use self::told::{Asked, ask};
+pub use self::error::RawError;
 
 /// The request's backend, which the server puts into the Leptos context. `None` if no user is signed in.
 #[cfg(feature = "ssr")]
@@ -60,19 +60,19 @@ pub struct BackendHandle(pub Option<std::sync::Arc<dyn Backend>>);
 
 reads! {
     /// Lists one page of accounts.
-    "list_people" => fn list_people(query: PeopleQuery) -> Result<PeoplePage, AppError>;
+    "list_people" => fn list_people(query: UsersQuery) -> Result<UsersPage, AppError>;
     /// Explains why the user has or lacks a permission.
-    "get_why" => fn get_why(#[server(default)] query: WhyQuery) -> Result<Why, AppError>;
+    "get_why" => fn get_why(#[server(default)] query: AccessQuery) -> Result<AccessExplanation, AppError>;
     /// Lists API tokens.
     "list_tokens" => fn list_tokens() -> Result<TokensPage, AppError>;
     /// Returns the OIDC provider's status, group rules and users.
-    "get_company" => fn get_company(query: CompanyQuery) -> Result<CompanyPage, AppError>;
+    "get_company" => fn get_company(query: OidcQuery) -> Result<OidcPage, AppError>;
     /// Lists the credentials for ensembles.
     "get_credentials" => fn get_credentials() -> Result<CredentialsPage, AppError>;
     /// Lists the user's own web sessions.
     "list_sessions" => fn list_sessions() -> Result<SessionsPage, AppError>;
     /// Returns the signed-in user and the data that the layout shows.
-    "get_viewer" => fn get_viewer() -> Result<Viewer, UnreadError>;
+    "get_viewer" => fn get_viewer() -> Result<Viewer, RawError>;
     /// Lists the alerts in `scope`, or in the whole fleet if it is empty.
     "list_alerts" => fn list_alerts(#[server(default)] scope: String) -> Result<AlertsPage, AppError>;
     /// Returns the alert rules in effect in `scope`.
@@ -94,7 +94,7 @@ reads! {
     /// Lists the findings of the whole fleet.
     "list_findings" => fn list_findings() -> Result<FindingsPage, AppError>;
     /// Lists one page of ensembles.
-    "list_fleet" => fn list_fleet(query: FleetQuery) -> Result<Shared<FleetPage>, UnreadError>;
+    "list_fleet" => fn list_fleet(query: FleetQuery) -> Result<Shared<FleetPage>, RawError>;
     /// Returns the newest log entries of an ensemble's members.
     "get_logs" => fn get_logs(name: EnsembleName, #[server(default)] query: LogQuery) -> Result<LogPage, AppError>;
     /// Returns the full manifest of one of an ensemble's objects.
@@ -140,7 +140,7 @@ reads! {
     /// Returns the current pod template, the form's errors and, for a review, its plan.
     "get_pod_template" => fn get_pod_template(name: EnsembleName, form: PodForm) -> Result<PodTemplatePage, AppError>;
     /// Runs the global search.
-    "search" => fn search(#[server(default)] q: String) -> Result<Vec<Found>, AppError>;
+    "search" => fn search(#[server(default)] q: String) -> Result<Vec<SearchHit>, AppError>;
     /// Returns an ensemble's past events and metrics.
     "get_timeline" => fn get_timeline(name: EnsembleName, #[server(default)] query: TimelineQuery) -> Result<TimelinePage, AppError>;
     /// Returns a znode, and the tree expanded along its path.

@@ -18,27 +18,27 @@ pub enum Scripts {
     /// No bundle. Pages work, but don't update live.
     None,
     /// One file, as `cargo leptos` builds it.
-    Whole,
+    Single,
     /// A main file, and chunks that are downloaded on demand.
     Split,
 }
 
 /// Renders the document of every page. `reload_port` is where `cargo leptos watch` announces a new build.
 pub fn shell(scripts: Scripts, reload_port: Option<u16>) -> impl IntoView {
-    provide_policy(reload_port);
+    set_security_headers(reload_port);
     let auto_reload = reload_port.map(|port| {
         let options = LeptosOptions::builder().output_name("menagerie").reload_port(u32::from(port)).build();
         view! { <AutoReload options/> }
     });
-    let file = |path| routes::at(path).to_string();
+    let asset_url = |path| routes::from_path(path).to_string();
     view! {
         <!DOCTYPE html>
-        <html lang=language().tag() data-theme=state::of_request().key() data-base=routes::base() data-company=state::company()>
+        <html lang=language().tag() data-theme=state::request_theme().key() data-base=routes::base() data-company=state::oidc_name()>
             <head>
                 <meta charset="utf-8"/>
                 <meta name="viewport" content="width=device-width, initial-scale=1"/>
-                <link rel="icon" href=file("/mark.svg") type="image/svg+xml"/>
-                <link rel="stylesheet" href=file("/pkg/menagerie.css")/>
+                <link rel="icon" href=asset_url("/mark.svg") type="image/svg+xml"/>
+                <link rel="stylesheet" href=asset_url("/pkg/menagerie.css")/>
                 {(scripts != Scripts::None).then(|| view! { <Hydration is_split={scripts == Scripts::Split}/> })}
                 {auto_reload}
                 <MetaTags/>
@@ -55,24 +55,25 @@ pub fn shell(scripts: Scripts, reload_port: Option<u16>) -> impl IntoView {
 /// how its crate was compiled.
 #[component]
 fn Hydration(is_split: bool) -> impl IntoView {
-    let [script, parts, program] = ["/pkg/menagerie.js", "/pkg/parts.js", "/pkg/menagerie.wasm"].map(|path| routes::at(path).to_string());
+    let [script, parts, wasm] =
+        ["/pkg/menagerie.js", "/pkg/parts.js", "/pkg/menagerie.wasm"].map(|path| routes::from_path(path).to_string());
     let is_fleet = use_context::<http::request::Parts>().is_some_and(|request| request.uri.path() == "/");
-    let words = (is_split && !is_fleet).then(|| {
-        let href = routes::at(&format!("/pkg/split_{}_pages.wasm", language().part())).to_string();
+    let preload_messages = (is_split && !is_fleet).then(|| {
+        let href = routes::from_path(&format!("/pkg/split_{}_pages.wasm", language().chunk_name())).to_string();
         view! { <link rel="preload" href=href r#as="fetch" r#type="application/wasm" crossorigin="anonymous"/> }
     });
-    let start = format!("import start, {{ hydrate }} from '{script}'; start({{ module_or_path: '{program}' }}).then(hydrate);");
+    let start = format!("import start, {{ hydrate }} from '{script}'; start({{ module_or_path: '{wasm}' }}).then(hydrate);");
     view! {
         <link rel="modulepreload" href=script nonce=use_nonce()/>
         {is_split.then(|| view! { <link rel="modulepreload" href=parts nonce=use_nonce()/> })}
-        <link rel="preload" href=program r#as="fetch" r#type="application/wasm" crossorigin="anonymous"/>
-        {words}
+        <link rel="preload" href=wasm r#as="fetch" r#type="application/wasm" crossorigin="anonymous"/>
+        {preload_messages}
         <script type="module" nonce=use_nonce()>{start}</script>
     }
 }
 
 /// Sets a Content Security Policy that allows only Menagerie's own scripts, and forbids caching, because the page contains a nonce.
-fn provide_policy(reload_port: Option<u16>) {
+fn set_security_headers(reload_port: Option<u16>) {
     let (Some(nonce), Some(response)) = (use_nonce(), use_context::<ResponseOptions>()) else { return };
     let reload = reload_port.map(|port| format!("; connect-src 'self' ws://*:{port}")).unwrap_or_default();
     let policy = format!(

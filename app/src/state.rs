@@ -1,36 +1,36 @@
 //! State that outlives a single view: the clock, event stream, theme, shortcuts, announcements and URL. Each context has a `provide_*` and
 //! a `use_*` function. Nothing here depends on a page.
 
-mod address;
 mod announce;
 mod clipboard;
 mod clock;
-mod company;
+mod context;
+mod debounce;
 #[cfg(feature = "hydrate")]
-mod early;
-mod every;
+mod hydration;
+mod interval;
 mod keys;
 mod live;
-mod near;
+mod oidc;
 mod recent;
 mod theme;
-mod typed;
+mod url;
 
-pub use address::{here, use_ensemble_name, use_operation_id, use_query, use_returned};
 pub use announce::{Announcer, provide_announcer, use_announcer};
 pub use clipboard::{can_copy, copy};
 pub use clock::{provide_clock, use_clock};
-#[cfg(feature = "ssr")]
-pub use company::Company;
-pub use company::company;
+pub use context::reprovide_contexts;
+pub use debounce::debounce;
 #[cfg(feature = "hydrate")]
-pub use early::Early;
-pub use every::every;
-pub use keys::{are_off, arrive, arrive_late, listen, switch};
-pub use live::{Link, follow, follow_panel, provide_live, use_live};
-pub use near::bring_near;
+pub use hydration::HydrationGuard;
+pub use interval::use_interval;
+pub use keys::{are_shortcuts_off, focus_lazy_page, focus_page, listen_for_shortcuts, set_shortcuts_off};
+pub use live::{Connection, provide_live, subscribe, subscribe_layout, use_live};
+#[cfg(feature = "ssr")]
+pub use oidc::OidcName;
+pub use oidc::oidc_name;
 pub use recent::{recent, remember};
 #[cfg(feature = "ssr")]
-pub use theme::of_request;
-pub use theme::{Theme, choose, provide_theme, use_theme};
-pub use typed::when_typed;
+pub use theme::request_theme;
+pub use theme::{Theme, provide_theme, set_theme, use_theme};
+pub use url::{use_ensemble_name, use_form_error, use_operation_id, use_path, use_query};

@@ -3,13 +3,11 @@
 
 mod badge;
 mod copy;
-mod drawn;
 mod empty;
 mod erased;
 mod failure;
 mod field;
 mod icon;
-mod kept;
 mod loaded;
 mod mark;
 mod note;
@@ -17,19 +15,19 @@ mod number;
 mod pager;
 mod panel;
 mod problem;
+mod reactive;
+mod render_cache;
 mod textarea;
 mod time;
 
 pub use badge::Badge;
 pub use copy::CopyButton;
-pub use drawn::{awaited, drawn, remembered};
 pub use empty::Empty;
 pub use erased::erased;
 #[cfg(feature = "hydrate")]
-pub use failure::load_problems;
+pub use failure::load_error_renderer;
 pub use field::{Choice, Field};
 pub use icon::{Icon, IconName};
-pub use kept::{Kept, kept};
 pub use loaded::Loaded;
 pub use mark::{Mark, Shape};
 pub use note::Note;
@@ -37,7 +35,9 @@ pub use number::{Dash, Number};
 pub use pager::Pager;
 pub use panel::Panel;
 #[cfg(feature = "ssr")]
-pub use problem::Instead;
-pub use problem::{NotLoaded, Problem, ReturnedProblem};
+pub use problem::ErrorPage;
+pub use problem::{FormErrorNote, NotLoaded, Problem};
+pub use reactive::{memo, reactive, suspended};
+pub use render_cache::{RenderCache, render_cached};
 pub use textarea::textarea_text;
-pub use time::{Age, Ago, Moment, SoFar};
+pub use time::{Age, Ago, Elapsed, TimeOfDay};

@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 STATE=$PWD/.local/fuzz
-DECODERS=server/zookeeper/src/decoded
+DECODERS=server/zookeeper/src/decode
 
 # seed_from_literals FOLDER FILE...: writes each string in the files' unit tests to a file of its own.
 seed_from_literals() {

@@ -11,9 +11,9 @@ pub async fn hydrate() {
     console_error_panic_hook::set_once();
     let root = leptos::prelude::document().document_element();
     let base = root.as_ref().and_then(|root| root.get_attribute("data-base")).unwrap_or_default();
-    let is_live = app::hydrate(base).await;
+    let is_hydrated = app::hydrate(base).await;
     // Browser tests wait for this attribute. Until it is set, clicks behave as they do without scripts.
-    if let Some(root) = root.filter(|_| is_live) {
+    if let Some(root) = root.filter(|_| is_hydrated) {
         let _ = root.set_attribute("data-hydrated", "true");
     }
 }

@@ -1,8 +1,8 @@
 //! The HTTP layer: pages, forms and event streams. The router lists every route and contains no business logic.
 
 pub mod access;
+pub mod assets;
 mod base;
-mod company;
 mod credentials;
 pub mod events;
 pub mod forms;
@@ -13,8 +13,8 @@ pub mod limits;
 pub mod listener;
 pub mod metrics;
 mod multipart;
+mod oidc;
 pub mod packages;
-pub mod page_files;
 pub mod session;
 pub mod sign_in;
 pub mod state;
@@ -40,9 +40,9 @@ use tower_http::{catch_panic::CatchPanicLayer, compression::CompressionLayer};
 
 /// Builds the router with all routes and middleware.
 pub fn router(state: AppState) -> Router {
-    let of_znodes = DefaultBodyLimit::max(ZNODE_LIMIT);
-    let people = Router::new()
-        .route("/events/panel", get(events::panel))
+    let znode_body_limit = DefaultBodyLimit::max(ZNODE_LIMIT);
+    let authenticated = Router::new()
+        .route("/events/panel", get(events::layout))
         .route("/events/fleet", get(events::fleet))
         .route("/events/operations", get(events::operations))
         .route("/events/ensembles/{cluster}/{namespace}/{name}", get(events::ensemble))
@@ -59,12 +59,12 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/configure", post(forms::configure))
         .route("/ensembles/{cluster}/{namespace}/{name}/pod-template", post(forms::pod_template))
         .route("/ensembles/{cluster}/{namespace}/{name}/package", post(packages::update))
-        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/{deed}", post(forms::change_znode).layer(of_znodes))
+        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/{deed}", post(forms::change_znode).layer(znode_body_limit))
         .route(
             "/ensembles/{cluster}/{namespace}/{name}/znodes/import",
             post(forms::import_znodes).layer(DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT)),
         )
-        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/carry", post(forms::carry_znodes))
+        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/carry", post(forms::copy_compared_znodes))
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/undo/{number}", post(forms::undo_znode_change))
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/bookmark", post(forms::bookmark_znode))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups", post(forms::back_up))
@@ -88,15 +88,15 @@ pub fn router(state: AppState) -> Router {
         .route("/alerts/receivers/{name}/test", post(forms::alerts::test_receiver))
         .route("/views", post(forms::save_view))
         .route("/views/{id}/remove", post(forms::remove_view))
-        .route("/operations/{id}/{wish}", post(forms::wish))
+        .route("/operations/{id}/{wish}", post(forms::control_operation))
         .route("/access", post(access::add_account))
         .route("/access/accounts/{id}/bind", post(access::bind))
         .route("/access/accounts/{id}/disable", post(access::disable))
         .route("/access/accounts/{id}/enable", post(access::enable))
         .route("/access/accounts/{id}/sessions/{key}/end", post(access::end_session))
         .route("/access/bindings/{id}/remove", post(access::unbind))
-        .route("/access/company", post(company::add_rule))
-        .route("/access/company/{id}/{change}", post(company::change_rule))
+        .route("/access/company", post(oidc::add_rule))
+        .route("/access/company/{id}/{change}", post(oidc::change_rule))
         .route("/access/credentials", post(credentials::add))
         .route("/access/credentials/{id}/confirm", post(credentials::confirm))
         .route("/access/credentials/{id}/remove", post(credentials::remove))
@@ -105,48 +105,48 @@ pub fn router(state: AppState) -> Router {
         .route("/access/tokens/{id}/revoke", post(access::revoke_token))
         .merge(ui::pages(&state))
         .merge(menagerie_api::router(&state.services).with_state(state.services.clone()))
-        .layer(from_fn_with_state(state.clone(), guard::signed_in));
-    let open = Router::new()
+        .layer(from_fn_with_state(state.clone(), guard::require_auth));
+    let public = Router::new()
         .route("/login", post(sign_in::sign_in))
-        .route("/login/company", get(company::begin))
-        .route("/login/company/back", get(company::back))
-        .route("/login/company/leave", get(company::leave))
-        .route("/enter/{secret}", get(sign_in::enter))
+        .route("/login/company", get(oidc::begin))
+        .route("/login/company/back", get(oidc::callback))
+        .route("/login/company/leave", get(oidc::logout))
+        .route("/enter/{secret}", get(sign_in::sign_in_with_link))
         .route("/logout", post(sign_in::sign_out))
         .route("/language", post(language::choose))
         .route("/status", get(status::page))
         .merge(ui::login(&state));
     // Each `layer` call boxes every route again, and each request clones all the boxes, so layers are grouped in tuples. The first is
     // outermost.
-    let known = (
+    let session_layers = (
         CompressionLayer::new(),
         session::layer(&state.services.accounts),
-        from_fn_with_state(state.clone(), session::person),
-        from_fn_with_state(limits::Limits::new(&state.services.config.limits), limits::within),
-        from_fn_with_state(Arc::<str>::from(state.services.config.address()), guard::same_origin),
+        from_fn_with_state(state.clone(), session::authenticate),
+        from_fn_with_state(limits::RateLimits::new(&state.services.config.limits), limits::rate_limit),
+        from_fn_with_state(Arc::<str>::from(state.services.config.origin()), guard::require_same_origin),
     );
-    let every = (
-        from_fn_with_state(state.clone(), trace::request),
-        CatchPanicLayer::custom(problem::panicked),
-        from_fn(guard::in_time),
-        from_fn(guard::not_too_large),
+    let global_layers = (
+        from_fn_with_state(state.clone(), trace::trace_request),
+        CatchPanicLayer::custom(problem::handle_panic),
+        from_fn(guard::limit_response_time),
+        from_fn(guard::limit_body_size),
         DefaultBodyLimit::max(BODY_LIMIT),
     );
     Router::new()
-        .merge(people)
-        .merge(open)
-        .layer(known)
+        .merge(authenticated)
+        .merge(public)
+        .layer(session_layers)
         .route("/healthz", get(health::healthz))
         .route("/readyz", get(health::readyz))
-        .merge(menagerie_api::reader().with_state(()))
-        .merge(page_files::router(&state))
+        .merge(menagerie_api::docs_router().with_state(()))
+        .merge(assets::router(&state))
         .fallback(ui::not_found)
-        .layer(every)
+        .layer(global_layers)
         .with_state(state)
 }
 
 /// Turns the router into a service that knows the client's address, mounted under the base path if there is one.
 pub fn make_service(router: Router) -> IntoMakeServiceWithConnectInfo<Router, SocketAddr> {
-    let router = if routes::base().is_empty() { router } else { base::below(router) };
+    let router = if routes::base().is_empty() { router } else { base::mount(router) };
     router.into_make_service_with_connect_info::<SocketAddr>()
 }

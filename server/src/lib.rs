@@ -5,9 +5,9 @@
 
 #![recursion_limit = "256"]
 
+pub mod admin;
 pub mod http;
 pub mod local;
-pub mod maintain;
 pub mod serve;
 
 use std::sync::Arc;
@@ -19,17 +19,17 @@ use menagerie_core::{
     context::Denials,
     error::{Error, Result},
 };
-use menagerie_integrations::company::Company;
+use menagerie_integrations::oidc::OidcProvider;
 use menagerie_kubernetes::Clusters;
 use menagerie_service::{Components, Services, access::Credentials, account::Accounts, stream::Streams};
-use menagerie_state::{Present, metrics::Metrics};
+use menagerie_state::{FleetState, metrics::Metrics};
 use menagerie_store::Store;
-use menagerie_zookeeper::Browsing;
+use menagerie_zookeeper::ZnodeCaches;
 use tokio::sync::{Notify, watch};
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
 /// A running server: its router and the services behind it.
-pub struct Panel {
+pub struct Server {
     /// All HTTP routes.
     pub router: Router,
     /// The business logic that the handlers call.
@@ -37,44 +37,45 @@ pub struct Panel {
 }
 
 /// Builds the server and starts its background tasks. Doesn't wait for Postgres or any cluster.
-pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> Result<Panel> {
+pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> Result<Server> {
     let clock = Clock;
     let store = Store::connect_lazy(&config.database_url)
-        .map_err(|error| Error::internal("could not parse configuration key `database_url`").because(error))?;
+        .map_err(|error| Error::internal("could not parse configuration key `database_url`").with_source(error))?;
     let clusters = Clusters::connect(&config.clusters);
-    let (refusals, denials) = Denials::channel();
-    let company = Company::of(&config, clock).map_err(|error| Error::internal("could not set up OpenID Connect").because(error))?;
+    let (denial_sender, denials) = Denials::channel();
+    let oidc =
+        OidcProvider::from_config(&config, clock).map_err(|error| Error::internal("could not set up OpenID Connect").with_source(error))?;
     let key = config
         .read_encryption_key()
-        .map_err(|error| Error::internal("could not read the encryption key for credentials").because(error))?;
-    let archive =
-        menagerie_integrations::archive::of(&config.backup).map_err(|error| Error::internal("could not set up backups").because(error))?;
-    let present = Arc::new(Present::default());
+        .map_err(|error| Error::internal("could not read the encryption key for credentials").with_source(error))?;
+    let archive = menagerie_integrations::archive::from_config(&config.backup)
+        .map_err(|error| Error::internal("could not set up backups").with_source(error))?;
+    let state = Arc::new(FleetState::default());
     let services = Arc::new(Services::from(Components {
-        kept_actions: Default::default(),
+        stored_actions: Default::default(),
         notes: Default::default(),
         alerting: Default::default(),
         credentials: Credentials::new(key.as_ref()),
         backups: Default::default(),
         archive,
-        browsing: Browsing::default(),
-        accounts: Arc::new(Accounts::new(store.clone(), clock, config.session.clone(), company, refusals)),
+        browsing: ZnodeCaches::default(),
+        accounts: Arc::new(Accounts::new(store.clone(), clock, config.session.clone(), oidc, denial_sender)),
         clock,
         clusters,
         config,
         metrics: Arc::new(Metrics::default()),
-        open_operations: present.operations.clone(),
-        database_fault: watch::Sender::new(None),
+        open_operations: state.operations.clone(),
+        database_error: watch::Sender::new(None),
         operations_wake: Notify::new(),
-        present,
-        recent_clients: Default::default(),
-        recent_pages: Default::default(),
-        recent_counts: Default::default(),
-        started: clock.now(),
+        state,
+        client_cache: Default::default(),
+        page_cache: Default::default(),
+        count_cache: Default::default(),
+        started_at: clock.now(),
         stop: stop.clone(),
         store,
         streams: Streams::default(),
     }));
     menagerie_tasks::start(&services, denials, tasks, stop);
-    Ok(Panel { router: http::router(http::AppState::new(services.clone())), services })
+    Ok(Server { router: http::router(http::AppState::new(services.clone())), services })
 }

@@ -4,7 +4,7 @@ use std::{net::SocketAddr, path::PathBuf, process::ExitCode};
 
 use clap::{CommandFactory, Parser, Subcommand};
 use menagerie_core::config::{CargoLeptos, Config, ConfigError};
-use server::{local::Local, maintain::Maintain};
+use server::{admin::AdminCommand, local::Local};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -19,7 +19,7 @@ struct Cli {
     #[arg(long, global = true, env = "MENAGERIE_CONFIG")]
     config: Option<PathBuf>,
     #[command(flatten)]
-    panel: menagerie_cli::Panel,
+    server: menagerie_cli::ClientArgs,
 }
 
 #[derive(Subcommand)]
@@ -33,9 +33,9 @@ enum Command {
     /// Run Menagerie on this machine for the clusters in your kubeconfig, with a private Postgres, and open a signed-in browser.
     Local(Local),
     #[command(flatten)]
-    Maintain(Maintain),
+    Admin(AdminCommand),
     #[command(flatten)]
-    Ask(menagerie_cli::Ask),
+    Client(menagerie_cli::ClientCommand),
     /// Print a shell completion script.
     Completion {
         /// The shell to generate the script for.
@@ -57,23 +57,23 @@ async fn main() -> ExitCode {
     }
     let cli = Cli::parse();
     match &cli.command {
-        Command::Serve { listen } => match configured(Config::load(cli.config.as_deref(), *listen)) {
+        Command::Serve { listen } => match report_config_error(Config::load(cli.config.as_deref(), *listen)) {
             Ok(config) => server::serve::run(config).await,
             Err(code) => code,
         },
         Command::Local(args) => args.run().await,
-        Command::Maintain(deed) => {
-            let load = if deed.needs_clusters() { |file| Config::load(file, None) } else { Config::load_for_database };
-            match configured(load(cli.config.as_deref())) {
-                Ok(config) => deed.run(&config).await,
+        Command::Admin(command) => {
+            let load = if command.needs_clusters() { |file| Config::load(file, None) } else { Config::load_for_database };
+            match report_config_error(load(cli.config.as_deref())) {
+                Ok(config) => command.run(&config).await,
                 Err(code) => code,
             }
         }
-        Command::Ask(ask) => match ask.run(&cli.panel).await {
-            Ok(()) | Err(menagerie_cli::Failure::Unread) => ExitCode::SUCCESS,
+        Command::Client(command) => match command.run(&cli.server).await {
+            Ok(()) | Err(menagerie_cli::Failure::OutputClosed) => ExitCode::SUCCESS,
             Err(failure) => {
                 eprintln!("menagerie: {failure}");
-                failure.code()
+                failure.exit_code()
             }
         },
         Command::Completion { shell } => {
@@ -91,7 +91,7 @@ async fn main() -> ExitCode {
 }
 
 /// Prints a configuration error and maps it to exit code 2. REST client commands need no configuration.
-fn configured(config: Result<Config, ConfigError>) -> Result<Config, ExitCode> {
+fn report_config_error(config: Result<Config, ConfigError>) -> Result<Config, ExitCode> {
     config.map_err(|error| {
         eprintln!("menagerie: {error}");
         ExitCode::from(2)
@@ -119,8 +119,8 @@ mod tests {
                 .chain(argument.get_short().map(|short| format!("-{short}")));
             names.for_each(|name| describe_argument(&format!("{path} {name}"), argument, lines));
         }
-        for below in command.get_subcommands() {
-            describe(&format!("{path} {}", below.get_name()), below, lines);
+        for subcommand in command.get_subcommands() {
+            describe(&format!("{path} {}", subcommand.get_name()), subcommand, lines);
         }
     }
 
@@ -137,10 +137,10 @@ mod tests {
 
     #[test]
     fn commands_and_flags_match_release() {
-        let mut today = BTreeSet::new();
-        describe("menagerie", &Cli::command(), &mut today);
+        let mut current = BTreeSet::new();
+        describe("menagerie", &Cli::command(), &mut current);
         let golden: BTreeSet<_> = std::fs::read_to_string("tests/golden/flags.txt").unwrap().lines().map(str::to_owned).collect();
-        assert_eq!(golden.difference(&today).collect::<Vec<_>>(), [""; 0], "released flags were removed or changed");
-        assert_eq!(today.difference(&golden).collect::<Vec<_>>(), [""; 0], "new: add them to tests/golden/flags.txt");
+        assert_eq!(golden.difference(&current).collect::<Vec<_>>(), [""; 0], "released flags were removed or changed");
+        assert_eq!(current.difference(&golden).collect::<Vec<_>>(), [""; 0], "new: add them to tests/golden/flags.txt");
     }
 }

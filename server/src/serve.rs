@@ -17,29 +17,29 @@ use tracing_subscriber::EnvFilter;
 use crate::http;
 
 /// How long requests and tasks may take to finish at shutdown.
-const DRAIN: Duration = Duration::from_secs(10);
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Serves until SIGTERM or SIGINT.
 pub fn run(config: Config) -> impl Future<Output = ExitCode> {
-    run_and(config, async |_, _| ())
+    run_with(config, async |_, _| ())
 }
 
 /// Serves like [`run`], and spawns `on_listening` once the listener is bound.
-pub(crate) async fn run_and<F: Future<Output = ()> + Send + 'static>(
+pub(crate) async fn run_with<F: Future<Output = ()> + Send + 'static>(
     config: Config,
-    opened: impl FnOnce(Arc<Services>, SocketAddr) -> F,
+    on_listening: impl FnOnce(Arc<Services>, SocketAddr) -> F,
 ) -> ExitCode {
-    start_logs(&config.log);
+    init_logging(&config.log);
     raise_file_limit();
-    menagerie_routes::set_base(&config.base());
+    menagerie_routes::set_base(&config.base_path());
     // Choose the rustls provider explicitly, in case a dependency enables a second one.
     let _ = rustls::crypto::ring::default_provider().install_default();
-    let Some((listener, metrics)) = listeners(&config).await else { return ExitCode::FAILURE };
+    let Some((listener, metrics)) = bind_listeners(&config).await else { return ExitCode::FAILURE };
     let stop = CancellationToken::new();
     let tasks = TaskTracker::new();
-    let stalled = Duration::from_secs(config.limits.stalled_s.into());
-    let panel = match crate::build(config, &tasks, &stop) {
-        Ok(panel) => panel,
+    let stall_timeout = Duration::from_secs(config.limits.stalled_s.into());
+    let server = match crate::build(config, &tasks, &stop) {
+        Ok(server) => server,
         Err(error) => {
             error!("{}", error.chain());
             return ExitCode::FAILURE;
@@ -47,25 +47,25 @@ pub(crate) async fn run_and<F: Future<Output = ()> + Send + 'static>(
     };
     if let Ok(address) = listener.local_addr() {
         info!(listen = %address, "serving on http://{address}");
-        tasks.spawn(opened(panel.services.clone(), address));
+        tasks.spawn(on_listening(server.services.clone(), address));
     }
     if let Some(listener) = metrics {
-        tasks.spawn(serve_metrics(listener, panel.services.clone(), stop.clone()));
+        tasks.spawn(serve_metrics(listener, server.services.clone(), stop.clone()));
     }
     tasks.spawn(wait_for_signal(stop.clone()));
-    let listener = http::listener::patient(listener, stalled);
-    let serving = axum::serve(listener, http::make_service(panel.router)).with_graceful_shutdown(stop.clone().cancelled_owned());
+    let listener = http::listener::with_stall_timeout(listener, stall_timeout);
+    let serving = axum::serve(listener, http::make_service(server.router)).with_graceful_shutdown(stop.clone().cancelled_owned());
     let served = tokio::select! {
         served = serving.into_future() => served.is_ok(),
-        () = drained(&stop) => {
-            error!("some requests did not finish within {} s", DRAIN.as_secs());
+        () = drain_deadline(&stop) => {
+            error!("some requests did not finish within {} s", DRAIN_TIMEOUT.as_secs());
             true
         }
     };
     stop.cancel();
     tasks.close();
-    if tokio::time::timeout(DRAIN, tasks.wait()).await.is_err() {
-        error!("some tasks did not finish within {} s", DRAIN.as_secs());
+    if tokio::time::timeout(DRAIN_TIMEOUT, tasks.wait()).await.is_err() {
+        error!("some tasks did not finish within {} s", DRAIN_TIMEOUT.as_secs());
     }
     info!("stopped");
     if served { ExitCode::SUCCESS } else { ExitCode::FAILURE }
@@ -80,13 +80,13 @@ fn raise_file_limit() {
 }
 
 /// Binds the main listener and, if configured, the metrics listener.
-async fn listeners(config: &Config) -> Option<(TcpListener, Option<TcpListener>)> {
-    let panel = bind(config.listen, "listen").await?;
+async fn bind_listeners(config: &Config) -> Option<(TcpListener, Option<TcpListener>)> {
+    let listener = bind(config.listen, "listen").await?;
     let metrics = match config.metrics_listen {
         Some(address) => Some(bind(address, "metrics_listen").await?),
         None => None,
     };
-    Some((panel, metrics))
+    Some((listener, metrics))
 }
 
 /// Binds a listener. On failure, logs the error with the configuration key and returns `None`.
@@ -99,26 +99,26 @@ async fn bind(address: SocketAddr, key: &str) -> Option<TcpListener> {
 
 /// Serves metrics until shutdown.
 async fn serve_metrics(listener: TcpListener, services: Arc<Services>, stop: CancellationToken) {
-    let served = axum::serve(listener, http::metrics::router(services)).with_graceful_shutdown(stop.cancelled_owned()).await;
-    if let Err(error) = served {
+    let result = axum::serve(listener, http::metrics::router(services)).with_graceful_shutdown(stop.cancelled_owned()).await;
+    if let Err(error) = result {
         error!(error = %error, "could not serve metrics");
     }
 }
 
-fn start_logs(config: &LogConfig) {
-    let (filter, fault) = match EnvFilter::try_new(&config.filter) {
+fn init_logging(config: &LogConfig) {
+    let (filter, filter_error) = match EnvFilter::try_new(&config.filter) {
         Ok(filter) => (filter, None),
-        Err(fault) => (EnvFilter::new("info"), Some(fault)),
+        Err(filter_error) => (EnvFilter::new("info"), Some(filter_error)),
     };
-    let lines = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr);
+    let subscriber = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr);
     match config.format {
-        LogFormat::Json => lines.json().flatten_event(true).with_current_span(false).with_span_list(false).init(),
-        LogFormat::Text => lines.init(),
+        LogFormat::Json => subscriber.json().flatten_event(true).with_current_span(false).with_span_list(false).init(),
+        LogFormat::Text => subscriber.init(),
     }
-    if let Some(fault) = fault {
-        warn!("configuration key `log.filter`: {fault}; falling back to `info`");
+    if let Some(filter_error) = filter_error {
+        warn!("configuration key `log.filter`: {filter_error}; falling back to `info`");
     }
-    panics::to_log();
+    panics::install_hook();
 }
 
 async fn wait_for_signal(stop: CancellationToken) {
@@ -134,7 +134,7 @@ async fn wait_for_signal(stop: CancellationToken) {
 }
 
 /// Completes `DRAIN_TIMEOUT` after shutdown begins.
-async fn drained(stop: &CancellationToken) {
+async fn drain_deadline(stop: &CancellationToken) {
     stop.cancelled().await;
-    tokio::time::sleep(DRAIN).await;
+    tokio::time::sleep(DRAIN_TIMEOUT).await;
 }

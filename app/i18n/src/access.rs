@@ -1,83 +1,83 @@
 //! Messages about users, roles, tokens, credentials and web sessions.
 
-use menagerie_model::access::{AccountKind, Bearing, Binding, Scheme, Scope, Verb};
+use menagerie_model::access::{AccountKind, Binding, RoleMatch, Scheme, Scope, Verb};
 
 /// The access pages.
-pub struct AccessWords {
+pub struct AccessMessages {
     pub title: &'static str,
     pub sections: &'static str,
-    pub people: &'static str,
+    pub users: &'static str,
     pub tokens: &'static str,
-    pub company: &'static str,
+    pub oidc: &'static str,
     pub credentials: &'static str,
-    pub you: &'static str,
+    pub profile: &'static str,
     pub kind: fn(AccountKind) -> &'static str,
     /// A binding's scope, with `*` spelt out as "everything".
-    pub scope: fn(&Binding) -> String,
+    pub binding_scope: fn(&Binding) -> String,
     /// A scope, with `*` spelt out as "everything".
-    pub part: fn(&Scope) -> String,
+    pub scope: fn(&Scope) -> String,
     pub verb: fn(Verb) -> &'static str,
     pub scope_hint: &'static str,
     pub never: &'static str,
-    pub people_page: People,
-    pub token_page: Tokens,
-    pub company_page: Company,
-    pub credential_page: Credentials,
-    pub you_page: You,
-    pub rules: Rules,
-    pub fresh: FreshWords,
-    pub why: WhyWords,
+    pub users_page: UserMessages,
+    pub token_page: TokenMessages,
+    pub oidc_page: OidcMessages,
+    pub credential_page: CredentialMessages,
+    pub profile_page: ProfileMessages,
+    pub role_table: RoleTableMessages,
+    pub one_time_secret: OneTimeSecretMessages,
+    pub permissions: PermissionMessages,
 }
 
 /// The page that explains why the user has or lacks a permission.
-pub struct WhyWords {
+pub struct PermissionMessages {
     pub title: &'static str,
     /// The text of links to this page.
     pub open: &'static str,
     pub verdict: fn(bool, Verb, &Scope) -> String,
-    pub needs: fn(&[String]) -> String,
-    pub ask: fn(&[String]) -> String,
-    pub own: &'static str,
-    pub bearing: fn(Bearing) -> &'static str,
+    pub required_roles: fn(&[String]) -> String,
+    pub assignable_by: fn(&[String]) -> String,
+    pub your_roles: &'static str,
+    pub role_match: fn(RoleMatch) -> &'static str,
     pub no_role: &'static str,
 }
 
 /// The users page.
-pub struct People {
+pub struct UserMessages {
     pub count: fn(u64) -> String,
     pub caption: &'static str,
     pub search: &'static str,
     pub apply: &'static str,
-    pub nothing: &'static str,
-    pub nothing_why: &'static str,
-    pub person: &'static str,
+    pub no_match: &'static str,
+    pub no_match_detail: &'static str,
+    pub account: &'static str,
     pub bindings: &'static str,
     pub no_binding: &'static str,
-    pub holds: &'static str,
-    pub holding: fn(u32, u32) -> String,
-    pub seen: &'static str,
+    pub usage: &'static str,
+    pub usage_counts: fn(u32, u32) -> String,
+    pub last_seen: &'static str,
     pub disabled: &'static str,
     pub add: &'static str,
-    pub add_why: &'static str,
+    pub add_detail: &'static str,
     pub name: &'static str,
     pub name_hint: &'static str,
     pub kind: &'static str,
     pub kind_hint: &'static str,
     pub role: &'static str,
-    pub role_later: &'static str,
+    pub no_role: &'static str,
     pub scope: &'static str,
     pub submit: &'static str,
     pub cancel: &'static str,
     pub bind: &'static str,
     pub unbind: &'static str,
-    pub unbind_which: fn(&str) -> String,
+    pub unbind_label: fn(&str) -> String,
     /// Names the group that a binding comes from.
     pub by_group: fn(&str) -> String,
     pub partial: &'static str,
     pub reset: &'static str,
-    pub reset_why: &'static str,
+    pub reset_detail: &'static str,
     pub disable: &'static str,
-    pub disable_why: &'static str,
+    pub disable_detail: &'static str,
     pub enable: &'static str,
     pub sessions: &'static str,
     pub end: &'static str,
@@ -85,17 +85,17 @@ pub struct People {
 }
 
 /// The API tokens page.
-pub struct Tokens {
+pub struct TokenMessages {
     pub note: &'static str,
     pub caption: &'static str,
     pub empty: &'static str,
-    pub empty_why: &'static str,
+    pub empty_detail: &'static str,
     pub name: &'static str,
     pub name_hint: &'static str,
-    pub may: &'static str,
-    pub used: &'static str,
-    pub ends: &'static str,
-    pub ends_in: fn(&str) -> String,
+    pub max_role: &'static str,
+    pub last_used: &'static str,
+    pub expires: &'static str,
+    pub expires_in: fn(&str) -> String,
     pub expired: &'static str,
     pub revoked: &'static str,
     pub revoke: &'static str,
@@ -106,54 +106,54 @@ pub struct Tokens {
     pub days: &'static str,
     pub days_hint: &'static str,
     pub account: &'static str,
-    pub own: fn(&str) -> String,
+    pub your_account: fn(&str) -> String,
     pub submit: &'static str,
 }
 
 /// The OpenID Connect page.
-pub struct Company {
+pub struct OidcMessages {
     pub title: &'static str,
     pub none: &'static str,
-    pub none_why: &'static str,
+    pub none_detail: &'static str,
     /// Takes the provider's display name, its issuer URL and the groups claim.
-    pub well: fn(&str, &str, &str) -> String,
-    pub trouble: fn(&str) -> String,
+    pub provider: fn(&str, &str, &str) -> String,
+    pub failure: fn(&str) -> String,
     pub rules: &'static str,
     pub rules_note: &'static str,
     pub no_rules: &'static str,
     pub caption: &'static str,
     pub group: &'static str,
     pub group_hint: &'static str,
-    pub everybody: &'static str,
+    pub all_users: &'static str,
     pub state: &'static str,
-    pub in_force: &'static str,
-    pub tried: &'static str,
+    pub enforced: &'static str,
+    pub trial: &'static str,
     pub enforce: &'static str,
     pub suspend: &'static str,
     pub add: &'static str,
-    pub people: &'static str,
-    pub people_caption: &'static str,
+    pub users: &'static str,
+    pub users_caption: &'static str,
     /// Takes the number of users listed and the total.
-    pub shown: fn(u64, u64) -> String,
-    pub nobody: &'static str,
+    pub count: fn(u64, u64) -> String,
+    pub no_users: &'static str,
     pub search: &'static str,
     pub groups: &'static str,
     pub no_groups: &'static str,
-    pub rule_for: &'static str,
+    pub add_group_rule: &'static str,
     pub claims: &'static str,
-    pub gives: &'static str,
-    pub gives_nothing: &'static str,
+    pub granted_roles: &'static str,
+    pub no_granted_roles: &'static str,
     pub would_add: fn(&str) -> String,
 }
 
 /// The ZooKeeper credentials page.
-pub struct Credentials {
+pub struct CredentialMessages {
     pub unconfirmed: fn(u64) -> String,
     pub confirm: &'static str,
     pub note: &'static str,
     pub caption: &'static str,
     pub empty: &'static str,
-    pub empty_why: &'static str,
+    pub empty_detail: &'static str,
     pub new: &'static str,
     pub kind: &'static str,
     pub kind_hint: &'static str,
@@ -169,7 +169,7 @@ pub struct Credentials {
     pub used_for: &'static str,
     pub used_for_hint: &'static str,
     /// Describes the users who hold a verb.
-    pub people: fn(Verb) -> &'static str,
+    pub users: fn(Verb) -> &'static str,
     pub add: &'static str,
     pub remove: &'static str,
     pub actions: &'static str,
@@ -178,18 +178,18 @@ pub struct Credentials {
 }
 
 /// The page with the user's own web sessions and password.
-pub struct You {
+pub struct ProfileMessages {
     pub sessions: &'static str,
     pub sessions_note: &'static str,
     pub caption: &'static str,
     pub since: &'static str,
     pub from: &'static str,
-    pub ends: &'static str,
-    pub this: &'static str,
+    pub expires: &'static str,
+    pub current: &'static str,
     pub end: &'static str,
     pub actions: &'static str,
     pub password: &'static str,
-    pub password_why: &'static str,
+    pub password_detail: &'static str,
     pub old: &'static str,
     pub new: &'static str,
     pub new_hint: &'static str,
@@ -197,7 +197,7 @@ pub struct You {
 }
 
 /// The table of roles and verbs.
-pub struct Rules {
+pub struct RoleTableMessages {
     pub title: &'static str,
     pub note: &'static str,
     pub caption: &'static str,
@@ -207,9 +207,9 @@ pub struct Rules {
 }
 
 /// The notice that shows a new token or password once.
-pub struct FreshWords {
+pub struct OneTimeSecretMessages {
     pub token: fn(&str) -> String,
-    pub token_how: &'static str,
+    pub token_hint: &'static str,
     pub password: fn(&str) -> String,
-    pub password_how: &'static str,
+    pub password_hint: &'static str,
 }

@@ -3,29 +3,29 @@
 use menagerie_model::{
     Timestamp,
     access::Scope,
-    alert::{Alert, AlertEvent, DeliveryFault, Evidence, InForce, Rule, Severity},
+    alert::{Alert, AlertEvent, DeliveryError, Evidence, Rule, RuleSettings, Severity},
     ensemble::gauge::Unit,
 };
 
-use super::Words;
+use super::Messages;
 
-pub struct AlertWords {
+pub struct AlertMessages {
     pub title: &'static str,
     pub sections: &'static str,
     pub firing: &'static str,
     pub rules: &'static str,
     pub receivers: &'static str,
     pub show_all: &'static str,
-    pub off: [&'static str; 2],
-    pub unheard: [&'static str; 2],
+    pub disabled: [&'static str; 2],
+    pub no_receivers: [&'static str; 2],
     pub none: [&'static str; 2],
     pub more: fn(u64) -> String,
     pub rule: fn(Rule) -> &'static str,
     pub advice: fn(Rule) -> &'static str,
     pub amount: fn(Unit, u32) -> String,
     pub severity: fn(Severity) -> &'static str,
-    pub number: fn(&str, &str, &str) -> String,
-    pub resolved_word: &'static str,
+    pub limit_reached: fn(&str, &str, &str) -> String,
+    pub resolved_label: &'static str,
     pub since: &'static str,
     pub lasted: fn(&str) -> String,
     pub sent_to: fn(&[String]) -> String,
@@ -57,47 +57,53 @@ pub struct AlertWords {
     pub labels_hint: &'static str,
     pub limit_hint: &'static str,
     pub seconds_hint: &'static str,
-    pub hears: fn(Severity) -> &'static str,
-    pub quiet: fn(&str) -> String,
+    pub min_severity: fn(Severity) -> &'static str,
+    pub quiet_hours: fn(&str) -> String,
     pub test: &'static str,
     pub test_message: &'static str,
     pub deliveries: &'static str,
     pub no_deliveries: &'static str,
     pub delivered: &'static str,
     pub failed: &'static str,
-    pub tries: fn(u32) -> String,
+    pub attempts: fn(u32) -> String,
     pub and_more: fn(u64) -> String,
-    pub fault: fn(DeliveryFault) -> String,
+    pub delivery_error: fn(DeliveryError) -> String,
     pub event: fn(Option<Rule>, &AlertEvent) -> String,
 }
 
-impl Words {
+impl Messages {
     /// Returns the name of an alert's scope, or the product's name for a global alert.
-    pub fn subject(&self, on: &Scope) -> String {
-        if *on == Scope::Everything { self.shell.product.into() } else { on.to_string() }
+    pub fn alert_subject(&self, scope: &Scope) -> String {
+        if *scope == Scope::Everything { self.shell.product.into() } else { scope.to_string() }
     }
 
     /// Formats an alert as one line.
-    pub fn alert_line(&self, on: &Scope, rule: Rule, is_resolved: bool) -> String {
-        let state = if is_resolved { self.alerts.resolved_word } else { (self.alerts.severity)(rule.severity()) };
-        format!("[{state}] {}: {}", self.subject(on), (self.alerts.rule)(rule))
+    pub fn alert_line(&self, scope: &Scope, rule: Rule, is_resolved: bool) -> String {
+        let state = if is_resolved { self.alerts.resolved_label } else { (self.alerts.severity)(rule.severity()) };
+        format!("[{state}] {}: {}", self.alert_subject(scope), (self.alerts.rule)(rule))
     }
 
     /// Returns the reason that an alert fired, and advice.
-    pub fn alert_said(&self, alert: &Alert, now: Timestamp) -> (String, &'static str) {
-        let (w, unit) = (&self.alerts, alert.rule.gauge().map_or(Unit::Count, |gauge| gauge.unit()));
+    pub fn explain_alert(&self, alert: &Alert, now: Timestamp) -> (String, &'static str) {
+        let (text, unit) = (&self.alerts, alert.rule.gauge().map_or(Unit::Count, |gauge| gauge.unit()));
         let (fact, advice) = match &alert.evidence {
             Evidence::Plain => (String::new(), ""),
             Evidence::Finding(finding) => ((self.finding.fact)(finding, now), (self.finding.advice)(finding)),
-            Evidence::Number { pod, value, limit } => ((w.number)(pod, &(w.amount)(unit, *value), &(w.amount)(unit, *limit)), ""),
+            Evidence::Number { pod, value, limit } => {
+                ((text.limit_reached)(pod, &(text.amount)(unit, *value), &(text.amount)(unit, *limit)), "")
+            }
         };
-        (fact, if advice.is_empty() { (w.advice)(alert.rule) } else { advice })
+        (fact, if advice.is_empty() { (text.advice)(alert.rule) } else { advice })
     }
 
     /// Describes the condition under which a rule fires.
-    pub fn alert_condition(&self, rule: Rule, in_force: InForce) -> String {
-        let w = &self.alerts;
-        let limit = rule.gauge().zip(in_force.limit).map(|(gauge, limit)| (gauge.runs_out(), (w.amount)(gauge.unit(), limit)));
-        if in_force.is_off { w.turned_off.into() } else { (w.condition)(limit, &(self.time.took)(u64::from(in_force.for_s) * 1_000)) }
+    pub fn alert_condition(&self, rule: Rule, threshold: RuleSettings) -> String {
+        let text = &self.alerts;
+        let limit = rule.gauge().zip(threshold.limit).map(|(gauge, limit)| (gauge.is_lower_worse(), (text.amount)(gauge.unit(), limit)));
+        if threshold.is_off {
+            text.turned_off.into()
+        } else {
+            (text.condition)(limit, &(self.time.duration)(u64::from(threshold.for_s) * 1_000))
+        }
     }
 }

@@ -2,7 +2,7 @@
 
 use menagerie_model::backup::{BackupState, Restore};
 
-pub struct BackupsWords {
+pub struct BackupMessages {
     pub title: &'static str,
     /// Takes the interval in hours and the number of backups retained.
     pub schedule: fn(u16, u16) -> String,
@@ -11,8 +11,8 @@ pub struct BackupsWords {
     pub refresh: &'static str,
     pub none: &'static str,
     pub none_yet: &'static str,
-    pub off: &'static str,
-    pub kept: &'static str,
+    pub disabled: &'static str,
+    pub stored: &'static str,
     pub state: fn(&BackupState) -> &'static str,
     pub incomplete: &'static str,
     pub precedes_drop: &'static str,
@@ -20,20 +20,20 @@ pub struct BackupsWords {
     pub restore_title: &'static str,
     pub restore_hint: &'static str,
     pub newest_is_empty: &'static str,
-    pub which: &'static str,
-    pub into: &'static str,
+    pub source: &'static str,
+    pub target: &'static str,
     pub no_target: &'static str,
     pub create: &'static str,
     pub restores: &'static str,
     /// Takes the backup's time and the user who requested the restore.
-    pub of: fn(&str, &str) -> String,
+    pub restore_summary: fn(&str, &str) -> String,
     pub result: fn(&Restore) -> String,
     pub denied: fn(u64) -> String,
     pub substituted: fn(u64) -> String,
     pub no_counters: &'static str,
-    pub ledgers: [&'static str; 2],
+    pub bookkeeper_warning: [&'static str; 2],
     pub substitute: &'static str,
     pub substitute_hint: &'static str,
     pub compare: &'static str,
-    pub switch: &'static str,
+    pub switch_hint: &'static str,
 }

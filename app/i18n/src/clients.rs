@@ -1,28 +1,28 @@
 //! Messages about an ensemble's clients and the owners of ephemeral znodes.
 
-pub struct ClientsWords {
+pub struct ClientMessages {
     pub title: &'static str,
     pub caption: &'static str,
     /// Takes the numbers of clients and sessions.
     pub count: fn(u64, u64) -> String,
-    pub silent: fn(&[String]) -> String,
+    pub unlisted: fn(&[String]) -> String,
     pub none: &'static str,
-    pub none_why: &'static str,
+    pub none_detail: &'static str,
     /// The headings: client, workload, connections, data watches, requests, waiting, latency, ephemeral znodes.
     pub columns: [&'static str; 8],
     /// Takes the number of connections to a member and its limit per client address.
-    pub of: fn(u64, Option<u32>) -> String,
+    pub connections: fn(u64, Option<u32>) -> String,
     pub latency: fn(f64) -> String,
     pub znodes: fn(u64) -> String,
     /// The first label in a znode's chain of owners: client, pod, workload.
     pub client: &'static str,
     pub pod: &'static str,
     pub workload: &'static str,
-    pub via: fn(&str) -> String,
+    pub connected_to: fn(&str) -> String,
     pub on_node: fn(&str) -> String,
-    pub lasts: fn(u32) -> String,
+    pub session_timeout: fn(u32) -> String,
     /// Shown when no client is connected with the owning session.
-    pub gone: &'static str,
+    pub disconnected: &'static str,
     /// Takes the number of znodes that are deleted if the client stops, and its session timeout in milliseconds.
-    pub vanish: fn(u64, u32) -> String,
+    pub expiry_note: fn(u64, u32) -> String,
 }

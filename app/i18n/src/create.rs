@@ -1,30 +1,30 @@
 //! Messages of the form that creates an ensemble, and of its review page.
 
 use menagerie_model::{
-    action::create::{CreateForm, Preset, StorageClass, Volumes, platform::PlatformLack},
+    action::create::{CreateForm, Preset, StorageClass, VolumePolicy, platform::MissingPrerequisite},
     ensemble::driver::DriverKind,
 };
 
-pub struct Create {
+pub struct CreateMessages {
     pub title: &'static str,
-    pub faults: fn(u64) -> String,
+    pub errors: fn(u64) -> String,
     pub driver: &'static str,
     pub driver_note: &'static str,
     /// A driver's capabilities and limits.
-    pub driver_can: fn(DriverKind) -> &'static str,
+    pub driver_description: fn(DriverKind) -> &'static str,
     /// Lists the clusters on which a driver is available.
-    pub driver_served: fn(&[String]) -> String,
+    pub driver_clusters: fn(&[String]) -> String,
     /// Explains what to install to make a driver available.
     pub driver_install: fn(DriverKind) -> &'static str,
     /// Names the part of OpenSaola that is missing on a cluster, with advice.
-    pub platform_lacks: fn(&str, PlatformLack) -> String,
-    pub place: &'static str,
+    pub platform_missing: fn(&str, MissingPrerequisite) -> String,
+    pub location: &'static str,
     pub topology: &'static str,
     pub topology_note: &'static str,
     pub presets: &'static str,
     pub presets_note: &'static str,
     pub preset: fn(Preset) -> &'static str,
-    pub preset_means: fn(Preset) -> &'static str,
+    pub preset_hint: fn(Preset) -> &'static str,
     pub resources: &'static str,
     pub choose: &'static str,
     pub members: &'static str,
@@ -34,24 +34,24 @@ pub struct Create {
     pub heap_hint: &'static str,
     pub storage_hint: &'static str,
     pub default_class: &'static str,
-    pub class: fn(&StorageClass) -> String,
+    pub storage_class: fn(&StorageClass) -> String,
     /// The options for storing and retaining the data.
-    pub volumes_are: fn(Volumes) -> &'static str,
+    pub volume_policy: fn(VolumePolicy) -> &'static str,
     /// Describes who can reach the members, with a NetworkPolicy (`true`) or without.
     pub network: fn(bool) -> &'static str,
-    pub facts: &'static str,
-    pub nothing_yet: &'static str,
-    pub survives: fn(u16) -> String,
-    pub costs: fn(u16) -> String,
+    pub requirements: &'static str,
+    pub requirements_note: &'static str,
+    pub fault_tolerance: fn(u16) -> String,
+    pub write_cost: fn(u16) -> String,
     pub cpu: &'static str,
     pub memory: &'static str,
     pub volumes: &'static str,
     pub times: fn(u16, &str) -> String,
-    pub made: &'static str,
-    pub made_list: fn(DriverKind) -> &'static [&'static str],
+    pub objects: &'static str,
+    pub object_list: fn(DriverKind) -> &'static [&'static str],
     pub review: &'static str,
     pub review_next: &'static str,
     pub summary: fn(&CreateForm) -> String,
     pub no_cluster: &'static str,
-    pub no_cluster_why: &'static str,
+    pub no_cluster_detail: &'static str,
 }

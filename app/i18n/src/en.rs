@@ -4,11 +4,10 @@ mod access;
 mod alerts;
 mod audit;
 mod backups;
-mod before;
 mod clients;
 mod configure;
-mod copies;
 mod create;
+mod data_at_risk;
 mod delete;
 mod ensemble;
 mod finding;
@@ -25,12 +24,14 @@ mod operation;
 mod operator;
 mod owner;
 mod package;
-mod package_fault;
+mod package_error;
 mod package_update;
 mod plan;
 mod pod_template;
+mod preflight;
 mod problem;
 mod publish;
+mod quorum_bar;
 mod release;
 mod repair;
 mod replace;
@@ -42,7 +43,6 @@ mod server_fault;
 mod shell;
 mod status;
 mod stop;
-mod strip;
 mod time;
 mod timeline;
 mod upgrade;
@@ -57,20 +57,20 @@ mod znodes;
 
 use menagerie_model::Permission;
 
-use super::{PageWords, Words};
+use super::{Messages, PageMessages};
 
-pub static ENGLISH: Words = Words {
+pub static ENGLISH: Messages = Messages {
     what_if: what_if::WHAT_IF,
     fleet: fleet::FLEET,
     health: health::HEALTH,
     search: search::SEARCH,
     shell: shell::SHELL,
-    strip: strip::STRIP,
+    quorum_bar: quorum_bar::QUORUM_BAR,
     time: time::TIME,
     pages: if cfg!(target_arch = "wasm32") { None } else { Some(&PAGES) },
 };
 
-pub static PAGES: PageWords = PageWords {
+pub static PAGES: PageMessages = PageMessages {
     access: access::ACCESS,
     alerts: alerts::ALERTS,
     status: status::STATUS,
@@ -108,9 +108,9 @@ pub static PAGES: PageWords = PageWords {
 };
 
 /// Formats a number with its noun: `1 voter`, `3 voters`.
-fn count(n: impl Into<u64>, one: &str, many: &str) -> String {
+fn count(n: impl Into<u64>, singular: &str, plural: &str) -> String {
     let n = n.into();
-    format!("{} {}", super::number::thousands(n), if n == 1 { one } else { many })
+    format!("{} {}", super::number::thousands(n), if n == 1 { singular } else { plural })
 }
 
 /// Joins items for a sentence: `1`, `1 and 2`, `1, 2 and 3`.
@@ -123,6 +123,6 @@ fn list(items: &[String]) -> String {
 }
 
 /// Lists permissions in the form that `kubectl auth can-i` accepts.
-fn permissions(all: &[Permission]) -> String {
-    list(&all.iter().map(ToString::to_string).collect::<Vec<_>>())
+fn permissions(items: &[Permission]) -> String {
+    list(&items.iter().map(ToString::to_string).collect::<Vec<_>>())
 }

@@ -5,24 +5,24 @@ use menagerie_model::{
     action::ActionKind,
     backup::Backup,
     ensemble::{
-        driver::Layout,
+        driver::ScalingMethod,
         member::{PodFacts, Source, SpareVolume, Volume},
         polling::Polling,
         status::{Evidence, KubeEvent},
     },
 };
 
-pub struct Ensemble {
+pub struct EnsembleMessages {
     pub sections: &'static str,
     pub overview: &'static str,
     pub members: &'static str,
-    pub members_of: fn(&str) -> String,
+    pub members_caption: fn(&str) -> String,
     pub members_note: &'static str,
-    pub stalls: &'static str,
+    pub member_cards: &'static str,
     pub myid: &'static str,
     pub behind: &'static str,
     pub latency: &'static str,
-    pub latency_means: &'static str,
+    pub latency_hint: &'static str,
     pub node: &'static str,
     pub pod: &'static str,
     pub since: &'static str,
@@ -30,72 +30,72 @@ pub struct Ensemble {
     /// The pod's state in a word or two.
     pub phase: fn(&PodFacts) -> String,
     pub no_pod: &'static str,
-    pub volume_is: fn(&Volume) -> String,
+    pub volume_text: fn(&Volume) -> String,
     /// The location of a member's data, if known.
-    pub kept_on: fn(&Member) -> Option<String>,
+    pub storage_text: fn(&Member) -> Option<String>,
     pub source: fn(Source) -> &'static str,
     /// For example `From srvr, 2026-11-23 14:02:17 UTC`.
-    pub learnt: fn(Source, Timestamp) -> String,
+    pub source_note: fn(Source, Timestamp) -> String,
     pub operations: &'static str,
     pub no_operations: &'static str,
     pub all_operations: &'static str,
     pub events: &'static str,
     pub events_note: &'static str,
     pub no_events: &'static str,
-    pub event_times: fn(&KubeEvent) -> String,
+    pub event_count: fn(&KubeEvent) -> String,
     pub about: &'static str,
-    pub managed: &'static str,
-    pub managed_by: fn(&EnsembleStatus) -> String,
+    pub managed_by: &'static str,
+    pub managed_by_text: fn(&EnsembleStatus) -> String,
     pub endpoint: &'static str,
-    pub replaced: &'static str,
-    pub replaced_for: &'static str,
+    pub next_restart: &'static str,
+    pub next_restart_note: &'static str,
     pub data: &'static str,
-    pub data_is: fn(Option<u64>, Option<u64>) -> String,
+    pub data_text: fn(Option<u64>, Option<u64>) -> String,
     pub backup: &'static str,
     pub no_backup: &'static str,
     /// Summarises a backup's contents.
-    pub backup_is: fn(&Backup) -> String,
+    pub backup_text: fn(&Backup) -> String,
     /// Takes the reason that a newer backup failed.
     pub backup_failed: fn(&str) -> String,
     pub download: &'static str,
     pub image: &'static str,
-    pub layout: &'static str,
-    pub layout_is: fn(Layout) -> &'static str,
+    pub scaling: &'static str,
+    pub scaling_text: fn(ScalingMethod) -> &'static str,
     pub polling: &'static str,
-    pub polling_is: fn(Polling) -> String,
-    pub seen: &'static str,
+    pub polling_text: fn(Polling) -> String,
+    pub observed_at: &'static str,
     pub configuration: &'static str,
     /// Compares the running configuration with the declared one.
-    pub configuration_is: fn(&EnsembleStatus) -> String,
-    pub recognised: &'static str,
-    pub recognised_by: fn(&[Evidence]) -> String,
+    pub configuration_text: fn(&EnsembleStatus) -> String,
+    pub recognised_by: &'static str,
+    pub recognised_by_text: fn(&[Evidence]) -> String,
     /// Takes the blocked actions and the first reason that blocks them.
     pub blocked: fn(&[ActionKind], &str) -> String,
     pub unsupported: fn(&[ActionKind]) -> String,
     pub not_granted: fn(&[ActionKind]) -> String,
     pub see_plan: &'static str,
-    pub column: Columns,
-    pub spare_volumes: SpareVolumes,
+    pub column: MemberColumnMessages,
+    pub spare_volumes: SpareVolumeMessages,
     pub more: fn(u64) -> String,
 }
 
 /// The table of volumes that belong to none of the desired members.
-pub struct SpareVolumes {
+pub struct SpareVolumeMessages {
     pub title: &'static str,
     pub note: &'static str,
     pub claim: &'static str,
     pub size: &'static str,
     pub storage_class: &'static str,
-    pub made: &'static str,
-    pub of_earlier: &'static str,
-    pub again: &'static str,
+    pub created: &'static str,
+    pub from_earlier_ensemble: &'static str,
+    pub reuse: &'static str,
     /// Explains which pod would reuse the volume, and whether Menagerie deletes it first.
-    pub used_again: fn(&SpareVolume, Layout) -> String,
+    pub reuse_text: fn(&SpareVolume, ScalingMethod) -> String,
     pub remove: &'static str,
 }
 
 /// The column headings of the members table.
-pub struct Columns {
+pub struct MemberColumnMessages {
     pub role: &'static str,
     pub pod: &'static str,
     pub zxid: &'static str,
@@ -106,5 +106,5 @@ pub struct Columns {
     pub node: &'static str,
     pub volume: &'static str,
     pub restarts: &'static str,
-    pub asked: &'static str,
+    pub polled: &'static str,
 }

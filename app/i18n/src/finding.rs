@@ -2,49 +2,49 @@
 
 use menagerie_model::{Timestamp, ensemble::finding::Finding, fleet::findings::Acceptance};
 
-pub struct Findings {
+pub struct FindingMessages {
     pub title: &'static str,
     pub open: fn(u64) -> String,
     pub none: &'static str,
     /// Replaces `none` while the members are unreachable.
-    pub unseen: &'static str,
+    pub unknown: &'static str,
     /// The problem and its evidence, as a full sentence.
     pub fact: fn(&Finding, Timestamp) -> String,
-    pub between_facts: &'static str,
+    pub fact_separator: &'static str,
     /// The recommended action. Empty if none is needed.
     pub advice: fn(&Finding) -> &'static str,
-    pub doing: &'static str,
+    pub advice_label: &'static str,
     /// Replaces `advice` when a repair is offered.
-    pub repair: &'static str,
+    pub repair_advice: &'static str,
     /// Takes the number of accepted findings.
     pub accepted: fn(u64) -> String,
-    pub fleet: FleetFindings,
+    pub fleet: FleetFindingMessages,
 }
 
 /// The fleet-wide findings page.
-pub struct FleetFindings {
+pub struct FleetFindingMessages {
     pub note: fn(u64) -> String,
     pub count: fn(u64) -> String,
     /// The title for a kind of finding.
     pub kind: fn(&str) -> &'static str,
-    pub rest: fn(u64) -> String,
+    pub and_more: fn(u64) -> String,
     pub accept: &'static str,
-    pub accept_why: &'static str,
-    pub which: &'static str,
+    pub accept_detail: &'static str,
+    pub ensembles: &'static str,
     pub reason: &'static str,
     pub days: &'static str,
     pub accepted: &'static str,
     pub accepted_note: &'static str,
     /// An acceptance's end date, user and reason.
-    pub accepted_is: fn(&Acceptance) -> String,
+    pub acceptance: fn(&Acceptance) -> String,
     pub reopen: &'static str,
     pub none: &'static str,
-    pub none_why: &'static str,
+    pub none_detail: &'static str,
 }
 
-impl Findings {
+impl FindingMessages {
     /// Joins the sentences of several findings.
-    pub fn facts(&self, findings: &[&Finding], now: Timestamp) -> String {
-        findings.iter().map(|finding| (self.fact)(finding, now)).collect::<Vec<_>>().join(self.between_facts)
+    pub fn join_facts(&self, findings: &[&Finding], now: Timestamp) -> String {
+        findings.iter().map(|finding| (self.fact)(finding, now)).collect::<Vec<_>>().join(self.fact_separator)
     }
 }

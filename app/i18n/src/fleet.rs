@@ -6,7 +6,7 @@ use menagerie_model::{
     operation::OperationRow,
 };
 
-pub struct Views {
+pub struct SavedViewMessages {
     pub title: &'static str,
     pub save: &'static str,
     pub name: &'static str,
@@ -15,17 +15,17 @@ pub struct Views {
     pub none: &'static str,
     pub remove: &'static str,
     /// Marks a view that is shared with all users.
-    pub for_all: &'static str,
+    pub shared_badge: &'static str,
 }
 
-pub struct Fleet {
-    pub views: Views,
+pub struct FleetMessages {
+    pub views: SavedViewMessages,
     pub title: &'static str,
     /// The fleet's worst problem, as a sentence.
     pub headline: fn(&Tally) -> String,
     pub reading: fn(&[ClusterState]) -> String,
     /// For example `alpha has not answered since 14:02; 2 ensembles are unknown.`
-    pub silent: fn(&ClusterState, Timestamp) -> Option<String>,
+    pub unreachable: fn(&ClusterState, Timestamp) -> Option<String>,
     pub all: &'static str,
     pub changing: &'static str,
     pub by_health: &'static str,
@@ -35,64 +35,64 @@ pub struct Fleet {
     pub search_hint: &'static str,
     pub apply: &'static str,
     pub clear: &'static str,
-    pub facet: Facet,
+    pub facet: FacetMessages,
     pub column: fn(Sort) -> &'static str,
     /// Explains a column whose heading is not self-explanatory.
-    pub column_means: fn(Sort) -> Option<&'static str>,
+    pub column_hint: fn(Sort) -> Option<&'static str>,
     pub quorum: &'static str,
-    pub quorum_means: &'static str,
+    pub quorum_hint: &'static str,
     pub driver: &'static str,
     pub operation: &'static str,
     pub attention: fn(u64) -> String,
     /// The heading of the ensembles that are disrupted by an intended change.
-    pub underway: fn(u64) -> String,
+    pub maintenance: fn(u64) -> String,
     pub serving: fn(u64) -> String,
     pub stopped: fn(u64) -> String,
     pub rows: fn(u64) -> String,
     /// Takes the number of voters missing for a quorum: `1 more needed`.
-    pub needs: fn(u16) -> String,
+    pub voters_needed: fn(u16) -> String,
     pub unknown_margin: &'static str,
     pub running: fn(&OperationRow) -> String,
     pub progress: fn(&OperationRow) -> String,
     pub operations_unknown: &'static str,
-    pub shown: fn(u64, u64, u64) -> String,
-    pub keep_place: &'static str,
-    pub sort_again: &'static str,
+    pub range: fn(u64, u64, u64) -> String,
+    pub order_frozen: &'static str,
+    pub re_sort: &'static str,
     /// The heading of the problems that appeared while the page was open.
-    pub broke: &'static str,
-    pub broke_too: fn(u64) -> String,
+    pub new_problems: &'static str,
+    pub more_problems: fn(u64) -> String,
     pub new_rows: fn(u64) -> String,
     pub gone: &'static str,
     pub previous: &'static str,
     pub next: &'static str,
-    pub a_page: fn(u32) -> String,
+    pub per_page: fn(u32) -> String,
     pub empty: &'static str,
-    pub empty_why: fn(u64) -> String,
-    pub first: &'static str,
-    pub first_means: &'static str,
-    pub first_reason: &'static str,
-    pub first_other: &'static str,
+    pub empty_detail: fn(u64) -> String,
+    pub create_first: &'static str,
+    pub create_first_hint: &'static str,
+    pub create_first_reason: &'static str,
+    pub create_custom: &'static str,
     pub no_role: &'static str,
-    pub no_role_why: &'static str,
+    pub no_role_detail: &'static str,
     pub no_clusters: &'static str,
-    pub no_clusters_why: &'static str,
+    pub no_clusters_detail: &'static str,
     /// Shown when the list is empty because clusters are unreachable.
-    pub unseen: &'static str,
-    pub nothing: &'static str,
+    pub no_data: &'static str,
+    pub no_match: &'static str,
     /// Takes the total number of ensembles, the search text, and whether other filters are set.
-    pub nothing_why: fn(u32, &str, bool) -> String,
+    pub no_match_detail: fn(u32, &str, bool) -> String,
     pub did_you_mean: fn(&EnsembleName) -> String,
     pub clear_filter: &'static str,
 }
 
 /// The labels of the filters.
-pub struct Facet {
+pub struct FacetMessages {
     pub cluster: &'static str,
     pub namespace: &'static str,
     pub driver: &'static str,
     pub version: &'static str,
     pub size: &'static str,
-    pub chosen: fn(&str, &str) -> String,
+    pub selected: fn(&str, &str) -> String,
     pub any: &'static str,
     pub voters: fn(&str) -> String,
 }

@@ -1,6 +1,6 @@
 //! Messages about the health of ensembles and members.
 
-use menagerie_model::{Health, MemberState, Underway, ensemble::driver::DriverKind};
+use menagerie_model::{Health, Maintenance, MemberState, ensemble::driver::DriverKind};
 
 /// An ensemble's health in sentences: its state, the effect on the quorum, and advice.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -8,19 +8,19 @@ pub struct Verdict {
     /// One sentence without a full stop.
     pub headline: String,
     /// The effect on the quorum.
-    pub meaning: String,
+    pub detail: String,
     /// The safe next step. Empty if none is needed.
-    pub safe: String,
+    pub advice: String,
     /// The actions that are unsafe in this state.
-    pub not_safe: String,
+    pub avoid: String,
 }
 
-pub struct HealthWords {
-    pub word: fn(Health) -> &'static str,
+pub struct HealthMessages {
+    pub label: fn(Health) -> &'static str,
     /// Replaces `label` when an intended change explains the health.
-    pub underway: fn(Underway) -> &'static str,
-    pub safe: &'static str,
-    pub not_safe: &'static str,
+    pub maintenance: fn(Maintenance) -> &'static str,
+    pub advice: &'static str,
+    pub avoid: &'static str,
     pub member: fn(MemberState) -> &'static str,
     pub lags: &'static str,
     pub announce_lost: fn(&str) -> String,
@@ -28,9 +28,9 @@ pub struct HealthWords {
     pub driver: fn(DriverKind) -> &'static str,
 }
 
-impl HealthWords {
+impl HealthMessages {
     /// Returns the label of the maintenance if there is one, otherwise that of the health.
-    pub fn of(&self, health: Health, underway: Option<Underway>) -> &'static str {
-        underway.map_or_else(|| (self.word)(health), self.underway)
+    pub fn status_label(&self, health: Health, maintenance: Option<Maintenance>) -> &'static str {
+        maintenance.map_or_else(|| (self.label)(health), self.maintenance)
     }
 }

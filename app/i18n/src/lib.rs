@@ -32,12 +32,12 @@ pub mod plan;
 pub mod pod_template;
 pub mod problem;
 pub mod publish;
+pub mod quorum_bar;
 pub mod replace;
 pub mod restart;
 pub mod search;
 pub mod shell;
 pub mod status;
-pub mod strip;
 pub mod time;
 pub mod timeline;
 pub mod upgrade;
@@ -62,63 +62,63 @@ pub use self::{
 /// The catalogue of one language.
 ///
 /// The fleet page and the shell must use only the direct fields: the browser downloads [`PageMessages`] only for other pages.
-pub struct Words {
-    pub what_if: what_if::WhatIfWords,
-    pub fleet: fleet::Fleet,
-    pub health: health::HealthWords,
-    pub search: search::SearchWords,
-    pub shell: shell::Shell,
-    pub strip: strip::StripWords,
-    pub time: time::Time,
+pub struct Messages {
+    pub what_if: what_if::WhatIfMessages,
+    pub fleet: fleet::FleetMessages,
+    pub health: health::HealthMessages,
+    pub search: search::SearchMessages,
+    pub shell: shell::ShellMessages,
+    pub quorum_bar: quorum_bar::QuorumBarMessages,
+    pub time: time::TimeMessages,
     /// `None` in the browser, where a reference would pull all page messages into the first download.
-    pages: Option<&'static PageWords>,
+    pages: Option<&'static PageMessages>,
 }
 
 /// The messages of all pages other than the fleet. [`Messages`] dereferences to them.
-pub struct PageWords {
-    pub access: access::AccessWords,
-    pub alerts: alerts::AlertWords,
-    pub status: status::StatusWords,
-    pub audit: audit::Audit,
-    pub clients: clients::ClientsWords,
-    pub configure: configure::Configure,
-    pub pod_template: pod_template::PodTemplate,
-    pub create: create::Create,
-    pub delete: delete::Delete,
-    pub ensemble: ensemble::Ensemble,
-    pub finding: finding::Findings,
-    pub login: login::Login,
-    pub manifest: manifest::ManifestWords,
-    pub objects: objects::ObjectsWords,
-    pub operation: operation::OperationWords,
-    pub operator: operator::OperatorWords,
-    pub owner: owner::OwnerWords,
-    pub package: package::PackageWords,
-    pub plan: plan::PlanWords,
-    pub problem: problem::Problems,
-    pub restart: restart::Restart,
-    pub publish: publish::Publish,
-    pub replace: replace::Replace,
+pub struct PageMessages {
+    pub access: access::AccessMessages,
+    pub alerts: alerts::AlertMessages,
+    pub status: status::StatusMessages,
+    pub audit: audit::AuditMessages,
+    pub clients: clients::ClientMessages,
+    pub configure: configure::ConfigureMessages,
+    pub pod_template: pod_template::PodTemplateMessages,
+    pub create: create::CreateMessages,
+    pub delete: delete::DeleteMessages,
+    pub ensemble: ensemble::EnsembleMessages,
+    pub finding: finding::FindingMessages,
+    pub login: login::LoginMessages,
+    pub manifest: manifest::ManifestMessages,
+    pub objects: objects::ObjectMessages,
+    pub operation: operation::OperationMessages,
+    pub operator: operator::OperatorMessages,
+    pub owner: owner::OwnerMessages,
+    pub package: package::PackageMessages,
+    pub plan: plan::PlanMessages,
+    pub problem: problem::ProblemMessages,
+    pub restart: restart::RestartMessages,
+    pub publish: publish::PublishMessages,
+    pub replace: replace::ReplaceMessages,
     /// An ensemble's health in sentences.
     pub verdict: fn(&EnsembleStatus, Timestamp) -> health::Verdict,
-    pub upgrade: upgrade::UpgradeWords,
-    pub znode_change: znode_change::ZnodeChangeWords,
-    pub znode_compare: znode_compare::ZnodeCompareWords,
-    pub znode_import: znode_import::ZnodeImportWords,
-    pub znode_search: znode_search::ZnodeSearchWords,
-    pub znode_usage: znode_usage::ZnodeUsageWords,
-    pub backups: backups::BackupsWords,
-    pub timeline: timeline::TimelineWords,
-    pub logs: logs::LogsWords,
-    pub znodes: znodes::Znodes,
+    pub upgrade: upgrade::UpgradeMessages,
+    pub znode_change: znode_change::ZnodeChangeMessages,
+    pub znode_compare: znode_compare::ZnodeCompareMessages,
+    pub znode_import: znode_import::ZnodeImportMessages,
+    pub znode_search: znode_search::ZnodeSearchMessages,
+    pub znode_usage: znode_usage::ZnodeUsageMessages,
+    pub backups: backups::BackupMessages,
+    pub timeline: timeline::TimelineMessages,
+    pub logs: logs::LogMessages,
+    pub znodes: znodes::ZnodeMessages,
 }
 
 /// The messages that the browser has downloaded for the document's language. Unused on the server.
-pub static DOWNLOADED_PAGES: OnceLock<&'static PageWords> = OnceLock::new();
+pub static DOWNLOADED_PAGES: OnceLock<&'static PageMessages> = OnceLock::new();
 
-impl Words {
+impl Messages {
     /// Returns the catalogue of a language.
-    pub const fn of(language: Language) -> &'static Self {
+    pub const fn for_language(language: Language) -> &'static Self {
         match language {
             Language::English => &ENGLISH,
             Language::Chinese => &zh::CHINESE,
@@ -126,10 +126,10 @@ impl Words {
     }
 }
 
-impl std::ops::Deref for Words {
-    type Target = PageWords;
+impl std::ops::Deref for Messages {
+    type Target = PageMessages;
 
-    fn deref(&self) -> &PageWords {
+    fn deref(&self) -> &PageMessages {
         self.pages
             .or_else(|| DOWNLOADED_PAGES.get().copied())
             .unwrap_or_else(|| unreachable!("a page is loaded together with its messages"))

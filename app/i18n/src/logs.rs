@@ -2,13 +2,13 @@
 
 use menagerie_model::{MyId, ensemble::log::KnownLine};
 
-pub struct LogsWords {
+pub struct LogMessages {
     pub title: &'static str,
     pub member: &'static str,
     pub all_members: &'static str,
     pub level: &'static str,
     pub levels: [&'static str; 4],
-    pub text: &'static str,
+    pub search: &'static str,
     pub probes: &'static str,
     pub submit: &'static str,
     pub follow: &'static str,
@@ -19,9 +19,9 @@ pub struct LogsWords {
     pub previous: &'static str,
     pub stalled: &'static str,
     pub none: &'static str,
-    pub none_why: &'static str,
-    pub unread: fn(&str) -> String,
+    pub none_detail: &'static str,
+    pub unreadable: fn(&str) -> String,
     pub last_lines: fn(&str) -> String,
     pub show: &'static str,
-    pub explained: fn(MyId, &KnownLine) -> String,
+    pub explain: fn(MyId, &KnownLine) -> String,
 }

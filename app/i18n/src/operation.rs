@@ -2,35 +2,35 @@
 
 use menagerie_model::{
     Timestamp,
-    ensemble::owner_trouble::OwnerTrouble,
-    operation::{Condition, Operation, OperationRow, OperationState, OperationWish, StepRecord, Trouble},
+    ensemble::operator_problem::OperatorProblem,
+    operation::{Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, StepRecord},
 };
 
-pub struct OperationWords {
+pub struct OperationMessages {
     pub title: &'static str,
     pub note: &'static str,
     pub caption: &'static str,
     pub state: fn(OperationState) -> &'static str,
-    pub deed: fn(&OperationRow) -> String,
+    pub action: fn(&OperationRow) -> String,
     /// Reports that the operator is not reacting, with advice.
-    pub idle: fn(&OwnerTrouble) -> String,
+    pub operator_idle: fn(&OperatorProblem) -> String,
     /// One sentence on what the operation is waiting for, or where it stopped.
     pub headline: fn(&Operation) -> String,
     /// The operation's progress or outcome, and its duration.
-    pub meaning: fn(&Operation, Timestamp) -> String,
+    pub detail: fn(&Operation, Timestamp) -> String,
     /// Explains why the operation failed or paused.
-    pub trouble: fn(&Trouble) -> String,
+    pub failure: fn(&FailureReason) -> String,
     pub quorum: &'static str,
     /// The state of the quorum. If the operation is still open (`true`), adds that it pauses when too few voters are left.
-    pub quorum_is: fn(&menagerie_model::EnsembleStatus, bool) -> String,
+    pub quorum_text: fn(&menagerie_model::EnsembleStatus, bool) -> String,
     pub progress: &'static str,
     pub steps: &'static str,
     pub steps_done: fn(u16, u16) -> String,
     pub condition: fn(Condition) -> &'static str,
     /// The heading above the conditions of a completed step.
-    pub held: fn(u64) -> String,
-    pub who: &'static str,
-    pub asked_by: &'static str,
+    pub conditions_met: fn(u64) -> String,
+    pub request_title: &'static str,
+    pub requested_by: &'static str,
     pub reason: &'static str,
     pub plan: &'static str,
     pub request: &'static str,
@@ -38,41 +38,41 @@ pub struct OperationWords {
     pub ensemble: &'static str,
     pub started: &'static str,
     pub ended: &'static str,
-    pub felt: &'static str,
+    pub client_impact: &'static str,
     pub leaderless: &'static str,
     pub elections: &'static str,
     pub none: &'static str,
     /// The button for a control request. The flag is whether the operation is paused.
-    pub wish: fn(OperationWish, bool) -> &'static str,
-    pub wished: fn(OperationWish) -> &'static str,
+    pub control_label: fn(ControlRequest, bool) -> &'static str,
+    pub control_pending: fn(ControlRequest) -> &'static str,
     pub audit: &'static str,
     pub filter: &'static str,
     pub all: &'static str,
     pub open: &'static str,
     pub empty: &'static str,
-    pub empty_why: &'static str,
-    pub nothing: &'static str,
-    pub nothing_why: &'static str,
-    pub column: Columns,
-    pub shown: fn(u64, u64, u64) -> String,
+    pub empty_detail: &'static str,
+    pub no_match: &'static str,
+    pub no_match_detail: &'static str,
+    pub column: OperationColumnMessages,
+    pub range: fn(u64, u64, u64) -> String,
     /// The link that refreshes the list. Takes the number of operations added or removed since it was loaded.
-    pub fresh: fn(u64) -> String,
-    pub ensemble_is: &'static str,
+    pub show_changes: fn(u64) -> String,
+    pub ensemble_status: &'static str,
     pub to_ensemble: &'static str,
-    pub not_there: &'static str,
-    pub refreshes: &'static str,
+    pub ensemble_gone: &'static str,
+    pub refresh_note: &'static str,
     pub skipped: &'static str,
-    pub record_state: fn(&StepRecord) -> &'static str,
+    pub step_state: fn(&StepRecord) -> &'static str,
 }
 
 /// The column headings of the operations list.
-pub struct Columns {
+pub struct OperationColumnMessages {
     pub state: &'static str,
-    pub what: &'static str,
+    pub action: &'static str,
     pub ensemble: &'static str,
     pub cluster: &'static str,
     pub steps: &'static str,
-    pub by: &'static str,
-    pub asked: &'static str,
-    pub took: &'static str,
+    pub requested_by: &'static str,
+    pub requested_at: &'static str,
+    pub duration: &'static str,
 }

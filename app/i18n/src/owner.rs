@@ -1,16 +1,16 @@
 //! Messages about an ensemble's owner chain, and about stuck operators and how to recover them.
 
-use menagerie_model::ensemble::owner_trouble::OwnerTrouble;
+use menagerie_model::ensemble::operator_problem::OperatorProblem;
 
-pub struct OwnerWords {
+pub struct OwnerMessages {
     /// The problem, as a full sentence.
-    pub fact: fn(&OwnerTrouble) -> String,
+    pub fact: fn(&OperatorProblem) -> String,
     /// The recommended action. Empty if none is needed.
-    pub advice: fn(&OwnerTrouble) -> &'static str,
+    pub advice: fn(&OperatorProblem) -> &'static str,
     pub chain: &'static str,
     pub chain_note: &'static str,
     pub unknown: &'static str,
-    pub behind: &'static str,
+    pub not_applied: &'static str,
     pub deleting: &'static str,
     pub conditions: &'static str,
     /// The kind shown for the pods in the owner chain.

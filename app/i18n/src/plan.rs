@@ -1,21 +1,21 @@
 //! Messages of the plan pages: guards, steps, writes and the confirmation form.
 
 use menagerie_model::{
-    EnsembleName, Strip,
+    EnsembleName, QuorumBar,
     action::ActionKind,
     plan::{Guard, GuardFact, Intent, Plan, Step},
 };
 
-pub struct PlanWords {
+pub struct PlanMessages {
     /// The text before and after the ensemble's name in `Scale orders/zk-orders from 3 to 5 voters`. It is split so that the namespace can
     /// be dimmed.
     pub title: fn(&Plan) -> (String, String),
-    pub title_of: fn(ActionKind) -> &'static str,
+    pub action_title: fn(ActionKind) -> &'static str,
     pub verdict: fn(&Plan) -> String,
     /// The impact on clients, the expected duration, and whether the operation can be paused.
-    pub meaning: fn(&Plan) -> String,
+    pub detail: fn(&Plan) -> String,
     pub planned: &'static str,
-    pub again: &'static str,
+    pub refresh: &'static str,
     pub now: &'static str,
     pub after: &'static str,
     pub during: &'static str,
@@ -35,7 +35,7 @@ pub struct PlanWords {
     pub guard: fn(&GuardFact) -> String,
     /// Explains why a guard matters. Empty if that is obvious.
     pub guard_note: fn(&GuardFact) -> String,
-    pub ask: &'static str,
+    pub confirm: &'static str,
     pub reason: &'static str,
     pub reason_hint: &'static str,
     /// The button that runs the plan.
@@ -57,10 +57,10 @@ pub struct PlanWords {
     pub changed_note: fn(Option<&str>) -> String,
     pub back: fn(&Intent) -> &'static str,
     pub running: &'static str,
-    pub choose: &'static str,
-    pub choose_note: &'static str,
+    pub choose_size: &'static str,
+    pub choose_size_note: &'static str,
     pub voters: fn(u16) -> String,
     pub size_note: fn(u16, u16) -> &'static str,
-    pub plan_it: &'static str,
-    pub survives: fn(&Strip) -> String,
+    pub review: &'static str,
+    pub survives: fn(&QuorumBar) -> String,
 }

@@ -3,14 +3,14 @@
 use menagerie_model::Member;
 
 /// Supplements the messages that all plan pages share.
-pub struct Replace {
+pub struct ReplaceMessages {
     /// The heading of the choice of member.
     pub choose: &'static str,
     pub choose_note: &'static str,
     /// A member's state, pod phase and node, in one line.
     pub member: fn(&Member) -> String,
     /// The hint below the field in which the user types the pod's name to confirm.
-    pub typed_hint: &'static str,
+    pub confirm_name_hint: &'static str,
     /// The link next to a lost member.
-    pub offer: &'static str,
+    pub link: &'static str,
 }

@@ -1,18 +1,18 @@
 //! Messages of the restart page.
 
-use menagerie_model::{ensemble::driver::DriverKind, plan::NoTrigger};
+use menagerie_model::{ensemble::driver::DriverKind, plan::TriggerBlocker};
 
 /// Supplements the messages that all plan pages share.
-pub struct Restart {
+pub struct RestartMessages {
     /// The heading of the choice of restart method.
-    pub by: &'static str,
-    pub by_note: &'static str,
-    pub panel: &'static str,
-    pub panel_so: &'static str,
+    pub method: &'static str,
+    pub method_note: &'static str,
+    pub server: &'static str,
+    pub server_hint: &'static str,
     pub owner: fn(DriverKind) -> &'static str,
-    pub owner_so: fn(DriverKind) -> &'static str,
+    pub owner_hint: fn(DriverKind) -> &'static str,
     pub annotation: &'static str,
-    pub annotation_so: &'static str,
+    pub annotation_hint: &'static str,
     /// Explains in one sentence why a method is unavailable.
-    pub why_not: fn(&NoTrigger) -> String,
+    pub unavailable: fn(&TriggerBlocker) -> String,
 }

@@ -1,15 +1,15 @@
 //! Messages of the global search.
 
-use menagerie_model::fleet::search::Found;
+use menagerie_model::fleet::search::SearchHit;
 
-pub struct SearchWords {
+pub struct SearchMessages {
     pub title: &'static str,
     pub hint: &'static str,
     pub examples: &'static str,
     pub recent: &'static str,
-    pub nothing: &'static str,
-    pub nothing_why: &'static str,
+    pub no_match: &'static str,
+    pub no_match_detail: &'static str,
     /// A search result's kind and main facts.
-    pub about: fn(&Found) -> String,
+    pub describe: fn(&SearchHit) -> String,
     pub page: &'static str,
 }

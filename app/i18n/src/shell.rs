@@ -6,17 +6,17 @@ use menagerie_routes::PageKind;
 use super::time::Span;
 
 /// Key sequences, each with its description.
-pub type Keys = &'static [(&'static [&'static str], &'static str)];
+pub type Shortcuts = &'static [(&'static [&'static str], &'static str)];
 
-pub struct Shell {
+pub struct ShellMessages {
     pub product: &'static str,
     pub title: fn(&str) -> String,
     pub skip: &'static str,
     pub main: &'static str,
     pub clusters: &'static str,
-    pub you: &'static str,
+    pub profile: &'static str,
     pub menu: &'static str,
-    pub crumbs: &'static str,
+    pub breadcrumbs: &'static str,
     pub fleet: &'static str,
     pub findings: &'static str,
     pub alerts: &'static str,
@@ -44,12 +44,12 @@ pub struct Shell {
     /// Lists the read permissions that Menagerie lacks in a cluster.
     pub forbidden: fn(&str, &[Permission]) -> String,
     /// Explains the effects of those missing permissions.
-    pub forbidden_why: fn(&[Permission]) -> String,
+    pub forbidden_detail: fn(&[Permission]) -> String,
     pub read_only: &'static str,
-    pub read_only_why: &'static str,
+    pub read_only_detail: &'static str,
     pub unreadable_rows: &'static str,
     /// Takes the tables with their numbers of rows.
-    pub unreadable_rows_why: fn(&str) -> String,
+    pub unreadable_rows_detail: fn(&str) -> String,
     pub language: &'static str,
     pub theme: &'static str,
     pub theme_system: &'static str,
@@ -60,26 +60,26 @@ pub struct Shell {
     pub live_at: fn(Timestamp) -> String,
     pub reconnecting: &'static str,
     pub stale: fn(Timestamp, Timestamp) -> String,
-    pub stale_why: &'static str,
+    pub stale_detail: &'static str,
     pub gone: &'static str,
     pub reload: &'static str,
-    pub keys: &'static str,
-    pub all_keys: &'static str,
-    pub keys_off: &'static str,
+    pub shortcuts: &'static str,
+    pub all_shortcuts: &'static str,
+    pub disable_shortcuts: &'static str,
     pub close: &'static str,
     /// The label of the menu of further actions.
     pub more: &'static str,
     /// All shortcuts, in display order.
-    pub key_list: Keys,
+    pub shortcut_list: Shortcuts,
     /// The few shortcuts that are shown below a page.
-    pub key_line: fn(PageKind) -> Keys,
+    pub footer_shortcuts: fn(PageKind) -> Shortcuts,
     pub copy: &'static str,
     pub copied: &'static str,
-    pub not_known: &'static str,
+    pub unknown: &'static str,
     pub not_found: &'static str,
-    pub not_found_why: &'static str,
+    pub not_found_detail: &'static str,
     pub not_loaded: &'static str,
-    pub not_loaded_so: &'static str,
-    pub again: &'static str,
+    pub not_loaded_detail: &'static str,
+    pub retry: &'static str,
     pub to_fleet: &'static str,
 }

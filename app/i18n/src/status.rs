@@ -2,7 +2,7 @@
 
 use menagerie_model::ensemble::status_link::Availability;
 
-pub struct StatusWords {
+pub struct StatusMessages {
     pub title: &'static str,
     pub links: &'static str,
     pub links_note: &'static str,
@@ -11,15 +11,15 @@ pub struct StatusWords {
     pub name_hint: &'static str,
     pub days_hint: &'static str,
     pub revoke: &'static str,
-    pub link_is: fn(&str, &str) -> String,
-    pub fresh: fn(&str) -> String,
-    pub fresh_how: &'static str,
+    pub link_summary: fn(&str, &str) -> String,
+    pub link_created: fn(&str) -> String,
+    pub link_created_hint: &'static str,
     pub state: fn(Availability) -> &'static str,
     pub days: &'static str,
     pub today: &'static str,
     pub no_outage: &'static str,
     pub down_for: fn(&str) -> String,
     pub as_of: fn(&str) -> String,
-    pub gone: [&'static str; 2],
-    pub away: [&'static str; 2],
+    pub link_expired: [&'static str; 2],
+    pub unavailable: [&'static str; 2],
 }

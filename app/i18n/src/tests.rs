@@ -1,28 +1,28 @@
 mod languages;
 
 use menagerie_model::{
-    Cell, Health, Language, Strip, Timestamp,
+    Health, Language, QuorumBar, Timestamp, VoterState,
     fleet::Tally,
-    package::operator::ActsToo,
+    package::operator::OperatorOverlap,
     plan::{GuardFact, Step},
 };
 
 use super::{
-    ENGLISH, Words,
+    ENGLISH, Messages,
     number::{bytes, decimals, thousands},
     time::Span,
 };
 
 #[test]
 fn span_rounds_down_to_one_unit() {
-    let say = |seconds| (ENGLISH.time.span)(Span::of(seconds));
-    assert_eq!([0, 59, 60, 3_599, 3_600, 172_799, 172_800].map(say), ["0 s", "59 s", "1 min", "59 min", "1 h", "47 h", "2 d"]);
+    let describe = |seconds| (ENGLISH.time.span)(Span::from_secs(seconds));
+    assert_eq!([0, 59, 60, 3_599, 3_600, 172_799, 172_800].map(describe), ["0 s", "59 s", "1 min", "59 min", "1 h", "47 h", "2 d"]);
 }
 
 #[test]
 fn long_duration_uses_two_units() {
-    let took = ENGLISH.time.took;
-    assert_eq!([400, 31_000, 88_000, 120_000, 3_720_000].map(took), ["0.4 s", "31 s", "1 min 28 s", "2 min", "1 h 2 min"]);
+    let duration = ENGLISH.time.duration;
+    assert_eq!([400, 31_000, 88_000, 120_000, 3_720_000].map(duration), ["0.4 s", "31 s", "1 min 28 s", "2 min", "1 h 2 min"]);
 }
 
 #[test]
@@ -52,19 +52,22 @@ fn fleet_headline_names_worst_health_first() {
 
 #[test]
 fn quorum_bar_has_text_description() {
-    let strip = Strip::new(vec![Cell::Leader, Cell::Follower, Cell::Lagging, Cell::Follower, Cell::Down], vec![Cell::Follower]);
-    assert_eq!((ENGLISH.strip.says)(&strip), "5 voters, 4 serving, 3 needed, 1 behind, 1 down; survives 1; 1 observer");
-    assert_eq!((ENGLISH.strip.spare)(&strip), "1 of 2 spare");
-    let unknown = Strip::new(vec![Cell::Unknown; 3], vec![]);
-    assert_eq!((ENGLISH.strip.says)(&unknown), "3 voters, state unknown");
-    assert_eq!((ENGLISH.strip.spare)(&unknown), "spare unknown");
+    let bar = QuorumBar::new(
+        vec![VoterState::Leader, VoterState::Follower, VoterState::Lagging, VoterState::Follower, VoterState::Down],
+        vec![VoterState::Follower],
+    );
+    assert_eq!((ENGLISH.quorum_bar.describe)(&bar), "5 voters, 4 serving, 3 needed, 1 behind, 1 down; survives 1; 1 observer");
+    assert_eq!((ENGLISH.quorum_bar.spare)(&bar), "1 of 2 spare");
+    let unknown = QuorumBar::new(vec![VoterState::Unknown; 3], vec![]);
+    assert_eq!((ENGLISH.quorum_bar.describe)(&unknown), "3 voters, state unknown");
+    assert_eq!((ENGLISH.quorum_bar.spare)(&unknown), "spare unknown");
 }
 
 #[test]
 fn health_labels_are_distinct() {
-    let mut said: Vec<_> = Health::ALL.iter().map(|health| (ENGLISH.health.word)(*health)).collect();
-    said.dedup();
-    assert_eq!(said.len(), Health::ALL.len());
+    let mut labels: Vec<_> = Health::ALL.iter().map(|health| (ENGLISH.health.label)(*health)).collect();
+    labels.dedup();
+    assert_eq!(labels.len(), Health::ALL.len());
 }
 
 #[test]
@@ -77,45 +80,48 @@ fn steps_and_guards_name_members_by_id() {
 #[test]
 fn timestamp_older_than_a_day_includes_date() {
     let at = Timestamp::from_ms(1_795_442_537_000);
-    assert_eq!((ENGLISH.time.moment)(at, at.plus_ms(1000)), "14:02:17");
-    assert_eq!((ENGLISH.time.moment)(at, at.plus_ms(90_000_000)), "2026-11-23 14:02:17 UTC");
+    assert_eq!((ENGLISH.time.timestamp)(at, at.plus_ms(1000)), "14:02:17");
+    assert_eq!((ENGLISH.time.timestamp)(at, at.plus_ms(90_000_000)), "2026-11-23 14:02:17 UTC");
 }
 
 #[test]
 fn chinese_counts_use_measure_words() {
-    let w = Words::of(Language::Chinese);
-    let say = |seconds| (w.time.ago)(Span::of(seconds));
-    assert_eq!([0, 59, 60, 3_600, 172_800].map(say), ["刚刚", "59 秒前", "1 分钟前", "1 小时前", "2 天前"]);
-    assert_eq!([400, 31_000, 88_000, 120_000, 3_720_000].map(w.time.took), ["0.4 秒", "31 秒", "1 分 28 秒", "2 分钟", "1 小时 2 分"]);
-    assert_eq!((w.plan.voters)(1), "1 个投票成员");
-    assert_eq!((w.plan.voters)(5), "5 个投票成员");
-    assert_eq!([1, 214, 18_206].map(w.znodes.bytes), ["1 字节", "214 字节", "18 kB"]);
-    let strip = Strip::new(vec![Cell::Leader, Cell::Follower, Cell::Down], vec![]);
-    assert_eq!((w.strip.says)(&strip), "3 个投票成员，2 个在服务，需要 2 个，1 个宕机；可再失去 0 个");
+    let text = Messages::for_language(Language::Chinese);
+    let describe = |seconds| (text.time.ago)(Span::from_secs(seconds));
+    assert_eq!([0, 59, 60, 3_600, 172_800].map(describe), ["刚刚", "59 秒前", "1 分钟前", "1 小时前", "2 天前"]);
+    assert_eq!(
+        [400, 31_000, 88_000, 120_000, 3_720_000].map(text.time.duration),
+        ["0.4 秒", "31 秒", "1 分 28 秒", "2 分钟", "1 小时 2 分"]
+    );
+    assert_eq!((text.plan.voters)(1), "1 个投票成员");
+    assert_eq!((text.plan.voters)(5), "5 个投票成员");
+    assert_eq!([1, 214, 18_206].map(text.znodes.bytes), ["1 字节", "214 字节", "18 kB"]);
+    let bar = QuorumBar::new(vec![VoterState::Leader, VoterState::Follower, VoterState::Down], vec![]);
+    assert_eq!((text.quorum_bar.describe)(&bar), "3 个投票成员，2 个在服务，需要 2 个，1 个宕机；可再失去 0 个");
 }
 
 #[test]
 fn package_states_explain_their_effect() {
     use menagerie_model::package::PackageState;
     for language in [Language::English, Language::Chinese] {
-        let means = Words::of(language).package.means;
+        let detail = Messages::for_language(language).package.state_detail;
         for state in [PackageState::Disabled, PackageState::Installing, PackageState::Failed, PackageState::Gone] {
-            assert!(!means(state).is_empty(), "{state:?}");
+            assert!(!detail(state).is_empty(), "{state:?}");
         }
     }
-    let disabled = (Words::of(Language::English).package.means)(PackageState::Disabled);
+    let disabled = (Messages::for_language(Language::English).package.state_detail)(PackageState::Disabled);
     assert!(disabled.contains("those that use it can still be changed"), "{disabled}");
 }
 
 #[test]
 fn refused_sign_in_names_fips_mode() {
-    let refused = menagerie_model::error::AppError::EnsembleRefuses { name: menagerie_model::EnsembleName::new("alpha", "prod", "zk") };
-    assert!((ENGLISH.problem.of)(&refused).so.contains("fips-mode=false"));
+    let error = menagerie_model::error::AppError::EnsembleRefuses { name: menagerie_model::EnsembleName::new("alpha", "prod", "zk") };
+    assert!((ENGLISH.problem.describe)(&error).advice.contains("fips-mode=false"));
 }
 
 #[test]
 fn operator_sharing_a_lock_is_described_as_waiting() {
-    let other = ActsToo { operator: "system/a".into(), namespaces: vec!["shop".into()], shares_lock: true };
-    let consequence = (ENGLISH.operator.beside_so)(&other);
+    let other = OperatorOverlap { operator: "system/a".into(), namespaces: vec!["shop".into()], shares_lock: true };
+    let consequence = (ENGLISH.operator.overlap_advice)(&other);
     assert!(consequence.contains("only wait") && !consequence.contains("same ensembles"), "{consequence}");
 }

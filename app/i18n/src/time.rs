@@ -16,10 +16,10 @@ pub enum Span {
 impl Span {
     /// Returns the span between two timestamps, or zero if `from` is later than `to`.
     pub const fn between(from: Timestamp, to: Timestamp) -> Self {
-        Self::of(from.seconds_until(to))
+        Self::from_secs(from.seconds_until(to))
     }
 
-    pub const fn of(seconds: i64) -> Self {
+    pub const fn from_secs(seconds: i64) -> Self {
         match seconds {
             ..60 => Span::Seconds(seconds),
             60..3_600 => Span::Minutes(seconds / 60),
@@ -29,17 +29,17 @@ impl Span {
     }
 }
 
-pub struct Time {
+pub struct TimeMessages {
     /// For example `38 min`.
     pub span: fn(Span) -> String,
     /// For example `38 min ago`.
     pub ago: fn(Span) -> String,
     /// Takes milliseconds: `0.4 s`, `1 min 28 s`.
-    pub took: fn(u64) -> String,
+    pub duration: fn(u64) -> String,
     /// Takes milliseconds: `about 33 s`.
     pub about: fn(u64) -> String,
     /// Takes milliseconds: `21 s so far`.
     pub so_far: fn(u64) -> String,
     /// Takes a timestamp and the current time. Includes the date only if the timestamp is at least a day old.
-    pub moment: fn(Timestamp, Timestamp) -> String,
+    pub timestamp: fn(Timestamp, Timestamp) -> String,
 }

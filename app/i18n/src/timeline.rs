@@ -6,16 +6,16 @@ use menagerie_model::{
 };
 
 use super::{
-    Words,
+    Messages,
     number::{bytes, decimals, thousands},
 };
 
-pub struct TimelineWords {
+pub struct TimelineMessages {
     pub title: &'static str,
     pub range: &'static str,
     pub ranges: [&'static str; 6],
     pub time: &'static str,
-    pub go: &'static str,
+    pub submit: &'static str,
     pub now: &'static str,
     pub earlier: &'static str,
     pub later: &'static str,
@@ -29,21 +29,21 @@ pub struct TimelineWords {
     pub yesterday: &'static str,
     pub peaks: fn(&str) -> String,
     pub needs_mntr: &'static str,
-    pub lacks_prometheus: &'static str,
-    pub no_numbers: &'static str,
-    pub no_numbers_why: &'static str,
-    pub off: &'static str,
-    pub off_so: &'static str,
+    pub prometheus_unreachable: &'static str,
+    pub no_samples: &'static str,
+    pub no_samples_detail: &'static str,
+    pub disabled: &'static str,
+    pub disabled_advice: &'static str,
     pub unrecorded: &'static str,
-    pub suspects: &'static str,
-    pub suspects_note: &'static str,
+    pub likely_causes: &'static str,
+    pub likely_causes_note: &'static str,
     pub entries: &'static str,
     pub no_entries: &'static str,
     pub older: &'static str,
-    pub event: fn(&Words, &Event, Timestamp) -> String,
+    pub event: fn(&Messages, &Event, Timestamp) -> String,
 }
 
-impl TimelineWords {
+impl TimelineMessages {
     /// Returns a metric's display name.
     pub const fn metric(&self, metric: Metric) -> &'static str {
         self.metrics[metric as usize]

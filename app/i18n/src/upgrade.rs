@@ -1,8 +1,8 @@
 //! Messages of the upgrade page, and about the kinds of version change.
 
-use menagerie_model::{ensemble::driver::DriverKind, operation::Trouble, plan::upgrade::VersionChange};
+use menagerie_model::{ensemble::driver::DriverKind, operation::FailureReason, plan::upgrade::VersionChange};
 
-pub struct UpgradeWords {
+pub struct UpgradeMessages {
     /// The heading of the choice of version.
     pub choose: &'static str,
     pub choose_note: &'static str,
@@ -11,12 +11,12 @@ pub struct UpgradeWords {
     /// A caveat for this kind of change. Empty if there is none.
     pub change_note: fn(VersionChange) -> &'static str,
     /// The running version, as a sentence.
-    pub now: fn(Option<&str>) -> String,
+    pub current: fn(Option<&str>) -> String,
     /// Shown when no version is available.
     pub none: &'static str,
-    pub none_why: &'static str,
+    pub none_detail: &'static str,
     /// Explains where to change the image when Menagerie cannot.
-    pub elsewhere: fn(DriverKind) -> &'static str,
+    pub managed_elsewhere: fn(DriverKind) -> &'static str,
     /// Advice for an image that cannot be pulled. Empty for any other failure.
-    pub repair: fn(&Trouble) -> &'static str,
+    pub pull_advice: fn(&FailureReason) -> &'static str,
 }

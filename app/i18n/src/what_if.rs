@@ -2,20 +2,20 @@
 
 use menagerie_model::fleet::what_if::Loss;
 
-pub struct WhatIfWords {
+pub struct WhatIfMessages {
     pub title: &'static str,
     pub note: &'static str,
     pub nodes: &'static str,
     pub zones: &'static str,
     pub pods: &'static str,
-    pub several: &'static str,
+    pub list_hint: &'static str,
     pub pods_hint: &'static str,
     pub show: &'static str,
     pub affected: &'static str,
-    pub assumes: &'static str,
+    pub assumptions: &'static str,
     pub unaffected: &'static str,
     pub unmatched: fn(&[String]) -> String,
-    pub unmatched_so: &'static str,
+    pub unmatched_advice: &'static str,
     pub loss: fn(Loss) -> &'static str,
     pub domains: &'static str,
     pub domains_note: &'static str,
@@ -24,6 +24,6 @@ pub struct WhatIfWords {
     pub zone: &'static str,
     pub cordoned: &'static str,
     pub ensembles: fn(u32) -> String,
-    pub is_cordoned: fn(&str, &[String]) -> String,
-    pub is_cordoned_so: &'static str,
+    pub cordon_warning: fn(&str, &[String]) -> String,
+    pub cordon_warning_detail: &'static str,
 }

@@ -12,11 +12,10 @@ mod access;
 mod alerts;
 mod audit;
 mod backups;
-mod before;
 mod clients;
 mod configure;
-mod copies;
 mod create;
+mod data_at_risk;
 mod delete;
 mod ensemble;
 mod finding;
@@ -33,12 +32,14 @@ mod operation;
 mod operator;
 mod owner;
 mod package;
-mod package_fault;
+mod package_error;
 mod package_update;
 mod plan;
 mod pod_template;
+mod preflight;
 mod problem;
 mod publish;
+mod quorum_bar;
 mod release;
 mod repair;
 mod replace;
@@ -50,7 +51,6 @@ mod server_fault;
 mod shell;
 mod status;
 mod stop;
-mod strip;
 mod time;
 mod timeline;
 mod upgrade;
@@ -65,20 +65,20 @@ mod znodes;
 
 use menagerie_model::Permission;
 
-use super::{PageWords, Words};
+use super::{Messages, PageMessages};
 
-pub static CHINESE: Words = Words {
+pub static CHINESE: Messages = Messages {
     what_if: what_if::WHAT_IF,
     fleet: fleet::FLEET,
     health: health::HEALTH,
     search: search::SEARCH,
     shell: shell::SHELL,
-    strip: strip::STRIP,
+    quorum_bar: quorum_bar::QUORUM_BAR,
     time: time::TIME,
     pages: if cfg!(target_arch = "wasm32") { None } else { Some(&PAGES) },
 };
 
-pub static PAGES: PageWords = PageWords {
+pub static PAGES: PageMessages = PageMessages {
     access: access::ACCESS,
     alerts: alerts::ALERTS,
     status: status::STATUS,
@@ -116,8 +116,8 @@ pub static PAGES: PageWords = PageWords {
 };
 
 /// Formats a number with its noun: `3 个投票成员`. Chinese has no plural, and `noun` includes the measure word.
-fn count(n: impl Into<u64>, measured: &str) -> String {
-    format!("{} {measured}", super::number::thousands(n.into()))
+fn count(n: impl Into<u64>, noun: &str) -> String {
+    format!("{} {noun}", super::number::thousands(n.into()))
 }
 
 /// Joins items for a sentence: `1`, `1 和 2`, `1、2 和 3`.
@@ -130,6 +130,6 @@ fn list(items: &[String]) -> String {
 }
 
 /// Lists permissions in the form that `kubectl auth can-i` accepts.
-fn permissions(all: &[Permission]) -> String {
-    list(&all.iter().map(ToString::to_string).collect::<Vec<_>>())
+fn permissions(items: &[Permission]) -> String {
+    list(&items.iter().map(ToString::to_string).collect::<Vec<_>>())
 }

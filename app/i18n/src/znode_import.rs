@@ -1,21 +1,21 @@
 //! Messages of the page that imports znodes from a file.
 
-pub struct ZnodeImportWords {
+pub struct ZnodeImportMessages {
     pub open: &'static str,
     pub title: &'static str,
     pub file: &'static str,
     /// Takes the maximum unpacked size in bytes.
     pub file_hint: fn(u64) -> String,
-    pub to: &'static str,
-    pub to_hint: &'static str,
+    pub destination: &'static str,
+    pub destination_hint: &'static str,
     pub replace: &'static str,
     pub check: &'static str,
-    pub found: &'static str,
+    pub result: &'static str,
     pub in_file: &'static str,
-    pub now: &'static str,
-    pub import_chosen: &'static str,
-    pub chosen_hint: &'static str,
-    pub first_only: &'static str,
+    pub current: &'static str,
+    pub import_selected: &'static str,
+    pub selected_hint: &'static str,
+    pub truncated: &'static str,
     pub skipped: fn(&str) -> String,
     /// Takes the numbers of znodes to create, to replace and to leave unchanged.
     pub counts: fn([u64; 3]) -> String,

@@ -2,7 +2,7 @@
 
 use menagerie_model::znode::search::FindPage;
 
-pub struct ZnodeSearchWords {
+pub struct ZnodeSearchMessages {
     pub open: &'static str,
     pub open_below: &'static str,
     pub title: fn(&str) -> String,
@@ -10,13 +10,13 @@ pub struct ZnodeSearchWords {
     pub below: &'static str,
     pub submit: &'static str,
     /// Describes what a search would read. Takes the number of znodes, if known.
-    pub price: fn(Option<u64>) -> String,
+    pub cost: fn(Option<u64>) -> String,
     pub progress: fn(&FindPage) -> String,
     pub searched: &'static str,
-    pub go_on: &'static str,
+    pub resume: &'static str,
     pub stop: &'static str,
-    pub nothing: &'static str,
-    pub nothing_why: &'static str,
+    pub no_match: &'static str,
+    pub no_match_detail: &'static str,
     pub caption: &'static str,
     /// The headings: path, match location, size, version, modification time.
     pub columns: [&'static str; 5],

@@ -1,12 +1,12 @@
 //! Messages of the znode browser.
 
-use menagerie_model::znode::{DataForm, DataFormat, Stat, page::QueueKind};
+use menagerie_model::znode::{DataFormat, DisplayMode, Stat, page::QueueKind};
 
-pub struct Znodes {
+pub struct ZnodeMessages {
     pub title: &'static str,
     pub path: &'static str,
     pub open_path: &'static str,
-    pub go: &'static str,
+    pub submit: &'static str,
     pub tree: &'static str,
     pub children: fn(u64) -> String,
     pub range: fn(u64, u64, u64) -> String,
@@ -14,18 +14,18 @@ pub struct Znodes {
     pub previous: fn(u64) -> String,
     pub prefix: &'static str,
     /// Takes the member that served the read, and the names of the credentials used.
-    pub read_through: fn(&str, &[String]) -> String,
-    pub read: &'static str,
+    pub read_via: fn(&str, &[String]) -> String,
+    pub read_at: &'static str,
     pub persistent: &'static str,
     pub ephemeral: &'static str,
     pub version: fn(i32) -> String,
     pub data: &'static str,
     pub show_as: &'static str,
-    pub form: fn(DataForm) -> &'static str,
+    pub form: fn(DisplayMode) -> &'static str,
     /// The name of a recognised format, shown instead of "Decoded".
     pub format: fn(DataFormat) -> &'static str,
     pub bytes: fn(u64) -> String,
-    pub cut: fn(u64, u64) -> String,
+    pub truncated: fn(u64, u64) -> String,
     pub download: &'static str,
     pub no_data: &'static str,
     pub null_data: &'static str,
@@ -34,28 +34,28 @@ pub struct Znodes {
     pub holder_note: &'static str,
     pub session: &'static str,
     /// Takes the ID of the server that created the session, which is the session ID's top byte.
-    pub session_by: fn(u8) -> String,
+    pub session_origin: fn(u8) -> String,
     /// The title of a lock or election, and the label of the first client in its queue.
     pub queue: fn(QueueKind) -> [&'static str; 2],
-    pub waits: &'static str,
+    pub waiting: &'static str,
     /// Precedes the time since a client joined the queue.
     pub joined: &'static str,
     /// Takes the number of waiting clients that are not listed.
-    pub wait_too: fn(u64) -> String,
+    pub more_waiting: fn(u64) -> String,
     pub quota: &'static str,
     /// Takes the path on which the quota is set.
-    pub quota_of: fn(&str) -> String,
+    pub quota_path: fn(&str) -> String,
     pub quota_znodes: &'static str,
     pub quota_bytes: &'static str,
     /// Takes the usage, the soft limit above which servers warn, and the hard limit above which they reject writes.
     pub quota_used: fn(String, Option<String>, Option<String>) -> String,
     /// Shown when the znode has changed since the page was loaded.
-    pub newer: &'static str,
-    pub gone: &'static str,
-    pub show_newer: &'static str,
+    pub outdated: &'static str,
+    pub deleted: &'static str,
+    pub reload: &'static str,
     pub marked: &'static str,
     pub changed_mark: &'static str,
-    pub gone_mark: &'static str,
+    pub deleted_mark: &'static str,
     pub bookmarks: &'static str,
     pub bookmark: &'static str,
     pub unbookmark: fn(&str) -> String,
@@ -64,14 +64,14 @@ pub struct Znodes {
     pub changed: &'static str,
     pub never: &'static str,
     pub size: &'static str,
-    pub count: &'static str,
+    pub child_count: &'static str,
     pub was_changed: fn(&Stat) -> bool,
     pub acl: &'static str,
     pub acl_caption: fn(i32) -> String,
     pub acl_denied: &'static str,
     /// The warning and its explanation for ensembles that skip ACL checks.
     pub acl_skipped: [&'static str; 2],
-    pub who: &'static str,
+    pub identity: &'static str,
     /// The five permissions, as letter and name.
     pub permissions: [(&'static str, &'static str); 5],
     pub yes: &'static str,

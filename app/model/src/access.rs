@@ -3,24 +3,24 @@
 //! Roles grant verbs, and a binding applies a role to a scope of the fleet. Access is denied by default, and only bindings grant it.
 
 mod account;
-mod company;
 mod credential;
-mod fresh;
+mod explain;
+mod oidc;
+mod one_time_secret;
 mod rights;
 mod role;
 mod scope;
 mod token;
 pub mod viewer;
-mod why;
 
 pub use account::{
-    AccountForm, AccountId, AccountKind, AccountRow, BindingId, BindingRow, PeoplePage, PeopleQuery, SessionRow, SessionsPage,
+    AccountForm, AccountId, AccountKind, AccountRow, BindingId, BindingRow, SessionRow, SessionsPage, UsersPage, UsersQuery,
 };
-pub use company::{CompanyPage, CompanyPerson, CompanyQuery, EVERYBODY, GroupRule, GroupRuleForm, GroupRuleId, Provider};
-pub use credential::{Credential, CredentialForm, CredentialId, CredentialRow, CredentialsPage, PemFault, Scheme, TlsFault};
-pub use fresh::Fresh;
-pub use rights::{Binding, Rights, least_of};
-pub use role::{Role, Verb, rule_book};
-pub use scope::{Scope, ScopeFault};
+pub use credential::{Credential, CredentialForm, CredentialId, CredentialRow, CredentialsPage, PemError, Scheme, TlsError};
+pub use explain::{AccessExplanation, AccessQuery, RoleMatch};
+pub use oidc::{ANY_GROUP, GroupRule, GroupRuleForm, GroupRuleId, OidcPage, OidcQuery, OidcUser, Provider};
+pub use one_time_secret::OneTimeSecret;
+pub use rights::{Binding, Rights, minimal_role};
+pub use role::{Role, Verb, role_table};
+pub use scope::{Scope, ScopeError};
 pub use token::{TokenForm, TokenId, TokenRow, TokensPage};
-pub use why::{Bearing, Why, WhyQuery};

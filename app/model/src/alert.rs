@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 pub use rule::{Rule, Severity};
 use serde::{Deserialize, Serialize};
-pub use threshold::{InForce, Threshold, ThresholdForm};
+pub use threshold::{RuleSettings, Threshold, ThresholdForm};
 
 use crate::{Timestamp, access::Scope, ensemble::finding::Finding};
 
@@ -17,7 +17,8 @@ use crate::{Timestamp, access::Scope, ensemble::finding::Finding};
 pub struct Alert {
     pub id: String,
     /// Usually an ensemble. A cluster if that is the cause, or everything if Menagerie itself is.
-    pub on: Scope,
+    #[serde(rename = "on")]
+    pub scope: Scope,
     pub rule: Rule,
     /// When the condition began to hold.
     pub since: Timestamp,
@@ -26,13 +27,14 @@ pub struct Alert {
     pub evidence: Evidence,
     pub acknowledged_by: Option<String>,
     /// The receivers that still need the resolution, each with whether it confirmed the firing notification.
-    pub told: BTreeMap<String, bool>,
+    #[serde(rename = "told")]
+    pub notified: BTreeMap<String, bool>,
 }
 
 impl Alert {
     /// Returns whether the alert is resolved and has no notifications left to send.
     pub fn is_settled(&self) -> bool {
-        self.resolved_at.is_some() && self.told.is_empty()
+        self.resolved_at.is_some() && self.notified.is_empty()
     }
 }
 
@@ -52,7 +54,8 @@ pub enum Evidence {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mute {
     pub id: String,
-    pub on: Scope,
+    #[serde(rename = "on")]
+    pub scope: Scope,
     /// `None` mutes all rules.
     pub rule: Option<Rule>,
     pub reason: String,
@@ -64,7 +67,7 @@ pub struct Mute {
 impl Mute {
     /// Returns whether this mute suppresses `alert` at `now`.
     pub fn covers(&self, alert: &Alert, now: Timestamp) -> bool {
-        now < self.until && self.on.contains(&alert.on) && self.rule.is_none_or(|rule| rule == alert.rule)
+        now < self.until && self.scope.contains(&alert.scope) && self.rule.is_none_or(|rule| rule == alert.rule)
     }
 }
 
@@ -93,7 +96,8 @@ pub enum AlertEvent {
     /// Delivery to a receiver failed.
     NotSent {
         receiver: String,
-        fault: DeliveryFault,
+        #[serde(rename = "fault")]
+        error: DeliveryError,
     },
     Acknowledged {
         by: String,
@@ -112,7 +116,7 @@ pub enum AlertEvent {
 /// The reason that a delivery failed. Contains no text from the receiver, which might echo a secret.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum DeliveryFault {
+pub enum DeliveryError {
     /// The connection or the TLS handshake failed.
     Unreachable,
     Timeout,
@@ -123,7 +127,8 @@ pub enum DeliveryFault {
     /// The receiver's TLS certificate was rejected.
     Certificate,
     /// The response was truncated or in another protocol.
-    Nonsense,
+    #[serde(rename = "nonsense")]
+    InvalidResponse,
     /// The receiver's address or secret can't be read.
     Misconfigured,
 }
@@ -138,7 +143,8 @@ pub struct Delivery {
     pub at: Timestamp,
     pub tries: u32,
     /// The error of the last attempt.
-    pub fault: Option<DeliveryFault>,
+    #[serde(rename = "fault")]
+    pub error: Option<DeliveryError>,
     /// The first alert in the notification and whether it is resolved. `None` for a test notification.
     pub first: Option<(Scope, Rule, bool)>,
     /// Number of alerts in the notification.

@@ -1,9 +1,9 @@
 //! The audit log: actor, action, target, time, origin and result. It is append-only, and each row is chained to the previous one by a hash.
 
-mod about;
+mod target;
 
-pub use about::About;
 use serde::{Deserialize, Serialize};
+pub use target::AuditTarget;
 
 use crate::{EnsembleName, OperationId, Timestamp};
 
@@ -30,7 +30,8 @@ pub enum AuditAction {
     /// Abort an operation.
     Abort,
     /// A request that the caller's roles don't permit. `before` names the verb.
-    Ask,
+    #[serde(rename = "ask")]
+    AccessDenied,
     AddAccount,
     SetPassword,
     DisableAccount,
@@ -129,7 +130,7 @@ impl AuditAction {
         AuditAction::Pause,
         AuditAction::Continue,
         AuditAction::Abort,
-        AuditAction::Ask,
+        AuditAction::AccessDenied,
         AuditAction::AddAccount,
         AuditAction::SetPassword,
         AuditAction::DisableAccount,
@@ -198,7 +199,7 @@ impl AuditAction {
             AuditAction::Pause => "pause",
             AuditAction::Continue => "continue",
             AuditAction::Abort => "abort",
-            AuditAction::Ask => "ask",
+            AuditAction::AccessDenied => "ask",
             AuditAction::AddAccount => "add_account",
             AuditAction::SetPassword => "set_password",
             AuditAction::DisableAccount => "disable_account",
@@ -350,14 +351,15 @@ pub struct AuditQuery {
 }
 
 /// The value of the `check` parameter that requests verification of the hash chain.
-pub const CHAIN: &str = "chain";
+pub const VERIFY_CHAIN: &str = "chain";
 
 /// The result of verifying the entire hash chain.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Chain {
+pub enum ChainStatus {
     /// All records are present, in order and unmodified.
-    Whole { records: i64, last_hash: String },
+    #[serde(rename = "whole")]
+    Intact { records: i64, last_hash: String },
     /// A record is missing or modified.
     Broken {
         /// The number of the first such record.
@@ -377,9 +379,10 @@ pub struct AuditPage {
     /// Number of matching events.
     pub matched: u32,
     /// The query parameter that is invalid, if any.
-    pub fault: Option<String>,
+    #[serde(rename = "fault")]
+    pub invalid_field: Option<String>,
     /// The result of verification, if requested.
-    pub chain: Option<Chain>,
+    pub chain: Option<ChainStatus>,
     /// Whether the viewer can verify the chain, which requires access to the entire log.
     pub can_check: bool,
     /// Server time when the page was built.

@@ -31,7 +31,7 @@ pub struct Backup {
 
 impl Backup {
     /// Creates the record of a backup that has just started.
-    pub const fn begun(at: Timestamp) -> Self {
+    pub const fn started(at: Timestamp) -> Self {
         Self {
             at,
             state: BackupState::Running,
@@ -60,7 +60,7 @@ impl Backup {
     }
 
     /// Returns the backup's file name. It contains no colons, which some systems reject.
-    pub fn file(at: Timestamp) -> String {
+    pub fn file_name(at: Timestamp) -> String {
         at.rfc3339().replace([':', '-'], "") + ".jsonl.gz"
     }
 }
@@ -73,13 +73,14 @@ pub enum BackupState {
     /// The file is stored, or the znodes are restored.
     Done,
     Failed {
-        why: String,
+        #[serde(rename = "why")]
+        reason: String,
     },
 }
 
 impl BackupState {
-    pub fn why(&self) -> Option<&str> {
-        if let BackupState::Failed { why } = self { Some(why) } else { None }
+    pub fn failure_reason(&self) -> Option<&str> {
+        if let BackupState::Failed { reason } = self { Some(reason) } else { None }
     }
 
     /// Returns the key used in API responses.
@@ -94,7 +95,7 @@ impl BackupState {
 
 /// The backup summary on an ensemble's page.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Backups {
+pub struct BackupSummary {
     /// The newest successful backup.
     pub last: Option<Backup>,
     /// A failed backup that is newer than `last`.
@@ -169,7 +170,7 @@ pub struct RestoreForm {
 /// The reason that a backup, restore or snapshot isn't possible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum BackupObstacle {
+pub enum BackupBlocker {
     /// No folder or bucket is configured for this ensemble.
     Off,
     /// Another one is in progress.
@@ -205,7 +206,7 @@ mod tests {
     #[test]
     fn last_backup_with_data_is_found_behind_empty_ones() {
         let found = |counts: &[u64]| {
-            let done = |znodes: &u64| Backup { state: BackupState::Done, znodes: *znodes, ..Backup::begun(Timestamp::from_ms(0)) };
+            let done = |znodes: &u64| Backup { state: BackupState::Done, znodes: *znodes, ..Backup::started(Timestamp::from_ms(0)) };
             Backup::last_before_emptied(&counts.iter().map(done).collect::<Vec<_>>()).map(|backup| backup.znodes)
         };
         assert_eq!([found(&[0, 0, 40]), found(&[1, 1, 2]), found(&[3, 3, 9])], [Some(40), Some(2), Some(9)]);

@@ -1,6 +1,7 @@
 //! An ensemble as it was last observed: its members, quorum, health and findings.
 
 pub mod client;
+pub mod diagnostics;
 pub mod driver;
 pub mod finding;
 pub mod gauge;
@@ -8,8 +9,9 @@ pub mod health;
 pub mod heap;
 pub mod log;
 pub mod log_page;
+pub mod maintenance;
 pub mod member;
-pub mod owner_trouble;
+pub mod operator_problem;
 pub mod page;
 pub mod past;
 pub mod polling;
@@ -21,8 +23,6 @@ pub mod status;
 pub mod status_link;
 pub mod stopped;
 pub mod storage;
-pub mod survey;
 pub mod timeline;
-pub mod underway;
 pub mod votes;
 pub mod zxid;

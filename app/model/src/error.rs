@@ -4,12 +4,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     EnsembleName, OperationId, Permission,
-    access::{TlsFault, Verb},
-    action::create::{Field, FieldFault},
-    backup::BackupObstacle,
-    package::{PackageFault, PackageObstacle, operator::OperatorObstacle},
+    access::{TlsError, Verb},
+    action::create::{Field, FieldError},
+    backup::BackupBlocker,
+    package::{PackageBlocker, PackageError, operator::OperatorBlocker},
     plan::GuardFact,
-    znode::{PathFault, ZnodePath, change::ZnodeObstacle},
+    znode::{PathError, ZnodePath, change::ZnodeBlocker},
 };
 
 /// A user-facing error. The messages are in the catalogue.
@@ -27,22 +27,28 @@ pub enum AppError {
         tries_left: u8,
     },
     /// Too many sign-in attempts.
-    SignInSlowed {
+    #[serde(rename = "sign_in_slowed")]
+    SignInThrottled {
         wait_s: u32,
     },
     /// The request used plain HTTP, so the browser would drop the HTTPS-only session cookie.
     SignInInsecure,
     /// The identity provider is unreachable or sent an invalid response.
-    CompanyFails,
+    #[serde(rename = "company_fails")]
+    OidcUnavailable,
     /// The identity provider refused the sign-in with this message.
-    CompanyRefused {
-        said: String,
+    #[serde(rename = "company_refused")]
+    OidcRefused {
+        #[serde(rename = "said")]
+        message: String,
     },
     /// The sign-in started too long ago or in another browser.
-    SignInForgotten,
+    #[serde(rename = "sign_in_forgotten")]
+    SignInExpired,
     AccountDisabled,
     /// The first administrator must be created before anyone can sign in.
-    NobodyYet,
+    #[serde(rename = "nobody_yet")]
+    SetupRequired,
     /// The token is unknown, expired or revoked.
     TokenRefused,
     /// This replica has just started and hasn't loaded the accounts yet.
@@ -90,13 +96,15 @@ pub enum AppError {
         object: String,
     },
     /// Menagerie lacks a Kubernetes read permission.
-    PanelForbidden {
+    #[serde(rename = "panel_forbidden")]
+    ServerForbidden {
         permission: Permission,
     },
     /// The path is malformed.
     BadPath {
         path: String,
-        fault: PathFault,
+        #[serde(rename = "fault")]
+        error: PathError,
     },
     /// The znode's ACL denies access.
     ZnodeDenied {
@@ -105,16 +113,19 @@ pub enum AppError {
     /// A precondition of the znode change failed.
     ZnodeBlocked {
         path: ZnodePath,
-        obstacle: ZnodeObstacle,
+        #[serde(rename = "obstacle")]
+        blocker: ZnodeBlocker,
     },
     /// A backup, restore or snapshot isn't currently possible.
     BackupBlocked {
-        obstacle: BackupObstacle,
+        #[serde(rename = "obstacle")]
+        blocker: BackupBlocker,
     },
     /// A form field is invalid.
     Invalid {
         field: Field,
-        fault: FieldFault,
+        #[serde(rename = "fault")]
+        error: FieldError,
     },
     /// The confirmed plan no longer matches the current state.
     PlanOutdated,
@@ -129,37 +140,46 @@ pub enum AppError {
     },
     /// The package failed validation and can't be published.
     #[cfg_attr(target_arch = "wasm32", serde(skip_deserializing))]
-    PackageFaults {
-        faults: Vec<PackageFault>,
+    #[serde(rename = "package_faults")]
+    InvalidPackage {
+        #[serde(rename = "faults")]
+        errors: Vec<PackageError>,
     },
     /// A precondition of the package change failed.
     #[cfg_attr(target_arch = "wasm32", serde(skip_deserializing))]
     PackageBlocked {
-        obstacle: PackageObstacle,
+        #[serde(rename = "obstacle")]
+        blocker: PackageBlocker,
     },
     /// A precondition of the `MiddlewareOperator` change failed.
     #[cfg_attr(target_arch = "wasm32", serde(skip_deserializing))]
     OperatorBlocked {
-        obstacle: OperatorObstacle,
+        #[serde(rename = "obstacle")]
+        blocker: OperatorBlocker,
     },
     /// OpenSaola failed the request with this message.
     PlatformRefused {
-        said: String,
+        #[serde(rename = "said")]
+        message: String,
     },
     /// Kubernetes refused the request with this message.
     KubernetesRefused {
-        said: String,
+        #[serde(rename = "said")]
+        message: String,
     },
     /// The operation's current state doesn't allow the request.
-    NotNow,
+    #[serde(rename = "not_now")]
+    InvalidState,
     /// Postgres is unreachable. Reads continue, but nothing can be recorded.
     CannotRecord,
     /// The cluster's API server doesn't respond.
-    ClusterSilent {
+    #[serde(rename = "cluster_silent")]
+    ClusterUnreachable {
         cluster: String,
     },
     /// No member of the ensemble responds.
-    EnsembleSilent {
+    #[serde(rename = "ensemble_silent")]
+    EnsembleUnreachable {
         name: EnsembleName,
     },
     /// The ensemble refuses a session with the given credentials.
@@ -169,14 +189,16 @@ pub enum AppError {
     /// No TLS connection to the ensemble can be established.
     EnsembleTls {
         name: EnsembleName,
-        fault: TlsFault,
+        #[serde(rename = "fault")]
+        error: TlsError,
     },
     /// Menagerie itself doesn't respond. Only raised in the browser.
     Unreachable,
     /// A parameter or field of a REST request is invalid.
     BadParameter {
         name: String,
-        why: String,
+        #[serde(rename = "why")]
+        reason: String,
     },
     /// The cursor wasn't issued by Menagerie.
     BadCursor,
@@ -185,12 +207,14 @@ pub enum AppError {
     /// The resource has changed, so `If-Match` no longer matches.
     Changed,
     /// The caller exceeded the request rate limit.
-    TooFast {
+    #[serde(rename = "too_fast")]
+    RateLimited {
         wait_s: u32,
     },
     /// The account has reached its limit of event streams.
     TooManyStreams {
-        most: u32,
+        #[serde(rename = "most")]
+        max: u32,
     },
     /// The HTTP method isn't allowed for this URL.
     NoMethod,
@@ -268,13 +292,13 @@ impl AppError {
     /// Returns the HTTP status. This is the only mapping from errors to statuses.
     pub const fn status(&self) -> u16 {
         match self {
-            AppError::SignedOut | AppError::SignInRefused { .. } | AppError::CompanyRefused { .. } | AppError::TokenRefused => 401,
+            AppError::SignedOut | AppError::SignInRefused { .. } | AppError::OidcRefused { .. } | AppError::TokenRefused => 401,
             AppError::Forbidden { .. }
             | AppError::AccountDisabled
             | AppError::ZnodeDenied { .. }
             | AppError::EnsembleRefuses { .. }
             | AppError::EnsembleTls { .. }
-            | AppError::PanelForbidden { .. }
+            | AppError::ServerForbidden { .. }
             | AppError::KubernetesRefused { .. } => 403,
             AppError::NoEnsemble { .. }
             | AppError::NoOperation { .. }
@@ -294,30 +318,30 @@ impl AppError {
             | AppError::ZnodeBlocked { .. }
             | AppError::BackupBlocked { .. }
             | AppError::PlatformRefused { .. }
-            | AppError::NotNow
-            | AppError::NobodyYet
+            | AppError::InvalidState
+            | AppError::SetupRequired
             | AppError::LastAdmin => 409,
             AppError::Invalid { .. }
             | AppError::BadPath { .. }
-            | AppError::PackageFaults { .. }
+            | AppError::InvalidPackage { .. }
             | AppError::WrongPassword
             | AppError::KeyReused => 422,
-            AppError::SignInSlowed { .. } | AppError::TooFast { .. } | AppError::TooManyStreams { .. } => 429,
+            AppError::SignInThrottled { .. } | AppError::RateLimited { .. } | AppError::TooManyStreams { .. } => 429,
             AppError::BadRequest
             | AppError::BadParameter { .. }
             | AppError::BadCursor
             | AppError::SignInInsecure
-            | AppError::SignInForgotten => 400,
+            | AppError::SignInExpired => 400,
             AppError::NoMethod => 405,
             AppError::Changed => 412,
             AppError::TooLarge => 413,
             AppError::NoJson | AppError::NoArchive => 415,
             AppError::Internal { .. } => 500,
             AppError::Starting
-            | AppError::CompanyFails
+            | AppError::OidcUnavailable
             | AppError::CannotRecord
-            | AppError::ClusterSilent { .. }
-            | AppError::EnsembleSilent { .. }
+            | AppError::ClusterUnreachable { .. }
+            | AppError::EnsembleUnreachable { .. }
             | AppError::Unreachable => 503,
         }
     }
@@ -327,13 +351,13 @@ impl AppError {
         match self {
             AppError::SignedOut => "signed_out",
             AppError::SignInRefused { .. } => "sign_in_refused",
-            AppError::SignInSlowed { .. } => "sign_in_slowed",
+            AppError::SignInThrottled { .. } => "sign_in_slowed",
             AppError::SignInInsecure => "sign_in_insecure",
-            AppError::CompanyFails => "company_fails",
-            AppError::CompanyRefused { .. } => "company_refused",
-            AppError::SignInForgotten => "sign_in_forgotten",
+            AppError::OidcUnavailable => "company_fails",
+            AppError::OidcRefused { .. } => "company_refused",
+            AppError::SignInExpired => "sign_in_forgotten",
             AppError::AccountDisabled => "account_disabled",
-            AppError::NobodyYet => "nobody_yet",
+            AppError::SetupRequired => "nobody_yet",
             AppError::TokenRefused => "token_refused",
             AppError::Starting => "starting",
             AppError::NoAccount => "no_account",
@@ -349,7 +373,7 @@ impl AppError {
             AppError::NoPage => "no_page",
             AppError::NoZnode { .. } => "no_znode",
             AppError::NoObject { .. } => "no_object",
-            AppError::PanelForbidden { .. } => "panel_forbidden",
+            AppError::ServerForbidden { .. } => "panel_forbidden",
             AppError::BadPath { .. } => "bad_path",
             AppError::ZnodeDenied { .. } => "znode_denied",
             AppError::ZnodeBlocked { .. } => "znode_blocked",
@@ -358,15 +382,15 @@ impl AppError {
             AppError::PlanOutdated => "plan_outdated",
             AppError::Busy { .. } => "busy",
             AppError::Blocked { .. } => "blocked",
-            AppError::PackageFaults { .. } => "package_faults",
+            AppError::InvalidPackage { .. } => "package_faults",
             AppError::PackageBlocked { .. } => "package_blocked",
             AppError::OperatorBlocked { .. } => "operator_blocked",
             AppError::PlatformRefused { .. } => "platform_refused",
             AppError::KubernetesRefused { .. } => "kubernetes_refused",
-            AppError::NotNow => "not_now",
+            AppError::InvalidState => "not_now",
             AppError::CannotRecord => "cannot_record",
-            AppError::ClusterSilent { .. } => "cluster_silent",
-            AppError::EnsembleSilent { .. } => "ensemble_silent",
+            AppError::ClusterUnreachable { .. } => "cluster_silent",
+            AppError::EnsembleUnreachable { .. } => "ensemble_silent",
             AppError::EnsembleRefuses { .. } => "ensemble_refuses",
             AppError::EnsembleTls { .. } => "ensemble_tls",
             AppError::Unreachable => "unreachable",
@@ -375,7 +399,7 @@ impl AppError {
             AppError::BadCursor => "bad_cursor",
             AppError::KeyReused => "idempotency_key_reused",
             AppError::Changed => "changed",
-            AppError::TooFast { .. } => "too_fast",
+            AppError::RateLimited { .. } => "too_fast",
             AppError::TooManyStreams { .. } => "too_many_streams",
             AppError::NoMethod => "no_method",
             AppError::NoJson => "no_json",

@@ -1,7 +1,7 @@
 //! The fleet page: one row per ensemble, with counts by health. The server filters, sorts and paginates according to the URL.
 
 pub mod findings;
-pub mod object_deed;
+pub mod object_action;
 pub mod objects;
 pub mod search;
 pub mod what_if;
@@ -9,7 +9,7 @@ pub mod what_if;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    EnsembleName, Health, Permission, Strip, Timestamp, Underway, ensemble::driver::DriverKind, kubernetes::no_access::NoAccess,
+    EnsembleName, Health, Maintenance, Permission, QuorumBar, Timestamp, ensemble::driver::DriverKind, kubernetes::no_access::NoAccess,
     operation::OperationRow,
 };
 
@@ -93,7 +93,7 @@ impl Sort {
     }
 
     /// Returns whether the column sorts in descending order by default. For health, worst first is ascending.
-    pub const fn descends(self) -> bool {
+    pub const fn is_descending(self) -> bool {
         matches!(self, Sort::Lag | Sort::Znodes | Sort::Clients | Sort::Since | Sort::Version)
     }
 }
@@ -107,8 +107,10 @@ pub struct FleetRow {
     /// When `health` last changed.
     pub since: Timestamp,
     /// The intended change that explains the reduced health, if any.
-    pub underway: Option<Underway>,
-    pub strip: Strip,
+    #[serde(rename = "underway")]
+    pub maintenance: Option<Maintenance>,
+    #[serde(rename = "strip")]
+    pub quorum_bar: QuorumBar,
     /// How many more voters can fail. `None` without a quorum or if unknown.
     pub survives: Option<u16>,
     /// Largest lag among the voters.
@@ -120,7 +122,8 @@ pub struct FleetRow {
     pub clients: Option<u32>,
     /// The reason that the ensemble needs attention or is stopped, in each language. Rendered on the server, so that the browser needn't
     /// load the messages of all findings.
-    pub why: [String; 2],
+    #[serde(rename = "why")]
+    pub summary: [String; 2],
     /// The running operation.
     pub operation: Option<OperationRow>,
 }
@@ -128,7 +131,7 @@ pub struct FleetRow {
 impl FleetRow {
     /// Returns whether the ensemble is unhealthy for a reason other than maintenance.
     pub const fn needs_attention(&self) -> bool {
-        self.health.needs_attention() && self.underway.is_none()
+        self.health.needs_attention() && self.maintenance.is_none()
     }
 
     /// Marks the row as unknown, because no update has arrived since `since`.
@@ -136,12 +139,12 @@ impl FleetRow {
         Self {
             health: Health::Unknown,
             since,
-            underway: None,
-            strip: self.strip.unknown(),
+            maintenance: None,
+            quorum_bar: self.quorum_bar.into_unknown(),
             survives: None,
             lag: None,
             clients: None,
-            why: Default::default(),
+            summary: Default::default(),
             ..self
         }
     }
@@ -154,7 +157,8 @@ pub struct ClusterState {
     /// Number of ensembles found.
     pub ensembles: u32,
     /// When the API server became unreachable. `None` while it responds.
-    pub silent_since: Option<Timestamp>,
+    #[serde(rename = "silent_since")]
+    pub unreachable_since: Option<Timestamp>,
     /// The reason that Menagerie can't access the cluster, if known.
     pub no_access: Option<NoAccess>,
     /// Whether the initial listing is complete.
@@ -175,17 +179,17 @@ pub struct Tally {
 
 impl Tally {
     /// Counts every ensemble as unknown.
-    pub fn unknown(self) -> Self {
+    pub fn into_unknown(self) -> Self {
         let by_health = Health::ALL.map(|health| if health == Health::Unknown { self.all } else { 0 });
         Self { by_health, ..self }
     }
 
     /// Returns the number of ensembles whose reduced health is due to maintenance.
-    pub fn underway(&self) -> u32 {
+    pub fn in_maintenance(&self) -> u32 {
         self.all.saturating_sub(self.by_health.iter().sum())
     }
 
-    pub fn of(&self, health: Health) -> u32 {
+    pub fn count(&self, health: Health) -> u32 {
         Health::ALL.iter().position(|h| *h == health).map_or(0, |i| self.by_health[i])
     }
 }

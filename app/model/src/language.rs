@@ -33,7 +33,7 @@ impl Language {
     }
 
     /// Returns the name of the lazily loaded wasm chunk that contains this language's messages.
-    pub const fn part(self) -> &'static str {
+    pub const fn chunk_name(self) -> &'static str {
         match self {
             Language::English => "english",
             Language::Chinese => "chinese",
@@ -41,8 +41,8 @@ impl Language {
     }
 
     /// Returns this language's element of an array in the order of [`Self::ALL`].
-    pub const fn own<T>(self, each: &[T; Self::ALL.len()]) -> &T {
-        &each[self as usize]
+    pub const fn select<T>(self, per_language: &[T; Self::ALL.len()]) -> &T {
+        &per_language[self as usize]
     }
 
     pub fn from_tag(tag: &str) -> Option<Self> {
@@ -50,8 +50,8 @@ impl Language {
     }
 
     /// Returns the best supported language in an `Accept-Language` header, or English if there is none.
-    pub fn wished(accept: &str) -> Self {
-        let wish = |part: &str| {
+    pub fn from_accept_language(accept: &str) -> Self {
+        let parse_preference = |part: &str| {
             let (tag, rest) = part.split_once(';').unwrap_or((part, ""));
             let weight = rest.trim().strip_prefix("q=").map_or(Some(1.0), |q| q.parse::<f32>().ok()).filter(|q| *q > 0.0)?;
             let primary = tag.trim().split('-').next().unwrap_or_default().to_ascii_lowercase();
@@ -59,7 +59,7 @@ impl Language {
             Some((weight, language))
         };
         // The first of equal weights wins.
-        let best = accept.split(',').filter_map(wish).reduce(|best, next| if next.0 > best.0 { next } else { best });
+        let best = accept.split(',').filter_map(parse_preference).reduce(|best, next| if next.0 > best.0 { next } else { best });
         best.map(|(_, language)| language).unwrap_or_default()
     }
 }
@@ -71,10 +71,10 @@ mod tests {
     #[test]
     fn highest_weighted_supported_language_wins() {
         for chinese in ["zh", "zh-CN,zh;q=0.9,en;q=0.8", "zh-Hant-TW", "fr, zh;q=0.5", "en;q=0.3,zh;q=0.7", "ZH-cn"] {
-            assert_eq!(Language::wished(chinese), Language::Chinese, "{chinese}");
+            assert_eq!(Language::from_accept_language(chinese), Language::Chinese, "{chinese}");
         }
         for english in ["", "*", "en", "en-GB,zh;q=0.9", "fr,de", "zh;q=0", "zh;q=x", "en,zh", ";;;,,,"] {
-            assert_eq!(Language::wished(english), Language::English, "{english}");
+            assert_eq!(Language::from_accept_language(english), Language::English, "{english}");
         }
     }
 

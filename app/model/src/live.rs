@@ -16,13 +16,14 @@ use crate::{
 pub struct LiveEvent<P> {
     /// The server's clock.
     pub now: Timestamp,
-    pub news: News<P>,
+    #[serde(rename = "news")]
+    pub update: LiveUpdate<P>,
 }
 
 /// The payload of a message.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum News<P> {
+pub enum LiveUpdate<P> {
     /// The page's data, sent on every connection and on every change.
     Page(Box<P>),
     /// The data shown around every page. All streams send it when it changes.
@@ -30,24 +31,27 @@ pub enum News<P> {
     /// The stream's subject no longer exists.
     Gone,
     /// Nothing changed, but the stream is alive.
-    Beat,
+    #[serde(rename = "beat")]
+    Heartbeat,
 }
 
 /// An update for a znode page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct ZnodeNews {
+pub struct ZnodeUpdate {
     pub status: EnsembleStatus,
     /// The znode on the page.
     pub path: ZnodePath,
-    pub now: ZnodeNow,
+    #[serde(rename = "now")]
+    pub state: ZnodeState,
     /// The rows of the tree that have changed since the stream started.
-    pub moved: Vec<(ZnodePath, Moved)>,
+    #[serde(rename = "moved")]
+    pub changed: Vec<(ZnodePath, ZnodeRowChange)>,
 }
 
 /// A change to a znode that is shown in the tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Moved {
+pub enum ZnodeRowChange {
     /// The data was written.
     Changed,
     /// The znode was deleted.
@@ -57,20 +61,22 @@ pub enum Moved {
 /// The last observed state of a znode.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum ZnodeNow {
+pub enum ZnodeState {
     /// No member has reported yet.
     #[default]
     Unknown,
-    There(Stat),
+    #[serde(rename = "there")]
+    Exists(Stat),
     Gone,
 }
 
 /// An update for the fleet page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum FleetNews {
+pub enum FleetUpdate {
     /// The entire requested page.
-    Whole(Box<FleetPage>),
+    #[serde(rename = "whole")]
+    Full(Box<FleetPage>),
     /// Rows of that page that changed, and the counts.
     Rows { rows: Vec<FleetRow>, tally: Tally, clusters: Vec<ClusterState>, now: Timestamp },
 }

@@ -34,14 +34,14 @@ impl EnsembleName {
         Self { cluster: cluster.into(), namespace: namespace.into(), name: name.into() }
     }
 
-    fn key(&self) -> (&str, &str, &str) {
+    fn sort_key(&self) -> (&str, &str, &str) {
         (&self.namespace, &self.name, &self.cluster)
     }
 }
 
 impl Ord for EnsembleName {
     fn cmp(&self, other: &Self) -> std::cmp::Ordering {
-        self.key().cmp(&other.key())
+        self.sort_key().cmp(&other.sort_key())
     }
 }
 
@@ -60,7 +60,7 @@ impl fmt::Display for EnsembleName {
 
 /// The reason that a name isn't a valid RFC 1123 label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum LabelFault {
+pub enum LabelError {
     Empty,
     TooLong {
         limit: u8,
@@ -74,18 +74,18 @@ pub enum LabelFault {
 }
 
 /// Checks an RFC 1123 label of at most `limit` characters (Kubernetes: 63; a StatefulSet's name must leave room for `-NN` in its pods' names).
-pub fn check_label(text: &str, limit: u8) -> Result<(), LabelFault> {
+pub fn check_label(text: &str, limit: u8) -> Result<(), LabelError> {
     if text.is_empty() {
-        return Err(LabelFault::Empty);
+        return Err(LabelError::Empty);
     }
     if let Some(c) = text.chars().find(|c| !matches!(c, 'a'..='z' | '0'..='9' | '-')) {
-        return Err(LabelFault::Character(c));
+        return Err(LabelError::Character(c));
     }
     if text.len() > usize::from(limit) {
-        return Err(LabelFault::TooLong { limit });
+        return Err(LabelError::TooLong { limit });
     }
     if text.starts_with('-') || text.ends_with('-') {
-        return Err(LabelFault::Edge);
+        return Err(LabelError::Edge);
     }
     Ok(())
 }
@@ -96,11 +96,11 @@ mod tests {
 
     #[test]
     fn invalid_label_is_rejected_with_reason() {
-        assert_eq!(check_label("", 52), Err(LabelFault::Empty));
-        assert_eq!(check_label("zk_orders", 52), Err(LabelFault::Character('_')));
-        assert_eq!(check_label("Zk", 52), Err(LabelFault::Character('Z')));
-        assert_eq!(check_label("-zk", 52), Err(LabelFault::Edge));
-        assert_eq!(check_label(&"z".repeat(53), 52), Err(LabelFault::TooLong { limit: 52 }));
+        assert_eq!(check_label("", 52), Err(LabelError::Empty));
+        assert_eq!(check_label("zk_orders", 52), Err(LabelError::Character('_')));
+        assert_eq!(check_label("Zk", 52), Err(LabelError::Character('Z')));
+        assert_eq!(check_label("-zk", 52), Err(LabelError::Edge));
+        assert_eq!(check_label(&"z".repeat(53), 52), Err(LabelError::TooLong { limit: 52 }));
         assert_eq!(check_label("zk-orders", 52), Ok(()));
     }
 }

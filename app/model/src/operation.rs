@@ -1,16 +1,16 @@
 //! One requested change with its plan, steps and outcome.
 
 mod check;
+mod failure;
 mod order;
 pub mod page;
 mod state;
-mod trouble;
 
 pub use check::{Check, Condition};
-pub use order::leader_last;
+pub use failure::FailureReason;
+pub use order::move_leader_last;
 use serde::{Deserialize, Serialize};
-pub use state::{OperationState, OperationWish};
-pub use trouble::Trouble;
+pub use state::{ControlRequest, OperationState};
 
 use crate::{
     EnsembleName, OperationId, Timestamp, Zxid,
@@ -31,8 +31,10 @@ pub struct OperationRow {
     pub done: u16,
     /// Total number of steps.
     pub steps: u16,
-    pub asked_by: String,
-    pub asked_at: Timestamp,
+    #[serde(rename = "asked_by")]
+    pub requested_by: String,
+    #[serde(rename = "asked_at")]
+    pub requested_at: Timestamp,
     pub ended_at: Option<Timestamp>,
 }
 
@@ -49,9 +51,11 @@ pub struct Operation {
     pub plan: Plan,
     pub steps: Vec<StepRecord>,
     /// A control request that hasn't been applied yet.
-    pub wish: Option<OperationWish>,
+    #[serde(rename = "wish")]
+    pub control_request: Option<ControlRequest>,
     /// The reason that the operation failed or paused itself.
-    pub trouble: Option<Trouble>,
+    #[serde(rename = "trouble")]
+    pub failure: Option<FailureReason>,
     /// When an engine started the operation.
     pub started_at: Option<Timestamp>,
     /// The longest gap between two probe responses that reported a leader while the operation ran, in milliseconds.
@@ -71,15 +75,17 @@ pub struct StepRecord {
     pub checks: Vec<Check>,
     /// The data level just before the step removed its first pod. A lower level afterwards means data loss.
     #[serde(default)]
-    pub held: Option<Held>,
+    #[serde(rename = "held")]
+    pub watermark: Option<DataWatermark>,
     /// The UID of the object that the step created, which identifies the ensemble.
     #[serde(default)]
-    pub made: Option<String>,
+    #[serde(rename = "made")]
+    pub created_uid: Option<String>,
 }
 
 /// The level of an ensemble's data at a point in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Held {
+pub struct DataWatermark {
     /// The last write.
     pub zxid: Zxid,
     pub znodes: u64,

@@ -1,21 +1,21 @@
 //! OpenSaola's ZooKeeper packages in each cluster, their users and the available actions.
 
+mod action;
 mod check;
-mod deed;
-mod fault;
+mod error;
 pub mod operator;
 mod platform;
 mod update;
 
-pub use check::{PackageCheck, PublishPage, Replaced, Reviewed};
-pub use deed::{PackageDeed, PackageObstacle, PackagePlan, PackageQuery, PackageWrite};
-pub use fault::{PackageFault, PackageWrong, TemplateFault};
+pub use action::{PackageAction, PackageBlocker, PackagePlan, PackageQuery, PackageWrite};
+pub use check::{CheckedUpload, PackageCheck, PreviousPackage, PublishPage};
+pub use error::{PackageError, PackageErrorKind, TemplateError};
 pub use operator::OperatorRow;
 pub use platform::ActionRow;
 use serde::{Deserialize, Serialize};
 pub use update::PackageUpdate;
 
-use crate::{EnsembleName, action::create::platform::PlatformLack};
+use crate::{EnsembleName, action::create::platform::MissingPrerequisite};
 
 /// The packages of every cluster in which the viewer can see anything.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,11 +32,13 @@ pub struct ClusterPackages {
     pub namespace: String,
     /// Whether Menagerie lacks permission to read the Secrets. A package's state is then inferred from its baseline, and install errors are
     /// unknown.
-    pub is_unread: bool,
+    #[serde(rename = "is_unread")]
+    pub secrets_unreadable: bool,
     /// Whether the viewer can change the packages.
     pub can_manage: bool,
     /// The first missing prerequisite for creating ensembles, if any.
-    pub lacks: Option<PlatformLack>,
+    #[serde(rename = "lacks")]
+    pub missing: Option<MissingPrerequisite>,
     /// Sorted by name.
     pub packages: Vec<PackageRow>,
     /// The ZooKeeper operators that the platform runs, sorted by namespace and name.
@@ -55,7 +57,8 @@ pub struct PackageRow {
     /// Whether the install failed but is still requested, so that the platform retries it at every start.
     pub is_retried: bool,
     /// The enabled package, which such a retry would uninstall first.
-    pub threatens: Option<String>,
+    #[serde(rename = "threatens")]
+    pub would_replace: Option<String>,
     /// If installing another package replaced this one, the resource version of its Secret at that time. Higher means more recent.
     pub replaced: Option<u64>,
     /// The platform's own messages: install and uninstall errors, and conditions.
@@ -67,7 +70,8 @@ pub struct PackageRow {
     /// The `namespace/name` of each `MiddlewareOperator` that uses the package.
     pub operators: Vec<String>,
     /// The actions currently available to the viewer.
-    pub deeds: Vec<PackageDeed>,
+    #[serde(rename = "deeds")]
+    pub actions: Vec<PackageAction>,
 }
 
 /// The installation state of a package.

@@ -1,48 +1,48 @@
 //! Plans, which preview an operation: its guards, its steps with the quorum at each, and its writes.
 
-pub mod before;
 pub mod configure;
-pub mod copies;
+mod context;
 pub mod create;
+pub mod data_loss;
 pub mod delete;
-mod essence;
 #[cfg(test)]
 mod example;
+mod fingerprint;
 mod guard;
 mod guards;
 mod intent;
-mod last;
-mod placing;
+pub mod last_good;
+mod last_run;
+#[cfg(test)]
+mod model_check;
 pub mod pod_template;
-mod rehearsal;
+pub mod preflight;
 pub mod repair;
 pub mod replace;
 pub mod restart;
+mod rollback;
 pub mod scale;
-pub mod served;
-mod situation;
+mod scheduling;
+mod simulation;
 pub mod start;
 mod step;
 pub mod stop;
 mod trigger;
 pub mod upgrade;
-#[cfg(test)]
-mod walk;
-mod way_back;
 
-pub use essence::Essence;
+pub use context::{Pace, PlanContext, claim_ordinal};
+pub use fingerprint::FingerprintInput;
 pub use guard::{Guard, GuardFact, GuardOutcome};
 pub use intent::Intent;
-pub use last::LastTime;
+pub use last_good::{LastKnownGood, Unverified};
+pub use last_run::LastRun;
 pub use replace::{LostMember, PlannedClaim};
-pub use scale::StaticList;
+pub use scale::StaticListRisk;
 use serde::{Deserialize, Serialize};
-pub use served::{Served, Untried};
-pub use situation::{Pace, Situation, ordinal_of};
 pub use step::{DiffLine, PlannedStep, Step, Write};
-pub use trigger::{NoTrigger, PlannedPod, RestartBy, RestartTrigger, is_plain};
+pub use trigger::{PlannedPod, RestartBy, RestartTrigger, TriggerBlocker, is_shell_safe};
 
-use crate::{EnsembleName, Member, Strip, Timestamp, action::ActionKind};
+use crate::{EnsembleName, Member, QuorumBar, Timestamp, action::ActionKind};
 
 /// A checked intent. The same value is displayed, returned by the API, confirmed by its fingerprint and stored with the operation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -53,9 +53,9 @@ pub struct Plan {
     /// Every guard with its outcome, blocking ones first.
     pub guards: Vec<Guard>,
     /// The members before the operation.
-    pub now: Strip,
+    pub now: QuorumBar,
     /// The members after the operation.
-    pub after: Strip,
+    pub after: QuorumBar,
     /// The steps, in order.
     pub steps: Vec<PlannedStep>,
     /// The writes to Kubernetes and to the ensemble.
@@ -63,13 +63,14 @@ pub struct Plan {
     /// The StatefulSet's UID. An object recreated with the same name is a different ensemble. Empty for a creation.
     pub uid: String,
     /// The StatefulSet's resource version at planning time. Empty for a creation.
-    pub seen: String,
+    #[serde(rename = "seen")]
+    pub observed_version: String,
     /// The hex SHA-256 of [`Plan::fingerprint_input`], which the user confirms. Set by the service.
     pub fingerprint: String,
     pub planned_at: Timestamp,
     /// The last successful run of this action. Set by the service.
     #[serde(default)]
-    pub last: Option<LastTime>,
+    pub last: Option<LastRun>,
 }
 
 /// Whether a plan may be run.
@@ -86,62 +87,62 @@ pub enum PlanVerdict {
 
 impl Plan {
     /// Assembles a plan: adds the guards that apply to all plans, sorts them for display and derives the verdict.
-    fn new(situation: &Situation<'_>, intent: Intent, mut guards: Vec<Guard>, rehearsed: rehearsal::Rehearsed) -> Self {
-        guards.extend(guards::written_back(situation, intent.action()));
-        guards.extend(guards::pods_shared(situation, &rehearsed.steps));
-        guards.extend(guards::release_loses_writes(situation, &rehearsed.steps).filter(|guard| !guards.contains(guard)));
+    fn new(cx: &PlanContext<'_>, intent: Intent, mut guards: Vec<Guard>, simulated: simulation::SimulatedPlan) -> Self {
+        guards.extend(guards::reverted_by_parent(cx, intent.action()));
+        guards.extend(guards::pods_shared(cx, &simulated.steps));
+        guards.extend(guards::release_loses_writes(cx, &simulated.steps).filter(|guard| !guards.contains(guard)));
         guards.sort_by_key(|guard| guard.outcome);
-        let status = situation.status;
+        let status = cx.status;
         Self {
             ensemble: status.name.clone(),
             intent,
             verdict: verdict(&guards),
             guards,
-            now: status.strip.clone(),
-            after: rehearsed.after,
-            steps: rehearsed.steps,
-            writes: rehearsed.writes,
+            now: status.quorum_bar.clone(),
+            after: simulated.after,
+            steps: simulated.steps,
+            writes: simulated.writes,
             uid: status.uid.clone(),
-            seen: status.resource_version.clone(),
+            observed_version: status.resource_version.clone(),
             fingerprint: String::new(),
-            planned_at: situation.now,
+            planned_at: cx.now,
             last: None,
         }
     }
 
     /// Returns a blocker if a parent object would revert the action's writes, whatever its parameters.
-    pub fn written_back(situation: &Situation<'_>, action: ActionKind) -> Option<GuardFact> {
-        guards::written_back(situation, action).map(|guard| guard.fact)
+    pub fn parent_blocker(cx: &PlanContext<'_>, action: ActionKind) -> Option<GuardFact> {
+        guards::reverted_by_parent(cx, action).map(|guard| guard.fact)
     }
 
     /// Adds a guard that needed I/O, such as a dry run, and updates the verdict.
-    pub fn guard(&mut self, guard: Guard) {
+    pub fn add_guard(&mut self, guard: Guard) {
         self.guards.push(guard);
         self.guards.sort_by_key(|guard| guard.outcome);
         self.verdict = verdict(&self.guards);
     }
 
     /// Returns the first blocking guard's fact.
-    pub fn obstacle(&self) -> Option<&GuardFact> {
+    pub fn blocker(&self) -> Option<&GuardFact> {
         self.guards.iter().find(|guard| guard.outcome == GuardOutcome::Blocks).map(|guard| &guard.fact)
     }
 
     /// Returns whether the plan warned that the quorum is lost while `member` restarts, so that the user has accepted it.
-    pub fn stops_for(&self, member: &Member) -> bool {
-        let said = self.guards.iter().any(|guard| match &guard.fact {
+    pub fn expects_outage_for(&self, member: &Member) -> bool {
+        let has_warning = self.guards.iter().any(|guard| match &guard.fact {
             GuardFact::QuorumStops { pods } => pods.contains(&member.pod),
-            GuardFact::SingleMemberAway => true,
+            GuardFact::SingleMemberOutage => true,
             _ => false,
         });
         // For two voters, plans stored by an earlier release warn instead that writes pause while either is down.
-        said || self.now.voters.len() == 2
+        has_warning || self.now.voters.len() == 2
     }
 
     /// Returns whether the operation may stop after the step at this index.
     ///
     /// It may not stop at two voters, because a crash of either stops all writes (within 1.2 s of a kill on ZooKeeper 3.9). Only plans
     /// stored by an earlier release pass through two voters. Their steps run uninterrupted up to the next size.
-    pub fn may_rest_after(&self, step: usize) -> bool {
+    pub fn can_pause_after(&self, step: usize) -> bool {
         // Once triggered, the owner continues the restart whether or not Menagerie watches it.
         if self.steps.get(step).is_some_and(|planned| matches!(planned.step, Step::TriggerRestart { .. })) {
             return false;

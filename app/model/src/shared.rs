@@ -10,10 +10,10 @@ use serde_json::value::{RawValue, to_raw_value};
 
 /// A reference-counted value with cached JSON. Cloning is cheap.
 #[derive(Debug)]
-pub struct Shared<T>(Arc<Held<T>>);
+pub struct Shared<T>(Arc<Inner<T>>);
 
 #[derive(Debug)]
-struct Held<T> {
+struct Inner<T> {
     value: T,
     /// Holds `None` if serialisation failed. Each later attempt then repeats it to get the error.
     json: OnceLock<Option<Box<RawValue>>>,
@@ -21,11 +21,11 @@ struct Held<T> {
 
 impl<T> Shared<T> {
     pub fn new(value: T) -> Self {
-        Self(Arc::new(Held { value, json: OnceLock::new() }))
+        Self(Arc::new(Inner { value, json: OnceLock::new() }))
     }
 
     /// Returns whether both point to the same allocation, without comparing the values.
-    pub fn is(&self, other: &Self) -> bool {
+    pub fn ptr_eq(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.0, &other.0)
     }
 }
@@ -46,7 +46,7 @@ impl<T> Deref for Shared<T> {
 
 impl<T: PartialEq> PartialEq for Shared<T> {
     fn eq(&self, other: &Self) -> bool {
-        self.is(other) || self.0.value == other.0.value
+        self.ptr_eq(other) || self.0.value == other.0.value
     }
 }
 
@@ -75,10 +75,10 @@ mod tests {
     fn shared_round_trips_like_inner_value() {
         let value = vec![Some("a \"quoted\" word".to_owned()), None];
         let shared = Shared::new(value.clone());
-        let written = serde_json::to_string(&Ok::<_, ()>(shared.clone())).unwrap();
-        assert_eq!(written, serde_json::to_string(&Ok::<_, ()>(value.clone())).unwrap());
+        let json = serde_json::to_string(&Ok::<_, ()>(shared.clone())).unwrap();
+        assert_eq!(json, serde_json::to_string(&Ok::<_, ()>(value.clone())).unwrap());
         assert_eq!(serde_json::to_string(&shared).unwrap(), serde_json::to_string(&value).unwrap());
-        let read: Result<Shared<Vec<Option<String>>>, ()> = serde_json::from_str(&written).unwrap();
-        assert_eq!(read.unwrap(), shared);
+        let parsed: Result<Shared<Vec<Option<String>>>, ()> = serde_json::from_str(&json).unwrap();
+        assert_eq!(parsed.unwrap(), shared);
     }
 }

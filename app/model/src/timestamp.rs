@@ -34,7 +34,7 @@ impl Timestamp {
         Self(self.0.saturating_add(ms))
     }
 
-    pub const fn whole_second(self) -> Self {
+    pub const fn floor_to_second(self) -> Self {
         self.floor(1000)
     }
 
@@ -49,13 +49,13 @@ impl Timestamp {
     }
 
     /// Formats as `2026-11-23 14:02:17 UTC`, for tooltips.
-    pub fn exact(self) -> String {
+    pub fn format_utc(self) -> String {
         let t = self.to_datetime();
-        format!("{} {} UTC", t.date(), self.clock())
+        format!("{} {} UTC", t.date(), self.format_time())
     }
 
     /// Formats as `14:02:17`, for sequences in which the date is obvious.
-    pub fn clock(self) -> String {
+    pub fn format_time(self) -> String {
         let t = self.to_datetime();
         format!("{:02}:{:02}:{:02}", t.hour(), t.minute(), t.second())
     }
@@ -80,8 +80,8 @@ mod tests {
     fn all_formats_show_same_time() {
         let t = Timestamp::from_ms(1_795_442_537_250);
         assert_eq!(t.rfc3339(), "2026-11-23T14:02:17Z");
-        assert_eq!(t.exact(), "2026-11-23 14:02:17 UTC");
-        assert_eq!(t.clock(), "14:02:17");
+        assert_eq!(t.format_utc(), "2026-11-23 14:02:17 UTC");
+        assert_eq!(t.format_time(), "14:02:17");
     }
 
     #[test]

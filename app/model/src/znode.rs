@@ -16,13 +16,13 @@ pub mod search;
 pub mod usage;
 pub mod usage_page;
 
-pub use acl::{Acl, AclFault};
+pub use acl::{Acl, ParseAclError};
 pub use format::DataFormat;
-pub use pasted::pasted;
-pub use path::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathFault, ZnodePath, visible};
+pub use pasted::extract_path;
+pub use path::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError, ZnodePath, escape_invisible};
 
 /// The number of children on one page of the tree.
-pub const CHILDREN_PAGE: u32 = 200;
+pub const CHILDREN_PAGE_SIZE: u32 = 200;
 
 /// `Stat` of `zookeeper.jute`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -58,7 +58,7 @@ impl Stat {
     /// Returns the number of the next sequential child, which is how many children were ever created.
     ///
     /// Servers report `cversion` as twice that, minus the children that exist.
-    pub const fn sequence(&self) -> u32 {
+    pub const fn next_sequence(&self) -> u32 {
         self.cversion.wrapping_add(self.num_children).cast_unsigned() / 2
     }
 }
@@ -66,7 +66,7 @@ impl Stat {
 /// A representation of znode data for display.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum DataForm {
+pub enum DisplayMode {
     /// An application-specific format, decoded into lines.
     Decoded,
     /// Indented JSON.
@@ -79,17 +79,17 @@ pub enum DataForm {
     Raw,
 }
 
-impl DataForm {
-    pub const ALL: [DataForm; 5] = [DataForm::Decoded, DataForm::Json, DataForm::Text, DataForm::Hex, DataForm::Raw];
+impl DisplayMode {
+    pub const ALL: [DisplayMode; 5] = [DisplayMode::Decoded, DisplayMode::Json, DisplayMode::Text, DisplayMode::Hex, DisplayMode::Raw];
 
     /// Returns the value used in URLs and API responses.
     pub const fn key(self) -> &'static str {
         match self {
-            DataForm::Decoded => "decoded",
-            DataForm::Json => "json",
-            DataForm::Text => "text",
-            DataForm::Hex => "hex",
-            DataForm::Raw => "raw",
+            DisplayMode::Decoded => "decoded",
+            DisplayMode::Json => "json",
+            DisplayMode::Text => "text",
+            DisplayMode::Hex => "hex",
+            DisplayMode::Raw => "raw",
         }
     }
 }
@@ -97,7 +97,7 @@ impl DataForm {
 /// The compression format of znode data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Packing {
+pub enum DataCompression {
     Gzip,
     Zlib,
     Zstd,
@@ -105,15 +105,15 @@ pub enum Packing {
     Snappy,
 }
 
-impl Packing {
+impl DataCompression {
     /// Returns the name used on pages and in API responses.
     pub const fn name(self) -> &'static str {
         match self {
-            Packing::Gzip => "gzip",
-            Packing::Zlib => "zlib",
-            Packing::Zstd => "zstd",
-            Packing::Lz4 => "lz4",
-            Packing::Snappy => "snappy",
+            DataCompression::Gzip => "gzip",
+            DataCompression::Zlib => "zlib",
+            DataCompression::Zstd => "zstd",
+            DataCompression::Lz4 => "lz4",
+            DataCompression::Snappy => "snappy",
         }
     }
 }
@@ -126,13 +126,14 @@ pub struct DataView {
     /// Whether the data is null, which some clients treat differently from empty data.
     pub is_null: bool,
     /// The compression format and the decompressed size. The display modes show the decompressed bytes.
-    pub packing: Option<(Packing, u64)>,
+    #[serde(rename = "packing")]
+    pub compression: Option<(DataCompression, u64)>,
     /// The application format, if one was recognised.
     pub format: Option<DataFormat>,
     /// The mode in which `text` is rendered.
-    pub form: DataForm,
+    pub form: DisplayMode,
     /// The modes available for this data. Always includes `Hex`.
-    pub forms: Vec<DataForm>,
+    pub forms: Vec<DisplayMode>,
     /// The rendered data, truncated at a limit.
     pub text: String,
     /// The number of bytes that `text` covers if it was truncated.

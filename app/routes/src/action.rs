@@ -2,10 +2,10 @@
 
 use menagerie_model::{EnsembleName, action::ActionKind};
 
-use super::{Address, configure, delete, pod_template, repair, replace, restart, scale, start, stop, upgrade};
+use super::{Href, configure, delete, pod_template, repair, replace, restart, scale, start, stop, upgrade};
 
 /// Links to an action's plan, or to the choice that precedes it.
-pub fn action(name: &EnsembleName, action: ActionKind) -> Address {
+pub fn action(name: &EnsembleName, action: ActionKind) -> Href {
     match action {
         ActionKind::Restart => restart(name),
         ActionKind::Upgrade => upgrade(name, ""),

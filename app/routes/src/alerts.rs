@@ -7,69 +7,69 @@ use menagerie_model::{
     fleet::what_if::WhatIfQuery,
 };
 
-use super::{Address, below, part, query};
+use super::{Href, encode_segment, ensemble_path, query};
 
 /// Links to the alerts of a scope. An empty scope means the whole fleet.
-pub fn alerts(scope: &str) -> Address {
-    mute_again(&MuteForm { scope: scope.into(), ..MuteForm::default() })
+pub fn alerts(scope: &str) -> Href {
+    mute_form(&MuteForm { scope: scope.into(), ..MuteForm::default() })
 }
 
 /// Links to the alerts, with the mute form prefilled.
-pub fn mute_again(form: &MuteForm) -> Address {
-    Address(format!("/alerts{}", query::of(&MuteForm { reason: String::new(), ..form.clone() })))
+pub fn mute_form(form: &MuteForm) -> Href {
+    Href(format!("/alerts{}", query::suffix(&MuteForm { reason: String::new(), ..form.clone() })))
 }
 
 /// Returns the form target that acknowledges an alert.
-pub fn acknowledge(id: &str) -> Address {
-    Address(format!("/alerts/{}/acknowledge", part(id)))
+pub fn acknowledge(id: &str) -> Href {
+    Href(format!("/alerts/{}/acknowledge", encode_segment(id)))
 }
 
 /// Returns the form target that mutes alerts.
-pub fn mutes() -> Address {
-    Address("/alerts/mutes".into())
+pub fn mutes() -> Href {
+    Href("/alerts/mutes".into())
 }
 
 /// Returns the form target that ends a mute.
-pub fn unmute(id: &str) -> Address {
-    Address(format!("/alerts/mutes/{}/remove", part(id)))
+pub fn unmute(id: &str) -> Href {
+    Href(format!("/alerts/mutes/{}/remove", encode_segment(id)))
 }
 
 /// Links to the alert rules, with the threshold form prefilled.
-pub fn alert_rules(form: &ThresholdForm) -> Address {
-    Address(format!("/alerts/rules{}", query::of(form)))
+pub fn alert_rules(form: &ThresholdForm) -> Href {
+    Href(format!("/alerts/rules{}", query::suffix(form)))
 }
 
 /// Returns the form target that removes a threshold.
-pub fn remove_threshold(id: &str) -> Address {
-    Address(format!("/alerts/rules/{}/remove", part(id)))
+pub fn remove_threshold(id: &str) -> Href {
+    Href(format!("/alerts/rules/{}/remove", encode_segment(id)))
 }
 
 /// Links to the receivers and their deliveries.
-pub fn receivers() -> Address {
-    Address("/alerts/receivers".into())
+pub fn receivers() -> Href {
+    Href("/alerts/receivers".into())
 }
 
 /// Returns the form target that sends a test to a receiver.
-pub fn test_receiver(name: &str) -> Address {
-    Address(format!("/alerts/receivers/{}/test", part(name)))
+pub fn test_receiver(name: &str) -> Href {
+    Href(format!("/alerts/receivers/{}/test", encode_segment(name)))
 }
 
 /// Links to the analysis of a hypothetical failure.
-pub fn what_if(query: &WhatIfQuery) -> Address {
-    Address(format!("/what-if{}", query::of(query)))
+pub fn what_if(query: &WhatIfQuery) -> Href {
+    Href(format!("/what-if{}", query::suffix(query)))
 }
 
 /// Links to the page that manages an ensemble's status links.
-pub fn status_links(name: &EnsembleName, form: &StatusLinkForm) -> Address {
-    Address(format!("{}{}", below(name, "/status-links"), query::of(form)))
+pub fn status_links(name: &EnsembleName, form: &StatusLinkForm) -> Href {
+    Href(format!("{}{}", ensemble_path(name, "/status-links"), query::suffix(form)))
 }
 
 /// Returns the form target that revokes a status link.
-pub fn revoke_status_link(name: &EnsembleName, id: &str) -> Address {
-    Address(below(name, &format!("/status-links/{}/revoke", part(id))))
+pub fn revoke_status_link(name: &EnsembleName, id: &str) -> Href {
+    Href(ensemble_path(name, &format!("/status-links/{}/revoke", encode_segment(id))))
 }
 
 /// Links to a status page. The secret is in the query, because queries aren't logged.
-pub fn status(secret: &str) -> Address {
-    Address(format!("/status?key={}", part(secret)))
+pub fn status(secret: &str) -> Href {
+    Href(format!("/status?key={}", encode_segment(secret)))
 }

@@ -2,24 +2,24 @@
 
 use menagerie_model::{EnsembleName, Timestamp};
 
-use super::{Address, below};
+use super::{Href, ensemble_path};
 
 /// Links to the backups page. Posting to it starts a backup.
-pub fn backups(name: &EnsembleName) -> Address {
-    Address(below(name, "/backups"))
+pub fn backups(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/backups"))
 }
 
 /// Links to the download of a backup.
-pub fn backup(name: &EnsembleName, at: Timestamp) -> Address {
-    Address(format!("/api/v1{}?at={}", below(name, "/backup"), at.rfc3339()))
+pub fn backup(name: &EnsembleName, at: Timestamp) -> Href {
+    Href(format!("/api/v1{}?at={}", ensemble_path(name, "/backup"), at.rfc3339()))
 }
 
 /// Returns the form target that restores a backup.
-pub fn restore_backup(name: &EnsembleName) -> Address {
-    Address(below(name, "/backups/restore"))
+pub fn restore_backup(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/backups/restore"))
 }
 
 /// Returns the form target that makes a member take a snapshot.
-pub fn take_snapshot(name: &EnsembleName) -> Address {
-    Address(below(name, "/backups/snapshot"))
+pub fn take_snapshot(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/backups/snapshot"))
 }

@@ -18,37 +18,37 @@ pub fn base() -> &'static str {
 }
 
 /// Removes the base path from a URL. A URL without it is unchanged, because some proxies strip it.
-pub fn below_base(address: &str) -> &str {
-    without(base(), address)
+pub fn strip_base(url: &str) -> &str {
+    strip_prefix(base(), url)
 }
 
 /// Splits a URL into its base path, which is empty if absent, and the rest.
-pub fn parted(address: &str) -> (&str, &str) {
-    parted_at(base(), address)
+pub fn split_base(url: &str) -> (&str, &str) {
+    split_prefix(base(), url)
 }
 
-fn without<'a>(base: &str, address: &'a str) -> &'a str {
-    match parted_at(base, address) {
+fn strip_prefix<'a>(base: &str, url: &'a str) -> &'a str {
+    match split_prefix(base, url) {
         (_, "") => "/",
         (_, rest) => rest,
     }
 }
 
-fn parted_at<'a>(base: &str, address: &'a str) -> (&'a str, &'a str) {
-    let is_whole = address.strip_prefix(base).is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', '?']));
-    address.split_at(if is_whole { base.len() } else { 0 })
+fn split_prefix<'a>(base: &str, url: &'a str) -> (&'a str, &'a str) {
+    let has_base = url.strip_prefix(base).is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', '?']));
+    url.split_at(if has_base { base.len() } else { 0 })
 }
 
 #[cfg(test)]
 mod tests {
-    use super::without;
+    use super::strip_prefix;
 
     #[test]
     fn base_is_stripped_only_at_segment_boundary() {
         let cases = [("/a/b/audit?q=1", "/audit?q=1"), ("/a/b", "/"), ("/a/b/", "/"), ("/a/bc", "/a/bc"), ("/audit", "/audit")];
-        for (address, below) in cases {
-            assert_eq!(without("/a/b", address), below);
-            assert_eq!(without("", address), address);
+        for (url, expected) in cases {
+            assert_eq!(strip_prefix("/a/b", url), expected);
+            assert_eq!(strip_prefix("", url), url);
         }
     }
 }

@@ -10,360 +10,364 @@ mod action;
 mod alerts;
 mod backups;
 mod base;
+mod form_error;
+mod history;
 mod packages;
-mod past;
-mod place;
+mod page_kind;
 mod query;
-mod returned;
 mod znodes;
 
 use std::fmt;
 
 pub use access::{
-    account_change, add_account, bind_again, company, company_again, company_rule, company_rules, confirm_credential, credentials,
-    end_session, password, people, remove_credential, revoke, sessions, token_again, tokens, unbind, why,
+    account_change, add_account, bind_form, confirm_credential, credentials, end_session, explain_access, oidc, oidc_rule, oidc_rule_form,
+    oidc_rules, password, remove_credential, revoke, sessions, token_form, tokens, unbind, users,
 };
 pub use action::action;
 pub use alerts::{
-    acknowledge, alert_rules, alerts, mute_again, mutes, receivers, remove_threshold, revoke_status_link, status, status_links,
+    acknowledge, alert_rules, alerts, mute_form, mutes, receivers, remove_threshold, revoke_status_link, status, status_links,
     test_receiver, unmute, what_if,
 };
 pub use backups::{backup, backups, restore_backup, take_snapshot};
-pub use base::{base, below_base, parted, set_base};
+pub use base::{base, set_base, split_base, strip_base};
+pub use form_error::FormError;
+pub use history::{logs, logs_file, timeline};
 use menagerie_model::{
     EnsembleName, MyId, OperationId,
     action::{create::CreateForm, pod_template::PodForm, setting::ConfigureForm},
     audit::AuditQuery,
     error::AppError,
-    fleet::{FleetQuery, object_deed::ObjectDeed},
+    fleet::{FleetQuery, object_action::ObjectAction},
     kubernetes::manifest::ManifestQuery,
-    operation::{OperationWish, page::OperationQuery},
+    operation::{ControlRequest, page::OperationQuery},
     plan::RestartBy,
     znode::ZnodeQuery,
 };
 pub use packages::{new_operator, operator, operators_after, package, package_update, packages, packages_after, publish};
-pub use past::{logs, logs_file, timeline};
+pub use page_kind::{PageKind, page_kind};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-pub use place::{PageKind, page_kind};
-pub use query::{clear, read};
-pub use returned::Returned;
+pub use query::{clear_field, parse_query};
 pub use znodes::{
-    bookmark_znode, carry_znodes, compare_znodes, export_znodes, find_znodes, import_znodes, undo_znode_change, znode, znode_change,
+    bookmark_znode, compare_znodes, copy_znodes, export_znodes, find_znodes, import_znodes, undo_znode_change, znode, znode_change,
     znode_data, znode_usage, znodes,
 };
 
 /// The maximum length of an upstream error message in a URL.
-const SAID: usize = 400;
+const MAX_MESSAGE_CHARS: usize = 400;
 
 /// An encoded path with its query. `Display` prepends the base path.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Address(String);
+pub struct Href(String);
 
-impl Address {
+impl Href {
     /// Returns this URL with a form error and the reason that the user entered.
     pub fn with_problem(&self, problem: &AppError, reason: &str) -> String {
         let mut pairs = vec![("problem", problem.key().to_owned()), ("reason", reason.to_owned())];
         match problem {
             AppError::Busy { operation } => pairs.push(("operation", operation.to_string())),
             AppError::SignInRefused { tries_left } => pairs.push(("tries", tries_left.to_string())),
-            AppError::SignInSlowed { wait_s } => pairs.push(("wait", wait_s.to_string())),
-            AppError::Invalid { field, fault } => pairs.push(("fault", serde_json::to_string(&(field, fault)).unwrap_or_default())),
-            AppError::BackupBlocked { obstacle } => pairs.push(("fault", serde_json::to_string(obstacle).unwrap_or_default())),
-            AppError::ZnodeBlocked { path, obstacle } => {
-                pairs.push(("fault", serde_json::to_string(&(path, obstacle)).unwrap_or_default()))
-            }
-            AppError::PlatformRefused { said } | AppError::KubernetesRefused { said } | AppError::CompanyRefused { said } => {
-                pairs.push(("said", said.chars().take(SAID).collect()))
+            AppError::SignInThrottled { wait_s } => pairs.push(("wait", wait_s.to_string())),
+            AppError::Invalid { field, error } => pairs.push(("fault", serde_json::to_string(&(field, error)).unwrap_or_default())),
+            AppError::BackupBlocked { blocker } => pairs.push(("fault", serde_json::to_string(blocker).unwrap_or_default())),
+            AppError::ZnodeBlocked { path, blocker } => pairs.push(("fault", serde_json::to_string(&(path, blocker)).unwrap_or_default())),
+            AppError::PlatformRefused { message } | AppError::KubernetesRefused { message } | AppError::OidcRefused { message } => {
+                pairs.push(("said", message.chars().take(MAX_MESSAGE_CHARS).collect()))
             }
             AppError::Internal { request_id } => pairs.push(("request", request_id.clone())),
             _ => {}
         }
-        let glue = if self.0.contains('?') { '&' } else { '?' };
-        format!("{self}{glue}{}", query::write(&pairs))
+        let separator = if self.0.contains('?') { '&' } else { '?' };
+        format!("{self}{separator}{}", query::encode_pairs(&pairs))
     }
 }
 
-impl fmt::Display for Address {
+impl fmt::Display for Href {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}{}", base(), self.0)
     }
 }
 
 /// Wraps a path verbatim: a static asset, or a result of [`strip_base`].
-pub fn at(path: &str) -> Address {
-    Address(path.to_owned())
+pub fn from_path(path: &str) -> Href {
+    Href(path.to_owned())
 }
 
 /// Links to the fleet page, filtered and sorted.
-pub fn fleet(query: &FleetQuery) -> Address {
-    Address(format!("/{}", query::of(query)))
+pub fn fleet(query: &FleetQuery) -> Href {
+    Href(format!("/{}", query::suffix(query)))
 }
 
-pub fn ensemble(name: &EnsembleName) -> Address {
-    Address(below(name, ""))
+pub fn ensemble(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, ""))
 }
 
 /// Links to the clients connected to an ensemble.
-pub fn clients(name: &EnsembleName) -> Address {
-    Address(below(name, "/clients"))
+pub fn clients(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/clients"))
 }
 
 /// Links to the full manifest of one of an ensemble's objects.
-pub fn manifest(name: &EnsembleName, query: &ManifestQuery) -> Address {
-    Address(format!("{}{}", below(name, "/manifest"), query::of(query)))
+pub fn manifest(name: &EnsembleName, query: &ManifestQuery) -> Href {
+    Href(format!("{}{}", ensemble_path(name, "/manifest"), query::suffix(query)))
 }
 
 /// Links to the restart plan.
-pub fn restart(name: &EnsembleName) -> Address {
-    Address(below(name, "/restart"))
+pub fn restart(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/restart"))
 }
 
 /// Links to the restart plan for the given method.
-pub fn restart_by(name: &EnsembleName, by: RestartBy) -> Address {
-    let by = if by == RestartBy::Panel { String::new() } else { format!("?by={}", by.key()) };
-    Address(format!("{}{by}", below(name, "/restart")))
+pub fn restart_by(name: &EnsembleName, by: RestartBy) -> Href {
+    let by = if by == RestartBy::Menagerie { String::new() } else { format!("?by={}", by.key()) };
+    Href(format!("{}{by}", ensemble_path(name, "/restart")))
 }
 
 /// Links to the scaling plan, or to the choice of size if `to` is empty.
-pub fn scale(name: &EnsembleName, to: &str) -> Address {
-    let to = if to.is_empty() { String::new() } else { format!("?{}", query::write(&[("to", to.to_owned())])) };
-    Address(format!("{}{to}", below(name, "/scale")))
+pub fn scale(name: &EnsembleName, to: &str) -> Href {
+    let to = if to.is_empty() { String::new() } else { format!("?{}", query::encode_pairs(&[("to", to.to_owned())])) };
+    Href(format!("{}{to}", ensemble_path(name, "/scale")))
 }
 
 /// The value of the `volumes` parameter that also deletes the volumes.
-pub const VOLUMES_TOO: &str = "delete";
+pub const DELETE_VOLUMES: &str = "delete";
 
 /// Links to the deletion plan, with or without the volumes.
-pub fn delete(name: &EnsembleName, volumes: bool) -> Address {
-    let fate = if volumes { format!("?volumes={VOLUMES_TOO}") } else { String::new() };
-    Address(format!("{}{fate}", below(name, "/delete")))
+pub fn delete(name: &EnsembleName, volumes: bool) -> Href {
+    let suffix = if volumes { format!("?volumes={DELETE_VOLUMES}") } else { String::new() };
+    Href(format!("{}{suffix}", ensemble_path(name, "/delete")))
 }
 
 /// Links to the repair plan.
-pub fn repair(name: &EnsembleName) -> Address {
-    Address(below(name, "/repair"))
+pub fn repair(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/repair"))
 }
 
 /// Links to the plan for replacing a lost member, or to the choice of member.
-pub fn replace(name: &EnsembleName, member: Option<MyId>) -> Address {
+pub fn replace(name: &EnsembleName, member: Option<MyId>) -> Href {
     let member = member.map_or(String::new(), |member| format!("?member={member}"));
-    Address(format!("{}{member}", below(name, "/replace")))
+    Href(format!("{}{member}", ensemble_path(name, "/replace")))
 }
 
 /// Links to the stop plan.
-pub fn stop(name: &EnsembleName) -> Address {
-    Address(below(name, "/stop"))
+pub fn stop(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/stop"))
 }
 
 /// Links to the start plan.
-pub fn start(name: &EnsembleName) -> Address {
-    Address(below(name, "/start"))
+pub fn start(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/start"))
 }
 
 /// Links to the upgrade plan, or to the choice of version if `version` is empty.
-pub fn upgrade(name: &EnsembleName, version: &str) -> Address {
-    let version = if version.is_empty() { String::new() } else { format!("?{}", query::write(&[("version", version.to_owned())])) };
-    Address(format!("{}{version}", below(name, "/upgrade")))
+pub fn upgrade(name: &EnsembleName, version: &str) -> Href {
+    let version = if version.is_empty() { String::new() } else { format!("?{}", query::encode_pairs(&[("version", version.to_owned())])) };
+    Href(format!("{}{version}", ensemble_path(name, "/upgrade")))
 }
 
 /// Links to the settings form.
-pub fn configure(name: &EnsembleName) -> Address {
-    Address(below(name, "/configure"))
+pub fn configure(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/configure"))
 }
 
 /// Links to the prefilled settings form. Empty fields are included, because they reset a setting to its default.
-pub fn configure_as(name: &EnsembleName, form: &ConfigureForm) -> Address {
-    Address(format!("{}{}", below(name, "/configure"), query::whole(&form.pairs())))
+pub fn configure_with(name: &EnsembleName, form: &ConfigureForm) -> Href {
+    Href(format!("{}{}", ensemble_path(name, "/configure"), query::suffix_with_empty(&form.pairs())))
 }
 
 /// Links to the pod template form.
-pub fn pod_template(name: &EnsembleName) -> Address {
-    Address(below(name, "/pod-template"))
+pub fn pod_template(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/pod-template"))
 }
 
 /// Links to the prefilled pod template form. Empty fields are included, because they remove the value.
-pub fn pod_template_as(name: &EnsembleName, form: &PodForm) -> Address {
-    Address(format!("{}{}", below(name, "/pod-template"), query::whole(&form.pairs())))
+pub fn pod_template_with(name: &EnsembleName, form: &PodForm) -> Href {
+    Href(format!("{}{}", ensemble_path(name, "/pod-template"), query::suffix_with_empty(&form.pairs())))
 }
 
 /// Links to the form for a new ensemble, or to its review.
-pub fn create(form: &CreateForm) -> Address {
+pub fn create(form: &CreateForm) -> Href {
     // Include empty fields, because omitted ones would get their defaults.
-    let typed = if *form == CreateForm::default() { String::new() } else { query::whole(form) };
-    Address(format!("/create{typed}"))
+    let params = if *form == CreateForm::default() { String::new() } else { query::suffix_with_empty(form) };
+    Href(format!("/create{params}"))
 }
 
 /// Links to the global search.
-pub fn search() -> Address {
-    Address("/search".into())
+pub fn search() -> Href {
+    Href("/search".into())
 }
 
 /// Links to the findings of the whole fleet.
-pub fn findings() -> Address {
-    Address("/findings".into())
+pub fn findings() -> Href {
+    Href("/findings".into())
 }
 
 /// Returns the form target that accepts findings.
-pub fn accept_findings() -> Address {
-    Address("/findings/accept".into())
+pub fn accept_findings() -> Href {
+    Href("/findings/accept".into())
 }
 
 /// Returns the form target that reopens an accepted finding.
-pub fn reopen_finding() -> Address {
-    Address("/findings/reopen".into())
+pub fn reopen_finding() -> Href {
+    Href("/findings/reopen".into())
 }
 
 /// Returns the fleet page's query string, without the `?`. Empty if no field is set.
-pub fn query_of(query: &FleetQuery) -> String {
-    query::filled(query)
+pub fn fleet_query_string(query: &FleetQuery) -> String {
+    query::encode(query)
 }
 
 /// Links to the saved views, with a form that saves this query.
-pub fn save_view(query: &FleetQuery) -> Address {
-    Address(format!("/views{}", query::of(query)))
+pub fn save_view(query: &FleetQuery) -> Href {
+    Href(format!("/views{}", query::suffix(query)))
 }
 
 /// Returns the form target that saves a fleet view.
-pub fn views() -> Address {
-    Address("/views".into())
+pub fn views() -> Href {
+    Href("/views".into())
 }
 
 /// Returns the form target that removes a saved view.
-pub fn remove_view(id: &str) -> Address {
-    Address(format!("/views/{}/remove", part(id)))
+pub fn remove_view(id: &str) -> Href {
+    Href(format!("/views/{}/remove", encode_segment(id)))
 }
 
 /// Links to the ZooKeeper objects that belong to no listed ensemble.
-pub fn objects() -> Address {
-    Address("/objects".into())
+pub fn objects() -> Href {
+    Href("/objects".into())
 }
 
 /// Links to the page for an action on one of those objects.
-pub fn object(name: &EnsembleName, deed: ObjectDeed) -> Address {
-    let at = below(name, "").replacen("/ensembles", "/objects", 1);
-    Address(format!("{at}/{}", deed.key()))
+pub fn object(name: &EnsembleName, action: ObjectAction) -> Href {
+    let path = ensemble_path(name, "").replacen("/ensembles", "/objects", 1);
+    Href(format!("{path}/{}", action.key()))
 }
 
-pub fn operations(query: &OperationQuery) -> Address {
-    Address(format!("/operations{}", query::of(query)))
+pub fn operations(query: &OperationQuery) -> Href {
+    Href(format!("/operations{}", query::suffix(query)))
 }
 
-pub fn operation(id: &OperationId) -> Address {
-    Address(format!("/operations/{}", part(&id.0)))
+pub fn operation(id: &OperationId) -> Href {
+    Href(format!("/operations/{}", encode_segment(&id.0)))
 }
 
 /// Returns the form target for a control request to a running operation.
-pub fn wish(id: &OperationId, wish: OperationWish) -> Address {
-    Address(format!("{}/{}", operation(id).0, wish.key()))
+pub fn control_operation(id: &OperationId, request: ControlRequest) -> Href {
+    Href(format!("{}/{}", operation(id).0, request.key()))
 }
 
-pub fn audit(query: &AuditQuery) -> Address {
-    Address(format!("/audit{}", query::of(query)))
+pub fn audit(query: &AuditQuery) -> Href {
+    Href(format!("/audit{}", query::suffix(query)))
 }
 
 /// Links to the audit log export. `kind` is `csv` or `jsonl`.
-pub fn audit_export(query: &AuditQuery, kind: &str) -> Address {
-    Address(format!("/api/v1/audit/export.{kind}{}", query::of(query)))
+pub fn audit_export(query: &AuditQuery, kind: &str) -> Href {
+    Href(format!("/api/v1/audit/export.{kind}{}", query::suffix(query)))
 }
 
 /// Returns the REST endpoint for an action on an ensemble.
-pub fn api_action(name: &EnsembleName, action: &str) -> Address {
-    Address(format!("/api/v1{}", below(name, &format!("/{action}"))))
+pub fn api_action(name: &EnsembleName, action: &str) -> Href {
+    Href(format!("/api/v1{}", ensemble_path(name, &format!("/{action}"))))
 }
 
 /// Returns the REST endpoint that creates an ensemble.
-pub fn api_ensembles() -> Address {
-    Address("/api/v1/ensembles".into())
+pub fn api_ensembles() -> Href {
+    Href("/api/v1/ensembles".into())
 }
 
 /// Links to the sign-in page, which afterwards redirects to the local path `next`.
-pub fn login(next: &str) -> Address {
-    let next = if matches!(next, "" | "/") { String::new() } else { format!("?{}", query::write(&[("next", next.to_owned())])) };
-    Address(format!("/login{next}"))
+pub fn login(next: &str) -> Href {
+    let next = if matches!(next, "" | "/") { String::new() } else { format!("?{}", query::encode_pairs(&[("next", next.to_owned())])) };
+    Href(format!("/login{next}"))
 }
 
 /// Links to the start of the OIDC sign-in, which afterwards redirects to `next`.
-pub fn login_company(next: &str) -> Address {
-    Address(login(next).0.replacen("/login", "/login/company", 1))
+pub fn login_oidc(next: &str) -> Href {
+    Href(login(next).0.replacen("/login", "/login/company", 1))
 }
 
 /// Links to the sign-in page shown after an OIDC user has signed out of Menagerie.
-pub fn login_left() -> Address {
-    Address("/login?left=company".into())
+pub fn login_after_oidc_logout() -> Href {
+    Href("/login?left=company".into())
 }
 
 /// Returns the URL that also ends the session at the identity provider.
-pub fn leave_company() -> Address {
-    Address("/login/company/leave".into())
+pub fn logout_oidc() -> Href {
+    Href("/login/company/leave".into())
 }
 
 /// Links to the sign-in page that creates the first administrator.
-pub fn login_first(secret: &str) -> Address {
-    Address(format!("/login?{}", query::write(&[("first", secret.to_owned())])))
+pub fn login_setup(secret: &str) -> Href {
+    Href(format!("/login?{}", query::encode_pairs(&[("first", secret.to_owned())])))
 }
 
 /// Returns a one-time sign-in link.
-pub fn enter(secret: &str) -> Address {
-    Address(format!("/enter/{}", part(secret)))
+pub fn login_link(secret: &str) -> Href {
+    Href(format!("/enter/{}", encode_segment(secret)))
 }
 
 /// Links to the sign-in page after a failure. Carries the entered name, but never the password.
-pub fn login_again(next: &str, first: &str, problem: &AppError, name: &str) -> String {
-    let typed = [("name", name), ("first", first)].into_iter().filter(|(_, text)| !text.is_empty());
-    let typed: Vec<_> = typed.map(|(key, text)| (key, text.to_owned())).collect();
+pub fn login_retry(next: &str, first: &str, problem: &AppError, name: &str) -> String {
+    let params = [("name", name), ("first", first)].into_iter().filter(|(_, text)| !text.is_empty());
+    let params: Vec<_> = params.map(|(key, text)| (key, text.to_owned())).collect();
     let page = login(next).with_problem(problem, "");
-    if typed.is_empty() { page } else { format!("{page}&{}", query::write(&typed)) }
+    if params.is_empty() { page } else { format!("{page}&{}", query::encode_pairs(&params)) }
 }
 
 /// Returns the form target that selects a language.
-pub fn language() -> Address {
-    Address("/language".into())
+pub fn language() -> Href {
+    Href("/language".into())
 }
 
 /// Returns the form target that ends the session.
-pub fn logout() -> Address {
-    Address("/logout".into())
+pub fn logout() -> Href {
+    Href("/logout".into())
 }
 
 /// Returns the fleet page's event stream.
-pub fn fleet_events(query: &FleetQuery) -> Address {
-    Address(format!("/events/fleet{}", query::of(query)))
+pub fn fleet_events(query: &FleetQuery) -> Href {
+    Href(format!("/events/fleet{}", query::suffix(query)))
 }
 
 /// Returns the event stream of the page frame, for pages without their own.
-pub fn panel_events() -> Address {
-    Address("/events/panel".into())
+pub fn server_events() -> Href {
+    Href("/events/panel".into())
 }
 
 /// Returns the operation list's event stream.
-pub fn operations_events(query: &OperationQuery) -> Address {
-    Address(format!("/events{}", operations(query).0))
+pub fn operations_events(query: &OperationQuery) -> Href {
+    Href(format!("/events{}", operations(query).0))
 }
 
 /// Returns the ensemble page's event stream.
-pub fn ensemble_events(name: &EnsembleName) -> Address {
-    Address(format!("/events{}", below(name, "")))
+pub fn ensemble_events(name: &EnsembleName) -> Href {
+    Href(format!("/events{}", ensemble_path(name, "")))
 }
 
 /// Returns the znode page's event stream.
-pub fn znode_events(name: &EnsembleName, query: &ZnodeQuery) -> Address {
+pub fn znode_events(name: &EnsembleName, query: &ZnodeQuery) -> Href {
     let EnsembleName { cluster, namespace, name } = name;
-    Address(format!("/events/znodes/{}/{}/{}{}", part(cluster), part(namespace), part(name), query::of(query)))
+    Href(format!(
+        "/events/znodes/{}/{}/{}{}",
+        encode_segment(cluster),
+        encode_segment(namespace),
+        encode_segment(name),
+        query::suffix(query)
+    ))
 }
 
 /// Returns the operation page's event stream.
-pub fn operation_events(id: &OperationId) -> Address {
-    Address(format!("/events{}", operation(id).0))
+pub fn operation_events(id: &OperationId) -> Href {
+    Href(format!("/events{}", operation(id).0))
 }
 
-fn below(name: &EnsembleName, page: &str) -> String {
-    format!("/ensembles/{}/{}/{}{page}", part(&name.cluster), part(&name.namespace), part(&name.name))
+fn ensemble_path(name: &EnsembleName, page: &str) -> String {
+    format!("/ensembles/{}/{}/{}{page}", encode_segment(&name.cluster), encode_segment(&name.namespace), encode_segment(&name.name))
 }
 
 /// Everything but letters, digits and what RFC 3986 leaves unreserved.
 const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 
-fn part(text: &str) -> String {
+fn encode_segment(text: &str) -> String {
     utf8_percent_encode(text, RESERVED).to_string()
 }
 

@@ -23,9 +23,9 @@ fn urls_omit_empty_fields() {
 #[test]
 fn query_round_trips() {
     let query = FleetQuery { q: "a&b=c".into(), health: "at_risk".into(), ..FleetQuery::default() };
-    let address = fleet(&query).to_string();
-    assert_eq!(read::<FleetQuery>(address.split_once('?').map_or("", |(_, query)| query)), query);
-    assert_eq!(read::<FleetQuery>("?page=1&page=2"), FleetQuery::default());
+    let url = fleet(&query).to_string();
+    assert_eq!(parse_query::<FleetQuery>(url.split_once('?').map_or("", |(_, query)| query)), query);
+    assert_eq!(parse_query::<FleetQuery>("?page=1&page=2"), FleetQuery::default());
 }
 
 #[test]
@@ -43,33 +43,33 @@ fn error_redirect_keeps_form_input() {
 
 #[test]
 fn error_redirect_keeps_http_status() {
-    let refusals = [
+    let errors = [
         AppError::PlanOutdated,
         AppError::Busy { operation: OperationId("op-1".into()) },
-        AppError::NotNow,
+        AppError::InvalidState,
         AppError::CannotRecord,
         AppError::NoEnsemble { name: name() },
-        AppError::ClusterSilent { cluster: "alpha".into() },
+        AppError::ClusterUnreachable { cluster: "alpha".into() },
         AppError::Forbidden { verb: menagerie_model::access::Verb::Restart },
-        AppError::SignInSlowed { wait_s: 3 },
+        AppError::SignInThrottled { wait_s: 3 },
         AppError::BadRequest,
     ];
-    for refusal in refusals {
-        let address = restart(&name()).with_problem(&refusal, "");
-        let returned: Returned = read(address.split_once('?').map_or("", |(_, query)| query));
-        assert_eq!(returned.status(), Some(refusal.status()), "{address}");
+    for error in errors {
+        let url = restart(&name()).with_problem(&error, "");
+        let form_error: FormError = parse_query(url.split_once('?').map_or("", |(_, query)| query));
+        assert_eq!(form_error.status(), Some(error.status()), "{url}");
     }
-    assert_eq!(Returned::default().status(), None);
+    assert_eq!(FormError::default().status(), None);
 }
 
 #[test]
 fn configure_form_round_trips_cleared_fields() {
-    let typed = |key: &str| (key.to_owned(), "7".to_owned());
-    let pairs = vec![typed("4lw.commands.whitelist"), ("syncLimit".to_owned(), String::new()), ("review".to_owned(), "yes".to_owned())];
+    let pair = |key: &str| (key.to_owned(), "7".to_owned());
+    let pairs = vec![pair("4lw.commands.whitelist"), ("syncLimit".to_owned(), String::new()), ("review".to_owned(), "yes".to_owned())];
     let form = ConfigureForm::from_pairs(pairs);
-    let address = configure_as(&name(), &form).with_problem(&AppError::PlanOutdated, "CHG-1");
-    let read: Vec<(String, String)> = read(address.split_once('?').map_or("", |(_, query)| query));
-    assert_eq!(ConfigureForm::from_pairs(read), form);
+    let url = configure_with(&name(), &form).with_problem(&AppError::PlanOutdated, "CHG-1");
+    let parsed: Vec<(String, String)> = parse_query(url.split_once('?').map_or("", |(_, query)| query));
+    assert_eq!(ConfigureForm::from_pairs(parsed), form);
 }
 
 #[test]
@@ -77,15 +77,15 @@ fn pod_form_round_trips_multiline_values() {
     let pair = |key: &str, value: &str| (key.to_owned(), value.to_owned());
     let pairs = vec![pair("labels", "team=a\r\ntier=1"), pair("nodeSelector", ""), pair("review", "yes")];
     let form = PodForm::from_pairs(pairs);
-    let address = pod_template_as(&name(), &form).with_problem(&AppError::PlanOutdated, "CHG-1");
-    let read: Vec<(String, String)> = read(address.split_once('?').map_or("", |(_, query)| query));
-    assert_eq!(PodForm::from_pairs(read), form);
+    let url = pod_template_with(&name(), &form).with_problem(&AppError::PlanOutdated, "CHG-1");
+    let parsed: Vec<(String, String)> = parse_query(url.split_once('?').map_or("", |(_, query)| query));
+    assert_eq!(PodForm::from_pairs(parsed), form);
 }
 
 #[test]
 fn login_redirect_carries_error_details() {
     let refused = AppError::SignInRefused { tries_left: 2 };
-    assert_eq!(login_again("/", "", &refused, "mei lin"), "/login?problem=sign_in_refused&tries=2&name=mei+lin");
-    let slowed = AppError::SignInSlowed { wait_s: 30 };
-    assert_eq!(login_again("/audit", "x", &slowed, ""), "/login?next=%2Faudit&problem=sign_in_slowed&wait=30&first=x");
+    assert_eq!(login_retry("/", "", &refused, "mei lin"), "/login?problem=sign_in_refused&tries=2&name=mei+lin");
+    let throttled = AppError::SignInThrottled { wait_s: 30 };
+    assert_eq!(login_retry("/audit", "x", &throttled, ""), "/login?next=%2Faudit&problem=sign_in_slowed&wait=30&first=x");
 }

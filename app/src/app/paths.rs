@@ -13,7 +13,7 @@ impl PossibleRouteMatch for Base {
     }
 
     fn test<'a>(&self, path: &'a str) -> Option<PartialPathMatch<'a>> {
-        let (base, rest) = routes::parted(path);
+        let (base, rest) = routes::split_base(path);
         Some(PartialPathMatch::new(rest, Vec::new(), base))
     }
 
@@ -38,18 +38,18 @@ impl PossibleRouteMatch for Pattern {
     fn test<'a>(&self, path: &'a str) -> Option<PartialPathMatch<'a>> {
         let (mut rest, mut params) = (path, Vec::new());
         for segment in self.segments() {
-            let found =
+            let matched =
                 segment.strip_prefix(':').map_or_else(|| StaticSegment(segment).test(rest), |name| ParamSegment(name).test(rest))?;
-            rest = found.remaining();
-            params.extend(found.params());
+            rest = matched.remaining();
+            params.extend(matched.params());
         }
         Some(PartialPathMatch::new(rest, params, path.strip_suffix(rest)?))
     }
 
     fn generate_path(&self, path: &mut Vec<PathSegment>) {
-        let one = |segment: &'static str| {
+        let to_segment = |segment: &'static str| {
             segment.strip_prefix(':').map_or(PathSegment::Static(segment.into()), |name| PathSegment::Param(name.into()))
         };
-        path.extend(self.segments().map(one));
+        path.extend(self.segments().map(to_segment));
     }
 }

@@ -3,10 +3,10 @@
 use crate::pages::Page;
 
 /// Pages that need no sign-in and have no layout.
-pub const ALONE: &[(&str, Page)] = &[("/login", Page::Login), ("/status", Page::Status)];
+pub const PUBLIC: &[(&str, Page)] = &[("/login", Page::Login), ("/status", Page::Status)];
 
 /// Pages inside the layout. The first match wins.
-pub const FRAMED: &[(&str, Page)] = &[
+pub const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/", Page::Fleet),
     ("/ensembles/:cluster/:namespace/:name", Page::Ensemble),
     ("/ensembles/:cluster/:namespace/:name/restart", Page::Restart),
@@ -35,7 +35,7 @@ pub const FRAMED: &[(&str, Page)] = &[
     ("/create", Page::Create),
     ("/access", Page::Access),
     ("/access/tokens", Page::Tokens),
-    ("/access/company", Page::Company),
+    ("/access/company", Page::Oidc),
     ("/access/credentials", Page::Credentials),
     ("/access/sessions", Page::Sessions),
     ("/access/why", Page::Why),

@@ -7,46 +7,46 @@ use leptos::{
     prelude::{ArcTrigger, Notify, Track},
     wasm_split::SplitLoaderError,
 };
-use menagerie_i18n::{CHINESE_PAGES, DOWNLOADED_PAGES, ENGLISH_PAGES, PageWords};
+use menagerie_i18n::{CHINESE_PAGES, DOWNLOADED_PAGES, ENGLISH_PAGES, PageMessages};
 use menagerie_model::Language;
 
 use super::language;
 use crate::on_demand::on_demand;
 
-static PAGES_CAME: LazyLock<ArcTrigger> = LazyLock::new(ArcTrigger::new);
+static PAGES_LOADED: LazyLock<ArcTrigger> = LazyLock::new(ArcTrigger::new);
 
 on_demand! {
     english_pages,
-    fn english_pages() -> Result<&'static PageWords, SplitLoaderError> {
+    fn english_pages() -> Result<&'static PageMessages, SplitLoaderError> {
         Ok(&ENGLISH_PAGES)
     }
 }
 
 on_demand! {
     chinese_pages,
-    fn chinese_pages() -> Result<&'static PageWords, SplitLoaderError> {
+    fn chinese_pages() -> Result<&'static PageMessages, SplitLoaderError> {
         Ok(&CHINESE_PAGES)
     }
 }
 
 /// Downloads the messages of the other pages in the document's language. Resolves to `false` on failure.
-pub fn load_for_pages() -> impl Future<Output = bool> + Send {
+pub fn load_page_catalogue() -> impl Future<Output = bool> + Send {
     // The browser is single-threaded.
     send_wrapper::SendWrapper::new(async {
-        let words = match language() {
+        let messages = match language() {
             Language::English => english_pages().await,
             Language::Chinese => chinese_pages().await,
         };
-        let Ok(words) = words else { return false };
-        if DOWNLOADED_PAGES.set(words).is_ok() {
-            PAGES_CAME.notify();
+        let Ok(messages) = messages else { return false };
+        if DOWNLOADED_PAGES.set(messages).is_ok() {
+            PAGES_LOADED.notify();
         }
         true
     })
 }
 
 /// Returns whether the page messages have loaded. A view that calls this renders again when they do.
-pub fn are_there_for_pages() -> bool {
-    PAGES_CAME.track();
+pub fn has_page_catalogue() -> bool {
+    PAGES_LOADED.track();
     DOWNLOADED_PAGES.get().is_some()
 }

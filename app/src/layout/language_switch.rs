@@ -4,19 +4,19 @@ use leptos::prelude::*;
 use menagerie_model::Language;
 use menagerie_routes as routes;
 
-use crate::i18n::{language, words};
+use crate::i18n::{language, messages};
 
 /// One button per language, labelled in that language.
 #[component]
 pub fn LanguageSwitch() -> impl IntoView {
-    let own = language();
+    let current = language();
     let buttons = Language::ALL.map(|language| {
-        let pressed = if language == own { "true" } else { "false" };
+        let pressed = if language == current { "true" } else { "false" };
         view! { <button class="btn s" name="to" value=language.tag() lang=language.tag() aria-pressed=pressed>{language.name()}</button> }
     });
     view! {
         <form method="post" action=routes::language().to_string()>
-            <div class="join" role="group" aria-label=words().shell.language>{buttons.into_iter().collect_view()}</div>
+            <div class="join" role="group" aria-label=messages().shell.language>{buttons.into_iter().collect_view()}</div>
         </form>
     }
 }

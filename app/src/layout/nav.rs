@@ -5,72 +5,79 @@ mod cluster;
 
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
-use menagerie_model::{Language, Verb, Viewer, access::PeopleQuery, audit::AuditQuery, fleet::FleetQuery, operation::page::OperationQuery};
+use menagerie_model::{Language, Verb, Viewer, access::UsersQuery, audit::AuditQuery, fleet::FleetQuery, operation::page::OperationQuery};
 use menagerie_routes as routes;
 
 use self::cluster::Cluster;
 use super::{language_switch::LanguageSwitch, theme_switch::ThemeSwitch};
 use crate::{
-    i18n::{language, words},
-    server_fns::{Asked, UnreadError},
-    state::{Theme, here, use_live, use_theme},
-    ui::{Icon, IconName, Kept, awaited, drawn, erased, kept},
+    i18n::{language, messages},
+    server_fns::{PageResource, RawError},
+    state::{Theme, use_live, use_path, use_theme},
+    ui::{Icon, IconName, RenderCache, erased, reactive, render_cached, suspended},
 };
 
 /// Server-rendered navigation HTML by path, language and theme. Every page contains it twice.
-static DRAWN: Kept<(String, Language, Theme), Viewer> = Kept::new();
+static CACHE: RenderCache<(String, Language, Theme), Viewer> = RenderCache::new();
 
 #[component]
-pub fn Nav(viewer: Asked<Viewer, UnreadError>) -> impl IntoView {
-    let shown = (here().get_untracked(), language(), use_theme().get_untracked());
-    awaited(move || {
-        let shown = shown.clone();
-        async move { erased(viewer.await.ok().map(|viewer| kept(&DRAWN, shown, viewer, |viewer| view! { <Known viewer=viewer.clone()/> }))) }
+pub fn Nav(viewer: PageResource<Viewer, RawError>) -> impl IntoView {
+    let cache_key = (use_path().get_untracked(), language(), use_theme().get_untracked());
+    suspended(move || {
+        let cache_key = cache_key.clone();
+        async move {
+            erased(
+                viewer
+                    .await
+                    .ok()
+                    .map(|viewer| render_cached(&CACHE, cache_key, viewer, |viewer| view! { <NavContent viewer=viewer.clone()/> })),
+            )
+        }
     })
 }
 
 #[component]
-fn Known(viewer: Viewer) -> impl IntoView {
-    let w = &words().shell;
+fn NavContent(viewer: Viewer) -> impl IntoView {
+    let text = &messages().shell;
     let live = use_live();
-    let reads_audit = viewer.has(Verb::AuditRead);
+    let could_read_audit = viewer.has(Verb::AuditRead);
     let fleet = routes::fleet(&FleetQuery::default()).to_string();
     let operations = routes::operations(&OperationQuery::default()).to_string();
     let audit = routes::audit(&AuditQuery::default()).to_string();
-    let audits = move || live.viewer().map_or(reads_audit, |viewer| viewer.has(Verb::AuditRead));
-    let access = if viewer.has(Verb::Admin) { routes::people(&PeopleQuery::default()) } else { routes::tokens() }.to_string();
-    let role = role_of(&viewer);
-    let count = |of: fn(&Viewer) -> Option<u32>| Count { rendered: of(&viewer), of };
+    let can_read_audit = move || live.viewer().map_or(could_read_audit, |viewer| viewer.has(Verb::AuditRead));
+    let access = if viewer.has(Verb::Admin) { routes::users(&UsersQuery::default()) } else { routes::tokens() }.to_string();
+    let role = role_label(&viewer);
+    let count = |extract: fn(&Viewer) -> Option<u32>| Count { rendered: extract(&viewer), extract };
     let (ensembles, open) = (count(|viewer| Some(viewer.ensembles)), count(|viewer| viewer.open_operations));
     let alerts = count(|viewer| Some(viewer.alerts).filter(|alerts| *alerts > 0));
     let clusters = viewer.clusters.into_iter().map(|cluster| view! { <Cluster cluster/> }).collect_view();
     let views = (!viewer.views.is_empty()).then(|| {
-        let all = routes::save_view(&FleetQuery::default()).to_string();
+        let views_url = routes::save_view(&FleetQuery::default()).to_string();
         let links = viewer
             .views
             .into_iter()
             .map(|view| view! { <a href=routes::fleet(&view.query).to_string()><span class="cut">{view.name}</span></a> });
         view! {
-            <nav class="nav" aria-label=words().fleet.views.title>
-                <h2><a href=all>{words().fleet.views.title}</a></h2>
+            <nav class="nav" aria-label=messages().fleet.views.title>
+                <h2><a href=views_url>{messages().fleet.views.title}</a></h2>
                 {links.collect_view()}
             </nav>
         }
     });
     view! {
         <div class="navs">
-            <nav class="nav" aria-label=w.main>
-                <Page href=fleet icon=IconName::Fleet name=w.fleet key="f" below="/ensembles" count=ensembles/>
-                <Page href=routes::findings().to_string() icon=IconName::Info name=w.findings key="i" below="/findings"/>
-                <Page href=routes::alerts("").to_string() icon=IconName::Bell name=w.alerts key="l" below="/alerts" count=alerts/>
-                <Page href=operations icon=IconName::Ops name=w.operations key="o" below="/operations" count=open/>
-                <Page href=routes::packages().to_string() icon=IconName::Folder name=w.packages key="k" below="/packages"/>
-                {drawn(move || audits().then(|| view! { <Page href=audit.clone() icon=IconName::Audit name=w.audit key="a" below="/audit"/> }))}
-                <Page href=access icon=IconName::Access name=w.access key="p" below="/access"/>
+            <nav class="nav" aria-label=text.main>
+                <NavLink href=fleet icon=IconName::Fleet name=text.fleet key="f" prefix="/ensembles" count=ensembles/>
+                <NavLink href=routes::findings().to_string() icon=IconName::Info name=text.findings key="i" prefix="/findings"/>
+                <NavLink href=routes::alerts("").to_string() icon=IconName::Bell name=text.alerts key="l" prefix="/alerts" count=alerts/>
+                <NavLink href=operations icon=IconName::Ops name=text.operations key="o" prefix="/operations" count=open/>
+                <NavLink href=routes::packages().to_string() icon=IconName::Folder name=text.packages key="k" prefix="/packages"/>
+                {reactive(move || can_read_audit().then(|| view! { <NavLink href=audit.clone() icon=IconName::Audit name=text.audit key="a" prefix="/audit"/> }))}
+                <NavLink href=access icon=IconName::Access name=text.access key="p" prefix="/access"/>
             </nav>
             {views}
-            <nav class="nav" aria-label=w.clusters>
-                <h2>{w.clusters}</h2>
+            <nav class="nav" aria-label=text.clusters>
+                <h2>{text.clusters}</h2>
                 {clusters}
             </nav>
             <div class="nav you" data-end="">
@@ -84,10 +91,10 @@ fn Known(viewer: Viewer) -> impl IntoView {
                         <Icon name=IconName::Down/>
                     </summary>
                     <div>
-                        <a href=routes::sessions().to_string()>{w.password}</a>
+                        <a href=routes::sessions().to_string()>{text.password}</a>
                         <LanguageSwitch/>
                         <ThemeSwitch/>
-                        <form method="post" action=routes::logout().to_string()><button class="btn s">{w.sign_out}</button></form>
+                        <form method="post" action=routes::logout().to_string()><button class="btn s">{text.sign_out}</button></form>
                     </div>
                 </details>
             </div>
@@ -96,12 +103,12 @@ fn Known(viewer: Viewer) -> impl IntoView {
 }
 
 /// Formats the viewer's first role and the number of other roles.
-fn role_of(viewer: &Viewer) -> String {
-    let w = &words().shell;
+fn role_label(viewer: &Viewer) -> String {
+    let text = &messages().shell;
     match viewer.bindings.as_slice() {
-        [] => w.no_role.into(),
-        [one] => (w.role)(one.role).into(),
-        [first, rest @ ..] => format!("{} {}", (w.role)(first.role), (w.more_roles)(rest.len() as u64)),
+        [] => text.no_role.into(),
+        [binding] => (text.role)(binding.role).into(),
+        [first, rest @ ..] => format!("{} {}", (text.role)(first.role), (text.more_roles)(rest.len() as u64)),
     }
 }
 
@@ -109,27 +116,27 @@ fn role_of(viewer: &Viewer) -> String {
 #[derive(Clone, Copy)]
 struct Count {
     rendered: Option<u32>,
-    of: fn(&Viewer) -> Option<u32>,
+    extract: fn(&Viewer) -> Option<u32>,
 }
 
 #[component]
-fn Page(
+fn NavLink(
     href: String,
     icon: IconName,
     name: &'static str,
     /// The shortcut key, pressed after `g`.
     key: &'static str,
     /// The path prefix under which this link is marked as current.
-    below: &'static str,
+    prefix: &'static str,
     #[prop(optional)] count: Option<Count>,
 ) -> impl IntoView {
-    let path = here();
-    let own = routes::below_base(&href).to_owned();
+    let path = use_path();
+    let link_path = routes::strip_base(&href).to_owned();
     // The signal is disposed if the client disconnects during rendering.
-    let current = move || path.try_with(|p| *p == own || p.starts_with(below)).unwrap_or_default().then_some("page");
+    let current = move || path.try_with(|p| *p == link_path || p.starts_with(prefix)).unwrap_or_default().then_some("page");
     let live = use_live();
-    let now = move |Count { rendered, of }| live.viewer().map_or(rendered, |viewer| of(&viewer));
-    let count = drawn(move || count.and_then(now).map(|n| view! { <span class="count">{thousands(n.into())}</span> }));
+    let latest = move |Count { rendered, extract }| live.viewer().map_or(rendered, |viewer| extract(&viewer));
+    let count = reactive(move || count.and_then(latest).map(|n| view! { <span class="count">{thousands(n.into())}</span> }));
     view! {
         <a href=href aria-current=current data-go=key>
             <Icon name=icon/>

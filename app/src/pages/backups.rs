@@ -10,57 +10,58 @@ use menagerie_model::backup::page::BackupsPage;
 use menagerie_routes as routes;
 
 use self::{
-    lists::{Kept, Restores},
+    lists::{BackupList, Restores},
     restore::RestorePanel,
 };
 use crate::{
-    i18n::words,
-    parts::{EnsembleHeading, PageTitle},
+    components::{EnsembleHeading, PageTitle},
+    i18n::messages,
     server_fns,
-    state::{follow_panel, use_ensemble_name, use_returned},
-    ui::{Loaded, ReturnedProblem, drawn},
+    state::{subscribe_layout, use_ensemble_name, use_form_error},
+    ui::{FormErrorNote, Loaded, reactive},
 };
 
-const LOOK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 #[component]
 pub fn Backups() -> impl IntoView {
-    let w = &words().backups;
-    let (name, returned) = (use_ensemble_name(), use_returned());
-    let page = server_fns::ask(move || name.get(), server_fns::get_backups);
-    follow_panel();
-    let again = Callback::new(move |()| page.refetch());
+    let text = &messages().backups;
+    let (name, form_error) = (use_ensemble_name(), use_form_error());
+    let page = server_fns::page_resource(move || name.get(), server_fns::get_backups);
+    subscribe_layout();
+    let refetch = Callback::new(move |()| page.refetch());
     view! {
-        <PageTitle text=w.title/>
+        <PageTitle text=text.title/>
         <div class="view backups-page">
-            <EnsembleHeading title=w.title name/>
-            {drawn(move || view! { <ReturnedProblem returned=returned.get()/> })}
-            <Loaded resource=page now=|page: &BackupsPage| Some(page.read_at) view=move |page| view! { <Body page again/> }/>
+            <EnsembleHeading title=text.title name/>
+            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
+            <Loaded resource=page now=|page: &BackupsPage| Some(page.read_at) view=move |page| view! { <Body page refetch/> }/>
         </div>
     }
 }
 
 #[component]
-fn Body(page: BackupsPage, again: Callback<()>) -> impl IntoView {
-    let w = &words().backups;
+fn Body(page: BackupsPage, refetch: Callback<()>) -> impl IntoView {
+    let text = &messages().backups;
     let is_busy = page.is_busy();
     Effect::new(move |_| {
-        if is_busy && let Ok(timer) = set_timeout_with_handle(move || again.run(()), LOOK) {
+        if is_busy && let Ok(timer) = set_timeout_with_handle(move || refetch.run(()), POLL_INTERVAL) {
             on_cleanup(move || timer.clear());
         }
     });
-    let button = |is_possible: bool, to: routes::Address, label: &'static str| {
+    let button = |is_possible: bool, url: routes::Href, label: &'static str| {
         (page.can_manage && is_possible)
-            .then(|| view! { <form method="post" action=to.to_string()><button class="btn">{label}</button></form> })
+            .then(|| view! { <form method="post" action=url.to_string()><button class="btn">{label}</button></form> })
     };
-    let back_up = button(page.schedule.is_some() && !is_busy, routes::backups(&page.ensemble), w.back_up);
-    let snapshot = button(page.has_snapshots, routes::take_snapshot(&page.ensemble), w.snapshot);
-    let refresh = is_busy.then(|| view! { <a class="btn" rel="external" href=routes::backups(&page.ensemble).to_string()>{w.refresh}</a> });
-    let schedule = page.schedule.map(|(hours, kept)| view! { <span class="soft">{(w.schedule)(hours, kept)}</span> });
+    let back_up = button(page.schedule.is_some() && !is_busy, routes::backups(&page.ensemble), text.back_up);
+    let snapshot = button(page.has_snapshots, routes::take_snapshot(&page.ensemble), text.snapshot);
+    let refresh =
+        is_busy.then(|| view! { <a class="btn" rel="external" href=routes::backups(&page.ensemble).to_string()>{text.refresh}</a> });
+    let schedule = page.schedule.map(|(hours, retained)| view! { <span class="soft">{(text.schedule)(hours, retained)}</span> });
     view! {
         <div class="row">{back_up}{refresh}{snapshot}{schedule}</div>
         <div class="both">
-            <div class="stack"><Restores page=page.clone()/><Kept page=page.clone()/></div>
+            <div class="stack"><Restores page=page.clone()/><BackupList page=page.clone()/></div>
             {page.can_manage.then(|| view! { <RestorePanel page/> })}
         </div>
     }

@@ -2,12 +2,12 @@
 //! contains no secrets.
 
 mod drivers;
-mod facts;
-mod faults;
+mod errors;
 mod form;
 mod hidden;
 mod pods;
 mod sizes;
+mod summary;
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -15,80 +15,80 @@ use menagerie_model::{
     fleet::FleetQuery,
 };
 use menagerie_routes as routes;
-use menagerie_routes::Returned;
+use menagerie_routes::FormError;
 
-use self::{drivers::Drivers, facts::Facts, form::FormFields, hidden::fields};
-pub(super) use self::{faults::Faults, form::fault};
+use self::{drivers::Drivers, form::FormFields, hidden::hidden_fields, summary::CreateSummary};
+pub(super) use self::{errors::ErrorSummary, form::field_error};
 use crate::{
-    i18n::words,
-    parts::{PageTitle, PlanAsk, PlanView},
+    components::{PageTitle, PlanForm, PlanView},
+    i18n::messages,
     server_fns,
-    state::{follow_panel, use_query, use_returned},
-    ui::{Empty, IconName, Loaded, ReturnedProblem},
+    state::{subscribe_layout, use_form_error, use_query},
+    ui::{Empty, FormErrorNote, IconName, Loaded},
 };
 
 #[component]
 pub fn Create() -> impl IntoView {
-    let w = &words().create;
-    let (form, returned) = (use_query::<CreateForm>(), use_returned());
-    let page = server_fns::ask(move || form.get(), server_fns::get_create);
-    let reason = RwSignal::new(returned.read_untracked().reason.clone());
+    let text = &messages().create;
+    let (form, form_error) = (use_query::<CreateForm>(), use_form_error());
+    let page = server_fns::page_resource(move || form.get(), server_fns::get_create);
+    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
     let replan = Callback::new(move |()| page.refetch());
-    let body = move |page: CreatePage| view! { <Body page returned=returned.get_untracked() reason replan/> };
+    let body = move |page: CreatePage| view! { <Body page form_error=form_error.get_untracked() reason replan/> };
     view! {
-        <PageTitle text=w.title/>
+        <PageTitle text=text.title/>
         <Loaded resource=page now=|page: &CreatePage| page.plan.as_ref().map(|plan| plan.planned_at) view=body/>
     }
 }
 
 #[component]
-fn Body(page: CreatePage, returned: Returned, reason: RwSignal<String>, replan: Callback<()>) -> impl IntoView {
-    let w = &words().create;
+fn Body(page: CreatePage, form_error: FormError, reason: RwSignal<String>, replan: Callback<()>) -> impl IntoView {
+    let text = &messages().create;
     if page.offer.clusters.is_empty() {
-        follow_panel();
-        return view! { <section class="panel"><Empty icon=IconName::Fleet title=w.no_cluster why=w.no_cluster_why/></section> }.into_any();
+        subscribe_layout();
+        return view! { <section class="panel"><Empty icon=IconName::Fleet title=text.no_cluster detail=text.no_cluster_detail/></section> }.into_any();
     }
     match page.plan {
         Some(plan) => {
             let edit = CreateForm { review: String::new(), ..page.form.clone() };
-            let ask = PlanAsk {
-                typed: None,
+            let plan_form = PlanForm {
+                confirm_name: None,
                 action: routes::create(&CreateForm::default()),
-                again: routes::create(&page.form),
-                back: routes::create(&edit),
-                hidden: fields(&page.form),
+                replan: routes::create(&page.form),
+                cancel: routes::create(&edit),
+                hidden: hidden_fields(&page.form),
             };
-            view! { <PlanView plan ask returned reason replan/> }.into_any()
+            view! { <PlanView plan plan_form form_error reason replan/> }.into_any()
         }
-        None => view! { <Filling page returned/> }.into_any(),
+        None => view! { <EditForm page form_error/> }.into_any(),
     }
 }
 
 #[component]
-fn Filling(page: CreatePage, returned: Returned) -> impl IntoView {
-    let w = &words().create;
-    follow_panel();
+fn EditForm(page: CreatePage, form_error: FormError) -> impl IntoView {
+    let text = &messages().create;
+    subscribe_layout();
     view! {
         <div class="view create-page">
-            <h1>{w.title}</h1>
-            <ReturnedProblem returned/>
-            <Faults faults=page.faults.clone()/>
+            <h1>{text.title}</h1>
+            <FormErrorNote error=form_error/>
+            <ErrorSummary errors=page.errors.clone()/>
             <form class="cols" method="get" action=routes::create(&CreateForm::default()).to_string()>
                 <input type="hidden" name="review" value="yes"/>
-                <input type="hidden" name="kept" value=page.form.kept.clone()/>
+                <input type="hidden" name="kept" value=page.form.reuse_volumes.clone()/>
                 // Enter in a field activates the form's first button, which must be the review and not a preset.
-                <button class="vh" tabindex="-1" aria-hidden="true">{w.review}</button>
+                <button class="vh" tabindex="-1" aria-hidden="true">{text.review}</button>
                 <div class="stack gap">
                     <Drivers page=page.clone()/>
                     <FormFields page=page.clone()/>
                 </div>
                 <aside class="stack gap review">
-                    <Facts form=page.form/>
+                    <CreateSummary form=page.form/>
                     <div class="row">
-                        <button class="btn primary">{w.review}</button>
-                        <a class="btn plain" href=routes::fleet(&FleetQuery::default()).to_string()>{words().plan.cancel}</a>
+                        <button class="btn primary">{text.review}</button>
+                        <a class="btn plain" href=routes::fleet(&FleetQuery::default()).to_string()>{messages().plan.cancel}</a>
                     </div>
-                    <p class="dim small">{w.review_next}</p>
+                    <p class="dim small">{text.review_next}</p>
                 </aside>
             </form>
         </div>

@@ -6,24 +6,24 @@ use menagerie_routes as routes;
 
 use super::access::Tabs;
 use crate::{
-    i18n::words,
-    parts::PageTitle,
+    components::PageTitle,
+    i18n::messages,
     server_fns,
-    state::{follow_panel, use_query, use_returned},
-    ui::{Choice, Empty, Field, IconName, Loaded, Note, ReturnedProblem, Shape},
+    state::{subscribe_layout, use_form_error, use_query},
+    ui::{Choice, Empty, Field, FormErrorNote, IconName, Loaded, Note, Shape},
 };
 
 #[component]
 pub fn Credentials() -> impl IntoView {
-    let w = &words().access;
-    let returned = use_returned();
-    let page = server_fns::ask(|| (), |()| server_fns::get_credentials());
-    follow_panel();
+    let text = &messages().access;
+    let form_error = use_form_error();
+    let page = server_fns::page_resource(|| (), |()| server_fns::get_credentials());
+    subscribe_layout();
     view! {
-        <PageTitle text=w.credentials/>
+        <PageTitle text=text.credentials/>
         <div class="view access-page">
-            <header class="row"><h1>{w.title}</h1></header>
-            {move || view! { <ReturnedProblem returned=returned.get()/> }}
+            <header class="row"><h1>{text.title}</h1></header>
+            {move || view! { <FormErrorNote error=form_error.get()/> }}
             <Loaded resource=page now=|page: &CredentialsPage| Some(page.now) view=|page| view! { <Body page/> }/>
         </div>
     }
@@ -31,23 +31,23 @@ pub fn Credentials() -> impl IntoView {
 
 #[component]
 fn Body(page: CredentialsPage) -> impl IntoView {
-    let w = &words().access;
-    let c = &w.credential_page;
+    let text = &messages().access;
+    let page_text = &text.credential_page;
     let table = if page.rows.is_empty() {
-        Either::Left(view! { <Empty icon=IconName::Lock title=c.empty why=c.empty_why/> })
+        Either::Left(view! { <Empty icon=IconName::Lock title=page_text.empty detail=page_text.empty_detail/> })
     } else {
         let rows = page.rows.into_iter().map(|row| view! { <Row row/> }).collect_view();
         Either::Right(view! {
             <div class="scroll" tabindex="0" role="group" aria-labelledby="credentials">
                 <table class="tbl ppl">
-                    <caption class="vh">{c.caption}</caption>
+                    <caption class="vh">{page_text.caption}</caption>
                     <thead>
                         <tr>
-                            <th scope="col">{c.name}</th>
-                            <th scope="col">{c.kind}</th>
-                            <th scope="col">{c.scope}</th>
-                            <th scope="col">{c.used_for}</th>
-                            <th scope="col"><span class="vh">{c.actions}</span></th>
+                            <th scope="col">{page_text.name}</th>
+                            <th scope="col">{page_text.kind}</th>
+                            <th scope="col">{page_text.scope}</th>
+                            <th scope="col">{page_text.used_for}</th>
+                            <th scope="col"><span class="vh">{page_text.actions}</span></th>
                         </tr>
                     </thead>
                     <tbody>{rows}</tbody>
@@ -55,17 +55,17 @@ fn Body(page: CredentialsPage) -> impl IntoView {
             </div>
         })
     };
-    let [what, so] = c.no_key;
+    let [title, detail] = page_text.no_key;
     view! {
-        <Tabs at="credentials" can_admin=true/>
+        <Tabs active="credentials" can_admin=true/>
         <section class="panel" aria-labelledby="credentials">
-            <header><h2 id="credentials">{w.credentials}</h2><span class="dim">{c.note}</span></header>
+            <header><h2 id="credentials">{text.credentials}</h2><span class="dim">{page_text.note}</span></header>
             {table}
         </section>
         <section class="panel" aria-labelledby="new">
-            <header><h2 id="new">{c.new}</h2></header>
-            {(!page.keeps_passwords).then(|| view! { <div class="body"><Note shape=Shape::Warn what so/></div> })}
-            <New scopes=page.scopes/>
+            <header><h2 id="new">{page_text.new}</h2></header>
+            {(!page.can_store_passwords).then(|| view! { <div class="body"><Note shape=Shape::Warn title detail/></div> })}
+            <AddCredential scopes=page.scopes/>
         </section>
     }
 }
@@ -73,17 +73,17 @@ fn Body(page: CredentialsPage) -> impl IntoView {
 #[component]
 fn Row(row: CredentialRow) -> impl IntoView {
     let CredentialRow { credential, unconfirmed } = row;
-    let w = &words().access;
-    let c = &w.credential_page;
-    let label = format!("{}: {}", c.remove, credential.user);
+    let text = &messages().access;
+    let page_text = &text.credential_page;
+    let label = format!("{}: {}", page_text.remove, credential.user);
     let confirm = (!unconfirmed.is_empty()).then(|| {
         let options = unconfirmed.iter().map(|name| view! { <option>{name.to_string()}</option> }).collect_view();
         view! {
             <form class="stack" method="post" action=routes::confirm_credential(&credential.id).to_string()>
-                <p class="hint">{(c.unconfirmed)(unconfirmed.len() as u64)}</p>
+                <p class="hint">{(page_text.unconfirmed)(unconfirmed.len() as u64)}</p>
                 <div class="row">
-                    <select class="in" name="ensemble" aria-label=c.scope>{options}</select>
-                    <button class="btn s">{c.confirm}</button>
+                    <select class="in" name="ensemble" aria-label=page_text.scope>{options}</select>
+                    <button class="btn s">{page_text.confirm}</button>
                 </div>
             </form>
         }
@@ -91,12 +91,12 @@ fn Row(row: CredentialRow) -> impl IntoView {
     view! {
         <tr>
             <th scope="row" class="wraps">{credential.user}</th>
-            <td>{(c.scheme)(credential.scheme)}</td>
-            <td class="wraps">{(w.part)(&credential.scope)}{confirm}</td>
-            <td>{(c.people)(credential.verb)}</td>
+            <td>{(page_text.scheme)(credential.scheme)}</td>
+            <td class="wraps">{(text.scope)(&credential.scope)}{confirm}</td>
+            <td>{(page_text.users)(credential.verb)}</td>
             <td>
                 <form method="post" action=routes::remove_credential(&credential.id).to_string()>
-                    <button class="btn s" aria-label=label>{c.remove}</button>
+                    <button class="btn s" aria-label=label>{page_text.remove}</button>
                 </form>
             </td>
         </tr>
@@ -105,32 +105,32 @@ fn Row(row: CredentialRow) -> impl IntoView {
 
 /// The form that adds a credential. Rejected input comes back in the URL, without the password.
 #[component]
-fn New(scopes: Vec<String>) -> impl IntoView {
-    let w = &words().access;
-    let c = &w.credential_page;
-    let typed = use_query::<CredentialForm>();
-    let kinds = Scheme::ALL.map(|scheme| Choice { value: scheme.key().into(), label: (c.scheme)(scheme).into() });
-    let people = Credential::VERBS.map(|verb: Verb| Choice { value: verb.key().into(), label: (c.people)(verb).into() });
+fn AddCredential(scopes: Vec<String>) -> impl IntoView {
+    let text = &messages().access;
+    let page_text = &text.credential_page;
+    let query = use_query::<CredentialForm>();
+    let kinds = Scheme::ALL.map(|scheme| Choice { value: scheme.key().into(), label: (page_text.scheme)(scheme).into() });
+    let verbs = Credential::VERBS.map(|verb: Verb| Choice { value: verb.key().into(), label: (page_text.users)(verb).into() });
     let form = move || {
-        let CredentialForm { kind, name, scope, used_for } = typed.get();
+        let CredentialForm { kind, name, scope, used_for } = query.get();
         view! {
             <form method="post" action=routes::credentials(&CredentialForm::default()).to_string() class="body stack credential">
                 <div class="row binder">
-                    <Field name="kind" label=c.kind value=kind hint=c.kind_hint choices=kinds.to_vec()/>
-                    <Field name="name" label=c.name value=name hint=c.name_hint/>
+                    <Field name="kind" label=page_text.kind value=kind hint=page_text.kind_hint choices=kinds.to_vec()/>
+                    <Field name="name" label=page_text.name value=name hint=page_text.name_hint/>
                     <div class="field typed">
-                        <label for="password">{c.password}</label>
+                        <label for="password">{page_text.password}</label>
                         <input class="in" id="password" name="password" type="password" autocomplete="new-password" aria-describedby="password-hint"/>
-                        <p class="hint" id="password-hint">{c.password_hint}</p>
+                        <p class="hint" id="password-hint">{page_text.password_hint}</p>
                     </div>
                 </div>
                 <div class="pasted">
-                    <Field name="certificates" label=c.certificates value="" hint=c.certificates_hint rows=6/>
+                    <Field name="certificates" label=page_text.certificates value="" hint=page_text.certificates_hint rows=6/>
                 </div>
                 <div class="row binder">
-                    <Field name="scope" label=c.scope value=scope hint=c.scope_hint list=scopes.clone()/>
-                    <Field name="used_for" label=c.used_for value=used_for hint=c.used_for_hint choices=people.to_vec()/>
-                    <button class="btn">{c.add}</button>
+                    <Field name="scope" label=page_text.scope value=scope hint=page_text.scope_hint list=scopes.clone()/>
+                    <Field name="used_for" label=page_text.used_for value=used_for hint=page_text.used_for_hint choices=verbs.to_vec()/>
+                    <button class="btn">{page_text.add}</button>
                 </div>
             </form>
         }

@@ -7,29 +7,29 @@ mod accepted;
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
     Timestamp,
-    fleet::findings::{FindingGroup, FindingsPage, Found},
+    fleet::findings::{FindingGroup, FindingRow, FindingsPage},
 };
 use menagerie_routes as routes;
 
-use self::{accept::Accept, accepted::Accepted};
+use self::{accept::Accept, accepted::AcceptedFindings};
 use crate::{
-    i18n::words,
-    parts::{PageTitle, finding_shape},
+    components::{PageTitle, finding_shape},
+    i18n::messages,
     server_fns,
-    state::{follow_panel, use_returned},
-    ui::{Empty, IconName, Loaded, Mark, ReturnedProblem, drawn},
+    state::{subscribe_layout, use_form_error},
+    ui::{Empty, FormErrorNote, IconName, Loaded, Mark, reactive},
 };
 
 #[component]
 pub fn Findings() -> impl IntoView {
-    let w = &words().finding;
-    let page = server_fns::ask(|| (), |()| server_fns::list_findings());
-    let returned = use_returned();
-    follow_panel();
+    let text = &messages().finding;
+    let page = server_fns::page_resource(|| (), |()| server_fns::list_findings());
+    let form_error = use_form_error();
+    subscribe_layout();
     view! {
-        <PageTitle text=w.title/>
+        <PageTitle text=text.title/>
         <div class="view objects-page">
-            {drawn(move || view! { <ReturnedProblem returned=returned.get()/> })}
+            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
             <Loaded resource=page now=|page: &FindingsPage| Some(page.now) view=|page| view! { <Body page/> }/>
         </div>
     }
@@ -37,54 +37,54 @@ pub fn Findings() -> impl IntoView {
 
 #[component]
 fn Body(page: FindingsPage) -> impl IntoView {
-    let w = &words().finding;
+    let text = &messages().finding;
     let now = page.now;
     let groups = if page.groups.is_empty() {
-        Either::Left(view! { <Empty icon=IconName::Check title=w.fleet.none why=w.fleet.none_why/> })
+        Either::Left(view! { <Empty icon=IconName::Check title=text.fleet.none detail=text.fleet.none_detail/> })
     } else {
         Either::Right(page.groups.into_iter().map(|group| view! { <Group group now/> }).collect_view())
     };
     view! {
-        <header class="row"><h1>{w.title}</h1><span class="dim">{(w.fleet.note)(page.ensembles.into())}</span></header>
+        <header class="row"><h1>{text.title}</h1><span class="dim">{(text.fleet.note)(page.ensembles.into())}</span></header>
         {groups}
-        <Accepted rows=page.accepted/>
+        <AcceptedFindings rows=page.accepted/>
     }
 }
 
 #[component]
 fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
-    let w = &words().finding;
-    let first = group.found.first()?.finding.clone();
-    let (kind, advice) = (first.kind(), (w.advice)(&first));
-    let listed = group.found.iter().map(|found| &found.ensemble).collect::<std::collections::BTreeSet<_>>().len() as u64;
-    let rest = u64::from(group.ensembles).saturating_sub(listed);
-    let open: Vec<_> = group.found.iter().filter(|found| found.can_accept).map(|found| found.ensemble.clone()).collect();
-    let rows = group.found.into_iter().map(|found| row(found, advice, now)).collect_view();
+    let text = &messages().finding;
+    let first = group.rows.first()?.finding.clone();
+    let (kind, advice) = (first.kind(), (text.advice)(&first));
+    let listed = group.rows.iter().map(|item| &item.ensemble).collect::<std::collections::BTreeSet<_>>().len() as u64;
+    let unlisted = u64::from(group.ensembles).saturating_sub(listed);
+    let acceptable: Vec<_> = group.rows.iter().filter(|item| item.can_accept).map(|item| item.ensemble.clone()).collect();
+    let rows = group.rows.into_iter().map(|item| row(item, advice, now)).collect_view();
     let shape = finding_shape(&first);
     Some(view! {
         <section class="panel" aria-labelledby=kind>
             <header>
                 <span data-s=shape.key()><Mark shape/></span>
-                <h2 id=kind>{(w.fleet.kind)(kind)}</h2>
-                <span class="dim">{(w.fleet.count)(group.ensembles.into())}</span>
+                <h2 id=kind>{(text.fleet.kind)(kind)}</h2>
+                <span class="dim">{(text.fleet.count)(group.ensembles.into())}</span>
             </header>
-            <p class="body soft">{w.doing} " " {advice}</p>
+            <p class="body soft">{text.advice_label} " " {advice}</p>
             <ul class="others">{rows}</ul>
-            {(rest > 0).then(|| view! { <p class="more">{(w.fleet.rest)(rest)}</p> })}
-            {(!open.is_empty()).then(|| view! { <Accept kind ensembles=open/> })}
+            {(unlisted > 0).then(|| view! { <p class="more">{(text.fleet.and_more)(unlisted)}</p> })}
+            {(!acceptable.is_empty()).then(|| view! { <Accept kind ensembles=acceptable/> })}
         </section>
     })
 }
 
-fn row(found: Found, shared: &'static str, now: Timestamp) -> impl IntoView {
-    let w = &words().finding;
-    let advice = (w.advice)(&found.finding);
-    let own = (advice != shared).then(|| view! { " " {w.doing} " " {advice} });
+fn row(item: FindingRow, group_advice: &'static str, now: Timestamp) -> impl IntoView {
+    let text = &messages().finding;
+    let advice = (text.advice)(&item.finding);
+    let specific_advice = (advice != group_advice).then(|| view! { " " {text.advice_label} " " {advice} });
     view! {
         <li>
             <div>
-                <a href=routes::ensemble(&found.ensemble).to_string()><strong>{found.ensemble.to_string()}</strong></a>
-                <p class="soft">{(w.fact)(&found.finding, now)}{own}</p>
+                <a href=routes::ensemble(&item.ensemble).to_string()><strong>{item.ensemble.to_string()}</strong></a>
+                <p class="soft">{(text.fact)(&item.finding, now)}{specific_advice}</p>
             </div>
         </li>
     }

@@ -3,9 +3,9 @@
 mod alarm;
 mod empty;
 mod filters;
-mod head;
+mod header;
 mod row;
-mod shown;
+mod state;
 mod table;
 mod tiles;
 
@@ -18,40 +18,40 @@ use menagerie_routes as routes;
 
 use self::{
     alarm::Alarm,
-    empty::NothingShown,
+    empty::EmptyFleet,
     filters::Filters,
-    head::Title,
-    shown::{Head, Shown},
+    header::Header,
+    state::{PageState, Summary},
     table::Table,
     tiles::Tiles,
 };
 use crate::{
-    i18n::{language, words},
-    parts::{Forbidden, PageTitle},
+    components::{Forbidden, PageTitle},
+    i18n::{language, messages},
     server_fns,
-    state::{follow, use_announcer, use_live, use_query},
-    ui::{Kept, Loaded, drawn, kept},
+    state::{subscribe, use_announcer, use_live, use_query},
+    ui::{Loaded, RenderCache, reactive, render_cached},
 };
 
 /// Server-rendered pages. Under load, many requests are for a page that was just rendered for another user.
-static DRAWN: Kept<(FleetQuery, Language), Shared<FleetPage>> = Kept::new();
+static CACHE: RenderCache<(FleetQuery, Language), Shared<FleetPage>> = RenderCache::new();
 
 #[component]
 pub fn Fleet() -> impl IntoView {
     let query = use_query::<FleetQuery>();
-    let page = server_fns::ask(move || query.get(), server_fns::list_fleet);
-    let again = Callback::new(move |()| page.refetch());
+    let page = server_fns::page_resource(move || query.get(), server_fns::list_fleet);
+    let refetch = Callback::new(move |()| page.refetch());
     let view = move |page: Shared<FleetPage>| {
         let query = query.get_untracked();
-        kept(&DRAWN, (query.clone(), language()), page, move |page| view! { <Body page=page.clone() query again/> })
+        render_cached(&CACHE, (query.clone(), language()), page, move |page| view! { <Body page=page.clone() query refetch/> })
     };
     view! {
-        <PageTitle text=words().fleet.title/>
-        <Loaded resource=page now=made_at view/>
+        <PageTitle text=messages().fleet.title/>
+        <Loaded resource=page now=page_time view/>
     }
 }
 
-fn made_at(page: &Shared<FleetPage>) -> Option<Timestamp> {
+fn page_time(page: &Shared<FleetPage>) -> Option<Timestamp> {
     Some(page.now)
 }
 
@@ -60,38 +60,43 @@ fn Body(
     page: Shared<FleetPage>,
     query: FleetQuery,
     /// Reloads the rows in their current order.
-    again: Callback<()>,
+    refetch: Callback<()>,
 ) -> impl IntoView {
-    let w = &words().fleet;
-    let shown = Shown::new(&page);
-    let (told, announcer) = (shown.clone(), use_announcer());
-    follow(routes::fleet_events(&query), move |event| told.take(event, announcer));
-    let (seen, live) = (shown.head, use_live());
-    let head = Memo::new(move |_| {
-        let head = seen.get();
-        if live.lost().is_some() { Head { tally: head.tally.unknown(), ..head } } else { head }
+    let text = &messages().fleet;
+    let state = PageState::new(&page);
+    let (subscriber, announcer) = (state.clone(), use_announcer());
+    subscribe(routes::fleet_events(&query), move |event| subscriber.apply(event, announcer));
+    let (latest, live) = (state.summary, use_live());
+    let summary = Memo::new(move |_| {
+        let summary = latest.get();
+        if live.lost_since().is_some() { Summary { tally: summary.tally.into_unknown(), ..summary } } else { summary }
     });
-    let forbidden = drawn(move || {
-        head.get().clusters.into_iter().map(|cluster| view! { <Forbidden cluster=cluster.name missing=cluster.forbidden/> }).collect_view()
+    let forbidden = reactive(move || {
+        summary
+            .get()
+            .clusters
+            .into_iter()
+            .map(|cluster| view! { <Forbidden cluster=cluster.name missing=cluster.forbidden/> })
+            .collect_view()
     });
     let can_create = page.can_create;
-    let empty = page.rows.is_empty().then(|| view! { <NothingShown page=(*page).clone() query=query.clone()/> });
-    let table = (!page.rows.is_empty()).then(|| view! { <Table shown=shown.clone() query=query.clone() page=page.page again/> });
+    let empty = page.rows.is_empty().then(|| view! { <EmptyFleet page=(*page).clone() query=query.clone()/> });
+    let table = (!page.rows.is_empty()).then(|| view! { <Table state=state.clone() query=query.clone() page=page.page refetch/> });
     view! {
         <div class="view fleet-page">
-        <Alarm shown=shown.clone() again/>
-        <Title head can_create/>
+        <Alarm state=state.clone() refetch/>
+        <Header summary can_create/>
         {forbidden}
-        <Tiles head query=query.clone()/>
+        <Tiles summary query=query.clone()/>
         <section class="panel" aria-labelledby="list">
-            <h2 class="vh" id="list">{w.list}</h2>
+            <h2 class="vh" id="list">{text.list}</h2>
             <Filters facets=page.facets.clone() clusters=page.clusters.clone() query/>
             {table}
             {empty}
         </section>
         <p class="row dim small">
-            <a href=routes::objects().to_string()>{words().shell.objects}</a>
-            <a href=routes::what_if(&WhatIfQuery::default()).to_string()>{words().what_if.title}</a>
+            <a href=routes::objects().to_string()>{messages().shell.objects}</a>
+            <a href=routes::what_if(&WhatIfQuery::default()).to_string()>{messages().what_if.title}</a>
         </p>
         </div>
     }

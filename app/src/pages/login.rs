@@ -2,61 +2,63 @@
 
 use leptos::prelude::*;
 use menagerie_routes as routes;
-use menagerie_routes::Returned;
+use menagerie_routes::FormError;
 
 use crate::{
-    i18n::words,
+    components::PageTitle,
+    i18n::messages,
     layout::{Brand, LanguageSwitch},
-    parts::PageTitle,
-    state::{company, use_returned},
-    ui::ReturnedProblem,
+    state::{oidc_name, use_form_error},
+    ui::FormErrorNote,
 };
 
 #[component]
 pub fn Login() -> impl IntoView {
-    let w = &words().login;
-    let returned = use_returned();
-    let wrong = move || returned.with(|r| r.problem.starts_with("sign_in_refused")).then_some("true");
-    let is_first = returned.with_untracked(|r| !r.first.is_empty());
-    let [title, password, submit] = if is_first { w.first } else { [w.title, w.password, w.submit] };
-    let has_company = !is_first && company().is_some();
-    let complete = if is_first { "new-password" } else { "current-password" };
+    let text = &messages().login;
+    let form_error = use_form_error();
+    let aria_invalid = move || form_error.with(|error| error.problem.starts_with("sign_in_refused")).then_some("true");
+    let is_first = form_error.with_untracked(|error| !error.setup_secret.is_empty());
+    let [title, password, submit] = if is_first { text.first_admin } else { [text.title, text.password, text.submit] };
+    let has_oidc = !is_first && oidc_name().is_some();
+    let autocomplete = if is_first { "new-password" } else { "current-password" };
     view! {
-        <PageTitle text=w.title/>
+        <PageTitle text=text.title/>
         <main class="login" id="main">
             <section class="card panel">
                 <Brand/>
                 <h1>{title}</h1>
-                {move || view! { <ReturnedProblem returned=returned.get()/> }}
-                {move || left(&returned.get())}
-                {has_company.then(|| company().map(|name| view! {
+                {move || view! { <FormErrorNote error=form_error.get()/> }}
+                {move || oidc_logout_note(&form_error.get())}
+                {has_oidc.then(|| oidc_name().map(|name| view! {
                     // The server redirects this URL to the identity provider, so the router must not handle it.
-                    <a class="btn primary" rel="external" href=move || routes::login_company(&returned.with(|r| r.next.clone())).to_string()>{(w.company)(&name)}</a>
-                    <span class="or">{w.or}</span>
+                    <a class="btn primary" rel="external" href=move || routes::login_oidc(&form_error.with(|error| error.next.clone())).to_string()>{(text.oidc_sign_in)(&name)}</a>
+                    <span class="or">{text.or}</span>
                 }))}
                 <form class="stack" method="post" action=routes::login("").to_string()>
-                    <input type="hidden" name="next" value=move || returned.with(|r| r.next.clone())/>
-                    <input type="hidden" name="first" value=move || returned.with(|r| r.first.clone())/>
+                    <input type="hidden" name="next" value=move || form_error.with(|error| error.next.clone())/>
+                    <input type="hidden" name="first" value=move || form_error.with(|error| error.setup_secret.clone())/>
                     <div class="field">
-                        <label for="name">{w.name}</label>
-                        <input class="in" id="name" name="name" autocomplete="username" required="" value=move || returned.with(|r| r.name.clone())/>
+                        <label for="name">{text.name}</label>
+                        <input class="in" id="name" name="name" autocomplete="username" required="" value=move || form_error.with(|error| error.name.clone())/>
                     </div>
                     <div class="field">
                         <label for="password">{password}</label>
-                        <input class="in" id="password" name="password" type="password" autocomplete=complete required="" aria-invalid=wrong/>
+                        <input class="in" id="password" name="password" type="password" autocomplete=autocomplete required="" aria-invalid=aria_invalid/>
                     </div>
-                    <button class="btn" class:primary=!has_company>{submit}</button>
+                    <button class="btn" class:primary=!has_oidc>{submit}</button>
                 </form>
-                <p class="dim small">{w.recorded}</p>
+                <p class="dim small">{text.audit_note}</p>
             </section>
-            <footer class="row dim small">{(w.version)(env!("CARGO_PKG_VERSION"))} <LanguageSwitch/></footer>
+            <footer class="row dim small">{(text.version)(env!("CARGO_PKG_VERSION"))} <LanguageSwitch/></footer>
         </main>
     }
 }
 
 /// Offers to sign out of the identity provider too. Its session outlives Menagerie's, so the browser's next user could sign in with it.
-fn left(returned: &Returned) -> Option<impl IntoView + use<>> {
-    let (w, name) = (&words().login, company().filter(|_| !returned.left.is_empty())?);
-    let leave = routes::leave_company().to_string();
-    Some(view! { <p class="soft" role="status">{(w.left)(&name)} " " <a rel="external" href=leave>{(w.leave)(&name)}</a></p> })
+fn oidc_logout_note(form_error: &FormError) -> Option<impl IntoView + use<>> {
+    let (text, name) = (&messages().login, oidc_name().filter(|_| !form_error.signed_out_of.is_empty())?);
+    let logout_url = routes::logout_oidc().to_string();
+    Some(
+        view! { <p class="soft" role="status">{(text.signed_out)(&name)} " " <a rel="external" href=logout_url>{(text.oidc_sign_out)(&name)}</a></p> },
+    )
 }

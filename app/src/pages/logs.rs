@@ -13,27 +13,27 @@ use menagerie_routes as routes;
 
 use self::filters::Filters;
 use crate::{
-    i18n::words,
-    parts::{EnsembleHeading, LogLine, PageTitle},
+    components::{EnsembleHeading, LogLine, PageTitle},
+    i18n::messages,
     server_fns,
-    state::{every, follow_panel, use_ensemble_name, use_query},
-    ui::{Empty, IconName, Loaded, Note, Shape, drawn},
+    state::{subscribe_layout, use_ensemble_name, use_interval, use_query},
+    ui::{Empty, IconName, Loaded, Note, Shape, reactive},
 };
 
-const LOOK: Duration = Duration::from_secs(2);
+const POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// How far a node's clock may be behind without polling missing its entries.
 const OVERLAP_MS: i64 = 60_000;
 
 #[component]
 pub fn Logs() -> impl IntoView {
-    let w = &words().logs;
+    let text = &messages().logs;
     let (name, query) = (use_ensemble_name(), use_query::<LogQuery>());
-    let page = server_fns::ask(move || (name.get(), query.get()), |(name, query)| server_fns::get_logs(name, query));
-    follow_panel();
+    let page = server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_logs(name, query));
+    subscribe_layout();
     view! {
-        <PageTitle text=w.title/>
+        <PageTitle text=text.title/>
         <div class="view logs-page">
-            <EnsembleHeading title=w.title name/>
+            <EnsembleHeading title=text.title name/>
             <Loaded resource=page now=|page: &LogPage| Some(page.read_at) view=move |page| view! { <Body page query=query.get_untracked()/> }/>
         </div>
     }
@@ -41,7 +41,7 @@ pub fn Logs() -> impl IntoView {
 
 #[component]
 fn Body(page: LogPage, query: LogQuery) -> impl IntoView {
-    let w = &words().logs;
+    let text = &messages().logs;
     let (name, now, is_newest) = (page.ensemble.clone(), page.read_at, query.before.is_empty());
     let filters = view! { <Filters name=name.clone() pods=page.pods.clone() query=query.clone()/> };
     let page = RwSignal::new(page);
@@ -50,17 +50,18 @@ fn Body(page: LogPage, query: LogQuery) -> impl IntoView {
         let href = routes::logs(&name, &LogQuery { before, ..query.clone() }).to_string();
         view! { <a class="btn s" href=href>{label}</a> }
     };
-    let newest = (!is_newest).then(|| link(String::new(), w.newest));
-    let unread = |(pod, why): &(String, String)| view! { <Note shape=Shape::Warn what=(w.unread)(pod) so=why.clone()/> };
+    let newest = (!is_newest).then(|| link(String::new(), text.newest));
+    let read_error =
+        |(pod, reason): &(String, String)| view! { <Note shape=Shape::Warn title=(text.unreadable)(pod) detail=reason.clone()/> };
     let key = |entry: &LogEntry| (entry.at_ns, entry.myid, entry.text.len(), entry.previous);
     view! {
         {filters}
-        {drawn(move || page.with(|page| page.unread.iter().map(unread).collect_view()))}
+        {reactive(move || page.with(|page| page.unread.iter().map(read_error).collect_view()))}
         <section class="panel">
-            <header><span class="dim">{w.order}</span><span class="row end">{follow}{newest}</span></header>
+            <header><span class="dim">{text.order}</span><span class="row end">{follow}{newest}</span></header>
             <ol class="log"><For each=move || page.with(|page| page.entries.clone()) key let:entry><LogLine entry now/></For></ol>
-            {drawn(move || page.with(|page| page.entries.is_empty()).then(|| view! { <Empty icon=IconName::Search title=w.none why=w.none_why/> }))}
-            {drawn(move || page.with(LogPage::older).map(|before| view! { <p class="more">{link(before, w.older)}</p> }))}
+            {reactive(move || page.with(|page| page.entries.is_empty()).then(|| view! { <Empty icon=IconName::Search title=text.none detail=text.none_detail/> }))}
+            {reactive(move || page.with(LogPage::next_cursor).map(|before| view! { <p class="more">{link(before, text.older)}</p> }))}
         </section>
     }
 }
@@ -68,29 +69,29 @@ fn Body(page: LogPage, query: LogQuery) -> impl IntoView {
 /// A toggle that polls for new entries while it is on. It is hidden without scripts.
 #[component]
 fn Follow(page: RwSignal<LogPage>, query: LogQuery) -> impl IntoView {
-    let w = &words().logs;
-    let (is_on, is_asking, has_failed) = (RwSignal::new(None), RwSignal::new(false), RwSignal::new(false));
+    let text = &messages().logs;
+    let (is_on, is_polling, has_failed) = (RwSignal::new(None), RwSignal::new(false), RwSignal::new(false));
     Effect::new(move |_| is_on.set(Some(true)));
-    every(LOOK, move || {
-        if is_on.get_untracked() != Some(true) || is_asking.get_untracked() {
+    use_interval(POLL_INTERVAL, move || {
+        if is_on.get_untracked() != Some(true) || is_polling.get_untracked() {
             return;
         }
-        is_asking.set(true);
+        is_polling.set(true);
         let (name, since) = page.with_untracked(|page| (page.ensemble.clone(), page.read_at.plus_ms(-OVERLAP_MS).rfc3339()));
         let query = LogQuery { since, ..query.clone() };
         spawn_local(async move {
             let newer = server_fns::get_logs(name, query).await;
-            is_asking.try_set(false);
+            is_polling.try_set(false);
             has_failed.try_set(newer.is_err());
             if let Ok(newer) = newer {
-                page.try_update(|page| page.join(newer));
+                page.try_update(|page| page.merge(newer));
             }
         });
     });
     let (pressed, toggle) =
-        (move || (is_on.get() == Some(true)).to_string(), move |_| is_on.update(|is_on| *is_on = is_on.map(|was| !was)));
+        (move || (is_on.get() == Some(true)).to_string(), move |_| is_on.update(|is_on| *is_on = is_on.map(|was_on| !was_on)));
     view! {
-        <span class="soft" role="status">{move || has_failed.get().then_some(w.stalled)}</span>
-        <button class="btn s" hidden=move || is_on.get().is_none() aria-pressed=pressed on:click=toggle>{w.follow}</button>
+        <span class="soft" role="status">{move || has_failed.get().then_some(text.stalled)}</span>
+        <button class="btn s" hidden=move || is_on.get().is_none() aria-pressed=pressed on:click=toggle>{text.follow}</button>
     }
 }

@@ -1,12 +1,12 @@
 //! The full manifest of one of an ensemble's objects, with tabs for the others. It is read-only, because changes go through a plan.
 
 use leptos::prelude::*;
-use menagerie_model::kubernetes::manifest::{Manifest as Shown, ManifestQuery, ObjectRef};
+use menagerie_model::kubernetes::manifest::{Manifest as ManifestPage, ManifestQuery, ObjectRef};
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::words,
-    parts::{EnsemblePulse, EnsembleTitle, PageTitle},
+    components::{EnsembleTitle, LiveHealth, PageTitle},
+    i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
     ui::{Loaded, Panel},
@@ -15,15 +15,15 @@ use crate::{
 #[component]
 pub fn Manifest() -> impl IntoView {
     let (name, query) = (use_ensemble_name(), use_query::<ManifestQuery>());
-    let page: server_fns::Asked<Shown> =
-        server_fns::ask(move || (name.get(), query.get()), |(name, query)| server_fns::get_manifest(name, query));
+    let page: server_fns::PageResource<ManifestPage> =
+        server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_manifest(name, query));
     let title = move || query.with(|query| format!("{} {}", query.kind, query.object));
     let heading = move || {
         let name = name.get();
         view! {
             <header class="row">
                 <h1><EnsembleTitle name=name.clone() link=true/></h1>
-                <EnsemblePulse name=name.clone()/>
+                <LiveHealth name=name.clone()/>
                 <span class="tag">{name.cluster}</span>
             </header>
         }
@@ -32,26 +32,26 @@ pub fn Manifest() -> impl IntoView {
         <PageTitle text=title/>
         <div class="view stack manifest-page">
             {heading}
-            <Loaded resource=page now=|page: &Shown| Some(page.read_at) view=|page| view! { <Body page/> }/>
+            <Loaded resource=page now=|page: &ManifestPage| Some(page.read_at) view=|page| view! { <Body page/> }/>
         </div>
     }
 }
 
 #[component]
-fn Body(page: Shown) -> impl IntoView {
-    let w = &words().manifest;
-    let way = page.objects.iter().map(|object| tab(&page, object)).collect_view();
+fn Body(page: ManifestPage) -> impl IntoView {
+    let text = &messages().manifest;
+    let tabs = page.objects.iter().map(|object| tab(&page, object)).collect_view();
     let title = format!("{} {}", page.object.kind, page.object.name);
     view! {
-        <nav class="tabs" aria-label=w.objects>{way}</nav>
-        <Panel id="manifest" title note=(w.read)(page.read_at, &page.resource_version)>
-            <p class="dim">{w.concealed}</p>
-            <pre class="code" tabindex="0" role="region" aria-label=w.yaml>{page.yaml}</pre>
+        <nav class="tabs" aria-label=text.objects>{tabs}</nav>
+        <Panel id="manifest" title note=(text.read_at)(page.read_at, &page.resource_version)>
+            <p class="dim">{text.redaction_note}</p>
+            <pre class="code" tabindex="0" role="region" aria-label=text.yaml>{page.yaml}</pre>
         </Panel>
     }
 }
 
-fn tab(page: &Shown, object: &ObjectRef) -> impl IntoView + use<> {
+fn tab(page: &ManifestPage, object: &ObjectRef) -> impl IntoView + use<> {
     let current = (*object == page.object).then_some("page");
     let href = routes::manifest(&page.ensemble, &object.query()).to_string();
     view! { <a href=href aria-current=current>{object.kind.clone()} " " <span class="mono dim">{object.name.clone()}</span></a> }

@@ -6,33 +6,33 @@ use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
     action::create::Field,
-    package::operator::{OperatorForm, OperatorPage, OperatorPlan, Topology, watched},
+    package::operator::{OperatorForm, OperatorPage, OperatorPlan, Topology, parse_watch_namespaces},
 };
 use menagerie_routes as routes;
 
 use self::form::FormFields;
-use super::{create::Faults, operator::Planned};
+use super::{create::ErrorSummary, operator::OperatorPlanView};
 use crate::{
-    i18n::words,
-    parts::{PageTitle, ReasonField},
+    components::{PageTitle, ReasonField},
+    i18n::messages,
     server_fns,
-    state::{use_query, use_returned},
-    ui::{Loaded, ReturnedProblem, drawn},
+    state::{use_form_error, use_query},
+    ui::{FormErrorNote, Loaded, reactive},
 };
 
 #[component]
 pub fn NewOperator() -> impl IntoView {
-    let w = &words().operator;
-    let (params, typed) = (use_params_map(), use_query::<OperatorForm>());
+    let text = &messages().operator;
+    let (params, query) = (use_params_map(), use_query::<OperatorForm>());
     let cluster = Memo::new(move |_| params.with(|params| params.get("cluster").unwrap_or_default()));
-    let form = move || OperatorForm { cluster: cluster.get(), ..typed.get() };
-    let page = server_fns::ask(form, server_fns::get_operator);
-    let returned = use_returned();
+    let form = move || OperatorForm { cluster: cluster.get(), ..query.get() };
+    let page = server_fns::page_resource(form, server_fns::get_operator);
+    let form_error = use_form_error();
     view! {
-        <PageTitle text=move || (w.title)(&cluster.get())/>
+        <PageTitle text=move || (text.title)(&cluster.get())/>
         <div class="view create-page">
-            <header class="row"><h1>{move || (w.title)(&cluster.get())}</h1></header>
-            {drawn(move || view! { <ReturnedProblem returned=returned.get()/> })}
+            <header class="row"><h1>{move || (text.title)(&cluster.get())}</h1></header>
+            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
             <Loaded resource=page now=|_: &OperatorPage| None view=|page| view! { <Body page/> }/>
         </div>
     }
@@ -42,23 +42,23 @@ pub fn NewOperator() -> impl IntoView {
 fn Body(page: OperatorPage) -> impl IntoView {
     match page.plan.clone() {
         Some(plan) => Either::Left(view! { <Review form=page.form plan/> }),
-        None => Either::Right(view! { <Filling page/> }),
+        None => Either::Right(view! { <EditForm page/> }),
     }
 }
 
 #[component]
-fn Filling(page: OperatorPage) -> impl IntoView {
-    let w = &words().operator;
+fn EditForm(page: OperatorPage) -> impl IntoView {
+    let text = &messages().operator;
     let action = routes::new_operator(&OperatorForm { cluster: page.form.cluster.clone(), ..OperatorForm::default() }).to_string();
     view! {
-        <Faults faults=page.faults.clone()/>
+        <ErrorSummary errors=page.errors.clone()/>
         <form class="stack gap" method="get" action=action>
             <input type="hidden" name="review" value="yes"/>
             <FormFields page/>
             <div class="row">
-                <button class="btn primary">{w.review}</button>
-                <a class="btn plain" data-key="Escape" href=routes::packages().to_string()>{words().publish.deed.back}</a>
-                <span class="dim small">{w.review_next}</span>
+                <button class="btn primary">{text.review}</button>
+                <a class="btn plain" data-key="Escape" href=routes::packages().to_string()>{messages().publish.action.back}</a>
+                <span class="dim small">{text.review_next}</span>
             </div>
         </form>
     }
@@ -66,46 +66,47 @@ fn Filling(page: OperatorPage) -> impl IntoView {
 
 #[component]
 fn Review(form: OperatorForm, plan: OperatorPlan) -> impl IntoView {
-    let w = words();
+    let text = messages();
     let edit = routes::new_operator(&OperatorForm { review: String::new(), ..form.clone() }).to_string();
     let action = routes::new_operator(&OperatorForm { cluster: form.cluster.clone(), ..OperatorForm::default() }).to_string();
-    let facts = view! { <Facts form=form.clone()/> };
-    let back = view! { <a class="btn plain" data-key="Escape" href=edit>{w.operator.edit}</a> };
-    let ask = if plan.obstacle.is_some() {
+    let summary = view! { <FormSummary form=form.clone()/> };
+    let back = view! { <a class="btn plain" data-key="Escape" href=edit>{text.operator.edit}</a> };
+    let confirm = if plan.blocker.is_some() {
         Either::Left(view! { <p class="body">{back}</p> })
     } else {
-        let hidden = fields(form).into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
-        let seen = plan.seen.clone();
+        let hidden =
+            hidden_fields(form).into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
+        let fingerprint = plan.observed_version.clone();
         Either::Right(view! {
             <form class="body stack tight" method="post" action=action>
-                <input type="hidden" name="seen" value=seen/>
+                <input type="hidden" name="seen" value=fingerprint/>
                 {hidden}
                 <ReasonField/>
-                <div class="row"><button class="btn primary">{(w.operator.word)(plan.deed)}</button>{back}</div>
+                <div class="row"><button class="btn primary">{(text.operator.action_label)(plan.action)}</button>{back}</div>
             </form>
         })
     };
-    view! { <Planned plan>{facts}{ask}</Planned> }
+    view! { <OperatorPlanView plan>{summary}{confirm}</OperatorPlanView> }
 }
 
 /// The settings that result from the form.
 #[component]
-fn Facts(form: OperatorForm) -> impl IntoView {
-    let w = words();
-    let topology = Topology::from_key(form.topology.trim()).map(w.operator.topology);
-    let watched = watched(&form.watch);
+fn FormSummary(form: OperatorForm) -> impl IntoView {
+    let text = messages();
+    let topology = Topology::from_key(form.topology.trim()).map(text.operator.topology);
+    let watched = parse_watch_namespaces(&form.watch);
     let image = format!("{}/{}/zookeeper-operator", form.repository.trim(), form.project.trim());
     view! {
         <dl class="kv body">
-            <dt>{(w.problem.field)(Field::Topology)}</dt><dd>{topology}</dd>
-            <dt>{w.operator.image}</dt><dd class="mono">{image}</dd>
-            <dt>{w.operator.watches}</dt><dd>{(w.operator.watched)(&watched)}</dd>
+            <dt>{(text.problem.field)(Field::Topology)}</dt><dd>{topology}</dd>
+            <dt>{text.operator.image}</dt><dd class="mono">{image}</dd>
+            <dt>{text.operator.watches}</dt><dd>{(text.operator.watched)(&watched)}</dd>
         </dl>
     }
 }
 
 /// Returns all entered values, for the confirmation form to submit.
-fn fields(form: OperatorForm) -> [(&'static str, String); 7] {
+fn hidden_fields(form: OperatorForm) -> [(&'static str, String); 7] {
     [
         ("namespace", form.namespace),
         ("name", form.name),

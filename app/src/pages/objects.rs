@@ -6,29 +6,29 @@ use menagerie_model::{
     action::create::CreateForm,
     ensemble::driver::DriverKind,
     fleet::{
-        object_deed::ObjectDeed,
-        objects::{HiddenRow, KeptRow, ObjectsPage},
+        object_action::ObjectAction,
+        objects::{HiddenRow, ObjectsPage, RetainedRow},
     },
 };
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::words,
-    parts::PageTitle,
+    components::PageTitle,
+    i18n::messages,
     server_fns,
-    state::follow_panel,
+    state::subscribe_layout,
     ui::{Ago, Loaded, Panel},
 };
 
 #[component]
 pub fn Objects() -> impl IntoView {
-    let w = &words().objects;
-    let page = server_fns::ask(|| (), |()| server_fns::list_objects());
-    follow_panel();
+    let text = &messages().objects;
+    let page = server_fns::page_resource(|| (), |()| server_fns::list_objects());
+    subscribe_layout();
     view! {
-        <PageTitle text=w.title/>
+        <PageTitle text=text.title/>
         <div class="view objects-page">
-            <header class="row"><h1>{w.title}</h1><span class="dim">{w.note}</span></header>
+            <header class="row"><h1>{text.title}</h1><span class="dim">{text.note}</span></header>
             <Loaded resource=page now=|page: &ObjectsPage| Some(page.now) view=|page| view! { <Body page/> }/>
         </div>
     }
@@ -36,57 +36,57 @@ pub fn Objects() -> impl IntoView {
 
 #[component]
 fn Body(page: ObjectsPage) -> impl IntoView {
-    let w = &words().objects;
+    let text = &messages().objects;
     let now = page.now;
-    let kept: Vec<_> = page.kept.into_iter().map(|row| kept(row, now)).collect();
-    let hidden: Vec<_> = page.hidden.into_iter().map(hidden).collect();
-    let empty = |is_empty: bool, said: &'static str| is_empty.then(|| view! { <p class="body soft">{said}</p> });
+    let orphans: Vec<_> = page.retained.into_iter().map(|row| orphan_row(row, now)).collect();
+    let hidden: Vec<_> = page.hidden.into_iter().map(hidden_row).collect();
+    let empty = |is_empty: bool, message: &'static str| is_empty.then(|| view! { <p class="body soft">{message}</p> });
     view! {
-        <Panel id="kept" title=w.kept note=w.kept_note>
-            {empty(kept.is_empty(), w.no_kept)}
-            <ul class="others">{kept}</ul>
+        <Panel id="kept" title=text.retained note=text.retained_note>
+            {empty(orphans.is_empty(), text.no_retained)}
+            <ul class="others">{orphans}</ul>
         </Panel>
-        <Panel id="hidden" title=w.hidden note=w.hidden_note>
-            {empty(hidden.is_empty(), w.no_hidden)}
+        <Panel id="hidden" title=text.hidden note=text.hidden_note>
+            {empty(hidden.is_empty(), text.no_hidden)}
             <ul class="others">{hidden}</ul>
         </Panel>
     }
 }
 
-fn kept(row: KeptRow, now: Timestamp) -> impl IntoView {
-    let w = &words().objects;
-    let KeptRow { kept, can_reuse, can_remove } = row;
+fn orphan_row(row: RetainedRow, now: Timestamp) -> impl IntoView {
+    let text = &messages().objects;
+    let RetainedRow { retained: orphans, can_reuse, can_remove } = row;
     let form = CreateForm {
-        driver: if kept.by_operator { DriverKind::Pravega.key().into() } else { DriverKind::StatefulSet.key().into() },
-        cluster: kept.ensemble.cluster.clone(),
-        namespace: kept.ensemble.namespace.clone(),
-        name: kept.ensemble.name.clone(),
-        members: kept.members().map(|members| members.to_string()).unwrap_or_default(),
-        storage: kept.volumes.first().and_then(|volume| volume.size.clone()).unwrap_or_else(|| CreateForm::default().storage),
-        kept: "yes".into(),
+        driver: if orphans.by_operator { DriverKind::Pravega.key().into() } else { DriverKind::StatefulSet.key().into() },
+        cluster: orphans.ensemble.cluster.clone(),
+        namespace: orphans.ensemble.namespace.clone(),
+        name: orphans.ensemble.name.clone(),
+        members: orphans.members().map(|members| members.to_string()).unwrap_or_default(),
+        storage: orphans.volumes.first().and_then(|volume| volume.size.clone()).unwrap_or_else(|| CreateForm::default().storage),
+        reuse_volumes: "yes".into(),
         ..CreateForm::default()
     };
-    let reuse = can_reuse.then(|| view! { <a class="btn s" href=routes::create(&form).to_string()>{w.reuse}</a> });
-    let remove = routes::object(&kept.ensemble, ObjectDeed::Remove).to_string();
-    let remove = can_remove.then(|| view! { <a class="btn s" href=remove>{(w.word)(ObjectDeed::Remove)}</a> });
-    let made = kept.made.map(|at| view! { <span class="soft">{w.made} " " <Ago at now/></span> });
+    let reuse = can_reuse.then(|| view! { <a class="btn s" href=routes::create(&form).to_string()>{text.reuse}</a> });
+    let remove = routes::object(&orphans.ensemble, ObjectAction::Remove).to_string();
+    let remove = can_remove.then(|| view! { <a class="btn s" href=remove>{(text.action_label)(ObjectAction::Remove)}</a> });
+    let created = orphans.created_at.map(|at| view! { <span class="soft">{text.created} " " <Ago at now/></span> });
     view! {
         <li>
-            <div><strong>{kept.ensemble.to_string()}</strong> <p class="soft">{(w.volumes_are)(&kept)} " " {made}</p></div>
+            <div><strong>{orphans.ensemble.to_string()}</strong> <p class="soft">{(text.volume_summary)(&orphans)} " " {created}</p></div>
             <div class="row">{reuse}{remove}</div>
         </li>
     }
 }
 
-fn hidden(row: HiddenRow) -> impl IntoView {
-    let w = &words().objects;
-    let show = routes::object(&row.name, ObjectDeed::Show).to_string();
-    let show = row.can_show.then(|| view! { <a class="btn s" href=show>{(w.word)(ObjectDeed::Show)}</a> });
+fn hidden_row(row: HiddenRow) -> impl IntoView {
+    let text = &messages().objects;
+    let show = routes::object(&row.name, ObjectAction::Show).to_string();
+    let show = row.can_show.then(|| view! { <a class="btn s" href=show>{(text.action_label)(ObjectAction::Show)}</a> });
     view! {
         <li>
             <div>
                 <strong>{row.name.to_string()}</strong>
-                <p class="soft">{(w.because)(row.is_labelled)} " " <span class="mono">{row.image}</span></p>
+                <p class="soft">{(text.hidden_reason)(row.is_labelled)} " " <span class="mono">{row.image}</span></p>
             </div>
             <div class="row">{show}</div>
         </li>

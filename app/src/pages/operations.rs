@@ -1,7 +1,7 @@
 //! The list of operations, newest first, filtered by the URL. Open operations update live, but rows keep their positions.
 
 mod row;
-mod shown;
+mod state;
 mod table;
 
 use leptos::{either::Either, prelude::*};
@@ -12,63 +12,63 @@ use menagerie_model::operation::{
 use menagerie_routes as routes;
 
 use self::{
-    shown::Shown,
-    table::{New, Table},
+    state::PageState,
+    table::{RefreshLink, Table},
 };
 use crate::{
-    i18n::words,
-    parts::PageTitle,
+    components::PageTitle,
+    i18n::messages,
     server_fns,
-    state::{follow, use_query},
+    state::{subscribe, use_query},
     ui::{Empty, IconName, Loaded},
 };
 
 #[component]
 pub fn Operations() -> impl IntoView {
-    let w = &words().operation;
+    let text = &messages().operation;
     let query = use_query::<OperationQuery>();
-    let page = server_fns::ask(move || query.get(), server_fns::list_operations);
-    let again = Callback::new(move |()| page.refetch());
+    let page = server_fns::page_resource(move || query.get(), server_fns::list_operations);
+    let refetch = Callback::new(move |()| page.refetch());
     view! {
-        <PageTitle text=w.title/>
-        <header class="row"><h1>{w.title}</h1><span class="dim">{w.note}</span></header>
-        <Loaded resource=page now=|page: &OperationsPage| Some(page.now) view=move |page| view! { <Body page query=query.get_untracked() again/> }/>
+        <PageTitle text=text.title/>
+        <header class="row"><h1>{text.title}</h1><span class="dim">{text.note}</span></header>
+        <Loaded resource=page now=|page: &OperationsPage| Some(page.now) view=move |page| view! { <Body page query=query.get_untracked() refetch/> }/>
     }
 }
 
 #[component]
-fn Body(page: OperationsPage, query: OperationQuery, again: Callback<()>) -> impl IntoView {
-    let w = &words().operation;
-    let shown = Shown::new(&page);
-    let told = shown.clone();
-    follow(routes::operations_events(&query), move |event| told.take(event));
+fn Body(page: OperationsPage, query: OperationQuery, refetch: Callback<()>) -> impl IntoView {
+    let text = &messages().operation;
+    let state = PageState::new(&page);
+    let subscriber = state.clone();
+    subscribe(routes::operations_events(&query), move |event| subscriber.apply(event));
     let table = if page.rows.is_empty() {
-        let filtered = query != OperationQuery::default();
-        let (title, why) = if filtered { (w.nothing, w.nothing_why) } else { (w.empty, w.empty_why) };
-        let new = view! { <New shown=shown.clone() query=query.clone() again/> };
-        Either::Left(view! { <Empty icon=IconName::Ops title why>{new}</Empty> })
+        let is_filtered = query != OperationQuery::default();
+        let (title, detail) = if is_filtered { (text.no_match, text.no_match_detail) } else { (text.empty, text.empty_detail) };
+        let refresh = view! { <RefreshLink state=state.clone() query=query.clone() refetch/> };
+        Either::Left(view! { <Empty icon=IconName::Ops title detail>{refresh}</Empty> })
     } else {
-        Either::Right(view! { <Table page shown query=query.clone() again/> })
+        Either::Right(view! { <Table page state query=query.clone() refetch/> })
     };
     view! {
-        <section class="panel" aria-label=w.title>
-            <States query/>
+        <section class="panel" aria-label=text.title>
+            <StateFilter query/>
             {table}
         </section>
     }
 }
 
 #[component]
-fn States(query: OperationQuery) -> impl IntoView {
-    let w = &words().operation;
-    let chip = |word: &'static str, state: &str| {
+fn StateFilter(query: OperationQuery) -> impl IntoView {
+    let text = &messages().operation;
+    let chip = |label: &'static str, state: &str| {
         let href = routes::operations(&OperationQuery { state: state.into(), page: String::new(), ..query.clone() }).to_string();
-        view! { <a class="chip" href=href aria-current=(query.state == state).then_some("true")>{word}</a> }
+        view! { <a class="chip" href=href aria-current=(query.state == state).then_some("true")>{label}</a> }
     };
-    let states = OperationState::ALL.map(|state| chip((w.state)(state), state.key()));
+    let states = OperationState::ALL.map(|state| chip((text.state)(state), state.key()));
     view! {
-        <nav class="filters" aria-label=w.filter>
-            {chip(w.all, "")}
+        <nav class="filters" aria-label=text.filter>
+            {chip(text.all, "")}
             {states.into_iter().collect_view()}
         </nav>
     }

@@ -1,83 +1,83 @@
 //! The confirmation page for a change to an operator: its effect, the planned writes, and the fields that would be lost.
 
-mod planned;
+mod plan;
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
-use menagerie_model::package::operator::{OperatorDeed, OperatorPlan, OperatorQuery};
+use menagerie_model::package::operator::{OperatorAction, OperatorPlan, OperatorQuery};
 use menagerie_routes as routes;
 
-pub(super) use self::planned::Planned;
+pub(super) use self::plan::OperatorPlanView;
 use crate::{
-    i18n::words,
-    parts::{PageTitle, ReasonField},
+    components::{PageTitle, ReasonField},
+    i18n::messages,
     server_fns,
-    state::use_returned,
-    ui::{Loaded, ReturnedProblem, drawn},
+    state::use_form_error,
+    ui::{FormErrorNote, Loaded, reactive},
 };
 
 #[component]
 pub fn Operator() -> impl IntoView {
     let params = use_params_map();
-    let part = move |key: &str| params.with(|params| params.get(key).unwrap_or_default());
+    let param = move |key: &str| params.with(|params| params.get(key).unwrap_or_default());
     let query = Memo::new(move |_| OperatorQuery {
-        cluster: part("cluster"),
-        namespace: part("namespace"),
-        name: part("name"),
-        deed: part("deed"),
+        cluster: param("cluster"),
+        namespace: param("namespace"),
+        name: param("name"),
+        action: param("deed"),
     });
-    let plan = server_fns::ask(move || query.get(), server_fns::plan_operator);
-    let returned = use_returned();
+    let plan = server_fns::page_resource(move || query.get(), server_fns::plan_operator);
+    let form_error = use_form_error();
     view! {
         <PageTitle text=move || query.with(title)/>
         <div class="view">
             <header class="row"><h1>{move || query.with(title)}</h1></header>
-            {drawn(move || view! { <ReturnedProblem returned=returned.get()/> })}
+            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
             <Loaded resource=plan now=|_: &OperatorPlan| None view=|plan| view! { <Body plan/> }/>
         </div>
     }
 }
 
 fn title(query: &OperatorQuery) -> String {
-    let deed = OperatorDeed::from_key(&query.deed);
-    deed.map_or_else(|| words().shell.not_found.to_owned(), |deed| (words().operator.title_of)(deed, &query.name))
+    let action = OperatorAction::from_key(&query.action);
+    action.map_or_else(|| messages().shell.not_found.to_owned(), |action| (messages().operator.action_title)(action, &query.name))
 }
 
 #[component]
 fn Body(plan: OperatorPlan) -> impl IntoView {
-    let w = &words().publish.deed;
-    let is_blocked = plan.obstacle.is_some();
-    let ask = if is_blocked {
-        Either::Left(view! { <p class="body"><a class="btn" data-key="Escape" href=routes::packages().to_string()>{w.back}</a></p> })
+    let text = &messages().publish.action;
+    let is_blocked = plan.blocker.is_some();
+    let confirm = if is_blocked {
+        Either::Left(view! { <p class="body"><a class="btn" data-key="Escape" href=routes::packages().to_string()>{text.back}</a></p> })
     } else {
-        Either::Right(view! { <Ask plan=plan.clone()/> })
+        Either::Right(view! { <ConfirmForm plan=plan.clone()/> })
     };
-    view! { <Planned plan>{ask}</Planned> }
+    view! { <OperatorPlanView plan>{confirm}</OperatorPlanView> }
 }
 
 #[component]
-fn Ask(plan: OperatorPlan) -> impl IntoView {
-    let w = words();
-    let action = routes::operator(&plan.cluster, &plan.namespace, &plan.name, plan.deed).to_string();
-    let removes = plan.deed == OperatorDeed::Remove;
-    let typed = removes.then(|| {
+fn ConfirmForm(plan: OperatorPlan) -> impl IntoView {
+    let text = messages();
+    let action = routes::operator(&plan.cluster, &plan.namespace, &plan.name, plan.action).to_string();
+    let is_removal = plan.action == OperatorAction::Remove;
+    let name_field = is_removal.then(|| {
         view! {
             <div class="field">
-                <label for="typed">{(w.operator.typed)(&plan.name)}</label>
+                <label for="typed">{(text.operator.confirm_name)(&plan.name)}</label>
                 <input class="in mono" id="typed" name="typed" required="" autocomplete="off" spellcheck="false" aria-describedby="typed-note"/>
-                <p class="hint" id="typed-note">{w.operator.typed_hint}</p>
+                <p class="hint" id="typed-note">{text.operator.confirm_name_hint}</p>
             </div>
         }
     });
-    let class = if removes { "btn danger" } else { "btn primary" };
+    let class = if is_removal { "btn danger" } else { "btn primary" };
     view! {
         <form class="body stack tight" method="post" action=action>
-            <input type="hidden" name="seen" value=plan.seen/>
+            <input type="hidden" name="seen" value=plan.observed_version/>
             <ReasonField/>
-            {typed}
+            {name_field}
             <div class="row">
-                <button class=class>{(w.operator.word)(plan.deed)}</button>
-                <a class="btn plain" data-key="Escape" href=routes::packages().to_string()>{w.publish.deed.back}</a>
+                <button class=class>{(text.operator.action_label)(plan.action)}</button>
+                <a class="btn plain" data-key="Escape" href=routes::packages().to_string()>{text.publish.action.back}</a>
             </div>
         </form>
     }

@@ -1,73 +1,73 @@
 //! An ensemble's current package and the enabled one, with a form that updates it or reverts a stuck update.
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::package::PackageUpdate as Update;
+use menagerie_model::package::PackageUpdate as UpdatePlan;
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::words,
-    parts::{PageTitle, ReasonField},
+    components::{PageTitle, ReasonField},
+    i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_returned},
-    ui::{Loaded, Note, Panel, ReturnedProblem, Shape, drawn},
+    state::{use_ensemble_name, use_form_error},
+    ui::{FormErrorNote, Loaded, Note, Panel, Shape, reactive},
 };
 
 #[component]
 pub fn PackageUpdate() -> impl IntoView {
     let name = use_ensemble_name();
-    let title = move || name.with(|name| (words().publish.update.title)(&name.name));
-    let update = server_fns::ask(move || name.get(), server_fns::plan_package_update);
-    let returned = use_returned();
+    let title = move || name.with(|name| (messages().publish.update.title)(&name.name));
+    let update = server_fns::page_resource(move || name.get(), server_fns::plan_package_update);
+    let form_error = use_form_error();
     view! {
         <PageTitle text=title/>
         <div class="view">
             <header class="row"><h1>{title}</h1></header>
-            {drawn(move || view! { <ReturnedProblem returned=returned.get()/> })}
-            <Loaded resource=update now=|_: &Update| None view=|update| view! { <Body update/> }/>
+            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
+            <Loaded resource=update now=|_: &UpdatePlan| None view=|update| view! { <Body update/> }/>
         </div>
     }
 }
 
 #[component]
-fn Body(update: Update) -> impl IntoView {
-    let w = &words().publish.update;
-    let leave = routes::ensemble(&update.ensemble).to_string();
-    let asked = update.asked.clone().map(|asked| view! { <dt>{w.asked}</dt><dd class="mono">{asked}</dd> });
-    let said = update.said.clone().map(|said| view! { <dt>{w.said}</dt><dd>{said}</dd> });
-    let ask = match &update.obstacle {
-        Some(obstacle) => Either::Left(view! {
-            <Note shape=Shape::Stopped what=words().publish.deed.blocked so=(words().publish.deed.obstacle)(obstacle)/>
-            <p><a class="btn" data-key="Escape" href=leave>{w.leave}</a></p>
+fn Body(update: UpdatePlan) -> impl IntoView {
+    let text = &messages().publish.update;
+    let cancel_url = routes::ensemble(&update.ensemble).to_string();
+    let requested = update.pending_version.clone().map(|requested| view! { <dt>{text.requested}</dt><dd class="mono">{requested}</dd> });
+    let message = update.message.clone().map(|message| view! { <dt>{text.platform_message}</dt><dd>{message}</dd> });
+    let confirm = match &update.blocker {
+        Some(blocker) => Either::Left(view! {
+            <Note shape=Shape::Stopped title=messages().publish.action.blocked detail=(messages().publish.action.blocker)(blocker)/>
+            <p><a class="btn" data-key="Escape" href=cancel_url>{text.leave}</a></p>
         }),
-        None => Either::Right(view! { <Ask update=update.clone() leave/> }),
+        None => Either::Right(view! { <ConfirmForm update=update.clone() cancel_url/> }),
     };
     view! {
-        <Panel id="package" title=w.crumb>
+        <Panel id="package" title=text.breadcrumb>
             <dl class="kv body">
-                <dt>{w.from}</dt><dd class="mono">{update.from}</dd>
-                <dt>{w.to}</dt><dd class="mono">{update.to}</dd>
-                {asked}
-                {said}
+                <dt>{text.from}</dt><dd class="mono">{update.from}</dd>
+                <dt>{text.to}</dt><dd class="mono">{update.to}</dd>
+                {requested}
+                {message}
             </dl>
-            <div class="body stack tight">{ask}</div>
+            <div class="body stack tight">{confirm}</div>
         </Panel>
     }
 }
 
 #[component]
-fn Ask(update: Update, leave: String) -> impl IntoView {
-    let w = &words().publish.update;
-    let takes_back = update.takes_back();
-    let (means, submit) = if takes_back { (w.back_means, w.back) } else { (w.means, w.submit) };
+fn ConfirmForm(update: UpdatePlan, cancel_url: String) -> impl IntoView {
+    let text = &messages().publish.update;
+    let is_revert = update.is_pending();
+    let (description, submit) = if is_revert { (text.revert_detail, text.revert) } else { (text.detail, text.submit) };
     view! {
         <form class="stack tight" method="post" action=routes::package_update(&update.ensemble).to_string()>
-            <p class="soft">{means}</p>
-            <input type="hidden" name="seen" value=update.seen/>
-            {takes_back.then(|| view! { <input type="hidden" name="back" value="yes"/> })}
+            <p class="soft">{description}</p>
+            <input type="hidden" name="seen" value=update.observed_version/>
+            {is_revert.then(|| view! { <input type="hidden" name="back" value="yes"/> })}
             <ReasonField/>
             <div class="row">
                 <button class="btn primary">{submit}</button>
-                <a class="btn plain" data-key="Escape" href=leave>{w.leave}</a>
+                <a class="btn plain" data-key="Escape" href=cancel_url>{text.leave}</a>
             </div>
         </form>
     }

@@ -6,22 +6,22 @@ mod operators;
 mod row;
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::{action::create::platform::PlatformLack, package::PackagesPage};
+use menagerie_model::{action::create::platform::MissingPrerequisite, package::PackagesPage};
 use serde::{Deserialize, Serialize};
 
 use self::cluster::Cluster;
 use crate::{
-    i18n::words,
-    parts::PageTitle,
+    components::PageTitle,
+    i18n::messages,
     server_fns,
-    state::{follow_panel, use_query, use_returned},
-    ui::{Empty, IconName, Loaded, Note, ReturnedProblem, Shape, drawn},
+    state::{subscribe_layout, use_form_error, use_query},
+    ui::{Empty, FormErrorNote, IconName, Loaded, Note, Shape, reactive},
 };
 
 /// The outcome of the last action, passed in the URL.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-struct Told {
+struct OutcomeQuery {
     done: String,
     waiting: String,
     package: String,
@@ -30,37 +30,39 @@ struct Told {
 
 #[component]
 pub fn Packages() -> impl IntoView {
-    let w = &words().package;
-    let page = server_fns::ask(|| (), |()| server_fns::list_packages());
-    let returned = use_returned();
-    follow_panel();
+    let text = &messages().package;
+    let page = server_fns::page_resource(|| (), |()| server_fns::list_packages());
+    let form_error = use_form_error();
+    subscribe_layout();
     view! {
-        <PageTitle text=w.title/>
+        <PageTitle text=text.title/>
         <div class="view packages-page">
-            <header class="row"><h1>{w.title}</h1><span class="dim">{w.note}</span></header>
-            {drawn(move || view! { <ReturnedProblem returned=returned.get()/> })}
-            <JustDone/>
+            <header class="row"><h1>{text.title}</h1><span class="dim">{text.note}</span></header>
+            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
+            <OutcomeNote/>
             <Loaded resource=page now=|_: &PackagesPage| None view=|page| view! { <Body page/> }/>
         </div>
     }
 }
 
 #[component]
-fn JustDone() -> impl IntoView {
-    let w = words();
-    let told = use_query::<Told>();
-    drawn(move || {
-        let Told { done, waiting, package, operator } = told.get();
+fn OutcomeNote() -> impl IntoView {
+    let text = messages();
+    let query = use_query::<OutcomeQuery>();
+    reactive(move || {
+        let OutcomeQuery { done, waiting, package, operator } = query.get();
         let is_operator = !operator.is_empty();
         match (done.as_str(), waiting.as_str()) {
             ("", "") => None,
             ("", _) if is_operator => {
-                Some(view! { <Note shape=Shape::Warn what=(w.operator.waiting)(&operator) so=w.operator.waiting_so/> })
+                Some(view! { <Note shape=Shape::Warn title=(text.operator.waiting)(&operator) detail=text.operator.waiting_advice/> })
             }
-            ("", _) => Some(view! { <Note shape=Shape::Warn what=(w.publish.deed.waiting)(&package) so=w.publish.deed.waiting_so/> }),
+            ("", _) => Some(
+                view! { <Note shape=Shape::Warn title=(text.publish.action.waiting)(&package) detail=text.publish.action.waiting_advice/> },
+            ),
             (done, _) => {
-                let what = if is_operator { (w.operator.done)(done, &operator) } else { (w.publish.deed.done)(done, &package) };
-                Some(view! { <Note shape=Shape::Ok what so=w.publish.deed.done_so/> })
+                let title = if is_operator { (text.operator.done)(done, &operator) } else { (text.publish.action.done)(done, &package) };
+                Some(view! { <Note shape=Shape::Ok title detail=text.publish.action.done_detail/> })
             }
         }
     })
@@ -68,11 +70,12 @@ fn JustDone() -> impl IntoView {
 
 #[component]
 fn Body(page: PackagesPage) -> impl IntoView {
-    let w = &words().package;
-    let with = page.clusters.into_iter().filter(|cluster| cluster.lacks != Some(PlatformLack::Platform));
-    let clusters: Vec<_> = with.map(|cluster| view! { <Cluster cluster/> }).collect();
+    let text = &messages().package;
+    let with_platform = page.clusters.into_iter().filter(|cluster| cluster.missing != Some(MissingPrerequisite::Platform));
+    let clusters: Vec<_> = with_platform.map(|cluster| view! { <Cluster cluster/> }).collect();
     if clusters.is_empty() {
-        let empty = view! { <section class="panel"><Empty icon=IconName::Folder title=w.no_platform why=w.no_platform_why/></section> };
+        let empty =
+            view! { <section class="panel"><Empty icon=IconName::Folder title=text.no_platform detail=text.no_platform_detail/></section> };
         return Either::Left(empty);
     }
     Either::Right(clusters.collect_view())

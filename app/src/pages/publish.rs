@@ -1,37 +1,37 @@
 //! The page that publishes a package. The upload is validated first, and exactly what was validated is published. It uses plain forms, so
 //! it works without scripts.
 
-mod found;
+mod report;
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
     action::create::Field as FormField,
-    package::{PublishPage, Reviewed},
+    package::{CheckedUpload, PublishPage},
 };
 use menagerie_routes as routes;
 
-use self::found::Found;
+use self::report::Report;
 use crate::{
-    i18n::words,
-    parts::{PageTitle, ReasonField},
+    components::{PageTitle, ReasonField},
+    i18n::messages,
     server_fns,
-    state::use_returned,
-    ui::{Loaded, Panel, ReturnedProblem, drawn},
+    state::use_form_error,
+    ui::{FormErrorNote, Loaded, Panel, reactive},
 };
 
 #[component]
 pub fn Publish() -> impl IntoView {
-    let w = &words().publish;
+    let text = &messages().publish;
     let params = use_params_map();
     let cluster = Memo::new(move |_| params.with(|params| params.get("cluster").unwrap_or_default()));
-    let page = server_fns::ask(move || cluster.get(), server_fns::get_publish);
-    let returned = use_returned();
+    let page = server_fns::page_resource(move || cluster.get(), server_fns::get_publish);
+    let form_error = use_form_error();
     view! {
-        <PageTitle text=move || (w.title)(&cluster.get())/>
+        <PageTitle text=move || (text.title)(&cluster.get())/>
         <div class="view">
-            <header class="row"><h1>{move || (w.title)(&cluster.get())}</h1></header>
-            {drawn(move || view! { <ReturnedProblem returned=returned.get()/> })}
+            <header class="row"><h1>{move || (text.title)(&cluster.get())}</h1></header>
+            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
             <Loaded resource=page now=|_: &PublishPage| None view=|page| view! { <Body page/> }/>
         </div>
     }
@@ -39,35 +39,38 @@ pub fn Publish() -> impl IntoView {
 
 #[component]
 fn Body(page: PublishPage) -> impl IntoView {
-    let found = page.reviewed.clone().map(|reviewed| {
-        let ask = (!reviewed.archive.is_empty()).then(|| view! { <Ask cluster=page.cluster.clone() reviewed=reviewed.clone()/> });
-        view! { <Found check=reviewed.check/>{ask} }
+    let report = page.upload.clone().map(|review| {
+        let confirm = (!review.archive.is_empty()).then(|| view! { <ConfirmForm cluster=page.cluster.clone() review=review.clone()/> });
+        view! { <Report check=review.check/>{confirm} }
     });
     view! {
-        {found}
+        {report}
         <Upload page/>
     }
 }
 
 #[component]
 fn Upload(page: PublishPage) -> impl IntoView {
-    let w = &words().publish;
-    let wrong = use_returned().with_untracked(|returned| returned.invalid()).filter(|(field, _)| *field == FormField::Archive);
-    let hint = match wrong {
-        Some((field, fault)) => Either::Left(view! { <p class="err" id="archive-note">{(words().problem.fault)(field, &fault)}</p> }),
-        None => Either::Right(view! { <p class="hint" id="archive-note">{(w.file_hint)(page.most)}</p> }),
+    let text = &messages().publish;
+    let invalid =
+        use_form_error().with_untracked(|form_error| form_error.invalid_field()).filter(|(field, _)| *field == FormField::Archive);
+    let hint = match invalid {
+        Some((field, error)) => {
+            Either::Left(view! { <p class="err" id="archive-note">{(messages().problem.field_error)(field, &error)}</p> })
+        }
+        None => Either::Right(view! { <p class="hint" id="archive-note">{(text.file_hint)(page.max_bytes)}</p> }),
     };
     view! {
-        <Panel id="upload" title=w.file note=(w.note)(&page.namespace)>
+        <Panel id="upload" title=text.file note=(text.note)(&page.namespace)>
             <form class="body stack tight" method="post" enctype="multipart/form-data" action=routes::publish(&page.cluster).to_string()>
                 <div class="field">
-                    <label for="archive">{w.file}</label>
+                    <label for="archive">{text.file}</label>
                     <input class="in" type="file" id="archive" name="archive" required="" accept=".tar,.gz,.tgz,.zst" aria-describedby="archive-note"/>
                     {hint}
                 </div>
                 <div class="row">
-                    <button class="btn primary">{w.submit}</button>
-                    <a class="btn plain" data-key="Escape" href=routes::packages().to_string()>{w.deed.back}</a>
+                    <button class="btn primary">{text.submit}</button>
+                    <a class="btn plain" data-key="Escape" href=routes::packages().to_string()>{text.action.back}</a>
                 </div>
             </form>
         </Panel>
@@ -76,16 +79,16 @@ fn Upload(page: PublishPage) -> impl IntoView {
 
 /// The form that publishes. It submits the validated archive as text, with the name of the package that the review said it would replace.
 #[component]
-fn Ask(cluster: String, reviewed: Reviewed) -> impl IntoView {
-    let w = &words().publish;
-    let replaces = reviewed.check.replaces.map(|replaced| replaced.name).unwrap_or_default();
+fn ConfirmForm(cluster: String, review: CheckedUpload) -> impl IntoView {
+    let text = &messages().publish;
+    let replaces = review.check.replaces.map(|replaced| replaced.name).unwrap_or_default();
     view! {
-        <Panel id="ask" title=w.confirm>
+        <Panel id="ask" title=text.confirm>
             <form class="body stack tight" method="post" enctype="multipart/form-data" action=routes::publish(&cluster).to_string()>
-                <input type="hidden" name="kept" value=reviewed.archive/>
+                <input type="hidden" name="kept" value=review.archive/>
                 <input type="hidden" name="replaces" value=replaces/>
                 <ReasonField/>
-                <div class="row"><button class="btn primary">{w.publish}</button></div>
+                <div class="row"><button class="btn primary">{text.publish}</button></div>
             </form>
         </Panel>
     }

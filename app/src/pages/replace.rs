@@ -14,54 +14,54 @@ use serde::{Deserialize, Serialize};
 
 use self::choice::MemberChoice;
 use crate::{
-    i18n::words,
-    parts::{PageTitle, PlanAsk, PlanView},
+    components::{PageTitle, PlanForm, PlanView},
+    i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_query, use_returned},
-    ui::{Loaded, drawn},
+    state::{use_ensemble_name, use_form_error, use_query},
+    ui::{Loaded, reactive},
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-struct Wanted {
+struct ReplaceQuery {
     member: String,
 }
 
 #[component]
 pub fn Replace() -> impl IntoView {
     let name = use_ensemble_name();
-    let wanted = use_query::<Wanted>();
-    let body = move || match wanted.get().member.trim().parse::<MyId>() {
-        Ok(myid) => Either::Left(view! { <Planned myid/> }),
+    let query = use_query::<ReplaceQuery>();
+    let body = move || match query.get().member.trim().parse::<MyId>() {
+        Ok(myid) => Either::Left(view! { <ReplacePlan myid/> }),
         Err(_) => Either::Right(view! { <MemberChoice/> }),
     };
     view! {
-        <PageTitle text=move || format!("{} {}", (words().plan.title_of)(ActionKind::Replace), name.get().name)/>
-        {drawn(body)}
+        <PageTitle text=move || format!("{} {}", (messages().plan.action_title)(ActionKind::Replace), name.get().name)/>
+        {reactive(body)}
     }
 }
 
 #[component]
-fn Planned(myid: MyId) -> impl IntoView {
+fn ReplacePlan(myid: MyId) -> impl IntoView {
     let name = use_ensemble_name();
-    let returned = use_returned();
-    let reason = RwSignal::new(returned.read_untracked().reason.clone());
-    let plan = server_fns::ask(move || name.get(), move |name| server_fns::plan_replace(name, myid));
+    let form_error = use_form_error();
+    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
+    let plan = server_fns::page_resource(move || name.get(), move |name| server_fns::plan_replace(name, myid));
     let replan = Callback::new(move |()| plan.refetch());
     let body = move |plan: Plan| {
-        let ask = PlanAsk {
+        let plan_form = PlanForm {
             action: routes::replace(&plan.ensemble, None),
-            again: routes::replace(&plan.ensemble, Some(myid)),
-            back: routes::ensemble(&plan.ensemble),
-            typed: pod(&plan),
+            replan: routes::replace(&plan.ensemble, Some(myid)),
+            cancel: routes::ensemble(&plan.ensemble),
+            confirm_name: replaced_pod(&plan),
             hidden: vec![("member", myid.to_string())],
         };
-        view! { <PlanView plan ask returned=returned.get_untracked() reason replan/> }
+        view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan/> }
     };
     view! { <Loaded resource=plan now=|plan: &Plan| Some(plan.planned_at) view=body/> }
 }
 
-fn pod(plan: &Plan) -> Option<String> {
+fn replaced_pod(plan: &Plan) -> Option<String> {
     plan.steps.iter().find_map(|planned| match &planned.step {
         Step::ReplaceMember { lost } => Some(lost.pod.clone()),
         _ => None,

@@ -1,24 +1,24 @@
 //! The plan for a restart, with a choice of method. Nothing changes until the user submits the form.
 
-mod ways;
+mod methods;
 
 use leptos::prelude::*;
 use menagerie_model::{action::forms::RestartPage, plan::RestartBy};
 use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
-use self::ways::Ways;
+use self::methods::MethodChoice;
 use crate::{
-    i18n::words,
-    parts::{PageTitle, PlanAsk, PlanView},
+    components::{PageTitle, PlanForm, PlanView},
+    i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_query, use_returned},
-    ui::{Loaded, drawn},
+    state::{use_ensemble_name, use_form_error, use_query},
+    ui::{Loaded, reactive},
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-struct Wanted {
+struct RestartQuery {
     /// The restart method. If it is empty, Menagerie restarts the members itself.
     by: String,
 }
@@ -26,31 +26,31 @@ struct Wanted {
 #[component]
 pub fn Restart() -> impl IntoView {
     let name = use_ensemble_name();
-    let wanted = use_query::<Wanted>();
-    let body = move || view! { <Planned by=RestartBy::from_key(&wanted.get().by).unwrap_or_default()/> };
+    let query = use_query::<RestartQuery>();
+    let body = move || view! { <RestartPlan by=RestartBy::from_key(&query.get().by).unwrap_or_default()/> };
     view! {
-        <PageTitle text=move || format!("{} {}", words().shell.restart, name.get().name)/>
-        {drawn(body)}
+        <PageTitle text=move || format!("{} {}", messages().shell.restart, name.get().name)/>
+        {reactive(body)}
     }
 }
 
 #[component]
-fn Planned(by: RestartBy) -> impl IntoView {
+fn RestartPlan(by: RestartBy) -> impl IntoView {
     let name = use_ensemble_name();
-    let returned = use_returned();
-    let reason = RwSignal::new(returned.read_untracked().reason.clone());
-    let page = server_fns::ask(move || name.get(), move |name| server_fns::get_restart(name, by));
+    let form_error = use_form_error();
+    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
+    let page = server_fns::page_resource(move || name.get(), move |name| server_fns::get_restart(name, by));
     let replan = Callback::new(move |()| page.refetch());
-    let body = move |RestartPage { driver, plan, ways }: RestartPage| {
-        let ask = PlanAsk {
+    let body = move |RestartPage { driver, plan, methods }: RestartPage| {
+        let plan_form = PlanForm {
             action: routes::restart(&plan.ensemble),
-            again: routes::restart_by(&plan.ensemble, by),
-            back: routes::ensemble(&plan.ensemble),
-            typed: None,
+            replan: routes::restart_by(&plan.ensemble, by),
+            cancel: routes::ensemble(&plan.ensemble),
+            confirm_name: None,
             hidden: vec![("by", by.key().to_owned())],
         };
-        let choice = view! { <Ways name=plan.ensemble.clone() driver by ways/> };
-        view! { <PlanView plan ask returned=returned.get_untracked() reason replan>{choice}</PlanView> }
+        let choice = view! { <MethodChoice name=plan.ensemble.clone() driver by methods/> };
+        view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan>{choice}</PlanView> }
     };
     view! { <Loaded resource=page now=|page: &RestartPage| Some(page.plan.planned_at) view=body/> }
 }

@@ -9,52 +9,52 @@ use serde::{Deserialize, Serialize};
 
 use self::choice::SizeChoice;
 use crate::{
-    i18n::words,
-    parts::{PageTitle, PlanAsk, PlanView},
+    components::{PageTitle, PlanForm, PlanView},
+    i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_query, use_returned},
-    ui::{Loaded, drawn},
+    state::{use_ensemble_name, use_form_error, use_query},
+    ui::{Loaded, reactive},
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
-struct Wanted {
+struct ScaleQuery {
     to: String,
 }
 
 #[component]
 pub fn Scale() -> impl IntoView {
     let name = use_ensemble_name();
-    let wanted = use_query::<Wanted>();
+    let query = use_query::<ScaleQuery>();
     let body = move || {
-        let typed = wanted.get().to;
-        match typed.trim().parse::<u16>() {
-            Ok(to) => Either::Left(view! { <Planned to/> }),
-            Err(_) => Either::Right(view! { <SizeChoice typed/> }),
+        let input = query.get().to;
+        match input.trim().parse::<u16>() {
+            Ok(to) => Either::Left(view! { <ScalePlan to/> }),
+            Err(_) => Either::Right(view! { <SizeChoice input/> }),
         }
     };
     view! {
-        <PageTitle text=move || format!("{} {}", words().shell.scale, name.get().name)/>
-        {drawn(body)}
+        <PageTitle text=move || format!("{} {}", messages().shell.scale, name.get().name)/>
+        {reactive(body)}
     }
 }
 
 #[component]
-fn Planned(to: u16) -> impl IntoView {
+fn ScalePlan(to: u16) -> impl IntoView {
     let name = use_ensemble_name();
-    let returned = use_returned();
-    let reason = RwSignal::new(returned.read_untracked().reason.clone());
-    let plan = server_fns::ask(move || name.get(), move |name| server_fns::plan_scale(name, to));
+    let form_error = use_form_error();
+    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
+    let plan = server_fns::page_resource(move || name.get(), move |name| server_fns::plan_scale(name, to));
     let replan = Callback::new(move |()| plan.refetch());
     let body = move |plan: Plan| {
-        let ask = PlanAsk {
+        let plan_form = PlanForm {
             action: routes::scale(&plan.ensemble, ""),
-            again: routes::scale(&plan.ensemble, &to.to_string()),
-            back: routes::ensemble(&plan.ensemble),
-            typed: needs_typed_name(&plan.now, to).then(|| plan.ensemble.name.clone()),
+            replan: routes::scale(&plan.ensemble, &to.to_string()),
+            cancel: routes::ensemble(&plan.ensemble),
+            confirm_name: needs_typed_name(&plan.now, to).then(|| plan.ensemble.name.clone()),
             hidden: vec![("to", to.to_string())],
         };
-        view! { <PlanView plan ask returned=returned.get_untracked() reason replan/> }
+        view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan/> }
     };
     view! { <Loaded resource=plan now=|plan: &Plan| Some(plan.planned_at) view=body/> }
 }

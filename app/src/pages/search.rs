@@ -3,139 +3,143 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
-    access::PeopleQuery,
+    access::UsersQuery,
     action::create::CreateForm,
     audit::AuditQuery,
     fleet::{
         FleetQuery,
-        search::{Found, SearchQuery},
+        search::{SearchHit, SearchQuery},
         what_if::WhatIfQuery,
     },
     operation::page::OperationQuery,
 };
 use menagerie_routes as routes;
-use menagerie_routes::Address;
+use menagerie_routes::Href;
 
 use crate::{
-    i18n::words,
-    parts::PageTitle,
+    components::PageTitle,
+    i18n::messages,
     server_fns,
-    state::{follow_panel, recent, use_query},
-    ui::{Empty, IconName, Loaded, Panel, drawn},
+    state::{recent, subscribe_layout, use_query},
+    ui::{Empty, IconName, Loaded, Panel, reactive},
 };
 
 #[component]
 pub fn Search() -> impl IntoView {
-    let w = &words().search;
+    let text = &messages().search;
     let query = use_query::<SearchQuery>();
-    let typed = RwSignal::new(query.get_untracked().q);
-    let found = server_fns::ask(move || typed.get(), server_fns::search);
-    follow_panel();
+    let term = RwSignal::new(query.get_untracked().q);
+    let results = server_fns::page_resource(move || term.get(), server_fns::search);
+    subscribe_layout();
     // The URL changes when the user presses Enter or goes back.
-    Effect::new(move |_| typed.set(query.get().q));
+    Effect::new(move |_| term.set(query.get().q));
     // Only the browser knows the recent ensembles, so they are read after hydration.
-    let last = RwSignal::new(Vec::new());
-    Effect::new(move |_| last.set(recent()));
-    let timeless = |_: &Vec<Found>| None;
-    let body = move |found: Vec<Found>| view! { <Results found typed=typed.get_untracked() last/> };
+    let history = RwSignal::new(Vec::new());
+    Effect::new(move |_| history.set(recent()));
+    let no_time = |_: &Vec<SearchHit>| None;
+    let body = move |results: Vec<SearchHit>| view! { <Results results term=term.get_untracked() history/> };
     view! {
-        <PageTitle text=w.title/>
+        <PageTitle text=text.title/>
         <div class="view objects-page">
-            <h1>{w.title}</h1>
+            <h1>{text.title}</h1>
             <form method="get" action=routes::search().to_string() role="search">
-                <label class="vh" for="everything">{w.hint}</label>
-                <input class="in" type="search" id="everything" name="q" autofocus=true placeholder=w.hint autocomplete="off" spellcheck="false"
-                    value=typed.get_untracked() on:input:target=move |ev| typed.set(ev.target().value())/>
+                <label class="vh" for="everything">{text.hint}</label>
+                <input class="in" type="search" id="everything" name="q" autofocus=true placeholder=text.hint autocomplete="off" spellcheck="false"
+                    value=term.get_untracked() on:input:target=move |ev| term.set(ev.target().value())/>
             </form>
-            <Loaded resource=found now=timeless view=body/>
+            <Loaded resource=results now=no_time view=body/>
         </div>
     }
 }
 
 #[component]
-fn Results(found: Vec<Found>, typed: String, last: RwSignal<Vec<EnsembleName>>) -> impl IntoView {
-    let w = &words().search;
-    if typed.trim().is_empty() {
-        return view! { <p class="soft">{w.examples}</p> <Recent last/> }.into_any();
+fn Results(results: Vec<SearchHit>, term: String, history: RwSignal<Vec<EnsembleName>>) -> impl IntoView {
+    let text = &messages().search;
+    if term.trim().is_empty() {
+        return view! { <p class="soft">{text.examples}</p> <Recent history/> }.into_any();
     }
-    let pages = pages(&typed);
-    if found.is_empty() && pages.is_empty() {
-        return view! { <Empty icon=IconName::Search title=w.nothing why=w.nothing_why/> }.into_any();
+    let pages = matching_pages(&term);
+    if results.is_empty() && pages.is_empty() {
+        return view! { <Empty icon=IconName::Search title=text.no_match detail=text.no_match_detail/> }.into_any();
     }
-    let rows = drawn(move || {
-        let found = last.with(|last| recent_first(found.clone(), last));
-        let found = found.into_iter().map(|found| (address(&found), name(&found), (w.about)(&found)));
-        found.chain(pages.clone()).map(row).collect::<Vec<_>>()
+    let rows = reactive(move || {
+        let results = history.with(|history| recent_first(results.clone(), history));
+        let results = results.into_iter().map(|results| (result_url(&results), result_label(&results), (text.describe)(&results)));
+        results.chain(pages.clone()).map(row).collect::<Vec<_>>()
     });
     view! { <ul class="others panel">{rows}</ul> }.into_any()
 }
 
-fn row((href, name, about): (Address, String, String)) -> impl IntoView {
-    view! { <li><a class="go" href=href.to_string()><strong>{name}</strong></a> <span class="soft">{about}</span></li> }
+fn row((href, name, description): (Href, String, String)) -> impl IntoView {
+    view! { <li><a class="go" href=href.to_string()><strong>{name}</strong></a> <span class="soft">{description}</span></li> }
 }
 
 /// Recently viewed ensembles, shown while the search field is empty.
 #[component]
-fn Recent(last: RwSignal<Vec<EnsembleName>>) -> impl IntoView {
-    drawn(move || {
-        let names = last.get();
+fn Recent(history: RwSignal<Vec<EnsembleName>>) -> impl IntoView {
+    reactive(move || {
+        let names = history.get();
         (!names.is_empty()).then(|| {
             let rows =
                 names.into_iter().map(|name| row((routes::ensemble(&name), format!("{}/{}", name.namespace, name.name), name.cluster)));
-            view! { <Panel id="recent" title=words().search.recent><ul class="others">{rows.collect_view()}</ul></Panel> }
+            view! { <Panel id="recent" title=messages().search.recent><ul class="others">{rows.collect_view()}</ul></Panel> }
         })
     })
 }
 
 /// Moves recently viewed ensembles to the front, unless the results include an action.
-fn recent_first(mut found: Vec<Found>, last: &[EnsembleName]) -> Vec<Found> {
-    if !found.iter().any(|found| matches!(found, Found::Action { .. })) {
-        found.sort_by_key(|found| !matches!(found, Found::Ensemble { name, .. } if last.contains(name)));
+fn recent_first(mut results: Vec<SearchHit>, history: &[EnsembleName]) -> Vec<SearchHit> {
+    if !results.iter().any(|results| matches!(results, SearchHit::Action { .. })) {
+        results.sort_by_key(|results| !matches!(results, SearchHit::Ensemble { name, .. } if history.contains(name)));
     }
-    found
+    results
 }
 
-fn address(found: &Found) -> Address {
-    match found {
-        Found::Action { ensemble, action } => routes::action(ensemble, *action),
-        Found::Ensemble { name, .. } | Found::Member { ensemble: name, .. } => routes::ensemble(name),
-        Found::Node { cluster, node, .. } => {
+fn result_url(result: &SearchHit) -> Href {
+    match result {
+        SearchHit::Action { ensemble, action } => routes::action(ensemble, *action),
+        SearchHit::Ensemble { name, .. } | SearchHit::Member { ensemble: name, .. } => routes::ensemble(name),
+        SearchHit::Node { cluster, node, .. } => {
             routes::fleet(&FleetQuery { q: node.clone(), cluster: cluster.clone(), ..FleetQuery::default() })
         }
-        Found::Operation { row } => routes::operation(&row.id),
-        Found::Person { name } => routes::people(&PeopleQuery { q: name.clone(), ..PeopleQuery::default() }),
+        SearchHit::Operation { row } => routes::operation(&row.id),
+        SearchHit::User { name } => routes::users(&UsersQuery { q: name.clone(), ..UsersQuery::default() }),
     }
 }
 
-fn name(found: &Found) -> String {
-    match found {
-        Found::Action { ensemble, action } => format!("{} {}/{}", (words().plan.title_of)(*action), ensemble.namespace, ensemble.name),
-        Found::Ensemble { name, .. } => format!("{}/{}", name.namespace, name.name),
-        Found::Member { ensemble, pod, .. } => format!("{}/{pod}", ensemble.namespace),
-        Found::Node { node, .. } => node.clone(),
-        Found::Operation { row } => format!("{} {}/{}", (words().plan.title_of)(row.action), row.ensemble.namespace, row.ensemble.name),
-        Found::Person { name } => name.clone(),
+fn result_label(result: &SearchHit) -> String {
+    match result {
+        SearchHit::Action { ensemble, action } => {
+            format!("{} {}/{}", (messages().plan.action_title)(*action), ensemble.namespace, ensemble.name)
+        }
+        SearchHit::Ensemble { name, .. } => format!("{}/{}", name.namespace, name.name),
+        SearchHit::Member { ensemble, pod, .. } => format!("{}/{pod}", ensemble.namespace),
+        SearchHit::Node { node, .. } => node.clone(),
+        SearchHit::Operation { row } => {
+            format!("{} {}/{}", (messages().plan.action_title)(row.action), row.ensemble.namespace, row.ensemble.name)
+        }
+        SearchHit::User { name } => name.clone(),
     }
 }
 
 /// Returns the pages whose title contains the search term.
-fn pages(typed: &str) -> Vec<(Address, String, String)> {
-    let (w, typed) = (words(), typed.trim().to_lowercase());
+fn matching_pages(term: &str) -> Vec<(Href, String, String)> {
+    let (text, term) = (messages(), term.trim().to_lowercase());
     let all = [
-        (routes::fleet(&FleetQuery::default()), w.fleet.title),
-        (routes::findings(), w.finding.title),
-        (routes::alerts(""), w.alerts.title),
-        (routes::what_if(&WhatIfQuery::default()), w.what_if.title),
-        (routes::operations(&OperationQuery::default()), w.operation.title),
-        (routes::packages(), w.package.title),
-        (routes::audit(&AuditQuery::default()), w.audit.title),
-        (routes::tokens(), w.access.tokens),
-        (routes::sessions(), w.access.you_page.password),
-        (routes::objects(), w.objects.title),
-        (routes::create(&CreateForm::default()), w.create.title),
+        (routes::fleet(&FleetQuery::default()), text.fleet.title),
+        (routes::findings(), text.finding.title),
+        (routes::alerts(""), text.alerts.title),
+        (routes::what_if(&WhatIfQuery::default()), text.what_if.title),
+        (routes::operations(&OperationQuery::default()), text.operation.title),
+        (routes::packages(), text.package.title),
+        (routes::audit(&AuditQuery::default()), text.audit.title),
+        (routes::tokens(), text.access.tokens),
+        (routes::sessions(), text.access.profile_page.password),
+        (routes::objects(), text.objects.title),
+        (routes::create(&CreateForm::default()), text.create.title),
     ];
-    let has = |title: &str| !typed.is_empty() && title.to_lowercase().contains(&typed);
-    all.into_iter().filter(|(_, title)| has(title)).map(|(address, title)| (address, title.to_owned(), w.search.page.to_owned())).collect()
+    let is_match = |title: &str| !term.is_empty() && title.to_lowercase().contains(&term);
+    all.into_iter().filter(|(_, title)| is_match(title)).map(|(url, title)| (url, title.to_owned(), text.search.page.to_owned())).collect()
 }
 
 #[cfg(test)]
@@ -146,11 +150,11 @@ mod tests {
 
     #[test]
     fn recent_ensembles_rank_first_without_actions() {
-        let ensemble = |name: &str| Found::Ensemble { name: EnsembleName::new("alpha", "prod", name), health: Health::Serves };
-        let last = [EnsembleName::new("alpha", "prod", "b")];
-        assert_eq!(recent_first(vec![ensemble("a"), ensemble("b")], &last), [ensemble("b"), ensemble("a")]);
-        let deed = Found::Action { ensemble: EnsembleName::new("alpha", "prod", "a"), action: ActionKind::Restart };
-        let asked = vec![deed, ensemble("a"), ensemble("b")];
-        assert_eq!(recent_first(asked.clone(), &last), asked);
+        let ensemble = |name: &str| SearchHit::Ensemble { name: EnsembleName::new("alpha", "prod", name), health: Health::Healthy };
+        let history = [EnsembleName::new("alpha", "prod", "b")];
+        assert_eq!(recent_first(vec![ensemble("a"), ensemble("b")], &history), [ensemble("b"), ensemble("a")]);
+        let action = SearchHit::Action { ensemble: EnsembleName::new("alpha", "prod", "a"), action: ActionKind::Restart };
+        let with_action = vec![action, ensemble("a"), ensemble("b")];
+        assert_eq!(recent_first(with_action.clone(), &history), with_action);
     }
 }

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use menagerie_model::action::ActionKind;
 use menagerie_routes as routes;
 
-use crate::{parts::plan_page, server_fns};
+use crate::{components::plan_page, server_fns};
 
 #[component]
 pub fn Start() -> impl IntoView {

@@ -6,7 +6,7 @@ mod entries;
 mod geometry;
 mod plot;
 mod roles;
-mod then;
+mod snapshot;
 
 use std::time::Duration;
 
@@ -17,29 +17,29 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
-use self::{chart::Charts, controls::Controls, entries::EntryList, roles::Roles, then::AsItWas};
+use self::{chart::Charts, controls::Controls, entries::EntryList, roles::Roles, snapshot::SnapshotView};
 use crate::{
-    i18n::words,
-    parts::{EnsembleHeading, PageTitle},
+    components::{EnsembleHeading, PageTitle},
+    i18n::messages,
     server_fns,
-    state::{every, follow_panel, use_ensemble_name, use_query},
-    ui::{Empty, IconName, Loaded, Note, Panel, Shape, drawn},
+    state::{subscribe_layout, use_ensemble_name, use_interval, use_query},
+    ui::{Empty, IconName, Loaded, Note, Panel, Shape, reactive},
 };
 
-const LOOK: Duration = Duration::from_secs(15);
+const POLL_INTERVAL: Duration = Duration::from_secs(15);
 
 /// The state that this page's components share.
 #[derive(Clone, Copy)]
-struct Shown {
+struct PageState {
     page: StoredValue<TimelinePage>,
     range: StoredValue<String>,
     /// The index of the point under the pointer, shared by all charts.
     cursor: RwSignal<Option<usize>>,
 }
 
-impl Shown {
+impl PageState {
     /// Returns this page's URL for another time.
-    fn link(self, at: Option<Timestamp>) -> String {
+    fn url_at(self, at: Option<Timestamp>) -> String {
         let query =
             TimelineQuery { range: self.range.get_value(), at: at.map(Timestamp::rfc3339).unwrap_or_default(), before: String::new() };
         self.page.with_value(|page| routes::timeline(&page.ensemble, &query).to_string())
@@ -48,21 +48,21 @@ impl Shown {
 
 #[component]
 pub fn Timeline() -> impl IntoView {
-    let w = &words().timeline;
+    let text = &messages().timeline;
     let (name, query) = (use_ensemble_name(), use_query::<TimelineQuery>());
-    let page = server_fns::ask(move || (name.get(), query.get()), |(name, query)| server_fns::get_timeline(name, query));
-    follow_panel();
-    every(LOOK, move || {
+    let page = server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_timeline(name, query));
+    subscribe_layout();
+    use_interval(POLL_INTERVAL, move || {
         let is_in_use = matches!(document().query_selector(".past :is(a:hover, :focus-visible)"), Ok(Some(_)));
         if !is_in_use && query.with_untracked(|query| query.at.is_empty() && query.before.is_empty()) {
             page.refetch();
         }
     });
     view! {
-        <PageTitle text=w.title/>
+        <PageTitle text=text.title/>
         <div class="view timeline-page">
-            <EnsembleHeading title=w.title name/>
-            {drawn(move || view! { <Controls name=name.get() query=query.get()/> })}
+            <EnsembleHeading title=text.title name/>
+            {reactive(move || view! { <Controls name=name.get() query=query.get()/> })}
             <Loaded resource=page now=|page: &TimelinePage| Some(page.now) view=move |page| view! { <Body page query=query.get_untracked()/> }/>
         </div>
     }
@@ -70,23 +70,24 @@ pub fn Timeline() -> impl IntoView {
 
 #[component]
 fn Body(page: TimelinePage, query: TimelineQuery) -> impl IntoView {
-    let w = &words().timeline;
-    let shown = Shown { page: StoredValue::new(page.clone()), range: StoredValue::new(query.range.clone()), cursor: RwSignal::new(None) };
+    let text = &messages().timeline;
+    let timeline =
+        PageState { page: StoredValue::new(page.clone()), range: StoredValue::new(query.range.clone()), cursor: RwSignal::new(None) };
     let older = page.entries.older.map(|before| {
         let href = routes::timeline(&page.ensemble, &TimelineQuery { before: before.rfc3339(), ..query });
-        view! { <p class="more"><a href=format!("{href}#entries")>{w.older}</a></p> }
+        view! { <p class="more"><a href=format!("{href}#entries")>{text.older}</a></p> }
     });
     let charts = match page.series.lines.is_empty() {
-        true => view! { <Empty icon=IconName::Info title=w.no_numbers why=w.no_numbers_why/> }.into_any(),
-        false => view! { <Roles shown/><Charts shown/> }.into_any(),
+        true => view! { <Empty icon=IconName::Info title=text.no_samples detail=text.no_samples_detail/> }.into_any(),
+        false => view! { <Roles timeline/><Charts timeline/> }.into_any(),
     };
     view! {
         <div class="stack gap past">
-            {(!page.is_recording).then(|| view! { <Note shape=Shape::Stopped what=w.off so=w.off_so/> })}
-            {page.lacks_prometheus.then(|| view! { <Note shape=Shape::Unknown what=w.lacks_prometheus so=""/> })}
-            {page.then.map(|then| view! { <AsItWas shown then/> })}
+            {(!page.is_recording).then(|| view! { <Note shape=Shape::Stopped title=text.disabled detail=text.disabled_advice/> })}
+            {page.prometheus_failed.then(|| view! { <Note shape=Shape::Unknown title=text.prometheus_unreachable detail=""/> })}
+            {page.selected.map(|snapshot| view! { <SnapshotView timeline snapshot/> })}
             <section class="panel">{charts}</section>
-            <Panel id="entries" title=w.entries><EntryList shown entries=page.entries.items/>{older}</Panel>
+            <Panel id="entries" title=text.entries><EntryList timeline entries=page.entries.items/>{older}</Panel>
         </div>
     }
 }

@@ -9,50 +9,50 @@ use serde::{Deserialize, Serialize};
 
 use self::choice::VersionChoice;
 use crate::{
-    i18n::words,
-    parts::{PageTitle, PlanAsk, PlanView},
+    components::{PageTitle, PlanForm, PlanView},
+    i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_query, use_returned},
-    ui::{Loaded, drawn},
+    state::{use_ensemble_name, use_form_error, use_query},
+    ui::{Loaded, reactive},
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
-struct Wanted {
+struct UpgradeQuery {
     version: String,
 }
 
 #[component]
 pub fn Upgrade() -> impl IntoView {
     let name = use_ensemble_name();
-    let wanted = use_query::<Wanted>();
-    let body = move || match wanted.get().version.trim() {
+    let query = use_query::<UpgradeQuery>();
+    let body = move || match query.get().version.trim() {
         "" => Either::Right(view! { <VersionChoice/> }),
-        version => Either::Left(view! { <Planned version=version.to_owned()/> }),
+        version => Either::Left(view! { <UpgradePlan version=version.to_owned()/> }),
     };
     view! {
-        <PageTitle text=move || format!("{} {}", words().shell.upgrade, name.get().name)/>
-        {drawn(body)}
+        <PageTitle text=move || format!("{} {}", messages().shell.upgrade, name.get().name)/>
+        {reactive(body)}
     }
 }
 
 #[component]
-fn Planned(version: String) -> impl IntoView {
+fn UpgradePlan(version: String) -> impl IntoView {
     let name = use_ensemble_name();
-    let returned = use_returned();
-    let reason = RwSignal::new(returned.read_untracked().reason.clone());
-    let wanted = version.clone();
-    let plan = server_fns::ask(move || name.get(), move |name| server_fns::plan_upgrade(name, wanted.clone()));
+    let form_error = use_form_error();
+    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
+    let target = version.clone();
+    let plan = server_fns::page_resource(move || name.get(), move |name| server_fns::plan_upgrade(name, target.clone()));
     let replan = Callback::new(move |()| plan.refetch());
     let body = move |plan: Plan| {
-        let ask = PlanAsk {
-            typed: None,
+        let plan_form = PlanForm {
+            confirm_name: None,
             action: routes::upgrade(&plan.ensemble, ""),
-            again: routes::upgrade(&plan.ensemble, &version),
-            back: routes::ensemble(&plan.ensemble),
+            replan: routes::upgrade(&plan.ensemble, &version),
+            cancel: routes::ensemble(&plan.ensemble),
             hidden: vec![("version", version.clone())],
         };
-        view! { <PlanView plan ask returned=returned.get_untracked() reason replan/> }
+        view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan/> }
     };
     view! { <Loaded resource=plan now=|plan: &Plan| Some(plan.planned_at) view=body/> }
 }

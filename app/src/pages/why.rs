@@ -1,54 +1,54 @@
 //! Explains an access decision: the user's roles, the roles that would grant the verb, and the administrators who can bind one.
 
 use leptos::prelude::*;
-use menagerie_model::access::{Bearing, Why as Answer, WhyQuery};
+use menagerie_model::access::{AccessExplanation as Decision, AccessQuery, RoleMatch};
 
 use crate::{
-    i18n::words,
-    parts::PageTitle,
+    components::PageTitle,
+    i18n::messages,
     server_fns,
-    state::{follow_panel, use_query},
+    state::{subscribe_layout, use_query},
     ui::{Loaded, Mark, Panel, Shape},
 };
 
 #[component]
 pub fn Why() -> impl IntoView {
-    let w = &words().access.why;
-    let query = use_query::<WhyQuery>();
-    let answer = server_fns::ask(move || query.get(), server_fns::get_why);
-    follow_panel();
+    let text = &messages().access.permissions;
+    let query = use_query::<AccessQuery>();
+    let decision = server_fns::page_resource(move || query.get(), server_fns::get_why);
+    subscribe_layout();
     view! {
-        <PageTitle text=w.title/>
+        <PageTitle text=text.title/>
         <div class="view objects-page">
-            <Loaded resource=answer now=|_: &Answer| None view=|answer| view! { <Body answer/> }/>
+            <Loaded resource=decision now=|_: &Decision| None view=|decision| view! { <Body decision/> }/>
         </div>
     }
 }
 
 #[component]
-fn Body(answer: Answer) -> impl IntoView {
-    let w = &words().access.why;
-    let Answer { verb, scope, allowed, own, roles, administrators } = answer;
-    let none = own.is_empty().then(|| view! { <p class="body soft">{w.no_role}</p> });
-    let rows = own.into_iter().map(|(binding, bearing)| {
-        let shape = if bearing == Bearing::Gives { Shape::Ok } else { Shape::Stopped };
-        let role = format!("{}, {}", (words().shell.role)(binding.role), (words().access.scope)(&binding));
+fn Body(decision: Decision) -> impl IntoView {
+    let text = &messages().access.permissions;
+    let Decision { verb, scope, allowed, bindings, roles, administrators } = decision;
+    let empty = bindings.is_empty().then(|| view! { <p class="body soft">{text.no_role}</p> });
+    let rows = bindings.into_iter().map(|(binding, role_match)| {
+        let shape = if role_match == RoleMatch::Grants { Shape::Ok } else { Shape::Stopped };
+        let role = format!("{}, {}", (messages().shell.role)(binding.role), (messages().access.binding_scope)(&binding));
         view! {
             <li>
                 <div>
                     <div class="row"><span data-s=shape.key()><Mark shape/></span><strong>{role}</strong></div>
-                    <p class="soft">{(w.bearing)(bearing)}</p>
+                    <p class="soft">{(text.role_match)(role_match)}</p>
                 </div>
             </li>
         }
     });
     let rows = rows.collect_view();
     let help = (!allowed).then(|| {
-        let roles: Vec<String> = roles.into_iter().map(|role| (words().shell.role)(role).to_owned()).collect();
-        view! { <p>{(w.needs)(&roles)}</p> <p>{(w.ask)(&administrators)}</p> }
+        let roles: Vec<String> = roles.into_iter().map(|role| (messages().shell.role)(role).to_owned()).collect();
+        view! { <p>{(text.required_roles)(&roles)}</p> <p>{(text.assignable_by)(&administrators)}</p> }
     });
     view! {
-        <header class="stack tight"><h1>{(w.verdict)(allowed, verb, &scope)}</h1>{help}</header>
-        <Panel id="own" title=w.own>{none}<ul class="others">{rows}</ul></Panel>
+        <header class="stack tight"><h1>{(text.verdict)(allowed, verb, &scope)}</h1>{help}</header>
+        <Panel id="own" title=text.your_roles>{empty}<ul class="others">{rows}</ul></Panel>
     }
 }

@@ -1,28 +1,28 @@
 //! The form that changes a znode, with its current content, the affected subtree and any concurrent edit. A rejected change shows the same
 //! page with the input preserved.
 
-mod below;
 mod conflict;
 mod fields;
+mod subtree;
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
-    action::create::{Field, FieldFault},
+    action::create::{Field, FieldError},
     error::AppError,
     znode::{
         ZnodePath,
-        change::{ZnodeDeed, ZnodeForm},
+        change::{ZnodeAction, ZnodeForm},
+        escape_invisible,
         page::ZnodeChangePage,
-        visible,
     },
 };
 use menagerie_routes as routes;
 
-use self::{below::BelowPanel, conflict::ConflictPanel, fields::Fields};
+use self::{conflict::ConflictPanel, fields::Fields, subtree::SubtreePanel};
 use crate::{
-    i18n::words,
-    parts::{EnsembleHeading, PageTitle, counters_behind},
+    components::{EnsembleHeading, PageTitle, counters_behind},
+    i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
     ui::{Loaded, Note, Shape},
@@ -31,67 +31,71 @@ use crate::{
 #[component]
 pub fn ZnodeChange() -> impl IntoView {
     let (name, form, params) = (use_ensemble_name(), use_query::<ZnodeForm>(), use_params_map());
-    let deed = Memo::new(move |_| params.with(|params| params.get("deed").unwrap_or_default()));
-    let page =
-        server_fns::ask(move || (name.get(), deed.get(), form.get()), |(name, deed, form)| server_fns::get_znode_change(name, deed, form));
+    let action = Memo::new(move |_| params.with(|params| params.get("deed").unwrap_or_default()));
+    let page = server_fns::page_resource(
+        move || (name.get(), action.get(), form.get()),
+        |(name, action, form)| server_fns::get_znode_change(name, action, form),
+    );
     let title = move || {
-        let deed = deed.with(|deed| ZnodeDeed::from_key(deed));
-        let titled = |deed| form.with(|form| (words().znode_change.title)(deed, &visible(ZnodePath::asked(&form.path))));
-        deed.map_or_else(|| words().shell.not_found.to_owned(), titled)
+        let action = action.with(|action| ZnodeAction::from_key(action));
+        let title_for =
+            |action| form.with(|form| (messages().znode_change.title)(action, &escape_invisible(ZnodePath::or_root(&form.path))));
+        action.map_or_else(|| messages().shell.not_found.to_owned(), title_for)
     };
     view! {
         <PageTitle text=title/>
         <div class="view znode-change">
             <EnsembleHeading title=title name/>
-            <Loaded resource=page now=|(page, _): &Answer| Some(page.read_at) view=|(page, problem)| view! { <Body page problem/> }/>
+            <Loaded resource=page now=|(page, _): &PageAndError| Some(page.read_at) view=|(page, problem)| view! { <Body page problem/> }/>
         </div>
     }
 }
 
-type Answer = (ZnodeChangePage, Option<AppError>);
+type PageAndError = (ZnodeChangePage, Option<AppError>);
 
 /// The form's invalid field and its error, if any.
-pub type Wrong = Option<(Field, FieldFault)>;
+pub type InvalidField = Option<(Field, FieldError)>;
 
 #[component]
 fn Body(page: ZnodeChangePage, problem: Option<AppError>) -> impl IntoView {
-    let w = &words().znode_change;
-    let wrong: Wrong = match &problem {
-        Some(AppError::Invalid { field, fault }) => Some((*field, fault.clone())),
+    let text = &messages().znode_change;
+    let invalid: InvalidField = match &problem {
+        Some(AppError::Invalid { field, error }) => Some((*field, error.clone())),
         _ => None,
     };
     // A conflict has its own panel, which shows both changes.
-    let refused = problem.filter(|_| page.conflict.is_none()).map(|problem| {
-        let said = (words().problem.of)(&problem);
-        view! { <Note shape=Shape::Down what=said.what so=said.so/> }
+    let error_note = problem.filter(|_| page.conflict.is_none()).map(|problem| {
+        let message = (messages().problem.describe)(&problem);
+        view! { <Note shape=Shape::Down title=message.message detail=message.advice/> }
     });
     let conflict = page.conflict.clone().map(|conflict| view! { <ConflictPanel conflict page=page.clone()/> });
-    let kept = page.kept_by.map(|keeper| {
-        let held = page.below.as_ref().map_or(0, |below| below.ephemeral);
-        let [what, so] = if held > 0 { (w.kept_below)(held) } else { (w.kept)(keeper).map(str::to_owned) };
-        view! { <Note shape=Shape::Warn what so/> }
+    let owner_warning = page.owner.map(|owner| {
+        let ephemerals = page.subtree.as_ref().map_or(0, |subtree| subtree.ephemeral);
+        let [title, detail] =
+            if ephemerals > 0 { (text.ephemeral_warning)(ephemerals) } else { (text.owner_warning)(owner).map(str::to_owned) };
+        view! { <Note shape=Shape::Warn title detail/> }
     });
     let no_undo = page.no_undo.map(|reason| {
-        let [what, so] = (w.no_undo)(reason);
-        view! { <Note shape=Shape::Warn what so/> }
+        let [title, detail] = (text.no_undo)(reason);
+        view! { <Note shape=Shape::Warn title detail/> }
     });
-    let undoable = (page.no_undo.is_none() && !page.locks_out).then(|| view! { <span class="dim">{w.undoable}</span> });
-    let action = routes::znode_change(&page.ensemble, page.deed, &page.path.to_string()).to_string();
-    let back = routes::znode(&page.ensemble, page.path.as_str()).to_string();
-    let takes = matches!(page.deed, ZnodeDeed::Delete | ZnodeDeed::Clear);
+    let undoable = (page.no_undo.is_none() && !page.locks_out).then(|| view! { <span class="dim">{text.undoable}</span> });
+    let submit_url = routes::znode_change(&page.ensemble, page.action, &page.path.to_string()).to_string();
+    let cancel_url = routes::znode(&page.ensemble, page.path.as_str()).to_string();
+    let is_destructive = matches!(page.action, ZnodeAction::Delete | ZnodeAction::Clear);
     view! {
-        {refused}
+        {error_note}
         {conflict}
-        {kept}
+        {owner_warning}
         {no_undo}
         {counters_behind(&page.counters_behind, page.counters_behind.len() as u64)}
-        {page.below.clone().map(|below| view! { <BelowPanel below deed=page.deed/> })}
-        <form class="panel" method="post" enctype="multipart/form-data" action=action aria-label=(w.title)(page.deed, page.path.as_str())>
+        {page.subtree.clone().map(|subtree| view! { <SubtreePanel subtree action=page.action/> })}
+        <form class="panel" method="post" enctype="multipart/form-data" action=submit_url aria-label=(text.title)(page.action, page.path.as_str())>
             <div class="body stack">
-                <Fields page=page.clone() wrong/>
+                <Fields page=page.clone() invalid/>
                 <div class="row">
-                    <button class="btn primary" class:danger=takes>{(w.submit)(page.deed)}</button>
-                    <a class="btn plain" data-key="Escape" href=back>{w.cancel}</a>
+                    <button class="btn primary" class:danger=is_destructive>{(text.submit)(page.action)}</button>
+                    <a class="btn plain" data-key="Escape" href=cancel_url>{text.cancel}</a>
                     {undoable}
                 </div>
             </div>

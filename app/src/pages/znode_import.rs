@@ -2,27 +2,27 @@
 //! it works without scripts.
 
 use leptos::prelude::*;
-use menagerie_model::znode::import::{ImportFound, ImportPage};
+use menagerie_model::znode::import::{ImportPage, ImportPreview};
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::words,
-    parts::{Differences, EnsembleHeading, PageTitle, ReasonField, counters_behind},
+    components::{Differences, EnsembleHeading, PageTitle, ReasonField, counters_behind},
+    i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_returned},
-    ui::{Field, Loaded, Panel, ReturnedProblem, drawn, textarea_text},
+    state::{use_ensemble_name, use_form_error},
+    ui::{Field, FormErrorNote, Loaded, Panel, reactive, textarea_text},
 };
 
 #[component]
 pub fn ZnodeImport() -> impl IntoView {
-    let (name, returned) = (use_ensemble_name(), use_returned());
-    let page = server_fns::ask(move || name.get(), server_fns::get_znode_import);
-    let title = move || words().znode_import.title;
+    let (name, form_error) = (use_ensemble_name(), use_form_error());
+    let page = server_fns::page_resource(move || name.get(), server_fns::get_znode_import);
+    let title = move || messages().znode_import.title;
     view! {
         <PageTitle text=title/>
         <div class="view znode-change">
             <EnsembleHeading title=title name/>
-            {drawn(move || view! { <ReturnedProblem returned=returned.get()/> })}
+            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
             <Loaded resource=page now=|_: &ImportPage| None view=|page| view! { <Body page/> }/>
         </div>
     }
@@ -30,25 +30,26 @@ pub fn ZnodeImport() -> impl IntoView {
 
 #[component]
 fn Body(page: ImportPage) -> impl IntoView {
-    let w = &words().znode_import;
+    let text = &messages().znode_import;
     let action = routes::import_znodes(&page.ensemble).to_string();
-    let back = routes::znode(&page.ensemble, "").to_string();
-    let (to, acl, replace) = page.found.as_ref().map(|found| (found.to.clone(), found.acl.clone(), found.replace)).unwrap_or_default();
+    let cancel_url = routes::znode(&page.ensemble, "").to_string();
+    let (to, acl, replace) =
+        page.preview.as_ref().map(|preview| (preview.to.clone(), preview.acl.clone(), preview.replace)).unwrap_or_default();
     view! {
-        {page.found.map(|found| view! { <Found found action=action.clone()/> })}
+        {page.preview.map(|preview| view! { <Preview preview action=action.clone()/> })}
         <section class="panel">
             <form class="body stack" method="post" enctype="multipart/form-data" action=action>
                 <div class="field">
-                    <label for="file">{w.file}</label>
+                    <label for="file">{text.file}</label>
                     <input class="in" type="file" id="file" name="file" required="" aria-describedby="file-note"/>
-                    <p class="hint" id="file-note">{(w.file_hint)(page.most)}</p>
+                    <p class="hint" id="file-note">{(text.file_hint)(page.max_bytes)}</p>
                 </div>
-                <Field name="to" label=w.to value=to hint=w.to_hint/>
-                <Field name="acl" label=words().backups.substitute value=acl hint=words().backups.substitute_hint rows=2/>
-                <label class="check"><input type="checkbox" name="replace" value="yes" checked=replace/><span>{w.replace}</span></label>
+                <Field name="to" label=text.destination value=to hint=text.destination_hint/>
+                <Field name="acl" label=messages().backups.substitute value=acl hint=messages().backups.substitute_hint rows=2/>
+                <label class="check"><input type="checkbox" name="replace" value="yes" checked=replace/><span>{text.replace}</span></label>
                 <div class="row">
-                    <button class="btn primary">{w.check}</button>
-                    <a class="btn plain" data-key="Escape" href=back>{words().znode_change.cancel}</a>
+                    <button class="btn primary">{text.check}</button>
+                    <a class="btn plain" data-key="Escape" href=cancel_url>{messages().znode_change.cancel}</a>
                 </div>
             </form>
         </section>
@@ -56,41 +57,41 @@ fn Body(page: ImportPage) -> impl IntoView {
 }
 
 #[component]
-fn Found(found: ImportFound, action: String) -> impl IntoView {
-    let w = &words().znode_import;
-    let conflicts = (found.conflicts > 0).then(|| view! { <p>{(w.conflicts)(found.conflicts)}</p> });
-    let writes = found.created + found.replaced;
-    let buttons = (writes + found.conflicts > 0).then(|| {
+fn Preview(preview: ImportPreview, action: String) -> impl IntoView {
+    let text = &messages().znode_import;
+    let conflicts = (preview.conflicts > 0).then(|| view! { <p>{(text.conflicts)(preview.conflicts)}</p> });
+    let writes = preview.created + preview.replaced;
+    let buttons = (writes + preview.conflicts > 0).then(|| {
         view! {
             <ReasonField/>
             <div class="row">
-                {(writes > 0).then(|| view! { <button class="btn primary">{(w.import)(writes)}</button> })}
-                <button class="btn" name="only" value="chosen">{w.import_chosen}</button>
-                <span class="soft">{w.chosen_hint}</span>
+                {(writes > 0).then(|| view! { <button class="btn primary">{(text.import)(writes)}</button> })}
+                <button class="btn" name="only" value="chosen">{text.import_selected}</button>
+                <span class="soft">{text.selected_hint}</span>
             </div>
         }
     });
-    let ask = (!found.rows.is_empty()).then(|| {
+    let confirm = (!preview.rows.is_empty()).then(|| {
         view! {
             <form class="stack" method="post" enctype="multipart/form-data" action=action>
-                <textarea name="lines" hidden="">{textarea_text(&found.lines)}</textarea>
-                <input type="hidden" name="to" value=found.to.clone()/>
-                <input type="hidden" name="acl" value=found.acl.clone()/>
-                {found.replace.then(|| view! { <input type="hidden" name="replace" value="yes"/> })}
-                <Differences rows=found.rows.clone() here=w.in_file there=w.now can_carry=true/>
-                {(!found.is_all).then(|| view! { <p class="soft">{w.first_only}</p> })}
+                <textarea name="lines" hidden="">{textarea_text(&preview.lines)}</textarea>
+                <input type="hidden" name="to" value=preview.to.clone()/>
+                <input type="hidden" name="acl" value=preview.acl.clone()/>
+                {preview.replace.then(|| view! { <input type="hidden" name="replace" value="yes"/> })}
+                <Differences rows=preview.rows.clone() source=text.in_file target=text.current can_copy=true/>
+                {(!preview.is_complete).then(|| view! { <p class="soft">{text.truncated}</p> })}
                 {buttons}
             </form>
         }
     });
     view! {
-        <Panel id="found" title=w.found>
+        <Panel id="found" title=text.result>
             <div class="body stack">
-                <p>{(w.counts)([found.created, found.replaced, found.same])}</p>
+                <p>{(text.counts)([preview.created, preview.replaced, preview.same])}</p>
                 {conflicts}
-                {(!found.skipped.is_empty()).then(|| view! { <p>{(w.skipped)(&found.skipped.join(", "))}</p> })}
-                {counters_behind(&found.counters_behind, found.counters_behind.len() as u64)}
-                {ask}
+                {(!preview.skipped.is_empty()).then(|| view! { <p>{(text.skipped)(&preview.skipped.join(", "))}</p> })}
+                {counters_behind(&preview.counters_behind, preview.counters_behind.len() as u64)}
+                {confirm}
             </div>
         </Panel>
     }

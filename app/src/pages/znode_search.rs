@@ -12,104 +12,106 @@ use menagerie_routes as routes;
 
 use self::hits::Hits;
 use crate::{
-    i18n::words,
-    parts::{EnsembleHeading, PageTitle},
+    components::{EnsembleHeading, PageTitle},
+    i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
-    ui::{Loaded, drawn},
+    ui::{Loaded, reactive},
 };
 
 /// At this many hits, the search pauses until the user continues it.
-const ENOUGH: usize = 500;
+const MAX_HITS: usize = 500;
 
 #[component]
 pub fn ZnodeSearch() -> impl IntoView {
-    let w = &words().znode_search;
+    let text = &messages().znode_search;
     let (name, query) = (use_ensemble_name(), use_query::<FindQuery>());
-    let first = server_fns::ask(move || (name.get(), query.get()), |(name, query)| server_fns::find_znodes(name, query));
-    let title = move || query.with(|query| (w.title)(ZnodePath::asked(&query.path)));
+    let first_batch = server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::find_znodes(name, query));
+    let title = move || query.with(|query| (text.title)(ZnodePath::or_root(&query.path)));
     let body = move |page: FindPage| view! { <Search page query=query.get_untracked()/> };
     view! {
         <PageTitle text=title/>
         <div class="view znode-search">
             <EnsembleHeading title=title name/>
-            {drawn(move || {
+            {reactive(move || {
                 let query = query.get();
                 view! {
                     <form class="row" role="search" method="get" action=routes::find_znodes(&name.get(), &FindQuery::default()).to_string()>
-                        <label class="vh" for="text">{w.hint}</label>
-                        <input class="in" type="search" id="text" name="text" value=query.text placeholder=w.hint autofocus=true autocomplete="off" spellcheck="false"/>
-                        <label class="vh" for="below">{w.below}</label>
+                        <label class="vh" for="text">{text.hint}</label>
+                        <input class="in" type="search" id="text" name="text" value=query.text placeholder=text.hint autofocus=true autocomplete="off" spellcheck="false"/>
+                        <label class="vh" for="below">{text.below}</label>
                         <input class="in mono" id="below" name="path" value=query.path placeholder="/" autocomplete="off" spellcheck="false"/>
-                        <button class="btn primary">{w.submit}</button>
+                        <button class="btn primary">{text.submit}</button>
                     </form>
                 }
             })}
-            <Loaded resource=first now=|page: &FindPage| Some(page.read_at) view=body/>
+            <Loaded resource=first_batch now=|page: &FindPage| Some(page.read_at) view=body/>
         </div>
     }
 }
 
 #[component]
 fn Search(page: FindPage, query: FindQuery) -> impl IntoView {
-    let w = &words().znode_search;
+    let text = &messages().znode_search;
     if query.text.trim().is_empty() {
-        return view! { <p class="soft">{(w.price)(page.all)}</p> }.into_any();
+        return view! { <p class="soft">{(text.cost)(page.total)}</p> }.into_any();
     }
     // Start as stopped: without scripts, only the link below continues the search.
-    let (found, runs) = (RwSignal::new(page), RwSignal::new(false));
+    let (results, is_running) = (RwSignal::new(page), RwSignal::new(false));
     let next = {
         let query = query.clone();
-        move || found.with(|page| page.next.as_ref().map(|next| FindQuery { after: next.to_string(), ..query.clone() }))
+        move || results.with(|page| page.next.as_ref().map(|next| FindQuery { after: next.to_string(), ..query.clone() }))
     };
-    let ask = StoredValue::new(next.clone());
-    Effect::new(move |was: Option<bool>| {
-        let enough = found.with(|page| page.next.is_none() || page.hits.len() >= ENOUGH);
+    let next_query = StoredValue::new(next.clone());
+    Effect::new(move |previous: Option<bool>| {
+        let is_done = results.with(|page| page.next.is_none() || page.hits.len() >= MAX_HITS);
         // Start automatically on the first run, then continue until stopped.
-        let on = if was.is_none() { !enough } else { runs.get() };
+        let should_run = if previous.is_none() { !is_done } else { is_running.get() };
         // This effect tracks `is_running`, so setting it to the same value would loop forever.
-        if runs.get_untracked() != (on && !enough) {
-            runs.set(on && !enough);
+        if is_running.get_untracked() != (should_run && !is_done) {
+            is_running.set(should_run && !is_done);
         }
-        if on
-            && !enough
-            && let Some(query) = ask.with_value(|next| next())
+        if should_run
+            && !is_done
+            && let Some(query) = next_query.with_value(|next| next())
         {
-            let name = found.with_untracked(|page| page.ensemble.clone());
+            let name = results.with_untracked(|page| page.ensemble.clone());
             leptos::task::spawn_local(async move {
                 match server_fns::find_znodes(name, query).await {
-                    Ok(next) if runs.try_get_untracked() == Some(true) => found.update(|page| page.join(next)),
+                    Ok(next) if is_running.try_get_untracked() == Some(true) => results.update(|page| page.append(next)),
                     Ok(_) => {}
                     Err(_) => {
-                        runs.try_set(false);
+                        is_running.try_set(false);
                     }
                 }
             });
         }
         true
     });
-    let state = move || {
-        let (said, all, read) = found.with(|page| ((w.progress)(page), page.all, page.read + page.denied));
-        let bar = runs
-            .get()
-            .then(|| all.map(|all| view! { <progress max=all.to_string() value=read.to_string() aria-label=w.searched></progress> }));
-        let go_on = (!runs.get()).then(&next).flatten().map(|query| {
-            let href = found.with(|page| routes::find_znodes(&page.ensemble, &query).to_string());
+    let controls = move || {
+        let (status, total, read) = results.with(|page| ((text.progress)(page), page.total, page.read + page.denied));
+        let bar = is_running.get().then(|| {
+            total.map(|total| view! { <progress max=total.to_string() value=read.to_string() aria-label=text.searched></progress> })
+        });
+        let resume = (!is_running.get()).then(&next).flatten().map(|query| {
+            let href = results.with(|page| routes::find_znodes(&page.ensemble, &query).to_string());
             // Continue in place, unless this page is full. Then follow the link to a new page.
-            let go_on = move |event: leptos::ev::MouseEvent| {
-                if found.with_untracked(|page| page.hits.len() < ENOUGH) {
+            let resume = move |event: leptos::ev::MouseEvent| {
+                if results.with_untracked(|page| page.hits.len() < MAX_HITS) {
                     event.prevent_default();
-                    runs.set(true);
+                    is_running.set(true);
                 }
             };
-            view! { <a class="btn s" href=href on:click=go_on>{w.go_on}</a> }
+            view! { <a class="btn s" href=href on:click=resume>{text.resume}</a> }
         });
-        let stop = runs.get().then(|| view! { <button class="btn s" type="button" on:click=move |_| runs.set(false)>{w.stop}</button> });
-        view! { {bar}<span class="soft" role="status">{said}</span>{go_on}{stop} }
+        let stop = is_running
+            .get()
+            .then(|| view! { <button class="btn s" type="button" on:click=move |_| is_running.set(false)>{text.stop}</button> });
+        view! { {bar}<span class="soft" role="status">{status}</span>{resume}{stop} }
     };
     view! {
-        <div class="row">{drawn(state)}</div>
-        <Hits found/>
+        <div class="row">{reactive(controls)}</div>
+        <Hits results/>
     }
     .into_any()
 }

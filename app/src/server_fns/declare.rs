@@ -21,10 +21,10 @@ macro_rules! reads {
         mod endpoints {
             use leptos::{prelude::*, server_fn::codec::GetUrl};
 
-            use super::{error::CallError, told::Told, *};
+            use super::{error::CallError, codec::JsonCodec, *};
 
             $(
-                #[server(prefix = "/ui", endpoint = $endpoint, input = GetUrl, output = Told)]
+                #[server(prefix = "/ui", endpoint = $endpoint, input = GetUrl, output = JsonCodec)]
                 pub(super) async fn $name($($(#[server($option)])? $argument: $type),*) -> Result<$output, CallError<$error>> {
                     let result = match use_context::<BackendHandle>().and_then(|handle| handle.0) {
                         Some(backend) => backend.$name($($argument),*).await,

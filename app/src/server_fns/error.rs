@@ -4,21 +4,21 @@ use leptos::prelude::{FromServerFnError, ServerFnErrorErr};
 use menagerie_model::error::AppError;
 use serde::{Deserialize, Serialize};
 
-use super::{json, told::JsonText};
+use super::{codec::JsonText, json};
 
 /// An [`AppError`] as unparsed JSON. The parser is large, so the fleet page downloads it only when an error occurs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{0}")]
-pub struct UnreadError(String);
+pub struct RawError(String);
 
-impl UnreadError {
+impl RawError {
     /// Parses the error. Invalid JSON is Menagerie's own fault, so it becomes an internal error.
-    pub fn read(&self) -> AppError {
-        json::read(&self.0).unwrap_or(AppError::Internal { request_id: String::new() })
+    pub fn parse(&self) -> AppError {
+        json::from_str(&self.0).unwrap_or(AppError::Internal { request_id: String::new() })
     }
 }
 
-impl From<AppError> for UnreadError {
+impl From<AppError> for RawError {
     fn from(error: AppError) -> Self {
         Self(serde_json::to_string(&error).unwrap_or_default())
     }
@@ -42,19 +42,19 @@ impl FromServerFnError for CallError<AppError> {
         };
         // Leptos would respond with 500 to a request that it can't parse.
         #[cfg(feature = "ssr")]
-        crate::response::say_status(Some(kind.status()));
+        crate::response::set_status(Some(kind.status()));
         Self(kind)
     }
 }
 
-impl FromServerFnError for CallError<UnreadError> {
+impl FromServerFnError for CallError<RawError> {
     type Encoder = JsonText;
 
     fn from_server_fn_error(error: ServerFnErrorErr) -> Self {
         match error {
-            ServerFnErrorErr::Request(_) | ServerFnErrorErr::Response(_) => Self(UnreadError(r#""unreachable""#.into())),
+            ServerFnErrorErr::Request(_) | ServerFnErrorErr::Response(_) => Self(RawError(r#""unreachable""#.into())),
             error if cfg!(feature = "ssr") => Self(CallError::<AppError>::from_server_fn_error(error).0.into()),
-            _ => Self(UnreadError(String::new())),
+            _ => Self(RawError(String::new())),
         }
     }
 }
@@ -66,9 +66,9 @@ mod tests {
     #[test]
     fn raw_error_round_trips() {
         let error = AppError::Internal { request_id: "7 \"a\"".into() };
-        assert_eq!(UnreadError::from(error.clone()).read(), error);
+        assert_eq!(RawError::from(error.clone()).parse(), error);
         assert_eq!(
-            CallError::<UnreadError>::from_server_fn_error(ServerFnErrorErr::Request("no answer".into())).0.read(),
+            CallError::<RawError>::from_server_fn_error(ServerFnErrorErr::Request("no answer".into())).0.parse(),
             AppError::Unreachable
         );
     }

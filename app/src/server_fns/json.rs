@@ -15,20 +15,20 @@ use serde_json::{Value, map};
 /// JSON that the page doesn't expect. It has no position, because only a different server release produces such JSON.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[error("unexpected JSON")]
-pub struct Unreadable;
+pub struct JsonError;
 
-type Result<T> = std::result::Result<T, Unreadable>;
+type Result<T> = std::result::Result<T, JsonError>;
 
 /// Deserialises a JSON string.
-pub fn read<T: DeserializeOwned>(text: &str) -> Result<T> {
-    T::deserialize(Json::of(&tree(text)?))
+pub fn from_str<T: DeserializeOwned>(text: &str) -> Result<T> {
+    T::deserialize(Json::from_value(&parse_tree(text)?))
 }
 
-fn tree(text: &str) -> Result<Value> {
-    serde_json::from_str(text).map_err(|_| Unreadable)
+fn parse_tree(text: &str) -> Result<Value> {
+    serde_json::from_str(text).map_err(|_| JsonError)
 }
 
-impl de::Error for Unreadable {
+impl de::Error for JsonError {
     fn custom<T: fmt::Display>(_: T) -> Self {
         Self
     }
@@ -47,11 +47,11 @@ struct Entries<'a>(map::Iter<'a>, &'a Value);
 struct Variant<'a>(Json<'a>, Json<'a>);
 
 impl<'a> Json<'a> {
-    const fn of(value: &'a Value) -> Self {
+    const fn from_value(value: &'a Value) -> Self {
         Self(value, None)
     }
 
-    const fn key(key: &'a str) -> Self {
+    const fn from_key(key: &'a str) -> Self {
         Self(&Value::Null, Some(key))
     }
 
@@ -77,8 +77,8 @@ impl<'a> Json<'a> {
 
     /// Reads a variant: either a bare name, or an object with the name as its only key.
     fn variant(self) -> Option<Variant<'a>> {
-        let Some(mut entries) = self.entries() else { return Some(Variant(self, Self::of(&Value::Null))) };
-        Some(Variant(entries.next_key()?, Self::of(entries.1)))
+        let Some(mut entries) = self.entries() else { return Some(Variant(self, Self::from_value(&Value::Null))) };
+        Some(Variant(entries.next_key()?, Self::from_value(entries.1)))
     }
 }
 
@@ -86,23 +86,23 @@ impl<'a> Entries<'a> {
     fn next_key(&mut self) -> Option<Json<'a>> {
         let (key, value) = self.0.next()?;
         self.1 = value;
-        Some(Json::key(key))
+        Some(Json::from_key(key))
     }
 }
 
 /// Defines `deserialize_*` methods that each accept one kind of value and pass it to the visitor.
-macro_rules! only {
+macro_rules! deserialize_methods {
     ($($visit:ident($take:expr): $($method:ident($($unused:ty),*))*;)*) => { $($(
         fn $method<V: Visitor<'de>>(self, $(_: $unused,)* visitor: V) -> Result<V::Value> {
-            visitor.$visit($take(self).ok_or(Unreadable)?)
+            visitor.$visit($take(self).ok_or(JsonError)?)
         }
     )*)* };
 }
 
 impl<'de> Deserializer<'de> for Json<'_> {
-    type Error = Unreadable;
+    type Error = JsonError;
 
-    only! {
+    deserialize_methods! {
         visit_bool(|json: Self| json.0.as_bool()): deserialize_bool();
         visit_u64(Self::unsigned): deserialize_u8() deserialize_u16() deserialize_u32() deserialize_u64();
         visit_i64(Self::signed): deserialize_i8() deserialize_i16() deserialize_i32() deserialize_i64();
@@ -119,7 +119,7 @@ impl<'de> Deserializer<'de> for Json<'_> {
     }
 
     fn deserialize_unit<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
-        self.0.as_null().ok_or(Unreadable).and_then(|()| visitor.visit_unit())
+        self.0.as_null().ok_or(JsonError).and_then(|()| visitor.visit_unit())
     }
 
     fn deserialize_unit_struct<V: Visitor<'de>>(self, _: &'static str, visitor: V) -> Result<V::Value> {

@@ -11,13 +11,13 @@ pub struct Announcer {
 
 impl Announcer {
     /// Announces a message when the screen reader is idle.
-    pub fn say(self, sentence: String) {
-        self.polite.set(sentence);
+    pub fn announce(self, message: String) {
+        self.polite.set(message);
     }
 
     /// Announces a message immediately.
-    pub fn alert(self, sentence: String) {
-        self.alert.set(sentence);
+    pub fn alert(self, message: String) {
+        self.alert.set(message);
     }
 
     /// Returns the polite region's text.

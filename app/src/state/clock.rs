@@ -8,35 +8,35 @@ use menagerie_model::Timestamp;
 #[derive(Clone, Copy)]
 pub struct Clock {
     tick: RwSignal<Option<Timestamp>>,
-    ahead_ms: StoredValue<Option<i64>>,
+    offset_ms: StoredValue<Option<i64>>,
 }
 
 impl Clock {
     /// Returns the current time, but no earlier than `loaded_at`, when the displayed data was read.
     ///
     /// Tolerates a disposed signal, which occurs if the client disconnects during rendering.
-    pub fn now(self, made: Timestamp) -> Timestamp {
-        self.tick.try_get().flatten().map_or(made, |tick| tick.max(made))
+    pub fn now(self, loaded_at: Timestamp) -> Timestamp {
+        self.tick.try_get().flatten().map_or(loaded_at, |tick| tick.max(loaded_at))
     }
 
     /// Synchronises the clock with the server's time.
-    pub fn align(self, server: Timestamp) {
+    pub fn sync(self, server: Timestamp) {
         if let Some(browser) = browser_ms() {
-            self.ahead_ms.set_value(Some(server.ms() - browser));
+            self.offset_ms.set_value(Some(server.ms() - browser));
         }
     }
 
     /// Estimates the server's time. Returns `None` on the server, and before the first synchronisation.
-    pub fn read(self) -> Option<Timestamp> {
-        Some(Timestamp::from_ms(browser_ms()? + self.ahead_ms.get_value()?))
+    pub fn server_time(self) -> Option<Timestamp> {
+        Some(Timestamp::from_ms(browser_ms()? + self.offset_ms.get_value()?))
     }
 }
 
 /// Provides the clock to the whole app.
 pub fn provide_clock() -> Clock {
-    let clock = Clock { tick: RwSignal::new(None), ahead_ms: StoredValue::new(None) };
+    let clock = Clock { tick: RwSignal::new(None), offset_ms: StoredValue::new(None) };
     provide_context(clock);
-    Effect::new(move |_| set_interval(move || clock.tick.set(clock.read()), std::time::Duration::from_secs(1)));
+    Effect::new(move |_| set_interval(move || clock.tick.set(clock.server_time()), std::time::Duration::from_secs(1)));
     clock
 }
 

@@ -7,15 +7,15 @@
 mod stream;
 
 use leptos::prelude::*;
-use menagerie_model::{Timestamp, Viewer, live::News};
+use menagerie_model::{Timestamp, Viewer, live::LiveUpdate};
 use menagerie_routes as routes;
-use menagerie_routes::Address;
+use menagerie_routes::Href;
 use serde::de::DeserializeOwned;
 
 /// The stream's connection state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(not(feature = "hydrate"), expect(dead_code, reason = "only a browser has a stream"))]
-pub enum Link {
+pub enum Connection {
     /// The page needs no stream, or it hasn't started yet.
     #[default]
     Off,
@@ -30,29 +30,34 @@ pub enum Link {
 /// The stream's reactive state.
 #[derive(Clone, Copy)]
 pub struct Live {
-    link: RwSignal<Link>,
-    heard: RwSignal<Option<Timestamp>>,
+    connection: RwSignal<Connection>,
+    last_event_at: RwSignal<Option<Timestamp>>,
     /// The latest data for the layout.
     viewer: RwSignal<Option<Viewer>>,
     /// Whether the stream updates the page's content, and not only the layout.
-    page: RwSignal<bool>,
+    is_page_live: RwSignal<bool>,
 }
 
 impl Live {
     fn new() -> Self {
-        Self { link: RwSignal::default(), heard: RwSignal::default(), viewer: RwSignal::default(), page: RwSignal::default() }
+        Self {
+            connection: RwSignal::default(),
+            last_event_at: RwSignal::default(),
+            viewer: RwSignal::default(),
+            is_page_live: RwSignal::default(),
+        }
     }
 
     // The signals are disposed if the client disconnects during rendering. The getters then return their defaults.
 
     /// Returns the connection state.
-    pub fn link(self) -> Link {
-        self.link.try_get().unwrap_or_default()
+    pub fn connection(self) -> Connection {
+        self.connection.try_get().unwrap_or_default()
     }
 
     /// Returns the time of the last event, by the server's clock.
-    pub fn heard(self) -> Option<Timestamp> {
-        self.heard.try_get().flatten()
+    pub fn last_event_at(self) -> Option<Timestamp> {
+        self.last_event_at.try_get().flatten()
     }
 
     /// Returns the latest data for the layout, once the stream has sent any.
@@ -61,14 +66,14 @@ impl Live {
     }
 
     /// Returns whether the page's content updates live.
-    pub fn follows(self) -> bool {
-        self.page.try_get().unwrap_or_default()
+    pub fn is_page_live(self) -> bool {
+        self.is_page_live.try_get().unwrap_or_default()
     }
 
     /// Returns the time of the last event if the stream is lost.
-    pub fn lost(self) -> Option<Timestamp> {
-        match self.link() {
-            Link::Lost(since) => Some(since),
+    pub fn lost_since(self) -> Option<Timestamp> {
+        match self.connection() {
+            Connection::Lost(since) => Some(since),
             _ => None,
         }
     }
@@ -84,24 +89,24 @@ pub fn use_live() -> Live {
 }
 
 /// Subscribes to a page's event stream until the view is disposed.
-pub fn follow<P: DeserializeOwned + 'static>(address: Address, on: impl Fn(News<P>) + Clone + 'static) {
-    open(address, true, on);
+pub fn subscribe<P: DeserializeOwned + 'static>(url: Href, on_update: impl Fn(LiveUpdate<P>) + Clone + 'static) {
+    open(url, true, on_update);
 }
 
 /// Subscribes to layout updates only, for pages such as forms and logs whose content isn't streamed.
-pub fn follow_panel() {
-    open(routes::panel_events(), false, |_: News<()>| {});
+pub fn subscribe_layout() {
+    open(routes::server_events(), false, |_: LiveUpdate<()>| {});
 }
 
-fn open<P: DeserializeOwned + 'static>(address: Address, page: bool, on: impl Fn(News<P>) + Clone + 'static) {
+fn open<P: DeserializeOwned + 'static>(url: Href, is_page_live: bool, on_update: impl Fn(LiveUpdate<P>) + Clone + 'static) {
     #[cfg(feature = "hydrate")]
     {
         let (live, clock) = (use_live(), super::use_clock());
         Effect::new(move |_| {
-            live.page.set(page);
-            stream::open(address.to_string(), live, clock, on.clone());
+            live.is_page_live.set(is_page_live);
+            stream::open(url.to_string(), live, clock, on_update.clone());
         });
     }
     #[cfg(not(feature = "hydrate"))]
-    drop((address, page, on));
+    drop((url, is_page_live, on_update));
 }

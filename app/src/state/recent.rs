@@ -3,33 +3,33 @@
 use menagerie_model::EnsembleName;
 
 #[cfg(feature = "hydrate")]
-const STORE: &str = "recent";
+const STORAGE_KEY: &str = "recent";
 #[cfg(feature = "hydrate")]
-const KEPT: usize = 8;
+const MAX_RECENT: usize = 8;
 
 /// Returns the recently viewed ensembles, newest first.
 #[cfg(feature = "hydrate")]
 pub fn recent() -> Vec<EnsembleName> {
-    let kept = store().and_then(|store| store.get_item(STORE).ok().flatten()).unwrap_or_default();
-    kept.lines().filter_map(named).collect()
+    let stored = storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok().flatten()).unwrap_or_default();
+    stored.lines().filter_map(parse_name).collect()
 }
 
 /// Moves an ensemble to the front of the list.
 #[cfg(feature = "hydrate")]
 pub fn remember(name: &EnsembleName) {
     let others = recent().into_iter().filter(|other| other != name);
-    let all: Vec<String> = std::iter::once(name.clone()).chain(others).take(KEPT).map(|name| name.to_string()).collect();
+    let names: Vec<String> = std::iter::once(name.clone()).chain(others).take(MAX_RECENT).map(|name| name.to_string()).collect();
     // If storage fails, there are simply no recent ensembles.
-    let _ = store().map(|store| store.set_item(STORE, &all.join("\n")));
+    let _ = storage().map(|storage| storage.set_item(STORAGE_KEY, &names.join("\n")));
 }
 
 #[cfg(feature = "hydrate")]
-fn store() -> Option<web_sys::Storage> {
+fn storage() -> Option<web_sys::Storage> {
     leptos::prelude::window().local_storage().ok().flatten()
 }
 
 #[cfg(feature = "hydrate")]
-fn named(line: &str) -> Option<EnsembleName> {
+fn parse_name(line: &str) -> Option<EnsembleName> {
     let mut parts = line.splitn(3, '/');
     Some(EnsembleName::new(parts.next()?, parts.next()?, parts.next()?))
 }

@@ -42,7 +42,7 @@ pub fn use_theme() -> RwSignal<Theme> {
 
 /// Reads the theme from the request's cookie.
 #[cfg(feature = "ssr")]
-pub fn of_request() -> Theme {
+pub fn request_theme() -> Theme {
     let Some(parts) = use_context::<http::request::Parts>() else { return Theme::System };
     let cookies = parts.headers.get_all(http::header::COOKIE).into_iter().filter_map(|v| v.to_str().ok());
     let mut pairs = cookies.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
@@ -51,7 +51,7 @@ pub fn of_request() -> Theme {
 
 #[cfg(feature = "ssr")]
 fn initial() -> Theme {
-    of_request()
+    request_theme()
 }
 
 #[cfg(not(feature = "ssr"))]
@@ -61,9 +61,9 @@ fn initial() -> Theme {
 
 /// Applies a theme to the document, and stores it for a year.
 #[cfg(feature = "hydrate")]
-pub fn choose(chosen: RwSignal<Theme>, theme: Theme) {
+pub fn set_theme(selected: RwSignal<Theme>, theme: Theme) {
     use wasm_bindgen::JsCast;
-    chosen.set(theme);
+    selected.set(theme);
     let Some(html) = document().document_element() else { return };
     // Failures to set the attribute or the cookie are ignored, because nothing depends on them.
     let _ = match theme.key() {
@@ -77,6 +77,6 @@ pub fn choose(chosen: RwSignal<Theme>, theme: Theme) {
 
 /// Sets only the signal on the server.
 #[cfg(not(feature = "hydrate"))]
-pub fn choose(chosen: RwSignal<Theme>, theme: Theme) {
+pub fn set_theme(chosen: RwSignal<Theme>, theme: Theme) {
     chosen.set(theme);
 }

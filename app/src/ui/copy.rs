@@ -2,22 +2,22 @@
 
 use leptos::prelude::*;
 
-use super::drawn;
+use super::reactive;
 use crate::{
-    i18n::words,
+    i18n::messages,
     state::{can_copy, copy},
 };
 
 #[component]
 pub fn CopyButton(text: String) -> impl IntoView {
-    let w = &words().shell;
-    let (can, done) = (RwSignal::new(false), RwSignal::new(false));
-    Effect::new(move |_| can.set(can_copy()));
+    let labels = &messages().shell;
+    let (is_available, is_copied) = (RwSignal::new(false), RwSignal::new(false));
+    Effect::new(move |_| is_available.set(can_copy()));
     let text = StoredValue::new(text);
     let on_click = move |_| {
         text.with_value(|text| copy(text));
-        done.set(true);
+        is_copied.set(true);
     };
-    let word = move || if done.get() { w.copied } else { w.copy };
-    drawn(move || can.get().then(|| view! { <button type="button" class="btn s" on:click=on_click>{word}</button> }))
+    let label = move || if is_copied.get() { labels.copied } else { labels.copy };
+    reactive(move || is_available.get().then(|| view! { <button type="button" class="btn s" on:click=on_click>{label}</button> }))
 }

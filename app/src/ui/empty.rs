@@ -9,14 +9,14 @@ use super::{Icon, IconName};
 pub fn Empty(
     icon: IconName,
     #[prop(into)] title: String,
-    #[prop(into)] why: String,
+    #[prop(into)] detail: String,
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
     view! {
         <div class="void">
             <Icon name=icon/>
             <h2>{title}</h2>
-            <p>{why}</p>
+            <p>{detail}</p>
             {children.map(|children| view! { <div class="row">{children()}</div> })}
         </div>
     }

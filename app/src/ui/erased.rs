@@ -14,7 +14,7 @@ pub fn erased(view: impl IntoView + 'static) -> AnyView {
 /// Erases the type of a view. Use it instead of `into_any` for large views.
 #[cfg(not(feature = "ssr"))]
 pub fn erased(view: impl IntoView + 'static) -> AnyView {
-    browser::AtOnce(view).into_any()
+    browser::SyncHydrate(view).into_any()
 }
 
 #[cfg(not(feature = "ssr"))]
@@ -29,9 +29,9 @@ mod browser {
     };
 
     /// A wrapper that forwards everything except `hydrate_async`, whose default implementation calls `hydrate`.
-    pub struct AtOnce<V>(pub V);
+    pub struct SyncHydrate<V>(pub V);
 
-    impl<V: Render> Render for AtOnce<V> {
+    impl<V: Render> Render for SyncHydrate<V> {
         type State = V::State;
 
         fn build(self) -> V::State {
@@ -43,17 +43,17 @@ mod browser {
         }
     }
 
-    impl<V: AddAnyAttr> AddAnyAttr for AtOnce<V> {
-        type Output<A: Attribute> = AtOnce<V::Output<A>>;
+    impl<V: AddAnyAttr> AddAnyAttr for SyncHydrate<V> {
+        type Output<A: Attribute> = SyncHydrate<V::Output<A>>;
 
         fn add_any_attr<A: Attribute>(self, attribute: A) -> Self::Output<A> {
-            AtOnce(self.0.add_any_attr(attribute))
+            SyncHydrate(self.0.add_any_attr(attribute))
         }
     }
 
-    impl<V: RenderHtml> RenderHtml for AtOnce<V> {
+    impl<V: RenderHtml> RenderHtml for SyncHydrate<V> {
         type AsyncOutput = V::AsyncOutput;
-        type Owned = AtOnce<V::Owned>;
+        type Owned = SyncHydrate<V::Owned>;
 
         const MIN_LENGTH: usize = V::MIN_LENGTH;
         const EXISTS: bool = V::EXISTS;
@@ -66,8 +66,15 @@ mod browser {
             self.0.resolve()
         }
 
-        fn to_html_with_buf(self, html: &mut String, position: &mut Position, escape: bool, marks: bool, more: Vec<AnyAttribute>) {
-            self.0.to_html_with_buf(html, position, escape, marks, more);
+        fn to_html_with_buf(
+            self,
+            html: &mut String,
+            position: &mut Position,
+            escape: bool,
+            mark_branches: bool,
+            extra_attrs: Vec<AnyAttribute>,
+        ) {
+            self.0.to_html_with_buf(html, position, escape, mark_branches, extra_attrs);
         }
 
         fn hydrate<const FROM_SERVER: bool>(self, cursor: &Cursor, position: &PositionState) -> V::State {
@@ -75,7 +82,7 @@ mod browser {
         }
 
         fn into_owned(self) -> Self::Owned {
-            AtOnce(self.0.into_owned())
+            SyncHydrate(self.0.into_owned())
         }
     }
 }

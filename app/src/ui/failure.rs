@@ -4,41 +4,41 @@ use leptos::{prelude::*, wasm_split::SplitLoaderError};
 use menagerie_model::error::AppError;
 
 use super::{NotLoaded, Problem, erased};
-use crate::{i18n::load_for_pages, on_demand::on_demand, server_fns::UnreadError};
+use crate::{i18n::load_page_catalogue, on_demand::on_demand, server_fns::RawError};
 
 /// An error that can be rendered in place of a page.
-pub trait Failure: Clone + Send + Sync + 'static {
+pub trait RenderError: Clone + Send + Sync + 'static {
     /// Renders the error.
-    fn shown(self) -> impl Future<Output = AnyView> + Send;
+    fn render(self) -> impl Future<Output = AnyView> + Send;
 }
 
-impl Failure for AppError {
-    async fn shown(self) -> AnyView {
+impl RenderError for AppError {
+    async fn render(self) -> AnyView {
         erased(view! { <Problem error=self/> })
     }
 }
 
-impl Failure for UnreadError {
-    async fn shown(self) -> AnyView {
-        load_problems().await.map_or_else(|| erased(NotLoaded()), |show| show(&self))
+impl RenderError for RawError {
+    async fn render(self) -> AnyView {
+        load_error_renderer().await.map_or_else(|| erased(NotLoaded()), |render| render(&self))
     }
 }
 
-type Show = fn(&UnreadError) -> AnyView;
+type ErrorRenderer = fn(&RawError) -> AnyView;
 
 /// Loads the code that renders errors, along with the messages of the other pages, which it needs.
-pub async fn load_problems() -> Option<Show> {
-    let part = async { problems().await.ok() };
+pub async fn load_error_renderer() -> Option<ErrorRenderer> {
+    let chunk = async { problems().await.ok() };
     // The wrapper can't panic, because the browser is single-threaded.
     #[cfg(feature = "hydrate")]
-    let part = send_wrapper::SendWrapper::new(part);
-    let (show, has_words) = futures::future::join(part, load_for_pages()).await;
-    show.filter(|_| has_words)
+    let chunk = send_wrapper::SendWrapper::new(chunk);
+    let (render, has_messages) = futures::future::join(chunk, load_page_catalogue()).await;
+    render.filter(|_| has_messages)
 }
 
 on_demand! {
     problems,
-    fn problems() -> Result<Show, SplitLoaderError> {
-        Ok(|error| erased(view! { <Problem error=error.read()/> }))
+    fn problems() -> Result<ErrorRenderer, SplitLoaderError> {
+        Ok(|error| erased(view! { <Problem error=error.parse()/> }))
     }
 }

@@ -20,27 +20,27 @@ pub fn Field(
     #[prop(into)] value: String,
     #[prop(optional, into)] hint: String,
     #[prop(optional, into)] placeholder: String,
-    #[prop(optional)] closed: bool,
-    #[prop(default = None)] fault: Option<String>,
+    #[prop(optional)] disabled: bool,
+    #[prop(default = None)] error: Option<String>,
     #[prop(optional)] choices: Option<Vec<Choice>>,
     #[prop(optional)] list: Option<Vec<String>>,
     /// The number of lines. If non-zero, the field is a `<textarea>`.
     #[prop(optional)]
     rows: u8,
 ) -> impl IntoView {
-    let wrong = fault.is_some();
-    let described = format!("{name}-note");
-    let invalid = wrong.then_some("true");
+    let has_error = error.is_some();
+    let note_id = format!("{name}-note");
+    let invalid = has_error.then_some("true");
     let placeholder = (!placeholder.is_empty()).then_some(placeholder);
     let list_id = list.is_some().then(|| format!("{name}-list"));
     let control = match choices {
-        Some(choices) => select(name, value, choices, closed, described.clone(), invalid).into_any(),
+        Some(choices) => select(name, value, choices, disabled, note_id.clone(), invalid).into_any(),
         None if rows > 0 => view! {
-            <textarea class="in mono" id=name name=name rows=rows.to_string() disabled=closed aria-describedby=described.clone() aria-invalid=invalid autocomplete="off" spellcheck="false">{textarea_text(&value)}</textarea>
+            <textarea class="in mono" id=name name=name rows=rows.to_string() disabled=disabled aria-describedby=note_id.clone() aria-invalid=invalid autocomplete="off" spellcheck="false">{textarea_text(&value)}</textarea>
         }
         .into_any(),
         None => view! {
-            <input class="in" id=name name=name value=value placeholder=placeholder disabled=closed list=list_id.clone() aria-describedby=described.clone() aria-invalid=invalid autocomplete="off" spellcheck="false"/>
+            <input class="in" id=name name=name value=value placeholder=placeholder disabled=disabled list=list_id.clone() aria-describedby=note_id.clone() aria-invalid=invalid autocomplete="off" spellcheck="false"/>
         }
         .into_any(),
     };
@@ -51,9 +51,9 @@ pub fn Field(
             {list.map(|values| view! {
                 <datalist id=list_id>{values.into_iter().map(|value| view! { <option value=value></option> }).collect_view()}</datalist>
             })}
-            <p class=if wrong { "err" } else { "hint" } id=described>
-                {wrong.then(|| view! { <Mark shape=Shape::Down/> })}
-                <span>{fault.unwrap_or(hint)}</span>
+            <p class=if has_error { "err" } else { "hint" } id=note_id>
+                {has_error.then(|| view! { <Mark shape=Shape::Down/> })}
+                <span>{error.unwrap_or(hint)}</span>
             </p>
         </div>
     }
@@ -63,8 +63,8 @@ fn select(
     name: &'static str,
     value: String,
     choices: Vec<Choice>,
-    closed: bool,
-    described: String,
+    disabled: bool,
+    note_id: String,
     invalid: Option<&'static str>,
 ) -> impl IntoView {
     let options = choices
@@ -74,5 +74,5 @@ fn select(
             view! { <option value=choice.value selected=selected>{choice.label}</option> }
         })
         .collect_view();
-    view! { <select class="in" id=name name=name disabled=closed aria-describedby=described aria-invalid=invalid>{options}</select> }
+    view! { <select class="in" id=name name=name disabled=disabled aria-describedby=note_id aria-invalid=invalid>{options}</select> }
 }

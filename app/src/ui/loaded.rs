@@ -2,34 +2,34 @@
 
 use leptos::prelude::*;
 
-use super::{awaited, erased, failure::Failure};
+use super::{erased, failure::RenderError, suspended};
 use crate::{
-    server_fns::Asked,
-    state::{bring_near, use_clock},
+    server_fns::PageResource,
+    state::{reprovide_contexts, use_clock},
 };
 
 /// Renders a resource with `view`. `now` extracts the server time at which the value was produced.
 #[component]
-pub fn Loaded<T, E, F, V>(resource: Asked<T, E>, now: fn(&T) -> Option<menagerie_model::Timestamp>, view: F) -> impl IntoView
+pub fn Loaded<T, E, F, V>(resource: PageResource<T, E>, now: fn(&T) -> Option<menagerie_model::Timestamp>, view: F) -> impl IntoView
 where
     T: Clone + Send + Sync + 'static,
-    E: Failure,
+    E: RenderError,
     F: Fn(T) -> V + Clone + Send + Sync + 'static,
     V: IntoView + 'static,
 {
     let clock = use_clock();
-    awaited(move || {
+    suspended(move || {
         let view = view.clone();
         async move {
             match resource.await {
                 Ok(value) => {
                     if let Some(now) = now(&value) {
-                        clock.align(now);
+                        clock.sync(now);
                     }
-                    bring_near();
+                    reprovide_contexts();
                     erased(view(value))
                 }
-                Err(error) => error.shown().await,
+                Err(error) => error.render().await,
             }
         }
     })

@@ -1,7 +1,7 @@
 //! Status marks. A shape is always paired with text, so that a state is clear without colour.
 
 use leptos::prelude::*;
-use menagerie_model::{Health, Underway};
+use menagerie_model::{Health, Maintenance};
 
 /// The shape of a status mark. The `data-s` attribute selects its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,7 +55,7 @@ impl From<Health> for Shape {
             Health::AtRisk => Shape::Risk,
             Health::Degraded => Shape::Degraded,
             Health::Unknown => Shape::Unknown,
-            Health::Serves => Shape::Ok,
+            Health::Healthy => Shape::Ok,
             Health::Stopped => Shape::Stopped,
         }
     }
@@ -63,8 +63,8 @@ impl From<Health> for Shape {
 
 impl Shape {
     /// Returns the shape for a health state, or `Busy` if maintenance explains that state.
-    pub fn of(health: Health, underway: Option<Underway>) -> Self {
-        if underway.is_some() { Shape::Busy } else { health.into() }
+    pub fn for_health(health: Health, maintenance: Option<Maintenance>) -> Self {
+        if maintenance.is_some() { Shape::Busy } else { health.into() }
     }
 }
 

@@ -8,20 +8,20 @@ use super::{Mark, Shape};
 #[component]
 pub fn Note(
     shape: Shape,
-    #[prop(into)] what: String,
-    #[prop(into)] so: String,
-    #[prop(optional, into)] act: Option<ViewFn>,
+    #[prop(into)] title: String,
+    #[prop(into)] detail: String,
+    #[prop(optional, into)] action: Option<ViewFn>,
 ) -> impl IntoView {
     let role = if shape == Shape::Down { "alert" } else { "status" };
     view! {
         <div class="note" data-s=shape.key() role=role>
             <Mark shape/>
             <div>
-                <strong>{what}</strong>
+                <strong>{title}</strong>
                 " "
-                <span class="soft">{so}</span>
+                <span class="soft">{detail}</span>
             </div>
-            {act.map(|act| view! { <span class="act">{act.run()}</span> })}
+            {action.map(|action| view! { <span class="act">{action.run()}</span> })}
         </div>
     }
 }

@@ -3,12 +3,12 @@
 use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::thousands;
 
-use crate::i18n::words;
+use crate::i18n::messages;
 
 /// Renders a dash for an unknown value, which must never appear as zero or as the last known value.
 #[component]
 pub fn Dash() -> impl IntoView {
-    view! { <span class="dim"><span aria-hidden="true">"–"</span><span class="vh">{words().shell.not_known}</span></span> }
+    view! { <span class="dim"><span aria-hidden="true">"–"</span><span class="vh">{messages().shell.unknown}</span></span> }
 }
 
 /// Renders an integer, or a dash if it is unknown.

@@ -8,6 +8,6 @@ pub fn textarea_text(text: &str) -> String {
     if !cfg!(feature = "ssr") {
         return text.to_owned();
     }
-    let dropped = if text.starts_with(['\n', '\r']) { "\n" } else { "" };
-    format!("{dropped}{}", text.replace('&', "&amp;").replace('<', "&lt;"))
+    let padding = if text.starts_with(['\n', '\r']) { "\n" } else { "" };
+    format!("{padding}{}", text.replace('&', "&amp;").replace('<', "&lt;"))
 }

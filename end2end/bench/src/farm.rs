@@ -2,12 +2,12 @@
 //!
 //! The client port serves four-letter commands and sessions. The AdminServer keeps connections open, as Jetty does.
 
-mod answers;
+mod responses;
 mod session;
 
 use std::{io, net::SocketAddr, sync::Arc};
 
-use answers::Answers;
+use responses::Responses;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
@@ -15,16 +15,16 @@ use tokio::{
 };
 
 use crate::{
-    Outcome,
+    BenchResult,
     fleet::{ADMIN_PORT, CLIENT_PORT, Member},
 };
 
 /// Serves until the process is killed.
-pub async fn serve(with_admin_servers: bool) -> Outcome {
-    let files = getrlimit(Resource::Nofile);
-    setrlimit(Resource::Nofile, Rlimit { current: files.maximum, ..files })?;
+pub async fn serve(with_admin_servers: bool) -> BenchResult {
+    let file_limit = getrlimit(Resource::Nofile);
+    setrlimit(Resource::Nofile, Rlimit { current: file_limit.maximum, ..file_limit })?;
     let (clients, admins) = (listen(CLIENT_PORT)?, with_admin_servers.then(|| listen(ADMIN_PORT)).transpose()?);
-    let answers = Arc::new(Answers::new());
+    let responses = Arc::new(Responses::new());
     println!("the farm is listening");
     loop {
         let (stream, is_admin) = tokio::select! {
@@ -32,11 +32,11 @@ pub async fn serve(with_admin_servers: bool) -> Outcome {
             Some(accepted) = async { Some(admins.as_ref()?.accept().await) } => (accepted?.0, true),
         };
         let SocketAddr::V4(address) = stream.local_addr()? else { continue };
-        let Some(member) = Member::at(*address.ip()) else { continue };
-        let answers = answers.clone();
+        let Some(member) = Member::from_address(*address.ip()) else { continue };
+        let responses = responses.clone();
         tokio::spawn(async move {
             // Clients may disconnect before they get the response.
-            let _ = if is_admin { admin(&answers, member, stream).await } else { client(&answers, member, stream).await };
+            let _ = if is_admin { serve_admin(&responses, member, stream).await } else { serve_client(&responses, member, stream).await };
         });
     }
 }
@@ -48,24 +48,24 @@ fn listen(port: u16) -> io::Result<TcpListener> {
     socket.listen(4_096)
 }
 
-async fn client(answers: &Answers, member: Member, mut stream: TcpStream) -> io::Result<()> {
-    let mut word = [0; 4];
-    stream.read_exact(&mut word).await?;
-    if word[0] == 0 {
-        return session::serve(stream, u32::from_be_bytes(word), &answers::config(member.ensemble)).await;
+async fn serve_client(responses: &Responses, member: Member, mut stream: TcpStream) -> io::Result<()> {
+    let mut prefix = [0; 4];
+    stream.read_exact(&mut prefix).await?;
+    if prefix[0] == 0 {
+        return session::serve(stream, u32::from_be_bytes(prefix), &responses::config(member.ensemble)).await;
     }
-    stream.write_all(answers.word(member, &word).as_bytes()).await?;
+    stream.write_all(responses.four_letter(member, &prefix).as_bytes()).await?;
     stream.shutdown().await
 }
 
 /// Serves an AdminServer connection. Requests are short enough to arrive in one read.
-async fn admin(answers: &Answers, member: Member, mut stream: TcpStream) -> io::Result<()> {
+async fn serve_admin(responses: &Responses, member: Member, mut stream: TcpStream) -> io::Result<()> {
     let mut request = [0; 256];
     while let read @ 1.. = stream.read(&mut request).await? {
         let request = String::from_utf8_lossy(&request[..read]);
-        let body = answers.command(member, request.split([' ', '/']).nth(3).unwrap_or_default());
-        let answer = format!("HTTP/1.1 200 OK\r\ncontent-type: application/json\r\ncontent-length: {}\r\n\r\n{body}", body.len());
-        stream.write_all(answer.as_bytes()).await?;
+        let body = responses.admin(member, request.split([' ', '/']).nth(3).unwrap_or_default());
+        let response = format!("HTTP/1.1 200 OK\r\ncontent-type: application/json\r\ncontent-length: {}\r\n\r\n{body}", body.len());
+        stream.write_all(response.as_bytes()).await?;
     }
     Ok(())
 }

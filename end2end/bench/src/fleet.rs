@@ -11,7 +11,7 @@ pub const CLIENT_PORT: u16 = 12_181;
 pub const ADMIN_PORT: u16 = 18_080;
 
 /// The number of ensembles that share the second octet of their addresses.
-const PER_NETWORK: u16 = 200;
+const ENSEMBLES_PER_NETWORK: u16 = 200;
 const FIRST_NETWORK: u16 = 64;
 
 /// An ensemble, identified by its number.
@@ -47,30 +47,30 @@ impl Ensemble {
 
     /// Returns the first three octets of the members' addresses. The fourth is the ordinal.
     pub fn network(self) -> String {
-        format!("127.{}.{}", FIRST_NETWORK + self.0 / PER_NETWORK, self.0 % PER_NETWORK)
+        format!("127.{}.{}", FIRST_NETWORK + self.0 / ENSEMBLES_PER_NETWORK, self.0 % ENSEMBLES_PER_NETWORK)
     }
 
     /// Returns the role of the unhealthy member, if any: 2% of ensembles have one that isn't serving, and 1% have one that lags.
-    const fn trouble(self) -> Option<Part> {
+    const fn unhealthy_role(self) -> Option<Role> {
         match self.0 % 100 {
-            7 | 57 => Some(Part::Out),
-            3 => Some(Part::Lags),
+            7 | 57 => Some(Role::NotServing),
+            3 => Some(Role::Lagging),
             _ => None,
         }
     }
 
-    pub const fn is_well(self) -> bool {
-        self.trouble().is_none()
+    pub const fn is_healthy(self) -> bool {
+        self.unhealthy_role().is_none()
     }
 }
 
 /// The behaviour of a simulated member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
-    Leads,
-    Follows,
-    Lags,
-    Out,
+pub enum Role {
+    Leader,
+    Follower,
+    Lagging,
+    NotServing,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -80,20 +80,20 @@ pub struct Member {
 }
 
 impl Member {
-    pub fn at(address: Ipv4Addr) -> Option<Self> {
-        let [127, network, place, ordinal] = address.octets() else { return None };
-        let number = u16::from(network).checked_sub(FIRST_NETWORK)? * PER_NETWORK + u16::from(place);
+    pub fn from_address(address: Ipv4Addr) -> Option<Self> {
+        let [127, network, index, ordinal] = address.octets() else { return None };
+        let number = u16::from(network).checked_sub(FIRST_NETWORK)? * ENSEMBLES_PER_NETWORK + u16::from(index);
         let ensemble = Ensemble(number);
         (number < size().ensembles && ordinal < ensemble.size()).then_some(Self { ensemble, ordinal })
     }
 
-    pub fn part(self) -> Part {
+    pub fn role(self) -> Role {
         let leader = self.ensemble.leader();
         if self.ordinal == leader {
-            return Part::Leads;
+            return Role::Leader;
         }
-        let troubled = self.ordinal == (leader + 1) % self.ensemble.size();
-        self.ensemble.trouble().filter(|_| troubled).unwrap_or(Part::Follows)
+        let is_after_leader = self.ordinal == (leader + 1) % self.ensemble.size();
+        self.ensemble.unhealthy_role().filter(|_| is_after_leader).unwrap_or(Role::Follower)
     }
 }
 
@@ -109,12 +109,12 @@ mod tests {
     #[test]
     fn addresses_map_to_members_with_one_leader() {
         for ensemble in Ensemble::all() {
-            let member = |ordinal: u8| Member::at(format!("{}.{ordinal}", ensemble.network()).parse().unwrap()).unwrap();
-            let parts: Vec<_> = (0..ensemble.size()).map(|ordinal| (member(ordinal).ensemble, member(ordinal).part())).collect();
-            assert!(parts.iter().all(|(of, _)| *of == ensemble));
-            assert_eq!(parts.iter().filter(|(_, part)| *part == Part::Leads).count(), 1);
-            assert_eq!(parts.iter().all(|(_, part)| matches!(part, Part::Leads | Part::Follows)), ensemble.is_well());
+            let member = |ordinal: u8| Member::from_address(format!("{}.{ordinal}", ensemble.network()).parse().unwrap()).unwrap();
+            let roles: Vec<_> = (0..ensemble.size()).map(|ordinal| (member(ordinal).ensemble, member(ordinal).role())).collect();
+            assert!(roles.iter().all(|(parent, _)| *parent == ensemble));
+            assert_eq!(roles.iter().filter(|(_, role)| *role == Role::Leader).count(), 1);
+            assert_eq!(roles.iter().all(|(_, role)| matches!(role, Role::Leader | Role::Follower)), ensemble.is_healthy());
         }
-        assert!(Member::at(Ipv4Addr::LOCALHOST).is_none());
+        assert!(Member::from_address(Ipv4Addr::LOCALHOST).is_none());
     }
 }

@@ -15,8 +15,8 @@ use std::path::PathBuf;
 use clap::{Parser, Subcommand};
 
 /// Any error. Errors are only printed, and the logs have the details.
-type Failure = Box<dyn std::error::Error + Send + Sync>;
-type Outcome<T = ()> = Result<T, Failure>;
+type BoxError = Box<dyn std::error::Error + Send + Sync>;
+type BenchResult<T = ()> = Result<T, BoxError>;
 
 /// Benchmarks Menagerie with 1,000 ensembles.
 #[derive(Debug, Parser)]
@@ -52,16 +52,16 @@ enum Command {
 }
 
 #[tokio::main]
-async fn main() -> Outcome {
+async fn main() -> BenchResult {
     // Fails only if a provider is already installed.
     drop(rustls::crypto::ring::default_provider().install_default());
     let cli = Cli::parse();
     if cli.smoke {
-        size::choose_smoke();
+        size::enable_smoke();
     }
     match cli.command {
         Command::Farm { without_admin_servers } => farm::serve(!without_admin_servers).await,
-        Command::Fleet { kubeconfig } => objects::make(&kubeconfig).await,
+        Command::Fleet { kubeconfig } => objects::create(&kubeconfig).await,
         Command::Znodes { zookeeper } => znodes::fill(&zookeeper).await,
         Command::Measure(arguments) => measure::run(*arguments).await,
     }

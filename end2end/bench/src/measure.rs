@@ -3,24 +3,24 @@
 mod baseline;
 mod changes;
 mod history;
+mod idle;
 mod lists;
 mod load;
 mod logs;
-mod panel;
 mod process;
 mod report;
-mod rest;
-mod start;
+mod server;
+mod startup;
 mod trees;
 mod wide;
 
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-use panel::{Panel, Visitor};
 use report::Report;
+use server::{ApiClient, Server};
 
-use crate::Outcome;
+use crate::BenchResult;
 
 /// The server to measure and the tools to use.
 #[derive(Args, Debug)]
@@ -54,12 +54,12 @@ pub struct Arguments {
     classpath: String,
     /// Run only these measurements. By default, all are run.
     #[arg(long, value_delimiter = ',')]
-    only: Vec<Figures>,
+    only: Vec<Suite>,
 }
 
 /// A group of related measurements.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum Figures {
+enum Suite {
     Start,
     Rest,
     Lists,
@@ -71,51 +71,54 @@ enum Figures {
 }
 
 /// Runs the selected measurements in order and prints the report.
-pub async fn run(arguments: Arguments) -> Outcome {
+pub async fn run(arguments: Arguments) -> BenchResult {
     println!("one-minute load average: {}; Menagerie, the load generator and Kubernetes share this machine", process::load_average()?);
-    let wanted = |figures| arguments.only.is_empty() || arguments.only.contains(&figures);
+    let is_selected = |suite| arguments.only.is_empty() || arguments.only.contains(&suite);
     let mut report = Report::default();
     // The first start isn't measured, because it creates the tables, the administrator and the token.
-    let mut panel = Panel::start(&arguments, panel::UNHURRIED)?;
-    let visitor = Visitor::sign_in(&panel, &arguments).await?;
-    if wanted(Figures::Start) {
-        panel = start::measure(panel, &arguments, &visitor, &mut report).await?;
+    let mut server = Server::start(&arguments, server::SLOW_POLLING)?;
+    let api = ApiClient::sign_in(&server, &arguments).await?;
+    if is_selected(Suite::Start) {
+        server = startup::measure(server, &arguments, &api, &mut report).await?;
     }
-    if arguments.only == [Figures::Trees] {
-        start::until(&visitor, "&health=serves", |total| total > 0).await
+    if arguments.only == [Suite::Trees] {
+        startup::wait_for_total(&api, "&health=serves", |total| total > 0).await
     } else {
-        start::until_judged(&visitor).await
+        startup::wait_for_health(&api).await
     }?;
-    if wanted(Figures::Rest) {
-        rest::measure(&panel, "every member polled every 10 s", Some([15.0, 128.0]), &mut report).await?;
+    if is_selected(Suite::Rest) {
+        idle::measure(&server, "every member polled every 10 s", Some([15.0, 128.0]), &mut report).await?;
     }
-    if wanted(Figures::Lists) {
-        lists::measure(&panel, &arguments, &visitor, &mut report).await?;
+    if is_selected(Suite::Lists) {
+        lists::measure(&server, &arguments, &api, &mut report).await?;
     }
-    if wanted(Figures::Changes) {
-        changes::measure(&panel, &arguments, &visitor, &mut report).await?;
+    if is_selected(Suite::Changes) {
+        changes::measure(&server, &arguments, &api, &mut report).await?;
     }
-    if wanted(Figures::Znodes) {
-        wide::measure(&arguments, &visitor, &mut report).await?;
+    if is_selected(Suite::Znodes) {
+        wide::measure(&arguments, &api, &mut report).await?;
     }
-    if wanted(Figures::Trees) {
-        trees::measure(&panel, &arguments, &visitor, &mut report).await?;
+    if is_selected(Suite::Trees) {
+        trees::measure(&server, &arguments, &api, &mut report).await?;
     }
-    if wanted(Figures::Logs) {
-        logs::measure(&arguments, &visitor, &mut report).await?;
+    if is_selected(Suite::Logs) {
+        logs::measure(&arguments, &api, &mut report).await?;
     }
-    if wanted(Figures::Rest) {
-        let settings = [(panel::USUAL, "default settings", Some([20.0, 160.0])), (panel::ALL_ALIKE, "every member polled every 2 s", None)];
-        for (environment, how, targets) in settings {
-            drop(panel);
-            panel = Panel::start(&arguments, environment)?;
-            start::until_judged(&visitor).await?;
-            rest::measure(&panel, how, targets, &mut report).await?;
+    if is_selected(Suite::Rest) {
+        let settings = [
+            (server::DEFAULT_SETTINGS, "default settings", Some([20.0, 160.0])),
+            (server::UNIFORM_POLLING, "every member polled every 2 s", None),
+        ];
+        for (environment, label, targets) in settings {
+            drop(server);
+            server = Server::start(&arguments, environment)?;
+            startup::wait_for_health(&api).await?;
+            idle::measure(&server, label, targets, &mut report).await?;
         }
     }
-    drop(panel);
-    if wanted(Figures::History) {
-        history::measure(&arguments, &visitor, &mut report).await?;
+    drop(server);
+    if is_selected(Suite::History) {
+        history::measure(&arguments, &api, &mut report).await?;
     }
     println!("\n{report}");
     Ok(())

@@ -16,30 +16,30 @@ use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
 
 use crate::{
-    Failure, Outcome,
+    BenchResult, BoxError,
     fleet::{ADMIN_PORT, CLIENT_PORT, Ensemble},
 };
 
 const NODES: u16 = 50;
 /// The annotation from which the KWOK stage in `pods.yaml` derives a pod's IP address.
-const ADDRESS: &str = "bench.menagerie.dev/network";
-const AT_ONCE: usize = 16;
+const NETWORK_ANNOTATION: &str = "bench.menagerie.dev/network";
+const CONCURRENCY: usize = 16;
 
 /// Builds a client for the local cluster.
-pub async fn client(kubeconfig: &Path) -> Outcome<Client> {
+pub async fn client(kubeconfig: &Path) -> BenchResult<Client> {
     let config = Config::from_custom_kubeconfig(Kubeconfig::read_from(kubeconfig)?, &KubeConfigOptions::default()).await?;
     Ok(Client::try_from(config)?)
 }
 
 /// Creates any missing objects and waits until every pod is running.
-pub async fn make(kubeconfig: &Path) -> Outcome {
+pub async fn create(kubeconfig: &Path) -> BenchResult {
     let client = client(kubeconfig).await?;
     let (nodes, namespaces) = (Api::<Node>::all(client.clone()), Api::<Namespace>::all(client.clone()));
     for i in 0..NODES {
         ensure(&nodes, node(i)).await?;
         ensure(&namespaces, json!({ "metadata": { "name": Ensemble(i).namespace() } })).await?;
     }
-    let one = |ensemble: Ensemble| {
+    let create_ensemble = |ensemble: Ensemble| {
         let client = client.clone();
         async move {
             let namespace = ensemble.namespace();
@@ -47,11 +47,11 @@ pub async fn make(kubeconfig: &Path) -> Outcome {
             ensure(&Api::<StatefulSet>::namespaced(client, &namespace), stateful_set(ensemble)).await
         }
     };
-    stream::iter(Ensemble::all()).map(one).buffer_unordered(AT_ONCE).try_collect::<Vec<()>>().await?;
-    until_all_run(&Api::all(client)).await
+    stream::iter(Ensemble::all()).map(create_ensemble).buffer_unordered(CONCURRENCY).try_collect::<Vec<()>>().await?;
+    wait_for_pods(&Api::all(client)).await
 }
 
-async fn ensure<K>(api: &Api<K>, object: Value) -> Outcome
+async fn ensure<K>(api: &Api<K>, object: Value) -> BenchResult
 where
     K: Clone + DeserializeOwned + Serialize + Debug,
 {
@@ -62,7 +62,7 @@ where
     }
 }
 
-async fn until_all_run(sets: &Api<StatefulSet>) -> Outcome {
+async fn wait_for_pods(sets: &Api<StatefulSet>) -> BenchResult {
     for _ in 0..300 {
         let ready: i32 =
             sets.list(&ListParams::default().labels("instance")).await?.iter().filter_map(|s| s.status.as_ref()?.ready_replicas).sum();
@@ -72,7 +72,7 @@ async fn until_all_run(sets: &Api<StatefulSet>) -> Outcome {
         }
         tokio::time::sleep(Duration::from_secs(3)).await;
     }
-    Err(Failure::from("timed out waiting for all pods to be ready"))
+    Err(BoxError::from("timed out waiting for all pods to be ready"))
 }
 
 fn node(i: u16) -> Value {
@@ -107,7 +107,7 @@ fn stateful_set(ensemble: Ensemble) -> Value {
             "replicas": ensemble.size(),
             "podManagementPolicy": "Parallel",
             "selector": { "matchLabels": { "instance": name } },
-            "template": { "metadata": { "labels": labels, "annotations": { ADDRESS: ensemble.network() } }, "spec": pod },
+            "template": { "metadata": { "labels": labels, "annotations": { NETWORK_ANNOTATION: ensemble.network() } }, "spec": pod },
         },
     })
 }

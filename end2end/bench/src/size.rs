@@ -20,7 +20,7 @@ pub struct Size {
     /// The time after which every ensemble's configuration has been read and the memory used at startup is released.
     pub settle: Duration,
     /// How long the idle server is measured. History is written once a minute.
-    pub at_rest: Duration,
+    pub idle: Duration,
 }
 
 const FULL: Size = Size {
@@ -33,7 +33,7 @@ const FULL: Size = Size {
     deleted_pods: 40,
     load_s: 4,
     settle: Duration::from_secs(150),
-    at_rest: Duration::from_secs(60),
+    idle: Duration::from_secs(60),
 };
 
 /// Just enough to show that every measurement still works.
@@ -47,13 +47,13 @@ const SMOKE: Size = Size {
     deleted_pods: 3,
     load_s: 1,
     settle: Duration::ZERO,
-    at_rest: Duration::from_secs(3),
+    idle: Duration::from_secs(3),
 };
 
 static IS_SMOKE: OnceLock<()> = OnceLock::new();
 
 /// Makes this process a smoke run.
-pub fn choose_smoke() {
+pub fn enable_smoke() {
     IS_SMOKE.get_or_init(|| ());
 }
 

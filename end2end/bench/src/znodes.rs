@@ -2,17 +2,17 @@
 
 use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError, MultiWriter};
 
-use crate::{Outcome, size::size};
+use crate::{BenchResult, size::size};
 
 const PERSISTENT: CreateOptions<'_> = CreateMode::Persistent.with_acls(Acls::anyone_all());
 /// Znodes per transaction, which keeps a request far below ZooKeeper's 1 MB limit.
-const BATCH: usize = 1_000;
+const BATCH_SIZE: usize = 1_000;
 
 /// The root of the tree.
 pub const TREE: &str = "/tree";
 
 /// Returns the wide znodes with the number of their children.
-pub fn wide() -> [(String, usize); 2] {
+pub fn wide_znodes() -> [(String, usize); 2] {
     size().wide_znodes.map(|count| (format!("/wide-{count}"), count))
 }
 
@@ -23,14 +23,14 @@ pub fn tree_znodes() -> usize {
 }
 
 /// Creates any missing znodes.
-pub async fn fill(zookeeper: &str) -> Outcome {
+pub async fn fill(zookeeper: &str) -> BenchResult {
     let client = Client::connect(zookeeper).await?;
-    for (parent, count) in &wide() {
+    for (parent, count) in &wide_znodes() {
         client.mkdir(parent, &PERSISTENT).await?;
-        let there = client.list_children(parent).await?.len();
+        let existing = client.list_children(parent).await?.len();
         // Batches are atomic, so the missing children start at a batch boundary.
-        for start in (there..*count).step_by(BATCH) {
-            batch(&client, parent, start..(start + BATCH).min(*count)).await?;
+        for start in (existing..*count).step_by(BATCH_SIZE) {
+            create_batch(&client, parent, start..(start + BATCH_SIZE).min(*count)).await?;
         }
         println!("{parent} has {count} children");
     }
@@ -64,9 +64,9 @@ fn data(index: usize) -> Vec<u8> {
 }
 
 /// Deletes an imported znode and its children.
-pub async fn remove(client: &Client, parent: &str) -> Outcome {
+pub async fn remove(client: &Client, parent: &str) -> BenchResult {
     let names = client.list_children(parent).await?;
-    for names in names.chunks(BATCH) {
+    for names in names.chunks(BATCH_SIZE) {
         let mut writer = client.new_multi_writer();
         for name in names {
             writer.add_delete(&format!("{parent}/{name}"), None)?;
@@ -76,7 +76,7 @@ pub async fn remove(client: &Client, parent: &str) -> Outcome {
     Ok(client.delete(parent, None).await?)
 }
 
-async fn batch(client: &Client, parent: &str, indices: std::ops::Range<usize>) -> Outcome {
+async fn create_batch(client: &Client, parent: &str, indices: std::ops::Range<usize>) -> BenchResult {
     let mut writer = client.new_multi_writer();
     for index in indices {
         writer.add_create(&format!("{parent}/item-{index:06}"), b"{}", &PERSISTENT)?;
@@ -84,7 +84,7 @@ async fn batch(client: &Client, parent: &str, indices: std::ops::Range<usize>) -
     commit(writer).await
 }
 
-async fn commit(mut writer: MultiWriter<'_>) -> Outcome {
+async fn commit(mut writer: MultiWriter<'_>) -> BenchResult {
     match writer.commit().await {
         Ok(_) => Ok(()),
         Err(MultiWriteError::RequestFailed { source } | MultiWriteError::OperationFailed { source, .. }) => Err(source.into()),
@@ -92,7 +92,7 @@ async fn commit(mut writer: MultiWriter<'_>) -> Outcome {
 }
 
 /// Creates and deletes a child, which invalidates any cached list of children.
-pub async fn stir(client: &Client, parent: &str) -> Result<(), Error> {
+pub async fn touch_children(client: &Client, parent: &str) -> Result<(), Error> {
     let path = format!("{parent}/stirred");
     client.create(&path, b"", &PERSISTENT).await?;
     client.delete(&path, None).await

@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use menagerie_model::znode::{DataForm, DataView, ZnodePath};
+use menagerie_model::znode::{DataView, DisplayMode, ZnodePath};
 use menagerie_service::znode::shown;
 use serde_json::Value;
 
@@ -13,15 +13,15 @@ const MAX_UNPACKED_BYTES: u64 = 8 << 20;
 const MAX_INDENT_GROWTH: usize = 42;
 
 libfuzzer_sys::fuzz_target!(|input: &[u8]| {
-    let mut parts = input.splitn(2, |byte| *byte == b'\n');
+    let mut parts = input.splitn(2, |read_byte| *read_byte == b'\n');
     let path = String::from_utf8_lossy(parts.next().unwrap_or_default());
     let path = ZnodePath::parse(&path).unwrap_or_else(|_| ZnodePath::root());
     let data = parts.next().unwrap_or_default();
 
-    let view = shown::of(path.as_str(), data, DataForm::Decoded.key());
+    let view = shown::of(path.as_str(), data, DisplayMode::Decoded.key());
     check_view(&view, data);
-    if view.form == DataForm::Decoded && view.forms.contains(&DataForm::Json) {
-        check_view(&shown::of(path.as_str(), data, DataForm::Json.key()), data);
+    if view.form == DisplayMode::Decoded && view.forms.contains(&DisplayMode::Json) {
+        check_view(&shown::of(path.as_str(), data, DisplayMode::Json.key()), data);
     }
 });
 
@@ -31,11 +31,11 @@ fn check_view(view: &DataView, data: &[u8]) {
     assert!(view.packing.is_none_or(|(_, bytes)| bytes <= MAX_UNPACKED_BYTES));
     assert!(!view.text.contains(|c: char| c.is_control() && !"\n\r\t".contains(c)), "{:?}", view.text);
 
-    let is_whole = view.packing.is_none() && view.shown_bytes == view.bytes;
+    let is_healthy = view.packing.is_none() && view.shown_bytes == view.bytes;
     match view.form {
-        DataForm::Decoded => assert!(view.text.len() <= MAX_DECODED_BYTES, "{} bytes", view.text.len()),
-        DataForm::Text if is_whole => assert_eq!(view.text.as_bytes(), data),
-        DataForm::Json if is_whole => check_indented(&view.text, str::from_utf8(data).unwrap()),
+        DisplayMode::Decoded => assert!(view.text.len() <= MAX_DECODED_BYTES, "{} bytes", view.text.len()),
+        DisplayMode::Text if is_healthy => assert_eq!(view.text.as_bytes(), data),
+        DisplayMode::Json if is_healthy => check_indented(&view.text, str::from_utf8(data).unwrap()),
         _ => {}
     }
 }

@@ -9,25 +9,25 @@ const MAX_QUOTED_CHARS: usize = 80;
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
     // A later release may add lines.
-    let extended = format!("{text}\nzk_added_later\t1\n");
+    let read_optional_class = format!("{text}\nzk_added_later\t1\n");
     let check_quote = |quote: &str| assert!(text.starts_with(quote) && quote.chars().count() <= MAX_QUOTED_CHARS);
 
     match srvr::parse(text) {
-        Ok(reply @ srvr::Reply::Serving(..)) => {
+        Ok(to_reply @ srvr::Reply::Serving(..)) => {
             // Also fails for NaN.
-            assert_eq!(srvr::parse(&extended), Ok(reply));
+            assert_eq!(srvr::parse(&read_optional_class), Ok(to_reply));
         }
         Ok(_) => {}
         Err(error) => check_quote(&error.0),
     }
     match mntr::parse(text) {
         // A trailing carriage return would combine with the added line feed into a line ending.
-        Ok(reply @ mntr::Reply::Mntr(_)) if !text.ends_with('\r') => assert_eq!(mntr::parse(&extended), Ok(reply)),
+        Ok(to_reply @ mntr::Reply::Mntr(_)) if !text.ends_with('\r') => assert_eq!(mntr::parse(&read_optional_class), Ok(to_reply)),
         Ok(_) => {}
         Err(error) => check_quote(&error.0),
     }
     match conf::parse(text) {
-        Ok(reply @ conf::Reply::Told(_)) if !text.ends_with('\r') => assert_eq!(conf::parse(&extended), Ok(reply)),
+        Ok(to_reply @ conf::Reply::Told(_)) if !text.ends_with('\r') => assert_eq!(conf::parse(&read_optional_class), Ok(to_reply)),
         Ok(_) => {}
         Err(error) => check_quote(&error.0),
     }
@@ -50,6 +50,6 @@ fn check_quorum(config: &config::EnsembleConfig) {
     for split in 0..=ids.len() {
         let (some, others) = ids.split_at(split);
         assert!(!(config.votes.hold(some) && config.votes.hold(others)), "{config:?}");
-        assert_eq!(config.votes.survive(some).is_some(), config.votes.hold(some));
+        assert_eq!(config.votes.fault_tolerance(some).is_some(), config.votes.hold(some));
     }
 }

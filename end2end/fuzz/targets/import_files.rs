@@ -6,7 +6,7 @@ use std::io::Write;
 
 use flate2::{Compression, write::GzEncoder};
 use menagerie_core::import_file::{Limits, read};
-use menagerie_model::znode::{ZnodePath, change::ZnodeFault};
+use menagerie_model::znode::{ZnodePath, change::ZnodeInputError};
 use serde_json::Value;
 
 /// Small enough for the fuzzer to reach.
@@ -44,7 +44,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     }
 });
 
-fn read_all(bytes: &[u8], limits: Limits) -> Result<Vec<Value>, ZnodeFault> {
+fn read_all(bytes: &[u8], limits: Limits) -> Result<Vec<Value>, ZnodeInputError> {
     let mut znodes = read(bytes, limits)?.znodes;
     let result = znodes.by_ref().collect();
     assert!(znodes.next().is_none(), "znodes follow an error");

@@ -24,7 +24,7 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
     for entry in &entries {
         assert!(entry.text.len() <= FULL_ENTRY_BYTES + MAX_GROWTH * longest_line);
         assert!(!entry.text.contains(|c: char| c.is_control() && c != '\n' && c != '\t'), "{:?}", entry.text);
-        log::is_of_probe(&entry.text);
+        log::is_from_probe(&entry.text);
     }
 
     // A password must be masked whatever precedes it.

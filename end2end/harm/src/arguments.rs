@@ -4,11 +4,11 @@ use std::path::PathBuf;
 
 use clap::Parser;
 
-use crate::play::Kind;
+use crate::runner::Kind;
 
 /// Runs random operations under random faults and checks that no ensemble is damaged.
 #[derive(Clone, Debug, Parser)]
-pub struct Play {
+pub struct Arguments {
     /// The seed for all random choices.
     #[arg(long)]
     pub seed: u64,

@@ -5,21 +5,21 @@ mod members;
 
 use std::{sync::Arc, time::Duration};
 
-use ledger::{Ledger, path};
+use ledger::{Ledger, bucket_path};
 use tokio::{
     task::JoinHandle,
     time::{sleep, timeout},
 };
 use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error};
 
-use crate::{Outcome, clock::At, eyes::Eyes};
+use crate::{ChaosResult, clock::Timestamp, monitor::Monitor};
 
 const ROOT: &str = "/harm";
 const PERSISTENT: CreateOptions<'_> = CreateMode::Persistent.with_acls(Acls::anyone_all());
-const SESSION: Duration = Duration::from_secs(6);
+const SESSION_TIMEOUT: Duration = Duration::from_secs(6);
 /// A slower write counts as unacknowledged, even if it is applied later.
-const PATIENCE: Duration = Duration::from_secs(2);
-const EVERY: Duration = Duration::from_millis(70);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
+const WRITE_INTERVAL: Duration = Duration::from_millis(70);
 
 /// The clients of one ensemble. They stop when dropped.
 pub struct Clients {
@@ -30,15 +30,15 @@ pub struct Clients {
 
 impl Clients {
     /// Starts writing to the ensemble in `namespace`. `address` is its `HOST:PORT`.
-    pub fn begin(address: String, namespace: String, eyes: Eyes) -> Self {
+    pub fn start(address: String, namespace: String, monitor: Monitor) -> Self {
         let ledger = Arc::new(Ledger::default());
         let task = tokio::spawn({
             let (address, ledger) = (address.clone(), ledger.clone());
             async move {
                 loop {
                     // Start a new session, whatever ended the last one.
-                    drop(session(&address, &namespace, &ledger, &eyes).await);
-                    sleep(EVERY).await;
+                    drop(run_session(&address, &namespace, &ledger, &monitor).await);
+                    sleep(WRITE_INTERVAL).await;
                 }
             }
         });
@@ -50,30 +50,33 @@ impl Clients {
     }
 
     /// Returns the longest period without an acknowledged write that overlaps this interval.
-    pub fn stalls(&self, from: At, to: At) -> Duration {
+    pub fn longest_stall(&self, from: Timestamp, to: Timestamp) -> Duration {
         self.ledger.longest_stall(from, to)
     }
 
     /// Returns the paths of acknowledged writes that no longer exist. Uses a new session that has synced with the leader.
-    pub async fn lost(&self) -> Outcome<Vec<String>> {
+    pub async fn lost_writes(&self) -> ChaosResult<Vec<String>> {
         let acknowledged = self.ledger.acknowledged();
-        let look = async {
+        let check = async {
             let client = connect(&self.address).await?;
             client.sync("/").await?;
             let mut lost = Vec::new();
             for (bucket, numbers) in acknowledged {
-                let there = match client.list_children(&path(bucket)).await {
+                let existing = match client.list_children(&bucket_path(bucket)).await {
                     Err(Error::NoNode) => Vec::new(),
-                    answer => answer?,
+                    result => result?,
                 };
-                let there: std::collections::HashSet<u32> = there.iter().filter_map(|name| name.parse().ok()).collect();
+                let existing: std::collections::HashSet<u32> = existing.iter().filter_map(|name| name.parse().ok()).collect();
                 lost.extend(
-                    numbers.into_iter().filter(|number| !there.contains(number)).map(|number| format!("{}/{number}", path(bucket))),
+                    numbers
+                        .into_iter()
+                        .filter(|number| !existing.contains(number))
+                        .map(|number| format!("{}/{number}", bucket_path(bucket))),
                 );
             }
             Ok::<_, Error>(lost)
         };
-        Ok(timeout(Duration::from_secs(30), look).await??)
+        Ok(timeout(Duration::from_secs(30), check).await??)
     }
 }
 
@@ -84,31 +87,31 @@ impl Drop for Clients {
 }
 
 async fn connect(address: &str) -> Result<Client, Error> {
-    let connecting = Client::connector().with_session_timeout(SESSION).connect(address);
-    timeout(SESSION, connecting).await.map_err(|_| Error::Timeout)?
+    let connecting = Client::connector().with_session_timeout(SESSION_TIMEOUT).connect(address);
+    timeout(SESSION_TIMEOUT, connecting).await.map_err(|_| Error::Timeout)?
 }
 
 /// Writes until the session ends, and records the voters on every tenth write.
-async fn session(address: &str, namespace: &str, ledger: &Ledger, eyes: &Eyes) -> Result<(), Error> {
+async fn run_session(address: &str, namespace: &str, ledger: &Ledger, monitor: &Monitor) -> Result<(), Error> {
     let client = connect(address).await?;
-    for turn in 0_u32.. {
-        if turn.is_multiple_of(10)
-            && let Ok(Ok((configuration, _))) = timeout(PATIENCE, client.get_config()).await
+    for iteration in 0_u32.. {
+        if iteration.is_multiple_of(10)
+            && let Ok(Ok((configuration, _))) = timeout(REQUEST_TIMEOUT, client.get_config()).await
         {
             let voters = members::voters(&String::from_utf8_lossy(&configuration));
-            eyes.with(|seen| seen.elects(At::now(), namespace, voters));
+            monitor.with(|timeline| timeline.record_voters(Timestamp::now(), namespace, voters));
         }
         let (bucket, number) = ledger.next();
-        let znode = format!("{}/{number}", path(bucket));
+        let znode = format!("{}/{number}", bucket_path(bucket));
         let write = client.create(&znode, b"", &PERSISTENT);
-        match timeout(PATIENCE, write).await {
-            Ok(Ok(_)) => ledger.accept(At::now(), bucket, number),
-            Ok(Err(Error::NoNode)) => drop(timeout(PATIENCE, client.mkdir(&path(bucket), &PERSISTENT)).await),
+        match timeout(REQUEST_TIMEOUT, write).await {
+            Ok(Ok(_)) => ledger.record_ack(Timestamp::now(), bucket, number),
+            Ok(Err(Error::NoNode)) => drop(timeout(REQUEST_TIMEOUT, client.mkdir(&bucket_path(bucket), &PERSISTENT)).await),
             Ok(Err(error)) if client.state().is_terminated() => return Err(error),
             // The client is switching members, so the result of this write is unknown.
             Ok(Err(_)) | Err(_) => {}
         }
-        sleep(EVERY).await;
+        sleep(WRITE_INTERVAL).await;
     }
     Ok(())
 }

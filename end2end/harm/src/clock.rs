@@ -9,9 +9,9 @@ use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
 /// Milliseconds since the Unix epoch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct At(pub u64);
+pub struct Timestamp(pub u64);
 
-impl At {
+impl Timestamp {
     #[expect(clippy::disallowed_methods, reason = "this is where the time comes from")]
     pub fn now() -> Self {
         let since = std::time::SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
@@ -19,7 +19,7 @@ impl At {
     }
 
     /// Parses an RFC 3339 time such as `2026-11-25T14:02:17.123456Z`.
-    pub fn read(text: &str) -> Option<Self> {
+    pub fn parse(text: &str) -> Option<Self> {
         let at = OffsetDateTime::parse(text, &Rfc3339).ok()?;
         u64::try_from(at.unix_timestamp_nanos() / 1_000_000).ok().map(Self)
     }
@@ -29,16 +29,16 @@ impl At {
         Duration::from_millis(self.0.saturating_sub(earlier.0))
     }
 
-    pub const fn before(self, by: Duration) -> Self {
-        Self(self.0.saturating_sub(by.as_millis() as u64))
+    pub const fn minus(self, duration: Duration) -> Self {
+        Self(self.0.saturating_sub(duration.as_millis() as u64))
     }
 
-    pub const fn after(self, by: Duration) -> Self {
-        Self(self.0 + by.as_millis() as u64)
+    pub const fn plus(self, duration: Duration) -> Self {
+        Self(self.0 + duration.as_millis() as u64)
     }
 }
 
-impl Display for At {
+impl Display for Timestamp {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let (s, ms) = (self.0 / 1_000, self.0 % 1_000);
         write!(f, "{:02}:{:02}:{:02}.{ms:03}", s / 3_600 % 24, s / 60 % 60, s % 60)
@@ -51,9 +51,9 @@ mod tests {
 
     #[test]
     fn timestamp_has_millisecond_precision() {
-        let at = At::read("2026-11-25T14:02:17.123456Z").unwrap();
+        let at = Timestamp::parse("2026-11-25T14:02:17.123456Z").unwrap();
         assert_eq!(at.to_string(), "14:02:17.123");
-        assert_eq!(at.after(Duration::from_secs(2)).since(at), Duration::from_secs(2));
-        assert_eq!(at.since(at.after(Duration::from_secs(2))), Duration::ZERO);
+        assert_eq!(at.plus(Duration::from_secs(2)).since(at), Duration::from_secs(2));
+        assert_eq!(at.since(at.plus(Duration::from_secs(2))), Duration::ZERO);
     }
 }

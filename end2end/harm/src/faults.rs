@@ -3,65 +3,67 @@
 //! Two loops run concurrently: one for Menagerie and its dependencies, and one for members and manual changes. They never take down more
 //! members at once than an ensemble tolerates.
 
+mod manual;
 mod members;
-mod panel;
-mod people;
+mod server;
 
 use std::{sync::Arc, time::Duration};
 
 use tokio::{task::JoinHandle, time::sleep};
 
 use crate::{
-    dice::Dice,
-    site::Site,
-    story::{ALL, held},
-    wire::Mode,
+    event_log::{ALL, lock},
+    harness::Harness,
+    proxy::Mode,
+    rng::Rng,
 };
 
 /// Injects faults until the task is aborted.
-pub async fn go_on(site: Arc<Site>) {
-    tokio::join!(around(&site, "panel"), around(&site, "members"));
+pub async fn run(harness: Arc<Harness>) {
+    tokio::join!(inject_loop(&harness, "panel"), inject_loop(&harness, "members"));
 }
 
-async fn around(site: &Arc<Site>, whose: &str) {
+async fn inject_loop(harness: &Arc<Harness>, target: &str) {
     for n in 0.. {
-        let mut dice = Dice::of(site.play.seed, whose, n);
-        sleep(if whose == "panel" { dice.seconds(1.0, 6.0) } else { dice.seconds(3.0, 15.0) }).await;
-        let turn = site.calm.fault().await;
-        let done = if whose == "panel" { panel::strike(site, &mut dice).await } else { members::strike(site, &mut dice).await };
-        drop(turn);
-        if let Err(error) = done {
-            site.story.say(ALL, format!("could not inject a fault: {error}"));
+        let mut rng = Rng::new(harness.args.seed, target, n);
+        sleep(if target == "panel" { rng.seconds(1.0, 6.0) } else { rng.seconds(3.0, 15.0) }).await;
+        let guard = harness.fault_gate.begin_fault().await;
+        let result = if target == "panel" { server::inject(harness, &mut rng).await } else { members::inject(harness, &mut rng).await };
+        drop(guard);
+        if let Err(error) = result {
+            harness.log.print(ALL, format!("could not inject a fault: {error}"));
         }
     }
 }
 
 /// Stops injecting faults and restores all connections.
-pub async fn end(site: &Site, harm: JoinHandle<()>) {
+pub async fn stop(harness: &Harness, injector: JoinHandle<()>) {
     // Wait for active faults to end, so that none is left half done.
-    let _quiet = site.calm.quiet().await;
-    harm.abort();
-    for replica in &site.replicas {
-        replica.wires(Mode::Whole);
+    let _quiet = harness.fault_gate.pause_faults().await;
+    injector.abort();
+    for replica in &harness.replicas {
+        replica.set_proxy_mode(Mode::Normal);
     }
 }
 
 /// Picks a random ensemble that is healthy and allowed to lose a member now. Returns its namespace and label.
-fn victim(site: &Site, dice: &mut Dice) -> Option<(String, &'static str)> {
-    let stages = held(&site.stages).clone();
-    let exposed = stages.into_iter().filter(|(namespace, stage)| (stage.exposed || stage.deed.is_empty()) && is_steady(site, namespace));
-    let victims: Vec<_> = exposed.map(|(namespace, stage)| (1, (namespace, stage.ensemble))).collect();
-    dice.among(&victims)
+fn choose_victim(harness: &Harness, rng: &mut Rng) -> Option<(String, &'static str)> {
+    let activities = lock(&harness.activities).clone();
+    let eligible = activities
+        .into_iter()
+        .filter(|(namespace, activity)| (activity.allows_faults || activity.action.is_empty()) && is_steady(harness, namespace));
+    let victims: Vec<_> = eligible.map(|(namespace, activity)| (1, (namespace, activity.ensemble))).collect();
+    rng.choose_weighted(&victims)
 }
 
 /// Returns whether the ensemble has at least three members, all serving.
-fn is_steady(site: &Site, namespace: &str) -> bool {
-    site.is_well(namespace) && site.eyes.with(|seen| seen.present(namespace)).len() >= 3
+fn is_steady(harness: &Harness, namespace: &str) -> bool {
+    harness.is_healthy(namespace) && harness.monitor.with(|timeline| timeline.current_pods(namespace)).len() >= 3
 }
 
-async fn until_steady(site: &Site, namespace: &str, patience: Duration) -> bool {
-    for _ in 0..patience.as_millis() / 500 {
-        if is_steady(site, namespace) {
+async fn wait_until_steady(harness: &Harness, namespace: &str, timeout: Duration) -> bool {
+    for _ in 0..timeout.as_millis() / 500 {
+        if is_steady(harness, namespace) {
             return true;
         }
         sleep(Duration::from_millis(500)).await;

@@ -4,61 +4,61 @@
 //! and Postgres directly. The test treats Menagerie as a black box and must not depend on its crates.
 
 mod arguments;
-mod calm;
 mod clients;
 mod clock;
-mod dice;
-mod eyes;
+mod event_log;
+mod fault_gate;
 mod faults;
-mod judge;
-mod machine;
+mod harness;
+mod invariants;
+mod monitor;
 mod node;
-mod panel;
-mod play;
+mod pressure;
+mod proxy;
+mod replica;
 mod rest;
-mod site;
-mod story;
-mod tally;
-mod wire;
+mod rng;
+mod runner;
+mod stats;
 
 use std::{process::ExitCode, sync::Arc};
 
 use clap::Parser;
 use futures::future::join_all;
 
-use crate::{arguments::Play, site::Site};
+use crate::{arguments::Arguments, harness::Harness};
 
 /// Any error. Errors are only printed, and the logs have the details.
-type Failure = Box<dyn std::error::Error + Send + Sync>;
-type Outcome<T = ()> = Result<T, Failure>;
+type BoxError = Box<dyn std::error::Error + Send + Sync>;
+type ChaosResult<T = ()> = Result<T, BoxError>;
 
 #[tokio::main]
-async fn main() -> Outcome<ExitCode> {
+async fn main() -> ChaosResult<ExitCode> {
     // Fails only if a provider is already installed.
     drop(rustls::crypto::ring::default_provider().install_default());
-    let play = Play::parse();
-    println!("seed {}; the full log is written to {}", play.seed, play.log.display());
-    let site = Site::open(play).await?;
+    let args = Arguments::parse();
+    println!("seed {}; the full log is written to {}", args.seed, args.log.display());
+    let harness = Harness::start(args).await?;
     tokio::select! {
-        played = run(&site) => played?,
-        () = machine::watch(site.clone()) => {}
+        result = run(&harness) => result?,
+        () = pressure::watch(harness.clone()) => {}
         _ = tokio::signal::ctrl_c() => println!("interrupted"),
     }
-    site.replicas.iter().for_each(panel::Replica::kill);
-    println!("{}", site.tally.counts());
-    let violations = site.story.violations();
+    harness.replicas.iter().for_each(replica::Replica::kill);
+    println!("{}", harness.stats.counts());
+    let violations = harness.log.violations();
     println!("Violations: {}", violations.len());
     violations.iter().for_each(|violation| println!("{violation}"));
     Ok(if violations.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 /// Runs all operations and faults, then the final checks.
-async fn run(site: &Arc<Site>) -> Outcome {
-    let harm = tokio::spawn(faults::go_on(site.clone()));
-    let all = site.play.ensembles.iter().flat_map(|kind| (1..=site.play.each).map(|which| (*kind, which)));
-    for life in join_all(all.map(|(kind, which)| tokio::spawn(play::live(site.clone(), kind, which)))).await {
-        life?;
+async fn run(harness: &Arc<Harness>) -> ChaosResult {
+    let injector = tokio::spawn(faults::run(harness.clone()));
+    let ensembles = harness.args.ensembles.iter().flat_map(|kind| (1..=harness.args.each).map(|instance| (*kind, instance)));
+    for result in join_all(ensembles.map(|(kind, instance)| tokio::spawn(runner::run(harness.clone(), kind, instance)))).await {
+        result?;
     }
-    faults::end(site, harm).await;
-    judge::close(site).await
+    faults::stop(harness, injector).await;
+    invariants::check_audit(harness).await
 }

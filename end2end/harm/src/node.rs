@@ -9,7 +9,7 @@ use std::{
 
 use tokio::task::block_in_place;
 
-use crate::{Failure, Outcome};
+use crate::{BoxError, ChaosResult};
 
 pub struct Node {
     /// The path to `node.sh`.
@@ -18,7 +18,7 @@ pub struct Node {
 }
 
 /// A network partition of one member, enforced on the node's bridge. It is healed on drop.
-pub struct CutOff<'a> {
+pub struct Partition<'a> {
     node: &'a Node,
     ip: String,
 }
@@ -29,46 +29,46 @@ impl Node {
     }
 
     /// Runs kubectl and returns its output.
-    pub fn kubectl(&self, line: &str) -> Outcome<String> {
-        self.kubectl_with(line, "")
+    pub fn kubectl(&self, args: &str) -> ChaosResult<String> {
+        self.kubectl_with_input(args, "")
     }
 
     /// Runs kubectl with `input` on its standard input.
-    pub fn kubectl_with(&self, line: &str, input: &str) -> Outcome<String> {
+    pub fn kubectl_with_input(&self, args: &str, input: &str) -> ChaosResult<String> {
         let mut command = Command::new(&self.script);
-        command.args(["kubectl", &self.name]).args(line.split(' '));
-        said(command, input)
+        command.args(["kubectl", &self.name]).args(args.split(' '));
+        run_command(command, input)
     }
 
     /// Drops all traffic to and from `ip` until the returned guard is dropped.
-    pub fn cut_off(&self, ip: &str) -> Outcome<CutOff<'_>> {
-        let cut = CutOff { node: self, ip: ip.to_owned() };
-        cut.rules("-I")?;
-        Ok(cut)
+    pub fn partition(&self, ip: &str) -> ChaosResult<Partition<'_>> {
+        let partition = Partition { node: self, ip: ip.to_owned() };
+        partition.update_rules("-I")?;
+        Ok(partition)
     }
 }
 
-impl CutOff<'_> {
-    fn rules(&self, change: &str) -> Outcome {
+impl Partition<'_> {
+    fn update_rules(&self, change: &str) -> ChaosResult {
         for side in ["-s", "-d"] {
             let mut command = Command::new(&self.node.script);
             command.args(["in", &self.node.name, "iptables", "-w", "5", change, "FORWARD", side, &self.ip, "-j", "DROP"]);
-            said(command, "")?;
+            run_command(command, "")?;
         }
         Ok(())
     }
 }
 
-impl Drop for CutOff<'_> {
+impl Drop for Partition<'_> {
     fn drop(&mut self) {
-        if let Err(error) = self.rules("-D") {
+        if let Err(error) = self.update_rules("-D") {
             eprintln!("{} is still partitioned: {error}", self.ip);
         }
     }
 }
 
 /// Sends a signal to every process of a pod except its `pause` container.
-pub fn signal_pod(uid: &str, signal: &str) -> Outcome {
+pub fn signal_pod(uid: &str, signal: &str) -> ChaosResult {
     for entry in fs::read_dir("/proc")?.flatten() {
         let path = entry.path();
         let read = |file: &str| fs::read_to_string(path.join(file)).unwrap_or_default();
@@ -80,18 +80,18 @@ pub fn signal_pod(uid: &str, signal: &str) -> Outcome {
     Ok(())
 }
 
-fn signal_process(folder: &Path, signal: &str) -> Outcome {
-    let pid = folder.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default();
+fn signal_process(proc_dir: &Path, signal: &str) -> ChaosResult {
+    let pid = proc_dir.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default();
     let mut command = Command::new("kill");
     command.args([signal, &pid]);
-    match said(command, "") {
-        Err(error) if folder.exists() => Err(error),
+    match run_command(command, "") {
+        Err(error) if proc_dir.exists() => Err(error),
         _ => Ok(()),
     }
 }
 
 /// Runs a command and returns its output. Blocking is acceptable, because commands are few and short.
-pub fn said(mut command: Command, input: &str) -> Outcome<String> {
+pub fn run_command(mut command: Command, input: &str) -> ChaosResult<String> {
     let output = block_in_place(|| {
         let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
         if let Some(mut pipe) = child.stdin.take() {
@@ -102,5 +102,5 @@ pub fn said(mut command: Command, input: &str) -> Outcome<String> {
     if output.status.success() {
         return Ok(String::from_utf8_lossy(&output.stdout).into_owned());
     }
-    Err(Failure::from(format!("{command:?}: {}", String::from_utf8_lossy(&output.stderr).trim())))
+    Err(BoxError::from(format!("{command:?}: {}", String::from_utf8_lossy(&output.stderr).trim())))
 }

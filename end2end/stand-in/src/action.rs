@@ -14,7 +14,7 @@ use tokio::sync::mpsc::unbounded_channel;
 
 use crate::{
     api::{self, PACKAGE_NAME},
-    platform::{Platform, Trouble},
+    platform::{OperatorError, Platform},
     queue,
     status::Status,
 };
@@ -22,26 +22,26 @@ use crate::{
 const LOCK: &str = "middleware.maintenance.lock";
 const STEP: &str = "middleware.maintenance.step";
 /// The output size observed when a name injected two shell commands.
-const INJECTED: usize = 127;
+const INJECTED_OUTPUT_BYTES: usize = 127;
 
 pub async fn run(platform: &Platform) {
     let (keys, queued) = unbounded_channel();
     let actions = Api::<DynamicObject>::all_with(platform.client.clone(), &api::kind("MiddlewareAction"));
     let actions =
-        queue::follow(actions, Config::default(), &keys, |action| Some(api::key(action.namespace().as_deref(), &action.name_any())));
-    let work = queue::work(queued, async |namespace, name| handle(platform, namespace, name).await.map(|()| None));
+        queue::watch(actions, Config::default(), &keys, |action| Some(api::key(action.namespace().as_deref(), &action.name_any())));
+    let work = queue::process(queued, async |namespace, name| reconcile(platform, namespace, name).await.map(|()| None));
     tokio::join!(actions, work);
 }
 
-async fn handle(platform: &Platform, namespace: &str, name: &str) -> Result<(), Trouble> {
+async fn reconcile(platform: &Platform, namespace: &str, name: &str) -> Result<(), OperatorError> {
     let actions = api::objects(&platform.client, namespace, &api::kind("MiddlewareAction"));
     let Some(action) = actions.get_opt(name).await? else { return Ok(()) };
-    let mut status = Status::of(&action);
+    let mut status = Status::from_object(&action);
     if !status.text("state").is_empty() {
         return Ok(());
     }
-    status.succeeded("Checked");
-    status.available();
+    status.mark_succeeded("Checked");
+    status.mark_available();
     // Without the package label no baseline is found, and the action succeeds without doing anything.
     if let Ok(package) = platform.package(api::label(&action, PACKAGE_NAME)).await {
         let baseline = package.find("MiddlewareActionBaseline", api::text(&action, "/spec/baseline"));
@@ -52,38 +52,38 @@ async fn handle(platform: &Platform, namespace: &str, name: &str) -> Result<(), 
     status.write(&actions, &action).await
 }
 
-async fn restart(platform: &Platform, action: &DynamicObject, status: &mut Status) -> Result<(), Trouble> {
+async fn restart(platform: &Platform, action: &DynamicObject, status: &mut Status) -> Result<(), OperatorError> {
     let kind = api::kind("MiddlewareAction");
     match annotate(platform, action).await? {
         Ok(bytes) => {
             let message = format!("command completed; outputBytes={bytes}");
-            status.condition("STEP-restart", true, "ExecuteActionSuccess", &message);
-            platform.tell(action, &kind, EventType::Normal, "Executed", message).await;
+            status.set_condition("STEP-restart", true, "ExecuteActionSuccess", &message);
+            platform.publish_event(action, &kind, EventType::Normal, "Executed", message).await;
         }
         Err(bytes) => {
             let message = format!("command failed: exit status 1; outputBytes={bytes}");
-            status.failed("STEP-restart", &format!("STEP-restart,{message}"));
-            status.condition("STEP-restart", false, "ExecuteActionFailed", &message);
-            platform.tell(action, &kind, EventType::Warning, "ExecutionFailed", message).await;
+            status.mark_failed("STEP-restart", &format!("STEP-restart,{message}"));
+            status.set_condition("STEP-restart", false, "ExecuteActionFailed", &message);
+            platform.publish_event(action, &kind, EventType::Warning, "ExecutionFailed", message).await;
         }
     }
     Ok(())
 }
 
 /// Emulates the restart command. The inner result is its success or failure, each with the size of its output in bytes.
-async fn annotate(platform: &Platform, action: &DynamicObject) -> Result<Result<usize, usize>, Trouble> {
+async fn annotate(platform: &Platform, action: &DynamicObject) -> Result<Result<usize, usize>, OperatorError> {
     let name = api::text(action, "/spec/middlewareName");
     if !name.chars().all(|letter| letter.is_ascii_lowercase() || letter.is_ascii_digit() || "-.".contains(letter)) {
-        return Ok(Ok(INJECTED));
+        return Ok(Ok(INJECTED_OUTPUT_BYTES));
     }
     let clusters = api::objects(&platform.client, &action.namespace().unwrap_or_default(), &api::clusters());
     let Some(cluster) = clusters.get_opt(name).await? else {
         return Ok(Err(format!("Error from server (NotFound): zookeeperclusters.zookeeper.pravega.io \"{name}\" not found\n").len()));
     };
-    let wanted = [(LOCK, "graceful-restart"), (STEP, "0")];
-    let same = wanted.iter().all(|(key, value)| cluster.annotations().get(*key).is_some_and(|present| present == value));
-    let change = json!({"metadata": {"annotations": {LOCK: "graceful-restart", STEP: "0"}}});
-    clusters.patch(name, &PatchParams::default(), &Patch::Merge(change)).await?;
-    let said = format!("zookeepercluster.zookeeper.pravega.io/{name} patched{}\n", if same { " (no change)" } else { "" });
-    Ok(Ok(said.len()))
+    let desired = [(LOCK, "graceful-restart"), (STEP, "0")];
+    let is_unchanged = desired.iter().all(|(key, value)| cluster.annotations().get(*key).is_some_and(|current| current == value));
+    let patch = json!({"metadata": {"annotations": {LOCK: "graceful-restart", STEP: "0"}}});
+    clusters.patch(name, &PatchParams::default(), &Patch::Merge(patch)).await?;
+    let output = format!("zookeepercluster.zookeeper.pravega.io/{name} patched{}\n", if is_unchanged { " (no change)" } else { "" });
+    Ok(Ok(output.len()))
 }

@@ -17,8 +17,8 @@ pub const UPDATE: &str = "middleware.cn/update";
 pub const BASELINE: &str = "middleware.cn/baseline";
 
 /// The field manager for server-side apply. Objects are first created by `manager`, so a field that is later omitted keeps its value.
-pub const APPLIES: &str = "opensaola";
-pub const CREATES: &str = "manager";
+pub const APPLY_MANAGER: &str = "opensaola";
+pub const CREATE_MANAGER: &str = "manager";
 
 pub fn kind(name: &str) -> ApiResource {
     ApiResource::from_gvk(&GroupVersionKind::gvk("middleware.cn", "v1", name))
@@ -52,12 +52,12 @@ pub fn text<'a>(object: &'a DynamicObject, path: &str) -> &'a str {
 }
 
 /// Returns the labels that an OpenSaola object passes on to everything created for it.
-pub fn inherited(object: &DynamicObject) -> Map<String, Value> {
+pub fn inherited_labels(object: &DynamicObject) -> Map<String, Value> {
     let names = [COMPONENT, DEFINITION, PACKAGE_NAME, PACKAGE_VERSION];
     names.iter().filter_map(|name| object.labels().get(*name).map(|value| ((*name).to_owned(), json!(value)))).collect()
 }
 
-pub fn owner(object: &DynamicObject, kind: &ApiResource) -> OwnerReference {
+pub fn owner_reference(object: &DynamicObject, kind: &ApiResource) -> OwnerReference {
     OwnerReference {
         api_version: kind.api_version.clone(),
         kind: kind.kind.clone(),

@@ -9,19 +9,19 @@ use tokio::time::sleep;
 use crate::{
     api,
     install::delete,
-    platform::{Platform, Trouble},
+    platform::{OperatorError, Platform},
 };
 
-pub async fn run(platform: &Platform, every: Duration, after_seconds: i64) {
+pub async fn run(platform: &Platform, interval: Duration, after_seconds: i64) {
     loop {
-        sleep(every).await;
-        if let Err(trouble) = collect(platform, after_seconds).await {
-            eprintln!("could not collect actions: {trouble}");
+        sleep(interval).await;
+        if let Err(error) = collect(platform, after_seconds).await {
+            eprintln!("could not collect actions: {error}");
         }
     }
 }
 
-async fn collect(platform: &Platform, after_seconds: i64) -> Result<(), Trouble> {
+async fn collect(platform: &Platform, after_seconds: i64) -> Result<(), OperatorError> {
     let kind = api::kind("MiddlewareAction");
     let now = Timestamp::now().as_second();
     let actions = Api::<DynamicObject>::all_with(platform.client.clone(), &kind).list(&ListParams::default()).await?;

@@ -7,8 +7,8 @@
 
 mod action;
 mod api;
+mod cluster_cache;
 mod collect;
-mod copies;
 mod install;
 mod merge;
 mod middleware;
@@ -32,7 +32,7 @@ use kube::{
     config::{KubeConfigOptions, Kubeconfig},
 };
 
-use crate::platform::{Platform, Trouble};
+use crate::platform::{OperatorError, Platform};
 
 /// A fake OpenSaola operator.
 #[derive(Debug, Parser)]
@@ -67,36 +67,36 @@ enum Command {
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> ExitCode {
-    let done = match Command::parse() {
+    let result = match Command::parse() {
         Command::Pack { folder, version, crd, data_namespace } => pack(&folder, version, crd, &data_namespace),
         Command::Run { kubeconfig, data_namespace, collect_every_seconds, collect_after_seconds } => {
             run(&kubeconfig, data_namespace, Duration::from_secs(collect_every_seconds), collect_after_seconds).await
         }
     };
-    if let Err(trouble) = done {
-        eprintln!("{trouble}");
+    if let Err(error) = result {
+        eprintln!("{error}");
         return ExitCode::FAILURE;
     }
     ExitCode::SUCCESS
 }
 
-fn pack(folder: &Path, version: Option<String>, crd: Option<PathBuf>, namespace: &str) -> Result<(), Trouble> {
+fn pack(folder: &Path, version: Option<String>, crd: Option<PathBuf>, namespace: &str) -> Result<(), OperatorError> {
     let secret = package::pack(folder, version.as_deref(), crd.as_deref(), namespace)?;
     println!("{secret:#}");
     Ok(())
 }
 
-async fn client(kubeconfig: &Path) -> Result<Client, Trouble> {
+async fn client(kubeconfig: &Path) -> Result<Client, OperatorError> {
     // Without a provider chosen here, the first connection would panic.
     let _ = rustls::crypto::ring::default_provider().install_default();
-    let said = |error: &dyn std::fmt::Display| Trouble::Said(format!("could not read the kubeconfig: {error}"));
-    let file = Kubeconfig::read_from(kubeconfig).map_err(|error| said(&error))?;
-    let config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.map_err(|error| said(&error))?;
+    let to_error = |error: &dyn std::fmt::Display| OperatorError::Message(format!("could not read the kubeconfig: {error}"));
+    let file = Kubeconfig::read_from(kubeconfig).map_err(|error| to_error(&error))?;
+    let config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.map_err(|error| to_error(&error))?;
     Ok(Client::try_from(config)?)
 }
 
 /// Runs one worker per kind, as the real operator does by default.
-async fn run(kubeconfig: &Path, namespace: String, collect_every: Duration, collect_after_seconds: i64) -> Result<(), Trouble> {
+async fn run(kubeconfig: &Path, namespace: String, collect_every: Duration, collect_after_seconds: i64) -> Result<(), OperatorError> {
     let platform = Platform::new(client(kubeconfig).await?, namespace).await;
     println!("the fake OpenSaola operator is serving {}", platform.data_namespace);
     tokio::join!(

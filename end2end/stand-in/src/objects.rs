@@ -9,11 +9,11 @@ use serde_json::Value;
 
 use crate::{
     api,
-    platform::{Platform, Trouble},
+    platform::{OperatorError, Platform},
 };
 
 /// Returns the API for the object's kind and namespace, and the object's name.
-pub fn place(platform: &Platform, object: &Value) -> (Api<DynamicObject>, String) {
+pub fn locate(platform: &Platform, object: &Value) -> (Api<DynamicObject>, String) {
     let text = |path: &str| object.pointer(path).and_then(Value::as_str).unwrap_or_default();
     let (group, version) = text("/apiVersion").split_once('/').unwrap_or(("", text("/apiVersion")));
     let kind = ApiResource::from_gvk(&GroupVersionKind::gvk(group, version, text("/kind")));
@@ -21,27 +21,27 @@ pub fn place(platform: &Platform, object: &Value) -> (Api<DynamicObject>, String
 }
 
 /// Writes the object with a forced server-side apply.
-pub async fn put(platform: &Platform, object: &Value) -> Result<(), Trouble> {
-    let (objects, name) = place(platform, object);
-    objects.patch(&name, &PatchParams::apply(api::APPLIES).force(), &Patch::Apply(object)).await?;
+pub async fn force_apply(platform: &Platform, object: &Value) -> Result<(), OperatorError> {
+    let (objects, name) = locate(platform, object);
+    objects.patch(&name, &PatchParams::apply(api::APPLY_MANAGER).force(), &Patch::Apply(object)).await?;
     Ok(())
 }
 
 /// Creates the object as `manager`, or force-applies it if it exists. From the second call on, both field managers own it.
-pub async fn put_by_name(platform: &Platform, object: &Value) -> Result<(), Trouble> {
-    let (objects, _) = place(platform, object);
-    let whole: DynamicObject = serde_json::from_value(object.clone()).map_err(|error| Trouble::Said(error.to_string()))?;
-    match objects.create(&PostParams { field_manager: Some(api::CREATES.into()), ..PostParams::default() }, &whole).await {
-        Err(kube::Error::Api(status)) if status.code == 409 => put(platform, object).await,
-        answer => Ok(answer.map(drop)?),
+pub async fn create_or_apply(platform: &Platform, object: &Value) -> Result<(), OperatorError> {
+    let (objects, _) = locate(platform, object);
+    let parsed: DynamicObject = serde_json::from_value(object.clone()).map_err(|error| OperatorError::Message(error.to_string()))?;
+    match objects.create(&PostParams { field_manager: Some(api::CREATE_MANAGER.into()), ..PostParams::default() }, &parsed).await {
+        Err(kube::Error::Api(status)) if status.code == 409 => force_apply(platform, object).await,
+        result => Ok(result.map(drop)?),
     }
 }
 
-pub async fn make(platform: &Platform, object: &Value) -> Result<(), Trouble> {
-    let (objects, _) = place(platform, object);
-    let object: DynamicObject = serde_json::from_value(object.clone()).map_err(|error| Trouble::Said(error.to_string()))?;
+pub async fn create_if_missing(platform: &Platform, object: &Value) -> Result<(), OperatorError> {
+    let (objects, _) = locate(platform, object);
+    let object: DynamicObject = serde_json::from_value(object.clone()).map_err(|error| OperatorError::Message(error.to_string()))?;
     match objects.create(&PostParams::default(), &object).await {
         Err(kube::Error::Api(status)) if status.code == 409 => Ok(()),
-        answer => Ok(answer.map(drop)?),
+        result => Ok(result.map(drop)?),
     }
 }

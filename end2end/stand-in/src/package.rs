@@ -11,7 +11,7 @@ use ruzstd::{
 };
 use serde_json::{Value, json};
 
-use crate::{api, platform::Trouble};
+use crate::{api, platform::OperatorError};
 
 pub struct Package {
     pub component: String,
@@ -21,19 +21,23 @@ pub struct Package {
 
 impl Package {
     /// Unpacks the archive and parses its metadata. The other files are parsed on demand, so an invalid one is detected late.
-    pub fn of(secret: &Secret) -> Result<Self, Trouble> {
-        let said = |what: &str, error: &dyn std::fmt::Display| Trouble::Said(format!("{what}: {error}"));
-        let archive =
-            secret.data.as_ref().and_then(|data| data.get("package")).ok_or_else(|| Trouble::Said("secret has no key package".into()))?;
+    pub fn from_secret(secret: &Secret) -> Result<Self, OperatorError> {
+        let to_error = |context: &str, error: &dyn std::fmt::Display| OperatorError::Message(format!("{context}: {error}"));
+        let archive = secret
+            .data
+            .as_ref()
+            .and_then(|data| data.get("package"))
+            .ok_or_else(|| OperatorError::Message("secret has no key package".into()))?;
         let mut tar = Vec::new();
-        let mut decoder = StreamingDecoder::new(archive.0.as_slice()).map_err(|error| said("decompress package", &error))?;
-        decoder.read_to_end(&mut tar).map_err(|error| said("decompress package", &error))?;
-        let files = unpacked(&tar).map_err(|error| said("read package archive", &error))?;
+        let mut decoder = StreamingDecoder::new(archive.0.as_slice()).map_err(|error| to_error("decompress package", &error))?;
+        decoder.read_to_end(&mut tar).map_err(|error| to_error("decompress package", &error))?;
+        let files = unpack(&tar).map_err(|error| to_error("read package archive", &error))?;
 
-        let metadata = files.get("metadata.yaml").ok_or_else(|| Trouble::Said("metadata.yaml not found in package".into()))?;
-        let metadata: Value = serde_saphyr::from_str(metadata).map_err(|error| said("parse metadata.yaml", &error))?;
-        let text =
-            |name: &str| metadata[name].as_str().map(str::to_owned).ok_or_else(|| Trouble::Said(format!("metadata.yaml has no {name}")));
+        let metadata = files.get("metadata.yaml").ok_or_else(|| OperatorError::Message("metadata.yaml not found in package".into()))?;
+        let metadata: Value = serde_saphyr::from_str(metadata).map_err(|error| to_error("parse metadata.yaml", &error))?;
+        let text = |name: &str| {
+            metadata[name].as_str().map(str::to_owned).ok_or_else(|| OperatorError::Message(format!("metadata.yaml has no {name}")))
+        };
         Ok(Self { component: text("name")?, version: text("version")?, files })
     }
 
@@ -52,45 +56,47 @@ impl Package {
     }
 
     /// Parses all YAML files under `folder`. Fails at the first invalid one.
-    pub fn documents(&self, folder: &str) -> Result<Vec<Value>, Trouble> {
+    pub fn documents(&self, folder: &str) -> Result<Vec<Value>, OperatorError> {
         let files = self.files.iter().filter(|(path, _)| path.starts_with(folder) && path.ends_with(".yaml"));
-        files.map(|(path, text)| serde_saphyr::from_str(text).map_err(|error| Trouble::Said(format!("parse {path}: {error}")))).collect()
+        files
+            .map(|(path, text)| serde_saphyr::from_str(text).map_err(|error| OperatorError::Message(format!("parse {path}: {error}"))))
+            .collect()
     }
 
     /// Returns the objects that installing the package creates.
-    pub fn objects(&self) -> Result<Vec<Value>, Trouble> {
+    pub fn objects(&self) -> Result<Vec<Value>, OperatorError> {
         let folders = ["baselines/", "actions/", "configurations/"];
         Ok(folders.iter().map(|folder| self.documents(folder)).collect::<Result<Vec<_>, _>>()?.concat())
     }
 
-    pub fn find(&self, kind: &str, name: &str) -> Result<Value, Trouble> {
+    pub fn find(&self, kind: &str, name: &str) -> Result<Value, OperatorError> {
         let found = self.objects()?.into_iter().find(|object| object["kind"] == kind && object["metadata"]["name"] == name);
-        found.ok_or_else(|| Trouble::Said(format!("get baseline error: {kind} \"{name}\" not found")))
+        found.ok_or_else(|| OperatorError::Message(format!("get baseline error: {kind} \"{name}\" not found")))
     }
 }
 
 /// Returns the archive's files, with paths relative to its root folder. Skips hidden files.
-fn unpacked(tar: &[u8]) -> std::io::Result<BTreeMap<String, String>> {
+fn unpack(tar: &[u8]) -> std::io::Result<BTreeMap<String, String>> {
     let mut files = BTreeMap::new();
     for entry in tar::Archive::new(tar).entries()? {
         let mut entry = entry?;
         let path = entry.path()?.to_string_lossy().into_owned();
-        let Some((_, inside)) = path.trim_start_matches("./").split_once('/') else { continue };
-        if !entry.header().entry_type().is_file() || inside.split('/').any(|part| part.starts_with('.')) {
+        let Some((_, relative)) = path.trim_start_matches("./").split_once('/') else { continue };
+        if !entry.header().entry_type().is_file() || relative.split('/').any(|part| part.starts_with('.')) {
             continue;
         }
         let mut text = String::new();
         entry.read_to_string(&mut text)?;
-        files.insert(inside.to_owned(), text);
+        files.insert(relative.to_owned(), text);
     }
     Ok(files)
 }
 
 /// Packs a folder and returns the Secret that publishes it, as JSON.
-pub fn pack(folder: &Path, version: Option<&str>, crd: Option<&Path>, namespace: &str) -> Result<Value, Trouble> {
-    let said = |error: &dyn std::fmt::Display| Trouble::Said(format!("could not pack {}: {error}", folder.display()));
-    let mut metadata: Value = serde_saphyr::from_str(&fs::read_to_string(folder.join("metadata.yaml")).map_err(|error| said(&error))?)
-        .map_err(|error| said(&error))?;
+pub fn pack(folder: &Path, version: Option<&str>, crd: Option<&Path>, namespace: &str) -> Result<Value, OperatorError> {
+    let to_error = |error: &dyn std::fmt::Display| OperatorError::Message(format!("could not pack {}: {error}", folder.display()));
+    let mut metadata: Value = serde_saphyr::from_str(&fs::read_to_string(folder.join("metadata.yaml")).map_err(|error| to_error(&error))?)
+        .map_err(|error| to_error(&error))?;
     if let Some(version) = version {
         metadata["version"] = json!(version);
     }
@@ -98,15 +104,15 @@ pub fn pack(folder: &Path, version: Option<&str>, crd: Option<&Path>, namespace:
     let root = format!("{component}-{version}");
 
     let mut files = vec![(format!("{root}/metadata.yaml"), metadata.to_string())];
-    for below in ["baselines", "actions", "configurations", "manifests"] {
-        for entry in fs::read_dir(folder.join(below)).into_iter().flatten() {
-            let path = entry.map_err(|error| said(&error))?.path();
+    for subfolder in ["baselines", "actions", "configurations", "manifests"] {
+        for entry in fs::read_dir(folder.join(subfolder)).into_iter().flatten() {
+            let path = entry.map_err(|error| to_error(&error))?.path();
             let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-            files.push((format!("{root}/{below}/{name}"), fs::read_to_string(&path).map_err(|error| said(&error))?));
+            files.push((format!("{root}/{subfolder}/{name}"), fs::read_to_string(&path).map_err(|error| to_error(&error))?));
         }
     }
     if let Some(crd) = crd {
-        files.push((format!("{root}/crds/zookeeperclusters.yaml"), widened(crd).map_err(|error| said(&error))?));
+        files.push((format!("{root}/crds/zookeeperclusters.yaml"), extend_crd(crd).map_err(|error| to_error(&error))?));
     }
     files.sort();
 
@@ -115,9 +121,9 @@ pub fn pack(folder: &Path, version: Option<&str>, crd: Option<&Path>, namespace:
         let mut header = tar::Header::new_gnu();
         header.set_mode(0o644);
         header.set_size(u64::try_from(text.len()).unwrap_or_default());
-        tar.append_data(&mut header, path, text.as_bytes()).map_err(|error| said(&error))?;
+        tar.append_data(&mut header, path, text.as_bytes()).map_err(|error| to_error(&error))?;
     }
-    let tar = tar.into_inner().map_err(|error| said(&error))?;
+    let tar = tar.into_inner().map_err(|error| to_error(&error))?;
     let archive = compress_to_vec(tar.as_slice(), CompressionLevel::Fastest);
 
     let name = root.to_lowercase();
@@ -132,11 +138,11 @@ pub fn pack(folder: &Path, version: Option<&str>, crd: Option<&Path>, namespace:
 /// Extends the pravega operator's CRD to accept OpenSaola's fields: `sasl`, `version`, `config.skipACL` and `status.phase`.
 ///
 /// The real package ships its own CRD, which lacks fields of the public operator and would break it. This is the union of the two.
-fn widened(crd: &Path) -> Result<String, Box<dyn std::error::Error>> {
+fn extend_crd(crd: &Path) -> Result<String, Box<dyn std::error::Error>> {
     let mut crd: Value = serde_saphyr::from_str(&fs::read_to_string(crd)?)?;
     let schema = crd.pointer_mut("/spec/versions/0/schema/openAPIV3Schema/properties").ok_or("the CRD has no schema")?;
-    for open in ["/spec", "/spec/properties/config"] {
-        schema.pointer_mut(open).ok_or("the CRD has no spec.config")?["x-kubernetes-preserve-unknown-fields"] = json!(true);
+    for pointer in ["/spec", "/spec/properties/config"] {
+        schema.pointer_mut(pointer).ok_or("the CRD has no spec.config")?["x-kubernetes-preserve-unknown-fields"] = json!(true);
     }
     schema["status"]["properties"]["phase"] = json!({"type": "string"});
     Ok(crd.to_string())

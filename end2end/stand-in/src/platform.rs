@@ -15,20 +15,20 @@ use kube::{
 
 use crate::{
     api::{self, PACKAGE_NAME},
-    copies::Copies,
+    cluster_cache::ClusterCache,
     package::Package,
 };
 
 /// An error whose message may end up in a status condition.
 #[derive(Debug, thiserror::Error)]
-pub enum Trouble {
+pub enum OperatorError {
     #[error("{0}")]
     Kube(Box<kube::Error>),
     #[error("{0}")]
-    Said(String),
+    Message(String),
 }
 
-impl From<kube::Error> for Trouble {
+impl From<kube::Error> for OperatorError {
     fn from(error: kube::Error) -> Self {
         Self::Kube(Box::new(error))
     }
@@ -40,31 +40,37 @@ pub struct Platform {
     /// Cached packages. They remain in use after their Secret is deleted.
     packages: Mutex<HashMap<String, Arc<Package>>>,
     /// Packages that were in use but missing at startup. The dependent objects of their users aren't tracked until the next restart.
-    unseen: BTreeSet<String>,
+    missing_at_startup: BTreeSet<String>,
     /// The last observed state of each rendered cluster.
-    pub copies: Copies,
+    pub cluster_cache: ClusterCache,
     recorder: Recorder,
 }
 
 impl Platform {
     pub async fn new(client: Client, data_namespace: String) -> Self {
         let recorder = Recorder::new(client.clone(), Reporter { controller: "saola-stand-in".into(), instance: None });
-        let mut platform =
-            Self { client, data_namespace, packages: Mutex::default(), unseen: BTreeSet::new(), copies: Copies::default(), recorder };
+        let mut platform = Self {
+            client,
+            data_namespace,
+            packages: Mutex::default(),
+            missing_at_startup: BTreeSet::new(),
+            cluster_cache: ClusterCache::default(),
+            recorder,
+        };
         let middlewares: Api<DynamicObject> = api::objects(&platform.client, "", &api::kind("Middleware"));
         // Listing fails until the CRDs are installed, and then no package can be in use.
         for middleware in middlewares.list(&ListParams::default()).await.map(|list| list.items).unwrap_or_default() {
             let package = api::label(&middleware, PACKAGE_NAME);
             if platform.package(package).await.is_err() {
-                platform.unseen.insert(package.to_owned());
+                platform.missing_at_startup.insert(package.to_owned());
             }
         }
         platform
     }
 
     /// Returns whether the package either existed or was unused at startup.
-    pub fn sees(&self, package: &str) -> bool {
-        !self.unseen.contains(package)
+    pub fn is_tracked(&self, package: &str) -> bool {
+        !self.missing_at_startup.contains(package)
     }
 
     pub fn secrets(&self) -> Api<Secret> {
@@ -72,36 +78,36 @@ impl Platform {
     }
 
     /// Loads a package from the cache, its Secret or its remaining objects, whether or not it is enabled.
-    pub async fn package(&self, name: &str) -> Result<Arc<Package>, Trouble> {
+    pub async fn package(&self, name: &str) -> Result<Arc<Package>, OperatorError> {
         if name.is_empty() {
-            return Err(Trouble::Said("get secret failed: resource name may not be empty".into()));
+            return Err(OperatorError::Message("get secret failed: resource name may not be empty".into()));
         }
-        let remembered = self.packages().get(name).cloned();
-        if let Some(package) = remembered {
+        let cached = self.packages().get(name).cloned();
+        if let Some(package) = cached {
             return Ok(package);
         }
         let package = Arc::new(match self.secrets().get_opt(name).await? {
-            Some(secret) => Package::of(&secret)?,
+            Some(secret) => Package::from_secret(&secret)?,
             None => self.package_without_secret(name).await?,
         });
-        self.remember(name, &package);
+        self.cache_package(name, &package);
         Ok(package)
     }
 
     /// Reads a package whose Secret was deleted while the operator was down. Its objects stay, and OpenSaola keeps using them.
-    async fn package_without_secret(&self, name: &str) -> Result<Package, Trouble> {
+    async fn package_without_secret(&self, name: &str) -> Result<Package, OperatorError> {
         let package = api::objects(&self.client, "", &api::kind("MiddlewarePackage")).get_opt(name).await?;
-        let package = package.ok_or_else(|| Trouble::Said(format!("get secret failed: secrets \"{name}\" not found")))?;
+        let package = package.ok_or_else(|| OperatorError::Message(format!("get secret failed: secrets \"{name}\" not found")))?;
         let labels = ListParams::default().labels(&format!("{PACKAGE_NAME}={name}"));
         let mut objects = Vec::new();
         for kind in crate::install::KINDS {
-            let listed = api::objects(&self.client, "", &api::kind(kind)).list(&labels).await?;
-            objects.extend(listed.into_iter().map(|object| (kind, object)));
+            let list = api::objects(&self.client, "", &api::kind(kind)).list(&labels).await?;
+            objects.extend(list.into_iter().map(|object| (kind, object)));
         }
         Ok(Package::from_objects(&package, objects))
     }
 
-    pub fn remember(&self, name: &str, package: &Arc<Package>) {
+    pub fn cache_package(&self, name: &str, package: &Arc<Package>) {
         self.packages().insert(name.to_owned(), Arc::clone(package));
     }
 
@@ -110,9 +116,9 @@ impl Platform {
     }
 
     /// Publishes a Kubernetes event for the object. Events are best-effort, so a failure is only logged.
-    pub async fn tell<K: Resource>(&self, about: &K, kind: &K::DynamicType, type_: EventType, reason: &str, note: String) {
+    pub async fn publish_event<K: Resource>(&self, object: &K, kind: &K::DynamicType, type_: EventType, reason: &str, note: String) {
         let event = Event { type_, reason: reason.into(), note: Some(note), action: reason.into(), secondary: None };
-        if let Err(error) = self.recorder.publish(&event, &about.object_ref(kind)).await {
+        if let Err(error) = self.recorder.publish(&event, &object.object_ref(kind)).await {
             eprintln!("could not write an event: {error}");
         }
     }

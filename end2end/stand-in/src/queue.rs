@@ -13,16 +13,16 @@ use tokio::{
     time::{Instant, sleep, sleep_until},
 };
 
-use crate::platform::Trouble;
+use crate::platform::OperatorError;
 
 /// Changes come in bursts, and a short delay lets one reconciliation handle a whole burst.
-const BURST: Duration = Duration::from_millis(150);
+const DEBOUNCE: Duration = Duration::from_millis(150);
 /// The delay before a failed watch is retried, such as when its CRD isn't installed yet.
-const MISSING: Duration = Duration::from_secs(1);
-const FAILED: Duration = Duration::from_secs(2);
+const WATCH_RETRY_DELAY: Duration = Duration::from_secs(1);
+const ERROR_RETRY_DELAY: Duration = Duration::from_secs(2);
 
 /// Watches a kind forever and queues the key of every changed or deleted object.
-pub async fn follow<K>(api: Api<K>, config: watcher::Config, keys: &UnboundedSender<String>, key: impl Fn(&K) -> Option<String>)
+pub async fn watch<K>(api: Api<K>, config: watcher::Config, keys: &UnboundedSender<String>, key: impl Fn(&K) -> Option<String>)
 where
     K: kube::Resource + Clone + DeserializeOwned + Debug + Send + 'static,
 {
@@ -32,17 +32,17 @@ where
         match change.map(|object| key(&object)) {
             Ok(Some(key)) => drop(keys.send(key)),
             Ok(None) => {}
-            Err(_) => sleep(MISSING).await,
+            Err(_) => sleep(WATCH_RETRY_DELAY).await,
         }
     }
 }
 
 /// Processes keys one at a time, forever. Requeues a key if `handle` fails or returns a delay.
-pub async fn work(mut keys: UnboundedReceiver<String>, handle: impl AsyncFn(&str, &str) -> Result<Option<Duration>, Trouble>) {
+pub async fn process(mut keys: UnboundedReceiver<String>, handle: impl AsyncFn(&str, &str) -> Result<Option<Duration>, OperatorError>) {
     let mut due: BTreeMap<String, Instant> = BTreeMap::new();
     loop {
         let next = due.iter().min_by_key(|(_, at)| **at).map(|(key, at)| (key.clone(), *at));
-        let waited = async {
+        let timer = async {
             match &next {
                 Some((_, at)) => sleep_until(*at).await,
                 None => pending().await,
@@ -51,21 +51,21 @@ pub async fn work(mut keys: UnboundedReceiver<String>, handle: impl AsyncFn(&str
         tokio::select! {
             changed = keys.recv() => {
                 let Some(key) = changed else { return };
-                let soon = Instant::now() + BURST;
-                due.entry(key).and_modify(|at| *at = soon.min(*at)).or_insert(soon);
+                let deadline = Instant::now() + DEBOUNCE;
+                due.entry(key).and_modify(|at| *at = deadline.min(*at)).or_insert(deadline);
                 continue;
             }
-            () = waited => {}
+            () = timer => {}
         }
         let Some((key, _)) = next else { continue };
         due.remove(&key);
         let (namespace, name) = key.split_once('/').unwrap_or_default();
-        let later = handle(namespace, name).await.unwrap_or_else(|trouble| {
-            eprintln!("{key}: {trouble}");
-            Some(FAILED)
+        let requeue_after = handle(namespace, name).await.unwrap_or_else(|error| {
+            eprintln!("{key}: {error}");
+            Some(ERROR_RETRY_DELAY)
         });
-        if let Some(pause) = later {
-            due.insert(key, Instant::now() + pause);
+        if let Some(delay) = requeue_after {
+            due.insert(key, Instant::now() + delay);
         }
     }
 }

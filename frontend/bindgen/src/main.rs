@@ -14,16 +14,16 @@ use wasmparser::{Parser, Payload};
 fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<_> = env::args_os().skip(1).collect();
     let [wasm, folder] = arguments.as_slice() else { return Err("usage: menagerie-bindgen WASM FOLDER".into()) };
-    let named = |name: &str| Path::new(folder).join(name);
-    let main = named("main.wasm");
-    let program = fs::read(wasm)?;
-    let mut parts = Options::new(&program);
-    parts.output_dir = Path::new(folder);
-    parts.main_out_path = &main;
-    parts.main_module = "./menagerie.js";
-    parts.link_name = "./parts.js";
-    for part in wasm_split_cli_support::transform(parts)?.split_modules {
-        fs::write(&part, nameless(&fs::read(&part)?)?)?;
+    let output_path = |name: &str| Path::new(folder).join(name);
+    let main = output_path("main.wasm");
+    let input = fs::read(wasm)?;
+    let mut options = Options::new(&input);
+    options.output_dir = Path::new(folder);
+    options.main_out_path = &main;
+    options.main_module = "./menagerie.js";
+    options.link_name = "./parts.js";
+    for chunk in wasm_split_cli_support::transform(options)?.split_modules {
+        fs::write(&chunk, strip_names(&fs::read(&chunk)?)?)?;
     }
     // The chunks import the linker's exports, so those must be kept.
     let mut bindgen = Bindgen::new();
@@ -31,20 +31,20 @@ fn main() -> Result<(), Box<dyn Error>> {
     bindgen.input_path(&main).out_name("menagerie").generate(folder)?;
     fs::remove_file(&main)?;
     // The HTML shell requests the file by this name.
-    fs::rename(named("menagerie_bg.wasm"), named("menagerie.wasm"))?;
+    fs::rename(output_path("menagerie_bg.wasm"), output_path("menagerie.wasm"))?;
     Ok(())
 }
 
 /// Removes the function names from a chunk.
 ///
 /// They make up most of its size and would be read on every page load. Panics report file and line without them.
-fn nameless(part: &[u8]) -> Result<Vec<u8>, Box<dyn Error>> {
+fn strip_names(chunk: &[u8]) -> Result<Vec<u8>, Box<dyn Error>> {
     let mut module = Module::new();
-    for payload in Parser::new(0).parse_all(part) {
+    for payload in Parser::new(0).parse_all(chunk) {
         let payload = payload?;
-        let is_names = matches!(&payload, Payload::CustomSection(section) if section.name() == "name");
-        if let Some((id, range)) = payload.as_section().filter(|_| !is_names) {
-            module.section(&RawSection { id, data: &part[usize::try_from(range.start)?..usize::try_from(range.end)?] });
+        let is_name_section = matches!(&payload, Payload::CustomSection(section) if section.name() == "name");
+        if let Some((id, range)) = payload.as_section().filter(|_| !is_name_section) {
+            module.section(&RawSection { id, data: &chunk[usize::try_from(range.start)?..usize::try_from(range.end)?] });
         }
     }
     Ok(module.finish())

@@ -3,22 +3,22 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::access::{TokenForm, TokenId, Verb};
 use menagerie_service::Services;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
-    ensembles::whole,
-    extract::{Body, Named},
+    ensembles::single_page,
+    extract::{ApiJson, ApiPath},
     wire::{Me, NewPassword, NewToken, Page, Secret, Token},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// Returns your account and permissions.
 #[utoipa::path(get, path = "/me", tag = "access", operation_id = "getMe", responses((status = 200, body = Me)))]
-pub(super) async fn me(Extension(cx): Extension<OpContext>) -> Json<Me> {
+pub(super) async fn me(Extension(cx): Extension<RequestContext>) -> Json<Me> {
     let rights = cx.rights();
     Json(Me {
         id: cx.account().to_string(),
@@ -35,10 +35,10 @@ pub(super) async fn me(Extension(cx): Extension<OpContext>) -> Json<Me> {
     responses((status = 204, description = "The password was changed.")))]
 pub(super) async fn change_password(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Body(new): Body<NewPassword>,
-) -> Result<StatusCode, Refusal> {
-    services.change_password(&cx, new.old, new.new).await?;
+    Extension(cx): Extension<RequestContext>,
+    ApiJson(request): ApiJson<NewPassword>,
+) -> Result<StatusCode, ApiError> {
+    services.change_password(&cx, request.old, request.new).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -46,40 +46,46 @@ pub(super) async fn change_password(
 #[utoipa::path(get, path = "/tokens", tag = "access", operation_id = "listTokens", responses((status = 200, body = Page<Token>)))]
 pub(super) async fn tokens(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-) -> Result<Json<Page<Token>>, Refusal> {
-    Ok(whole(services.list_tokens(&cx).await?.rows))
+    Extension(cx): Extension<RequestContext>,
+) -> Result<Json<Page<Token>>, ApiError> {
+    Ok(single_page(services.list_tokens(&cx).await?.rows))
 }
 
 /// Creates a token. Its secret appears only in this response. Requires a web session, not a token.
 #[utoipa::path(post, path = "/tokens", tag = "access", operation_id = "createToken", request_body = NewToken, responses((status = 201, body = Secret)))]
 pub(super) async fn create_token(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Body(new): Body<NewToken>,
-) -> Result<(StatusCode, Json<Secret>), Refusal> {
-    let form = TokenForm { name: new.name, role: new.role, scope: new.scope, days: new.days.to_string(), account: new.account };
-    let (id, fresh) = services.create_token(&cx, &form).await?;
-    Ok((StatusCode::CREATED, Json(Secret { id: id.0, secret: Some(fresh.secret) })))
+    Extension(cx): Extension<RequestContext>,
+    ApiJson(request): ApiJson<NewToken>,
+) -> Result<(StatusCode, Json<Secret>), ApiError> {
+    let form = TokenForm {
+        name: request.name,
+        role: request.role,
+        scope: request.scope,
+        days: request.days.to_string(),
+        account: request.account,
+    };
+    let (id, one_time) = services.create_token(&cx, &form).await?;
+    Ok((StatusCode::CREATED, Json(Secret { id: id.0, secret: Some(one_time.secret) })))
 }
 
 /// An ID in the URL path.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
-pub struct Address {
+pub struct IdPath {
     /// The ID, as returned by a list or create request.
     #[param(example = "0199c0de-0000-7000-8000-000000000003")]
     pub(super) id: String,
 }
 
 /// Revokes a token.
-#[utoipa::path(delete, path = "/tokens/{id}", tag = "access", operation_id = "revokeToken", params(Address),
+#[utoipa::path(delete, path = "/tokens/{id}", tag = "access", operation_id = "revokeToken", params(IdPath),
     responses((status = 204, description = "The token was revoked.")))]
 pub(super) async fn revoke_token(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<StatusCode, Refusal> {
-    services.revoke_token(&cx, &TokenId(address.id)).await?;
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+) -> Result<StatusCode, ApiError> {
+    services.revoke_token(&cx, &TokenId(path.id)).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -3,81 +3,81 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::access::Scope;
 use menagerie_service::Services;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
-    access::Address,
-    ensembles::whole,
-    extract::{Asked, Body, Named},
+    access::IdPath,
+    ensembles::single_page,
+    extract::{ApiJson, ApiPath, ApiQuery},
     wire::{Alert, AlertRule, Created, Mute, NewMute, NewThreshold, Page, Threshold},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// The scope to filter by.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub struct Within {
+pub struct ScopeParams {
     /// `cluster`, `cluster/namespace` or `cluster/namespace/name`. Defaults to the whole fleet.
     #[param(value_type = Option<String>, example = "alpha/orders")]
     scope: Option<Scope>,
 }
 
-impl Within {
-    fn text(self) -> String {
+impl ScopeParams {
+    fn into_scope(self) -> String {
         self.scope.map(String::from).unwrap_or_default()
     }
 }
 
 /// Lists firing alerts, most urgent first.
-#[utoipa::path(get, path = "/alerts", tag = "alerts", operation_id = "listAlerts", params(Within),
+#[utoipa::path(get, path = "/alerts", tag = "alerts", operation_id = "listAlerts", params(ScopeParams),
     responses((status = 200, body = Page<Alert>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Asked(within): Asked<Within>,
+    Extension(cx): Extension<RequestContext>,
+    ApiQuery(params): ApiQuery<ScopeParams>,
 ) -> Json<Page<Alert>> {
-    let rows = services.list_alerts(&cx, &within.text());
-    whole(rows.into_iter().map(|row| Alert::of(row.alert, row.muted_until, services.clock.now())).collect())
+    let rows = services.list_alerts(&cx, &params.into_scope());
+    single_page(rows.into_iter().map(|row| Alert::new(row.alert, row.muted_until, services.clock.now())).collect())
 }
 
 /// Lists the last 50 resolved alerts, newest first.
-#[utoipa::path(get, path = "/alerts/resolved", tag = "alerts", operation_id = "listResolvedAlerts", params(Within),
+#[utoipa::path(get, path = "/alerts/resolved", tag = "alerts", operation_id = "listResolvedAlerts", params(ScopeParams),
     responses((status = 200, body = Page<Alert>)))]
-pub(super) async fn resolved(
+pub(super) async fn list_resolved(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Asked(within): Asked<Within>,
-) -> Result<Json<Page<Alert>>, Refusal> {
-    let alerts = services.list_resolved_alerts(&cx, &within.text()).await?;
-    Ok(whole(alerts.into_iter().map(|alert| Alert::of(alert, None, services.clock.now())).collect()))
+    Extension(cx): Extension<RequestContext>,
+    ApiQuery(params): ApiQuery<ScopeParams>,
+) -> Result<Json<Page<Alert>>, ApiError> {
+    let alerts = services.list_resolved_alerts(&cx, &params.into_scope()).await?;
+    Ok(single_page(alerts.into_iter().map(|alert| Alert::new(alert, None, services.clock.now())).collect()))
 }
 
 /// Acknowledges an alert to show that the caller is handling it. The alert keeps firing.
-#[utoipa::path(post, path = "/alerts/{id}/acknowledge", tag = "alerts", operation_id = "acknowledgeAlert", params(Address),
+#[utoipa::path(post, path = "/alerts/{id}/acknowledge", tag = "alerts", operation_id = "acknowledgeAlert", params(IdPath),
     responses((status = 204, description = "The alert was acknowledged.")))]
 pub(super) async fn acknowledge(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<StatusCode, Refusal> {
-    services.acknowledge_alert(&cx, &address.id).await?;
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+) -> Result<StatusCode, ApiError> {
+    services.acknowledge_alert(&cx, &path.id).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// Lists active mutes.
-#[utoipa::path(get, path = "/alert-mutes", tag = "alerts", operation_id = "listMutes", params(Within),
+#[utoipa::path(get, path = "/alert-mutes", tag = "alerts", operation_id = "listMutes", params(ScopeParams),
     responses((status = 200, body = Page<Mute>)))]
-pub(super) async fn mutes(
+pub(super) async fn list_mutes(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Asked(within): Asked<Within>,
+    Extension(cx): Extension<RequestContext>,
+    ApiQuery(params): ApiQuery<ScopeParams>,
 ) -> Json<Page<Mute>> {
-    whole(services.list_mutes(&cx, &within.text()))
+    single_page(services.list_mutes(&cx, &params.into_scope()))
 }
 
 /// Mutes alerts. They are still listed, but not sent until the mute ends.
@@ -85,44 +85,44 @@ pub(super) async fn mutes(
     responses((status = 201, body = Created)))]
 pub(super) async fn mute(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Body(new): Body<NewMute>,
-) -> Result<(StatusCode, Json<Created>), Refusal> {
-    Ok((StatusCode::CREATED, Json(Created { id: services.mute_alerts(&cx, &new.into()).await? })))
+    Extension(cx): Extension<RequestContext>,
+    ApiJson(body): ApiJson<NewMute>,
+) -> Result<(StatusCode, Json<Created>), ApiError> {
+    Ok((StatusCode::CREATED, Json(Created { id: services.mute_alerts(&cx, &body.into()).await? })))
 }
 
 /// Ends a mute. Alerts that are still firing are then sent.
-#[utoipa::path(delete, path = "/alert-mutes/{id}", tag = "alerts", operation_id = "unmuteAlerts", params(Address),
+#[utoipa::path(delete, path = "/alert-mutes/{id}", tag = "alerts", operation_id = "unmuteAlerts", params(IdPath),
     responses((status = 204, description = "The mute has ended.")))]
 pub(super) async fn unmute(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<StatusCode, Refusal> {
-    services.unmute_alerts(&cx, &address.id).await?;
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+) -> Result<StatusCode, ApiError> {
+    services.unmute_alerts(&cx, &path.id).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// Lists the alert rules with their effective thresholds.
-#[utoipa::path(get, path = "/alert-rules", tag = "alerts", operation_id = "listAlertRules", params(Within),
+#[utoipa::path(get, path = "/alert-rules", tag = "alerts", operation_id = "listAlertRules", params(ScopeParams),
     responses((status = 200, body = Page<AlertRule>)))]
-pub(super) async fn rules(
+pub(super) async fn list_rules(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Asked(within): Asked<Within>,
+    Extension(cx): Extension<RequestContext>,
+    ApiQuery(params): ApiQuery<ScopeParams>,
 ) -> Json<Page<AlertRule>> {
-    whole(services.alert_rules(&cx, &within.text()).rules)
+    single_page(services.alert_rules(&cx, &params.into_scope()).rules)
 }
 
 /// Lists the thresholds that override the defaults.
-#[utoipa::path(get, path = "/alert-thresholds", tag = "alerts", operation_id = "listThresholds", params(Within),
+#[utoipa::path(get, path = "/alert-thresholds", tag = "alerts", operation_id = "listThresholds", params(ScopeParams),
     responses((status = 200, body = Page<Threshold>)))]
-pub(super) async fn thresholds(
+pub(super) async fn list_thresholds(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Asked(within): Asked<Within>,
+    Extension(cx): Extension<RequestContext>,
+    ApiQuery(params): ApiQuery<ScopeParams>,
 ) -> Json<Page<Threshold>> {
-    whole(services.list_thresholds(&cx, &within.text()))
+    single_page(services.list_thresholds(&cx, &params.into_scope()))
 }
 
 /// Sets a threshold, replacing any with the same rule, scope and labels.
@@ -130,20 +130,20 @@ pub(super) async fn thresholds(
     responses((status = 201, body = Created)))]
 pub(super) async fn set_threshold(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Body(new): Body<NewThreshold>,
-) -> Result<(StatusCode, Json<Created>), Refusal> {
-    Ok((StatusCode::CREATED, Json(Created { id: services.set_threshold(&cx, &new.into()).await? })))
+    Extension(cx): Extension<RequestContext>,
+    ApiJson(body): ApiJson<NewThreshold>,
+) -> Result<(StatusCode, Json<Created>), ApiError> {
+    Ok((StatusCode::CREATED, Json(Created { id: services.set_threshold(&cx, &body.into()).await? })))
 }
 
 /// Removes a threshold.
-#[utoipa::path(delete, path = "/alert-thresholds/{id}", tag = "alerts", operation_id = "removeThreshold", params(Address),
+#[utoipa::path(delete, path = "/alert-thresholds/{id}", tag = "alerts", operation_id = "removeThreshold", params(IdPath),
     responses((status = 204, description = "The threshold was removed.")))]
 pub(super) async fn remove_threshold(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<StatusCode, Refusal> {
-    services.remove_threshold(&cx, &address.id).await?;
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+) -> Result<StatusCode, ApiError> {
+    services.remove_threshold(&cx, &path.id).await?;
     Ok(StatusCode::NO_CONTENT)
 }

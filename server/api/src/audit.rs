@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State};
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{audit::AuditQuery, error::AppError};
@@ -14,12 +14,12 @@ use utoipa::IntoParams;
 
 use super::{
     cursor,
-    extract::Asked,
+    extract::ApiQuery,
     wire::{AuditChain, AuditEvent, Page},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
-const LIST: &str = "audit";
+const CURSOR_KIND: &str = "audit";
 
 /// Filters for audit events.
 #[derive(Deserialize, Serialize, IntoParams)]
@@ -54,17 +54,17 @@ pub struct Filters {
 #[utoipa::path(get, path = "/audit", tag = "audit", operation_id = "listAudit", params(Filters), responses((status = 200, body = Page<AuditEvent>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Asked(filters): Asked<Filters>,
-) -> Result<Json<Page<AuditEvent>>, Refusal> {
-    let page = services.list_audit(&cx, &query(&filters)?).await?;
-    let next = page.next_before.map(|number| cursor::to(LIST, &filters, &number));
+    Extension(cx): Extension<RequestContext>,
+    ApiQuery(filters): ApiQuery<Filters>,
+) -> Result<Json<Page<AuditEvent>>, ApiError> {
+    let page = services.list_audit(&cx, &parse_filters(&filters)?).await?;
+    let next = page.next_before.map(|number| cursor::encode(CURSOR_KIND, &filters, &number));
     Ok(Json(Page { items: page.events.into_iter().map(AuditEvent::from).collect(), next, total: Some(page.matched.into()) }))
 }
 
 /// Converts the filters to a query. Fails if a filter or the cursor is invalid.
-pub(super) fn query(filters: &Filters) -> Result<AuditQuery> {
-    let before: Option<i64> = cursor::read(LIST, filters, filters.cursor.as_deref())?;
+pub(super) fn parse_filters(filters: &Filters) -> Result<AuditQuery> {
+    let before: Option<i64> = cursor::decode(CURSOR_KIND, filters, filters.cursor.as_deref())?;
     let text = |value: &Option<String>| value.clone().unwrap_or_default();
     let query = AuditQuery {
         actor: text(&filters.actor),
@@ -78,8 +78,8 @@ pub(super) fn query(filters: &Filters) -> Result<AuditQuery> {
     };
     match unreadable(&query) {
         Some(name) => {
-            let why = "The value is not valid for this filter.".into();
-            Err(Error::new(AppError::BadParameter { name, why }, "could not parse an audit filter"))
+            let detail = "The value is not valid for this filter.".into();
+            Err(Error::new(AppError::BadParameter { name, reason: detail }, "could not parse an audit filter"))
         }
         None => Ok(query),
     }
@@ -87,6 +87,9 @@ pub(super) fn query(filters: &Filters) -> Result<AuditQuery> {
 
 /// Verifies the hash chain from the first record to the last. Requires permission to read the whole audit log.
 #[utoipa::path(get, path = "/audit/chain", tag = "audit", operation_id = "verifyAudit", responses((status = 200, body = AuditChain)))]
-pub(super) async fn chain(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>) -> Result<Json<AuditChain>, Refusal> {
-    Ok(Json(services.check_audit(&cx).await?.into()))
+pub(super) async fn verify(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+) -> Result<Json<AuditChain>, ApiError> {
+    Ok(Json(services.verify_audit(&cx).await?.into()))
 }

@@ -9,20 +9,20 @@ use axum::{
     http::{HeaderValue, header},
     response::{IntoResponse, Response},
 };
-use menagerie_core::{context::OpContext, error::Error};
+use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::audit::AuditQuery;
 use menagerie_service::Services;
 use tracing::error;
 
 use super::{
-    audit::{Filters, query},
-    extract::Asked,
+    audit::{Filters, parse_filters},
+    extract::ApiQuery,
     wire::AuditEvent,
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// The column names, after a byte order mark that tells spreadsheets the text is UTF-8.
-const HEAD: &str =
+const CSV_HEADER: &str =
     "\u{feff}number,at,endedAt,actor,token,action,ensemble,result,reason,refusal,origin,requestId,operation,before,after,hash\r\n";
 
 /// Exports all matching events as CSV, newest first.
@@ -31,55 +31,68 @@ const HEAD: &str =
 /// apostrophe.
 #[utoipa::path(get, path = "/audit/export.csv", tag = "audit", operation_id = "exportAudit", params(Filters),
     responses((status = 200, content_type = "text/csv", body = String)))]
-pub(super) async fn csv(
+pub(super) async fn export_csv(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Asked(filters): Asked<Filters>,
-) -> Result<Response, Refusal> {
-    file(services, cx, query(&filters)?, &CSV).await
+    Extension(cx): Extension<RequestContext>,
+    ApiQuery(filters): ApiQuery<Filters>,
+) -> Result<Response, ApiError> {
+    stream_export(services, cx, parse_filters(&filters)?, &CSV).await
 }
 
 /// Exports all matching events as JSON Lines, newest first, in the format of `listAudit`.
 #[utoipa::path(get, path = "/audit/export.jsonl", tag = "audit", operation_id = "exportAuditLines", params(Filters),
     responses((status = 200, content_type = "text/plain", body = String)))]
-pub(super) async fn lines(
+pub(super) async fn export_json_lines(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Asked(filters): Asked<Filters>,
-) -> Result<Response, Refusal> {
-    file(services, cx, query(&filters)?, &LINES).await
+    Extension(cx): Extension<RequestContext>,
+    ApiQuery(filters): ApiQuery<Filters>,
+) -> Result<Response, ApiError> {
+    stream_export(services, cx, parse_filters(&filters)?, &JSON_LINES).await
 }
 
 /// An export file format.
 struct Format {
-    name: &'static str,
+    content_disposition: &'static str,
     content_type: &'static str,
-    head: &'static str,
-    line: fn(&AuditEvent) -> String,
+    header_row: &'static str,
+    format_line: fn(&AuditEvent) -> String,
 }
 
-const CSV: Format =
-    Format { name: "attachment; filename=\"audit.csv\"", content_type: "text/csv; charset=utf-8", head: HEAD, line: separated };
-const LINES: Format =
-    Format { name: "attachment; filename=\"audit.jsonl\"", content_type: "text/plain; charset=utf-8", head: "", line: object };
+const CSV: Format = Format {
+    content_disposition: "attachment; filename=\"audit.csv\"",
+    content_type: "text/csv; charset=utf-8",
+    header_row: CSV_HEADER,
+    format_line: to_csv_row,
+};
+const JSON_LINES: Format = Format {
+    content_disposition: "attachment; filename=\"audit.jsonl\"",
+    content_type: "text/plain; charset=utf-8",
+    header_row: "",
+    format_line: to_json_line,
+};
 
-async fn file(services: Arc<Services>, cx: OpContext, mut query: AuditQuery, format: &'static Format) -> Result<Response, Refusal> {
+async fn stream_export(
+    services: Arc<Services>,
+    cx: RequestContext,
+    mut query: AuditQuery,
+    format: &'static Format,
+) -> Result<Response, ApiError> {
     // Read the first batch before sending anything, so that a failure can still become an error response.
     let (events, mut next) = services.export_audit(&cx, &query).await?;
-    let pieces = async_stream::stream! {
-        let text = |events: Vec<_>| events.into_iter().map(|event| (format.line)(&AuditEvent::from(event))).collect::<String>();
-        yield Ok::<_, Error>(format!("{}{}", format.head, text(events)));
+    let chunks = async_stream::stream! {
+        let format_batch = |events: Vec<_>| events.into_iter().map(|event| (format.format_line)(&AuditEvent::from(event))).collect::<String>();
+        yield Ok::<_, Error>(format!("{}{}", format.header_row, format_batch(events)));
         while let Some(before) = next {
             query.before = before.to_string();
             match services.export_audit(&cx, &query).await {
-                Ok((events, more)) => {
-                    next = more;
-                    yield Ok(text(events));
+                Ok((events, next_before)) => {
+                    next = next_before;
+                    yield Ok(format_batch(events));
                 }
                 // Abort the connection, so that the client can't mistake a truncated file for a complete one.
-                Err(refused) => {
-                    error!(request.id = cx.request_id, error = refused.chain(), "could not finish an audit export");
-                    yield Err(refused);
+                Err(error) => {
+                    error!(request.id = cx.request_id, error = error.chain(), "could not finish an audit export");
+                    yield Err(error);
                     break;
                 }
             }
@@ -87,17 +100,17 @@ async fn file(services: Arc<Services>, cx: OpContext, mut query: AuditQuery, for
     };
     let headers = [
         (header::CONTENT_TYPE, HeaderValue::from_static(format.content_type)),
-        (header::CONTENT_DISPOSITION, HeaderValue::from_static(format.name)),
+        (header::CONTENT_DISPOSITION, HeaderValue::from_static(format.content_disposition)),
     ];
-    Ok((headers, Body::from_stream(pieces)).into_response())
+    Ok((headers, Body::from_stream(chunks)).into_response())
 }
 
-fn object(event: &AuditEvent) -> String {
+fn to_json_line(event: &AuditEvent) -> String {
     serde_json::to_string(event).unwrap_or_default() + "\n"
 }
 
-fn separated(event: &AuditEvent) -> String {
-    let texts = [
+fn to_csv_row(event: &AuditEvent) -> String {
+    let fields = [
         Some(event.at.as_str()),
         event.ended_at.as_deref(),
         Some(&event.actor),
@@ -114,17 +127,17 @@ fn separated(event: &AuditEvent) -> String {
         event.after.as_deref(),
         Some(&event.hash),
     ];
-    let cells: String = texts.into_iter().map(|text| format!(",{}", cell(text.unwrap_or_default()))).collect();
+    let cells: String = fields.into_iter().map(|text| format!(",{}", escape_cell(text.unwrap_or_default()))).collect();
     format!("{}{cells}\r\n", event.number)
 }
 
 /// Quotes a value as in RFC 4180. Prefixes formulas with an apostrophe, because spreadsheets evaluate them even inside quotes.
-fn cell(text: &str) -> String {
-    let calm = if text.starts_with(['=', '+', '-', '@', '\t', '\r']) { "'" } else { "" };
-    if calm.is_empty() && !text.contains([',', '"', '\n', '\r']) {
+fn escape_cell(text: &str) -> String {
+    let prefix = if text.starts_with(['=', '+', '-', '@', '\t', '\r']) { "'" } else { "" };
+    if prefix.is_empty() && !text.contains([',', '"', '\n', '\r']) {
         text.to_owned()
     } else {
-        format!("\"{calm}{}\"", text.replace('"', "\"\""))
+        format!("\"{prefix}{}\"", text.replace('"', "\"\""))
     }
 }
 
@@ -134,8 +147,8 @@ mod tests {
 
     #[test]
     fn csv_cell_escapes_separators_and_formulas() {
-        let written = ["mei", "CHG-1, again", "said \"no\"", "two\nlines", "=cmd|' /C calc'!A0", "-1+1", ""].map(cell);
+        let escaped = ["mei", "CHG-1, again", "said \"no\"", "two\nlines", "=cmd|' /C calc'!A0", "-1+1", ""].map(escape_cell);
         let expected = ["mei", "\"CHG-1, again\"", "\"said \"\"no\"\"\"", "\"two\nlines\"", "\"'=cmd|' /C calc'!A0\"", "\"'-1+1\"", ""];
-        assert_eq!(written, expected);
+        assert_eq!(escaped, expected);
     }
 }

@@ -3,23 +3,23 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State, http::StatusCode, response::Response};
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_service::Services;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
-    ensembles::{Address, whole},
-    extract::{Asked, Body, Named},
+    ensembles::{EnsemblePath, single_page},
+    extract::{ApiJson, ApiPath, ApiQuery},
     wire::{Backup, NewRestore, Page, Restore},
 };
-use crate::{download::attachment, problem::Refusal};
+use crate::{download::attachment, problem::ApiError};
 
 /// The backup to download.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub struct Which {
+pub struct BackupParams {
     /// The backup's `at` value from `listBackups`. Defaults to the newest backup.
     #[serde(default)]
     #[param(nullable = false, example = "2026-12-22T02:00:04Z")]
@@ -27,75 +27,75 @@ pub struct Which {
 }
 
 /// Lists an ensemble's backups, newest first.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backups", tag = "znodes", operation_id = "listBackups", params(Address),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backups", tag = "znodes", operation_id = "listBackups", params(EnsemblePath),
     responses((status = 200, body = Page<Backup>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<Json<Page<Backup>>, Refusal> {
-    Ok(whole(services.list_backups(&cx, &address.into()).await?))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+) -> Result<Json<Page<Backup>>, ApiError> {
+    Ok(single_page(services.list_backups(&cx, &ensemble.into()).await?))
 }
 
 /// Downloads a backup, gzipped, in the format of `exportZnodes`.
 ///
 /// Only for administrators of the ensemble, because it contains everything that any credential can read.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backup", tag = "znodes", operation_id = "getBackup", params(Address, Which),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backup", tag = "znodes", operation_id = "getBackup", params(EnsemblePath, BackupParams),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
 pub(super) async fn get(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(which): Asked<Which>,
-) -> Result<Response, Refusal> {
-    Ok(attachment(services.open_backup(&cx, &address.into(), &which.at).await?))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<BackupParams>,
+) -> Result<Response, ApiError> {
+    Ok(attachment(services.download_backup(&cx, &ensemble.into(), &params.at).await?))
 }
 
 /// Starts a backup. Poll `listBackups` for the result.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/backups", tag = "znodes", operation_id = "createBackup", params(Address),
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/backups", tag = "znodes", operation_id = "createBackup", params(EnsemblePath),
     responses((status = 201, body = Backup)))]
 pub(super) async fn create(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<(StatusCode, Json<Backup>), Refusal> {
-    Ok((StatusCode::CREATED, Json(services.back_up(&cx, &address.into()).await?.into())))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+) -> Result<(StatusCode, Json<Backup>), ApiError> {
+    Ok((StatusCode::CREATED, Json(services.back_up(&cx, &ensemble.into()).await?.into())))
 }
 
 /// Lists the last 20 restores of this ensemble's backups, newest first.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/restores", tag = "znodes", operation_id = "listRestores", params(Address),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/restores", tag = "znodes", operation_id = "listRestores", params(EnsemblePath),
     responses((status = 200, body = Page<Restore>)))]
-pub(super) async fn restores(
+pub(super) async fn list_restores(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<Json<Page<Restore>>, Refusal> {
-    Ok(whole(services.list_restores(&cx, &address.into()).await?))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+) -> Result<Json<Page<Restore>>, ApiError> {
+    Ok(single_page(services.list_restores(&cx, &ensemble.into()).await?))
 }
 
 /// Starts restoring a backup into an empty ensemble, which is then compared with the backup.
 ///
 /// Poll `listRestores` for the result. Repeat a failed restore to resume it.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/restores", tag = "znodes", operation_id = "restoreBackup", params(Address),
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/restores", tag = "znodes", operation_id = "restoreBackup", params(EnsemblePath),
     request_body = NewRestore, responses((status = 201, body = Restore)))]
 pub(super) async fn restore(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Body(body): Body<NewRestore>,
-) -> Result<(StatusCode, Json<Restore>), Refusal> {
-    Ok((StatusCode::CREATED, Json(services.restore_backup(&cx, &address.into(), &body.into()).await?.into())))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiJson(body): ApiJson<NewRestore>,
+) -> Result<(StatusCode, Json<Restore>), ApiError> {
+    Ok((StatusCode::CREATED, Json(services.restore_backup(&cx, &ensemble.into(), &body.into()).await?.into())))
 }
 
 /// Takes a snapshot in ZooKeeper's native format, from a member running 3.9.4 or later.
 ///
 /// It contains every znode regardless of ACLs, so the request is audited and only for administrators.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/snapshot", tag = "znodes", operation_id = "takeSnapshot", params(Address),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/snapshot", tag = "znodes", operation_id = "takeSnapshot", params(EnsemblePath),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
-pub(super) async fn snapshot(
+pub(super) async fn take_snapshot(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<Response, Refusal> {
-    Ok(attachment(services.take_snapshot(&cx, &address.into()).await?))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+) -> Result<Response, ApiError> {
+    Ok(attachment(services.take_snapshot(&cx, &ensemble.into()).await?))
 }

@@ -9,24 +9,24 @@ use serde::{Serialize, de::DeserializeOwned};
 use sha2::{Digest, Sha256};
 
 /// The checksum's length in bytes.
-const SUM: usize = 8;
+const CHECKSUM_LEN: usize = 8;
 
 /// Encodes a position in a list with the given filters.
-pub(super) fn to<P: Serialize>(list: &str, filters: &impl Serialize, position: &P) -> String {
+pub(super) fn encode<P: Serialize>(list: &str, filters: &impl Serialize, position: &P) -> String {
     let position = serde_json::to_vec(position).unwrap_or_default();
-    URL_SAFE_NO_PAD.encode([&sum(list, filters, &position)[..], &position].concat())
+    URL_SAFE_NO_PAD.encode([&checksum(list, filters, &position)[..], &position].concat())
 }
 
 /// Decodes a cursor to its position. Returns `None`, the start of the list, if there is no cursor.
-pub(super) fn read<P: DeserializeOwned>(list: &str, filters: &impl Serialize, cursor: Option<&str>) -> Result<Option<P>> {
+pub(super) fn decode<P: DeserializeOwned>(list: &str, filters: &impl Serialize, cursor: Option<&str>) -> Result<Option<P>> {
     let Some(cursor) = cursor else { return Ok(None) };
-    let bad = || Error::new(AppError::BadCursor, "could not read a cursor");
-    let bytes = URL_SAFE_NO_PAD.decode(cursor).map_err(|_| bad())?;
-    let (told, position) = bytes.split_at_checked(SUM).ok_or_else(bad)?;
-    if told != sum(list, filters, position) {
-        return Err(bad());
+    let invalid = || Error::new(AppError::BadCursor, "could not read a cursor");
+    let bytes = URL_SAFE_NO_PAD.decode(cursor).map_err(|_| invalid())?;
+    let (received, position) = bytes.split_at_checked(CHECKSUM_LEN).ok_or_else(invalid)?;
+    if received != checksum(list, filters, position) {
+        return Err(invalid());
     }
-    serde_json::from_slice(position).map(Some).map_err(|_| bad())
+    serde_json::from_slice(position).map(Some).map_err(|_| invalid())
 }
 
 /// Excludes a pagination field from the filters' checksum. Used with `skip_serializing_if`, which keeps the field in the OpenAPI document.
@@ -34,7 +34,7 @@ pub(super) const fn no_filter<T>(_: &T) -> bool {
     true
 }
 
-fn sum(list: &str, filters: &impl Serialize, position: &[u8]) -> [u8; SUM] {
+fn checksum(list: &str, filters: &impl Serialize, position: &[u8]) -> [u8; CHECKSUM_LEN] {
     let mut digest = Sha256::new();
     for part in [list.as_bytes(), &serde_json::to_vec(filters).unwrap_or_default(), position] {
         digest.update((part.len() as u64).to_le_bytes());
@@ -49,27 +49,27 @@ mod tests {
 
     #[test]
     fn cursor_is_bound_to_its_list_and_filters() {
-        let cursor = to("ensembles", &"health=serves", &"alpha");
-        let read = |list, filters, cursor: &str| super::read::<String>(list, &filters, Some(cursor)).map_err(|error| error.kind);
-        assert_eq!(read("ensembles", "health=serves", &cursor), Ok(Some("alpha".into())));
-        assert_eq!(read("operations", "health=serves", &cursor), Err(AppError::BadCursor));
-        assert_eq!(read("ensembles", "", &cursor), Err(AppError::BadCursor));
-        assert_eq!(super::read::<String>("ensembles", &"", None).unwrap(), None);
+        let cursor = encode("ensembles", &"health=serves", &"alpha");
+        let decode = |list, filters, cursor: &str| super::decode::<String>(list, &filters, Some(cursor)).map_err(|error| error.kind);
+        assert_eq!(decode("ensembles", "health=serves", &cursor), Ok(Some("alpha".into())));
+        assert_eq!(decode("operations", "health=serves", &cursor), Err(AppError::BadCursor));
+        assert_eq!(decode("ensembles", "", &cursor), Err(AppError::BadCursor));
+        assert_eq!(super::decode::<String>("ensembles", &"", None).unwrap(), None);
     }
 
     #[test]
     fn tampered_cursor_is_rejected() {
-        let cursor = to("ensembles", &"", &"alpha");
+        let cursor = encode("ensembles", &"", &"alpha");
         for i in 0..cursor.len() {
-            let mut other = cursor.clone().into_bytes();
-            other[i] = if other[i] == b'A' { b'B' } else { b'A' };
-            let other = String::from_utf8(other).unwrap();
+            let mut tampered = cursor.clone().into_bytes();
+            tampered[i] = if tampered[i] == b'A' { b'B' } else { b'A' };
+            let tampered = String::from_utf8(tampered).unwrap();
             // The last character may carry bits that are not used.
-            let same = URL_SAFE_NO_PAD.decode(&other).ok() == URL_SAFE_NO_PAD.decode(&cursor).ok();
-            assert!(same || read::<String>("ensembles", &"", Some(&other)).is_err(), "{other}");
+            let is_same = URL_SAFE_NO_PAD.decode(&tampered).ok() == URL_SAFE_NO_PAD.decode(&cursor).ok();
+            assert!(is_same || decode::<String>("ensembles", &"", Some(&tampered)).is_err(), "{tampered}");
         }
         for junk in ["", "x", "%%%", "AAAAAAAAAAAAAAAA"] {
-            assert!(read::<String>("ensembles", &"", Some(junk)).is_err(), "{junk}");
+            assert!(decode::<String>("ensembles", &"", Some(junk)).is_err(), "{junk}");
         }
     }
 }

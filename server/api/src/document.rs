@@ -1,6 +1,6 @@
 //! The OpenAPI document's metadata, the parts that all operations share, and a Swagger UI that works offline.
 
-mod promises;
+mod error_responses;
 mod schemas;
 
 use axum::{
@@ -25,11 +25,11 @@ use utoipa::{
 };
 use utoipa_swagger_ui::{Config, SwaggerUi};
 
-use self::promises::{Promise, belongs, header};
+use self::error_responses::{ErrorResponse, applies_to, header};
 use super::wire::Problem;
 
 /// Builds the document's title, security scheme and shared responses. The handlers add the paths.
-pub(super) fn head() -> OpenApi {
+pub(super) fn build_base() -> OpenApi {
     let mut info = Info::new("Menagerie", env!("CARGO_PKG_VERSION"));
     info.description = Some(include_str!("document.md").to_owned());
     let mut document = OpenApi::new(info, openapi::Paths::new());
@@ -37,31 +37,31 @@ pub(super) fn head() -> OpenApi {
     let mut components = openapi::Components::new();
     components.add_security_scheme("token", SecurityScheme::Http(bearer));
     components.schemas.insert(Problem::name().into_owned(), Problem::schema());
-    components.responses = promises::all().iter().map(|promise| (promise.name.to_owned(), RefOr::T(promise.answer()))).collect();
+    components.responses = error_responses::all().iter().map(|error| (error.name.to_owned(), RefOr::T(error.to_openapi()))).collect();
     document.components = Some(components);
     document.security = Some(vec![SecurityRequirement::new("token", Vec::<String>::new())]);
     document
 }
 
 /// Adds what operations share: error responses, rate limit headers and the idempotency key.
-pub(super) fn finished(mut document: OpenApi) -> OpenApi {
+pub(super) fn finish(mut document: OpenApi) -> OpenApi {
     document.servers = Some(routes::base()).filter(|base| !base.is_empty()).map(|base| vec![Server::new(base)]);
-    schemas::tidy(&mut document);
-    let promises = promises::all();
+    schemas::normalize(&mut document);
+    let errors = error_responses::all();
     for (path, item) in &mut document.paths.paths {
         let methods = [(HttpMethod::Get, &mut item.get), (HttpMethod::Post, &mut item.post), (HttpMethod::Delete, &mut item.delete)];
         for (method, operation) in methods.into_iter().filter_map(|(method, operation)| Some((method, operation.as_mut()?))) {
-            complete(&promises, &method, path, operation);
+            complete_operation(&errors, &method, path, operation);
         }
     }
     document
 }
 
-fn complete(promises: &[Promise], method: &HttpMethod, path: &str, operation: &mut Operation) {
-    for answer in operation.responses.responses.values_mut() {
-        if let RefOr::T(answer) = answer {
-            answer.headers.insert("RateLimit-Limit".into(), header(Type::Integer, "The maximum burst of requests."));
-            answer.headers.insert("RateLimit-Remaining".into(), header(Type::Integer, "The number of requests remaining."));
+fn complete_operation(errors: &[ErrorResponse], method: &HttpMethod, path: &str, operation: &mut Operation) {
+    for response in operation.responses.responses.values_mut() {
+        if let RefOr::T(response) = response {
+            response.headers.insert("RateLimit-Limit".into(), header(Type::Integer, "The maximum burst of requests."));
+            response.headers.insert("RateLimit-Remaining".into(), header(Type::Integer, "The number of requests remaining."));
         }
     }
     let parameters = operation.parameters.get_or_insert_default();
@@ -69,9 +69,9 @@ fn complete(promises: &[Promise], method: &HttpMethod, path: &str, operation: &m
     if *method == HttpMethod::Post {
         parameters.push(idempotency_key());
     }
-    for promise in promises.iter().filter(|promise| belongs(promise.name, method, path, has_if_match)) {
-        let answer = RefOr::Ref(Ref::from_response_name(promise.name));
-        operation.responses.responses.entry(promise.status.to_string()).or_insert(answer);
+    for error in errors.iter().filter(|error| applies_to(error.name, method, path, has_if_match)) {
+        let response = RefOr::Ref(Ref::from_response_name(error.name));
+        operation.responses.responses.entry(error.status.to_string()).or_insert(response);
     }
 }
 
@@ -87,7 +87,7 @@ fn idempotency_key() -> Parameter {
 }
 
 /// Serves Swagger UI at `/api/docs`. It needs no inline scripts, but sets inline styles, which only this page's CSP allows.
-pub(super) fn viewer() -> Router {
+pub(super) fn swagger_ui() -> Router {
     let policy = "default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; object-src 'none'; \
                   base-uri 'none'; frame-ancestors 'none'";
     let config = Config::new([format!("{}/api/v1/openapi.json", routes::base())]).try_it_out_enabled(false);
@@ -99,6 +99,6 @@ pub(super) fn viewer() -> Router {
 }
 
 /// Returns every problem kind, for the schema.
-pub(super) fn kinds() -> Vec<&'static str> {
+pub(super) fn problem_kinds() -> Vec<&'static str> {
     AppError::KINDS.to_vec()
 }

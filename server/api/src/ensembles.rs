@@ -10,28 +10,28 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{EnsembleName, Health, ensemble::driver::DriverKind, error::AppError, fleet::FleetQuery};
 use menagerie_service::{
     Services,
-    fleet::{Piece, Recent},
+    fleet::{PageRequest, ResponseCache},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
 use super::{
     cursor,
-    extract::{Asked, Named},
+    extract::{ApiPath, ApiQuery},
     wire::{Ensemble, EnsembleRow, KubeEvent, Member, Page},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
-const LIST: &str = "ensembles";
+const CURSOR_KIND: &str = "ensembles";
 
 /// A cache of recently serialised pages of the ensemble list.
-pub(super) type RecentPieces = Arc<Recent<Filters, Bytes>>;
+pub(super) type PageCache = Arc<ResponseCache<Filters, Bytes>>;
 
 /// Filters for the ensemble list.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Deserialize, Serialize, IntoParams)]
@@ -68,10 +68,10 @@ pub struct Filters {
 }
 
 impl Filters {
-    fn query(&self) -> Result<FleetQuery> {
+    fn to_query(&self) -> Result<FleetQuery> {
         let text = |value: &Option<String>| value.clone().unwrap_or_default();
-        known("health", &self.health, |key| Health::from_key(key).is_some())?;
-        known("driver", &self.driver, |key| DriverKind::from_key(key).is_some())?;
+        check_allowed("health", &self.health, |key| Health::from_key(key).is_some())?;
+        check_allowed("driver", &self.driver, |key| DriverKind::from_key(key).is_some())?;
         Ok(FleetQuery {
             q: text(&self.q),
             health: text(&self.health),
@@ -86,39 +86,40 @@ impl Filters {
 }
 
 /// Rejects an unknown parameter value, so that a mistyped filter doesn't match everything.
-pub(super) fn known(name: &str, value: &Option<String>, is_word: impl Fn(&str) -> bool) -> Result<()> {
+pub(super) fn check_allowed(name: &str, value: &Option<String>, is_allowed: impl Fn(&str) -> bool) -> Result<()> {
     match value {
-        Some(word) if !is_word(word) => {
-            let why = format!("`{}` is not an allowed value.", word.chars().take(100).collect::<String>());
-            Err(Error::new(AppError::BadParameter { name: name.into(), why }, format!("could not read parameter `{name}`")))
+        Some(input) if !is_allowed(input) => {
+            let detail = format!("`{}` is not an allowed value.", input.chars().take(100).collect::<String>());
+            Err(Error::new(AppError::BadParameter { name: name.into(), reason: detail }, format!("could not read parameter `{name}`")))
         }
         _ => Ok(()),
     }
 }
 
 /// Returns the page size. Fails unless it is between 1 and `max`.
-pub(super) fn limit(asked: Option<u16>, usual: u16, most: u16) -> Result<usize> {
-    let limit = asked.unwrap_or(usual);
-    if (1..=most).contains(&limit) {
+pub(super) fn page_size(requested: Option<u16>, default: u16, max: u16) -> Result<usize> {
+    let limit = requested.unwrap_or(default);
+    if (1..=max).contains(&limit) {
         return Ok(usize::from(limit));
     }
-    let why = format!("It must be between 1 and {most}.");
-    Err(Error::new(AppError::BadParameter { name: "limit".into(), why }, "could not read parameter `limit`"))
+    let detail = format!("It must be between 1 and {max}.");
+    Err(Error::new(AppError::BadParameter { name: "limit".into(), reason: detail }, "could not read parameter `limit`"))
 }
 
 /// Lists the ensembles visible to the caller, sorted by cluster, namespace and name.
 #[utoipa::path(get, path = "/ensembles", tag = "ensembles", operation_id = "listEnsembles", params(Filters), responses((status = 200, body = Page<EnsembleRow>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Extension(recent): Extension<RecentPieces>,
-    Asked(filters): Asked<Filters>,
-) -> Result<Response, Refusal> {
-    let limit = limit(filters.limit, 100, 500)?;
-    let after: Option<EnsembleName> = cursor::read(LIST, &filters, filters.cursor.as_deref())?;
-    let piece = Piece { query: &filters.query()?, after: after.as_ref(), limit: limit + 1 };
-    let body = services.list_ensembles(&cx, &recent, filters.clone(), piece, |rows, total| {
-        let page: Page<EnsembleRow> = Page::of(rows, limit, |row| cursor::to(LIST, &filters, &row.name)).total(total as u64);
+    Extension(cx): Extension<RequestContext>,
+    Extension(cache): Extension<PageCache>,
+    ApiQuery(filters): ApiQuery<Filters>,
+) -> Result<Response, ApiError> {
+    let limit = page_size(filters.limit, 100, 500)?;
+    let after: Option<EnsembleName> = cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?;
+    let page_request = PageRequest { query: &filters.to_query()?, after: after.as_ref(), limit: limit + 1 };
+    let body = services.list_ensembles(&cx, &cache, filters.clone(), page_request, |rows, total| {
+        let page: Page<EnsembleRow> =
+            Page::from_rows(rows, limit, |row| cursor::encode(CURSOR_KIND, &filters, &row.name)).with_total(total as u64);
         Bytes::from(serde_json::to_vec(&page).unwrap_or_default())
     });
     Ok(([(header::CONTENT_TYPE, "application/json")], body).into_response())
@@ -127,7 +128,7 @@ pub(super) async fn list(
 /// The path parameters that identify an ensemble.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
-pub struct Address {
+pub struct EnsemblePath {
     /// The cluster's name in Menagerie's configuration.
     #[param(example = "alpha")]
     cluster: String,
@@ -138,56 +139,56 @@ pub struct Address {
     name: String,
 }
 
-impl From<Address> for EnsembleName {
-    fn from(address: Address) -> Self {
-        EnsembleName::new(address.cluster, address.namespace, address.name)
+impl From<EnsemblePath> for EnsembleName {
+    fn from(path: EnsemblePath) -> Self {
+        EnsembleName::new(path.cluster, path.namespace, path.name)
     }
 }
 
 /// Returns an ensemble. The `ETag` identifies the version of its Kubernetes object.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}", tag = "ensembles", operation_id = "getEnsemble", params(Address),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}", tag = "ensembles", operation_id = "getEnsemble", params(EnsemblePath),
     responses((status = 200, body = Ensemble, headers(("ETag" = String, description = "Send it as `If-Match` with an action.")))))]
 pub(super) async fn get(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<Response, Refusal> {
-    let page = services.get_ensemble(&cx, &address.into()).await?;
-    let tag = HeaderValue::from_str(&tag(&page.status)).ok();
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+) -> Result<Response, ApiError> {
+    let page = services.get_ensemble(&cx, &ensemble.into()).await?;
+    let etag = HeaderValue::from_str(&etag(&page.status)).ok();
     let mut response = Json(Ensemble::from(page)).into_response();
-    tag.map(|tag| response.headers_mut().insert(header::ETAG, tag));
+    etag.map(|etag| response.headers_mut().insert(header::ETAG, etag));
     Ok(response)
 }
 
 /// Builds the `ETag` from the UID and resource version of the ensemble's object.
-pub(super) fn tag(status: &menagerie_model::EnsembleStatus) -> String {
+pub(super) fn etag(status: &menagerie_model::EnsembleStatus) -> String {
     format!("\"{}-{}\"", status.uid, status.resource_version)
 }
 
 /// Lists an ensemble's members, sorted by `myid`.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/members", tag = "ensembles", operation_id = "listMembers", params(Address),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/members", tag = "ensembles", operation_id = "listMembers", params(EnsemblePath),
     responses((status = 200, body = Page<Member>)))]
-pub(super) async fn members(
+pub(super) async fn list_members(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<Json<Page<Member>>, Refusal> {
-    Ok(whole(services.get_ensemble(&cx, &address.into()).await?.status.members))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+) -> Result<Json<Page<Member>>, ApiError> {
+    Ok(single_page(services.get_ensemble(&cx, &ensemble.into()).await?.status.members))
 }
 
 /// Lists recent Kubernetes events for an ensemble's objects, newest first.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/events", tag = "ensembles", operation_id = "listEvents", params(Address),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/events", tag = "ensembles", operation_id = "listEvents", params(EnsemblePath),
     responses((status = 200, body = Page<KubeEvent>)))]
-pub(super) async fn kube_events(
+pub(super) async fn list_events(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<Json<Page<KubeEvent>>, Refusal> {
-    Ok(whole(services.get_ensemble(&cx, &address.into()).await?.status.events))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+) -> Result<Json<Page<KubeEvent>>, ApiError> {
+    Ok(single_page(services.get_ensemble(&cx, &ensemble.into()).await?.status.events))
 }
 
 /// Wraps a list that is never paginated.
-pub(super) fn whole<R, T: From<R>>(rows: Vec<R>) -> Json<Page<T>> {
+pub(super) fn single_page<R, T: From<R>>(rows: Vec<R>) -> Json<Page<T>> {
     let total = rows.len();
-    Json(Page::of(rows, total, |_| String::new()).total(total as u64))
+    Json(Page::from_rows(rows, total, |_| String::new()).with_total(total as u64))
 }

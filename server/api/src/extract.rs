@@ -17,80 +17,80 @@ use serde::de::DeserializeOwned;
 use crate::problem::problem;
 
 /// Query parameters. `T` is responsible for rejecting unknown ones.
-pub(super) struct Asked<T>(pub T);
+pub(super) struct ApiQuery<T>(pub T);
 
-impl<S: Send + Sync, T: DeserializeOwned> FromRequestParts<S> for Asked<T> {
+impl<S: Send + Sync, T: DeserializeOwned> FromRequestParts<S> for ApiQuery<T> {
     type Rejection = Response;
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Response> {
         match Query::<T>::from_request_parts(parts, state).await {
-            Ok(Query(asked)) => Ok(Self(asked)),
-            Err(QueryRejection::FailedToDeserializeQueryString(error)) => Err(bad("query", &error.body_text())),
-            Err(error) => Err(bad("query", &error.body_text())),
+            Ok(Query(params)) => Ok(Self(params)),
+            Err(QueryRejection::FailedToDeserializeQueryString(error)) => Err(bad_parameter("query", &error.body_text())),
+            Err(error) => Err(bad_parameter("query", &error.body_text())),
         }
     }
 }
 
 /// Path parameters.
-pub(super) struct Named<T>(pub T);
+pub(super) struct ApiPath<T>(pub T);
 
-impl<S: Send + Sync, T: DeserializeOwned + Send> FromRequestParts<S> for Named<T> {
+impl<S: Send + Sync, T: DeserializeOwned + Send> FromRequestParts<S> for ApiPath<T> {
     type Rejection = Response;
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Response> {
         match Path::<T>::from_request_parts(parts, state).await {
-            Ok(Path(named)) => Ok(Self(named)),
-            Err(PathRejection::FailedToDeserializePathParams(error)) => Err(bad("path", &error.body_text())),
-            Err(error) => Err(bad("path", &error.body_text())),
+            Ok(Path(params)) => Ok(Self(params)),
+            Err(PathRejection::FailedToDeserializePathParams(error)) => Err(bad_parameter("path", &error.body_text())),
+            Err(error) => Err(bad_parameter("path", &error.body_text())),
         }
     }
 }
 
 /// A JSON body. `T` is responsible for rejecting unknown fields.
-pub(super) struct Body<T>(pub T);
+pub(super) struct ApiJson<T>(pub T);
 
-impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Body<T> {
+impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for ApiJson<T> {
     type Rejection = Response;
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Response> {
         match <Json<T> as FromRequest<S>>::from_request(request, state).await {
             Ok(Json(body)) => Ok(Self(body)),
-            Err(error) => Err(refused(&error)),
+            Err(error) => Err(map_json_rejection(&error)),
         }
     }
 }
 
-impl<S: Send + Sync, T: DeserializeOwned> OptionalFromRequest<S> for Body<T> {
+impl<S: Send + Sync, T: DeserializeOwned> OptionalFromRequest<S> for ApiJson<T> {
     type Rejection = Response;
 
     async fn from_request(request: Request, state: &S) -> Result<Option<Self>, Response> {
         match <Json<T> as OptionalFromRequest<S>>::from_request(request, state).await {
             Ok(body) => Ok(body.map(|Json(body)| Self(body))),
-            Err(error) => Err(refused(&error)),
+            Err(error) => Err(map_json_rejection(&error)),
         }
     }
 }
 
 /// Reads an `application/octet-stream` body of at most `max_bytes`.
-pub(super) async fn bytes(request: Request, most: usize) -> Result<Vec<u8>, Error> {
-    let is_bytes = request.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes() == b"application/octet-stream");
-    if !is_bytes {
+pub(super) async fn read_bytes(request: Request, max_bytes: usize) -> Result<Vec<u8>, Error> {
+    let is_octet_stream = request.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes() == b"application/octet-stream");
+    if !is_octet_stream {
         return Err(Error::new(AppError::NoArchive, "could not read an archive: wrong content type"));
     }
-    let read = to_bytes(request.into_body(), most).await;
-    read.map(Vec::from).map_err(|error| Error::new(AppError::TooLarge, "could not read an archive").because(error))
+    let result = to_bytes(request.into_body(), max_bytes).await;
+    result.map(Vec::from).map_err(|error| Error::new(AppError::TooLarge, "could not read an archive").with_source(error))
 }
 
-fn refused(error: &JsonRejection) -> Response {
+fn map_json_rejection(error: &JsonRejection) -> Response {
     match error {
         JsonRejection::MissingJsonContentType(_) => problem(&AppError::NoJson),
         JsonRejection::BytesRejection(_) => problem(&AppError::TooLarge),
-        error => bad("body", &error.body_text()),
+        error => bad_parameter("body", &error.body_text()),
     }
 }
 
-fn bad(name: &str, why: &str) -> Response {
+fn bad_parameter(name: &str, message: &str) -> Response {
     // axum names the field after the first colon: `…: to: invalid type`.
-    let told = why.split_once(": ").map_or(why, |(_, told)| told);
-    problem(&AppError::BadParameter { name: name.into(), why: told.chars().take(300).collect() })
+    let detail = message.split_once(": ").map_or(message, |(_, detail)| detail);
+    problem(&AppError::BadParameter { name: name.into(), reason: detail.chars().take(300).collect() })
 }

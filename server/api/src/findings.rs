@@ -3,23 +3,23 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::{EnsembleName, fleet::findings::AcceptForm};
 use menagerie_service::Services;
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 
 use super::{
-    ensembles::whole,
-    extract::{Body, Named},
+    ensembles::single_page,
+    extract::{ApiJson, ApiPath},
     wire::{FindingKind, Page},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// The path parameters that identify an ensemble's finding.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
-pub struct Address {
+pub struct FindingPath {
     /// The cluster's name in Menagerie's configuration.
     #[param(example = "alpha")]
     cluster: String,
@@ -34,8 +34,8 @@ pub struct Address {
     kind: String,
 }
 
-impl Address {
-    fn parts(self) -> (EnsembleName, String) {
+impl FindingPath {
+    fn into_parts(self) -> (EnsembleName, String) {
         (EnsembleName::new(self.cluster, self.namespace, self.name), self.kind)
     }
 }
@@ -63,35 +63,35 @@ pub struct Reopen {}
 
 /// Lists the findings of all ensembles by kind, most severe first. Accepted findings are omitted.
 #[utoipa::path(get, path = "/findings", tag = "ensembles", operation_id = "listFindings", responses((status = 200, body = Page<FindingKind>)))]
-pub(super) async fn list(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>) -> Json<Page<FindingKind>> {
+pub(super) async fn list(State(services): State<Arc<Services>>, Extension(cx): Extension<RequestContext>) -> Json<Page<FindingKind>> {
     let page = services.list_findings(&cx);
-    whole(page.groups.into_iter().filter_map(|group| FindingKind::of(group, page.now)).collect())
+    single_page(page.groups.into_iter().filter_map(|group| FindingKind::from_group(group, page.now)).collect())
 }
 
 /// Accepts an ensemble's finding, which hides it for the given time. Health and metrics are unaffected.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/findings/{kind}/accept", tag = "ensembles", operation_id = "acceptFinding",
-    params(Address), request_body = Accept, responses((status = 204, description = "The finding was accepted.")))]
+    params(FindingPath), request_body = Accept, responses((status = 204, description = "The finding was accepted.")))]
 pub(super) async fn accept(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Body(body): Body<Accept>,
-) -> Result<StatusCode, Refusal> {
-    let (name, kind) = address.parts();
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<FindingPath>,
+    ApiJson(body): ApiJson<Accept>,
+) -> Result<StatusCode, ApiError> {
+    let (name, kind) = path.into_parts();
     services.accept_finding(&cx, &name, &AcceptForm { kind, reason: body.reason, days: body.days.to_string() }).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// Reopens an accepted finding.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/findings/{kind}/reopen", tag = "ensembles", operation_id = "reopenFinding",
-    params(Address), request_body = Reopen, responses((status = 204, description = "The finding was reopened.")))]
+    params(FindingPath), request_body = Reopen, responses((status = 204, description = "The finding was reopened.")))]
 pub(super) async fn reopen(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Body(Reopen {}): Body<Reopen>,
-) -> Result<StatusCode, Refusal> {
-    let (name, kind) = address.parts();
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<FindingPath>,
+    ApiJson(Reopen {}): ApiJson<Reopen>,
+) -> Result<StatusCode, ApiError> {
+    let (name, kind) = path.into_parts();
     services.reopen_finding(&cx, &name, &kind).await?;
     Ok(StatusCode::NO_CONTENT)
 }

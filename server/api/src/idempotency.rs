@@ -11,79 +11,79 @@ use axum::{
     middleware::Next,
     response::{IntoResponse, Response},
 };
-use menagerie_core::{context::OpContext, error::Error};
+use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::error::AppError;
 use menagerie_service::{
     Services,
-    idempotency::{Earlier, KeptAnswer},
+    idempotency::{PriorOutcome, StoredResponse},
 };
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use super::operations::accepted;
+use super::operations::respond_accepted;
 use crate::{body_limit::body_limit, problem};
 
-const KEY: HeaderName = HeaderName::from_static("idempotency-key");
+const KEY_HEADER: HeaderName = HeaderName::from_static("idempotency-key");
 /// The header that marks a replayed response.
-const REPLAYED: HeaderName = HeaderName::from_static("idempotency-replayed");
-const LONGEST: usize = 200;
+const REPLAYED_HEADER: HeaderName = HeaderName::from_static("idempotency-replayed");
+const MAX_KEY_LEN: usize = 200;
 
 /// Deduplicates POST requests that have an idempotency key.
-pub(super) async fn once(State(services): State<Arc<Services>>, request: Request, next: Next) -> Response {
-    let key = request.headers().get(KEY).filter(|_| request.method() == Method::POST).cloned();
-    let (Some(key), Some(cx)) = (key, request.extensions().get::<OpContext>().cloned()) else { return next.run(request).await };
-    let Some(key) = key.to_str().ok().filter(|key| (1..=LONGEST).contains(&key.len())).map(str::to_owned) else {
-        let why = format!("It must have 1 to {LONGEST} printable ASCII characters.");
-        return problem::problem(&AppError::BadParameter { name: KEY.to_string(), why });
+pub(super) async fn deduplicate(State(services): State<Arc<Services>>, request: Request, next: Next) -> Response {
+    let key = request.headers().get(KEY_HEADER).filter(|_| request.method() == Method::POST).cloned();
+    let (Some(key), Some(cx)) = (key, request.extensions().get::<RequestContext>().cloned()) else { return next.run(request).await };
+    let Some(key) = key.to_str().ok().filter(|key| (1..=MAX_KEY_LEN).contains(&key.len())).map(str::to_owned) else {
+        let detail = format!("It must have 1 to {MAX_KEY_LEN} printable ASCII characters.");
+        return problem::problem(&AppError::BadParameter { name: KEY_HEADER.to_string(), reason: detail });
     };
     let request_id = cx.request_id.clone();
     // Spawn a task so that a disconnect can't cancel the request halfway: a retry must find the first response.
-    let kept = tokio::spawn(async move { keep(&services, &cx, &key, request, next).await }).await;
-    match kept.unwrap_or_else(|error| Err(Error::internal("could not finish an idempotent request").because(error))) {
+    let result = tokio::spawn(async move { run_or_replay(&services, &cx, &key, request, next).await }).await;
+    match result.unwrap_or_else(|error| Err(Error::internal("could not finish an idempotent request").with_source(error))) {
         Ok(response) => response,
         Err(error) => problem::problem(&problem::log(error, &request_id)),
     }
 }
 
-async fn keep(services: &Services, cx: &OpContext, key: &str, request: Request, next: Next) -> Result<Response, Error> {
+async fn run_or_replay(services: &Services, cx: &RequestContext, key: &str, request: Request, next: Next) -> Result<Response, Error> {
     let (parts, body) = request.into_parts();
     let limit = body_limit(parts.uri.path());
-    let body = to_bytes(body, limit).await.map_err(|error| Error::new(AppError::TooLarge, "could not read a body").because(error))?;
-    let hash = digest(parts.method.as_str(), &parts.uri.to_string(), &body);
-    let response = match services.take_key(cx, key, &hash).await? {
-        Some(Earlier::Answered(answer)) => return Ok(replay(answer)),
-        Some(Earlier::Begun(id)) => {
-            let mut response = accepted(services, cx, &id).await.into_response();
-            response.headers_mut().insert(REPLAYED, HeaderValue::from_static("true"));
+    let body = to_bytes(body, limit).await.map_err(|error| Error::new(AppError::TooLarge, "could not read a body").with_source(error))?;
+    let hash = hash_request(parts.method.as_str(), &parts.uri.to_string(), &body);
+    let response = match services.claim_idempotency_key(cx, key, &hash).await? {
+        Some(PriorOutcome::Completed(stored)) => return Ok(replay(stored)),
+        Some(PriorOutcome::Started(id)) => {
+            let mut response = respond_accepted(services, cx, &id).await.into_response();
+            response.headers_mut().insert(REPLAYED_HEADER, HeaderValue::from_static("true"));
             response
         }
         None => next.run(Request::from_parts(parts, Body::from(body))).await,
     };
-    finish(services, cx, key, response).await
+    store_response(services, cx, key, response).await
 }
 
 /// Stores the response for replay. Releases the key instead if a retry may succeed, for example once a conflicting operation has ended.
-async fn finish(services: &Services, cx: &OpContext, key: &str, response: Response) -> Result<Response, Error> {
+async fn store_response(services: &Services, cx: &RequestContext, key: &str, response: Response) -> Result<Response, Error> {
     let status = response.status();
     if status.is_server_error() || matches!(status, StatusCode::TOO_MANY_REQUESTS | StatusCode::CONFLICT) {
-        services.give_key_back(cx, key).await?;
+        services.release_idempotency_key(cx, key).await?;
         return Ok(response);
     }
     let (parts, body) = response.into_parts();
-    let body = to_bytes(body, usize::MAX).await.map_err(|error| Error::internal("could not read a response").because(error))?;
-    let text = |name| parts.headers.get(name).and_then(|value: &HeaderValue| value.to_str().ok()).map(str::to_owned);
-    let kept = KeptAnswer {
+    let body = to_bytes(body, usize::MAX).await.map_err(|error| Error::internal("could not read a response").with_source(error))?;
+    let header_value = |name| parts.headers.get(name).and_then(|value: &HeaderValue| value.to_str().ok()).map(str::to_owned);
+    let stored = StoredResponse {
         status: status.as_u16(),
-        content_type: text(header::CONTENT_TYPE),
-        location: text(header::LOCATION),
-        body: without_secret(&body),
+        content_type: header_value(header::CONTENT_TYPE),
+        location: header_value(header::LOCATION),
+        body: redact_secret(&body),
     };
-    services.keep_answer(cx, key, &kept).await?;
+    services.save_idempotent_response(cx, key, &stored).await?;
     Ok(Response::from_parts(parts, Body::from(body)))
 }
 
 /// Replaces the `secret` field with null, because secrets are returned once and never stored.
-fn without_secret(body: &[u8]) -> String {
+fn redact_secret(body: &[u8]) -> String {
     match serde_json::from_slice::<Value>(body) {
         Ok(Value::Object(mut fields)) if fields.contains_key("secret") => {
             fields.insert("secret".into(), Value::Null);
@@ -93,10 +93,11 @@ fn without_secret(body: &[u8]) -> String {
     }
 }
 
-fn replay(answer: KeptAnswer) -> Response {
-    let status = StatusCode::from_u16(answer.status).unwrap_or(StatusCode::OK);
-    let mut response = (status, answer.body).into_response();
-    for (name, value) in [(header::CONTENT_TYPE, answer.content_type), (header::LOCATION, answer.location), (REPLAYED, Some("true".into()))]
+fn replay(stored: StoredResponse) -> Response {
+    let status = StatusCode::from_u16(stored.status).unwrap_or(StatusCode::OK);
+    let mut response = (status, stored.body).into_response();
+    for (name, value) in
+        [(header::CONTENT_TYPE, stored.content_type), (header::LOCATION, stored.location), (REPLAYED_HEADER, Some("true".into()))]
     {
         if let Some(value) = value.and_then(|value| HeaderValue::from_str(&value).ok()) {
             response.headers_mut().insert(name, value);
@@ -105,9 +106,9 @@ fn replay(answer: KeptAnswer) -> Response {
     response
 }
 
-fn digest(method: &str, address: &str, body: &Bytes) -> [u8; 32] {
+fn hash_request(method: &str, uri: &str, body: &Bytes) -> [u8; 32] {
     let mut digest = Sha256::new();
-    for part in [method.as_bytes(), address.as_bytes(), body] {
+    for part in [method.as_bytes(), uri.as_bytes(), body] {
         digest.update((part.len() as u64).to_le_bytes());
         digest.update(part);
     }

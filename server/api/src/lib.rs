@@ -12,6 +12,7 @@ mod audit;
 mod audit_export;
 mod backups;
 pub mod body_limit;
+mod change_options;
 mod clients;
 mod clusters;
 mod credentials;
@@ -28,13 +29,11 @@ mod idempotency;
 mod large_body;
 mod logs;
 mod manifest;
-mod mode;
 mod objects;
 mod operations;
 mod operators;
 mod package_update;
 mod packages;
-mod people;
 mod pod_template;
 pub mod problem;
 mod receivers;
@@ -43,6 +42,7 @@ mod sessions;
 mod settings;
 mod status_links;
 mod timeline;
+mod users;
 mod what_if;
 mod wire;
 mod znode_changes;
@@ -63,61 +63,61 @@ use menagerie_service::Services;
 use utoipa::openapi::OpenApi;
 use utoipa_axum::router::OpenApiRouter;
 pub use wire::Problem;
-pub use znode_records::record;
+pub use znode_records::parse_record;
 
 use self::route::route;
 use crate::body_limit::ZNODE_LIMIT;
 
 /// A header that disables proxy buffering. Without it, nginx holds events back until its buffer is full.
-pub const AT_ONCE: [(header::HeaderName, &str); 1] = [(header::HeaderName::from_static("x-accel-buffering"), "no")];
+pub const NO_BUFFERING: [(header::HeaderName, &str); 1] = [(header::HeaderName::from_static("x-accel-buffering"), "no")];
 
 /// The path prefix of every endpoint.
 const ROOT: &str = "/api/v1";
 
 /// Returns all routes with their OpenAPI descriptions.
-fn addresses() -> OpenApiRouter<Arc<Services>> {
+fn api_routes() -> OpenApiRouter<Arc<Services>> {
     let reads = OpenApiRouter::new()
         .routes(route!(access::me))
         .routes(route!(clusters::list))
-        .routes(route!(clusters::offer))
+        .routes(route!(clusters::get_create_options))
         .routes(route!(objects::list))
         .routes(route!(findings::list))
-        .routes(route!(clusters::packages))
-        .routes(route!(clusters::operators))
-        .routes(route!(clusters::actions))
+        .routes(route!(clusters::list_packages))
+        .routes(route!(clusters::list_operators))
+        .routes(route!(clusters::list_actions))
         .routes(route!(ensembles::list))
         .routes(route!(ensembles::get))
-        .routes(route!(ensembles::members))
-        .routes(route!(ensembles::kube_events))
+        .routes(route!(ensembles::list_members))
+        .routes(route!(ensembles::list_events))
         .routes(route!(clients::list))
-        .routes(route!(timeline::entries))
-        .routes(route!(timeline::series))
+        .routes(route!(timeline::get))
+        .routes(route!(timeline::get_series))
         .routes(route!(logs::get))
         .routes(route!(logs::export))
         .routes(route!(manifest::get))
         .routes(route!(settings::get))
-        .routes(route!(events::fleet))
+        .routes(route!(events::watch_ensembles))
         .routes(route!(znodes::get))
-        .routes(route!(znodes::children))
+        .routes(route!(znodes::list_children))
         .routes(route!(znodes::find))
         .routes(route!(znodes::compare))
         .routes(route!(znode_usage::get))
-        .routes(route!(znode_changes::data))
+        .routes(route!(znode_changes::get_data))
         .routes(route!(znode_records::export))
         .routes(route!(backups::list))
         .routes(route!(backups::create))
-        .routes(route!(backups::restores))
+        .routes(route!(backups::list_restores))
         .routes(route!(backups::restore))
-        .routes(route!(backups::snapshot))
+        .routes(route!(backups::take_snapshot))
         .routes(route!(backups::get))
         .routes(route!(znode_changes::list))
         .routes(route!(operations::list))
         .routes(route!(operations::get))
-        .routes(route!(events::operation))
+        .routes(route!(events::watch_operation))
         .routes(route!(audit::list))
-        .routes(route!(audit::chain))
-        .routes(route!(audit_export::csv))
-        .routes(route!(audit_export::lines));
+        .routes(route!(audit::verify))
+        .routes(route!(audit_export::export_csv))
+        .routes(route!(audit_export::export_json_lines));
     let writes = OpenApiRouter::new()
         .routes(route!(actions::create))
         .routes(route!(actions::scale))
@@ -140,20 +140,20 @@ fn addresses() -> OpenApiRouter<Arc<Services>> {
         .routes(route!(operators::create))
         .routes(route!(operators::change))
         .routes(route!(operations::pause))
-        .routes(route!(operations::go_on))
+        .routes(route!(operations::resume))
         .routes(route!(operations::abort))
         .routes(route!(access::change_password))
         .routes(route!(access::tokens))
         .routes(route!(access::create_token))
         .routes(route!(access::revoke_token))
-        .routes(route!(people::list))
-        .routes(route!(people::add))
-        .routes(route!(people::get))
-        .routes(route!(people::disable))
-        .routes(route!(people::enable))
-        .routes(route!(people::reset_password))
-        .routes(route!(people::bind))
-        .routes(route!(people::unbind))
+        .routes(route!(users::list))
+        .routes(route!(users::add))
+        .routes(route!(users::get))
+        .routes(route!(users::disable))
+        .routes(route!(users::enable))
+        .routes(route!(users::reset_password))
+        .routes(route!(users::bind))
+        .routes(route!(users::unbind))
         .routes(route!(group_rules::list))
         .routes(route!(group_rules::add))
         .routes(route!(group_rules::enforce))
@@ -167,18 +167,18 @@ fn addresses() -> OpenApiRouter<Arc<Services>> {
         .routes(route!(sessions::end));
     let alerts = OpenApiRouter::new()
         .routes(route!(alerts::list))
-        .routes(route!(alerts::resolved))
+        .routes(route!(alerts::list_resolved))
         .routes(route!(alerts::acknowledge))
-        .routes(route!(alerts::mutes))
+        .routes(route!(alerts::list_mutes))
         .routes(route!(alerts::mute))
         .routes(route!(alerts::unmute))
-        .routes(route!(alerts::rules))
-        .routes(route!(alerts::thresholds))
+        .routes(route!(alerts::list_rules))
+        .routes(route!(alerts::list_thresholds))
         .routes(route!(alerts::set_threshold))
         .routes(route!(alerts::remove_threshold))
         .routes(route!(receivers::list))
         .routes(route!(receivers::test))
-        .routes(route!(receivers::deliveries))
+        .routes(route!(receivers::list_deliveries))
         .routes(route!(status_links::list))
         .routes(route!(status_links::create))
         .routes(route!(status_links::revoke))
@@ -186,8 +186,8 @@ fn addresses() -> OpenApiRouter<Arc<Services>> {
     let znodes = OpenApiRouter::new()
         .routes(route!(znode_changes::create))
         .routes(route!(znode_changes::write))
-        .routes(route!(znode_changes::acl))
-        .routes(route!(znode_changes::quota))
+        .routes(route!(znode_changes::set_acl))
+        .routes(route!(znode_changes::set_quota))
         .routes(route!(znode_changes::copy))
         .routes(route!(znode_changes::move_subtree))
         .routes(route!(znode_changes::delete))
@@ -196,30 +196,30 @@ fn addresses() -> OpenApiRouter<Arc<Services>> {
         .routes(route!(znode_records::import))
         .layer(from_fn(large_body::check))
         .layer(DefaultBodyLimit::max(ZNODE_LIMIT));
-    OpenApiRouter::with_openapi(document::head()).nest(ROOT, reads.merge(writes).merge(alerts).merge(znodes))
+    OpenApiRouter::with_openapi(document::build_base()).nest(ROOT, reads.merge(writes).merge(alerts).merge(znodes))
 }
 
 /// Builds the OpenAPI document.
 pub fn document() -> OpenApi {
-    document::finished(addresses().into_openapi())
+    document::finish(api_routes().into_openapi())
 }
 
 /// Returns the routes under `/api/v1` that require authentication.
 pub fn router(state: &Arc<Services>) -> Router<Arc<Services>> {
-    let (router, _) = addresses().split_for_parts();
+    let (router, _) = api_routes().split_for_parts();
     router.method_not_allowed_fallback(async || problem::problem(&menagerie_model::error::AppError::NoMethod)).layer((
-        from_fn_with_state(state.clone(), idempotency::once),
-        from_fn(problem::told),
-        Extension(ensembles::RecentPieces::default()),
+        from_fn_with_state(state.clone(), idempotency::deduplicate),
+        from_fn(problem::map_errors),
+        Extension(ensembles::PageCache::default()),
     ))
 }
 
 /// Returns the routes of the OpenAPI document and its viewer. They are public, because they reveal nothing about any ensemble.
-pub fn reader() -> Router {
+pub fn docs_router() -> Router {
     // Built once, at the first request: anyone may fetch it without a limit.
     // Not a `LazyLock`: rustc compiles whatever a static refers to, so the unit tests would compile every handler.
     static JSON: OnceLock<Vec<u8>> = OnceLock::new();
     let json = || JSON.get_or_init(|| serde_json::to_vec(&document()).unwrap_or_default()).as_slice();
-    let read = async move || ([(header::CONTENT_TYPE, "application/json")], json());
-    Router::new().route("/api/v1/openapi.json", get(read)).merge(document::viewer())
+    let serve_json = async move || ([(header::CONTENT_TYPE, "application/json")], json());
+    Router::new().route("/api/v1/openapi.json", get(serve_json)).merge(document::swagger_ui())
 }

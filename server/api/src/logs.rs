@@ -3,24 +3,24 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State, response::Response};
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::ensemble::log_page::LogQuery;
 use menagerie_service::Services;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
-    ensembles::Address,
-    extract::{Asked, Named},
+    ensembles::EnsemblePath,
+    extract::{ApiPath, ApiQuery},
     wire::Logs,
 };
-use crate::{download::attachment, problem::Refusal};
+use crate::{download::attachment, problem::ApiError};
 
 /// Filters for log entries.
 #[derive(Default, Deserialize, IntoParams)]
 #[serde(default, deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub struct Which {
+pub struct LogParams {
     /// Only entries from this pod.
     pod: String,
     /// The minimum level: `debug`, `info`, `warn` or `error`.
@@ -37,8 +37,8 @@ pub struct Which {
     before: String,
 }
 
-impl From<Which> for LogQuery {
-    fn from(Which { pod, level, text, probes, since, before }: Which) -> Self {
+impl From<LogParams> for LogQuery {
+    fn from(LogParams { pod, level, text, probes, since, before }: LogParams) -> Self {
         Self { pod, level, text, probes: probes.to_string(), since, before }
     }
 }
@@ -46,25 +46,25 @@ impl From<Which> for LogQuery {
 /// Returns the newest 200 matching log entries, merged by time, with secrets masked.
 ///
 /// Includes each container's log from before its last restart.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/logs", tag = "ensembles", operation_id = "getLogs", params(Address, Which),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/logs", tag = "ensembles", operation_id = "getLogs", params(EnsemblePath, LogParams),
     responses((status = 200, body = Logs)))]
 pub(super) async fn get(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(which): Asked<Which>,
-) -> Result<Json<Logs>, Refusal> {
-    Ok(Json(services.read_logs(&cx, &address.into(), &which.into()).await?.into()))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<LogParams>,
+) -> Result<Json<Logs>, ApiError> {
+    Ok(Json(services.read_logs(&cx, &ensemble.into(), &params.into()).await?.into()))
 }
 
 /// Exports all matching log entries as a text file, oldest first, from the last 100,000 lines of each container.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/logs/export", tag = "ensembles", operation_id = "exportLogs", params(Address, Which),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/logs/export", tag = "ensembles", operation_id = "exportLogs", params(EnsemblePath, LogParams),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
 pub(super) async fn export(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(which): Asked<Which>,
-) -> Result<Response, Refusal> {
-    Ok(attachment(services.export_logs(&cx, &address.into(), &which.into()).await?))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<LogParams>,
+) -> Result<Response, ApiError> {
+    Ok(attachment(services.export_logs(&cx, &ensemble.into(), &params.into()).await?))
 }

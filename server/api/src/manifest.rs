@@ -3,24 +3,24 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State};
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::kubernetes::manifest::ManifestQuery;
 use menagerie_service::Services;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
-    ensembles::Address,
-    extract::{Asked, Named},
+    ensembles::EnsemblePath,
+    extract::{ApiPath, ApiQuery},
     wire::Manifest,
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// The object to read. Defaults to the top-level object that the user declares.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub struct Which {
+pub struct ManifestParams {
     /// A kind from the ensemble's `chain`, or `Pod`.
     #[serde(default)]
     #[param(nullable = false)]
@@ -33,13 +33,13 @@ pub struct Which {
 
 /// Returns the live manifest of one of an ensemble's objects. Passwords and environment variable values are replaced with `(set)`.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/manifest", tag = "ensembles", operation_id = "getManifest",
-    params(Address, Which), responses((status = 200, body = Manifest)))]
+    params(EnsemblePath, ManifestParams), responses((status = 200, body = Manifest)))]
 pub(super) async fn get(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(which): Asked<Which>,
-) -> Result<Json<Manifest>, Refusal> {
-    let query = ManifestQuery { kind: which.kind, object: which.object };
-    Ok(Json(services.get_manifest(&cx, &address.into(), &query).await?.into()))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<ManifestParams>,
+) -> Result<Json<Manifest>, ApiError> {
+    let query = ManifestQuery { kind: params.kind, object: params.object };
+    Ok(Json(services.get_manifest(&cx, &ensemble.into(), &query).await?.into()))
 }

@@ -3,24 +3,24 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State};
-use menagerie_core::{context::OpContext, error::Error};
-use menagerie_model::{EnsembleName, error::AppError, fleet::object_deed::ObjectDeed};
+use menagerie_core::{context::RequestContext, error::Error};
+use menagerie_model::{EnsembleName, error::AppError, fleet::object_action::ObjectAction};
 use menagerie_service::Services;
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 
 use super::{
-    ensembles::whole,
-    extract::{Asked, Body, Named},
-    mode::Mode,
+    change_options::DryRunParams,
+    ensembles::single_page,
+    extract::{ApiJson, ApiPath, ApiQuery},
     wire::{ObjectChange, OtherObject, Page},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// The path parameters that identify an object and an action on it.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
-pub struct Address {
+pub struct ObjectActionPath {
     /// The cluster's name in Menagerie's configuration.
     #[param(example = "alpha")]
     cluster: String,
@@ -39,7 +39,8 @@ pub struct Address {
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"reason": "CHG-1060: the shop has moved"}))]
-pub struct Because {
+#[schema(as = Because)]
+pub struct ChangeObject {
     /// The reason for the audit log; at most 500 characters. Optional in a dry run.
     #[serde(default)]
     #[schema(example = "CHG-1060: the shop has moved", nullable = false)]
@@ -48,30 +49,30 @@ pub struct Because {
 
 /// Lists volumes left by deleted ensembles, and unlisted StatefulSets that might run ZooKeeper.
 #[utoipa::path(get, path = "/objects", tag = "clusters", operation_id = "listObjects", responses((status = 200, body = Page<OtherObject>)))]
-pub(super) async fn list(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>) -> Json<Page<OtherObject>> {
+pub(super) async fn list(State(services): State<Arc<Services>>, Extension(cx): Extension<RequestContext>) -> Json<Page<OtherObject>> {
     let page = services.list_objects(&cx).await;
-    whole(page.kept.into_iter().map(OtherObject::from).chain(page.hidden.into_iter().map(OtherObject::from)).collect())
+    single_page(page.retained.into_iter().map(OtherObject::from).chain(page.hidden.into_iter().map(OtherObject::from)).collect())
 }
 
 /// Removes, shows or hides an object.
 ///
 /// `remove` deletes the volumes left by an ensemble, including their data. `show` lists a StatefulSet as an ensemble and `hide` unlists it,
 /// both through its `menagerie.dev/zookeeper` label.
-#[utoipa::path(post, path = "/objects/{cluster}/{namespace}/{name}/{deed}", tag = "clusters", operation_id = "changeObject", params(Address, Mode),
-    request_body = Because, responses((status = 200, body = ObjectChange, description = "The result, or the plan with `dryRun=true`.")))]
+#[utoipa::path(post, path = "/objects/{cluster}/{namespace}/{name}/{deed}", tag = "clusters", operation_id = "changeObject", params(ObjectActionPath, DryRunParams),
+    request_body = ChangeObject, responses((status = 200, body = ObjectChange, description = "The result, or the plan with `dryRun=true`.")))]
 pub(super) async fn change(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(mode): Asked<Mode>,
-    Body(because): Body<Because>,
-) -> Result<Json<ObjectChange>, Refusal> {
-    let none = || Error::new(AppError::NoPage, format!("unknown object action `{}`", address.deed));
-    let deed = ObjectDeed::from_key(&address.deed).ok_or_else(none)?;
-    let name = EnsembleName::new(address.cluster, address.namespace, address.name);
-    let plan = services.plan_object(&cx, &name, deed)?;
-    if !mode.dry_run {
-        services.change_object(&cx, (&name, deed), &because.reason, None).await?;
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<ObjectActionPath>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiJson(body): ApiJson<ChangeObject>,
+) -> Result<Json<ObjectChange>, ApiError> {
+    let unknown_action = || Error::new(AppError::NoPage, format!("unknown object action `{}`", path.deed));
+    let action = ObjectAction::from_key(&path.deed).ok_or_else(unknown_action)?;
+    let name = EnsembleName::new(path.cluster, path.namespace, path.name);
+    let plan = services.plan_object(&cx, &name, action)?;
+    if !params.dry_run {
+        services.change_object(&cx, (&name, action), &body.reason, None).await?;
     }
-    Ok(Json(ObjectChange::of(plan, !mode.dry_run)))
+    Ok(Json(ObjectChange::from_plan(plan, !params.dry_run)))
 }

@@ -8,10 +8,10 @@ use axum::{
     http::{StatusCode, header},
     response::{IntoResponse, Response},
 };
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     OperationId,
-    operation::{OperationState, OperationWish, page::OperationQuery},
+    operation::{ControlRequest, OperationState, page::OperationQuery},
 };
 use menagerie_service::Services;
 use serde::{Deserialize, Serialize};
@@ -19,13 +19,13 @@ use utoipa::IntoParams;
 
 use super::{
     cursor,
-    ensembles::{known, limit},
-    extract::{Asked, Named},
+    ensembles::{check_allowed, page_size},
+    extract::{ApiPath, ApiQuery},
     wire::{Operation, OperationRow, Page},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
-const LIST: &str = "operations";
+const CURSOR_KIND: &str = "operations";
 
 /// Filters for the operation list.
 #[derive(Deserialize, Serialize, IntoParams)]
@@ -53,72 +53,84 @@ pub struct Filters {
     responses((status = 200, body = Page<OperationRow>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Asked(filters): Asked<Filters>,
-) -> Result<Json<Page<OperationRow>>, Refusal> {
-    let limit = limit(filters.limit, 50, 200)?;
-    known("state", &filters.state, |key| OperationState::from_key(key).is_some())?;
-    let below: Option<OperationId> = cursor::read(LIST, &filters, filters.cursor.as_deref())?;
+    Extension(cx): Extension<RequestContext>,
+    ApiQuery(filters): ApiQuery<Filters>,
+) -> Result<Json<Page<OperationRow>>, ApiError> {
+    let limit = page_size(filters.limit, 50, 200)?;
+    check_allowed("state", &filters.state, |key| OperationState::from_key(key).is_some())?;
+    let before: Option<OperationId> = cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?;
     let text = |value: &Option<String>| value.clone().unwrap_or_default();
     let query = OperationQuery { state: text(&filters.state), ensemble: text(&filters.ensemble), page: String::new() };
-    let rows = services.operations_below(&cx, &query, below.as_ref(), limit as u32 + 1).await?;
-    Ok(Json(Page::of(rows, limit, |row| cursor::to(LIST, &filters, &row.id))))
+    let rows = services.operations_below(&cx, &query, before.as_ref(), limit as u32 + 1).await?;
+    Ok(Json(Page::from_rows(rows, limit, |row| cursor::encode(CURSOR_KIND, &filters, &row.id))))
 }
 
 /// The path parameter that identifies an operation.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
-pub struct Address {
+pub struct OperationPath {
     /// The operation's ID.
     #[param(example = "0199c0de-0000-7000-8000-000000000001")]
     pub(super) id: String,
 }
 
 /// Returns an operation: what it is waiting for or where it stopped, and every step with its evidence.
-#[utoipa::path(get, path = "/operations/{id}", tag = "operations", operation_id = "getOperation", params(Address),
+#[utoipa::path(get, path = "/operations/{id}", tag = "operations", operation_id = "getOperation", params(OperationPath),
     responses((status = 200, body = Operation)))]
 pub(super) async fn get(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<Json<Operation>, Refusal> {
-    Ok(Json(services.get_operation(&cx, &OperationId(address.id)).await?.into()))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<OperationPath>,
+) -> Result<Json<Operation>, ApiError> {
+    Ok(Json(services.get_operation(&cx, &OperationId(path.id)).await?.into()))
 }
 
 /// Pauses an operation after its current step.
-#[utoipa::path(post, path = "/operations/{id}/pause", tag = "operations", operation_id = "pauseOperation", params(Address),
+#[utoipa::path(post, path = "/operations/{id}/pause", tag = "operations", operation_id = "pauseOperation", params(OperationPath),
     responses((status = 202, body = Operation, description = "The request was recorded and takes effect between steps.")))]
-pub(super) async fn pause(services: State<Arc<Services>>, cx: Extension<OpContext>, address: Named<Address>) -> Result<Response, Refusal> {
-    wish(services, cx, address, OperationWish::Pause).await
+pub(super) async fn pause(
+    services: State<Arc<Services>>,
+    cx: Extension<RequestContext>,
+    path: ApiPath<OperationPath>,
+) -> Result<Response, ApiError> {
+    control(services, cx, path, ControlRequest::Pause).await
 }
 
 /// Resumes a paused operation.
-#[utoipa::path(post, path = "/operations/{id}/continue", tag = "operations", operation_id = "continueOperation", params(Address),
+#[utoipa::path(post, path = "/operations/{id}/continue", tag = "operations", operation_id = "continueOperation", params(OperationPath),
     responses((status = 202, body = Operation, description = "The request was recorded and takes effect between steps.")))]
-pub(super) async fn go_on(services: State<Arc<Services>>, cx: Extension<OpContext>, address: Named<Address>) -> Result<Response, Refusal> {
-    wish(services, cx, address, OperationWish::Continue).await
+pub(super) async fn resume(
+    services: State<Arc<Services>>,
+    cx: Extension<RequestContext>,
+    path: ApiPath<OperationPath>,
+) -> Result<Response, ApiError> {
+    control(services, cx, path, ControlRequest::Continue).await
 }
 
 /// Aborts an operation after its current step.
-#[utoipa::path(post, path = "/operations/{id}/abort", tag = "operations", operation_id = "abortOperation", params(Address),
+#[utoipa::path(post, path = "/operations/{id}/abort", tag = "operations", operation_id = "abortOperation", params(OperationPath),
     responses((status = 202, body = Operation, description = "The request was recorded and takes effect between steps.")))]
-pub(super) async fn abort(services: State<Arc<Services>>, cx: Extension<OpContext>, address: Named<Address>) -> Result<Response, Refusal> {
-    wish(services, cx, address, OperationWish::Abort).await
+pub(super) async fn abort(
+    services: State<Arc<Services>>,
+    cx: Extension<RequestContext>,
+    path: ApiPath<OperationPath>,
+) -> Result<Response, ApiError> {
+    control(services, cx, path, ControlRequest::Abort).await
 }
 
-async fn wish(
+async fn control(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    wish: OperationWish,
-) -> Result<Response, Refusal> {
-    let id = OperationId(address.id);
-    services.wish(&cx, &id, wish).await?;
-    accepted(&services, &cx, &id).await
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<OperationPath>,
+    request: ControlRequest,
+) -> Result<Response, ApiError> {
+    let id = OperationId(path.id);
+    services.control_operation(&cx, &id, request).await?;
+    respond_accepted(&services, &cx, &id).await
 }
 
 /// Builds a 202 response with the operation's current state, and its URL in `Location`.
-pub(super) async fn accepted(services: &Services, cx: &OpContext, id: &OperationId) -> Result<Response, Refusal> {
+pub(super) async fn respond_accepted(services: &Services, cx: &RequestContext, id: &OperationId) -> Result<Response, ApiError> {
     let operation = Operation::from(services.get_operation(cx, id).await?);
     let location = format!("{}{}/operations/{id}", menagerie_routes::base(), super::ROOT);
     Ok((StatusCode::ACCEPTED, [(header::LOCATION, location)], Json(operation)).into_response())

@@ -8,27 +8,27 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use menagerie_core::{context::OpContext, error::Error};
-use menagerie_model::{error::AppError, package::operator::OperatorDeed};
+use menagerie_core::{context::RequestContext, error::Error};
+use menagerie_model::{error::AppError, package::operator::OperatorAction};
 use menagerie_service::{
     Services,
-    package::{AskedOperator, Confirmed, Settled},
+    package::{ChangeOutcome, Confirmation, OperatorRequest},
 };
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
-    extract::{Asked, Body, Named},
-    mode::Mode,
-    packages::{ConfirmPackage, Where, status},
+    change_options::DryRunParams,
+    extract::{ApiJson, ApiPath, ApiQuery},
+    packages::{ClusterPath, ConfirmPackage, status_code},
     wire::{NewOperator, OperatorChange},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// The path parameters that identify an operator and an action on it.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
-pub struct Address {
+pub struct OperatorActionPath {
     /// The cluster's name in Menagerie's configuration.
     #[param(example = "alpha")]
     cluster: String,
@@ -47,26 +47,27 @@ pub struct Address {
 ///
 /// OpenSaola overwrites the cluster's `ZookeeperCluster` CRD with the package's, and binds cluster-wide permissions under the operator's
 /// name. The request is therefore rejected if other resources depend on the CRD, or if another operator has the same name.
-#[utoipa::path(post, path = "/clusters/{cluster}/operators", tag = "clusters", operation_id = "createOperator", params(Where, Mode),
+#[utoipa::path(post, path = "/clusters/{cluster}/operators", tag = "clusters", operation_id = "createOperator", params(ClusterPath, DryRunParams),
     request_body = NewOperator,
     responses((status = 200, body = OperatorChange, description = "The plan, with `dryRun=true`."),
         (status = 201, body = OperatorChange, description = "The operator's pods are ready."),
         (status = 202, body = OperatorChange, description = "The operator was created, but its pods were not ready within 30 s.")))]
 pub(super) async fn create(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(place): Named<Where>,
-    Asked(mode): Asked<Mode>,
-    Body(wanted): Body<NewOperator>,
-) -> Result<Response, Refusal> {
-    let (form, reason, plan) = wanted.form(&place.cluster);
-    if mode.dry_run {
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<ClusterPath>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiJson(body): ApiJson<NewOperator>,
+) -> Result<Response, ApiError> {
+    let (form, reason, plan) = body.into_parts(&path.cluster);
+    if params.dry_run {
         return Ok(Json(OperatorChange::from(services.plan_new_operator(&cx, &form).await?)).into_response());
     }
-    let confirmed = Confirmed { reason: &reason, seen: plan.as_deref(), typed: None };
-    let settled = services.create_operator(&cx, &form, confirmed).await?;
-    let answer = OperatorChange::of(&place.cluster, (&form.namespace, &form.name), OperatorDeed::Create, settled == Settled::Done);
-    Ok((status(settled, StatusCode::CREATED), Json(answer)).into_response())
+    let confirmation = Confirmation { reason: &reason, reviewed_version: plan.as_deref(), typed_name: None };
+    let outcome = services.create_operator(&cx, &form, confirmation).await?;
+    let response =
+        OperatorChange::new(&path.cluster, (&form.namespace, &form.name), OperatorAction::Create, outcome == ChangeOutcome::Done);
+    Ok((status_code(outcome, StatusCode::CREATED), Json(response)).into_response())
 }
 
 /// Upgrades, restores or removes a MiddlewareOperator.
@@ -75,25 +76,25 @@ pub(super) async fn create(
 /// - `restore` finishes an interrupted upgrade.
 /// - `remove` deletes it, unless it manages ensembles that no other operator covers.
 #[utoipa::path(post, path = "/clusters/{cluster}/operators/{namespace}/{name}/{deed}", tag = "clusters", operation_id = "changeOperator",
-    params(Address, Mode), request_body = ConfirmPackage,
+    params(OperatorActionPath, DryRunParams), request_body = ConfirmPackage,
     responses((status = 200, body = OperatorChange, description = "The result, or the plan with `dryRun=true`."),
         (status = 202, body = OperatorChange, description = "The change was written, but OpenSaola has not responded yet.")))]
 pub(super) async fn change(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(mode): Asked<Mode>,
-    Body(confirm): Body<ConfirmPackage>,
-) -> Result<Response, Refusal> {
-    let Address { cluster, namespace, name, deed } = &address;
-    let none = || Error::new(AppError::NoPage, format!("unknown operator action `{deed}`"));
-    let deed = OperatorDeed::from_key(deed).ok_or_else(none)?;
-    let asked = AskedOperator { cluster, namespace, name, deed };
-    if mode.dry_run {
-        return Ok(Json(OperatorChange::from(services.plan_operator(&cx, asked).await?)).into_response());
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<OperatorActionPath>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiJson(body): ApiJson<ConfirmPackage>,
+) -> Result<Response, ApiError> {
+    let OperatorActionPath { cluster, namespace, name, deed: action } = &path;
+    let unknown_action = || Error::new(AppError::NoPage, format!("unknown operator action `{action}`"));
+    let action = OperatorAction::from_key(action).ok_or_else(unknown_action)?;
+    let request = OperatorRequest { cluster, namespace, name, action };
+    if params.dry_run {
+        return Ok(Json(OperatorChange::from(services.plan_operator(&cx, request).await?)).into_response());
     }
-    let confirmed = Confirmed { reason: &confirm.reason, seen: confirm.plan.as_deref(), typed: None };
-    let settled = services.change_operator(&cx, asked, confirmed).await?;
-    let answer = OperatorChange::of(cluster, (namespace, name), deed, settled == Settled::Done);
-    Ok((status(settled, StatusCode::OK), Json(answer)).into_response())
+    let confirmation = Confirmation { reason: &body.reason, reviewed_version: body.plan.as_deref(), typed_name: None };
+    let outcome = services.change_operator(&cx, request, confirmation).await?;
+    let response = OperatorChange::new(cluster, (namespace, name), action, outcome == ChangeOutcome::Done);
+    Ok((status_code(outcome, StatusCode::OK), Json(response)).into_response())
 }

@@ -3,21 +3,21 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_service::{
     Services,
-    package::{ConfirmedUpdate, Settled},
+    package::{ChangeOutcome, UpdateConfirmation},
 };
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{
-    ensembles::Address,
-    extract::{Asked, Body, Named},
-    mode::Mode,
+    change_options::DryRunParams,
+    ensembles::EnsemblePath,
+    extract::{ApiJson, ApiPath, ApiQuery},
     wire::PackageUpdate,
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// A request to update an ensemble's package.
 #[derive(Default, Deserialize, ToSchema)]
@@ -40,32 +40,32 @@ pub struct ChangePackage {
 ///
 /// If the ensemble's objects change, the ZooKeeper operator restarts the members in its own order.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/package", tag = "ensembles", operation_id = "updatePackage",
-    params(Address, Mode), request_body = ChangePackage,
+    params(EnsemblePath, DryRunParams), request_body = ChangePackage,
     responses((status = 200, body = PackageUpdate, description = "The result, or the plan with `dryRun=true`."),
         (status = 202, body = PackageUpdate, description = "The change was written, but OpenSaola has not responded yet.")))]
 pub(super) async fn update(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(mode): Asked<Mode>,
-    Body(change): Body<ChangePackage>,
-) -> Result<(StatusCode, Json<PackageUpdate>), Refusal> {
-    let name = address.into();
-    let takes_back = change.take_back;
-    if mode.dry_run {
-        let planned = services.plan_package_update(&cx, &name, Some(takes_back))?;
-        return Ok((StatusCode::OK, Json(PackageUpdate::of(planned, "planned"))));
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiJson(body): ApiJson<ChangePackage>,
+) -> Result<(StatusCode, Json<PackageUpdate>), ApiError> {
+    let name = ensemble.into();
+    let is_revert = body.take_back;
+    if params.dry_run {
+        let plan = services.plan_package_update(&cx, &name, Some(is_revert))?;
+        return Ok((StatusCode::OK, Json(PackageUpdate::new(plan, "planned"))));
     }
     // Plan first, because afterwards the plan would describe the next change. Defer any error, so that the update itself records it.
-    let planned = services.plan_package_update(&cx, &name, Some(takes_back));
-    let confirmed = ConfirmedUpdate { takes_back, reason: &change.reason, seen: change.plan.as_deref() };
-    let (status, state) = match services.update_package(&cx, &name, confirmed).await? {
-        Settled::Done => (StatusCode::OK, "done"),
-        Settled::Waiting => (StatusCode::ACCEPTED, "waiting"),
+    let plan = services.plan_package_update(&cx, &name, Some(is_revert));
+    let confirmation = UpdateConfirmation { cancel: is_revert, reason: &body.reason, reviewed_version: body.plan.as_deref() };
+    let (status, state) = match services.update_package(&cx, &name, confirmation).await? {
+        ChangeOutcome::Done => (StatusCode::OK, "done"),
+        ChangeOutcome::Pending => (StatusCode::ACCEPTED, "waiting"),
     };
-    let mut done = planned?;
-    if takes_back {
-        done.to.clone_from(&done.from);
+    let mut result = plan?;
+    if is_revert {
+        result.to.clone_from(&result.from);
     }
-    Ok((status, Json(PackageUpdate::of(done, state))))
+    Ok((status, Json(PackageUpdate::new(result, state))))
 }

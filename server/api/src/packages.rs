@@ -8,26 +8,26 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use menagerie_core::{context::OpContext, error::Error};
-use menagerie_model::{error::AppError, package::PackageDeed};
+use menagerie_core::{context::RequestContext, error::Error};
+use menagerie_model::{error::AppError, package::PackageAction};
 use menagerie_service::{
     Services, package,
-    package::{Confirmed, Settled, UPLOAD},
+    package::{ChangeOutcome, Confirmation, MAX_UPLOAD_BYTES},
 };
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 
 use super::{
-    extract::{Asked, Body, Named, bytes},
-    mode::Mode,
+    change_options::DryRunParams,
+    extract::{ApiJson, ApiPath, ApiQuery, read_bytes},
     wire::{PackageChange, PackageCheck},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// The path parameter that identifies a Kubernetes cluster.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
-pub struct Where {
+pub struct ClusterPath {
     /// The cluster's name in Menagerie's configuration.
     #[param(example = "alpha")]
     pub(super) cluster: String,
@@ -36,7 +36,7 @@ pub struct Where {
 /// The path parameters that identify a package and an action on it.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
-pub struct Address {
+pub struct PackageActionPath {
     /// The cluster's name in Menagerie's configuration.
     #[param(example = "alpha")]
     cluster: String,
@@ -52,7 +52,7 @@ pub struct Address {
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[into_params(parameter_in = Query)]
-pub struct Publishing {
+pub struct PublishParams {
     /// Return the validation result without publishing.
     #[serde(default)]
     #[param(nullable = false)]
@@ -87,27 +87,27 @@ pub struct Archive(#[expect(dead_code, reason = "only for the OpenAPI document; 
 /// Publishes a package: a tar archive of at most 4 MiB, optionally compressed with gzip or zstd.
 ///
 /// The whole archive is validated before it is passed to OpenSaola. The request returns once the package is enabled, or after 30 s.
-#[utoipa::path(post, path = "/clusters/{cluster}/packages", tag = "clusters", operation_id = "publishPackage", params(Where, Publishing),
+#[utoipa::path(post, path = "/clusters/{cluster}/packages", tag = "clusters", operation_id = "publishPackage", params(ClusterPath, PublishParams),
     request_body(content = inline(Archive), content_type = "application/octet-stream", description = "The archive."),
     responses((status = 200, body = PackageCheck, description = "The validation result, with `dryRun=true`."),
         (status = 201, body = PackageChange, description = "The package is enabled."),
         (status = 202, body = PackageChange, description = "The package was written, but OpenSaola has not responded yet.")))]
 pub(super) async fn publish(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(place): Named<Where>,
-    Asked(how): Asked<Publishing>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<ClusterPath>,
+    ApiQuery(params): ApiQuery<PublishParams>,
     request: Request,
-) -> Result<Response, Refusal> {
-    services.may_publish(&cx, &place.cluster)?;
-    let archive = bytes(request, UPLOAD).await?;
-    if how.dry_run {
-        return Ok(Json(PackageCheck::from(services.check_package(&cx, &place.cluster, archive).await?.check)).into_response());
+) -> Result<Response, ApiError> {
+    services.authorize_publish(&cx, &path.cluster)?;
+    let archive = read_bytes(request, MAX_UPLOAD_BYTES).await?;
+    if params.dry_run {
+        return Ok(Json(PackageCheck::from(services.check_package(&cx, &path.cluster, archive).await?.check)).into_response());
     }
-    let confirmed = (how.reason.as_str(), how.replaces.as_deref());
-    let (check, settled) = services.publish_package(&cx, &place.cluster, archive, confirmed).await?;
-    let answer = PackageChange::of(&place.cluster, &check.name, "publish", settled == Settled::Done);
-    Ok((status(settled, StatusCode::CREATED), Json(answer)).into_response())
+    let confirmation = (params.reason.as_str(), params.replaces.as_deref());
+    let (check, outcome) = services.publish_package(&cx, &path.cluster, archive, confirmation).await?;
+    let response = PackageChange::new(&path.cluster, &check.name, "publish", outcome == ChangeOutcome::Done);
+    Ok((status_code(outcome, StatusCode::CREATED), Json(response)).into_response())
 }
 
 /// Enables, disables, removes or heals a package.
@@ -119,31 +119,31 @@ pub(super) async fn publish(
 ///
 /// A package that is still referenced cannot be disabled or removed.
 #[utoipa::path(post, path = "/clusters/{cluster}/packages/{package}/{deed}", tag = "clusters", operation_id = "changePackage",
-    params(Address, Mode), request_body = ConfirmPackage,
+    params(PackageActionPath, DryRunParams), request_body = ConfirmPackage,
     responses((status = 200, body = PackageChange, description = "The result, or the plan with `dryRun=true`."),
         (status = 202, body = PackageChange, description = "The change was written, but OpenSaola has not responded yet.")))]
 pub(super) async fn change(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(mode): Asked<Mode>,
-    Body(confirm): Body<ConfirmPackage>,
-) -> Result<Response, Refusal> {
-    let none = || Error::new(AppError::NoPage, format!("unknown package action `{}`", address.deed));
-    let deed = PackageDeed::from_key(&address.deed).ok_or_else(none)?;
-    let asked = package::Asked { cluster: &address.cluster, package: &address.package, deed };
-    if mode.dry_run {
-        return Ok(Json(PackageChange::from(services.plan_package(&cx, asked).await?)).into_response());
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<PackageActionPath>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiJson(body): ApiJson<ConfirmPackage>,
+) -> Result<Response, ApiError> {
+    let unknown_action = || Error::new(AppError::NoPage, format!("unknown package action `{}`", path.deed));
+    let action = PackageAction::from_key(&path.deed).ok_or_else(unknown_action)?;
+    let request = package::PackageRequest { cluster: &path.cluster, package: &path.package, action };
+    if params.dry_run {
+        return Ok(Json(PackageChange::from(services.plan_package(&cx, request).await?)).into_response());
     }
-    let confirmed = Confirmed { reason: &confirm.reason, seen: confirm.plan.as_deref(), typed: None };
-    let settled = services.change_package(&cx, asked, confirmed).await?;
-    let answer = PackageChange::of(&address.cluster, &address.package, deed.key(), settled == Settled::Done);
-    Ok((status(settled, StatusCode::OK), Json(answer)).into_response())
+    let confirmation = Confirmation { reason: &body.reason, reviewed_version: body.plan.as_deref(), typed_name: None };
+    let outcome = services.change_package(&cx, request, confirmation).await?;
+    let response = PackageChange::new(&path.cluster, &path.package, action.key(), outcome == ChangeOutcome::Done);
+    Ok((status_code(outcome, StatusCode::OK), Json(response)).into_response())
 }
 
-pub(super) const fn status(settled: Settled, done: StatusCode) -> StatusCode {
-    match settled {
-        Settled::Done => done,
-        Settled::Waiting => StatusCode::ACCEPTED,
+pub(super) const fn status_code(outcome: ChangeOutcome, on_success: StatusCode) -> StatusCode {
+    match outcome {
+        ChangeOutcome::Done => on_success,
+        ChangeOutcome::Pending => StatusCode::ACCEPTED,
     }
 }

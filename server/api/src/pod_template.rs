@@ -9,11 +9,11 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
-    action::pod_template::{PodForm, PodKey, TypedPod},
+    action::pod_template::{PodFieldInput, PodForm, PodKey},
     error::AppError,
 };
 use menagerie_service::Services;
@@ -21,13 +21,13 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{
-    ensembles::Address,
-    extract::{Asked, Body, Named},
-    mode::{Mode, unchanged},
-    operations::accepted,
+    change_options::{DryRunParams, check_if_match},
+    ensembles::EnsemblePath,
+    extract::{ApiJson, ApiPath, ApiQuery},
+    operations::respond_accepted,
     wire::{Operation, Plan, PodTemplate},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// A request to change the pod template.
 #[derive(Deserialize, ToSchema)]
@@ -59,8 +59,8 @@ enum FieldValue {
 }
 
 impl ChangePodTemplate {
-    fn form(&self) -> Result<PodForm> {
-        let typed = |(name, value): (&String, &FieldValue)| {
+    fn to_form(&self) -> Result<PodForm> {
+        let inputs = |(name, value): (&String, &FieldValue)| {
             let value = match value {
                 FieldValue::Number(number) => number.to_string(),
                 FieldValue::Text(text) => text.clone(),
@@ -68,47 +68,47 @@ impl ChangePodTemplate {
                 FieldValue::Pairs(pairs) => pairs.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join("\n"),
                 FieldValue::Nothing => String::new(),
             };
-            PodKey::from_key(name).map(|key| TypedPod { key, value }).ok_or_else(|| unknown(name))
+            PodKey::from_key(name).map(|key| PodFieldInput { key, value }).ok_or_else(|| unknown_field(name))
         };
-        let typed: Result<Vec<TypedPod>> = self.fields.iter().map(typed).collect();
-        Ok(PodForm { typed: typed?, review: "yes".into() })
+        let inputs: Result<Vec<PodFieldInput>> = self.fields.iter().map(inputs).collect();
+        Ok(PodForm { inputs: inputs?, review: "yes".into() })
     }
 }
 
-fn unknown(name: &str) -> Error {
+fn unknown_field(name: &str) -> Error {
     let name: String = name.chars().take(100).collect();
-    let what = format!("unknown pod template field `{name}`");
-    Error::new(AppError::BadParameter { name, why: "there is no such field".into() }, what)
+    let message = format!("unknown pod template field `{name}`");
+    Error::new(AppError::BadParameter { name, reason: "there is no such field".into() }, message)
 }
 
 /// Returns the current pod template, read directly from Kubernetes.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/pod-template", tag = "ensembles", operation_id = "getPodTemplate",
-    params(Address), responses((status = 200, body = PodTemplate)))]
+    params(EnsemblePath), responses((status = 200, body = PodTemplate)))]
 pub(super) async fn get(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<Json<PodTemplate>, Refusal> {
-    Ok(Json(services.read_pod_template(&cx, &address.into()).await?.into()))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+) -> Result<Json<PodTemplate>, ApiError> {
+    Ok(Json(services.read_pod_template(&cx, &ensemble.into()).await?.into()))
 }
 
 /// Changes the pod template and replaces every pod: one at a time with the leader last, or through the ensemble's operator.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/pod-template", tag = "ensembles", operation_id = "changePodTemplate",
-    params(Address, Mode, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ChangePodTemplate,
+    params(EnsemblePath, DryRunParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ChangePodTemplate,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn change(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(mode): Asked<Mode>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
     headers: HeaderMap,
-    Body(wanted): Body<ChangePodTemplate>,
-) -> Result<Response, Refusal> {
-    let (name, form) = (address.into(), wanted.form()?);
-    unchanged(&services, &cx, &name, &headers).await?;
-    if mode.dry_run {
+    ApiJson(body): ApiJson<ChangePodTemplate>,
+) -> Result<Response, ApiError> {
+    let (name, form) = (ensemble.into(), body.to_form()?);
+    check_if_match(&services, &cx, &name, &headers).await?;
+    if params.dry_run {
         return Ok(Json(Plan::from(services.plan_pod_template(&cx, &name, &form).await?)).into_response());
     }
-    let id = services.request_pod_template(&cx, &name, &form, &wanted.reason, wanted.plan.as_deref()).await?;
-    accepted(&services, &cx, &id).await
+    let id = services.request_pod_template(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
+    respond_accepted(&services, &cx, &id).await
 }

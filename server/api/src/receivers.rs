@@ -3,44 +3,44 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State};
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_service::Services;
 
 use super::{
-    access::Address,
-    ensembles::whole,
-    extract::Named,
+    access::IdPath,
+    ensembles::single_page,
+    extract::ApiPath,
     wire::{Delivery, Page, Receiver},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// Lists the configured receivers.
 #[utoipa::path(get, path = "/alert-receivers", tag = "alerts", operation_id = "listReceivers",
     responses((status = 200, body = Page<Receiver>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-) -> Result<Json<Page<Receiver>>, Refusal> {
-    Ok(whole(services.list_receivers(&cx)?))
+    Extension(cx): Extension<RequestContext>,
+) -> Result<Json<Page<Receiver>>, ApiError> {
+    Ok(single_page(services.list_receivers(&cx)?))
 }
 
 /// Sends a test notification to the named receiver, without retries. If it is not delivered, `failure` gives the reason.
-#[utoipa::path(post, path = "/alert-receivers/{id}/test", tag = "alerts", operation_id = "testReceiver", params(Address),
+#[utoipa::path(post, path = "/alert-receivers/{id}/test", tag = "alerts", operation_id = "testReceiver", params(IdPath),
     responses((status = 200, body = Delivery)))]
 pub(super) async fn test(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<Json<Delivery>, Refusal> {
-    Ok(Json(services.test_receiver(&cx, &address.id).await?.into()))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+) -> Result<Json<Delivery>, ApiError> {
+    Ok(Json(services.test_receiver(&cx, &path.id).await?.into()))
 }
 
 /// Lists the last 50 deliveries, newest first.
 #[utoipa::path(get, path = "/alert-deliveries", tag = "alerts", operation_id = "listDeliveries",
     responses((status = 200, body = Page<Delivery>)))]
-pub(super) async fn deliveries(
+pub(super) async fn list_deliveries(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-) -> Result<Json<Page<Delivery>>, Refusal> {
-    Ok(whole(services.list_deliveries(&cx).await?))
+    Extension(cx): Extension<RequestContext>,
+) -> Result<Json<Page<Delivery>>, ApiError> {
+    Ok(single_page(services.list_deliveries(&cx).await?))
 }

@@ -3,35 +3,35 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::access::AccountId;
 use menagerie_service::Services;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
-    access::Address,
-    ensembles::whole,
-    extract::Named,
+    access::IdPath,
+    ensembles::single_page,
+    extract::ApiPath,
     wire::{Page, Session},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// Lists a user's web sessions, newest first. Only administrators of the whole fleet can list another user's.
-#[utoipa::path(get, path = "/people/{id}/sessions", tag = "access", operation_id = "listSessions", params(Address),
+#[utoipa::path(get, path = "/people/{id}/sessions", tag = "access", operation_id = "listSessions", params(IdPath),
     responses((status = 200, body = Page<Session>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<Json<Page<Session>>, Refusal> {
-    Ok(whole(services.list_sessions_of(&cx, &AccountId(address.id)).await?))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+) -> Result<Json<Page<Session>>, ApiError> {
+    Ok(single_page(services.list_account_sessions(&cx, &AccountId(path.id)).await?))
 }
 
 /// The path parameters that identify a web session.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
-pub struct One {
+pub struct SessionPath {
     /// The account's ID.
     #[param(example = "0199c0de-0000-7000-8000-000000000003")]
     id: String,
@@ -41,13 +41,13 @@ pub struct One {
 }
 
 /// Ends a web session. Only administrators of the whole fleet can end another user's.
-#[utoipa::path(delete, path = "/people/{id}/sessions/{key}", tag = "access", operation_id = "endSession", params(One),
+#[utoipa::path(delete, path = "/people/{id}/sessions/{key}", tag = "access", operation_id = "endSession", params(SessionPath),
     responses((status = 204, description = "The session has ended.")))]
 pub(super) async fn end(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<One>,
-) -> Result<StatusCode, Refusal> {
-    services.end_session(&cx, &AccountId(address.id), &address.key).await?;
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<SessionPath>,
+) -> Result<StatusCode, ApiError> {
+    services.end_session(&cx, &AccountId(path.id), &path.key).await?;
     Ok(StatusCode::NO_CONTENT)
 }

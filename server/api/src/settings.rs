@@ -9,11 +9,11 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
-    action::setting::{ConfigureForm, SettingKey, TypedSetting},
+    action::setting::{ConfigureForm, SettingInput, SettingKey},
     error::AppError,
 };
 use menagerie_service::Services;
@@ -21,13 +21,13 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{
-    ensembles::Address,
-    extract::{Asked, Body, Named},
-    mode::{Mode, unchanged},
-    operations::accepted,
+    change_options::{DryRunParams, check_if_match},
+    ensembles::EnsemblePath,
+    extract::{ApiJson, ApiPath, ApiQuery},
+    operations::respond_accepted,
     wire::{Operation, Plan, Settings},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// A request to change settings.
 #[derive(Deserialize, ToSchema)]
@@ -59,55 +59,55 @@ enum SettingValue {
 }
 
 impl Configure {
-    fn form(&self) -> Result<ConfigureForm> {
-        let typed = |(name, value): (&String, &SettingValue)| {
+    fn to_form(&self) -> Result<ConfigureForm> {
+        let inputs = |(name, value): (&String, &SettingValue)| {
             let value = match value {
                 SettingValue::Number(number) => number.to_string(),
                 SettingValue::Text(text) => text.clone(),
                 SettingValue::Default => String::new(),
             };
-            SettingKey::from_key(name).map(|key| TypedSetting { key, value }).ok_or_else(|| unknown(name))
+            SettingKey::from_key(name).map(|key| SettingInput { key, value }).ok_or_else(|| unknown_setting(name))
         };
-        let typed: Result<Vec<TypedSetting>> = self.settings.iter().map(typed).collect();
+        let inputs: Result<Vec<SettingInput>> = self.settings.iter().map(inputs).collect();
         let later = if self.later { "yes" } else { "" };
-        Ok(ConfigureForm { typed: typed?, later: later.into(), review: "yes".into() })
+        Ok(ConfigureForm { inputs: inputs?, later: later.into(), review: "yes".into() })
     }
 }
 
-fn unknown(name: &str) -> Error {
+fn unknown_setting(name: &str) -> Error {
     let name: String = name.chars().take(100).collect();
-    let what = format!("unknown setting `{name}`");
-    Error::new(AppError::BadParameter { name, why: "there is no such setting".into() }, what)
+    let message = format!("unknown setting `{name}`");
+    Error::new(AppError::BadParameter { name, reason: "there is no such setting".into() }, message)
 }
 
 /// Returns the current settings with their defaults and bounds, read directly from Kubernetes.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/settings", tag = "ensembles", operation_id = "getSettings",
-    params(Address), responses((status = 200, body = Settings)))]
+    params(EnsemblePath), responses((status = 200, body = Settings)))]
 pub(super) async fn get(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<Json<Settings>, Refusal> {
-    Ok(Json(services.get_settings(&cx, &address.into()).await?.into()))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+) -> Result<Json<Settings>, ApiError> {
+    Ok(Json(services.get_settings(&cx, &ensemble.into()).await?.into()))
 }
 
 /// Changes settings and restarts the members one at a time to apply them.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/configure", tag = "ensembles", operation_id = "configureEnsemble",
-    params(Address, Mode, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Configure,
+    params(EnsemblePath, DryRunParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Configure,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn configure(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(mode): Asked<Mode>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
     headers: HeaderMap,
-    Body(wanted): Body<Configure>,
-) -> Result<Response, Refusal> {
-    let (name, form) = (address.into(), wanted.form()?);
-    unchanged(&services, &cx, &name, &headers).await?;
-    if mode.dry_run {
+    ApiJson(body): ApiJson<Configure>,
+) -> Result<Response, ApiError> {
+    let (name, form) = (ensemble.into(), body.to_form()?);
+    check_if_match(&services, &cx, &name, &headers).await?;
+    if params.dry_run {
         return Ok(Json(Plan::from(services.plan_configure(&cx, &name, &form).await?)).into_response());
     }
-    let id = services.request_configure(&cx, &name, &form, &wanted.reason, wanted.plan.as_deref()).await?;
-    accepted(&services, &cx, &id).await
+    let id = services.request_configure(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
+    respond_accepted(&services, &cx, &id).await
 }

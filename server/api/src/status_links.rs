@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::{
     EnsembleName,
     ensemble::{status_link, status_link::StatusLinkForm},
@@ -14,11 +14,11 @@ use utoipa::ToSchema;
 
 use super::{
     access,
-    ensembles::{Address, whole},
-    extract::{Body, Named},
+    ensembles::{EnsemblePath, single_page},
+    extract::{ApiJson, ApiPath},
     wire::Page,
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// A link to a status page that needs no sign-in.
 #[derive(Serialize, ToSchema)]
@@ -51,38 +51,38 @@ pub struct NewStatusLink {
 }
 
 /// Lists the unexpired links to an ensemble's status page.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/status-links", tag = "ensembles", operation_id = "listStatusLinks", params(Address),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/status-links", tag = "ensembles", operation_id = "listStatusLinks", params(EnsemblePath),
     responses((status = 200, body = Page<StatusLink>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-) -> Result<Json<Page<StatusLink>>, Refusal> {
-    Ok(whole(services.list_status_links(&cx, &address.into()).await?))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+) -> Result<Json<Page<StatusLink>>, ApiError> {
+    Ok(single_page(services.list_status_links(&cx, &ensemble.into()).await?))
 }
 
 /// Creates a public link that shows the ensemble's availability, now and over the last 30 days.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/status-links", tag = "ensembles", operation_id = "createStatusLink", params(Address), request_body = NewStatusLink,
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/status-links", tag = "ensembles", operation_id = "createStatusLink", params(EnsemblePath), request_body = NewStatusLink,
     responses((status = 201, body = StatusLink)))]
 pub(super) async fn create(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Body(new): Body<NewStatusLink>,
-) -> Result<(StatusCode, Json<StatusLink>), Refusal> {
-    let (link, fresh) =
-        services.create_status_link(&cx, &address.into(), &StatusLinkForm { name: new.name, days: new.days.to_string() }).await?;
-    Ok((StatusCode::CREATED, Json(StatusLink { secret: Some(fresh.secret), ..link.into() })))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiJson(body): ApiJson<NewStatusLink>,
+) -> Result<(StatusCode, Json<StatusLink>), ApiError> {
+    let (link, url) =
+        services.create_status_link(&cx, &ensemble.into(), &StatusLinkForm { name: body.name, days: body.days.to_string() }).await?;
+    Ok((StatusCode::CREATED, Json(StatusLink { secret: Some(url.secret), ..link.into() })))
 }
 
 /// Revokes a link.
-#[utoipa::path(delete, path = "/ensembles/{cluster}/{namespace}/{name}/status-links/{id}", tag = "ensembles", operation_id = "revokeStatusLink", params(Address, access::Address),
+#[utoipa::path(delete, path = "/ensembles/{cluster}/{namespace}/{name}/status-links/{id}", tag = "ensembles", operation_id = "revokeStatusLink", params(EnsemblePath, access::IdPath),
     responses((status = 204, description = "The link was revoked.")))]
 pub(super) async fn revoke(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named((cluster, namespace, name, id)): Named<(String, String, String, String)>,
-) -> Result<StatusCode, Refusal> {
+    Extension(cx): Extension<RequestContext>,
+    ApiPath((cluster, namespace, name, id)): ApiPath<(String, String, String, String)>,
+) -> Result<StatusCode, ApiError> {
     services.revoke_status_link(&cx, &EnsembleName::new(cluster, namespace, name), &id).await?;
     Ok(StatusCode::NO_CONTENT)
 }

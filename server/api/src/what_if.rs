@@ -3,19 +3,19 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State};
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::fleet::{what_if, what_if::WhatIfQuery};
 use menagerie_service::Services;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-use super::{extract::Asked, wire::word};
+use super::{extract::ApiQuery, wire::variant_name};
 
 /// The outage to simulate.
 #[derive(Default, Deserialize, IntoParams)]
 #[serde(default, deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub struct Lost {
+pub struct WhatIfParams {
     /// Only in this cluster.
     cluster: String,
     /// Node names, separated by commas.
@@ -51,19 +51,19 @@ pub struct Affected {
 }
 
 /// Reports which ensembles would lose margin, quorum or data if the given nodes, zones or pods failed together. Changes nothing.
-#[utoipa::path(get, path = "/what-if", tag = "ensembles", operation_id = "whatIf", params(Lost),
+#[utoipa::path(get, path = "/what-if", tag = "ensembles", operation_id = "whatIf", params(WhatIfParams),
     responses((status = 200, body = WhatIf)))]
 pub(super) async fn get(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Asked(Lost { cluster, nodes, zones, pods }): Asked<Lost>,
+    Extension(cx): Extension<RequestContext>,
+    ApiQuery(WhatIfParams { cluster, nodes, zones, pods }): ApiQuery<WhatIfParams>,
 ) -> Json<WhatIf> {
     let page = services.what_if(&cx, &WhatIfQuery { cluster, nodes, zones, pods });
-    let told = |one: what_if::Affected| Affected {
-        ensemble: one.ensemble.to_string(),
-        loses: word(&one.loss),
-        pods: one.pods,
-        survives: one.after.survives(),
+    let to_wire = |affected: what_if::AffectedEnsemble| Affected {
+        ensemble: affected.ensemble.to_string(),
+        loses: variant_name(&affected.loss),
+        pods: affected.pods,
+        survives: affected.after.fault_tolerance(),
     };
-    Json(WhatIf { affected: page.affected.into_iter().flatten().map(told).collect(), unmatched: page.unmatched })
+    Json(WhatIf { affected: page.affected.into_iter().flatten().map(to_wire).collect(), unmatched: page.unmatched })
 }

@@ -20,7 +20,6 @@ mod object;
 mod operation;
 mod package;
 mod page;
-mod person;
 mod plan;
 mod pod_template;
 mod problem;
@@ -28,11 +27,12 @@ mod receiver;
 mod setting;
 mod stream;
 mod timeline;
+mod user;
 mod znode;
-mod znode_asked;
 mod znode_change;
 mod znode_quota;
 mod znode_record;
+mod znode_request;
 mod znode_usage;
 
 pub(super) use access::{Binding, Me, NewToken, Secret, Token};
@@ -48,14 +48,13 @@ pub(super) use finding::FindingKind;
 pub(super) use group_rule::{Created, GroupRule, NewGroupRule};
 pub(super) use log::Logs;
 pub(super) use manifest::Manifest;
-pub(super) use member::{Member, word};
+pub(super) use member::{Member, variant_name};
 pub(super) use object::{ObjectChange, OtherObject};
 pub(super) use operation::{Operation, OperationRow};
 pub(super) use package::{
     NewOperator, OperatorChange, Package, PackageChange, PackageCheck, PackageUpdate, PlatformAction, PlatformOperator,
 };
 pub(super) use page::Page;
-pub(super) use person::{Account, NewAccount, NewBinding, NewPassword, Session};
 pub(super) use plan::Plan;
 pub(super) use pod_template::PodTemplate;
 pub use problem::Problem;
@@ -63,9 +62,12 @@ pub(super) use receiver::{Delivery, Receiver};
 pub(super) use setting::Settings;
 pub(super) use stream::StreamEvent;
 pub(super) use timeline::{Series, Timeline};
+pub(super) use user::{Account, NewAccount, NewBinding, NewPassword, Session};
 pub(super) use znode::{Child, Znode, ZnodeDifference, ZnodeHit};
-pub(super) use znode_asked::{ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, UndoZnodeChange, WriteZnode, confirmed, wrong};
-pub(super) use znode_change::{ZnodeChangeMade, ZnodeChangeRow};
+pub(super) use znode_change::{ZnodeChangeResult, ZnodeChangeRow};
 pub(super) use znode_quota::SetZnodeQuota;
 pub(super) use znode_record::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
+pub(super) use znode_request::{
+    ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, UndoZnodeChange, WriteZnode, invalid_field, parse_confirmation,
+};
 pub(super) use znode_usage::ZnodeUsage;

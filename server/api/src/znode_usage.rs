@@ -3,23 +3,23 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State};
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_service::Services;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
-    ensembles::Address,
-    extract::{Asked, Named},
+    ensembles::EnsemblePath,
+    extract::{ApiPath, ApiQuery},
     wire::ZnodeUsage,
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
 /// The subtree to measure.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub struct Measured {
+pub struct UsageParams {
     /// The subtree's root.
     #[serde(default)]
     #[param(nullable = false)]
@@ -27,13 +27,13 @@ pub struct Measured {
 }
 
 /// Measures the branches below a znode. Levels of more than 4,000 znodes are sampled.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/usage", tag = "znodes", operation_id = "getZnodeUsage", params(Address, Measured),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/usage", tag = "znodes", operation_id = "getZnodeUsage", params(EnsemblePath, UsageParams),
     responses((status = 200, body = ZnodeUsage)))]
 pub(super) async fn get(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(tree): Asked<Measured>,
-) -> Result<Json<ZnodeUsage>, Refusal> {
-    Ok(Json(services.znode_usage(&cx, &address.into(), &tree.path).await?.into()))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<UsageParams>,
+) -> Result<Json<ZnodeUsage>, ApiError> {
+    Ok(Json(services.znode_usage(&cx, &ensemble.into(), &params.path).await?.into()))
 }

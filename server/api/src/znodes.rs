@@ -3,29 +3,29 @@
 use std::sync::Arc;
 
 use axum::{Extension, Json, extract::State};
-use menagerie_core::context::OpContext;
-use menagerie_model::znode::{CHILDREN_PAGE, ChildrenPage, DataForm, ZnodeQuery, compare::CompareQuery, search::FindQuery};
+use menagerie_core::context::RequestContext;
+use menagerie_model::znode::{CHILDREN_PAGE_SIZE, ChildrenPage, DisplayMode, ZnodeQuery, compare::CompareQuery, search::FindQuery};
 use menagerie_service::Services;
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
 use super::{
     cursor,
-    ensembles::{Address, known},
-    extract::{Asked, Named},
+    ensembles::{EnsemblePath, check_allowed},
+    extract::{ApiPath, ApiQuery},
     wire::{Child, Page, Znode, ZnodeDifference, ZnodeHit},
 };
-use crate::problem::Refusal;
+use crate::problem::ApiError;
 
-const LIST: &str = "children";
-const FOUND: &str = "found";
-const COMPARED: &str = "compared";
+const CHILDREN_CURSOR: &str = "children";
+const FIND_CURSOR: &str = "found";
+const COMPARE_CURSOR: &str = "compared";
 
 /// The znode to read, and the format of its data.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub struct Which {
+pub struct ZnodeParams {
     /// The absolute path, such as `/brokers/ids`.
     #[serde(default)]
     #[param(nullable = false)]
@@ -37,25 +37,25 @@ pub struct Which {
 }
 
 /// Returns a znode's stat, data and ACL.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode", tag = "znodes", operation_id = "getZnode", params(Address, Which),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode", tag = "znodes", operation_id = "getZnode", params(EnsemblePath, ZnodeParams),
     responses((status = 200, body = Znode)))]
 pub(super) async fn get(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(which): Asked<Which>,
-) -> Result<Json<Znode>, Refusal> {
-    known("form", &which.form, |form| DataForm::ALL.iter().any(|known| known.key() == form))?;
-    let form = which.form.unwrap_or_else(|| DataForm::Json.key().to_owned());
-    let query = ZnodeQuery { path: which.path, form, ..ZnodeQuery::default() };
-    Ok(Json(services.get_znode(&cx, &address.into(), &query).await?.into()))
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<ZnodeParams>,
+) -> Result<Json<Znode>, ApiError> {
+    check_allowed("form", &params.form, |form| DisplayMode::ALL.iter().any(|candidate| candidate.key() == form))?;
+    let form = params.form.unwrap_or_else(|| DisplayMode::Json.key().to_owned());
+    let query = ZnodeQuery { path: params.path, form, ..ZnodeQuery::default() };
+    Ok(Json(services.get_znode(&cx, &ensemble.into(), &query).await?.into()))
 }
 
 /// The subtrees to compare.
 #[derive(Deserialize, Serialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub struct Trees {
+pub struct CompareParams {
     /// The subtree's root in this ensemble.
     #[serde(default)]
     #[param(nullable = false)]
@@ -77,18 +77,18 @@ pub struct Trees {
 /// Compares the data of two subtrees, ignoring ephemeral znodes, ACLs, and branches that an ACL hides.
 ///
 /// A page ends after five seconds or 200 differences, so an empty page can still have a `next`.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/compare", tag = "znodes", operation_id = "compareZnodes", params(Address, Trees),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/compare", tag = "znodes", operation_id = "compareZnodes", params(EnsemblePath, CompareParams),
     responses((status = 200, body = Page<ZnodeDifference>)))]
 pub(super) async fn compare(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(trees): Asked<Trees>,
-) -> Result<Json<Page<ZnodeDifference>>, Refusal> {
-    let after: String = cursor::read(COMPARED, &trees, trees.cursor.as_deref())?.unwrap_or_default();
-    let query = CompareQuery { path: trees.path.clone(), with: trees.with.clone(), other: trees.other.clone(), after };
-    let page = services.compare_znodes(&cx, &address.into(), &query).await?;
-    let next = page.next.map(|next| cursor::to(COMPARED, &trees, &next));
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<CompareParams>,
+) -> Result<Json<Page<ZnodeDifference>>, ApiError> {
+    let after: String = cursor::decode(COMPARE_CURSOR, &params, params.cursor.as_deref())?.unwrap_or_default();
+    let query = CompareQuery { path: params.path.clone(), with: params.with.clone(), other: params.other.clone(), after };
+    let page = services.compare_znodes(&cx, &ensemble.into(), &query).await?;
+    let next = page.next.map(|next| cursor::encode(COMPARE_CURSOR, &params, &next));
     Ok(Json(Page { items: page.rows.into_iter().map(ZnodeDifference::from).collect(), next, total: None }))
 }
 
@@ -96,7 +96,7 @@ pub(super) async fn compare(
 #[derive(Deserialize, Serialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub struct Wanted {
+pub struct FindParams {
     /// The root of the subtree to search.
     #[serde(default)]
     #[param(nullable = false)]
@@ -114,18 +114,18 @@ pub struct Wanted {
 /// Searches the names and the first 64 kB of data of the znodes in a subtree.
 ///
 /// A page ends after one second or 100 hits, so an empty page can still have a `next`.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/find", tag = "znodes", operation_id = "findZnodes", params(Address, Wanted),
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/find", tag = "znodes", operation_id = "findZnodes", params(EnsemblePath, FindParams),
     responses((status = 200, body = Page<ZnodeHit>)))]
 pub(super) async fn find(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(wanted): Asked<Wanted>,
-) -> Result<Json<Page<ZnodeHit>>, Refusal> {
-    let after: String = cursor::read(FOUND, &wanted, wanted.cursor.as_deref())?.unwrap_or_default();
-    let query = FindQuery { path: wanted.path.clone(), text: wanted.text.clone(), after };
-    let page = services.find_znodes(&cx, &address.into(), &query).await?;
-    let next = page.next.map(|next| cursor::to(FOUND, &wanted, &next.to_string()));
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<FindParams>,
+) -> Result<Json<Page<ZnodeHit>>, ApiError> {
+    let after: String = cursor::decode(FIND_CURSOR, &params, params.cursor.as_deref())?.unwrap_or_default();
+    let query = FindQuery { path: params.path.clone(), text: params.text.clone(), after };
+    let page = services.find_znodes(&cx, &ensemble.into(), &query).await?;
+    let next = page.next.map(|next| cursor::encode(FIND_CURSOR, &params, &next.to_string()));
     Ok(Json(Page { items: page.hits.into_iter().map(ZnodeHit::from).collect(), next, total: None }))
 }
 
@@ -133,7 +133,7 @@ pub(super) async fn find(
 #[derive(Deserialize, Serialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub struct Whose {
+pub struct ChildrenParams {
     /// The parent's path.
     #[serde(default)]
     #[param(nullable = false)]
@@ -150,22 +150,23 @@ pub struct Whose {
 
 /// Lists a znode's children by name, 200 per page.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/children", tag = "znodes", operation_id = "listChildren",
-    params(Address, Whose), responses((status = 200, body = Page<Child>)))]
-pub(super) async fn children(
+    params(EnsemblePath, ChildrenParams), responses((status = 200, body = Page<Child>)))]
+pub(super) async fn list_children(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Named(address): Named<Address>,
-    Asked(whose): Asked<Whose>,
-) -> Result<Json<Page<Child>>, Refusal> {
-    let offset: u32 = cursor::read(LIST, &whose, whose.cursor.as_deref())?.unwrap_or_default();
-    let query = ZnodeQuery { path: whose.path.clone(), prefix: whose.prefix.clone(), offset: offset.to_string(), ..ZnodeQuery::default() };
-    let level = services.get_znode(&cx, &address.into(), &query).await?.levels.pop();
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<ChildrenParams>,
+) -> Result<Json<Page<Child>>, ApiError> {
+    let offset: u32 = cursor::decode(CHILDREN_CURSOR, &params, params.cursor.as_deref())?.unwrap_or_default();
+    let query =
+        ZnodeQuery { path: params.path.clone(), prefix: params.prefix.clone(), offset: offset.to_string(), ..ZnodeQuery::default() };
+    let level = services.get_znode(&cx, &ensemble.into(), &query).await?.levels.pop();
     // If children were deleted in the meantime, the cursor may point past the end of the list.
     let Some(ChildrenPage { children, total, .. }) = level.filter(|level| level.offset == offset) else {
         return Ok(Json(Page { items: Vec::new(), next: None, total: None }));
     };
     let end = offset + children.len() as u32;
-    let next = (end < total && !children.is_empty()).then(|| cursor::to(LIST, &whose, &end));
-    debug_assert!(children.len() <= CHILDREN_PAGE as usize);
+    let next = (end < total && !children.is_empty()).then(|| cursor::encode(CHILDREN_CURSOR, &params, &end));
+    debug_assert!(children.len() <= CHILDREN_PAGE_SIZE as usize);
     Ok(Json(Page { items: children.into_iter().map(Child::from).collect(), next, total: Some(total.into()) }))
 }

@@ -50,14 +50,14 @@ pub struct Restart {
     pub ensemble: String,
     /// The restart method.
     #[arg(long, value_enum, default_value_t)]
-    pub by: By,
+    pub by: RestartMethod,
     #[command(flatten)]
     pub confirm: Confirm,
 }
 
 /// The restart method.
 #[derive(ValueEnum, Clone, Copy, Debug, Default)]
-pub enum By {
+pub enum RestartMethod {
     /// Menagerie, leader last.
     #[default]
     Panel,
@@ -67,13 +67,13 @@ pub enum By {
     Annotation,
 }
 
-impl By {
+impl RestartMethod {
     /// Returns the value that the REST API expects.
-    pub const fn word(self) -> &'static str {
+    pub const fn as_str(self) -> &'static str {
         match self {
-            By::Panel => "panel",
-            By::Owner => "owner",
-            By::Annotation => "annotation",
+            RestartMethod::Panel => "panel",
+            RestartMethod::Owner => "owner",
+            RestartMethod::Annotation => "annotation",
         }
     }
 }
@@ -145,7 +145,7 @@ pub struct Configure {
     /// `cluster/namespace/name`.
     pub ensemble: String,
     /// `key=value` with a zoo.cfg key; `key=` restores the default.
-    #[arg(required = true, value_parser = setting)]
+    #[arg(required = true, value_parser = parse_key_value)]
     pub settings: Vec<(String, Option<String>)>,
     /// Write the settings without restarting members.
     #[arg(long)]
@@ -160,13 +160,13 @@ pub struct PodTemplate {
     /// `cluster/namespace/name`.
     pub ensemble: String,
     /// `field=value`: cpu, memory, heapMb, nodeSelector, tolerations, antiAffinity, labels, annotations, logLevel; `\n` between lines.
-    #[arg(required = true, value_parser = setting)]
+    #[arg(required = true, value_parser = parse_key_value)]
     pub fields: Vec<(String, Option<String>)>,
     #[command(flatten)]
     pub confirm: Confirm,
 }
 
-pub(super) fn setting(text: &str) -> Result<(String, Option<String>), String> {
+pub(super) fn parse_key_value(text: &str) -> Result<(String, Option<String>), String> {
     let (key, value) = text.split_once('=').ok_or_else(|| format!("`{text}` is not key=value"))?;
     Ok((key.to_owned(), (!value.is_empty()).then(|| value.to_owned())))
 }

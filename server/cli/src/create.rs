@@ -3,7 +3,7 @@
 use clap::Args;
 use serde_json::{Map, Value, json};
 
-use super::{Confirm, Failure, ask::parts, change::setting};
+use super::{Confirm, Failure, change::parse_key_value, run::split_name};
 
 /// Arguments of `create`.
 #[derive(Args, Debug)]
@@ -17,7 +17,7 @@ pub struct Create {
     pub members: u16,
     /// `field=value` with REST field names: cpu, memory, heapMb, storage, storageClass, driver, volumes, networkPolicy, nodeSelector,
     /// tolerations, antiAffinity, labels, annotations; `\n` between lines.
-    #[arg(value_parser = setting)]
+    #[arg(value_parser = parse_key_value)]
     pub fields: Vec<(String, Option<String>)>,
     #[command(flatten)]
     pub confirm: Confirm,
@@ -26,23 +26,23 @@ pub struct Create {
 impl Create {
     /// Builds the request body.
     pub(super) fn body(&self) -> Result<Value, Failure> {
-        let [cluster, namespace, name] = parts(&self.ensemble, "cluster/namespace/name")?;
-        let fields = self.fields.iter().map(|(key, value)| Ok((key.clone(), typed(key, value.as_deref())?)));
+        let [cluster, namespace, name] = split_name(&self.ensemble, "cluster/namespace/name")?;
+        let fields = self.fields.iter().map(|(key, value)| Ok((key.clone(), parse_field(key, value.as_deref())?)));
         let mut body = fields.collect::<Result<Map<String, Value>, Failure>>()?;
-        let own = [("cluster", json!(cluster)), ("namespace", json!(namespace)), ("name", json!(name))];
-        let rest = [("version", json!(self.version)), ("members", json!(self.members))];
-        body.extend(own.into_iter().chain(rest).map(|(key, value)| (key.to_owned(), value)));
+        let name_fields = [("cluster", json!(cluster)), ("namespace", json!(namespace)), ("name", json!(name))];
+        let spec_fields = [("version", json!(self.version)), ("members", json!(self.members))];
+        body.extend(name_fields.into_iter().chain(spec_fields).map(|(key, value)| (key.to_owned(), value)));
         Ok(Value::Object(body))
     }
 }
 
 /// Converts a field's value to the JSON type that the REST API expects.
-fn typed(key: &str, value: Option<&str>) -> Result<Value, Failure> {
+fn parse_field(key: &str, value: Option<&str>) -> Result<Value, Failure> {
     let Some(text) = value else { return Ok(Value::Null) };
-    let wrong = |form: &str| Failure::Usage(format!("{key}: `{text}` is not {form}"));
+    let invalid = |expected: &str| Failure::Usage(format!("{key}: `{text}` is not {expected}"));
     match key {
-        "heapMb" => text.parse::<u32>().map(Value::from).map_err(|_| wrong("a whole number")),
-        "networkPolicy" | "takeOver" => text.parse::<bool>().map(Value::from).map_err(|_| wrong("true or false")),
+        "heapMb" => text.parse::<u32>().map(Value::from).map_err(|_| invalid("a whole number")),
+        "networkPolicy" | "takeOver" => text.parse::<bool>().map(Value::from).map_err(|_| invalid("true or false")),
         _ => Ok(text.replace("\\n", "\n").into()),
     }
 }
@@ -53,10 +53,12 @@ mod tests {
 
     #[test]
     fn fields_parse_to_their_json_types() {
-        assert_eq!(typed("heapMb", Some("256")).unwrap(), json!(256));
-        assert_eq!(typed("networkPolicy", Some("false")).unwrap(), json!(false));
-        assert_eq!(typed("labels", Some(r"a=1\nb=2")).unwrap(), json!("a=1\nb=2"));
-        assert_eq!(typed("storageClass", None).unwrap(), Value::Null);
-        assert!(matches!(typed("heapMb", Some("much")), Err(Failure::Usage(said)) if said == "heapMb: `much` is not a whole number"));
+        assert_eq!(parse_field("heapMb", Some("256")).unwrap(), json!(256));
+        assert_eq!(parse_field("networkPolicy", Some("false")).unwrap(), json!(false));
+        assert_eq!(parse_field("labels", Some(r"a=1\nb=2")).unwrap(), json!("a=1\nb=2"));
+        assert_eq!(parse_field("storageClass", None).unwrap(), Value::Null);
+        assert!(
+            matches!(parse_field("heapMb", Some("much")), Err(Failure::Usage(message)) if message == "heapMb: `much` is not a whole number")
+        );
     }
 }

@@ -25,16 +25,16 @@ pub enum Failure {
     /// The server didn't respond.
     Unreachable(String),
     /// The awaited operation hasn't ended, and may need a user to intervene.
-    Waits(String),
+    Unfinished(String),
     /// Any other failure, such as a failed operation or an unreadable response.
     Failed(String),
     /// The reader closed stdout, as `| head` does. This counts as success.
-    Unread,
+    OutputClosed,
 }
 
 impl Failure {
     /// Returns whether a server restart could cause this failure.
-    pub(super) fn is_passing(&self) -> bool {
+    pub(super) fn is_transient(&self) -> bool {
         match self {
             Self::Unreachable(_) => true,
             Self::Refused(problem) => matches!(problem["status"].as_u64(), Some(502..=504)),
@@ -42,14 +42,14 @@ impl Failure {
         }
     }
 
-    pub fn code(&self) -> ExitCode {
+    pub fn exit_code(&self) -> ExitCode {
         ExitCode::from(match self {
-            Self::Unread => 0,
+            Self::OutputClosed => 0,
             Self::Failed(_) => 1,
             Self::Usage(_) => 2,
             Self::Blocked(_) => 3,
             Self::Unreachable(_) => 6,
-            Self::Waits(_) => 7,
+            Self::Unfinished(_) => 7,
             Self::Refused(problem) => match (problem["status"].as_u64(), problem["kind"].as_str()) {
                 (Some(404), _) => 4,
                 (_, Some("blocked" | "package_blocked" | "operator_blocked")) => 3,
@@ -65,8 +65,10 @@ impl Failure {
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Usage(text) | Self::Failed(text) | Self::Blocked(text) | Self::Unreachable(text) | Self::Waits(text) => f.write_str(text),
-            Self::Unread => f.write_str("output closed"),
+            Self::Usage(text) | Self::Failed(text) | Self::Blocked(text) | Self::Unreachable(text) | Self::Unfinished(text) => {
+                f.write_str(text)
+            }
+            Self::OutputClosed => f.write_str("output closed"),
             Self::Refused(problem) => {
                 let text = |key: &str| problem[key].as_str().unwrap_or_default().to_owned();
                 write!(f, "{} ({}). {}", text("title").trim_end_matches('.'), text("kind"), text("detail"))?;

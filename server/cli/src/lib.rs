@@ -3,12 +3,12 @@
 //! [`ClientCommand`] defines and runs them, [`ClientArgs`] holds their global options, and [`Failure`] maps errors to exit codes. The
 //! server enforces all rules, so this crate must not depend on the service, storage, Kubernetes or ZooKeeper crates.
 
-mod ask;
 mod change;
 mod client;
 mod create;
 mod exit;
 mod platform;
+mod run;
 mod table;
 mod wait;
 mod watch;
@@ -21,11 +21,11 @@ use clap::{Args, Subcommand, ValueEnum};
 pub use create::Create;
 pub use exit::Failure;
 pub use platform::{Operator, Package};
-pub use znode::Znodes;
+pub use znode::ZnodeCommand;
 
 /// Connection and output options.
 #[derive(Args, Debug)]
-pub struct Panel {
+pub struct ClientArgs {
     /// The URL of the Menagerie server.
     #[arg(long, env = "MENAGERIE_SERVER", default_value = "http://127.0.0.1:8080", global = true)]
     pub server: String,
@@ -54,7 +54,7 @@ pub enum Output {
 
 /// Commands that call a Menagerie server.
 #[derive(Subcommand, Debug)]
-pub enum Ask {
+pub enum ClientCommand {
     /// List, show or watch ensembles.
     #[command(subcommand)]
     Ensembles(Ensembles),
@@ -94,7 +94,7 @@ pub enum Ask {
     Operations(Operations),
     /// Read and change znodes.
     #[command(subcommand)]
-    Znodes(Znodes),
+    Znodes(ZnodeCommand),
 }
 
 /// List, show or watch ensembles.

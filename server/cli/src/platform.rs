@@ -1,13 +1,13 @@
 //! Arguments of the subcommands for OpenSaola packages and operators.
 
-mod ask;
 mod pack;
+mod run;
 mod table;
 
 use std::path::PathBuf;
 
-pub(crate) use ask::{operator, package};
 use clap::{Args, Subcommand};
+pub(crate) use run::{operator, package};
 
 /// Manage OpenSaola packages.
 #[derive(Subcommand, Debug)]
@@ -37,13 +37,13 @@ pub enum Package {
         replaces: Option<String>,
     },
     /// Enable a package. The one that is enabled now is disabled first.
-    Enable(OfPackage),
+    Enable(PackageArgs),
     /// Disable a package.
-    Disable(OfPackage),
+    Disable(PackageArgs),
     /// Delete a package.
-    Remove(OfPackage),
+    Remove(PackageArgs),
     /// Delete a package that failed to install, and enable the previous one.
-    Heal(OfPackage),
+    Heal(PackageArgs),
     /// Update an ensemble to the enabled package. Its operator may then restart members in its own order.
     Update {
         /// `cluster/namespace/name`.
@@ -67,7 +67,7 @@ pub struct Archive {
 
 /// Arguments for changing a package.
 #[derive(Args, Debug)]
-pub struct OfPackage {
+pub struct PackageArgs {
     /// `cluster/package`.
     pub package: String,
     #[command(flatten)]
@@ -84,18 +84,18 @@ pub enum Operator {
         cluster: Option<String>,
     },
     /// Create an operator from the enabled package.
-    Create(New),
+    Create(CreateOperator),
     /// Upgrade an operator to the enabled package, keeping its overrides.
-    Upgrade(OfOperator),
+    Upgrade(OperatorArgs),
     /// Finish an interrupted upgrade.
-    Restore(OfOperator),
+    Restore(OperatorArgs),
     /// Delete an operator that no ensemble needs.
-    Remove(OfOperator),
+    Remove(OperatorArgs),
 }
 
 /// Arguments of `operator create`.
 #[derive(Args, Debug)]
-pub struct New {
+pub struct CreateOperator {
     /// `cluster/namespace/name`.
     pub operator: String,
     /// `standard` (one pod) or `highly-available` (three).
@@ -116,7 +116,7 @@ pub struct New {
 
 /// Arguments for changing an operator.
 #[derive(Args, Debug)]
-pub struct OfOperator {
+pub struct OperatorArgs {
     /// `cluster/namespace/name`.
     pub operator: String,
     #[command(flatten)]

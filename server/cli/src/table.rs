@@ -1,7 +1,7 @@
 //! Formats API responses for the terminal. Missing values are shown as a dash.
 
 use comfy_table::{Table, presets::NOTHING};
-use menagerie_model::znode::visible;
+use menagerie_model::znode::escape_invisible;
 use serde_json::Value;
 
 pub(super) fn table(header: &[&str]) -> Table {
@@ -14,7 +14,7 @@ pub(super) fn field(value: &Value, key: &str) -> String {
     match &value[key] {
         Value::Null => "-".into(),
         Value::String(text) => text.clone(),
-        Value::Bool(given) => if *given { "yes" } else { "no" }.into(),
+        Value::Bool(flag) => if *flag { "yes" } else { "no" }.into(),
         other => other.to_string(),
     }
 }
@@ -24,7 +24,7 @@ pub(super) fn rows(items: &Value) -> impl Iterator<Item = &Value> {
 }
 
 /// Returns `cluster/namespace/name`. Operations and plans have the name in their `ensemble` field.
-fn full(value: &Value) -> String {
+fn full_name(value: &Value) -> String {
     let name = if value["ensemble"].is_string() { "ensemble" } else { "name" };
     ["cluster", "namespace", name].map(|key| field(value, key)).join("/")
 }
@@ -32,19 +32,19 @@ fn full(value: &Value) -> String {
 pub fn ensembles(items: &Value) -> String {
     let mut table = table(&["ENSEMBLE", "HEALTH", "VOTERS", "SURVIVES", "VERSION", "ZNODES", "SINCE"]);
     for item in rows(items) {
-        let rest = ["health", "voters", "survives", "version", "znodes", "since"].map(|key| field(item, key));
-        table.add_row([vec![full(item)], rest.to_vec()].concat());
+        let columns = ["health", "voters", "survives", "version", "znodes", "since"].map(|key| field(item, key));
+        table.add_row([vec![full_name(item)], columns.to_vec()].concat());
     }
     table.trim_fmt()
 }
 
 /// Formats one stream event as a line.
-pub fn change(kind: &str, row: &Value) -> String {
+pub fn event(kind: &str, row: &Value) -> String {
     match kind {
-        "gone" => format!("{} gone", full(row)),
+        "gone" => format!("{} gone", full_name(row)),
         _ => {
-            let rest = ["health", "voters", "survives", "version", "znodes", "since"].map(|key| field(row, key));
-            format!("{} {}", full(row), rest.join(" "))
+            let columns = ["health", "voters", "survives", "version", "znodes", "since"].map(|key| field(row, key));
+            format!("{} {}", full_name(row), columns.join(" "))
         }
     }
 }
@@ -55,9 +55,9 @@ pub fn ensemble(ensemble: &Value, members: &Value) -> String {
         table.add_row(["myid", "pod", "state", "votes", "zxid", "behind", "connections", "node"].map(|key| field(member, key)));
     }
     let [health, serving, voters, needed, since] = ["health", "serving", "voters", "needed", "since"].map(|key| field(ensemble, key));
-    let head = format!("{}: {health}, {serving} of {voters} voters serving, {needed} needed, since {since}", full(ensemble));
-    let found = rows(&ensemble["findings"]).map(|finding| format!("\n{} {}", field(finding, "fact"), field(finding, "advice")));
-    format!("{head}\n\n{}\n{}", table.trim_fmt(), found.collect::<String>())
+    let head = format!("{}: {health}, {serving} of {voters} voters serving, {needed} needed, since {since}", full_name(ensemble));
+    let findings = rows(&ensemble["findings"]).map(|finding| format!("\n{} {}", field(finding, "fact"), field(finding, "advice")));
+    format!("{head}\n\n{}\n{}", table.trim_fmt(), findings.collect::<String>())
 }
 
 pub fn plan(plan: &Value) -> String {
@@ -68,7 +68,7 @@ pub fn plan(plan: &Value) -> String {
     let guards =
         rows(&plan["guards"]).map(|guard| format!("{:7} {} {}", field(guard, "outcome"), field(guard, "fact"), field(guard, "note")));
     let guards: Vec<String> = guards.collect();
-    let head = format!("{} {}: {}", field(plan, "action"), full(plan), field(plan, "verdict"));
+    let head = format!("{} {}: {}", field(plan, "action"), full_name(plan), field(plan, "verdict"));
     format!("{head}\n\n{}\n\n{}\n\nTo confirm exactly this: --plan {}", guards.join("\n"), steps.trim_fmt(), field(plan, "fingerprint"))
 }
 
@@ -79,7 +79,7 @@ pub fn operations(items: &Value) -> String {
         table.add_row([
             field(item, "id"),
             field(item, "action"),
-            full(item),
+            full_name(item),
             field(item, "state"),
             steps,
             field(item, "askedBy"),
@@ -94,15 +94,18 @@ pub fn operation(operation: &Value) -> String {
     for (number, step) in rows(&operation["progress"]).enumerate() {
         steps.add_row([(number + 1).to_string(), field(step, "says"), field(step, "state"), field(step, "endedAt")]);
     }
-    let head = format!("{} {} {}: {}", field(operation, "id"), field(operation, "action"), full(operation), field(operation, "state"));
-    let why = operation["why"].as_str().map(|why| format!("\n{why}")).unwrap_or_default();
-    format!("{head}\n{}{why}\n\n{}", field(operation, "headline"), steps.trim_fmt())
+    let head = format!("{} {} {}: {}", field(operation, "id"), field(operation, "action"), full_name(operation), field(operation, "state"));
+    let reason = operation["why"].as_str().map(|reason| format!("\n{reason}")).unwrap_or_default();
+    format!("{head}\n{}{reason}\n\n{}", field(operation, "headline"), steps.trim_fmt())
 }
 
 pub fn znode(znode: &Value) -> String {
     let stat = &znode["stat"];
-    let [version, bytes, children, changed] = ["version", "dataLength", "numChildren", "mtime"].map(|key| field(stat, key));
-    let head = format!("{}  version {version}  {bytes} bytes  {children} children  changed {changed}", visible(&field(znode, "path")));
+    let [version, bytes, children, change_result] = ["version", "dataLength", "numChildren", "mtime"].map(|key| field(stat, key));
+    let head = format!(
+        "{}  version {version}  {bytes} bytes  {children} children  changed {change_result}",
+        escape_invisible(&field(znode, "path"))
+    );
     let quota = quota(&znode["quota"]);
     match znode["data"]["text"].as_str() {
         Some(_) if znode["data"]["null"] == true => format!("{head}  null data{quota}\n"),
@@ -113,11 +116,12 @@ pub fn znode(znode: &Value) -> String {
 
 /// Formats usage against the lower of the soft and hard limits.
 fn quota(quota: &Value) -> String {
-    let of = |name: &str, [used, soft, hard]: [&str; 3]| {
-        let most = [soft, hard].into_iter().filter_map(|limit| quota[limit].as_u64()).min()?;
-        Some(format!("{} of {most} {name}", field(quota, used)))
+    let format_limit = |name: &str, [used, soft, hard]: [&str; 3]| {
+        let max = [soft, hard].into_iter().filter_map(|limit| quota[limit].as_u64()).min()?;
+        Some(format!("{} of {max} {name}", field(quota, used)))
     };
-    let limits = [of("znodes", ["usedZnodes", "znodes", "hardZnodes"]), of("bytes", ["usedBytes", "bytes", "hardBytes"])];
+    let limits =
+        [format_limit("znodes", ["usedZnodes", "znodes", "hardZnodes"]), format_limit("bytes", ["usedBytes", "bytes", "hardBytes"])];
     let limits: Vec<String> = limits.into_iter().flatten().collect();
     if limits.is_empty() { String::new() } else { format!("\nquota {}", limits.join(", ")) }
 }
@@ -125,7 +129,7 @@ fn quota(quota: &Value) -> String {
 pub fn children(items: &Value) -> String {
     let mut table = table(&["NAME", "CHILDREN", "EPHEMERAL"]);
     for item in rows(items) {
-        table.add_row([visible(&field(item, "name")), field(item, "numChildren"), field(item, "ephemeral")]);
+        table.add_row([escape_invisible(&field(item, "name")), field(item, "numChildren"), field(item, "ephemeral")]);
     }
     table.trim_fmt()
 }
@@ -133,32 +137,32 @@ pub fn children(items: &Value) -> String {
 pub fn hits(items: &Value) -> String {
     let mut table = table(&["PATH", "FOUND IN", "BYTES", "VERSION"]);
     for item in rows(items) {
-        let within = item["excerpt"].as_str().map_or_else(|| "name".to_owned(), str::to_owned);
-        table.add_row([visible(&field(item, "path")), within, field(item, "bytes"), field(item, "version")]);
+        let found_in = item["excerpt"].as_str().map_or_else(|| "name".to_owned(), str::to_owned);
+        table.add_row([escape_invisible(&field(item, "path")), found_in, field(item, "bytes"), field(item, "version")]);
     }
     table.trim_fmt()
 }
 
-pub fn changed(change: &Value) -> String {
+pub fn change_result(change: &Value) -> String {
     let no_undo = change["noUndo"].as_str().map(|reason| format!("  can't be undone: {}", reason.replace('_', " "))).unwrap_or_default();
-    format!("{}  change {}{no_undo}{}", visible(&field(change, "path")), field(change, "number"), counters_behind(change))
+    format!("{}  change {}{no_undo}{}", escape_invisible(&field(change, "path")), field(change, "number"), counter_warning(change))
 }
 
-pub fn planned_deletion(plan: &Value) -> String {
+pub fn deletion_plan(plan: &Value) -> String {
     let undo = plan["noUndo"].as_str().map_or("can be undone".into(), |reason| format!("can't be undone: {}", reason.replace('_', " ")));
-    let below = &plan["below"];
-    let head = format!("{}  {undo}", visible(&field(plan, "path")));
-    if below.is_null() {
+    let subtree = &plan["below"];
+    let head = format!("{}  {undo}", escape_invisible(&field(plan, "path")));
+    if subtree.is_null() {
         return head;
     }
-    let paths: String = rows(&below["first"]).filter_map(Value::as_str).map(|path| format!("\n  {}", visible(path))).collect();
-    format!("{head}{paths}\n\nTo delete exactly these: --all {} --newest {}", field(below, "count"), field(below, "newest"))
+    let paths: String = rows(&subtree["first"]).filter_map(Value::as_str).map(|path| format!("\n  {}", escape_invisible(path))).collect();
+    format!("{head}{paths}\n\nTo delete exactly these: --all {} --newest {}", field(subtree, "count"), field(subtree, "newest"))
 }
 
 /// Formats a warning that lists the parents whose sequence counters weren't carried over.
-pub(super) fn counters_behind(answer: &Value) -> String {
+pub(super) fn counter_warning(response: &Value) -> String {
     let parents: String =
-        rows(&answer["countersBehind"]).filter_map(Value::as_str).map(|parent| format!("\n  {}", visible(parent))).collect();
+        rows(&response["countersBehind"]).filter_map(Value::as_str).map(|parent| format!("\n  {}", escape_invisible(parent))).collect();
     if parents.is_empty() { parents } else { format!("\nwarning: sequence counters were reset, so numbers will be reused below:{parents}") }
 }
 
@@ -182,12 +186,12 @@ pub fn backups(items: &Value) -> String {
     table.trim_fmt()
 }
 
-pub fn imported(sum: &Value) -> String {
-    let [created, replaced, same, conflicts] = ["created", "replaced", "same", "conflicts"].map(|key| field(sum, key));
-    let left = rows(&sum["first"]).map(|path| format!("\n  {}", path.as_str().unwrap_or_default())).collect::<String>();
+pub fn import_totals(totals: &Value) -> String {
+    let [created, replaced, same, conflicts] = ["created", "replaced", "same", "conflicts"].map(|key| field(totals, key));
+    let conflict_paths = rows(&totals["first"]).map(|path| format!("\n  {}", path.as_str().unwrap_or_default())).collect::<String>();
     format!(
-        "created {created}, replaced {replaced}, unchanged {same}, skipped because their data differs {conflicts}{left}{}",
-        counters_behind(sum)
+        "created {created}, replaced {replaced}, unchanged {same}, skipped because their data differs {conflicts}{conflict_paths}{}",
+        counter_warning(totals)
     )
 }
 

@@ -4,68 +4,70 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
-use super::{Failure, Output, ask::show, client::Remote, table};
+use super::{Failure, Output, client::ApiClient, run::show, table};
 
-const PAUSE: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How long an operation may stay paused before the wait ends. A user may have paused it only briefly.
-const LOOKED_AT: Duration = Duration::from_secs(10);
+const PAUSE_GRACE: Duration = Duration::from_secs(10);
 
 /// Timeouts from the command line.
 #[derive(Clone, Copy, Debug)]
-pub struct Patience {
+pub struct Timeouts {
     /// How long to retry an unreachable server.
-    pub panel: Duration,
+    pub server: Duration,
     /// How long to wait for an operation to finish.
-    pub end: Option<Duration>,
+    pub completion: Option<Duration>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
-enum Next {
-    Ask,
+enum WaitState {
+    Pending,
     Succeeded,
     Paused,
     Failed,
 }
 
-fn next(state: &str, paused_for: Duration) -> Next {
+fn wait_state(state: &str, paused_for: Duration) -> WaitState {
     match state {
-        "succeeded" => Next::Succeeded,
-        "paused" if paused_for >= LOOKED_AT => Next::Paused,
-        "queued" | "running" | "paused" => Next::Ask,
-        _ => Next::Failed,
+        "succeeded" => WaitState::Succeeded,
+        "paused" if paused_for >= PAUSE_GRACE => WaitState::Paused,
+        "queued" | "running" | "paused" => WaitState::Pending,
+        _ => WaitState::Failed,
     }
 }
 
 /// Polls until the operation finishes, stays paused or exceeds the timeout.
-pub(crate) async fn wait(remote: &Remote, out: Output, id: &str) -> Result<(), Failure> {
-    let (began, mut paused) = (Instant::now(), None::<Instant>);
+pub(crate) async fn wait(client: &ApiClient, output: Output, id: &str) -> Result<(), Failure> {
+    let (start, mut paused_since) = (Instant::now(), None::<Instant>);
     loop {
-        let answer = remote.patiently(async || remote.get(&["operations", id], &[]).await).await?;
-        let state = answer["state"].as_str().unwrap_or_default();
-        paused = (state == "paused").then(|| paused.unwrap_or_else(Instant::now));
-        let (paused_for, why) = (paused.map_or(Duration::ZERO, |since| since.elapsed()), reason(&answer));
-        match next(state, paused_for) {
-            Next::Succeeded => return show(out, &answer, table::operation),
-            Next::Failed => {
-                show(out, &answer, table::operation)?;
-                return Err(Failure::Failed(format!("operation {id} {state}{why}")));
+        let response = client.with_retries(async || client.get(&["operations", id], &[]).await).await?;
+        let state = response["state"].as_str().unwrap_or_default();
+        paused_since = (state == "paused").then(|| paused_since.unwrap_or_else(Instant::now));
+        let (paused_for, detail) = (paused_since.map_or(Duration::ZERO, |since| since.elapsed()), status_detail(&response));
+        match wait_state(state, paused_for) {
+            WaitState::Succeeded => return show(output, &response, table::operation),
+            WaitState::Failed => {
+                show(output, &response, table::operation)?;
+                return Err(Failure::Failed(format!("operation {id} {state}{detail}")));
             }
-            Next::Paused => {
-                show(out, &answer, table::operation)?;
-                return Err(Failure::Waits(format!("operation {id} is paused{why}. Continue with: menagerie operations continue {id}")));
+            WaitState::Paused => {
+                show(output, &response, table::operation)?;
+                return Err(Failure::Unfinished(format!(
+                    "operation {id} is paused{detail}. Continue with: menagerie operations continue {id}"
+                )));
             }
-            Next::Ask if remote.patience.end.is_some_and(|end| began.elapsed() >= end) => {
-                return Err(Failure::Waits(format!("operation {id} is still {state} after {} s", began.elapsed().as_secs())));
+            WaitState::Pending if client.timeouts.completion.is_some_and(|completion| start.elapsed() >= completion) => {
+                return Err(Failure::Unfinished(format!("operation {id} is still {state} after {} s", start.elapsed().as_secs())));
             }
-            Next::Ask => tokio::time::sleep(PAUSE).await,
+            WaitState::Pending => tokio::time::sleep(POLL_INTERVAL).await,
         }
     }
 }
 
 /// Formats the operation's headline and failure reason. Older servers send only the code in `trouble`.
-fn reason(answer: &Value) -> String {
-    let said = [answer["headline"].as_str(), answer["why"].as_str().or(answer["trouble"].as_str())];
-    said.into_iter().flatten().map(|said| format!(": {}", said.trim_end_matches('.'))).collect()
+fn status_detail(response: &Value) -> String {
+    let parts = [response["headline"].as_str(), response["why"].as_str().or(response["trouble"].as_str())];
+    parts.into_iter().flatten().map(|parts| format!(": {}", parts.trim_end_matches('.'))).collect()
 }
 
 #[cfg(test)]
@@ -76,18 +78,24 @@ mod tests {
 
     #[test]
     fn status_detail_includes_failure_reason() {
-        let mut answer = json!({"headline": "Failed at step 2: Restart", "trouble": "trigger_unheard", "why": "Nobody acts on it."});
-        assert_eq!(reason(&answer), ": Failed at step 2: Restart: Nobody acts on it");
-        answer["why"] = Value::Null;
-        assert_eq!(reason(&answer), ": Failed at step 2: Restart: trigger_unheard", "response of an older server");
-        assert_eq!(reason(&json!({"headline": "Paused; nothing more is touched"})), ": Paused; nothing more is touched");
+        let mut response = json!({"headline": "Failed at step 2: Restart", "trouble": "trigger_unheard", "why": "Nobody acts on it."});
+        assert_eq!(status_detail(&response), ": Failed at step 2: Restart: Nobody acts on it");
+        response["why"] = Value::Null;
+        assert_eq!(status_detail(&response), ": Failed at step 2: Restart: trigger_unheard", "response of an older server");
+        assert_eq!(status_detail(&json!({"headline": "Paused; nothing more is touched"})), ": Paused; nothing more is touched");
     }
 
     #[test]
     fn wait_ends_after_pause_grace() {
-        let after = |state, seconds| next(state, Duration::from_secs(seconds));
-        assert_eq!([after("paused", 0), after("paused", 9), after("paused", 10)], [Next::Ask, Next::Ask, Next::Paused]);
-        assert_eq!(["queued", "running", "succeeded"].map(|state| after(state, 0)), [Next::Ask, Next::Ask, Next::Succeeded]);
-        assert_eq!(["failed", "aborted"].map(|state| after(state, 0)), [Next::Failed, Next::Failed]);
+        let after = |state, seconds| wait_state(state, Duration::from_secs(seconds));
+        assert_eq!(
+            [after("paused", 0), after("paused", 9), after("paused", 10)],
+            [WaitState::Pending, WaitState::Pending, WaitState::Paused]
+        );
+        assert_eq!(
+            ["queued", "running", "succeeded"].map(|state| after(state, 0)),
+            [WaitState::Pending, WaitState::Pending, WaitState::Succeeded]
+        );
+        assert_eq!(["failed", "aborted"].map(|state| after(state, 0)), [WaitState::Failed, WaitState::Failed]);
     }
 }

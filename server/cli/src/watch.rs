@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use super::{Failure, Output, ask::show, client::Remote, table};
+use super::{Failure, Output, client::ApiClient, run::show, table};
 
 /// Gives a restarting server time to come up.
-const PAUSE: Duration = Duration::from_secs(1);
+const RECONNECT_DELAY: Duration = Duration::from_secs(1);
 
 /// A server-sent event, possibly still incomplete.
 #[derive(Default)]
@@ -18,26 +18,26 @@ struct Event {
 }
 
 /// Prints ensemble changes as they happen.
-pub(crate) async fn ensembles(remote: &Remote, out: Output) -> Result<(), Failure> {
-    let mut last = None;
+pub(crate) async fn ensembles(client: &ApiClient, output: Output) -> Result<(), Failure> {
+    let mut last_id = None;
     loop {
-        let mut lines = remote.patiently(async || remote.stream(&["events", "ensembles"], last.as_deref()).await).await?;
+        let mut lines = client.with_retries(async || client.stream(&["events", "ensembles"], last_id.as_deref()).await).await?;
         let mut event = Event::default();
         // Treat an error as the end of the stream. Reconnecting shows whether the server is still up.
         while let Ok(Some(line)) = lines.next().await {
-            if event.read(line.trim_end()) {
-                let whole = std::mem::take(&mut event);
-                last = whole.id.clone().or(last);
-                print(out, &whole)?;
+            if event.completed(line.trim_end()) {
+                let complete = std::mem::take(&mut event);
+                last_id = complete.id.clone().or(last_id);
+                print(output, &complete)?;
             }
         }
-        tokio::time::sleep(PAUSE).await;
+        tokio::time::sleep(RECONNECT_DELAY).await;
     }
 }
 
 impl Event {
     /// Parses a line and returns whether it completed the event.
-    fn read(&mut self, line: &str) -> bool {
+    fn completed(&mut self, line: &str) -> bool {
         match line.split_once(':').map(|(name, value)| (name, value.trim_start())) {
             Some(("event", kind)) => self.kind = kind.into(),
             Some(("id", id)) => self.id = Some(id.into()),
@@ -48,13 +48,13 @@ impl Event {
     }
 }
 
-fn print(out: Output, event: &Event) -> Result<(), Failure> {
+fn print(output: Output, event: &Event) -> Result<(), Failure> {
     let mut row: Value = serde_json::from_str(&event.data).map_err(|error| Failure::Failed(format!("could not read an event: {error}")))?;
     row["event"] = event.kind.as_str().into();
     match event.kind.as_str() {
         // Table output has no state to reset, and all rows follow.
-        "reset" if out == Output::Table => Ok(()),
-        kind => show(out, &row, |row| table::change(kind, row)),
+        "reset" if output == Output::Table => Ok(()),
+        kind => show(output, &row, |row| table::event(kind, row)),
     }
 }
 
@@ -67,14 +67,15 @@ mod tests {
     #[test]
     fn event_completes_at_blank_line() {
         let mut event = Event::default();
-        let read: Vec<bool> = [":", "", "event: ensemble", "id: 1-2", "data: {\"a\":", "data: 1}", ""].map(|line| event.read(line)).into();
-        assert_eq!(read, [false, false, false, false, false, false, true]);
+        let completed: Vec<bool> =
+            [":", "", "event: ensemble", "id: 1-2", "data: {\"a\":", "data: 1}", ""].map(|line| event.completed(line)).into();
+        assert_eq!(completed, [false, false, false, false, false, false, true]);
         assert_eq!((event.kind.as_str(), event.id.as_deref(), event.data.as_str()), ("ensemble", Some("1-2"), "{\"a\":1}"));
     }
 
     #[test]
     fn removed_ensemble_is_printed_as_gone() {
         let row = json!({ "cluster": "alpha", "namespace": "orders", "name": "zk" });
-        assert_eq!(table::change("gone", &row), "alpha/orders/zk gone");
+        assert_eq!(table::event("gone", &row), "alpha/orders/zk gone");
     }
 }

@@ -1,21 +1,21 @@
 //! Arguments of `menagerie znodes`.
 
-mod ask;
 mod clear;
 mod export;
 mod folder;
 mod import;
 mod restore;
+mod run;
 mod source;
 
 use std::path::PathBuf;
 
-pub(crate) use ask::run;
 use clap::{Args, Subcommand};
+pub(crate) use run::run;
 
 /// Read and change znodes.
 #[derive(Subcommand, Debug)]
-pub enum Znodes {
+pub enum ZnodeCommand {
     /// Show a znode's stat and data.
     Get {
         /// `cluster/namespace/name`.
@@ -44,9 +44,9 @@ pub enum Znodes {
     /// Create a znode.
     Create {
         #[command(flatten)]
-        at: At,
+        at: TargetArgs,
         #[command(flatten)]
-        data: Data,
+        data: DataArgs,
         /// `persistent`, `sequential` or `container`.
         #[arg(long, default_value = "persistent")]
         mode: String,
@@ -57,7 +57,7 @@ pub enum Znodes {
     /// Replace a znode's ACL.
     Acl {
         #[command(flatten)]
-        at: At,
+        at: TargetArgs,
         /// Entries like `sasl:kafka:cdrwa`.
         #[arg(required = true)]
         entries: Vec<String>,
@@ -72,9 +72,9 @@ pub enum Znodes {
     /// Replace a znode's data.
     Set {
         #[command(flatten)]
-        at: At,
+        at: TargetArgs,
         #[command(flatten)]
-        data: Data,
+        data: DataArgs,
         /// The version that you read. Without it, the current one is replaced.
         #[arg(long)]
         version: Option<i64>,
@@ -82,7 +82,7 @@ pub enum Znodes {
     /// Set the quota of a subtree. Without limits, remove the quota.
     Quota {
         #[command(flatten)]
-        at: At,
+        at: TargetArgs,
         /// Log a warning above this many znodes.
         #[arg(long)]
         znodes: Option<u64>,
@@ -99,21 +99,21 @@ pub enum Znodes {
     /// Copy a znode with everything below it.
     Copy {
         #[command(flatten)]
-        at: At,
+        at: TargetArgs,
         /// The new path.
         to: String,
     },
     /// Move a znode with everything below it.
     Move {
         #[command(flatten)]
-        at: At,
+        at: TargetArgs,
         /// The new path.
         to: String,
     },
     /// Delete a znode.
     Delete {
         #[command(flatten)]
-        at: At,
+        at: TargetArgs,
         /// Delete the whole subtree, which must have this many znodes, including its root. Otherwise nothing is deleted, and the error
         /// gives the actual count.
         #[arg(long)]
@@ -130,7 +130,7 @@ pub enum Znodes {
     /// Ephemeral znodes stay, and so do children that are created meanwhile.
     Clear {
         #[command(flatten)]
-        at: At,
+        at: TargetArgs,
         /// Delete only this many, the first by name.
         #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
         limit: Option<u64>,
@@ -175,7 +175,7 @@ pub enum Znodes {
         /// A JSON lines file, a backup, a folder, or - for standard input.
         from: PathBuf,
         #[command(flatten)]
-        how: Importing,
+        options: ImportArgs,
     },
     /// Copy a znode and everything below it to another ensemble. Existing znodes are left unchanged unless --replace is given.
     Transfer {
@@ -186,7 +186,7 @@ pub enum Znodes {
         /// The target ensemble: `cluster/namespace/name`.
         to: String,
         #[command(flatten)]
-        how: Importing,
+        options: ImportArgs,
     },
     /// Restore a backup into an empty ensemble, and compare the result with the backup.
     Restore {
@@ -216,7 +216,7 @@ pub enum Znodes {
 
 /// Import options.
 #[derive(Args, Debug)]
-pub struct Importing {
+pub struct ImportArgs {
     /// Import to this path instead of the exported one.
     #[arg(long)]
     pub under: Option<String>,
@@ -236,7 +236,7 @@ pub struct Importing {
 
 /// The znode to change, and the reason.
 #[derive(Args, Debug)]
-pub struct At {
+pub struct TargetArgs {
     /// `cluster/namespace/name`.
     pub ensemble: String,
     /// The znode's path.
@@ -255,7 +255,7 @@ pub struct At {
 /// The znode's data.
 #[derive(Args, Debug)]
 #[group(multiple = false)]
-pub struct Data {
+pub struct DataArgs {
     /// The data as text.
     #[arg(long)]
     pub text: Option<String>,

@@ -7,27 +7,27 @@ mod alerts;
 mod backup;
 mod budget;
 mod cargo_leptos;
-mod check;
 mod defaults;
 mod environment;
 mod load;
 mod oidc;
-mod person;
 mod prometheus;
 mod toml_format;
+mod user_env;
+mod validate;
 
 use std::{net::SocketAddr, path::PathBuf};
 
 pub use alerts::{AlertsConfig, ReceiverConfig, ReceiverKind};
-pub use backup::{AzureConfig, BackupConfig, BucketConfig, GcsConfig};
+pub use backup::{AzureConfig, BackupConfig, GcsConfig, S3Config};
 pub use cargo_leptos::CargoLeptos;
-pub use check::ConfigError;
 use menagerie_model::{action::create::VersionOffer, znode::ZnodePath};
 pub use oidc::OidcConfig;
-pub use person::{kubeconfigs, program_folders};
 pub use prometheus::PrometheusConfig;
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
+pub use user_env::{kubeconfigs, path_dirs};
+pub use validate::ConfigError;
 
 /// The server's configuration.
 ///

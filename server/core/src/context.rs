@@ -1,9 +1,9 @@
 //! The request context and its authorisation checks. Every service method takes it as its first argument, so every call has an actor.
 
-mod book;
+mod access;
 mod denials;
 
-pub use book::{Access, AccountEntry, Book, TokenEntry, Via};
+pub use access::{Access, AccessCache, AccountEntry, AuthMethod, TokenEntry};
 pub use denials::{Denial, Denials};
 use menagerie_model::{
     EnsembleName,
@@ -17,7 +17,7 @@ use crate::error::{Error, Result};
 
 /// The actor, origin and ID of a request.
 #[derive(Clone, Debug)]
-pub struct OpContext {
+pub struct RequestContext {
     /// The account's name.
     pub actor: String,
     /// The account's permissions. They are looked up for every check, so open streams see changes to bindings.
@@ -29,7 +29,7 @@ pub struct OpContext {
     pub denials: Denials,
 }
 
-impl OpContext {
+impl RequestContext {
     pub fn account(&self) -> Uuid {
         self.access.account()
     }
@@ -45,10 +45,10 @@ impl OpContext {
         if rights.may(verb, name) {
             Ok(())
         } else if verb != Verb::Create && !rights.may(Verb::View, name) {
-            let none = AppError::NoEnsemble { name: name.clone() };
-            Err(Error::new(none, format!("could not show ensemble `{name}` to {}: outside of their scopes", self.actor)))
+            let not_found = AppError::NoEnsemble { name: name.clone() };
+            Err(Error::new(not_found, format!("could not show ensemble `{name}` to {}: outside of their scopes", self.actor)))
         } else {
-            Err(self.refused(verb, Some(name)))
+            Err(self.deny(verb, Some(name)))
         }
     }
 
@@ -57,25 +57,25 @@ impl OpContext {
         self.authorize(verb, name)?;
         let rights = self.rights();
         if !rights.may_at(Verb::ZnodeRead, name, path) {
-            let what = format!("could not show znode {path} of ensemble `{name}` to {}: outside of their paths", self.actor);
-            return Err(Error::new(AppError::NoZnode { path: path.clone() }, what));
+            let message = format!("could not show znode {path} of ensemble `{name}` to {}: outside of their paths", self.actor);
+            return Err(Error::new(AppError::NoZnode { path: path.clone() }, message));
         }
-        if rights.may_at(verb, name, path) { Ok(()) } else { Err(self.refused(verb, Some(name))) }
+        if rights.may_at(verb, name, path) { Ok(()) } else { Err(self.deny(verb, Some(name))) }
     }
 
     /// Authorises a request that isn't about a single ensemble. Returns the scopes in which `verb` is allowed, and fails if there are none.
     pub fn authorize_somewhere(&self, verb: Verb) -> Result<Vec<Scope>> {
         let scopes = self.rights().scopes(verb);
-        if scopes.is_empty() { Err(self.refused(verb, None)) } else { Ok(scopes) }
+        if scopes.is_empty() { Err(self.deny(verb, None)) } else { Ok(scopes) }
     }
 
     /// Authorises `verb` within a scope.
     pub fn authorize_within(&self, verb: Verb, scope: &Scope) -> Result<()> {
-        if self.rights().may_within(verb, scope) { Ok(()) } else { Err(self.refused(verb, None)) }
+        if self.rights().may_within(verb, scope) { Ok(()) } else { Err(self.deny(verb, None)) }
     }
 
     /// Records the denial for the audit log, whichever endpoint was called, and returns the error.
-    fn refused(&self, verb: Verb, ensemble: Option<&EnsembleName>) -> Error {
+    fn deny(&self, verb: Verb, ensemble: Option<&EnsembleName>) -> Error {
         let denial = Denial {
             actor: self.actor.clone(),
             token: self.access.token().map(str::to_owned),
@@ -84,7 +84,7 @@ impl OpContext {
             origin: self.origin.clone(),
             request_id: self.request_id.clone(),
         };
-        self.denials.note(self.account(), denial);
+        self.denials.record(self.account(), denial);
         Error::forbidden(verb)
     }
 }

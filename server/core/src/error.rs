@@ -12,18 +12,18 @@ pub struct Error {
     /// The error shown to the user.
     pub kind: AppError,
     /// Describes the failed attempt, in lower case and without the cause.
-    pub what: String,
+    pub message: String,
     pub source: Option<Box<dyn StdError + Send + Sync>>,
 }
 
 impl Error {
     /// Creates an error without a source, such as a rejection by a rule.
-    pub fn new(kind: AppError, what: impl Into<String>) -> Self {
-        Self { kind, what: what.into(), source: None }
+    pub fn new(kind: AppError, message: impl Into<String>) -> Self {
+        Self { kind, message: message.into(), source: None }
     }
 
     #[must_use]
-    pub fn because(mut self, source: impl Into<Box<dyn StdError + Send + Sync>>) -> Self {
+    pub fn with_source(mut self, source: impl Into<Box<dyn StdError + Send + Sync>>) -> Self {
         self.source = Some(source.into());
         self
     }
@@ -34,19 +34,19 @@ impl Error {
     }
 
     /// Creates an internal error. The HTTP layer fills in the request ID.
-    pub fn internal(what: impl Into<String>) -> Self {
-        Self::new(AppError::Internal { request_id: String::new() }, what)
+    pub fn internal(message: impl Into<String>) -> Self {
+        Self::new(AppError::Internal { request_id: String::new() }, message)
     }
 
     /// Formats the message and all causes as one log line. Skips a cause that the previous one already ends with.
     pub fn chain(&self) -> String {
-        let mut text = self.what.clone();
+        let mut text = self.message.clone();
         let mut source = self.source.as_deref().map(|s| s as &dyn StdError);
         while let Some(cause) = source {
-            let said = cause.to_string();
-            if !text.ends_with(&said) {
+            let message = cause.to_string();
+            if !text.ends_with(&message) {
                 text.push_str(": ");
-                text.push_str(&said);
+                text.push_str(&message);
             }
             source = cause.source();
         }
@@ -56,7 +56,7 @@ impl Error {
 
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.what)
+        f.write_str(&self.message)
     }
 }
 
@@ -67,6 +67,6 @@ impl StdError for Error {
 }
 
 /// Extracts the message from a panic payload.
-pub fn said(panic: &(dyn std::any::Any + Send)) -> &str {
+pub fn panic_message(panic: &(dyn std::any::Any + Send)) -> &str {
     panic.downcast_ref::<String>().map(String::as_str).or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("no message")
 }

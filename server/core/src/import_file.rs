@@ -10,13 +10,13 @@ use std::{collections::BTreeMap, io::Read, iter};
 
 use menagerie_model::znode::{
     ZnodePath,
-    change::{FileFault, ZnodeFault},
+    change::{ImportFileError, ZnodeInputError},
 };
 use serde_json::Value;
 
 use self::text::{Line, Lines};
 
-type Result<T> = std::result::Result<T, ZnodeFault>;
+type Result<T> = std::result::Result<T, ZnodeInputError>;
 
 const ZKCLI_VERBS: [&str; 9] = ["create", "set", "setAcl", "addauth", "delete", "deleteall", "ls", "get", "connect"];
 
@@ -40,31 +40,31 @@ pub struct Limits {
 /// Reads a file, detecting its format from the content. A file without znodes is an error.
 pub fn read<'a>(source: impl Read + 'a, limits: Limits) -> Result<ImportFile<'a>> {
     let mut lines = Lines::new(source, limits)?.filter(|line| !line.as_ref().is_ok_and(is_comment));
-    let first = lines.next().ok_or(ZnodeFault::File(FileFault::Empty))??;
+    let first = lines.next().ok_or(ZnodeInputError::File(ImportFileError::Empty))??;
     let start = first.text.trim_start();
     let is_json = start.starts_with(['{', '[']) && !start.starts_with("[zk:");
     let is_zkui = start.starts_with('/') || start.starts_with("-/");
     if !is_json && !is_zkui {
-        return Err(other_kind(&first));
+        return Err(unsupported_format(&first));
     }
     if is_json {
         json::check_parsed_size(start, limits.in_memory)?;
     }
-    let is_json_lines = json::is_own_line(start);
+    let is_json_lines = json::is_export_line(start);
     let lines = iter::once(Ok(first)).chain(lines);
     if is_json_lines {
         let znodes = lines.map(move |line| json::read_line(&line?, limits.in_memory));
         let until_error = znodes.scan(false, |has_failed, znode| (!std::mem::replace(has_failed, znode.is_err())).then_some(znode));
         return Ok(ImportFile { znodes: Box::new(until_error), skipped: Vec::new() });
     }
-    let lines = within(lines, limits.in_memory);
+    let lines = limit_bytes(lines, limits.in_memory);
     let tree = if is_json { json::read_document(lines, limits.in_memory)? } else { zkui::read(lines)? };
-    let (reserved, own): (Vec<_>, Vec<_>) = tree.0.into_iter().partition(|(path, _)| format!("{path}/").starts_with("/zookeeper/"));
-    if own.is_empty() {
-        return Err(ZnodeFault::File(FileFault::Empty));
+    let (reserved, importable): (Vec<_>, Vec<_>) = tree.0.into_iter().partition(|(path, _)| format!("{path}/").starts_with("/zookeeper/"));
+    if importable.is_empty() {
+        return Err(ZnodeInputError::File(ImportFileError::Empty));
     }
     let skipped = reserved.into_iter().map(|(path, _)| path.into()).collect();
-    Ok(ImportFile { znodes: Box::new(own.into_iter().map(|(_, znode)| Ok(znode))), skipped })
+    Ok(ImportFile { znodes: Box::new(importable.into_iter().map(|(_, znode)| Ok(znode))), skipped })
 }
 
 /// Znodes by path. A parent is a prefix of its children, so it sorts before them.
@@ -73,9 +73,9 @@ struct Tree(BTreeMap<ZnodePath, Value>);
 
 impl Tree {
     fn insert(&mut self, znode: Value) -> Result<()> {
-        let path = json::check(&znode)?;
+        let path = json::validate(&znode)?;
         match self.0.get(&path) {
-            Some(earlier) if *earlier != znode => Err(ZnodeFault::File(FileFault::Duplicate { path: shorten(path.as_str()) })),
+            Some(earlier) if *earlier != znode => Err(ZnodeInputError::File(ImportFileError::Duplicate { path: shorten(path.as_str()) })),
             _ => {
                 self.0.insert(path, znode);
                 Ok(())
@@ -90,18 +90,18 @@ fn is_comment(line: &Line) -> bool {
     text.is_empty() || ["#", "//", "```"].iter().any(|start| text.starts_with(start))
 }
 
-fn other_kind(first: &Line) -> ZnodeFault {
+fn unsupported_format(first: &Line) -> ZnodeInputError {
     let word = first.text.split_whitespace().next().unwrap_or_default();
-    ZnodeFault::File(if ZKCLI_VERBS.contains(&word) || word == "[zk:" {
-        FileFault::ZkCliScript
+    ZnodeInputError::File(if ZKCLI_VERBS.contains(&word) || word == "[zk:" {
+        ImportFileError::ZkCliScript
     } else if word.starts_with('<') {
-        FileFault::Xml
+        ImportFileError::Xml
     } else {
-        return ZnodeFault::Line { line: first.number, fault: Some(Box::new(ZnodeFault::File(FileFault::Unknown))) };
+        return ZnodeInputError::Line { line: first.number, error: Some(Box::new(ZnodeInputError::File(ImportFileError::Unknown))) };
     })
 }
 
-fn within(lines: impl Iterator<Item = Result<Line>>, max_bytes: usize) -> impl Iterator<Item = Result<Line>> {
+fn limit_bytes(lines: impl Iterator<Item = Result<Line>>, max_bytes: usize) -> impl Iterator<Item = Result<Line>> {
     let mut bytes = 0;
     lines.map(move |line| {
         let line = line?;
@@ -110,12 +110,12 @@ fn within(lines: impl Iterator<Item = Result<Line>>, max_bytes: usize) -> impl I
     })
 }
 
-const fn too_large(most: u64) -> ZnodeFault {
-    ZnodeFault::File(FileFault::TooLarge { most })
+const fn too_large(max_bytes: u64) -> ZnodeInputError {
+    ZnodeInputError::File(ImportFileError::TooLarge { max: max_bytes })
 }
 
-fn at_line(line: u32, fault: ZnodeFault) -> ZnodeFault {
-    ZnodeFault::Line { line, fault: Some(Box::new(fault)) }
+fn at_line(line: u32, error: ZnodeInputError) -> ZnodeInputError {
+    ZnodeInputError::Line { line, error: Some(Box::new(error)) }
 }
 
 /// Truncates text for an error, because errors are passed in URLs.

@@ -3,10 +3,10 @@
 //! The main ones are [`config::Config`], [`error::Error`], [`context::RequestContext`] for authorisation, and the observed state of
 //! ensembles in [`observed`]. This crate must not depend on another backend crate, or on a Kubernetes, ZooKeeper or Postgres client.
 
+pub mod cipher;
 pub mod clock;
 pub mod config;
 pub mod context;
 pub mod error;
 pub mod import_file;
 pub mod observed;
-pub mod seal;

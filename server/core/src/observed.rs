@@ -1,39 +1,39 @@
 //! Raw observations of ensembles: plain data that the Kubernetes watches and the pollers pass to the fleet state, which evaluates it.
 //! Performs no I/O.
 
+mod crash_log;
 pub mod join;
-mod last_words;
 mod mismatches;
 mod mounts;
 mod names;
+mod reported;
 mod startup;
-mod told;
 
 use std::collections::HashMap;
 
-pub use last_words::{LastWords, Unreached};
+pub use crash_log::{CrashLog, UnreachablePeer};
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Zxid,
     ensemble::{
-        driver::{DriverKind, Layer, Layout, Membership, OwnerSize, RolloutHold},
-        member::{Mntr, PeerType, PodFacts, Seen, Source, SpareVolume, Srvr, Volume},
-        owner_trouble::OwnerTrouble,
+        diagnostics::{Diagnostics, RunningSettings},
+        driver::{DriverKind, Layer, Membership, OwnerSize, RolloutBlocker, ScalingMethod},
+        member::{Mntr, Observation, PeerType, PodFacts, Source, SpareVolume, Srvr, Volume},
+        operator_problem::OperatorProblem,
         status::{Evidence, KubeEvent},
         stopped::Stopped,
-        survey::{RunningSettings, Survey},
     },
-    kubernetes::{node::PodAsks, selector::Labels},
-    plan::served::Served,
+    kubernetes::{node::PodRequirements, selector::Labels},
+    plan::last_good::LastKnownGood,
 };
-pub use mismatches::Mismatches;
+pub use mismatches::DigestMismatches;
 pub use mounts::{Directories, Mount, Mounts};
-pub use names::Names;
+pub use names::HostNames;
+pub use reported::{CommittedConfig, ReportedConfig, StoredConfig};
 pub use startup::Startup;
 use tokio::time::Instant;
-pub use told::{Committed, Remembered, Told};
 
 /// Maximum number of events retained per ensemble.
-pub const EVENTS: usize = 20;
+pub const MAX_EVENTS: usize = 20;
 
 /// An ensemble's Kubernetes objects, read from the watch caches of one cluster.
 #[derive(Clone, Debug, PartialEq)]
@@ -46,32 +46,32 @@ pub struct ObservedEnsemble {
     /// Labels, used to route alerts.
     pub labels: Labels,
     pub driver: DriverKind,
-    pub layout: Layout,
+    pub scaling: ScalingMethod,
     /// The ownership chain of the pods, from the object that the user declares down to the StatefulSets.
     pub chain: Vec<Layer>,
     /// The first StatefulSet's name; pods are named after it.
     pub stateful_set: Option<String>,
     /// Programs that run in the pods alongside ZooKeeper, and that other services depend on.
-    pub beside: Vec<String>,
+    pub colocated: Vec<String>,
     /// Each pod's scheduling requirements, from the StatefulSet's template.
-    pub asks: PodAsks,
+    pub requirements: PodRequirements,
     /// Where the size is declared, if an operator manages it.
     pub size: Option<OwnerSize>,
     /// Whether the operator has propagated the declared spec to its objects; true without an operator.
     pub caught_up: bool,
     /// Problems that the operator's objects are stuck on, and when each was first seen.
-    pub troubles: Vec<(OwnerTrouble, Timestamp)>,
+    pub operator_problems: Vec<(OperatorProblem, Timestamp)>,
     /// Whether the package's public default password grants super-user access; `None` if it wasn't tested.
-    pub default_opens: Option<bool>,
+    pub default_password_works: Option<bool>,
     pub evidence: Vec<Evidence>,
     /// The StatefulSets' desired replicas, or the size in the operator's object if there is no StatefulSet.
     pub replicas: u16,
     /// The object whose deletion also deletes the volumes, through `reclaimPolicy` or the StatefulSet's retention policy.
-    pub volumes_go_by: Option<String>,
+    pub volumes_deleted_by: Option<String>,
     /// The object that deletes the volumes of members removed by a scale-down.
-    pub volumes_go_with_members: Option<String>,
+    pub volumes_deleted_on_scale_by: Option<String>,
     /// A finalizer on the topmost object that its operator no longer handles.
-    pub idle_finalizer: Option<String>,
+    pub stale_finalizer: Option<String>,
     /// Set if the ensemble was deliberately scaled to zero.
     pub stopped: Option<Stopped>,
     /// `status.updatedReplicas`.
@@ -85,11 +85,11 @@ pub struct ObservedEnsemble {
     /// When Menagerie last wrote settings that members read at startup.
     pub settings_written: Option<Timestamp>,
     /// The template and settings that members have served with, and any newer ones.
-    pub served: Served,
+    pub last_known_good: LastKnownGood,
     /// `RollingUpdate` or `OnDelete`.
     pub update_strategy: String,
     /// The reason, if any, why Kubernetes wouldn't roll the pods one by one.
-    pub rollout_hold: Option<RolloutHold>,
+    pub rollout_hold: Option<RolloutBlocker>,
     /// The StatefulSet settings that determine how members join and leave.
     pub membership: Membership,
     /// The image of the ZooKeeper container in the template.
@@ -117,7 +117,7 @@ pub struct ObservedEnsemble {
 
 impl ObservedEnsemble {
     /// Returns when the ensemble was created. Unknown without a StatefulSet, because `created_at` then changes with every new pod.
-    pub fn began_at(&self) -> Option<Timestamp> {
+    pub fn started_at(&self) -> Option<Timestamp> {
         self.created_at.filter(|_| self.stateful_set.is_some())
     }
 }
@@ -130,13 +130,13 @@ pub struct ObservedMember {
     /// The pod's name, whether or not there is a pod.
     pub pod: String,
     /// Whether the ordinal is below `spec.replicas`.
-    pub wanted: bool,
+    pub is_desired: bool,
     pub peer_type: PeerType,
     pub facts: Option<PodFacts>,
     pub volume: Option<Volume>,
     pub mounts: Mounts,
     /// The names that may refer to this member in the server list.
-    pub names: Names,
+    pub names: HostNames,
 }
 
 /// The mode reported by `srvr`.
@@ -151,7 +151,7 @@ pub enum Mode {
 
 /// The outcome of one `srvr`.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Answer {
+pub enum ProbeOutcome {
     Serving {
         mode: Mode,
         srvr: Srvr,
@@ -161,54 +161,54 @@ pub enum Answer {
     /// The port refused the connection.
     Refused,
     /// No complete response arrived in time, whether or not the connection was established.
-    Silent,
+    TimedOut,
     /// No pod address, no route, or a refused port-forward. Holds the cause, for the log and a tooltip.
-    NoWay(String),
+    NoRoute(String),
 }
 
-const TRAIL_MS: i64 = 30_000;
+const ZXID_HISTORY_MS: i64 = 30_000;
 
 /// A server's effective configuration. It only changes when the server restarts.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Conf {
+pub struct RunningConfig {
     pub directories: Directories,
     pub settings: RunningSettings,
 }
 
 /// Probe state by pod name. Boxed because each entry takes almost a kilobyte, and a map of five allocates eight slots.
-pub type Probes = HashMap<String, Box<ProbeMemory>>;
+pub type Probes = HashMap<String, Box<ProbeState>>;
 
 /// The accumulated probe results of one member.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct ProbeMemory {
+pub struct ProbeState {
     /// The UID of the polled pod. Results from an earlier pod don't apply to its replacement.
     pub pod_uid: Option<String>,
     /// How long an outcome counts as current: four poll intervals.
-    pub patience_ms: i64,
+    pub max_age_ms: i64,
     /// The latest outcome and its time.
-    pub last: Option<(Timestamp, Answer)>,
+    pub last: Option<(Timestamp, ProbeOutcome)>,
     /// Whether the member was serving at the last poll, or has missed only one poll since.
-    pub is_undoubted: bool,
+    pub is_presumed_serving: bool,
     /// When the member last reported that it wasn't serving. Cleared when it serves again.
     pub not_serving_at: Option<Timestamp>,
     /// The mode last reported while serving.
     pub mode: Option<Mode>,
     /// The last response while serving. Retained when the member stops responding.
-    pub srvr: Option<Seen<Srvr>>,
-    pub mntr: Option<Seen<Mntr>>,
-    pub mismatches: Option<Mismatches>,
+    pub srvr: Option<Observation<Srvr>>,
+    pub mntr: Option<Observation<Mntr>>,
+    pub mismatches: Option<DigestMismatches>,
     /// The number of voters that the member reports, and since when.
-    pub counts: Option<(u16, Timestamp)>,
+    pub quorum_size: Option<(u16, Timestamp)>,
     /// The result of the last log read, and its time.
-    pub last_words: Option<(Timestamp, LastWords)>,
+    pub crash_log: Option<(Timestamp, CrashLog)>,
     /// The configuration that the member reports.
-    pub conf: Option<Conf>,
+    pub conf: Option<RunningConfig>,
     /// When the member last reported on its client port that it was serving. `admin_failed_at` is when its AdminServer last failed to
     /// respond.
-    pub plainly: Option<Timestamp>,
-    pub admin_silent: Option<Timestamp>,
+    pub client_port_served_at: Option<Timestamp>,
+    pub admin_failed_at: Option<Timestamp>,
     /// Since when the client port has accepted connections without responding.
-    pub mute_since: Option<Timestamp>,
+    pub unresponsive_since: Option<Timestamp>,
     /// Whether the client port only accepts TLS; `None` until tested.
     pub tls_only: Option<bool>,
     /// The TLS client port, if the ensemble's regular client port is closed.
@@ -216,56 +216,58 @@ pub struct ProbeMemory {
     /// When a poll over TLS last failed, and why.
     pub tls_failure: Option<(Timestamp, String)>,
     /// Recent zxids, oldest first. Lag is measured against the leader's zxid of a few seconds earlier, never against a single sample.
-    pub trail: Vec<(Timestamp, Zxid)>,
+    pub zxid_history: Vec<(Timestamp, Zxid)>,
     /// When the request for `srvr` was sent, on the monotonic clock.
-    pub asked: Option<Instant>,
+    pub polled_at: Option<Instant>,
     /// Facts gathered outside the regular polls.
-    pub survey: Survey,
+    pub diagnostics: Diagnostics,
 }
 
-impl ProbeMemory {
+impl ProbeState {
     /// Records a poll outcome. Discards the state of an earlier pod with the same name.
-    pub fn learn(&mut self, pod_uid: &str, patience_ms: i64, at: Timestamp, answer: Answer, from: Source) {
-        self.belong_to(pod_uid);
-        self.patience_ms = patience_ms;
-        if let Answer::Serving { mode, srvr } = &answer {
+    pub fn record_srvr(&mut self, pod_uid: &str, max_age_ms: i64, at: Timestamp, outcome: ProbeOutcome, from: Source) {
+        self.bind_to_pod(pod_uid);
+        self.max_age_ms = max_age_ms;
+        if let ProbeOutcome::Serving { mode, srvr } = &outcome {
             (self.mode, self.not_serving_at) = (Some(*mode), None);
-            self.trail.retain(|(then, _)| then.plus_ms(TRAIL_MS) >= at);
-            self.trail.push((at, srvr.zxid));
-            self.srvr = Some(Seen { value: srvr.clone(), at, from });
+            self.zxid_history.retain(|(seen_at, _)| seen_at.plus_ms(ZXID_HISTORY_MS) >= at);
+            self.zxid_history.push((at, srvr.zxid));
+            self.srvr = Some(Observation { value: srvr.clone(), at, from });
         }
-        if answer == Answer::NotServing {
+        if outcome == ProbeOutcome::NotServing {
             self.not_serving_at = Some(at);
         }
-        self.is_undoubted = match answer {
-            Answer::Serving { .. } => true,
-            Answer::Silent | Answer::NoWay(_) => matches!(self.last, Some((_, Answer::Serving { .. }))),
-            Answer::NotServing | Answer::Refused => false,
+        self.is_presumed_serving = match outcome {
+            ProbeOutcome::Serving { .. } => true,
+            ProbeOutcome::TimedOut | ProbeOutcome::NoRoute(_) => matches!(self.last, Some((_, ProbeOutcome::Serving { .. }))),
+            ProbeOutcome::NotServing | ProbeOutcome::Refused => false,
         };
-        self.mute_since = self.mute_since.or(Some(at)).filter(|_| answer == Answer::Silent);
-        self.last = Some((at, answer));
+        self.unresponsive_since = self.unresponsive_since.or(Some(at)).filter(|_| outcome == ProbeOutcome::TimedOut);
+        self.last = Some((at, outcome));
     }
 
     /// Returns whether the same pod is still serving in the same mode and epoch.
-    pub fn repeats(&self, pod_uid: &str, answer: &Answer) -> bool {
-        let role = |answer: &Answer| if let Answer::Serving { mode, srvr } = answer { Some((*mode, srvr.zxid.epoch())) } else { None };
-        let before = self.last.as_ref().filter(|_| self.pod_uid.as_deref() == Some(pod_uid)).and_then(|(_, answer)| role(answer));
-        before.is_some() && before == role(answer)
+    pub fn is_unchanged(&self, pod_uid: &str, outcome: &ProbeOutcome) -> bool {
+        let role = |outcome: &ProbeOutcome| {
+            if let ProbeOutcome::Serving { mode, srvr } = outcome { Some((*mode, srvr.zxid.epoch())) } else { None }
+        };
+        let previous = self.last.as_ref().filter(|_| self.pod_uid.as_deref() == Some(pod_uid)).and_then(|(_, outcome)| role(outcome));
+        previous.is_some() && previous == role(outcome)
     }
 
-    pub fn told(&mut self, mut mntr: Seen<Mntr>) {
-        mntr.value.load = mntr.value.load.after(self.mntr.as_ref().map(|earlier| earlier.value.load).unwrap_or_default());
-        let stood = self.srvr.as_ref().map_or(Zxid(0), |srvr| srvr.value.zxid);
-        self.mismatches = mntr.value.digest_mismatches.map(|count| Mismatches::told(self.mismatches, count, stood));
-        let since = |size| self.counts.filter(|(told, _)| *told == size).map_or(mntr.at, |(_, since)| since);
-        self.counts = mntr.value.quorum_size.filter(|size| *size > 0).map(|size| (size, since(size)));
+    pub fn record_mntr(&mut self, mut mntr: Observation<Mntr>) {
+        mntr.value.load = mntr.value.load.with_means_since(self.mntr.as_ref().map(|earlier| earlier.value.load).unwrap_or_default());
+        let zxid = self.srvr.as_ref().map_or(Zxid(0), |srvr| srvr.value.zxid);
+        self.mismatches = mntr.value.digest_mismatches.map(|count| DigestMismatches::update(self.mismatches, count, zxid));
+        let since = |size| self.quorum_size.filter(|(reported, _)| *reported == size).map_or(mntr.at, |(_, since)| since);
+        self.quorum_size = mntr.value.quorum_size.filter(|size| *size > 0).map(|size| (size, since(size)));
         self.mntr = Some(mntr);
     }
 
     /// Resets the state if it belongs to another pod with the same name.
-    pub fn belong_to(&mut self, pod_uid: &str) {
+    pub fn bind_to_pod(&mut self, pod_uid: &str) {
         if self.pod_uid.as_deref() != Some(pod_uid) {
-            *self = Self { pod_uid: Some(pod_uid.to_owned()), patience_ms: self.patience_ms, ..Self::default() };
+            *self = Self { pod_uid: Some(pod_uid.to_owned()), max_age_ms: self.max_age_ms, ..Self::default() };
         }
     }
 }

@@ -40,7 +40,7 @@ pub trait Archive: Display + Send + Sync {
 }
 
 /// Opens the configured store, if any.
-pub fn of(config: &BackupConfig) -> io::Result<Option<Box<dyn Archive>>> {
+pub fn from_config(config: &BackupConfig) -> io::Result<Option<Box<dyn Archive>>> {
     let provider = config.s3.clone().map(Provider::S3).or_else(|| config.gcs.clone().map(Provider::Gcs));
     Ok(match (provider.or_else(|| config.azure.clone().map(Provider::Azure)), &config.folder) {
         (Some(provider), _) => Some(Box::new(Bucket::new(provider)?)),

@@ -5,6 +5,6 @@
 //! or on the fleet state.
 
 pub mod archive;
-pub mod company;
 pub mod notify;
+pub mod oidc;
 pub mod prometheus;

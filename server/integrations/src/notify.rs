@@ -10,34 +10,34 @@ mod webhook;
 use std::time::Duration;
 
 use menagerie_core::config::{ReceiverConfig, ReceiverKind};
-use menagerie_i18n::Words;
+use menagerie_i18n::Messages;
 use menagerie_model::{
     Language, Timestamp,
     access::Scope,
-    alert::{Alert, Delivery, DeliveryFault},
+    alert::{Alert, Delivery, DeliveryError},
 };
 use menagerie_routes as routes;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
-const PATIENCE: Duration = Duration::from_secs(10);
+const SEND_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum alerts listed in a human-readable message. The rest are only counted.
-const LISTED: usize = 20;
+const MAX_LISTED_ALERTS: usize = 20;
 
 /// A notification for one receiver.
 pub struct Message<'a> {
-    pub to: &'a ReceiverConfig,
+    pub receiver: &'a ReceiverConfig,
     /// Most urgent first. Empty for a test message.
     pub alerts: &'a [Alert],
     /// Menagerie's external origin, for links.
-    pub address: String,
+    pub origin: String,
     pub now: Timestamp,
 }
 
 impl Message<'_> {
     /// Returns an ID derived from the content. It is the same across replicas and retries, so that receivers can deduplicate.
     pub fn id(&self) -> String {
-        let mut hash = Sha256::new().chain_update(&self.to.name);
+        let mut hash = Sha256::new().chain_update(&self.receiver.name);
         for alert in self.alerts {
             hash = hash.chain_update(&alert.id).chain_update([u8::from(alert.resolved_at.is_some())]);
         }
@@ -47,16 +47,24 @@ impl Message<'_> {
 
     /// Makes one delivery attempt and returns its outcome.
     pub async fn send(&self) -> Delivery {
-        let fault = tokio::time::timeout(PATIENCE, self.speak()).await.unwrap_or(Err(DeliveryFault::Timeout)).err();
-        let first = self.alerts.first().map(|alert| (alert.on.clone(), alert.rule, alert.resolved_at.is_some()));
-        Delivery { id: self.id(), receiver: self.to.name.clone(), at: self.now, tries: 1, fault, first, alerts: self.alerts.len() as u32 }
+        let error = tokio::time::timeout(SEND_TIMEOUT, self.dispatch()).await.unwrap_or(Err(DeliveryError::Timeout)).err();
+        let first = self.alerts.first().map(|alert| (alert.scope.clone(), alert.rule, alert.resolved_at.is_some()));
+        Delivery {
+            id: self.id(),
+            receiver: self.receiver.name.clone(),
+            at: self.now,
+            tries: 1,
+            error,
+            first,
+            alerts: self.alerts.len() as u32,
+        }
     }
 
-    async fn speak(&self) -> Result<(), DeliveryFault> {
-        let url = self.to.read_url("url").map_err(|_| DeliveryFault::Misconfigured)?;
-        let secret = self.to.read_secret("secret").map_err(|_| DeliveryFault::Misconfigured)?;
-        match self.to.kind {
-            ReceiverKind::Webhook => webhook::send(self, url, &secret.ok_or(DeliveryFault::Misconfigured)?).await,
+    async fn dispatch(&self) -> Result<(), DeliveryError> {
+        let url = self.receiver.read_url("url").map_err(|_| DeliveryError::Misconfigured)?;
+        let secret = self.receiver.read_secret("secret").map_err(|_| DeliveryError::Misconfigured)?;
+        match self.receiver.kind {
+            ReceiverKind::Webhook => webhook::send(self, url, &secret.ok_or(DeliveryError::Misconfigured)?).await,
             ReceiverKind::Slack => slack::send(self, url).await,
             ReceiverKind::Alertmanager => alertmanager::send(self, url, secret).await,
             ReceiverKind::Dingtalk => chat::dingtalk(self, url, secret).await,
@@ -67,39 +75,39 @@ impl Message<'_> {
         }
     }
 
-    fn words(&self) -> &'static Words {
-        Words::of(self.to.language.as_deref().and_then(Language::from_tag).unwrap_or_default())
+    fn messages(&self) -> &'static Messages {
+        Messages::for_language(self.receiver.language.as_deref().and_then(Language::from_tag).unwrap_or_default())
     }
 
-    fn line(&self, alert: &Alert) -> String {
-        self.words().alert_line(&alert.on, alert.rule, alert.resolved_at.is_some())
+    fn title(&self, alert: &Alert) -> String {
+        self.messages().alert_line(&alert.scope, alert.rule, alert.resolved_at.is_some())
     }
 
     /// Describes the cause and the advice, or the duration of a resolved alert.
-    fn text(&self, alert: &Alert) -> String {
-        let (w, (fact, advice)) = (self.words(), self.words().alert_said(alert, self.now));
+    fn description(&self, alert: &Alert) -> String {
+        let (text, (fact, advice)) = (self.messages(), self.messages().explain_alert(alert, self.now));
         match alert.resolved_at {
-            Some(end) => (w.alerts.lasted)(&(w.time.took)(alert.since.seconds_until(end).unsigned_abs() * 1_000)),
-            None => format!("{fact} {} {advice}", w.finding.doing).trim_start().to_owned(),
+            Some(end) => (text.alerts.lasted)(&(text.time.duration)(alert.since.seconds_until(end).unsigned_abs() * 1_000)),
+            None => format!("{fact} {} {advice}", text.finding.advice_label).trim_start().to_owned(),
         }
     }
 
     /// Returns the URL of the page for investigating the alert.
     fn link(&self, alert: &Alert) -> String {
-        let page = if let Scope::Ensemble(name) = &alert.on { routes::ensemble(name) } else { routes::alerts("") };
-        format!("{}{page}", self.address)
+        let page = if let Scope::Ensemble(name) = &alert.scope { routes::ensemble(name) } else { routes::alerts("") };
+        format!("{}{page}", self.origin)
     }
 
     /// Formats the message body, calling `render` for each listed alert.
-    fn listed(&self, say: impl Fn(&Alert) -> String) -> String {
-        self.first(LISTED, say)
+    fn format_list(&self, render: impl Fn(&Alert) -> String) -> String {
+        self.format_first(MAX_LISTED_ALERTS, render)
     }
 
     /// Formats the first `count` alerts, followed by the number of remaining ones.
-    fn first(&self, count: usize, say: impl Fn(&Alert) -> String) -> String {
-        let (w, more) = (&self.words().alerts, self.alerts.len().saturating_sub(count) as u64);
-        let more = (more > 0).then(|| format!("{}: {}{}", (w.and_more)(more), self.address, routes::alerts("")));
-        let test = self.alerts.is_empty().then(|| w.test_message.to_owned());
-        self.alerts.iter().take(count).map(say).chain(more).chain(test).collect::<Vec<_>>().join("\n\n")
+    fn format_first(&self, count: usize, render: impl Fn(&Alert) -> String) -> String {
+        let (text, more) = (&self.messages().alerts, self.alerts.len().saturating_sub(count) as u64);
+        let more = (more > 0).then(|| format!("{}: {}{}", (text.and_more)(more), self.origin, routes::alerts("")));
+        let test = self.alerts.is_empty().then(|| text.test_message.to_owned());
+        self.alerts.iter().take(count).map(render).chain(more).chain(test).collect::<Vec<_>>().join("\n\n")
     }
 }

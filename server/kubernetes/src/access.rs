@@ -3,12 +3,12 @@
 //! The client is built in the background, and rebuilt when its files change or its credentials are rejected. An inaccessible cluster
 //! reports the reason and doesn't affect the others.
 
-mod apart;
-mod fault;
+mod connection;
+mod errors;
+mod exec_auth;
 mod files;
-mod keeper;
-mod read;
-mod way;
+mod load;
+mod reload;
 
 use std::sync::Arc;
 
@@ -21,18 +21,18 @@ use tokio_util::task::AbortOnDropHandle;
 use tower::BoxError;
 use tracing::{info, warn};
 
-use self::way::Way;
+use self::connection::Connection;
 
 /// Access to a configured cluster, with whichever credentials are current.
 pub(super) struct Access {
     /// A stable client that forwards to the current connection. Requests wait for the first connection attempt.
     pub client: Client,
-    known: Arc<Known>,
-    _keeper: AbortOnDropHandle<()>,
+    shared: Arc<Shared>,
+    _reloader: AbortOnDropHandle<()>,
 }
 
 /// State shared between the client and the reload task.
-struct Known {
+struct Shared {
     cluster: String,
     state: watch::Sender<State>,
 }
@@ -40,92 +40,92 @@ struct Known {
 #[derive(Default)]
 struct State {
     /// `None` until the first attempt.
-    way: Option<Result<Way, NoAccess>>,
+    connection: Option<Result<Connection, NoAccess>>,
     /// The latest authentication failure, from the API server or the exec plugin.
-    refused: Option<NoAccess>,
+    auth_error: Option<NoAccess>,
 }
 
 /// The error for a request while the cluster is inaccessible.
 #[derive(Debug, thiserror::Error)]
 #[error("no access to the cluster: {0}")]
-pub(super) struct Closed(NoAccess);
+pub(super) struct AccessError(NoAccess);
 
 impl Access {
     /// Starts connecting in the background. Must be called within a Tokio runtime.
     pub(super) fn new(config: ClusterConfig) -> Self {
         // This fails if a provider is already installed, which is fine.
         drop(rustls::crypto::ring::default_provider().install_default());
-        let known = Arc::new(Known { cluster: config.name.clone(), state: watch::Sender::default() });
+        let shared = Arc::new(Shared { cluster: config.name.clone(), state: watch::Sender::default() });
         let service = tower::service_fn({
-            let known = known.clone();
-            move |request| known.clone().send(request)
+            let shared = shared.clone();
+            move |request| shared.clone().send(request)
         });
-        let keeper = tokio::spawn(keeper::keep(config, known.clone()));
-        Self { client: Client::new(service, "default"), known, _keeper: AbortOnDropHandle::new(keeper) }
+        let reloader = tokio::spawn(reload::run(config, shared.clone()));
+        Self { client: Client::new(service, "default"), shared, _reloader: AbortOnDropHandle::new(reloader) }
     }
 
     /// Returns the reason if the cluster is known to be inaccessible.
-    pub(super) fn fault(&self) -> Option<NoAccess> {
-        self.known.fault()
+    pub(super) fn failure(&self) -> Option<NoAccess> {
+        self.shared.failure()
     }
 
     /// Returns the default namespace: that of the kubeconfig context, or of Menagerie's pod.
     pub(super) fn namespace(&self) -> Option<String> {
-        self.known.state.borrow().way.as_ref()?.as_ref().ok().map(|way| way.namespace().to_owned())
+        self.shared.state.borrow().connection.as_ref()?.as_ref().ok().map(|connection| connection.namespace().to_owned())
     }
 }
 
-impl Known {
+impl Shared {
     async fn send(self: Arc<Self>, request: Request<Body>) -> Result<Response<Body>, BoxError> {
-        let way = self.state.subscribe().wait_for(|state| state.way.is_some()).await?.way.clone();
-        let Some(Ok(way)) = way else { return Err(Closed(self.fault().unwrap_or(NoAccess::Refused)).into()) };
-        match way.send(request).await? {
-            Ok(answer) => {
-                self.is_refused((answer.status() == StatusCode::UNAUTHORIZED).then_some(NoAccess::Refused));
-                Ok(answer)
+        let connection = self.state.subscribe().wait_for(|state| state.connection.is_some()).await?.connection.clone();
+        let Some(Ok(connection)) = connection else { return Err(AccessError(self.failure().unwrap_or(NoAccess::Refused)).into()) };
+        match connection.send(request).await? {
+            Ok(response) => {
+                self.set_auth_error((response.status() == StatusCode::UNAUTHORIZED).then_some(NoAccess::Refused));
+                Ok(response)
             }
             // kube's error contains the plugin's entire output, so it isn't passed on.
             Err(kube::Error::Auth(error)) => {
-                let fault = fault::of_sign_in(&error, way.program());
-                self.is_refused(Some(fault.clone()));
-                Err(Closed(fault).into())
+                let failure = errors::from_auth(&error, connection.program());
+                self.set_auth_error(Some(failure.clone()));
+                Err(AccessError(failure).into())
             }
             Err(error) => Err(error.into()),
         }
     }
 
-    fn fault(&self) -> Option<NoAccess> {
+    fn failure(&self) -> Option<NoAccess> {
         let state = self.state.borrow();
-        state.refused.clone().or_else(|| state.way.as_ref()?.as_ref().err().cloned())
+        state.auth_error.clone().or_else(|| state.connection.as_ref()?.as_ref().err().cloned())
     }
 
-    fn is_refused(&self, now: Option<NoAccess>) {
-        let is_new = self.state.send_if_modified(|state| {
-            let is_new = state.refused != now;
-            state.refused = now;
-            is_new
+    fn set_auth_error(&self, error: Option<NoAccess>) {
+        let has_changed = self.state.send_if_modified(|state| {
+            let has_changed = state.auth_error != error;
+            state.auth_error = error;
+            has_changed
         });
-        if is_new {
-            self.tell();
+        if has_changed {
+            self.log_status();
         }
     }
 
     /// Stores the result of a connection attempt. On failure, an existing connection is kept, because the files may be half written.
-    fn has_tried(&self, way: Result<Way, NoAccess>) {
-        let before = self.fault();
-        if let (Err(fault), Some(Ok(_))) = (&way, &self.state.borrow().way) {
-            warn!(cluster.name = self.cluster, error = %fault, "the changed cluster credentials are unusable; keeping the previous ones");
+    fn set_connection(&self, connection: Result<Connection, NoAccess>) {
+        let previous = self.failure();
+        if let (Err(failure), Some(Ok(_))) = (&connection, &self.state.borrow().connection) {
+            warn!(cluster.name = self.cluster, error = %failure, "the changed cluster credentials are unusable; keeping the previous ones");
             return;
         }
-        self.state.send_modify(|state| state.way = Some(way));
-        if self.fault() != before {
-            self.tell();
+        self.state.send_modify(|state| state.connection = Some(connection));
+        if self.failure() != previous {
+            self.log_status();
         }
     }
 
-    fn tell(&self) {
-        match self.fault() {
-            Some(fault) => warn!(cluster.name = self.cluster, error = %fault, "no access to the cluster"),
+    fn log_status(&self) {
+        match self.failure() {
+            Some(failure) => warn!(cluster.name = self.cluster, error = %failure, "no access to the cluster"),
             None => info!(cluster.name = self.cluster, "access to the cluster restored"),
         }
     }

@@ -28,101 +28,106 @@ use menagerie_model::{
     EnsembleName,
     action::{
         create::{CreateSpec, stackable::ROLE_GROUP},
-        pod_template::{PodHome, PodObject},
+        pod_template::{PodObject, PodTemplateSource},
     },
-    ensemble::driver::{DriverKind, Layout},
+    ensemble::driver::{DriverKind, ScalingMethod},
     plan::{DiffLine, Write},
 };
 use serde_json::{Value, json};
 
-use self::policy::Asker;
+use self::policy::PollSource;
 use super::{
     custom::{Custom, Pravega, Stackable},
     mark,
-    write::laid_upon,
+    write::apply_pod_changes,
 };
 
 /// One object to be written.
-pub(super) struct Part {
+pub(super) struct BundleObject {
     resource: ApiResource,
     name: String,
     /// Empty for cluster-scoped objects.
     namespace: String,
     value: Value,
     /// Whether an existing object is left unchanged.
-    once: bool,
+    create_only: bool,
 }
 
 /// Derives object names, labels and metadata from an ensemble's name and spec.
-struct Names<'a> {
+struct Bundle<'a> {
     ensemble: &'a EnsembleName,
     spec: &'a CreateSpec,
 }
 
 /// Facts about the cluster and namespace in which the ensemble is created.
 #[derive(Default)]
-pub(super) struct Site {
+pub(super) struct Target {
     /// Whether the namespace doesn't exist yet.
-    makes_namespace: bool,
-    asker: Asker,
+    creates_namespace: bool,
+    poller: PollSource,
     /// Whether Menagerie lacks permission to write a NetworkPolicy. If so, the ensemble is created without one.
-    is_policy_refused: bool,
+    is_policy_forbidden: bool,
     /// Whether the cluster assigns user IDs to pods, as OpenShift does.
-    assigns_users: bool,
+    assigns_uids: bool,
 }
 
 /// Returns the objects in write order, with the pods' dependencies before the StatefulSet.
 ///
 /// Omits the Secret, which is created once and never rewritten.
-pub(super) fn parts(ensemble: &EnsembleName, spec: &CreateSpec, site: &Site) -> Vec<Part> {
-    let names = Names { ensemble, spec };
-    let namespace = site.makes_namespace.then(|| names.whole_cluster::<Namespace>(&ensemble.namespace, &json!({})));
-    let of_operator = match spec.driver {
-        DriverKind::Pravega => Some(names.part::<Custom<Pravega>>(&ensemble.name, names.with_pods(pravega::body(&names)))),
-        DriverKind::OpenSaola => Some(opensaola::part(&names)),
-        DriverKind::Stackable => Some(names.part::<Custom<Stackable>>(&ensemble.name, names.with_pods(stackable::body(&names)))),
+pub(super) fn build_objects(ensemble: &EnsembleName, spec: &CreateSpec, target: &Target) -> Vec<BundleObject> {
+    let bundle = Bundle { ensemble, spec };
+    let namespace = target.creates_namespace.then(|| bundle.cluster_scoped::<Namespace>(&ensemble.namespace, &json!({})));
+    let custom_resource = match spec.driver {
+        DriverKind::Pravega => {
+            Some(bundle.namespaced::<Custom<Pravega>>(&ensemble.name, bundle.with_pod_overrides(pravega::body(&bundle))))
+        }
+        DriverKind::OpenSaola => Some(opensaola::build(&bundle)),
+        DriverKind::Stackable => {
+            Some(bundle.namespaced::<Custom<Stackable>>(&ensemble.name, bundle.with_pod_overrides(stackable::body(&bundle))))
+        }
         DriverKind::StatefulSet | DriverKind::Foreign => None,
     };
-    if of_operator.is_some() {
-        return namespace.into_iter().chain(of_operator).collect();
+    if custom_resource.is_some() {
+        return namespace.into_iter().chain(custom_resource).collect();
     }
     let objects = [
-        names.part::<ConfigMap>(&names.config_map(), config_map::body(spec.takes_over)),
-        names.part::<Service>(&names.headless(), services::headless(&names)),
-        names.part::<Service>(&names.client(), services::client(&names)),
-        names.part::<PodDisruptionBudget>(&ensemble.name, budget::body(&names)),
+        bundle.namespaced::<ConfigMap>(&bundle.config_map_name(), config_map::body(spec.reuses_volumes)),
+        bundle.namespaced::<Service>(&bundle.headless_service(), services::headless(&bundle)),
+        bundle.namespaced::<Service>(&bundle.client_service(), services::client(&bundle)),
+        bundle.namespaced::<PodDisruptionBudget>(&ensemble.name, budget::body(&bundle)),
     ];
-    let policy = (spec.network_policy && !site.is_policy_refused)
-        .then(|| names.part::<NetworkPolicy>(&ensemble.name, policy::body(&names, &site.asker)));
-    let stateful_set = names.part::<StatefulSet>(&ensemble.name, names.with_pods(stateful_set::body(&names, site.assigns_users)));
+    let policy = (spec.network_policy && !target.is_policy_forbidden)
+        .then(|| bundle.namespaced::<NetworkPolicy>(&ensemble.name, policy::body(&bundle, &target.poller)));
+    let stateful_set =
+        bundle.namespaced::<StatefulSet>(&ensemble.name, bundle.with_pod_overrides(stateful_set::body(&bundle, target.assigns_uids)));
     namespace.into_iter().chain(objects).chain(policy).chain([stateful_set]).collect()
 }
 
 /// Renders the bundle for review. The Secret is listed without its content, which doesn't exist yet.
-pub(super) fn writes(ensemble: &EnsembleName, spec: &CreateSpec, site: &Site) -> Vec<Write> {
-    let names = Names { ensemble, spec };
-    let mut all = parts(ensemble, spec, site);
-    if makes_secret(spec) {
-        let secret = names.part::<Secret>(&mark::super_secret(&ensemble.name), secret::shown());
-        all.insert(usize::from(site.makes_namespace), secret);
+pub(super) fn writes(ensemble: &EnsembleName, spec: &CreateSpec, target: &Target) -> Vec<Write> {
+    let bundle = Bundle { ensemble, spec };
+    let mut objects = build_objects(ensemble, spec, target);
+    if needs_secret(spec) {
+        let secret = bundle.namespaced::<Secret>(&mark::super_secret(&ensemble.name), secret::placeholder_body());
+        objects.insert(usize::from(target.creates_namespace), secret);
     }
-    all.iter().map(|part| Write { object: part.object(), step: 0, lines: lines(&part.value) }).collect()
+    objects.iter().map(|object| Write { object: object.display_name(), step: 0, lines: yaml_lines(&object.value) }).collect()
 }
 
 /// Returns whether Menagerie creates the super-user Secret. Operators manage the super-user themselves, or have none.
-pub(super) fn makes_secret(spec: &CreateSpec) -> bool {
+pub(super) fn needs_secret(spec: &CreateSpec) -> bool {
     spec.driver == DriverKind::StatefulSet
 }
 
 /// Renders an object as added lines of YAML.
-fn lines(value: &Value) -> Vec<DiffLine> {
+fn yaml_lines(value: &Value) -> Vec<DiffLine> {
     let text = serde_saphyr::to_string(value).unwrap_or_else(|_| value.to_string());
     text.lines().map(|line| DiffLine::Added(line.to_owned())).collect()
 }
 
-impl Part {
+impl BundleObject {
     /// Returns `Kind namespace/name`.
-    fn object(&self) -> String {
+    fn display_name(&self) -> String {
         match self.namespace.as_str() {
             "" => format!("{} {}", self.resource.kind, self.name),
             namespace => format!("{} {namespace}/{}", self.resource.kind, self.name),
@@ -130,16 +135,16 @@ impl Part {
     }
 }
 
-impl Names<'_> {
-    fn config_map(&self) -> String {
+impl Bundle<'_> {
+    fn config_map_name(&self) -> String {
         format!("{}-start", self.ensemble.name)
     }
 
-    fn headless(&self) -> String {
+    fn headless_service(&self) -> String {
         format!("{}-headless", self.ensemble.name)
     }
 
-    fn client(&self) -> String {
+    fn client_service(&self) -> String {
         format!("{}-client", self.ensemble.name)
     }
 
@@ -155,13 +160,13 @@ impl Names<'_> {
     }
 
     /// Applies the requested pod template settings, other than resources, to `body`.
-    fn with_pods(&self, body: Value) -> Value {
-        let Some(home) = PodHome::of(self.spec.driver, Layout::Menagerie) else { return body };
-        let group = if home == PodHome::Stackable { ROLE_GROUP.to_owned() } else { String::new() };
-        laid_upon(body, &PodObject { home, name: self.ensemble.name.clone(), group }, &self.spec.pods)
+    fn with_pod_overrides(&self, body: Value) -> Value {
+        let Some(source) = PodTemplateSource::for_driver(self.spec.driver, ScalingMethod::Menagerie) else { return body };
+        let group = if source == PodTemplateSource::Stackable { ROLE_GROUP.to_owned() } else { String::new() };
+        apply_pod_changes(body, &PodObject { source, name: self.ensemble.name.clone(), group }, &self.spec.pods)
     }
 
-    fn part<K: Resource<DynamicType = ()>>(&self, name: &str, body: Value) -> Part {
+    fn namespaced<K: Resource<DynamicType = ()>>(&self, name: &str, body: Value) -> BundleObject {
         let namespace = self.ensemble.namespace.clone();
         let mut labels = self.labels();
         if K::kind(&()) == "StatefulSet" {
@@ -173,21 +178,21 @@ impl Names<'_> {
             "labels": labels,
             "annotations": {mark::BUNDLE: mark::BUNDLE_VERSION},
         });
-        object::<K>(name, namespace, metadata, body)
+        build_object::<K>(name, namespace, metadata, body)
     }
 
     /// Builds a cluster-scoped object without Menagerie's labels, because a namespace outlives the ensemble.
-    fn whole_cluster<K: Resource<DynamicType = ()>>(&self, name: &str, body: &Value) -> Part {
-        object::<K>(name, String::new(), json!({"name": name}), body.clone())
+    fn cluster_scoped<K: Resource<DynamicType = ()>>(&self, name: &str, body: &Value) -> BundleObject {
+        build_object::<K>(name, String::new(), json!({"name": name}), body.clone())
     }
 }
 
-fn object<K: Resource<DynamicType = ()>>(name: &str, namespace: String, metadata: Value, body: Value) -> Part {
+fn build_object<K: Resource<DynamicType = ()>>(name: &str, namespace: String, metadata: Value, body: Value) -> BundleObject {
     let mut value = json!({"apiVersion": K::api_version(&()), "kind": K::kind(&()), "metadata": metadata});
     if let (Some(object), Value::Object(body)) = (value.as_object_mut(), body) {
         object.extend(body);
     }
-    Part { resource: ApiResource::erase::<K>(&()), name: name.into(), namespace, value, once: false }
+    BundleObject { resource: ApiResource::erase::<K>(&()), name: name.into(), namespace, value, create_only: false }
 }
 
 #[cfg(test)]

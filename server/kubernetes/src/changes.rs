@@ -7,7 +7,7 @@ use std::{collections::BTreeSet, sync::Mutex};
 use tokio::sync::Notify;
 
 /// Above this many names a full pass costs less than looking each of them up.
-const MANY: usize = 2_000;
+const MAX_NAMES: usize = 2_000;
 
 /// The StatefulSets to observe again.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,54 +15,54 @@ pub enum Changed {
     /// All of them: a watch relisted, the cluster became unreachable or recovered, or too many changed at once.
     Everything,
     /// These, by namespace and name. Some may no longer exist.
-    These(BTreeSet<(String, String)>),
+    Only(BTreeSet<(String, String)>),
 }
 
 impl Default for Changed {
     fn default() -> Self {
-        Self::These(BTreeSet::new())
+        Self::Only(BTreeSet::new())
     }
 }
 
 #[derive(Default)]
 pub(super) struct Changes {
-    touched: Mutex<Changed>,
+    pending: Mutex<Changed>,
     wake: Notify,
 }
 
 impl Changes {
     pub(super) fn touch(&self, namespace: &str, name: &str) {
-        self.change(|touched| match touched {
+        self.update(|pending| match pending {
             Changed::Everything => {}
-            Changed::These(names) if names.len() >= MANY => *touched = Changed::Everything,
-            Changed::These(names) => {
+            Changed::Only(names) if names.len() >= MAX_NAMES => *pending = Changed::Everything,
+            Changed::Only(names) => {
                 names.insert((namespace.to_owned(), name.to_owned()));
             }
         });
     }
 
     pub(super) fn touch_everything(&self) {
-        self.change(|touched| *touched = Changed::Everything);
+        self.update(|pending| *pending = Changed::Everything);
     }
 
     /// Waits for changes and takes them. Supports only one reader: two would each get a part.
-    pub(super) async fn taken(&self) -> Changed {
+    pub(super) async fn take(&self) -> Changed {
         loop {
-            let taken = self.lock(std::mem::take);
-            if taken != Changed::default() {
-                return taken;
+            let changed = self.lock(std::mem::take);
+            if changed != Changed::default() {
+                return changed;
             }
             self.wake.notified().await;
         }
     }
 
-    fn change(&self, change: impl FnOnce(&mut Changed)) {
+    fn update(&self, change: impl FnOnce(&mut Changed)) {
         self.lock(change);
         self.wake.notify_one();
     }
 
-    fn lock<T>(&self, look: impl FnOnce(&mut Changed) -> T) -> T {
-        look(&mut self.touched.lock().unwrap_or_else(std::sync::PoisonError::into_inner))
+    fn lock<T>(&self, f: impl FnOnce(&mut Changed) -> T) -> T {
+        f(&mut self.pending.lock().unwrap_or_else(std::sync::PoisonError::into_inner))
     }
 }
 
@@ -80,17 +80,17 @@ mod tests {
         changes.touch("prod", "zk-a");
         changes.touch("prod", "zk-b");
         changes.touch("prod", "zk-a");
-        assert_eq!(changes.taken().await, Changed::These([name("zk-a"), name("zk-b")].into()));
+        assert_eq!(changes.take().await, Changed::Only([name("zk-a"), name("zk-b")].into()));
         changes.touch("prod", "zk-c");
-        assert_eq!(changes.taken().await, Changed::These([name("zk-c")].into()));
+        assert_eq!(changes.take().await, Changed::Only([name("zk-c")].into()));
     }
 
     #[tokio::test]
     async fn too_many_names_become_one_full_pass() {
         let changes = Changes::default();
-        for i in 0..=MANY {
+        for i in 0..=MAX_NAMES {
             changes.touch("prod", &format!("zk-{i}"));
         }
-        assert_eq!(changes.taken().await, Changed::Everything);
+        assert_eq!(changes.take().await, Changed::Everything);
     }
 }

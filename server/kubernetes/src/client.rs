@@ -20,43 +20,43 @@ use menagerie_model::{
 
 use super::{
     access::Access,
+    candidates::Candidates,
     changes::{Changed, Changes},
-    door::Ways,
-    doubts::Doubts,
+    connect::TransportCache,
     permissions::{PORT_FORWARD, Permissions},
-    reflect::{Objects, Watching},
+    reflect::{ObjectCache, WatchContext},
 };
 
-const PULSE_PAUSE: Duration = Duration::from_secs(5);
-const PULSE_LIMIT: Duration = Duration::from_secs(5);
+const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(5);
+const HEARTBEAT_TIMEOUT: Duration = Duration::from_secs(5);
 /// One late response from a busy API server doesn't make it unreachable.
-const PULSES_MISSED: u32 = 2;
+const MAX_MISSED_HEARTBEATS: u32 = 2;
 
 pub struct Cluster {
     name: String,
     /// Whether this replica runs as a pod in the cluster.
-    pub(super) is_inside: bool,
+    pub(super) is_in_cluster: bool,
     pub(super) route: Route,
     /// The namespace that Menagerie is restricted to, if any.
     pub(super) namespace: Option<String>,
     pub(super) package_namespace: String,
     pub(super) client: Client,
     pub(super) access: Access,
-    pub(super) objects: Objects,
-    pub(super) ways: Ways,
-    pub(super) doubts: Doubts,
+    pub(super) objects: ObjectCache,
+    pub(super) transports: TransportCache,
+    pub(super) candidates: Candidates,
     pub(super) permissions: Permissions,
     pub(super) pods_by_address: super::client_pod::PodsByAddress,
     changes: Changes,
-    pulse: Mutex<Pulse>,
+    heartbeat: Mutex<Heartbeat>,
 }
 
 /// The state of the periodic API server check. Watches notice a broken connection at once, but not a server that keeps it open without
 /// responding.
 #[derive(Default)]
-struct Pulse {
+struct Heartbeat {
     missed: u32,
-    silent_since: Option<Timestamp>,
+    unreachable_since: Option<Timestamp>,
 }
 
 impl Cluster {
@@ -65,19 +65,19 @@ impl Cluster {
         let access = Access::new(config.clone());
         Self {
             name: config.name.clone(),
-            is_inside: config.kubeconfig.is_none(),
+            is_in_cluster: config.kubeconfig.is_none(),
             route: config.route,
             namespace: config.namespace.clone(),
             package_namespace: config.opensaola_namespace.clone(),
             client: access.client.clone(),
             access,
-            objects: Objects::default(),
-            ways: Ways::default(),
-            doubts: Doubts::default(),
+            objects: ObjectCache::default(),
+            transports: TransportCache::default(),
+            candidates: Candidates::default(),
             permissions: Permissions::default(),
             pods_by_address: Default::default(),
             changes: Changes::default(),
-            pulse: Mutex::default(),
+            heartbeat: Mutex::default(),
         }
     }
 
@@ -89,13 +89,13 @@ impl Cluster {
     /// Runs the watches until the future is dropped.
     pub async fn watch(&self, clock: Clock) {
         let (client, packages, namespace) = (self.client.clone(), &*self.package_namespace, self.namespace.as_deref());
-        let watching = Watching { cluster: &self.name, namespace, packages, client, clock, changes: &self.changes };
-        tokio::join!(self.objects.follow(&watching), self.feel_pulse(clock), self.permissions.follow(self));
+        let context = WatchContext { cluster: &self.name, namespace, package_namespace: packages, client, clock, changes: &self.changes };
+        tokio::join!(self.objects.watch(&context), self.run_heartbeat(clock), self.permissions.run(self));
     }
 
     /// Waits for changes. Supports only one reader.
     pub async fn changed(&self) -> Changed {
-        self.changes.taken().await
+        self.changes.take().await
     }
 
     /// Returns readiness, reachability and missing permissions. The caller fills in the number of ensembles.
@@ -103,28 +103,28 @@ impl Cluster {
         ClusterState {
             name: self.name.clone(),
             ensembles: 0,
-            silent_since: self.silent_since(),
-            no_access: self.access.fault(),
-            ready: self.objects.ready(),
+            unreachable_since: self.unreachable_since(),
+            no_access: self.access.failure(),
+            ready: self.objects.is_synced(),
             forbidden: self.forbidden(),
         }
     }
 
     /// Returns the permissions that are needed for observation but missing.
     pub fn forbidden(&self) -> Vec<Permission> {
-        let forward = self.needs_forward() && self.lacks_port_forward();
+        let forward = self.needs_forward() && self.is_port_forward_denied();
         self.objects.forbidden().into_iter().chain(forward.then_some(PORT_FORWARD)).collect()
     }
 
     /// Returns the time since which the caches may be stale.
-    pub fn silent_since(&self) -> Option<Timestamp> {
-        let pulse = self.pulse.lock().unwrap_or_else(PoisonError::into_inner).silent_since;
-        [pulse, self.objects.failing_since()].into_iter().flatten().min()
+    pub fn unreachable_since(&self) -> Option<Timestamp> {
+        let heartbeat = self.heartbeat.lock().unwrap_or_else(PoisonError::into_inner).unreachable_since;
+        [heartbeat, self.objects.failing_since()].into_iter().flatten().min()
     }
 
     /// Returns the usable namespaces. A configured namespace is included even without permission to read its object.
     pub(super) fn namespaces(&self) -> Vec<String> {
-        if let Some(only) = self.namespace.as_ref().filter(|_| self.objects.namespaces.condition().forbidden.is_some()) {
+        if let Some(only) = self.namespace.as_ref().filter(|_| self.objects.namespaces.status().forbidden.is_some()) {
             return vec![only.clone()];
         }
         let mut namespaces: Vec<String> = self.objects.namespaces.all().iter().filter_map(|n| n.metadata.name.clone()).collect();
@@ -143,12 +143,12 @@ impl Cluster {
         storage_classes.sort_by(|a, b| b.default.cmp(&a.default).then_with(|| a.name.cmp(&b.name)));
         let owners = &self.objects.owners;
         let package = self.package();
-        let makes = |driver: &DriverKind| match driver {
+        let can_create = |driver: &DriverKind| match driver {
             DriverKind::StatefulSet => true,
             DriverKind::OpenSaola => package.is_ok(),
             driver => owners.serves(*driver),
         };
-        let drivers = DriverKind::MADE.into_iter().filter(makes).collect();
+        let drivers = DriverKind::CREATABLE.into_iter().filter(can_create).collect();
         ClusterOffer {
             name: self.name.clone(),
             namespaces,
@@ -157,37 +157,37 @@ impl Cluster {
             operators: self.ready_operators(),
             package,
             storage_classes,
-            sees_classes: self.objects.storage_classes.condition().forbidden.is_none(),
+            can_list_classes: self.objects.storage_classes.status().forbidden.is_none(),
         }
     }
 
-    async fn feel_pulse(&self, clock: Clock) {
+    async fn run_heartbeat(&self, clock: Clock) {
         loop {
-            let asked_at = clock.now();
-            let answer = tokio::time::timeout(PULSE_LIMIT, self.client.apiserver_version()).await;
+            let sent_at = clock.now();
+            let response = tokio::time::timeout(HEARTBEAT_TIMEOUT, self.client.apiserver_version()).await;
             // An API error also proves that the server is reachable.
-            let alive = matches!(answer, Ok(Ok(_) | Err(kube::Error::Api(_))));
-            if self.pulse.lock().unwrap_or_else(PoisonError::into_inner).beat(alive, asked_at) {
+            let alive = matches!(response, Ok(Ok(_) | Err(kube::Error::Api(_))));
+            if self.heartbeat.lock().unwrap_or_else(PoisonError::into_inner).record(alive, sent_at) {
                 self.changes.touch_everything();
             }
-            tokio::time::sleep(PULSE_PAUSE).await;
+            tokio::time::sleep(HEARTBEAT_INTERVAL).await;
         }
     }
 }
 
-impl Pulse {
+impl Heartbeat {
     /// Records a result, and returns whether reachability changed.
-    fn beat(&mut self, alive: bool, asked_at: Timestamp) -> bool {
-        let before = self.silent_since;
+    fn record(&mut self, alive: bool, sent_at: Timestamp) -> bool {
+        let previous = self.unreachable_since;
         if alive {
-            *self = Pulse::default();
+            *self = Heartbeat::default();
         } else {
             self.missed += 1;
-            if self.missed >= PULSES_MISSED {
-                self.silent_since.get_or_insert(asked_at);
+            if self.missed >= MAX_MISSED_HEARTBEATS {
+                self.unreachable_since.get_or_insert(sent_at);
             }
         }
-        before.is_some() != self.silent_since.is_some()
+        previous.is_some() != self.unreachable_since.is_some()
     }
 }
 
@@ -222,14 +222,14 @@ mod tests {
 
     #[test]
     fn second_missed_heartbeat_marks_unreachable() {
-        let mut pulse = Pulse::default();
+        let mut heartbeat = Heartbeat::default();
         let at = Timestamp::from_ms;
-        assert!(!pulse.beat(false, at(1_000)));
-        assert_eq!(pulse.silent_since, None);
-        assert!(pulse.beat(false, at(6_000)));
-        assert!(!pulse.beat(false, at(11_000)));
-        assert_eq!(pulse.silent_since, Some(at(6_000)));
-        assert!(pulse.beat(true, at(16_000)));
-        assert_eq!(pulse.silent_since, None);
+        assert!(!heartbeat.record(false, at(1_000)));
+        assert_eq!(heartbeat.unreachable_since, None);
+        assert!(heartbeat.record(false, at(6_000)));
+        assert!(!heartbeat.record(false, at(11_000)));
+        assert_eq!(heartbeat.unreachable_since, Some(at(6_000)));
+        assert!(heartbeat.record(true, at(16_000)));
+        assert_eq!(heartbeat.unreachable_since, None);
     }
 }

@@ -8,21 +8,21 @@ use kube::{Api, api::ListParams};
 use menagerie_model::ensemble::client::ClientPod;
 use moka::future::Cache;
 
-use super::{Cluster, owners::controller, write::within};
+use super::{Cluster, owners::controller, write::with_timeout};
 
-const AT_ONCE: usize = 8;
+const MAX_CONCURRENT_LOOKUPS: usize = 8;
 /// Maximum uncached lookups per request. Later requests fill in the rest.
 const MAX_LOOKUPS: usize = 200;
 const MAX_CACHED: u64 = 10_000;
 /// Entries expire because an address can be reassigned to another pod.
-const CACHED_FOR: Duration = Duration::from_secs(60);
+const CACHE_TTL: Duration = Duration::from_secs(60);
 
 /// A cache of recent lookups.
 pub(super) struct PodsByAddress(Cache<String, Option<ClientPod>>);
 
 impl Default for PodsByAddress {
     fn default() -> Self {
-        Self(Cache::builder().max_capacity(MAX_CACHED).time_to_live(CACHED_FOR).build())
+        Self(Cache::builder().max_capacity(MAX_CACHED).time_to_live(CACHE_TTL).build())
     }
 }
 
@@ -37,8 +37,8 @@ impl Cluster {
             let is_allowed = is_cached || lookups <= MAX_LOOKUPS;
             async move { if is_allowed { cache.get_with(address.clone(), self.pod_at(address)).await } else { None } }
         };
-        let asked: Vec<_> = addresses.into_iter().map(find).collect();
-        stream::iter(asked).buffered(AT_ONCE).collect().await
+        let requests: Vec<_> = addresses.into_iter().map(find).collect();
+        stream::iter(requests).buffered(MAX_CONCURRENT_LOOKUPS).collect().await
     }
 
     async fn pod_at(&self, address: String) -> Option<ClientPod> {
@@ -46,8 +46,8 @@ impl Cluster {
             Some(namespace) => Api::namespaced(self.client.clone(), namespace),
             None => Api::all(self.client.clone()),
         };
-        let wanted = ListParams::default().fields(&format!("status.podIP={address}")).limit(2);
-        let found = within(format!("the pod at {address}"), pods.list(&wanted)).await.ok()?.items;
+        let params = ListParams::default().fields(&format!("status.podIP={address}")).limit(2);
+        let found = with_timeout(format!("the pod at {address}"), pods.list(&params)).await.ok()?.items;
         let [pod] = <[Pod; 1]>::try_from(found).ok()?;
         let workload = controller(&pod.metadata).map(|owner| match owner.kind.as_str() {
             // Show the Deployment, since the hash in a ReplicaSet's name is meaningless to users.

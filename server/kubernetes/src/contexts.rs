@@ -6,39 +6,39 @@ use kube::config::Kubeconfig;
 use menagerie_core::config::{ClusterConfig, kubeconfigs};
 
 /// A cluster name must be an RFC 1123 label.
-const NAME: usize = 63;
+const MAX_NAME_LENGTH: usize = 63;
 
 /// Returns one cluster per context in the `KUBECONFIG` files, or in `~/.kube/config`.
-pub fn of_kubeconfigs() -> Result<Vec<ClusterConfig>, String> {
+pub fn clusters_from_kubeconfigs() -> Result<Vec<ClusterConfig>, String> {
     let files = kubeconfigs();
-    let (mut taken, mut clusters, mut faults) = (HashSet::new(), Vec::new(), Vec::new());
+    let (mut taken, mut clusters, mut errors) = (HashSet::new(), Vec::new(), Vec::new());
     for file in &files {
         match Kubeconfig::read_from(file) {
             Ok(kubeconfig) => {
                 for context in kubeconfig.contexts {
-                    clusters.push(ClusterConfig::of_context(free_label(&context.name, &mut taken), file.clone(), context.name));
+                    clusters.push(ClusterConfig::from_context(unique_label(&context.name, &mut taken), file.clone(), context.name));
                 }
             }
-            Err(error) => faults.push(format!("{}: {error}", file.display())),
+            Err(error) => errors.push(format!("{}: {error}", file.display())),
         }
     }
     match clusters.is_empty() {
         false => Ok(clusters),
-        true if faults.is_empty() => Err("your kubeconfig names no context. `kubectl config get-contexts` should list one".into()),
-        true => Err(format!("no cluster to show: {}", faults.join("; "))),
+        true if errors.is_empty() => Err("your kubeconfig names no context. `kubectl config get-contexts` should list one".into()),
+        true => Err(format!("no cluster to show: {}", errors.join("; "))),
     }
 }
 
 /// Converts a context name to a label that isn't in `taken`, and adds it.
-fn free_label(context: &str, taken: &mut HashSet<String>) -> String {
-    let plain: String = context.chars().map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' }).collect();
+fn unique_label(context: &str, taken: &mut HashSet<String>) -> String {
+    let sanitised: String = context.chars().map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' }).collect();
     // Keep the end, which is where cloud providers' context names differ.
-    let end = plain.len().saturating_sub(NAME - 4);
-    let label = Some(plain[end..].trim_matches('-')).filter(|label| !label.is_empty()).unwrap_or("cluster").to_owned();
-    let free = (1..).map(|n| if n == 1 { label.clone() } else { format!("{label}-{n}") }).find(|label| !taken.contains(label));
-    let free = free.unwrap_or(label);
-    taken.insert(free.clone());
-    free
+    let start = sanitised.len().saturating_sub(MAX_NAME_LENGTH - 4);
+    let label = Some(sanitised[start..].trim_matches('-')).filter(|label| !label.is_empty()).unwrap_or("cluster").to_owned();
+    let unique = (1..).map(|n| if n == 1 { label.clone() } else { format!("{label}-{n}") }).find(|label| !taken.contains(label));
+    let unique = unique.unwrap_or(label);
+    taken.insert(unique.clone());
+    unique
 }
 
 #[cfg(test)]
@@ -51,7 +51,7 @@ mod tests {
     fn context_names_become_unique_labels() {
         let mut taken = HashSet::new();
         let eks = "arn:aws:eks:eu-central-1:123456789012:cluster/a-cluster-with-a-name-that-goes-on";
-        let labels: Vec<String> = ["kind-kind", "kind/kind", "集群", "", eks].map(|name| free_label(name, &mut taken)).into();
+        let labels: Vec<String> = ["kind-kind", "kind/kind", "集群", "", eks].map(|name| unique_label(name, &mut taken)).into();
         assert_eq!(labels[..4], ["kind-kind", "kind-kind-2", "cluster", "cluster-2"]);
         assert!(labels[4].ends_with("a-cluster-with-a-name-that-goes-on"));
         assert!(labels.iter().all(|label| check_label(label, 63).is_ok()), "{labels:?}");

@@ -17,8 +17,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::{
-    mark::KEPT_FIELDS,
-    prune::{Watched, identity},
+    mark::SAVED_DEPLOYMENT,
+    prune::{Watched, prune_metadata},
 };
 
 /// An object of the kind `K`.
@@ -85,7 +85,7 @@ impl<K: CustomKind> Resource for Custom<K> {
 
 impl<K: CustomKind> Watched for Custom<K> {
     /// Ignores OpenSaola's other middleware. An object without the component label is recognised by its baseline.
-    fn matters(&self) -> bool {
+    fn is_relevant(&self) -> bool {
         let component = self.metadata.labels.as_ref().and_then(|labels| labels.get("middleware.cn/component"));
         let is_labelled = component.is_some_and(|component| component.eq_ignore_ascii_case("zookeeper"));
         K::GROUP != Middleware::GROUP || is_labelled || component.is_none() && self.body.spec["baseline"] == BASELINE
@@ -93,12 +93,12 @@ impl<K: CustomKind> Watched for Custom<K> {
 
     fn pruned(self) -> Self {
         let mut body = Arc::unwrap_or_clone(self.body);
-        conceal(&mut body.spec);
+        redact_secrets(&mut body.spec);
         let finalizers = self.metadata.finalizers.clone();
-        let mut metadata = ObjectMeta { finalizers, ..identity(self.metadata) };
+        let mut metadata = ObjectMeta { finalizers, ..prune_metadata(self.metadata) };
         // Keep the annotation but redact its value, which may contain secrets.
-        if let Some(kept) = metadata.annotations.as_mut().and_then(|annotations| annotations.get_mut(KEPT_FIELDS)) {
-            OTHER_PASSWORD.clone_into(kept);
+        if let Some(saved_fields) = metadata.annotations.as_mut().and_then(|annotations| annotations.get_mut(SAVED_DEPLOYMENT)) {
+            REDACTED.clone_into(saved_fields);
         }
         Self { metadata, body: Arc::new(body), kind: PhantomData }
     }
@@ -107,39 +107,39 @@ impl<K: CustomKind> Watched for Custom<K> {
 /// The publicly known default password of OpenSaola's package.
 pub const PUBLIC_DEFAULT: &str = "Hc@Cloud01";
 /// The placeholder for the default password. The cache only records whether a password is the default, never its value.
-pub const DEFAULT_PASSWORD: &str = "(the package's public default)";
-const OTHER_PASSWORD: &str = "(set)";
+pub const REDACTED_DEFAULT: &str = "(the package's public default)";
+const REDACTED: &str = "(set)";
 
 /// Redacts passwords and environment variable values at any depth, because cached objects end up on pages and in dumps.
-pub fn conceal(value: &mut Value) {
+pub fn redact_secrets(value: &mut Value) {
     match value {
         Value::Object(map) => {
             for (key, value) in map {
                 match (key.to_ascii_lowercase(), &mut *value) {
                     (key, Value::String(secret)) if key.contains("password") => {
-                        *secret = if secret == PUBLIC_DEFAULT { DEFAULT_PASSWORD } else { OTHER_PASSWORD }.to_owned();
+                        *secret = if secret == PUBLIC_DEFAULT { REDACTED_DEFAULT } else { REDACTED }.to_owned();
                     }
-                    (key, Value::Array(variables)) if key == "env" => variables.iter_mut().for_each(conceal_variable),
-                    _ => conceal(value),
+                    (key, Value::Array(variables)) if key == "env" => variables.iter_mut().for_each(redact_variable),
+                    _ => redact_secrets(value),
                 }
             }
         }
-        Value::Array(values) => values.iter_mut().for_each(conceal),
+        Value::Array(values) => values.iter_mut().for_each(redact_secrets),
         _ => {}
     }
 }
 
 /// The namespaces that an operator manages. Not secret.
-pub(super) const WATCH: &str = "WATCH_NAMESPACE";
+pub(super) const WATCH_NAMESPACE_VAR: &str = "WATCH_NAMESPACE";
 /// A server's heap in MiB, read by ZooKeeper's start script (zkEnv.sh). Not secret.
-pub(super) const HEAP: &str = "ZK_SERVER_HEAP";
+pub(super) const HEAP_VAR: &str = "ZK_SERVER_HEAP";
 
-fn conceal_variable(variable: &mut Value) {
-    if variable["name"] == WATCH || variable["name"] == HEAP {
+fn redact_variable(variable: &mut Value) {
+    if variable["name"] == WATCH_NAMESPACE_VAR || variable["name"] == HEAP_VAR {
         return;
     }
     if let Some(Value::String(value)) = variable.get_mut("value") {
-        *value = OTHER_PASSWORD.to_owned();
+        *value = REDACTED.to_owned();
     }
 }
 
@@ -156,30 +156,36 @@ mod tests {
             "acl": {"superPassword": "mine"},
             "pod": {"env": [{"name": "TOKEN", "value": "secret"}, {"name": "WATCH_NAMESPACE", "value": "orders"}, {"name": "TZ", "valueFrom": {"fieldRef": {"fieldPath": "x"}}}]},
         });
-        conceal(&mut spec);
+        redact_secrets(&mut spec);
         assert_eq!(
             spec,
             json!({
-                "sasl": {"user": "super", "password": DEFAULT_PASSWORD},
-                "acl": {"superPassword": OTHER_PASSWORD},
-                "pod": {"env": [{"name": "TOKEN", "value": OTHER_PASSWORD}, {"name": "WATCH_NAMESPACE", "value": "orders"}, {"name": "TZ", "valueFrom": {"fieldRef": {"fieldPath": "x"}}}]},
+                "sasl": {"user": "super", "password": REDACTED_DEFAULT},
+                "acl": {"superPassword": REDACTED},
+                "pod": {"env": [{"name": "TOKEN", "value": REDACTED}, {"name": "WATCH_NAMESPACE", "value": "orders"}, {"name": "TZ", "valueFrom": {"fieldRef": {"fieldPath": "x"}}}]},
             })
         );
     }
 
     #[test]
     fn unlabelled_middleware_is_recognised_by_baseline() {
-        let of = |labels: Value, baseline: &str| -> Custom<Middleware> {
+        let middleware = |labels: Value, baseline: &str| -> Custom<Middleware> {
             serde_json::from_value(json!({"metadata": {"name": "zk", "labels": labels}, "spec": {"baseline": baseline}})).unwrap()
         };
-        assert!(of(json!({}), BASELINE).matters() && of(json!({"middleware.cn/component": "ZooKeeper"}), "other").matters());
-        assert!(!of(json!({}), "redis-cluster").matters() && !of(json!({"middleware.cn/component": "Redis"}), BASELINE).matters());
+        assert!(
+            middleware(json!({}), BASELINE).is_relevant()
+                && middleware(json!({"middleware.cn/component": "ZooKeeper"}), "other").is_relevant()
+        );
+        assert!(
+            !middleware(json!({}), "redis-cluster").is_relevant()
+                && !middleware(json!({"middleware.cn/component": "Redis"}), BASELINE).is_relevant()
+        );
     }
 
     #[test]
     fn object_of_any_shape_deserialises() {
-        let strange: Custom<Pravega> = serde_json::from_value(json!({"metadata": {"name": "zk"}, "spec": "text", "extra": 1})).unwrap();
-        assert_eq!(strange.body.spec, json!("text"));
-        assert_eq!(strange.body.status, Value::Null);
+        let malformed: Custom<Pravega> = serde_json::from_value(json!({"metadata": {"name": "zk"}, "spec": "text", "extra": 1})).unwrap();
+        assert_eq!(malformed.body.spec, json!("text"));
+        assert_eq!(malformed.body.status, Value::Null);
     }
 }

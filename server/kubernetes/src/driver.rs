@@ -4,16 +4,16 @@
 //! Members, volumes and ports come from the StatefulSets, which every supported operator creates. A driver adds what the custom resources
 //! above them report, and how to change those. Pods without a StatefulSet are shown too, but never changed.
 
+mod drift;
 mod evidence;
 mod facts;
-mod kept;
-mod layers;
-mod loose;
+mod last_known_good;
 mod opensaola;
+mod other_workloads;
 mod pod_facts;
 mod pravega;
 mod recognise;
-mod served;
+mod retention;
 mod stackable;
 mod stateful_set;
 
@@ -27,20 +27,21 @@ use k8s_openapi::{
     },
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
 };
-pub use loose::{
-    Loose, client_port as loose_port, is_doubt as is_loose_doubt, is_loose, makers_name, makers_uid, observe as observe_loose,
-};
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
     EnsembleName, Timestamp,
     ensemble::{
-        driver::{DriverKind, Layer, Layout, OwnerSize},
-        owner_trouble::OwnerTrouble,
+        driver::{DriverKind, Layer, OwnerSize, ScalingMethod},
+        operator_problem::OperatorProblem,
         status::KubeEvent,
     },
 };
-pub use recognise::{Container, doubt, is_refused, recognise};
-pub use stateful_set::{POD_NAME, client_port, leads_clients, volume_of};
+pub use other_workloads::{
+    Workload, client_port as workload_client_port, is_candidate as is_candidate_pod, is_zookeeper_pod, observe as observe_workload,
+    workload_name, workload_uid,
+};
+pub use recognise::{Container, candidate_evidence, is_opted_out, recognise};
+pub use stateful_set::{POD_NAME, client_port, has_client_service, volume_from_claim};
 
 use super::{mark, owners::OwnerObject, pod::Pod};
 
@@ -53,18 +54,18 @@ pub trait Driver: Sync {
     fn size(&self, owner: &OwnerObject) -> OwnerSize;
 
     /// Returns whether the operator reports that it has applied the spec. This is necessary before the next change, but never sufficient.
-    fn caught_up(&self, owner: &OwnerObject) -> bool;
+    fn is_reconciled(&self, owner: &OwnerObject) -> bool;
 
     /// Returns whether the spec says to delete the volumes with the resource.
-    fn takes_volumes(&self, owner: &OwnerObject) -> bool;
+    fn deletes_volumes(&self, owner: &OwnerObject) -> bool;
 
     /// Returns a finalizer that the operator no longer handles because the spec has changed.
-    fn idle_finalizer(&self, _: &OwnerObject) -> Option<String> {
+    fn stale_finalizer(&self, _: &OwnerObject) -> Option<String> {
         None
     }
 
     /// Returns the image from before the current upgrade, if the resource records it.
-    fn image_before(&self, _: &OwnerObject) -> Option<String> {
+    fn previous_image(&self, _: &OwnerObject) -> Option<String> {
         None
     }
 
@@ -74,33 +75,33 @@ pub trait Driver: Sync {
     }
 
     /// Returns the known problems of this operator that currently apply. Their duration is tracked elsewhere.
-    fn troubles(&self, owner: &OwnerObject, gathered: &Gathered) -> Vec<OwnerTrouble>;
+    fn problems(&self, owner: &OwnerObject, objects: &EnsembleObjects) -> Vec<OperatorProblem>;
 }
 
 /// The Kubernetes objects that make up an ensemble.
-pub struct Gathered {
+pub struct EnsembleObjects {
     /// The name used on pages and in URLs.
     pub name: String,
     /// The operators' custom resources, topmost first. Empty for a plain StatefulSet.
     pub owners: Vec<OwnerObject>,
-    pub beside: Beside,
+    pub related: RelatedObjects,
     /// Whether the objects were inconclusive and a probe confirmed that the pod runs ZooKeeper.
-    pub says_so: bool,
+    pub is_confirmed: bool,
     /// The StatefulSets, by name: usually one, one per role group for Stackable, or none if the operator hasn't created any.
-    pub sets: Vec<GatheredSet>,
+    pub sets: Vec<StatefulSetObjects>,
 }
 
 /// Facts about objects outside the ownership chain.
 #[derive(Default)]
-pub struct Beside {
+pub struct RelatedObjects {
     /// The package that the topmost resource names, if it is known not to exist.
-    pub package_gone: Option<String>,
+    pub missing_package: Option<String>,
     /// `maxUnavailable` of the PodDisruptionBudget that has the StatefulSet's name.
-    pub budget: Option<String>,
+    pub max_unavailable: Option<String>,
 }
 
 /// A StatefulSet and the objects that belong to it.
-pub struct GatheredSet {
+pub struct StatefulSetObjects {
     pub stateful_set: Arc<StatefulSet>,
     /// Pods matched by name. Only the owner reference distinguishes those of an earlier StatefulSet with the same name.
     pub pods: Vec<Arc<Pod>>,
@@ -109,7 +110,7 @@ pub struct GatheredSet {
     /// Services that select the pods, or route to them through manually managed endpoints.
     pub services: Vec<Arc<Service>>,
     /// Services that select a single pod by name.
-    pub own_services: Vec<Arc<Service>>,
+    pub pod_services: Vec<Arc<Service>>,
     /// Services that also select another ensemble's pods, as pairs of Service name and that ensemble's StatefulSet.
     pub shared_services: Vec<(String, String)>,
     /// Newest first.
@@ -126,63 +127,63 @@ fn driver(owner: &OwnerObject) -> &'static dyn Driver {
 }
 
 /// Builds the ensemble from its objects. Returns `None` without enough evidence that it is ZooKeeper.
-pub fn observe(cluster: &str, gathered: &Gathered, seen_at: Timestamp) -> Option<ObservedEnsemble> {
-    if gathered.owners.is_empty() && !gathered.says_so {
-        recognise(&gathered.sets.first()?.stateful_set)?;
+pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> Option<ObservedEnsemble> {
+    if objects.owners.is_empty() && !objects.is_confirmed {
+        recognise(&objects.sets.first()?.stateful_set)?;
     }
-    let top = gathered.owners.first().map(|owner| &owner.metadata);
-    let meta = top.or(gathered.sets.first().map(|set| &set.stateful_set.metadata))?;
-    let sets = stateful_set::together(gathered)?;
-    let size = gathered.owners.first().map(|owner| driver(owner).size(owner));
-    let owned_by_others = gathered.sets.iter().any(|set| evidence::unknown_owner(gathered, set).is_some());
+    let top = objects.owners.first().map(|owner| &owner.metadata);
+    let meta = top.or(objects.sets.first().map(|set| &set.stateful_set.metadata))?;
+    let sets = stateful_set::summarise(objects)?;
+    let size = objects.owners.first().map(|owner| driver(owner).size(owner));
+    let has_unknown_owner = objects.sets.iter().any(|set| evidence::unknown_owner(objects, set).is_some());
     Some(ObservedEnsemble {
-        name: EnsembleName::new(cluster, meta.namespace.clone()?, &gathered.name),
+        name: EnsembleName::new(cluster, meta.namespace.clone()?, &objects.name),
         uid: meta.uid.clone()?,
         resource_version: meta.resource_version.clone()?,
         created_at: created_at(meta),
         labels: meta.labels.clone().unwrap_or_default(),
-        driver: match gathered.owners.first() {
+        driver: match objects.owners.first() {
             Some(owner) => owner.driver,
-            None if owned_by_others => DriverKind::Foreign,
+            None if has_unknown_owner => DriverKind::Foreign,
             None => DriverKind::StatefulSet,
         },
-        layout: if size.is_some() { Layout::Operator } else { sets.layout },
-        chain: evidence::chain(gathered),
-        evidence: evidence::all(gathered),
-        stateful_set: gathered.sets.first().and_then(|set| set.stateful_set.metadata.name.clone()),
-        replicas: if gathered.sets.is_empty() { size.as_ref().and_then(|s| s.declared).unwrap_or_default() } else { sets.replicas },
-        asks: sets.asks,
-        beside: sets.beside,
+        scaling: if size.is_some() { ScalingMethod::Operator } else { sets.layout },
+        chain: evidence::chain(objects),
+        evidence: evidence::collect(objects),
+        stateful_set: objects.sets.first().and_then(|set| set.stateful_set.metadata.name.clone()),
+        replicas: if objects.sets.is_empty() { size.as_ref().and_then(|s| s.declared).unwrap_or_default() } else { sets.replicas },
+        requirements: sets.requirements,
+        colocated: sets.colocated,
         size,
-        volumes_go_by: kept::volumes_go_by(gathered).or(sets.volumes_go_by),
-        volumes_go_with_members: sets.volumes_go_with_members,
-        idle_finalizer: gathered.owners.first().and_then(|owner| driver(owner).idle_finalizer(owner)),
-        stopped: kept::stopped(gathered, sets.stopped),
-        caught_up: gathered.owners.iter().all(|owner| driver(owner).caught_up(owner)),
-        default_opens: None,
-        troubles: gathered
+        volumes_deleted_by: retention::volumes_deleted_by(objects).or(sets.volumes_deleted_by),
+        volumes_deleted_on_scale_by: sets.volumes_deleted_on_scale_by,
+        stale_finalizer: objects.owners.first().and_then(|owner| driver(owner).stale_finalizer(owner)),
+        stopped: retention::stopped(objects, sets.stopped),
+        caught_up: objects.owners.iter().all(|owner| driver(owner).is_reconciled(owner)),
+        default_password_works: None,
+        operator_problems: objects
             .owners
             .iter()
-            .flat_map(|owner| driver(owner).troubles(owner, gathered))
-            .map(|trouble| (trouble, seen_at))
+            .flat_map(|owner| driver(owner).problems(owner, objects))
+            .map(|problem| (problem, seen_at))
             .collect(),
         updated_replicas: sets.updated_replicas,
         rolling_out: sets.rolling_out,
         outdated: sets.outdated,
-        settings_written: mark::settings_written(meta),
-        served: served::of(gathered, meta),
+        settings_written: mark::settings_written_at(meta),
+        last_known_good: last_known_good::from_objects(objects, meta),
         update_strategy: sets.update_strategy,
         rollout_hold: sets.rollout_hold,
         membership: sets.membership,
         image: sets.image,
         client_port: sets.client_port,
         admin_port: sets.admin_port,
-        startup: stateful_set::startup(gathered),
+        startup: stateful_set::startup(objects),
         client_endpoint: sets.client_endpoint,
-        shared_services: gathered.sets.iter().flat_map(|set| set.shared_services.clone()).collect(),
+        shared_services: objects.sets.iter().flat_map(|set| set.shared_services.clone()).collect(),
         members: sets.members,
         spare_volumes: sets.spare_volumes,
-        formed: sets.super_secret.as_ref().and_then(|_| mark::formed(meta)),
+        formed: sets.super_secret.as_ref().and_then(|_| mark::has_formed(meta)),
         super_secret: sets.super_secret,
         events: sets.events,
         seen_at,

@@ -10,98 +10,98 @@ use std::{
 
 use k8s_openapi::api::core::v1::Event as CoreEvent;
 use kube::runtime::watcher::Event;
-use menagerie_core::observed::EVENTS;
+use menagerie_core::observed::MAX_EVENTS;
 use menagerie_model::{Timestamp, ensemble::status::KubeEvent};
 
 /// The limit on stems. Beyond it, the stem whose latest event is oldest is evicted.
-const MOST_STEMS: usize = 4_000;
+const MAX_STEMS: usize = 4_000;
 
 /// The key that groups events. `name` is the object's name without its ordinal.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Stem {
     pub namespace: String,
-    pub claim: bool,
+    pub is_claim: bool,
     pub name: String,
 }
 
 /// One stem's events by UID. A repeated event arrives as an update of the same object.
-type Row = BTreeMap<String, KubeEvent>;
+type Bucket = BTreeMap<String, KubeEvent>;
 
 #[derive(Default)]
 pub(super) struct EventLog {
-    rows: Mutex<HashMap<Stem, Row>>,
-    reading: Mutex<HashMap<Stem, Row>>,
+    buckets: Mutex<HashMap<Stem, Bucket>>,
+    init_buffer: Mutex<HashMap<Stem, Bucket>>,
 }
 
 impl EventLog {
     /// Applies a watch event and returns the affected stem. Returns `None` during the initial list.
-    pub(super) fn take(&self, event: Event<CoreEvent>) -> Option<Stem> {
+    pub(super) fn apply(&self, event: Event<CoreEvent>) -> Option<Stem> {
         match event {
-            Event::Init => lock(&self.reading).clear(),
-            Event::InitApply(event) => drop(insert(&mut lock(&self.reading), &event)),
-            Event::InitDone => *lock(&self.rows) = std::mem::take(&mut *lock(&self.reading)),
-            Event::Apply(event) => return insert(&mut lock(&self.rows), &event),
-            Event::Delete(event) => return remove(&mut lock(&self.rows), &event),
+            Event::Init => lock(&self.init_buffer).clear(),
+            Event::InitApply(event) => drop(insert(&mut lock(&self.init_buffer), &event)),
+            Event::InitDone => *lock(&self.buckets) = std::mem::take(&mut *lock(&self.init_buffer)),
+            Event::Apply(event) => return insert(&mut lock(&self.buckets), &event),
+            Event::Delete(event) => return remove(&mut lock(&self.buckets), &event),
         }
         None
     }
 
     /// Returns the latest events across these stems, newest first.
     pub(super) fn newest(&self, stems: &[Stem]) -> Vec<KubeEvent> {
-        let rows = lock(&self.rows);
-        let mut found: Vec<KubeEvent> = stems.iter().filter_map(|stem| rows.get(stem)).flat_map(Row::values).cloned().collect();
+        let buckets = lock(&self.buckets);
+        let mut found: Vec<KubeEvent> = stems.iter().filter_map(|stem| buckets.get(stem)).flat_map(Bucket::values).cloned().collect();
         found.sort_by(|a, b| b.at.cmp(&a.at).then_with(|| a.object.cmp(&b.object)));
-        found.truncate(EVENTS);
+        found.truncate(MAX_EVENTS);
         found
     }
 }
 
-fn insert(rows: &mut HashMap<Stem, Row>, event: &CoreEvent) -> Option<Stem> {
-    let stem = stem_of(event)?;
-    if !rows.contains_key(&stem) && rows.len() >= MOST_STEMS {
-        let oldest = rows.iter().min_by_key(|(_, row)| row.values().map(|e| e.at).max()).map(|(stem, _)| stem.clone());
-        oldest.and_then(|stem| rows.remove(&stem));
+fn insert(buckets: &mut HashMap<Stem, Bucket>, event: &CoreEvent) -> Option<Stem> {
+    let stem = event_stem(event)?;
+    if !buckets.contains_key(&stem) && buckets.len() >= MAX_STEMS {
+        let oldest = buckets.iter().min_by_key(|(_, bucket)| bucket.values().map(|e| e.at).max()).map(|(stem, _)| stem.clone());
+        oldest.and_then(|stem| buckets.remove(&stem));
     }
-    let row = rows.entry(stem.clone()).or_default();
-    row.insert(event.metadata.uid.clone()?, told(event)?);
-    if row.len() > EVENTS {
-        let oldest = row.iter().min_by_key(|(_, e)| e.at).map(|(uid, _)| uid.clone());
-        oldest.and_then(|uid| row.remove(&uid));
+    let bucket = buckets.entry(stem.clone()).or_default();
+    bucket.insert(event.metadata.uid.clone()?, parse_event(event)?);
+    if bucket.len() > MAX_EVENTS {
+        let oldest = bucket.iter().min_by_key(|(_, e)| e.at).map(|(uid, _)| uid.clone());
+        oldest.and_then(|uid| bucket.remove(&uid));
     }
     Some(stem)
 }
 
-fn remove(rows: &mut HashMap<Stem, Row>, event: &CoreEvent) -> Option<Stem> {
-    let stem = stem_of(event)?;
-    let row = rows.get_mut(&stem)?;
-    row.remove(event.metadata.uid.as_deref()?)?;
-    if row.is_empty() {
-        rows.remove(&stem);
+fn remove(buckets: &mut HashMap<Stem, Bucket>, event: &CoreEvent) -> Option<Stem> {
+    let stem = event_stem(event)?;
+    let bucket = buckets.get_mut(&stem)?;
+    bucket.remove(event.metadata.uid.as_deref()?)?;
+    if bucket.is_empty() {
+        buckets.remove(&stem);
     }
     Some(stem)
 }
 
 /// Returns `None` for objects that can't belong to a StatefulSet.
-fn stem_of(event: &CoreEvent) -> Option<Stem> {
+fn event_stem(event: &CoreEvent) -> Option<Stem> {
     let object = &event.involved_object;
     let name = object.name.as_deref()?;
-    let (claim, name) = match object.kind.as_deref()? {
+    let (is_claim, name) = match object.kind.as_deref()? {
         "StatefulSet" => (false, name),
-        "Pod" => (false, without_ordinal(name)?),
-        "PersistentVolumeClaim" => (true, without_ordinal(name)?),
+        "Pod" => (false, strip_ordinal(name)?),
+        "PersistentVolumeClaim" => (true, strip_ordinal(name)?),
         _ => return None,
     };
-    Some(Stem { namespace: object.namespace.clone()?, claim, name: name.to_owned() })
+    Some(Stem { namespace: object.namespace.clone()?, is_claim, name: name.to_owned() })
 }
 
 /// Turns `zk-0` into `zk`.
-pub(super) fn without_ordinal(name: &str) -> Option<&str> {
+pub(super) fn strip_ordinal(name: &str) -> Option<&str> {
     let (stem, ordinal) = name.rsplit_once('-')?;
     (!ordinal.is_empty() && ordinal.bytes().all(|b| b.is_ascii_digit())).then_some(stem)
 }
 
 /// Converts an event. The two versions of the events API store the time and count in different fields.
-fn told(event: &CoreEvent) -> Option<KubeEvent> {
+fn parse_event(event: &CoreEvent) -> Option<KubeEvent> {
     let series = event.series.as_ref();
     let at = series
         .and_then(|series| series.last_observed_time.as_ref().map(|t| t.0.as_millisecond()))
@@ -139,29 +139,29 @@ mod tests {
         .unwrap()
     }
 
-    fn stem(claim: bool, name: &str) -> Stem {
-        Stem { namespace: "prod".into(), claim, name: name.into() }
+    fn stem(is_claim: bool, name: &str) -> Stem {
+        Stem { namespace: "prod".into(), is_claim, name: name.into() }
     }
 
     #[test]
     fn events_are_merged_newest_first() {
         let log = EventLog::default();
-        assert_eq!(log.take(Event::Apply(event("a", "Pod", "zk-2", 1, 1))), Some(stem(false, "zk")));
-        assert_eq!(log.take(Event::Apply(event("b", "PersistentVolumeClaim", "data-zk-0", 3, 1))), Some(stem(true, "data-zk")));
-        assert_eq!(log.take(Event::Apply(event("c", "StatefulSet", "zk", 2, 1))), Some(stem(false, "zk")));
-        let told = log.newest(&[stem(false, "zk"), stem(true, "data-zk")]);
-        let objects: Vec<_> = told.iter().map(|e| e.object.as_str()).collect();
+        assert_eq!(log.apply(Event::Apply(event("a", "Pod", "zk-2", 1, 1))), Some(stem(false, "zk")));
+        assert_eq!(log.apply(Event::Apply(event("b", "PersistentVolumeClaim", "data-zk-0", 3, 1))), Some(stem(true, "data-zk")));
+        assert_eq!(log.apply(Event::Apply(event("c", "StatefulSet", "zk", 2, 1))), Some(stem(false, "zk")));
+        let events = log.newest(&[stem(false, "zk"), stem(true, "data-zk")]);
+        let objects: Vec<_> = events.iter().map(|e| e.object.as_str()).collect();
         assert_eq!(objects, ["PersistentVolumeClaim data-zk-0", "StatefulSet zk", "Pod zk-2"]);
-        assert_eq!(told[0].message, "no volume");
+        assert_eq!(events[0].message, "no volume");
     }
 
     #[test]
     fn repeated_event_is_one_entry_until_deleted() {
         let log = EventLog::default();
-        log.take(Event::Apply(event("a", "Pod", "zk-2", 1, 1)));
-        log.take(Event::Apply(event("a", "Pod", "zk-2", 5, 7)));
+        log.apply(Event::Apply(event("a", "Pod", "zk-2", 1, 1)));
+        log.apply(Event::Apply(event("a", "Pod", "zk-2", 5, 7)));
         assert_eq!(log.newest(&[stem(false, "zk")]).iter().map(|e| e.count).collect::<Vec<_>>(), [7]);
-        log.take(Event::Delete(event("a", "Pod", "zk-2", 5, 7)));
+        log.apply(Event::Delete(event("a", "Pod", "zk-2", 5, 7)));
         assert!(log.newest(&[stem(false, "zk")]).is_empty());
     }
 
@@ -169,21 +169,21 @@ mod tests {
     fn log_is_capped_and_skips_deployment_pods() {
         let log = EventLog::default();
         for i in 0..30 {
-            log.take(Event::Apply(event(&format!("e{i}"), "Pod", "zk-0", i, 1)));
+            log.apply(Event::Apply(event(&format!("e{i}"), "Pod", "zk-0", i, 1)));
         }
-        let told = log.newest(&[stem(false, "zk")]);
-        assert_eq!(told.len(), EVENTS);
-        assert_eq!(told[EVENTS - 1].at.clock(), "14:00:10");
-        assert_eq!(log.take(Event::Apply(event("d", "Pod", "web-7d4b9c6f5-x2x2x", 1, 1))), None);
+        let events = log.newest(&[stem(false, "zk")]);
+        assert_eq!(events.len(), MAX_EVENTS);
+        assert_eq!(events[MAX_EVENTS - 1].at.format_time(), "14:00:10");
+        assert_eq!(log.apply(Event::Apply(event("d", "Pod", "web-7d4b9c6f5-x2x2x", 1, 1))), None);
     }
 
     #[test]
     fn relist_replaces_previous_events() {
         let log = EventLog::default();
-        log.take(Event::Apply(event("old", "Pod", "zk-0", 1, 1)));
-        log.take(Event::Init);
-        log.take(Event::InitApply(event("new", "Pod", "zk-1", 2, 1)));
-        log.take(Event::InitDone);
+        log.apply(Event::Apply(event("old", "Pod", "zk-0", 1, 1)));
+        log.apply(Event::Init);
+        log.apply(Event::InitApply(event("new", "Pod", "zk-1", 2, 1)));
+        log.apply(Event::InitDone);
         assert_eq!(log.newest(&[stem(false, "zk")]).iter().map(|e| e.object.clone()).collect::<Vec<_>>(), ["Pod zk-1"]);
     }
 }

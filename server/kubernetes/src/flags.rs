@@ -2,46 +2,46 @@
 //! settings are cached.
 
 /// The heap in MiB, for the start script of ensembles that Menagerie creates.
-pub const OUR_HEAP: &str = "HEAP_MB";
+pub const HEAP_MB_VAR: &str = "HEAP_MB";
 /// Variables read by `zkServer.sh` or the JVM. A heap size in them overrides the script's.
-pub const OF_THE_HEAP: [&str; 3] = ["SERVER_JVMFLAGS", "JVMFLAGS", "_JAVA_OPTIONS"];
+pub const JVM_FLAG_VARS: [&str; 3] = ["SERVER_JVMFLAGS", "JVMFLAGS", "_JAVA_OPTIONS"];
 /// Flags that the JVM applies before those of the script.
-pub const FIRST: &str = "JAVA_TOOL_OPTIONS";
+pub const TOOL_OPTIONS_VAR: &str = "JAVA_TOOL_OPTIONS";
 /// Lines that the official image writes into `zoo.cfg`.
-pub const LINES: &str = "ZOO_CFG_EXTRA";
+pub const EXTRA_CONFIG_VAR: &str = "ZOO_CFG_EXTRA";
 
 /// `zoo.cfg` keys, which are also JVM system properties.
 pub const SKIP_ACL: &str = "skipACL";
 pub const SECURE_PORT: &str = "secureClientPort";
-const COPIES: [&str; 2] = ["admin.snapshot.enabled", "admin.restore.enabled"];
+const SNAPSHOT_KEYS: [&str; 2] = ["admin.snapshot.enabled", "admin.restore.enabled"];
 
 /// Returns whether the variable holds JVM flags or settings.
-pub fn is_read(name: &str) -> bool {
-    name == FIRST || name == LINES || OF_THE_HEAP.contains(&name)
+pub fn is_flag_var(name: &str) -> bool {
+    name == TOOL_OPTIONS_VAR || name == EXTRA_CONFIG_VAR || JVM_FLAG_VARS.contains(&name)
 }
 
 /// Removes everything but the heap size and the known settings from a value.
-pub fn telling(value: &str) -> String {
-    let words: Vec<&str> = value.split_whitespace().filter(|word| heap(word).is_some() || setting(word).is_some()).collect();
+pub fn keep_relevant(value: &str) -> String {
+    let words: Vec<&str> = value.split_whitespace().filter(|word| parse_heap(word).is_some() || parse_setting(word).is_some()).collect();
     words.join(" ")
 }
 
 /// Extracts `512m` from `-Xmx512m`.
-pub fn heap(word: &str) -> Option<&str> {
+pub fn parse_heap(word: &str) -> Option<&str> {
     word.trim_matches(['"', '\'']).strip_prefix("-Xmx")
 }
 
 /// Splits `-Dzookeeper.skipACL=yes` or `skipACL=yes` into key and value, for known keys only.
-pub fn setting(word: &str) -> Option<(&str, &str)> {
+pub fn parse_setting(word: &str) -> Option<(&str, &str)> {
     let word = word.trim_matches(['"', '\'']);
     let (key, value) = word.strip_prefix("-Dzookeeper.").unwrap_or(word).split_once('=')?;
-    (key == SKIP_ACL || key == SECURE_PORT || COPIES.contains(&key)).then_some((key, value))
+    (key == SKIP_ACL || key == SECURE_PORT || SNAPSHOT_KEYS.contains(&key)).then_some((key, value))
 }
 
 /// Returns whether the AdminServer's snapshot and restore commands, which copy and replace the entire database, are both disabled.
-pub fn are_copies_off<'a>(told: impl Iterator<Item = (&'a str, &'a str)> + Clone) -> bool {
-    let is_off = |key: &&str| told.clone().any(|(told, value)| told == *key && !value.eq_ignore_ascii_case("true"));
-    COPIES.iter().all(is_off)
+pub fn are_snapshots_disabled<'a>(setting: impl Iterator<Item = (&'a str, &'a str)> + Clone) -> bool {
+    let is_off = |key: &&str| setting.clone().any(|(setting, value)| setting == *key && !value.eq_ignore_ascii_case("true"));
+    SNAPSHOT_KEYS.iter().all(is_off)
 }
 
 #[cfg(test)]
@@ -51,8 +51,8 @@ mod tests {
     #[test]
     fn keep_relevant_drops_passwords_and_other_flags() {
         let flags = "-Xms1g -Xmx2g -Dzookeeper.ssl.keyStore.password=hunter2 -Dzookeeper.skipACL=yes -Dadmin=x";
-        assert_eq!(telling(flags), "-Xmx2g -Dzookeeper.skipACL=yes");
-        assert_eq!(telling("ssl.keyStore.password=hunter2 admin.snapshot.enabled=false"), "admin.snapshot.enabled=false");
-        assert_eq!(telling("hunter2"), "");
+        assert_eq!(keep_relevant(flags), "-Xmx2g -Dzookeeper.skipACL=yes");
+        assert_eq!(keep_relevant("ssl.keyStore.password=hunter2 admin.snapshot.enabled=false"), "admin.snapshot.enabled=false");
+        assert_eq!(keep_relevant("hunter2"), "");
     }
 }

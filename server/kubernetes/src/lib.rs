@@ -6,48 +6,49 @@
 //! This crate must not depend on the store, the ZooKeeper client or the fleet state, and never decides whether an action is allowed.
 
 mod access;
-mod before;
 mod bundle;
+mod candidates;
 mod changes;
 mod chroots;
 mod client;
 mod client_pod;
+mod connect;
 mod contexts;
 mod custom;
-mod differing;
-mod door;
-mod doubts;
 pub mod driver;
 mod event_log;
-mod feed;
 mod flags;
 mod gather;
-mod left_behind;
+mod leftovers;
 mod log;
 pub mod manifest;
 mod mark;
 mod node;
+mod orphans;
 mod owners;
 mod permissions;
 mod platform;
 mod pod;
+mod preflight;
 mod prune;
 mod reflect;
-mod remains;
+mod template_diff;
+mod watcher;
 mod write;
 
-pub use before::Leaving;
+pub use candidates::Candidate;
 pub use changes::Changed;
 pub use client::{Cluster, Clusters};
-pub use contexts::of_kubeconfigs;
+pub use connect::{ConnectError, MemberEndpoint, MemberStream, PodPort, Tls};
+pub use contexts::clusters_from_kubeconfigs;
 pub use custom::PUBLIC_DEFAULT;
-pub use door::{DoorError, MemberStream, Place, Reached, Tls};
-pub use doubts::Doubt;
-pub use log::{LogPart, READ_LOG};
-pub use permissions::{EVICT, HOLD, POLICY, needs, needs_of_trigger};
-pub use platform::NamedPackage;
-pub use remains::Unshown;
+pub use log::{LogRequest, READ_LOG};
+pub use orphans::HiddenStatefulSet;
+pub use permissions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions};
+pub use platform::PackageStatus;
+pub use preflight::PreflightRequest;
 pub use write::{
-    Deleted, EarlierTemplate, Evicted, Hand, Holder, ImagePlace, RestartOrder, SeenImage, SeenOperator, SeenPackage, SeenPodTemplate,
-    SeenReplicas, SeenSettings, SeenSize, SeenStop, SeenTrigger, StopOrder, StopPlace, WriteError, lease_of,
+    DeleteOutcome, EarlierTemplate, EvictOutcome, ImageTarget, LeaseHolder, LeaseState, LiveImage, LiveOperator, LivePackage,
+    LivePodTemplate, LiveReplicas, LiveSettings, LiveSize, LiveStopState, LiveTrigger, RestartRequest, StopCommand, StopTarget, WriteError,
+    lease_name,
 };

@@ -11,21 +11,21 @@ use kube::{Api, api::LogParams};
 use menagerie_model::{Permission, Timestamp};
 use tokio::time::timeout;
 
-use super::{Cluster, WriteError, write::within};
+use super::{Cluster, WriteError, write::with_timeout};
 
-pub const READ_LOG: Permission = Permission::of("get", "", "pods/log");
+pub const READ_LOG: Permission = Permission::new("get", "", "pods/log");
 
 /// Leaves room for stack traces, which are long.
-const LINES: i64 = 300;
-const BYTES: i64 = 200_000;
+const TAIL_LINES: i64 = 300;
+const MAX_TAIL_BYTES: i64 = 200_000;
 /// Older lines don't explain the current state. Kubernetes waits up to five minutes between restarts.
-const SINCE_S: i64 = 600;
-const LONGEST: usize = 4_000;
+const MAX_TAIL_AGE_SECS: i64 = 600;
+const MAX_LINE_BYTES: usize = 4_000;
 /// A stream that stalls for this long counts as broken.
-const SILENCE: Duration = Duration::from_secs(10);
+const READ_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The log and the range of lines to read.
-pub struct LogPart<'a> {
+pub struct LogRequest<'a> {
     pub pod: &'a str,
     /// The image of the server's container.
     pub image: Option<&'a str>,
@@ -38,58 +38,58 @@ pub struct LogPart<'a> {
 
 impl Cluster {
     /// Returns the end of the log of the container with this image. If it isn't running, these are the last lines before it terminated.
-    pub async fn last_lines(&self, namespace: &str, pod: &str, image: Option<&str>) -> Result<String, WriteError> {
+    pub async fn log_tail(&self, namespace: &str, pod: &str, image: Option<&str>) -> Result<String, WriteError> {
         let params = LogParams {
-            container: self.container(namespace, pod, image),
-            tail_lines: Some(LINES),
-            since_seconds: Some(SINCE_S),
-            limit_bytes: Some(BYTES),
+            container: self.container_name(namespace, pod, image),
+            tail_lines: Some(TAIL_LINES),
+            since_seconds: Some(MAX_TAIL_AGE_SECS),
+            limit_bytes: Some(MAX_TAIL_BYTES),
             ..LogParams::default()
         };
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         // `Api::logs` fails on any invalid UTF-8, such as a character that `limit_bytes` cuts in half.
-        let mut log = pin!(within(format!("the log of Pod {pod}"), pods.log_stream(pod, &params)).await?);
+        let mut log = pin!(with_timeout(format!("the log of Pod {pod}"), pods.log_stream(pod, &params)).await?);
         let mut bytes = Vec::new();
         // Keep the bytes read before an error or timeout.
-        drop(timeout(SILENCE, log.read_to_end(&mut bytes)).await);
+        drop(timeout(READ_TIMEOUT, log.read_to_end(&mut bytes)).await);
         Ok(String::from_utf8_lossy(&bytes).into_owned())
     }
 
     /// Streams log lines, each prefixed with its timestamp and a space.
-    pub async fn log_lines(&self, namespace: &str, part: &LogPart<'_>) -> Result<BoxStream<'static, io::Result<String>>, WriteError> {
+    pub async fn log_lines(&self, namespace: &str, request: &LogRequest<'_>) -> Result<BoxStream<'static, io::Result<String>>, WriteError> {
         let params = LogParams {
-            container: self.container(namespace, part.pod, part.image),
-            previous: part.previous,
-            tail_lines: Some(part.tail.into()),
-            since_time: part.since.and_then(|since| jiff::Timestamp::from_millisecond(since.ms()).ok()),
+            container: self.container_name(namespace, request.pod, request.image),
+            previous: request.previous,
+            tail_lines: Some(request.tail.into()),
+            since_time: request.since.and_then(|since| jiff::Timestamp::from_millisecond(since.ms()).ok()),
             timestamps: true,
             ..LogParams::default()
         };
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
-        let log = within(format!("the log of Pod {}", part.pod), pods.log_stream(part.pod, &params)).await?;
-        let next = |mut log| async move { Ok(timeout(SILENCE, line(&mut log)).await??.map(|line| (line, log))) };
+        let log = with_timeout(format!("the log of Pod {}", request.pod), pods.log_stream(request.pod, &params)).await?;
+        let next = |mut log| async move { Ok(timeout(READ_TIMEOUT, read_line(&mut log)).await??.map(|line| (line, log))) };
         Ok(stream::try_unfold(Box::pin(log), next).boxed())
     }
 
-    fn container(&self, namespace: &str, pod: &str, image: Option<&str>) -> Option<String> {
+    fn container_name(&self, namespace: &str, pod: &str, image: Option<&str>) -> Option<String> {
         let pod = self.objects.pods.find(namespace, pod)?;
         pod.spec.containers.iter().find(|container| container.image.as_deref() == image).map(|container| container.name.clone())
     }
 }
 
 /// Reads the next line, truncating it if it is too long and replacing invalid UTF-8.
-async fn line(log: &mut (impl AsyncBufRead + Unpin)) -> io::Result<Option<String>> {
-    let (mut kept, mut length) = (Vec::new(), 0);
-    while let Some(piece) = log.fill_buf().await?.split_inclusive(|byte| *byte == b'\n').next() {
-        kept.extend_from_slice(&piece[..piece.len().min(LONGEST - kept.len())]);
-        let (read, is_whole) = (piece.len(), piece.ends_with(b"\n"));
+async fn read_line(log: &mut (impl AsyncBufRead + Unpin)) -> io::Result<Option<String>> {
+    let (mut bytes, mut length) = (Vec::new(), 0);
+    while let Some(chunk) = log.fill_buf().await?.split_inclusive(|byte| *byte == b'\n').next() {
+        bytes.extend_from_slice(&chunk[..chunk.len().min(MAX_LINE_BYTES - bytes.len())]);
+        let (read, is_complete) = (chunk.len(), chunk.ends_with(b"\n"));
         log.consume_unpin(read);
         length += read;
-        if is_whole {
+        if is_complete {
             break;
         }
     }
-    Ok((length > 0).then(|| String::from_utf8_lossy(&kept).trim_end().to_owned() + if length > LONGEST { " …" } else { "" }))
+    Ok((length > 0).then(|| String::from_utf8_lossy(&bytes).trim_end().to_owned() + if length > MAX_LINE_BYTES { " …" } else { "" }))
 }
 
 #[cfg(test)]
@@ -100,9 +100,9 @@ mod tests {
     async fn read_line_survives_long_and_invalid_lines() {
         let log = [&[b'x'; 100_000][..], b"\n\xff\r\nlast"].concat();
         let mut log = futures::io::BufReader::with_capacity(7, &log[..]);
-        let cut = "x".repeat(LONGEST) + " …";
-        for expected in [Some(cut.as_str()), Some("\u{fffd}"), Some("last"), None] {
-            assert_eq!(line(&mut log).await.unwrap().as_deref(), expected);
+        let truncated = "x".repeat(MAX_LINE_BYTES) + " …";
+        for expected in [Some(truncated.as_str()), Some("\u{fffd}"), Some("last"), None] {
+            assert_eq!(read_line(&mut log).await.unwrap().as_deref(), expected);
         }
     }
 }

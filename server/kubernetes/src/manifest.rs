@@ -10,8 +10,8 @@ use serde_json::Value;
 
 use super::{
     Cluster,
-    custom::{Custom, Middleware, Pravega, Stackable, conceal},
-    write::{WriteError, within},
+    custom::{Custom, Middleware, Pravega, Stackable, redact_secrets},
+    write::{WriteError, with_timeout},
 };
 
 /// The annotation in which `kubectl apply` stores a copy of the entire object.
@@ -19,7 +19,7 @@ const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// An object just fetched from the API server.
 #[derive(Clone, Debug)]
-pub struct SeenObject {
+pub struct LiveObject {
     pub resource_version: String,
     /// The object without passwords, environment variable values or managed fields.
     pub value: Value,
@@ -27,19 +27,19 @@ pub struct SeenObject {
 
 impl Cluster {
     /// Fetches an object. Returns `None` if it doesn't exist or its kind is unsupported.
-    pub async fn manifest(&self, namespace: &str, object: &ObjectRef) -> Result<Option<SeenObject>, WriteError> {
+    pub async fn manifest(&self, namespace: &str, object: &ObjectRef) -> Result<Option<LiveObject>, WriteError> {
         let Some(resource) = resource(object) else { return Ok(None) };
         let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), namespace, &resource);
-        let found = within(format!("{} {}", object.kind, object.name), api.get_opt(&object.name)).await?;
-        Ok(found.map(|found| SeenObject {
+        let found = with_timeout(format!("{} {}", object.kind, object.name), api.get_opt(&object.name)).await?;
+        Ok(found.map(|found| LiveObject {
             resource_version: found.metadata.resource_version.clone().unwrap_or_default(),
-            value: shown(serde_json::to_value(found).unwrap_or_default()),
+            value: redact(serde_json::to_value(found).unwrap_or_default()),
         }))
     }
 }
 
 /// Returns the API group and plural, which name a permission.
-pub fn plural(object: &ObjectRef) -> Option<(String, String)> {
+pub fn group_and_plural(object: &ObjectRef) -> Option<(String, String)> {
     resource(object).map(|resource| (resource.group, resource.plural))
 }
 
@@ -53,8 +53,8 @@ fn kind<K: Resource<DynamicType = ()>>() -> ApiResource {
     ApiResource::erase::<K>(&())
 }
 
-fn shown(mut value: Value) -> Value {
-    conceal(&mut value);
+fn redact(mut value: Value) -> Value {
+    redact_secrets(&mut value);
     if let Some(metadata) = value.get_mut("metadata").and_then(Value::as_object_mut) {
         metadata.remove("managedFields");
         if let Some(annotations) = metadata.get_mut("annotations").and_then(Value::as_object_mut) {
@@ -77,7 +77,7 @@ mod tests {
             "metadata": {"name": "zk-0", "managedFields": [{}], "annotations": {LAST_APPLIED: "{\"env\": \"secret\"}", "team": "commerce"}},
             "spec": {"containers": [{"name": "zookeeper", "env": [{"name": "JVMFLAGS", "value": "-Dpassword=secret"}]}]},
         });
-        let text = shown(pod).to_string();
+        let text = redact(pod).to_string();
         assert!(!text.contains("secret"), "{text}");
         assert!(!text.contains("managedFields") && text.contains("commerce") && text.contains("JVMFLAGS"), "{text}");
     }
@@ -85,8 +85,11 @@ mod tests {
     #[test]
     fn kind_lookup_includes_api_group() {
         let object = |api_version: &str, kind: &str| ObjectRef { api_version: api_version.into(), kind: kind.into(), name: "zk".into() };
-        assert_eq!(plural(&object("zookeeper.stackable.tech/v1alpha1", "ZookeeperCluster")).unwrap().0, "zookeeper.stackable.tech");
-        assert_eq!(plural(&object("v1", "Pod")).unwrap(), (String::new(), "pods".into()));
-        assert_eq!(plural(&object("v1", "Secret")), None);
+        assert_eq!(
+            group_and_plural(&object("zookeeper.stackable.tech/v1alpha1", "ZookeeperCluster")).unwrap().0,
+            "zookeeper.stackable.tech"
+        );
+        assert_eq!(group_and_plural(&object("v1", "Pod")).unwrap(), (String::new(), "pods".into()));
+        assert_eq!(group_and_plural(&object("v1", "Secret")), None);
     }
 }

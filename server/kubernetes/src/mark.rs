@@ -15,18 +15,18 @@ pub const BUNDLE: &str = "menagerie.dev/bundle";
 /// The current bundle version.
 pub const BUNDLE_VERSION: &str = "2";
 /// In version 1, only a ConfigMap records whether the ensemble has served, and the probes are scripts.
-const BUNDLES: [&str; 2] = ["1", BUNDLE_VERSION];
+const SUPPORTED_BUNDLES: [&str; 2] = ["1", BUNDLE_VERSION];
 
 /// The annotation on a managed StatefulSet whose ensemble has served. From then on, a member with an empty volume joins and never
 /// bootstraps a new ensemble.
 pub const FORMED: &str = "menagerie.dev/formed";
 
 /// Returns whether a managed ensemble is marked as having served, or `None` if its bundle version doesn't record that on the StatefulSet.
-pub fn formed(meta: &ObjectMeta) -> Option<bool> {
-    let note = |key: &str| meta.annotations.as_ref().and_then(|annotations| annotations.get(key));
-    match note(FORMED) {
+pub fn has_formed(meta: &ObjectMeta) -> Option<bool> {
+    let annotation = |key: &str| meta.annotations.as_ref().and_then(|annotations| annotations.get(key));
+    match annotation(FORMED) {
         Some(_) => Some(true),
-        None => note(BUNDLE).filter(|version| *version != BUNDLES[0]).map(|_| false),
+        None => annotation(BUNDLE).filter(|version| *version != SUPPORTED_BUNDLES[0]).map(|_| false),
     }
 }
 
@@ -34,20 +34,20 @@ pub fn formed(meta: &ObjectMeta) -> Option<bool> {
 pub const SETTINGS_WRITTEN: &str = "menagerie.dev/settings-written-at";
 
 /// Reads from the topmost resource when settings were last written. Ignores a malformed annotation.
-pub fn settings_written(meta: &ObjectMeta) -> Option<Timestamp> {
-    let told = meta.annotations.as_ref()?.get(SETTINGS_WRITTEN)?;
-    OffsetDateTime::parse(told, &Rfc3339).ok().map(Timestamp::from)
+pub fn settings_written_at(meta: &ObjectMeta) -> Option<Timestamp> {
+    let value = meta.annotations.as_ref()?.get(SETTINGS_WRITTEN)?;
+    OffsetDateTime::parse(value, &Rfc3339).ok().map(Timestamp::from)
 }
 
 /// The annotation with the last template revision with which members served. Later revisions are unverified.
-pub const SERVED_REVISION: &str = "menagerie.dev/served-revision";
+pub const LAST_GOOD_REVISION: &str = "menagerie.dev/served-revision";
 /// The annotation with the settings changed since a member last started successfully, as JSON that includes their previous values.
 pub const SETTINGS_BEFORE: &str = "menagerie.dev/settings-before";
 
 /// Returns the setting changes that were unverified when written. Ignores a malformed annotation.
 pub fn settings_before(meta: &ObjectMeta) -> Vec<SettingChange> {
-    let noted = meta.annotations.as_ref().and_then(|annotations| annotations.get(SETTINGS_BEFORE));
-    noted.and_then(|noted| serde_json::from_str(noted).ok()).unwrap_or_default()
+    let value = meta.annotations.as_ref().and_then(|annotations| annotations.get(SETTINGS_BEFORE));
+    value.and_then(|value| serde_json::from_str(value).ok()).unwrap_or_default()
 }
 
 /// The annotation with the last operation that asked the owner to restart the members. It shows an engine that the request has already been
@@ -61,13 +61,13 @@ pub const STOPPED_BY: &str = "menagerie.dev/stopped-by";
 
 /// The annotation with a JSON copy of an operator's `spec.deployment` during an upgrade. OpenSaola drops that field, and it must survive if
 /// Menagerie exits before restoring it.
-pub const KEPT_FIELDS: &str = "menagerie.dev/kept-deployment";
+pub const SAVED_DEPLOYMENT: &str = "menagerie.dev/kept-deployment";
 
 /// Returns whether Menagerie created the object with a supported bundle version.
-pub fn is_ours(meta: &ObjectMeta) -> bool {
+pub fn is_managed(meta: &ObjectMeta) -> bool {
     let label = meta.labels.as_ref().and_then(|labels| labels.get(MANAGED_BY));
     let bundle = meta.annotations.as_ref().and_then(|annotations| annotations.get(BUNDLE));
-    label.is_some_and(|by| by == MANAGER) && bundle.is_some_and(|version| BUNDLES.contains(&version.as_str()))
+    label.is_some_and(|manager| manager == MANAGER) && bundle.is_some_and(|version| SUPPORTED_BUNDLES.contains(&version.as_str()))
 }
 
 /// Returns the name of the Secret for an ensemble's superuser.

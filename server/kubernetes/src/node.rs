@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 
 use k8s_openapi::{
-    api::core::v1::{Node as Whole, Taint},
+    api::core::v1::{Node as KubeNode, Taint},
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
 };
 use kube::{Resource, core::ClusterResourceScope};
@@ -53,19 +53,19 @@ impl Resource for Node {
     type Scope = ClusterResourceScope;
 
     fn kind((): &()) -> Cow<'_, str> {
-        Whole::kind(&())
+        KubeNode::kind(&())
     }
 
     fn group((): &()) -> Cow<'_, str> {
-        Whole::group(&())
+        KubeNode::group(&())
     }
 
     fn version((): &()) -> Cow<'_, str> {
-        Whole::version(&())
+        KubeNode::version(&())
     }
 
     fn plural((): &()) -> Cow<'_, str> {
-        Whole::plural(&())
+        KubeNode::plural(&())
     }
 
     fn meta(&self) -> &ObjectMeta {
@@ -79,7 +79,7 @@ impl Resource for Node {
 
 impl Node {
     /// Converts to the model used for scheduling checks. Ignores taints with an unknown effect.
-    fn seen(&self) -> node::Node {
+    fn node(&self) -> node::Node {
         let mut taints: Vec<node::Taint> = self.spec.taints.iter().filter_map(taint).collect();
         if self.spec.unschedulable && taints.iter().all(|taint| taint.key != CORDONED) {
             taints.push(node::Taint { key: CORDONED.into(), value: None, effect: TolerationEffect::NoSchedule });
@@ -102,13 +102,13 @@ fn taint(taint: &Taint) -> Option<node::Taint> {
 impl Cluster {
     /// Returns the cached nodes, or `None` if their watch is forbidden, failing or not yet synced.
     pub fn nodes(&self) -> Option<Vec<node::Node>> {
-        let watched = self.objects.nodes.condition();
-        let seen = || self.objects.nodes.all().iter().map(|node| node.seen()).collect();
-        (watched.ready && watched.failing_since.is_none()).then(seen)
+        let status = self.objects.nodes.status();
+        let cached = || self.objects.nodes.all().iter().map(|node| node.node()).collect();
+        (status.ready && status.failing_since.is_none()).then(cached)
     }
 
     /// Returns the names of the nodes last seen as cordoned.
-    pub fn cordoned(&self) -> Vec<String> {
+    pub fn cordoned_nodes(&self) -> Vec<String> {
         self.objects.nodes.all().iter().filter(|node| node.spec.unschedulable).filter_map(|node| node.metadata.name.clone()).collect()
     }
 }
@@ -121,15 +121,15 @@ mod tests {
 
     #[test]
     fn node_parses_scheduling_fields() {
-        let whole = json!({
+        let raw = json!({
             "apiVersion": "v1", "kind": "Node",
             "metadata": {"name": "node-1", "labels": {"disk": "ssd"}},
             "spec": {"podCIDR": "10.0.0.0/24", "unschedulable": true, "taints": [{"key": "dedicated", "value": "db", "effect": "NoSchedule"}]},
             "status": {"allocatable": {"cpu": "1900m", "memory": "3884320Ki", "pods": "110"}, "capacity": {"cpu": "2"}, "images": [{"names": ["a"]}]},
         });
-        let seen = serde_json::from_value::<Node>(whole).unwrap().seen();
-        assert_eq!((seen.labels["disk"].as_str(), seen.cpu.as_deref(), seen.memory.as_deref()), ("ssd", Some("1900m"), Some("3884320Ki")));
-        let taints: Vec<String> = seen.taints.iter().map(ToString::to_string).collect();
+        let node = serde_json::from_value::<Node>(raw).unwrap().node();
+        assert_eq!((node.labels["disk"].as_str(), node.cpu.as_deref(), node.memory.as_deref()), ("ssd", Some("1900m"), Some("3884320Ki")));
+        let taints: Vec<String> = node.taints.iter().map(ToString::to_string).collect();
         assert_eq!(taints, ["dedicated=db:NoSchedule", "node.kubernetes.io/unschedulable:NoSchedule"]);
     }
 }

@@ -2,7 +2,7 @@
 //! counts as granted, because a plan's dry run makes the final decision.
 
 mod actions;
-mod ask;
+mod review;
 
 use std::{
     collections::{BTreeSet, HashMap},
@@ -14,16 +14,16 @@ use kube::Client;
 use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind};
 
 pub(super) use self::actions::PORT_FORWARD;
-pub use self::actions::{EVICT, HOLD, POLICY, needs, needs_of_trigger};
-use self::actions::{MAKE_NAMESPACE, every};
+use self::actions::{CREATE_NAMESPACE, all_permissions};
+pub use self::actions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions};
 use super::Cluster;
 
 /// Permissions change only when an administrator changes them.
-const PAUSE: Duration = Duration::from_secs(60);
+const REFRESH_INTERVAL: Duration = Duration::from_secs(60);
 /// How often to check whether the namespaces have synced.
-const FIRST_LOOK: Duration = Duration::from_millis(200);
+const SYNC_POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// The limit on namespaces that are checked individually.
-const NAMESPACES: usize = 256;
+const MAX_NAMESPACES: usize = 256;
 
 /// A cache of the permissions known to be missing.
 #[derive(Default)]
@@ -34,99 +34,99 @@ struct Missing {
     /// Whether a check has completed.
     is_known: bool,
     /// Permissions that aren't granted cluster-wide.
-    everywhere: BTreeSet<Permission>,
+    cluster_wide: BTreeSet<Permission>,
     /// The subset of `cluster_wide` that each namespace doesn't grant either.
-    within: HashMap<String, BTreeSet<Permission>>,
+    denied: HashMap<String, BTreeSet<Permission>>,
 }
 
 impl Permissions {
     /// Refreshes the cache until the future is dropped. A failed check keeps the previous result.
-    pub(super) async fn follow(&self, cluster: &Cluster) {
-        while !cluster.objects.ready() {
-            tokio::time::sleep(FIRST_LOOK).await;
+    pub(super) async fn run(&self, cluster: &Cluster) {
+        while !cluster.objects.is_synced() {
+            tokio::time::sleep(SYNC_POLL_INTERVAL).await;
         }
         loop {
-            if let Some(missing) = asked(cluster).await {
+            if let Some(missing) = fetch_missing(cluster).await {
                 *self.0.write().unwrap_or_else(PoisonError::into_inner) = missing;
             }
-            tokio::time::sleep(PAUSE).await;
+            tokio::time::sleep(REFRESH_INTERVAL).await;
         }
     }
 
-    fn read<T>(&self, look: impl FnOnce(&Missing) -> T) -> T {
-        look(&self.0.read().unwrap_or_else(PoisonError::into_inner))
+    fn read<T>(&self, f: impl FnOnce(&Missing) -> T) -> T {
+        f(&self.0.read().unwrap_or_else(PoisonError::into_inner))
     }
 }
 
 /// Waits until a permission is granted in a namespace, to avoid requests that would be denied. A failed check counts as granted.
-pub(super) async fn awaited(client: &Client, permission: &Permission, namespace: &str) {
-    while ask::one(client, permission, Some(namespace)).await == Some(false) {
-        tokio::time::sleep(PAUSE).await;
+pub(super) async fn wait_until_granted(client: &Client, permission: &Permission, namespace: &str) {
+    while review::is_allowed(client, permission, Some(namespace)).await == Some(false) {
+        tokio::time::sleep(REFRESH_INTERVAL).await;
     }
 }
 
-async fn asked(cluster: &Cluster) -> Option<Missing> {
-    let mut everywhere = BTreeSet::new();
-    for permission in every() {
+async fn fetch_missing(cluster: &Cluster) -> Option<Missing> {
+    let mut cluster_wide = BTreeSet::new();
+    for permission in all_permissions() {
         // When restricted to one namespace, skip the cluster-wide checks.
-        if cluster.namespace.is_some() || !ask::one(&cluster.client, &permission, None).await? {
-            everywhere.insert(permission);
+        if cluster.namespace.is_some() || !review::is_allowed(&cluster.client, &permission, None).await? {
+            cluster_wide.insert(permission);
         }
     }
-    let mut within = HashMap::new();
-    if !everywhere.is_empty() {
+    let mut by_namespace = HashMap::new();
+    if !cluster_wide.is_empty() {
         let namespaces = cluster.namespace.clone().map_or_else(|| cluster.namespaces(), |only| vec![only]);
-        for namespace in namespaces.into_iter().take(NAMESPACES) {
-            if let Some(given) = ask::within(&cluster.client, &namespace).await? {
-                let missing = everywhere.iter().filter(|permission| !given.gives(permission)).cloned().collect();
-                within.insert(namespace, missing);
+        for namespace in namespaces.into_iter().take(MAX_NAMESPACES) {
+            if let Some(rules) = review::fetch_rules(&cluster.client, &namespace).await? {
+                let missing = cluster_wide.iter().filter(|permission| !rules.allows(permission)).cloned().collect();
+                by_namespace.insert(namespace, missing);
             }
         }
     }
-    Some(Missing { is_known: true, everywhere, within })
+    Some(Missing { is_known: true, cluster_wide, denied: by_namespace })
 }
 
 impl Cluster {
     /// Queries the permissions that no namespace grants. Returns `None` if the check fails.
-    pub async fn lacking(&self) -> Option<Vec<Permission>> {
-        let Missing { everywhere, within, .. } = asked(self).await?;
-        Some(everywhere.into_iter().filter(|permission| within.values().all(|missing| missing.contains(permission))).collect())
+    pub async fn fetch_missing_permissions(&self) -> Option<Vec<Permission>> {
+        let Missing { cluster_wide, denied: by_namespace, .. } = fetch_missing(self).await?;
+        Some(cluster_wide.into_iter().filter(|permission| by_namespace.values().all(|missing| missing.contains(permission))).collect())
     }
 
     /// Returns the permissions that an action needs and Menagerie lacks in a namespace, from the cache.
-    pub fn missing(&self, action: ActionKind, driver: DriverKind, namespace: &str) -> Vec<Permission> {
-        self.lacks(needs(action, driver), namespace)
+    pub fn missing_for_action(&self, action: ActionKind, driver: DriverKind, namespace: &str) -> Vec<Permission> {
+        self.missing_permissions(required_permissions(action, driver), namespace)
     }
 
     /// Returns whether the cache shows that all of these are granted in a namespace. Background work uses this to avoid denied requests.
-    pub fn gives(&self, needs: &[Permission], namespace: &str) -> bool {
+    pub fn has_permissions(&self, required: &[Permission], namespace: &str) -> bool {
         self.permissions.read(|missing| {
-            let lacked = missing.within.get(namespace).unwrap_or(&missing.everywhere);
-            missing.is_known && !needs.iter().any(|permission| lacked.contains(permission))
+            let denied = missing.denied.get(namespace).unwrap_or(&missing.cluster_wide);
+            missing.is_known && !required.iter().any(|permission| denied.contains(permission))
         })
     }
 
     /// Returns those of `required` that Menagerie lacks in a namespace, from the cache.
-    pub fn lacks(&self, needs: &[Permission], namespace: &str) -> Vec<Permission> {
-        let is_there = self.namespace.as_deref() == Some(namespace)
+    pub fn missing_permissions(&self, required: &[Permission], namespace: &str) -> Vec<Permission> {
+        let namespace_exists = self.namespace.as_deref() == Some(namespace)
             || self.objects.namespaces.find("", namespace).is_some()
-            || !self.objects.stateful_sets.within(namespace).is_empty();
-        let needs = needs.iter().filter(|permission| !is_there || **permission != MAKE_NAMESPACE);
+            || !self.objects.stateful_sets.in_namespace(namespace).is_empty();
+        let required = required.iter().filter(|permission| !namespace_exists || **permission != CREATE_NAMESPACE);
         self.permissions.read(|missing| {
-            let lacks = |permission: &&Permission| match missing.within.get(namespace) {
-                Some(within) => within.contains(*permission),
+            let is_missing = |permission: &&Permission| match missing.denied.get(namespace) {
+                Some(denied) => denied.contains(*permission),
                 // A namespace that doesn't exist can't have a RoleBinding.
-                None => !is_there && missing.everywhere.contains(*permission),
+                None => !namespace_exists && missing.cluster_wide.contains(*permission),
             };
-            needs.filter(lacks).cloned().collect()
+            required.filter(is_missing).cloned().collect()
         })
     }
 
     /// Returns whether port forwarding is denied in every namespace.
-    pub(super) fn lacks_port_forward(&self) -> bool {
+    pub(super) fn is_port_forward_denied(&self) -> bool {
         self.permissions.read(|missing| {
-            let nowhere = missing.within.values().all(|within| within.contains(&PORT_FORWARD));
-            missing.everywhere.contains(&PORT_FORWARD) && nowhere
+            let is_denied_in_all = missing.denied.values().all(|denied| denied.contains(&PORT_FORWARD));
+            missing.cluster_wide.contains(&PORT_FORWARD) && is_denied_in_all
         })
     }
 }

@@ -5,64 +5,64 @@
 
 mod facts;
 mod lock;
-mod rows;
-mod runs;
+mod operators;
+mod packages;
 mod update;
 
 use k8s_openapi::{api::core::v1::Secret, apimachinery::pkg::apis::meta::v1::ObjectMeta};
 use kube::{Api, core::PartialObjectMeta, runtime::watcher::Config};
 use menagerie_model::{
     Permission,
-    action::create::platform::{BASELINE, Package, PlatformLack, ReadyOperator},
+    action::create::platform::{BASELINE, MissingPrerequisite, Package, ReadyOperator},
     ensemble::driver::DriverKind,
 };
-pub use update::NamedPackage;
+pub use update::PackageStatus;
 pub(super) use update::UPDATE;
 
 use super::{
     Cluster,
     custom::{Custom, MiddlewareAction, MiddlewareBaseline, MiddlewareOperator, MiddlewarePackage},
     permissions,
-    reflect::{Kind, Watching},
+    reflect::{Reflector, WatchContext},
 };
 
-pub(super) const NAME: &str = "middleware.cn/packagename";
-pub(super) const VERSION: &str = "middleware.cn/packageversion";
+pub(super) const PACKAGE_NAME: &str = "middleware.cn/packagename";
+pub(super) const PACKAGE_VERSION: &str = "middleware.cn/packageversion";
 pub(super) const COMPONENT: &str = "middleware.cn/component";
 /// The label by which OpenSaola recognises a Secret as a package.
 pub(super) const PROJECT: (&str, &str) = ("middleware.cn/project", "opensaola");
 /// OpenSaola's former name. Older packages keep this label value until they are reinstalled, and still work.
-const PROJECT_BEFORE: &str = "zeus-operator";
+const LEGACY_PROJECT: &str = "zeus-operator";
 
 /// The reflectors for OpenSaola's kinds.
 #[derive(Default)]
 pub(super) struct Platform {
-    pub packages: Kind<Custom<MiddlewarePackage>>,
-    pub baselines: Kind<Custom<MiddlewareBaseline>>,
-    pub operators: Kind<Custom<MiddlewareOperator>>,
-    pub actions: Kind<Custom<MiddlewareAction>>,
+    pub packages: Reflector<Custom<MiddlewarePackage>>,
+    pub baselines: Reflector<Custom<MiddlewareBaseline>>,
+    pub operators: Reflector<Custom<MiddlewareOperator>>,
+    pub actions: Reflector<Custom<MiddlewareAction>>,
     /// Package Secrets. Only the packages page depends on them, so a missing permission is reported there.
-    pub secrets: Kind<PartialObjectMeta<Secret>>,
+    pub secrets: Reflector<PartialObjectMeta<Secret>>,
 }
 
 impl Platform {
     /// Waits for permission, which comes from an optional role, then watches the package Secrets until the future is dropped.
-    pub(super) async fn follow_secrets(&self, watching: &Watching<'_>) {
-        permissions::awaited(&watching.client, &Permission::of("watch", "", "secrets"), watching.packages).await;
-        let api = Api::namespaced(watching.client.clone(), watching.packages);
-        let config = Config::default().labels(&format!("{} in ({}, {PROJECT_BEFORE})", PROJECT.0, PROJECT.1));
-        self.secrets.follow_some(watching, (api, config), |_| watching.changes.touch_everything()).await;
+    pub(super) async fn watch_secrets(&self, context: &WatchContext<'_>) {
+        permissions::wait_until_granted(&context.client, &Permission::new("watch", "", "secrets"), context.package_namespace).await;
+        let api = Api::namespaced(context.client.clone(), context.package_namespace);
+        let config = Config::default().labels(&format!("{} in ({}, {LEGACY_PROJECT})", PROJECT.0, PROJECT.1));
+        self.secrets.watch_filtered(context, (api, config), |_| context.changes.touch_everything()).await;
     }
 }
 
 impl Cluster {
     /// Returns the enabled package with a ready operator, or the first missing prerequisite.
-    pub(super) fn package(&self) -> Result<Package, PlatformLack> {
+    pub(super) fn package(&self) -> Result<Package, MissingPrerequisite> {
         if !self.objects.owners.serves(DriverKind::OpenSaola) {
-            return Err(PlatformLack::Platform);
+            return Err(MissingPrerequisite::Platform);
         }
-        let (name, version) = self.enabled().ok_or(PlatformLack::Package)?;
-        let operator = self.ready_operators().into_iter().next().ok_or(PlatformLack::Operator)?.baseline;
+        let (name, version) = self.baseline_package().ok_or(MissingPrerequisite::Package)?;
+        let operator = self.ready_operators().into_iter().next().ok_or(MissingPrerequisite::Operator)?.baseline;
         Ok(Package { name, version, operator })
     }
 
@@ -79,15 +79,15 @@ impl Cluster {
     }
 
     /// Returns the name and version of the package that owns the baseline, which is the enabled one.
-    fn enabled(&self) -> Option<(String, String)> {
+    fn baseline_package(&self) -> Option<(String, String)> {
         let baseline = self.objects.owners.platform.baselines.find("", BASELINE)?;
-        label(&baseline.metadata, NAME).zip(label(&baseline.metadata, VERSION))
+        label(&baseline.metadata, PACKAGE_NAME).zip(label(&baseline.metadata, PACKAGE_VERSION))
     }
 }
 
 pub(super) fn is_package(secret: &ObjectMeta) -> bool {
     let project = secret.labels.as_ref().and_then(|labels| labels.get(PROJECT.0));
-    project.is_some_and(|project| [PROJECT.1, PROJECT_BEFORE].contains(&project.as_str()))
+    project.is_some_and(|project| [PROJECT.1, LEGACY_PROJECT].contains(&project.as_str()))
 }
 
 fn label(meta: &ObjectMeta, key: &str) -> Option<String> {

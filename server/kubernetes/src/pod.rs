@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 
 use k8s_openapi::{
-    api::core::v1::{Container as KubeContainer, ContainerPort, ContainerState, EnvVar, Pod as Whole, Volume as WholeVolume},
+    api::core::v1::{Container as KubeContainer, ContainerPort, ContainerState, EnvVar, Pod as KubePod, Volume as KubeVolume},
     apimachinery::pkg::apis::meta::v1::{ObjectMeta, OwnerReference, Time},
 };
 use kube::{Resource, core::NamespaceResourceScope};
@@ -27,12 +27,12 @@ pub struct Pod {
 
 impl Pod {
     /// Returns the controller that recreates the pod, or `None` for a bare pod.
-    pub fn maker(&self) -> Option<&OwnerReference> {
+    pub fn controller(&self) -> Option<&OwnerReference> {
         controller(&self.metadata)
     }
 
-    pub fn is_of_stateful_set(&self) -> bool {
-        self.maker().is_some_and(|owner| owner.kind == "StatefulSet")
+    pub fn is_in_stateful_set(&self) -> bool {
+        self.controller().is_some_and(|owner| owner.kind == "StatefulSet")
     }
 }
 
@@ -58,7 +58,7 @@ pub struct Container {
 /// The deserialised fields of a container. Environment variables keep only their names, because values may be secrets.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct WholeContainer {
+struct RawContainer {
     name: String,
     image: Option<String>,
     #[serde(default)]
@@ -74,19 +74,19 @@ struct Variable {
     name: String,
 }
 
-impl From<WholeContainer> for Container {
-    fn from(whole: WholeContainer) -> Self {
+impl From<RawContainer> for Container {
+    fn from(raw: RawContainer) -> Self {
         let variable = |Variable { name }| EnvVar { name, ..EnvVar::default() };
         let server = KubeContainer {
-            name: whole.name.clone(),
-            image: whole.image.clone(),
-            env: whole.env.map(|all| all.into_iter().map(variable).collect()),
-            ports: whole.ports,
-            command: whole.command,
-            args: whole.args,
+            name: raw.name.clone(),
+            image: raw.image.clone(),
+            env: raw.env.map(|env| env.into_iter().map(variable).collect()),
+            ports: raw.ports,
+            command: raw.command,
+            args: raw.args,
             ..KubeContainer::default()
         };
-        Self { name: whole.name, image: whole.image, volume_mounts: whole.volume_mounts, server: Some(Box::new(server)) }
+        Self { name: raw.name, image: raw.image, volume_mounts: raw.volume_mounts, server: Some(Box::new(server)) }
     }
 }
 
@@ -110,45 +110,45 @@ pub enum VolumeKind {
     /// Stays in the claim with this name.
     Claim(String),
     /// Is deleted with the pod.
-    OfPod,
+    Ephemeral,
     /// Stays on the node.
-    OfNode,
+    HostPath,
     /// Stays on network storage.
-    Outside,
+    Network,
     /// Is never written: a ConfigMap, Secret or similar.
-    Given,
+    ReadOnly,
     /// Depends on the CSI driver.
     Unknown,
 }
 
-impl From<WholeVolume> for Volume {
-    fn from(volume: WholeVolume) -> Self {
-        let kind = VolumeKind::of(&volume);
+impl From<KubeVolume> for Volume {
+    fn from(volume: KubeVolume) -> Self {
+        let kind = VolumeKind::from_volume(&volume);
         Self { name: volume.name, kind }
     }
 }
 
 impl VolumeKind {
     /// Classifies a volume. Sources not listed here are network shares and cloud disks that predate claims.
-    pub fn of(volume: &WholeVolume) -> Self {
-        let given = [volume.config_map.is_some(), volume.secret.is_some(), volume.projected.is_some(), volume.downward_api.is_some()];
+    pub fn from_volume(volume: &KubeVolume) -> Self {
+        let read_only = [volume.config_map.is_some(), volume.secret.is_some(), volume.projected.is_some(), volume.downward_api.is_some()];
         if let Some(claim) = &volume.persistent_volume_claim {
             VolumeKind::Claim(claim.claim_name.clone())
         } else if volume.empty_dir.is_some() || volume.ephemeral.is_some() {
-            VolumeKind::OfPod
+            VolumeKind::Ephemeral
         } else if volume.host_path.is_some() {
-            VolumeKind::OfNode
-        } else if given.contains(&true) || volume.image.is_some() {
-            VolumeKind::Given
+            VolumeKind::HostPath
+        } else if read_only.contains(&true) || volume.image.is_some() {
+            VolumeKind::ReadOnly
         } else if volume.csi.is_some() {
             VolumeKind::Unknown
         } else {
-            VolumeKind::Outside
+            VolumeKind::Network
         }
     }
 
     /// Returns the claim's name if the volume is a claim.
-    pub fn claim(self) -> Option<String> {
+    pub fn into_claim(self) -> Option<String> {
         if let VolumeKind::Claim(claim) = self { Some(claim) } else { None }
     }
 }
@@ -191,19 +191,19 @@ impl Resource for Pod {
     type Scope = NamespaceResourceScope;
 
     fn kind((): &()) -> Cow<'_, str> {
-        Whole::kind(&())
+        KubePod::kind(&())
     }
 
     fn group((): &()) -> Cow<'_, str> {
-        Whole::group(&())
+        KubePod::group(&())
     }
 
     fn version((): &()) -> Cow<'_, str> {
-        Whole::version(&())
+        KubePod::version(&())
     }
 
     fn plural((): &()) -> Cow<'_, str> {
-        Whole::plural(&())
+        KubePod::plural(&())
     }
 
     fn meta(&self) -> &ObjectMeta {

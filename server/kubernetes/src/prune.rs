@@ -25,7 +25,7 @@ use serde::de::DeserializeOwned;
 /// A kind that this crate watches and caches.
 pub(super) trait Watched: Resource<DynamicType = ()> + Clone + DeserializeOwned + Debug + Send + Sync + 'static {
     /// Returns whether the object is worth caching.
-    fn matters(&self) -> bool {
+    fn is_relevant(&self) -> bool {
         true
     }
 
@@ -36,13 +36,13 @@ pub(super) trait Watched: Resource<DynamicType = ()> + Clone + DeserializeOwned 
     ///
     /// A deserialised `Vec` has capacity for at least four elements, and containers and volumes take a kilobyte each. A clone allocates
     /// only what it needs.
-    fn kept(self) -> Self {
+    fn into_cached(self) -> Self {
         self.pruned().clone()
     }
 }
 
 /// Keeps the fields that identify an object and link it to others, and the annotations that Menagerie reads.
-pub(super) fn identity(meta: ObjectMeta) -> ObjectMeta {
+pub(super) fn prune_metadata(meta: ObjectMeta) -> ObjectMeta {
     ObjectMeta {
         name: meta.name,
         namespace: meta.namespace,
@@ -50,7 +50,7 @@ pub(super) fn identity(meta: ObjectMeta) -> ObjectMeta {
         resource_version: meta.resource_version,
         generation: meta.generation,
         labels: meta.labels,
-        annotations: meta.annotations.map(told).filter(|a| !a.is_empty()),
+        annotations: meta.annotations.map(prune_annotations).filter(|a| !a.is_empty()),
         owner_references: meta.owner_references,
         creation_timestamp: meta.creation_timestamp,
         deletion_timestamp: meta.deletion_timestamp,
@@ -60,22 +60,23 @@ pub(super) fn identity(meta: ObjectMeta) -> ObjectMeta {
 
 type Annotations = std::collections::BTreeMap<String, String>;
 
-const READ: [&str; 4] = ["menagerie.dev/", "middleware.cn/", "middleware.maintenance.", "restarter.stackable.tech/expires-at."];
+const ANNOTATION_PREFIXES: [&str; 4] =
+    ["menagerie.dev/", "middleware.cn/", "middleware.maintenance.", "restarter.stackable.tech/expires-at."];
 
-fn told(annotations: Annotations) -> Annotations {
-    let read = |key: &str| READ.iter().any(|prefix| key.starts_with(prefix));
-    annotations.into_iter().filter(|(key, _)| read(key) || key.ends_with("/is-default-class")).collect()
+fn prune_annotations(annotations: Annotations) -> Annotations {
+    let has_known_prefix = |key: &str| ANNOTATION_PREFIXES.iter().any(|prefix| key.starts_with(prefix));
+    annotations.into_iter().filter(|(key, _)| has_known_prefix(key) || key.ends_with("/is-default-class")).collect()
 }
 
 /// OpenSaola packages. Only a Secret's metadata is requested, never its data.
 impl Watched for PartialObjectMeta<Secret> {
     fn pruned(self) -> Self {
-        Self { metadata: identity(self.metadata), ..self }
+        Self { metadata: prune_metadata(self.metadata), ..self }
     }
 }
 
 impl Watched for Service {
-    fn matters(&self) -> bool {
+    fn is_relevant(&self) -> bool {
         self.spec.as_ref().is_some_and(|spec| spec.ports.as_ref().is_some_and(|ports| !ports.is_empty()))
     }
 
@@ -87,7 +88,7 @@ impl Watched for Service {
             publish_not_ready_addresses: spec.publish_not_ready_addresses,
             ..ServiceSpec::default()
         });
-        Service { metadata: identity(self.metadata), spec, status: None }
+        Service { metadata: prune_metadata(self.metadata), spec, status: None }
     }
 }
 
@@ -104,7 +105,7 @@ impl Watched for PersistentVolumeClaim {
             capacity: status.capacity,
             ..PersistentVolumeClaimStatus::default()
         });
-        PersistentVolumeClaim { metadata: identity(self.metadata), spec, status }
+        PersistentVolumeClaim { metadata: prune_metadata(self.metadata), spec, status }
     }
 }
 
@@ -120,36 +121,36 @@ impl Watched for PodDisruptionBudget {
             disruptions_allowed: status.disruptions_allowed,
             ..PodDisruptionBudgetStatus::default()
         });
-        PodDisruptionBudget { metadata: identity(self.metadata), spec, status }
+        PodDisruptionBudget { metadata: prune_metadata(self.metadata), spec, status }
     }
 }
 
 impl Watched for EndpointSlice {
     /// Accepts only slices of pods, whose `targetRef` names the pod.
-    fn matters(&self) -> bool {
+    fn is_relevant(&self) -> bool {
         self.endpoints.iter().any(|endpoint| endpoint.target_ref.is_some())
     }
 
     fn pruned(self) -> Self {
-        let pods_of = |endpoint: Endpoint| Endpoint { target_ref: endpoint.target_ref, ..Endpoint::default() };
-        let endpoints = self.endpoints.into_iter().map(pods_of).collect();
-        EndpointSlice { metadata: identity(self.metadata), address_type: self.address_type, endpoints, ports: self.ports }
+        let target_only = |endpoint: Endpoint| Endpoint { target_ref: endpoint.target_ref, ..Endpoint::default() };
+        let endpoints = self.endpoints.into_iter().map(target_only).collect();
+        EndpointSlice { metadata: prune_metadata(self.metadata), address_type: self.address_type, endpoints, ports: self.ports }
     }
 }
 
 /// The annotation with the range of user IDs that OpenShift allows in a namespace. It rejects pods that specify others.
-pub(super) const USERS: &str = "openshift.io/sa.scc.uid-range";
+pub(super) const UID_RANGE: &str = "openshift.io/sa.scc.uid-range";
 
 impl Watched for Namespace {
     fn pruned(mut self) -> Self {
-        let users = self.metadata.annotations.take().and_then(|mut annotations| annotations.remove_entry(USERS));
-        let metadata = ObjectMeta { annotations: users.map(|users| [users].into()), ..identity(self.metadata) };
+        let uid_range = self.metadata.annotations.take().and_then(|mut annotations| annotations.remove_entry(UID_RANGE));
+        let metadata = ObjectMeta { annotations: uid_range.map(|uid_range| [uid_range].into()), ..prune_metadata(self.metadata) };
         Namespace { metadata, ..Namespace::default() }
     }
 }
 
 impl Watched for StorageClass {
     fn pruned(self) -> Self {
-        StorageClass { metadata: identity(self.metadata), provisioner: self.provisioner, ..StorageClass::default() }
+        StorageClass { metadata: prune_metadata(self.metadata), provisioner: self.provisioner, ..StorageClass::default() }
     }
 }

@@ -27,35 +27,35 @@ use tokio::sync::Mutex;
 
 use super::{
     changes::Changes,
-    driver::makers_name,
-    event_log::{EventLog, Stem, without_ordinal},
-    feed::{Condition, Feed},
+    driver::workload_name,
+    event_log::{EventLog, Stem, strip_ordinal},
     node::Node,
     owners::Owners,
     pod::Pod,
     prune::Watched,
+    watcher::{WatchStatus, Watcher},
 };
 
 /// The watch and the cached objects of one kind.
-pub(super) struct Kind<K: Watched + Lookup<DynamicType = ()>> {
-    feed: Feed,
+pub(super) struct Reflector<K: Watched + Lookup<DynamicType = ()>> {
+    watcher: Watcher,
     writer: Mutex<Writer<K>>,
     store: Store<K>,
 }
 
-impl<K: Watched + Lookup<DynamicType = ()>> Default for Kind<K> {
+impl<K: Watched + Lookup<DynamicType = ()>> Default for Reflector<K> {
     fn default() -> Self {
         let writer = Writer::new(());
-        Self { feed: Feed::default(), store: writer.as_reader(), writer: Mutex::new(writer) }
+        Self { watcher: Watcher::default(), store: writer.as_reader(), writer: Mutex::new(writer) }
     }
 }
 
-impl<K: Watched + Lookup<DynamicType = ()>> Kind<K> {
+impl<K: Watched + Lookup<DynamicType = ()>> Reflector<K> {
     pub(super) fn find(&self, namespace: &str, name: &str) -> Option<Arc<K>> {
         self.store.get(&ObjectRef::new(name).within(namespace))
     }
 
-    pub(super) fn within(&self, namespace: &str) -> Vec<Arc<K>> {
+    pub(super) fn in_namespace(&self, namespace: &str) -> Vec<Arc<K>> {
         self.store.state_filter(|object| object.meta().namespace.as_deref() == Some(namespace))
     }
 
@@ -64,39 +64,39 @@ impl<K: Watched + Lookup<DynamicType = ()>> Kind<K> {
     }
 
     /// Watches the namespaces in scope until the future is dropped. Calls `on_change` for each object that changes after the initial list.
-    pub(super) async fn follow(&self, watching: &Watching<'_>, touched: impl Fn(&K))
+    pub(super) async fn watch(&self, context: &WatchContext<'_>, on_change: impl Fn(&K))
     where
         K: Resource<Scope = NamespaceResourceScope>,
     {
-        self.follow_some(watching, (watching.api(), Config::default()), touched).await;
+        self.watch_filtered(context, (context.api(), Config::default()), on_change).await;
     }
 
     /// Like `watch`, for the entire cluster.
-    pub(super) async fn follow_all(&self, watching: &Watching<'_>, touched: impl Fn(&K)) {
-        self.follow_some(watching, (Api::all(watching.client.clone()), Config::default()), touched).await;
+    pub(super) async fn watch_all(&self, context: &WatchContext<'_>, on_change: impl Fn(&K)) {
+        self.watch_filtered(context, (Api::all(context.client.clone()), Config::default()), on_change).await;
     }
 
     /// Like `watch`, with a custom `Api` and selectors.
-    pub(super) async fn follow_some(&self, watching: &Watching<'_>, some: (Api<K>, Config), touched: impl Fn(&K)) {
+    pub(super) async fn watch_filtered(&self, context: &WatchContext<'_>, source: (Api<K>, Config), on_change: impl Fn(&K)) {
         let mut writer = self.writer.lock().await;
-        let take = |event: Event<K>| {
+        let on_event = |event: Event<K>| {
             let event = match event {
                 // Treat an object that is no longer relevant as deleted.
-                Event::Apply(object) if !object.matters() => Event::Delete(object),
-                Event::InitApply(object) if !object.matters() => return,
+                Event::Apply(object) if !object.is_relevant() => Event::Delete(object),
+                Event::InitApply(object) if !object.is_relevant() => return,
                 event => event,
             };
             let event = match event {
-                Event::Apply(object) => Event::Apply(object.kept()),
-                Event::InitApply(object) => Event::InitApply(object.kept()),
+                Event::Apply(object) => Event::Apply(object.into_cached()),
+                Event::InitApply(object) => Event::InitApply(object.into_cached()),
                 event => event,
             };
             writer.apply_watcher_event(&event);
             if let Event::Apply(object) | Event::Delete(object) = &event {
-                touched(object);
+                on_change(object);
             }
         };
-        self.feed.follow(watching.cluster, some, watching.clock, take, || watching.changes.touch_everything()).await;
+        self.watcher.run(context.cluster, source, context.clock, on_event, || context.changes.touch_everything()).await;
     }
 
     /// Empties the cache when the kind is no longer served.
@@ -104,27 +104,27 @@ impl<K: Watched + Lookup<DynamicType = ()>> Kind<K> {
         let mut writer = self.writer.lock().await;
         writer.apply_watcher_event(&Event::Init);
         writer.apply_watcher_event(&Event::InitDone);
-        self.feed.reset();
+        self.watcher.reset();
     }
 
-    pub(super) fn condition(&self) -> Condition {
-        self.feed.condition()
+    pub(super) fn status(&self) -> WatchStatus {
+        self.watcher.status()
     }
 }
 
 /// The context shared by all watches of a cluster.
-pub(super) struct Watching<'a> {
+pub(super) struct WatchContext<'a> {
     pub cluster: &'a str,
     /// The only namespace in scope, or `None` for all.
     pub namespace: Option<&'a str>,
     /// The namespace of OpenSaola's packages.
-    pub packages: &'a str,
+    pub package_namespace: &'a str,
     pub client: Client,
     pub clock: Clock,
     pub changes: &'a Changes,
 }
 
-impl Watching<'_> {
+impl WatchContext<'_> {
     /// Returns an `Api` for the namespaces in scope.
     fn api<K: Resource<DynamicType = (), Scope = NamespaceResourceScope>>(&self) -> Api<K> {
         match self.namespace {
@@ -135,93 +135,92 @@ impl Watching<'_> {
 
     /// Returns the `Api` and selector that watch the Namespace objects in scope.
     fn namespaces(&self) -> (Api<Namespace>, Config) {
-        let only = self.namespace.map(|namespace| Config::default().fields(&format!("metadata.name={namespace}")));
-        (Api::all(self.client.clone()), only.unwrap_or_default())
+        let filter = self.namespace.map(|namespace| Config::default().fields(&format!("metadata.name={namespace}")));
+        (Api::all(self.client.clone()), filter.unwrap_or_default())
     }
 }
 
 /// The reflectors of one cluster.
 #[derive(Default)]
-pub(super) struct Objects {
-    pub stateful_sets: Kind<StatefulSet>,
-    pub pods: Kind<Pod>,
-    pub services: Kind<Service>,
-    pub claims: Kind<PersistentVolumeClaim>,
-    pub budgets: Kind<PodDisruptionBudget>,
-    pub slices: Kind<EndpointSlice>,
-    pub namespaces: Kind<Namespace>,
-    pub storage_classes: Kind<StorageClass>,
-    pub nodes: Kind<Node>,
+pub(super) struct ObjectCache {
+    pub stateful_sets: Reflector<StatefulSet>,
+    pub pods: Reflector<Pod>,
+    pub services: Reflector<Service>,
+    pub claims: Reflector<PersistentVolumeClaim>,
+    pub budgets: Reflector<PodDisruptionBudget>,
+    pub slices: Reflector<EndpointSlice>,
+    pub namespaces: Reflector<Namespace>,
+    pub storage_classes: Reflector<StorageClass>,
+    pub nodes: Reflector<Node>,
     pub owners: Owners,
     pub events: EventLog,
-    events_feed: Feed,
+    event_watcher: Watcher,
 }
 
-impl Objects {
+impl ObjectCache {
     /// Watches every kind until the future is dropped. A forbidden kind doesn't affect the others.
-    pub(super) async fn follow(&self, watching: &Watching<'_>) {
-        let changes = watching.changes;
-        let maker_of_pod = |pod: &Pod| {
-            let maker = makers_name(pod);
-            maker.iter().for_each(|maker| self.touch_set(changes, pod.metadata.namespace.as_deref().unwrap_or_default(), maker));
+    pub(super) async fn watch(&self, context: &WatchContext<'_>) {
+        let changes = context.changes;
+        let on_pod_change = |pod: &Pod| {
+            let workload = workload_name(pod);
+            workload.iter().for_each(|workload| self.touch_set(changes, pod.metadata.namespace.as_deref().unwrap_or_default(), workload));
         };
-        let take_event = |event| {
-            if let Some(stem) = self.events.take(event) {
+        let on_event = |event| {
+            if let Some(stem) = self.events.apply(event) {
                 self.touch_stem(changes, &stem);
             }
         };
         tokio::join!(
-            self.stateful_sets.follow(watching, |set| self.touch_chain(changes, &set.metadata)),
-            self.owners.follow(watching, |owner| self.touch_chain(changes, owner)),
-            self.pods.follow(watching, maker_of_pod),
-            self.services.follow(watching, |service| self.touch_selected(changes, &service.metadata, selector_of_service(service))),
-            self.claims.follow(watching, |claim| self.touch_claim(changes, &claim.metadata)),
-            self.budgets.follow(watching, |budget| self.touch_selected(changes, &budget.metadata, selector_of_budget(budget))),
-            self.slices.follow(watching, |slice| self.touch_targets(changes, slice)),
-            self.namespaces.follow_some(watching, watching.namespaces(), |_| {}),
-            self.storage_classes.follow_all(watching, |_| {}),
+            self.stateful_sets.watch(context, |set| self.touch_chain(changes, &set.metadata)),
+            self.owners.run(context, |owner| self.touch_chain(changes, owner)),
+            self.pods.watch(context, on_pod_change),
+            self.services.watch(context, |service| self.touch_selected(changes, &service.metadata, service_selector(service))),
+            self.claims.watch(context, |claim| self.touch_claim(changes, &claim.metadata)),
+            self.budgets.watch(context, |budget| self.touch_selected(changes, &budget.metadata, budget_selector(budget))),
+            self.slices.watch(context, |slice| self.touch_targets(changes, slice)),
+            self.namespaces.watch_filtered(context, context.namespaces(), |_| {}),
+            self.storage_classes.watch_all(context, |_| {}),
             // Only plans read nodes, so a node change affects no ensemble.
-            self.nodes.follow_all(watching, |_| {}),
-            self.events_feed
-                .follow(watching.cluster, (watching.api::<CoreEvent>(), Config::default()), watching.clock, take_event, || changes
-                    .touch_everything()),
+            self.nodes.watch_all(context, |_| {}),
+            self.event_watcher.run(context.cluster, (context.api::<CoreEvent>(), Config::default()), context.clock, on_event, || changes
+                .touch_everything()),
         );
     }
 
     /// Returns whether every kind is synced or forbidden. StatefulSets and pods must be synced.
-    pub(super) fn ready(&self) -> bool {
-        self.conditions().iter().all(|c| c.ready || c.forbidden.is_some())
-            && self.essential().iter().all(|c| c.ready)
-            && self.owners.settled()
+    pub(super) fn is_synced(&self) -> bool {
+        self.statuses().iter().all(|status| status.ready || status.forbidden.is_some())
+            && self.essential_statuses().iter().all(|status| status.ready)
+            && self.owners.is_synced()
     }
 
     /// Returns the earliest failure that may have left the cache stale. A forbidden kind counts only if it is essential.
     pub(super) fn failing_since(&self) -> Option<Timestamp> {
-        let others = self.conditions().into_iter().chain(self.owners.conditions()).filter(|c| c.forbidden.is_none());
-        others.chain(self.essential()).filter_map(|c| c.failing_since).min()
+        let others = self.statuses().into_iter().chain(self.owners.statuses()).filter(|status| status.forbidden.is_none());
+        others.chain(self.essential_statuses()).filter_map(|status| status.failing_since).min()
     }
 
     /// Returns the read permissions that the API server has denied.
     pub(super) fn forbidden(&self) -> Vec<Permission> {
-        self.conditions().into_iter().chain(self.owners.conditions()).filter_map(|c| c.forbidden).collect()
+        self.statuses().into_iter().chain(self.owners.statuses()).filter_map(|status| status.forbidden).collect()
     }
 
-    fn essential(&self) -> [Condition; 2] {
-        [self.stateful_sets.feed.condition(), self.pods.feed.condition()]
+    fn essential_statuses(&self) -> [WatchStatus; 2] {
+        [self.stateful_sets.watcher.status(), self.pods.watcher.status()]
     }
 
-    fn conditions(&self) -> [Condition; 10] {
+    fn statuses(&self) -> [WatchStatus; 10] {
         [
-            self.stateful_sets.feed.condition(),
-            self.pods.feed.condition(),
-            self.services.feed.condition(),
-            self.claims.feed.condition(),
-            self.budgets.feed.condition(),
-            self.slices.feed.condition(),
-            self.namespaces.feed.condition(),
-            self.storage_classes.feed.condition(),
-            self.nodes.feed.condition(),
-            self.events_feed.condition(),
+            self.stateful_sets.watcher.status(),
+            self.pods.watcher.status(),
+            self.services.watcher.status(),
+            self.claims.watcher.status(),
+            self.budgets.watcher.status(),
+            self.slices.watcher.status(),
+            self.namespaces.watcher.status(),
+            self.storage_classes.watcher.status(),
+            self.nodes.watcher.status(),
+            self.event_watcher.status(),
         ]
     }
 
@@ -229,7 +228,7 @@ impl Objects {
     fn touch_chain(&self, changes: &Changes, meta: &ObjectMeta) {
         let namespace = meta.namespace.as_deref().unwrap_or_default();
         changes.touch(namespace, meta.name.as_deref().unwrap_or_default());
-        for owner in self.owners.above(meta) {
+        for owner in self.owners.ancestors(meta) {
             changes.touch(namespace, owner.metadata.name.as_deref().unwrap_or_default());
         }
     }
@@ -245,19 +244,19 @@ impl Objects {
     /// because both names may contain dashes.
     fn touch_claim(&self, changes: &Changes, meta: &ObjectMeta) {
         let namespace = meta.namespace.as_deref().unwrap_or_default();
-        for set in self.stateful_sets.within(namespace).iter().filter(|set| names_claim(set, meta.name.as_deref())) {
+        for set in self.stateful_sets.in_namespace(namespace).iter().filter(|set| references_claim(set, meta.name.as_deref())) {
             self.touch_chain(changes, &set.metadata);
         }
-        if let Some(stem) = meta.name.as_deref().and_then(without_ordinal) {
-            self.touch_stem(changes, &Stem { namespace: namespace.into(), claim: true, name: stem.into() });
+        if let Some(stem) = meta.name.as_deref().and_then(strip_ordinal) {
+            self.touch_stem(changes, &Stem { namespace: namespace.into(), is_claim: true, name: stem.into() });
         }
     }
 
     fn touch_stem(&self, changes: &Changes, stem: &Stem) {
-        if !stem.claim {
+        if !stem.is_claim {
             return self.touch_set(changes, &stem.namespace, &stem.name);
         }
-        for set in self.stateful_sets.within(&stem.namespace) {
+        for set in self.stateful_sets.in_namespace(&stem.namespace) {
             let name = set.metadata.name.as_deref().unwrap_or_default();
             if stem.name.strip_suffix(name).is_some_and(|template| template.ends_with('-')) {
                 self.touch_chain(changes, &set.metadata);
@@ -267,7 +266,7 @@ impl Objects {
 
     fn touch_selected(&self, changes: &Changes, meta: &ObjectMeta, selector: Option<&Labels>) {
         let namespace = meta.namespace.as_deref().unwrap_or_default();
-        for set in self.stateful_sets.within(namespace) {
+        for set in self.stateful_sets.in_namespace(namespace) {
             if selector.is_some_and(|selector| selects(selector, &set)) {
                 self.touch_chain(changes, &set.metadata);
             }
@@ -278,14 +277,14 @@ impl Objects {
     fn touch_targets(&self, changes: &Changes, slice: &EndpointSlice) {
         let namespace = slice.metadata.namespace.as_deref().unwrap_or_default();
         let pods = slice.endpoints.iter().filter_map(|endpoint| endpoint.target_ref.as_ref()?.name.as_deref());
-        pods.filter_map(without_ordinal).for_each(|set| self.touch_set(changes, namespace, set));
+        pods.filter_map(strip_ordinal).for_each(|set| self.touch_set(changes, namespace, set));
     }
 }
 
-fn names_claim(set: &StatefulSet, claim: Option<&str>) -> bool {
+fn references_claim(set: &StatefulSet, claim: Option<&str>) -> bool {
     let pod = set.spec.as_ref().and_then(|spec| spec.template.spec.as_ref());
     let mut volumes = pod.into_iter().flat_map(|pod| pod.volumes.iter().flatten());
-    volumes.any(|volume| volume.persistent_volume_claim.as_ref().is_some_and(|named| Some(named.claim_name.as_str()) == claim))
+    volumes.any(|volume| volume.persistent_volume_claim.as_ref().is_some_and(|source| Some(source.claim_name.as_str()) == claim))
 }
 
 pub(super) type Labels = BTreeMap<String, String>;
@@ -293,18 +292,18 @@ pub(super) type Labels = BTreeMap<String, String>;
 /// Returns whether a selector matches a StatefulSet's pods. An empty selector, which Kubernetes reads as "none" or "all" depending on the
 /// kind, matches nothing.
 pub(super) fn selects(selector: &Labels, set: &StatefulSet) -> bool {
-    picks(selector, set.spec.as_ref().and_then(|spec| spec.template.metadata.as_ref()).and_then(|meta| meta.labels.as_ref()))
+    matches_labels(selector, set.spec.as_ref().and_then(|spec| spec.template.metadata.as_ref()).and_then(|meta| meta.labels.as_ref()))
 }
 
 /// Like `selects`, for a pod's labels.
-pub(super) fn picks(selector: &Labels, labels: Option<&Labels>) -> bool {
+pub(super) fn matches_labels(selector: &Labels, labels: Option<&Labels>) -> bool {
     !selector.is_empty() && labels.is_some_and(|labels| selector.iter().all(|(key, value)| labels.get(key) == Some(value)))
 }
 
-pub(super) fn selector_of_service(service: &Service) -> Option<&Labels> {
+pub(super) fn service_selector(service: &Service) -> Option<&Labels> {
     service.spec.as_ref()?.selector.as_ref()
 }
 
-pub(super) fn selector_of_budget(budget: &PodDisruptionBudget) -> Option<&Labels> {
+pub(super) fn budget_selector(budget: &PodDisruptionBudget) -> Option<&Labels> {
     budget.spec.as_ref()?.selector.as_ref()?.match_labels.as_ref()
 }

@@ -4,28 +4,28 @@
 //! Every change is audited in the transaction that makes it.
 
 mod binding;
-pub mod check;
 mod credential;
+mod explain;
 mod group;
-mod people;
 mod scopes;
 pub mod secret;
 mod session;
 mod token;
-mod why;
+mod users;
+pub mod validate;
 
 pub use credential::{Credentials, Secrets};
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
     access::{Scope, Verb},
-    action::create::{Field, FieldFault},
+    action::create::{Field, FieldError},
     audit::AuditAction,
     error::AppError,
 };
-use menagerie_store::{AccessChange, AuditIntent, Changed};
+use menagerie_store::{AccessChange, AuditIntent, ChangeOutcome};
 use serde_json::Value;
 
 use super::Services;
@@ -34,36 +34,36 @@ impl Services {
     /// Stores a change with its audit record, and applies it on this replica immediately.
     async fn change_access(
         &self,
-        cx: &OpContext,
+        cx: &RequestContext,
         action: AuditAction,
         change: &AccessChange,
         (before, after): (Option<Value>, Option<Value>),
     ) -> Result<()> {
         let now = self.clock.now();
-        let intent = AuditIntent::new(cx, action, now).changing(before, after);
-        let refused = match self.store.change_access(change, &intent, now).await? {
-            Changed::Done => {
+        let intent = AuditIntent::new(cx, action, now).with_change(before, after);
+        let error = match self.store.change_access(change, &intent, now).await? {
+            ChangeOutcome::Done => {
                 // The change is committed. If this refresh fails, the background task catches up shortly.
                 let _ = self.accounts.refresh().await;
                 return Ok(());
             }
-            Changed::Missing => missing(change),
-            Changed::Taken => taken(change),
-            Changed::LastAdmin => AppError::LastAdmin,
+            ChangeOutcome::NotFound => not_found_error(change),
+            ChangeOutcome::AlreadyExists => duplicate_error(change),
+            ChangeOutcome::LastAdmin => AppError::LastAdmin,
         };
-        self.store.record_refused(&intent, refused.key()).await?;
-        Err(Error::new(refused, format!("could not {}", action.key().replace('_', " "))))
+        self.store.record_refused(&intent, error.key()).await?;
+        Err(Error::new(error, format!("could not {}", action.key().replace('_', " "))))
     }
 
-    fn authorize_everything(&self, cx: &OpContext) -> Result<()> {
+    fn authorize_global_admin(&self, cx: &RequestContext) -> Result<()> {
         cx.authorize_within(Verb::Admin, &Scope::Everything)
     }
 }
 
-const fn missing(change: &AccessChange) -> AppError {
+const fn not_found_error(change: &AccessChange) -> AppError {
     match change {
         AccessChange::Unbind { .. }
-        | AccessChange::EnforceRule { .. }
+        | AccessChange::SetRuleEnabled { .. }
         | AccessChange::RemoveRule { .. }
         | AccessChange::EndSession { .. }
         | AccessChange::RevokeToken { .. } => AppError::NoSuchGrant,
@@ -71,7 +71,7 @@ const fn missing(change: &AccessChange) -> AppError {
     }
 }
 
-fn taken(change: &AccessChange) -> AppError {
+fn duplicate_error(change: &AccessChange) -> AppError {
     let (field, by) = match change {
         AccessChange::AddAccount { name, .. } => (Field::Name, name.clone()),
         AccessChange::CreateToken(new) => (Field::Name, new.name.clone()),
@@ -80,5 +80,5 @@ fn taken(change: &AccessChange) -> AppError {
         }
         _ => (Field::Account, String::new()),
     };
-    AppError::Invalid { field, fault: FieldFault::Taken { by } }
+    AppError::Invalid { field, error: FieldError::Taken { by } }
 }

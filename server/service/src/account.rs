@@ -2,11 +2,11 @@
 //!
 //! Passwords are verified only here. They are never logged, stored or forwarded.
 
-mod book;
-mod company;
+mod activity;
+mod authenticate;
+mod oidc;
 mod origin;
 mod password;
-mod seen;
 mod web_session;
 
 use std::{
@@ -14,14 +14,15 @@ use std::{
     time::{Duration, Instant},
 };
 
+use activity::ActivityBuffer;
 use menagerie_core::{
     clock::Clock,
     config::{FirstAdminConfig, SessionConfig},
-    context::{Book, Denials, OpContext},
+    context::{AccessCache, Denials, RequestContext},
     error::{Error, Result},
 };
-use menagerie_integrations::company::Company;
-pub use menagerie_integrations::company::Returned;
+pub use menagerie_integrations::oidc::CallbackParams;
+use menagerie_integrations::oidc::OidcProvider;
 use menagerie_model::{
     Timestamp,
     access::{AccountKind, Binding, Role, Scope},
@@ -29,25 +30,24 @@ use menagerie_model::{
     error::AppError,
 };
 use menagerie_store::{Account, Attempt, AuditIntent, AuditOutcome, Store};
-pub use origin::counted;
+pub use origin::rate_limit_key;
 use password::Passwords;
 use secrecy::{ExposeSecret, SecretString};
-use seen::Seen;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use tokio::sync::watch;
 use tracing::{info, warn};
 use uuid::Uuid;
-pub use web_session::{PERSON, WebSessions};
+pub use web_session::{USER_KEY, WebSessions};
 
-use super::access::{check, secret};
+use super::access::{secret, validate};
 
 /// The lifetime of a link that creates the first administrator. A restart issues a new link.
-const FIRST_LINK_MS: i64 = 86_400_000;
+const SETUP_LINK_TTL_MS: i64 = 86_400_000;
 /// The interval between checks for the first account.
-const LOOK: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Maximum characters of a submitted name that a sign-in's audit record keeps.
-const TYPED_NAME: usize = 100;
+const MAX_AUDITED_NAME_LEN: usize = 100;
 
 /// The sender of a request, before authentication.
 #[derive(Clone, Debug)]
@@ -59,7 +59,7 @@ pub struct Visitor {
 
 /// A signed-in user, as stored in a web session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Person {
+pub struct User {
     pub account: Uuid,
     pub name: String,
     /// The client address from which the session was started.
@@ -75,34 +75,34 @@ pub struct Accounts {
     passwords: Passwords,
     sessions: WebSessions,
     session_config: SessionConfig,
-    book: watch::Sender<Arc<Book>>,
-    known: AtomicBool,
+    cache: watch::Sender<Arc<AccessCache>>,
+    loaded: AtomicBool,
     /// The time of the last refresh caused by a cache miss.
-    asked: tokio::sync::Mutex<Option<Instant>>,
-    company: Option<Company>,
+    last_miss_refresh: tokio::sync::Mutex<Option<Instant>>,
+    oidc: Option<OidcProvider>,
     denials: Denials,
-    seen: Seen,
+    activity: ActivityBuffer,
     /// The hash of the one-time secret that signs a user in without a password.
-    door: Mutex<Option<[u8; 32]>>,
+    sign_in_secret: Mutex<Option<[u8; 32]>>,
 }
 
 impl Accounts {
-    pub fn new(store: Store, clock: Clock, session_config: SessionConfig, company: Option<Company>, denials: Denials) -> Self {
+    pub fn new(store: Store, clock: Clock, session_config: SessionConfig, oidc: Option<OidcProvider>, denials: Denials) -> Self {
         let sessions = WebSessions::new(store.clone(), clock, &session_config);
-        let book = watch::Sender::new(Arc::default());
+        let cache = watch::Sender::new(Arc::default());
         Self {
             store,
             clock,
             passwords: Passwords::default(),
             sessions,
             session_config,
-            book,
-            known: AtomicBool::default(),
-            asked: tokio::sync::Mutex::default(),
-            company,
+            cache,
+            loaded: AtomicBool::default(),
+            last_miss_refresh: tokio::sync::Mutex::default(),
+            oidc,
             denials,
-            seen: Seen::default(),
-            door: Mutex::default(),
+            activity: ActivityBuffer::default(),
+            sign_in_secret: Mutex::default(),
         }
     }
 
@@ -120,60 +120,60 @@ impl Accounts {
     ///
     /// Every attempt is counted before the password is checked, refusals are audited, and an unknown name takes as long as a wrong
     /// password.
-    pub async fn sign_in(&self, visitor: &Visitor, name: &str, password: SecretString) -> Result<Person> {
+    pub async fn sign_in(&self, visitor: &Visitor, name: &str, password: SecretString) -> Result<User> {
         let now = self.clock.now();
         let intent = sign_in_intent(visitor, name, now);
-        match self.store.take_attempt(name, &counted(&visitor.origin), now).await? {
-            Attempt::Slowed { wait_s, first } => {
+        match self.store.begin_attempt(name, &rate_limit_key(&visitor.origin), now).await? {
+            Attempt::Throttled { wait_s, is_first: first } => {
                 if first {
                     self.store.record_refused(&intent, "sign_in_slowed").await?;
                 }
-                Err(Error::new(AppError::SignInSlowed { wait_s }, "could not sign in so soon after failures"))
+                Err(Error::new(AppError::SignInThrottled { wait_s }, "could not sign in so soon after failures"))
             }
-            Attempt::Taken { tries_left } => {
-                let Some(account) = self.matching(name, password).await? else {
+            Attempt::Allowed { tries_left } => {
+                let Some(account) = self.authenticate(name, password).await? else {
                     if !self.store.has_accounts().await? {
-                        return Err(Error::new(AppError::NobodyYet, "could not sign in: there is no account yet"));
+                        return Err(Error::new(AppError::SetupRequired, "could not sign in: there is no account yet"));
                     }
                     self.store.record_refused(&intent, "sign_in_refused").await?;
                     return Err(Error::new(AppError::SignInRefused { tries_left }, "could not sign in: name and password do not match"));
                 };
                 let intent = AuditIntent { actor: account.name.clone(), ..intent };
                 self.store.record_audit(&intent, &AuditOutcome::done(now)).await?;
-                self.store.clear_attempts(name, &counted(&visitor.origin)).await?;
-                Ok(Person { account: account.id, name: account.name, origin: visitor.origin.clone() })
+                self.store.clear_attempts(name, &rate_limit_key(&visitor.origin)).await?;
+                Ok(User { account: account.id, name: account.name, origin: visitor.origin.clone() })
             }
         }
     }
 
     /// Returns the account if it is enabled and the password matches.
-    async fn matching(&self, name: &str, password: SecretString) -> Result<Option<Account>> {
+    async fn authenticate(&self, name: &str, password: SecretString) -> Result<Option<Account>> {
         let account = self.store.find_account(name).await?.filter(|account| !account.is_disabled);
         let hash = account.as_ref().map(|account| account.password_hash.clone());
-        let is_right = self.passwords.matches(hash, password).await?;
-        Ok(account.filter(|_| is_right))
+        let is_match = self.passwords.matches(hash, password).await?;
+        Ok(account.filter(|_| is_match))
     }
 
-    pub async fn hash(&self, password: SecretString) -> Result<String> {
+    pub async fn hash_password(&self, password: SecretString) -> Result<String> {
         self.passwords.hash(password).await
     }
 
     /// Returns whether this is the caller's password. Attempts are rate-limited like sign-ins.
-    pub async fn owns_password(&self, cx: &OpContext, password: SecretString) -> Result<bool> {
-        let (origin, now) = (counted(&cx.origin), self.clock.now());
-        if let Attempt::Slowed { wait_s, .. } = self.store.take_attempt(&cx.actor, &origin, now).await? {
-            return Err(Error::new(AppError::SignInSlowed { wait_s }, "could not verify a password so soon after failures"));
+    pub async fn verify_password(&self, cx: &RequestContext, password: SecretString) -> Result<bool> {
+        let (origin, now) = (rate_limit_key(&cx.origin), self.clock.now());
+        if let Attempt::Throttled { wait_s, .. } = self.store.begin_attempt(&cx.actor, &origin, now).await? {
+            return Err(Error::new(AppError::SignInThrottled { wait_s }, "could not verify a password so soon after failures"));
         }
         let hash = self.store.password_hash(cx.account()).await?;
-        let is_right = self.passwords.matches(hash, password).await?;
-        if is_right {
+        let is_match = self.passwords.matches(hash, password).await?;
+        if is_match {
             self.store.clear_attempts(&cx.actor, &origin).await?;
         }
-        Ok(is_right)
+        Ok(is_match)
     }
 
     /// Audits a sign-out. A failure is only logged, because a database outage must not keep a user signed in.
-    pub async fn sign_out(&self, cx: &OpContext) {
+    pub async fn sign_out(&self, cx: &RequestContext) {
         let now = self.clock.now();
         let intent = AuditIntent::new(cx, AuditAction::SignOut, now);
         if let Err(error) = self.store.record_audit(&intent, &AuditOutcome::done(now)).await {
@@ -188,8 +188,8 @@ impl Accounts {
             return self.refresh().await;
         }
         let password =
-            config.read_password().map_err(|e| Error::internal("could not read the first administrator's password").because(e))?;
-        check::password(password.expose_secret())?;
+            config.read_password().map_err(|e| Error::internal("could not read the first administrator's password").with_source(e))?;
+        validate::password(password.expose_secret())?;
         let hash = self.passwords.hash(password).await?;
         if self.store.ensure_first_admin(&config.name, &hash, self.clock.now()).await? {
             info!(account.name = config.name, "created the first administrator `{}`", config.name);
@@ -198,57 +198,58 @@ impl Accounts {
     }
 
     /// Stores a link for creating the first administrator, and returns its secret. Returns `None` if an account exists.
-    pub async fn offer_first(&self) -> Result<Option<String>> {
+    pub async fn create_setup_link(&self) -> Result<Option<String>> {
         self.refresh().await?;
         if self.store.has_accounts().await? {
             return Ok(None);
         }
-        let made = secret::for_address();
-        self.store.offer_first(&secret::hash_of(&made), self.clock.now().plus_ms(FIRST_LINK_MS)).await?;
-        Ok(Some(made))
+        let link_secret = secret::generate_url_safe();
+        self.store.add_setup_link(&secret::sha256(&link_secret), self.clock.now().plus_ms(SETUP_LINK_TTL_MS)).await?;
+        Ok(Some(link_secret))
     }
 
     /// Creates the first administrator through a setup link. They then sign in as usual.
-    pub async fn take_first(&self, visitor: &Visitor, secret: &str, name: &str, password: SecretString) -> Result<()> {
-        let name = check::name(name)?;
-        check::password(password.expose_secret())?;
+    pub async fn redeem_setup_link(&self, visitor: &Visitor, secret: &str, name: &str, password: SecretString) -> Result<()> {
+        let name = validate::name(name)?;
+        validate::password(password.expose_secret())?;
         let hash = self.passwords.hash(password).await?;
         let after =
-            json!({ "account": name, "kind": AccountKind::Person, "binding": Binding { role: Role::Admin, scope: Scope::Everything } });
+            json!({ "account": name, "kind": AccountKind::User, "binding": Binding { role: Role::Admin, scope: Scope::Everything } });
         let intent = sign_in_intent(visitor, &name, self.clock.now());
-        let intent = AuditIntent { action: AuditAction::AddAccount, ..intent }.changing(None, Some(after));
-        match self.store.take_first(&secret::hash_of(secret), &hash, &intent).await? {
+        let intent = AuditIntent { action: AuditAction::AddAccount, ..intent }.with_change(None, Some(after));
+        match self.store.redeem_setup_link(&secret::sha256(secret), &hash, &intent).await? {
             true => self.refresh().await,
             false => Err(Error::new(AppError::TokenRefused, "could not create the first administrator: link expired or account exists")),
         }
     }
 
     /// Creates a one-time secret that signs in as the first administrator, in single-user mode. Waits until that account exists.
-    pub async fn let_in(&self) -> String {
-        while !self.are_known() || self.book.borrow().accounts.is_empty() {
-            tokio::time::sleep(LOOK).await;
+    pub async fn create_sign_in_secret(&self) -> String {
+        while !self.is_loaded() || self.cache.borrow().accounts.is_empty() {
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
-        let made = secret::for_address();
-        *self.door.lock().unwrap_or_else(PoisonError::into_inner) = Some(secret::hash_of(&made));
-        made
+        let link_secret = secret::generate_url_safe();
+        *self.sign_in_secret.lock().unwrap_or_else(PoisonError::into_inner) = Some(secret::sha256(&link_secret));
+        link_secret
     }
 
     /// Signs in with a secret from [`Self::create_sign_in_secret`].
-    pub async fn enter(&self, visitor: &Visitor, secret: &str) -> Result<Person> {
-        let is_open = self.door.lock().unwrap_or_else(PoisonError::into_inner).take_if(|known| *known == secret::hash_of(secret)).is_some();
+    pub async fn sign_in_with_secret(&self, visitor: &Visitor, secret: &str) -> Result<User> {
+        let is_valid =
+            self.sign_in_secret.lock().unwrap_or_else(PoisonError::into_inner).take_if(|hash| *hash == secret::sha256(secret)).is_some();
         let refused = || Error::new(AppError::TokenRefused, "could not sign in: the link is invalid or has been used");
-        let first = self.book.borrow().accounts.iter().min_by_key(|(id, _)| **id).map(|(id, account)| (*id, account.name.clone()));
-        let (account, name) = first.filter(|_| is_open).ok_or_else(refused)?;
+        let first = self.cache.borrow().accounts.iter().min_by_key(|(id, _)| **id).map(|(id, account)| (*id, account.name.clone()));
+        let (account, name) = first.filter(|_| is_valid).ok_or_else(refused)?;
         let now = self.clock.now();
         self.store.record_audit(&sign_in_intent(visitor, &name, now), &AuditOutcome::done(now)).await?;
-        Ok(Person { account, name, origin: visitor.origin.clone() })
+        Ok(User { account, name, origin: visitor.origin.clone() })
     }
 
     /// Removes expired data: sessions, responses stored for idempotency keys, failed sign-in counts, old OpenSaola actions, records of
     /// long-deleted ensembles, and the undo data of old znode changes.
     pub async fn sweep(&self) -> Result<()> {
         self.sessions.sweep().await?;
-        self.store.sweep_keys(self.clock.now()).await?;
+        self.store.sweep_idempotency_keys(self.clock.now()).await?;
         self.store.sweep_attempts(self.clock.now()).await?;
         self.store.sweep_actions(self.clock.now()).await?;
         self.store.sweep_configurations(self.clock.now()).await?;
@@ -262,7 +263,7 @@ impl Accounts {
 fn sign_in_intent(visitor: &Visitor, name: &str, at: Timestamp) -> AuditIntent {
     AuditIntent {
         at,
-        actor: name.trim().chars().take(TYPED_NAME).collect(),
+        actor: name.trim().chars().take(MAX_AUDITED_NAME_LEN).collect(),
         action: AuditAction::SignIn,
         ensemble: None,
         reason: None,

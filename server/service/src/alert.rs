@@ -8,7 +8,7 @@ mod rules;
 
 use std::sync::Arc;
 
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::Scope,
@@ -22,11 +22,11 @@ use tokio::sync::watch;
 use super::Services;
 
 /// The maximum number of alerts on a page.
-const LISTED: usize = 200;
+const MAX_LISTED: usize = 200;
 
 /// Cached alerts, mutes and thresholds.
 #[derive(Default)]
-pub struct Alerting {
+pub struct AlertCache {
     /// Unsettled alerts.
     pub alerts: watch::Sender<Arc<Vec<Alert>>>,
     /// Unexpired mutes.
@@ -34,7 +34,7 @@ pub struct Alerting {
     pub thresholds: watch::Sender<Arc<Vec<Threshold>>>,
 }
 
-impl Alerting {
+impl AlertCache {
     /// Returns the end of the longest mute that covers the alert.
     pub fn muted_until(&self, alert: &Alert, now: Timestamp) -> Option<Timestamp> {
         self.mutes.borrow().iter().filter(|mute| mute.covers(alert, now)).map(|mute| mute.until).max()
@@ -45,39 +45,40 @@ impl Services {
     /// Reloads the cache and returns the alerts. This replica's changes apply immediately, another replica's at the next periodic refresh.
     pub async fn refresh_alerts(&self) -> Result<Arc<Vec<Alert>>> {
         let times = self.store.alert_setting_times().await?;
-        let is_outlived = |scope: &Scope, id: &String| times.get(id).is_some_and(|at| self.is_outlived(scope, *at));
+        let is_stale = |scope: &Scope, id: &String| times.get(id).is_some_and(|at| self.predates_ensemble(scope, *at));
         let mut mutes = self.store.mutes(self.clock.now()).await?;
-        mutes.retain(|mute| !is_outlived(&mute.on, &mute.id));
+        mutes.retain(|mute| !is_stale(&mute.scope, &mute.id));
         self.alerting.mutes.send_replace(Arc::new(mutes));
         let mut thresholds = self.store.thresholds().await?;
-        thresholds.retain(|threshold| !is_outlived(&threshold.on, &threshold.id));
+        thresholds.retain(|threshold| !is_stale(&threshold.scope, &threshold.id));
         self.alerting.thresholds.send_replace(Arc::new(thresholds));
         let mut alerts = self.store.unsettled_alerts().await?;
-        alerts
-            .retain(|alert| self.config.alerts.enabled && alert.on.parts()[0].is_none_or(|cluster| self.clusters.find(cluster).is_some()));
+        alerts.retain(|alert| {
+            self.config.alerts.enabled && alert.scope.parts()[0].is_none_or(|cluster| self.clusters.find(cluster).is_some())
+        });
         let alerts = Arc::new(alerts);
         self.alerting.alerts.send_replace(alerts.clone());
         Ok(alerts)
     }
 
     /// Loads the alerts page, filtered by `scope` if that is a valid scope.
-    pub async fn open_alerts(&self, cx: &OpContext, scope: &str) -> AlertsPage {
+    pub async fn get_alerts_page(&self, cx: &RequestContext, scope: &str) -> AlertsPage {
         let mut firing = self.list_alerts(cx, scope);
-        let more = firing.drain(LISTED.min(firing.len())..).len() as u32;
+        let more = firing.drain(MAX_LISTED.min(firing.len())..).len() as u32;
         let resolved = self.list_resolved_alerts(cx, scope).await.ok();
         AlertsPage { firing, more, mutes: self.list_mutes(cx, scope), resolved, frame: self.alerts_frame(cx) }
     }
 
     /// Lists firing alerts: unmuted first, then by severity, then unacknowledged first, then newest first.
-    pub fn list_alerts(&self, cx: &OpContext, scope: &str) -> Vec<AlertRow> {
+    pub fn list_alerts(&self, cx: &RequestContext, scope: &str) -> Vec<AlertRow> {
         let (rights, now) = (cx.rights(), self.clock.now());
         let row = |alert: Alert| AlertRow {
             muted_until: self.alerting.muted_until(&alert, now),
-            can_change: rights.may_within(Verb::Configure, &alert.on),
+            can_change: rights.may_within(Verb::Configure, &alert.scope),
             alert,
         };
         let alerts = self.alerting.alerts.borrow().clone();
-        let mut rows: Vec<AlertRow> = firing(&alerts, &seen(cx, scope)).cloned().map(row).collect();
+        let mut rows: Vec<AlertRow> = firing(&alerts, &visible_scopes(cx, scope)).cloned().map(row).collect();
         rows.sort_by_key(|row| {
             (row.muted_until.is_some(), row.alert.rule.severity(), row.alert.acknowledged_by.is_some(), -row.alert.since.ms())
         });
@@ -85,15 +86,15 @@ impl Services {
     }
 
     /// Lists the most recently resolved alerts.
-    pub async fn list_resolved_alerts(&self, cx: &OpContext, scope: &str) -> Result<Vec<Alert>> {
-        Ok(self.store.resolved_alerts(&seen(cx, scope)).await?)
+    pub async fn list_resolved_alerts(&self, cx: &RequestContext, scope: &str) -> Result<Vec<Alert>> {
+        Ok(self.store.resolved_alerts(&visible_scopes(cx, scope)).await?)
     }
 
     /// Lists mutes, each with whether the caller may end it.
-    pub fn list_mutes(&self, cx: &OpContext, scope: &str) -> Vec<(Mute, bool)> {
-        let (scopes, rights, now, mutes) = (seen(cx, scope), cx.rights(), self.clock.now(), self.alerting.mutes.borrow().clone());
-        let own = mutes.iter().filter(|mute| now < mute.until && touches(&scopes, &mute.on));
-        own.map(|mute| (mute.clone(), rights.may_within(Verb::Configure, &mute.on))).collect()
+    pub fn list_mutes(&self, cx: &RequestContext, scope: &str) -> Vec<(Mute, bool)> {
+        let (scopes, rights, now, mutes) = (visible_scopes(cx, scope), cx.rights(), self.clock.now(), self.alerting.mutes.borrow().clone());
+        let active = mutes.iter().filter(|mute| now < mute.until && overlaps(&scopes, &mute.scope));
+        active.map(|mute| (mute.clone(), rights.may_within(Verb::Configure, &mute.scope))).collect()
     }
 
     /// Counts the unmuted firing alerts whose scope overlaps one of `scopes`.
@@ -103,11 +104,11 @@ impl Services {
     }
 
     /// Counts the unmuted firing alerts that affect one ensemble.
-    pub(super) fn count_alerts_of(&self, name: &EnsembleName) -> u32 {
+    pub(super) fn count_ensemble_alerts(&self, name: &EnsembleName) -> u32 {
         self.count_alerts(&[Scope::Ensemble(name.clone())])
     }
 
-    fn alerts_frame(&self, cx: &OpContext) -> AlertsFrame {
+    fn alerts_frame(&self, cx: &RequestContext) -> AlertsFrame {
         AlertsFrame {
             is_enabled: self.config.alerts.enabled,
             has_receivers: !self.config.alerts.receivers.is_empty(),
@@ -119,15 +120,15 @@ impl Services {
 }
 
 fn firing<'a>(alerts: &'a [Alert], scopes: &[Scope]) -> impl Iterator<Item = &'a Alert> {
-    alerts.iter().filter(|alert| alert.resolved_at.is_none() && touches(scopes, &alert.on))
+    alerts.iter().filter(|alert| alert.resolved_at.is_none() && overlaps(scopes, &alert.scope))
 }
 
 /// Returns the parts of `scope` that the caller may view. An invalid scope means the whole fleet.
-fn seen(cx: &OpContext, scope: &str) -> Vec<Scope> {
-    let asked = scope.parse().unwrap_or(Scope::Everything);
-    cx.rights().scopes(Verb::View).iter().filter_map(|own| own.meet(asked.ensembles())).collect()
+fn visible_scopes(cx: &RequestContext, scope: &str) -> Vec<Scope> {
+    let requested = scope.parse().unwrap_or(Scope::Everything);
+    cx.rights().scopes(Verb::View).iter().filter_map(|granted| granted.intersect(requested.ensembles())).collect()
 }
 
-fn touches(scopes: &[Scope], on: &Scope) -> bool {
-    scopes.iter().any(|own| own.contains(on) || on.contains(own))
+fn overlaps(scopes: &[Scope], other: &Scope) -> bool {
+    scopes.iter().any(|scope| scope.contains(other) || other.contains(scope))
 }

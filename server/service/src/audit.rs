@@ -2,51 +2,51 @@
 
 use std::time::Duration;
 
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     Verb,
     access::Scope,
-    audit::{AuditEvent, AuditPage, AuditQuery, CHAIN, Chain},
+    audit::{AuditEvent, AuditPage, AuditQuery, ChainStatus, VERIFY_CHAIN},
 };
 use menagerie_store::ChainState;
-pub use menagerie_store::audit_fault as unreadable;
+pub use menagerie_store::invalid_audit_field as unreadable;
 use tokio::{sync::Semaphore, time::timeout};
 
 use super::Services;
 
 /// The number of events that an export reads per query.
-const PIECE: usize = 500;
+const EXPORT_BATCH_SIZE: usize = 500;
 /// Stays below the one minute that a page has to respond.
-const CHECKED_WITHIN: Duration = Duration::from_secs(50);
+const VERIFY_TIMEOUT: Duration = Duration::from_secs(50);
 
 impl Services {
     /// Lists one page of the events that the caller may read. Events without an ensemble need permission on the whole fleet.
-    pub async fn list_audit(&self, cx: &OpContext, query: &AuditQuery) -> Result<AuditPage> {
+    pub async fn list_audit(&self, cx: &RequestContext, query: &AuditQuery) -> Result<AuditPage> {
         let scopes = cx.authorize_somewhere(Verb::AuditRead)?;
-        let chain = if query.check == CHAIN { Some(self.check_audit(cx).await?) } else { None };
+        let chain = if query.check == VERIFY_CHAIN { Some(self.verify_audit(cx).await?) } else { None };
         let can_check = cx.rights().may_within(Verb::AuditRead, &Scope::Everything);
         Ok(AuditPage { chain, can_check, ..self.store.list_audit(query, &scopes, self.clock.now()).await? })
     }
 
     /// Returns the next batch of an export, and the event number below which to continue. Each batch is authorised again.
-    pub async fn export_audit(&self, cx: &OpContext, query: &AuditQuery) -> Result<(Vec<AuditEvent>, Option<i64>)> {
+    pub async fn export_audit(&self, cx: &RequestContext, query: &AuditQuery) -> Result<(Vec<AuditEvent>, Option<i64>)> {
         let scopes = cx.authorize_somewhere(Verb::AuditRead)?;
-        Ok(self.store.audit_piece(query, &scopes, PIECE).await?)
+        Ok(self.store.audit_batch(query, &scopes, EXPORT_BATCH_SIZE).await?)
     }
 
     /// Verifies the whole chain. Only one verification runs at a time, because it reads every record.
-    pub async fn check_audit(&self, cx: &OpContext) -> Result<Chain> {
-        static ONE: Semaphore = Semaphore::const_new(1);
+    pub async fn verify_audit(&self, cx: &RequestContext) -> Result<ChainStatus> {
+        static VERIFY_LOCK: Semaphore = Semaphore::const_new(1);
         cx.authorize_within(Verb::AuditRead, &Scope::Everything)?;
-        let checked = timeout(CHECKED_WITHIN, async {
-            let _one = ONE.acquire().await;
+        let verification = timeout(VERIFY_TIMEOUT, async {
+            let _permit = VERIFY_LOCK.acquire().await;
             self.store.verify_chain().await
         });
-        Ok(match checked.await {
-            Ok(Ok(ChainState::Verified { rows, last_hash })) => Chain::Whole { records: rows, last_hash },
-            Ok(Ok(ChainState::Broken { number })) => Chain::Broken { number },
+        Ok(match verification.await {
+            Ok(Ok(ChainState::Verified { rows, last_hash })) => ChainStatus::Intact { records: rows, last_hash },
+            Ok(Ok(ChainState::Broken { number })) => ChainStatus::Broken { number },
             Ok(Err(error)) => return Err(error.into()),
-            Err(_) => Chain::TooLong,
+            Err(_) => ChainStatus::TooLong,
         })
     }
 }

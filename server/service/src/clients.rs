@@ -1,19 +1,19 @@
 //! Lists the clients connected to an ensemble. Members are queried on demand.
 
-mod shared;
+mod cache;
 mod watches;
 
 use std::{collections::HashMap, time::Duration};
 
 use futures::future::join_all;
-use menagerie_core::{context::OpContext, error::Result};
-use menagerie_kubernetes::Place;
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_kubernetes::PodPort;
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     ensemble::client::{ClientSession, Clients},
     znode::{
         Stat, ZnodePath,
-        page::{Held, QueuePlace},
+        page::{QueueEntry, SessionOwner},
     },
 };
 use menagerie_zookeeper::{
@@ -23,142 +23,143 @@ use menagerie_zookeeper::{
 };
 use tokio::time::{Instant, timeout};
 
-use self::shared::Shared;
+use self::cache::FetchCache;
 use super::Services;
 
 /// The timeout of each connection and query to a member.
-const LIMIT: Duration = Duration::from_secs(2);
+const QUERY_TIMEOUT: Duration = Duration::from_secs(2);
 /// The maximum number of ephemeral znodes listed per session.
-const NAMED: usize = 1_000;
+const MAX_ZNODES_PER_SESSION: usize = 1_000;
 /// The maximum age of a cached client list.
 const MAX_AGE: Duration = Duration::from_secs(2);
 
 /// The members' recent responses.
 #[derive(Default)]
-pub struct RecentClients {
-    sessions: Shared<Snapshot>,
+pub struct ClientCache {
+    sessions: FetchCache<Snapshot>,
     /// The watched paths, by the member's pod.
-    watches: Shared<Vec<(String, PathsBySession)>>,
+    watches: FetchCache<Vec<(String, PathsBySession)>>,
 }
 
 struct Snapshot {
     sessions: Vec<(i64, ClientSession)>,
     ephemerals: PathsBySession,
-    silent: Vec<String>,
-    most_per_address: Option<u32>,
+    unreachable: Vec<String>,
+    max_per_address: Option<u32>,
     at: Timestamp,
 }
 
 impl Services {
     /// Lists the connected clients with their pods, watch counts and ephemeral znodes.
-    pub async fn list_clients(&self, cx: &OpContext, name: &EnsembleName) -> Result<Clients> {
-        let mut clients = self.connected(cx, name, MAX_AGE).await?;
-        self.name_pods(name, &mut clients.sessions).await;
+    pub async fn list_clients(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Clients> {
+        let mut clients = self.connected_clients(cx, name, MAX_AGE).await?;
+        self.resolve_client_pods(name, &mut clients.sessions).await;
         self.count_watches(cx, name, &mut clients.sessions).await?;
         Ok(clients)
     }
 
     /// Lists the connected clients without resolving their pods, which would cost a Kubernetes request per address.
-    async fn connected(&self, cx: &OpContext, name: &EnsembleName, max_age: Duration) -> Result<Clients> {
+    async fn connected_clients(&self, cx: &RequestContext, name: &EnsembleName, max_age: Duration) -> Result<Clients> {
         cx.authorize(Verb::ZnodeRead, name)?;
-        let places = self.places_of(name, &self.status_of(name)?.members);
-        let snapshot = self.recent_clients.sessions.get(name, max_age, self.ask_for_clients(name, &places)).await;
-        let reach = cx.rights().paths(Verb::ZnodeRead, name);
+        let targets = self.member_ports(name, &self.status_of(name)?.members);
+        let snapshot = self.client_cache.sessions.get(name, max_age, self.fetch_clients(name, &targets)).await;
+        let readable = cx.rights().paths(Verb::ZnodeRead, name);
         let mut sessions = Vec::with_capacity(snapshot.sessions.len());
         for (id, session) in &snapshot.sessions {
             let paths = snapshot.ephemerals.get(id).into_iter().flatten().filter_map(|path| ZnodePath::parse(path).ok());
-            let mut znodes: Vec<ZnodePath> = paths.filter(|path| reach.iter().any(|own| own.holds(path))).take(NAMED).collect();
+            let mut znodes: Vec<ZnodePath> =
+                paths.filter(|path| readable.iter().any(|root| root.contains(path))).take(MAX_ZNODES_PER_SESSION).collect();
             znodes.sort();
             sessions.push(ClientSession { znodes, ..session.clone() });
         }
-        sessions.sort_by(|one, other| other.requests.cmp(&one.requests).then_with(|| one.session.cmp(&other.session)));
-        Ok(Clients { sessions, silent: snapshot.silent.clone(), most_per_address: snapshot.most_per_address, at: snapshot.at })
+        sessions.sort_by(|a, b| b.requests.cmp(&a.requests).then_with(|| a.session.cmp(&b.session)));
+        Ok(Clients { sessions, unreachable: snapshot.unreachable.clone(), max_per_address: snapshot.max_per_address, at: snapshot.at })
     }
 
-    async fn ask_for_clients(&self, name: &EnsembleName, places: &[(Place, Option<u16>)]) -> Snapshot {
-        let told = join_all(places.iter().map(|(place, admin)| self.connected_to(name, place, *admin))).await;
-        let mut silent = Vec::new();
-        let (mut sessions, mut ephemerals, mut most_per_address) = (Vec::new(), PathsBySession::new(), None);
-        for ((place, _), told) in places.iter().zip(told) {
-            let Some(Told { connections, znodes, most }) = told else {
-                silent.push(place.pod.clone());
+    async fn fetch_clients(&self, name: &EnsembleName, targets: &[(PodPort, Option<u16>)]) -> Snapshot {
+        let reported = join_all(targets.iter().map(|(target, admin_port)| self.query_connections(name, target, *admin_port))).await;
+        let mut unreachable = Vec::new();
+        let (mut sessions, mut ephemerals, mut max_per_address) = (Vec::new(), PathsBySession::new(), None);
+        for ((target, _), reported) in targets.iter().zip(reported) {
+            let Some(MemberReport { connections, znodes, limit_per_address }) = reported else {
+                unreachable.push(target.pod.clone());
                 continue;
             };
             // Every member knows the znodes of all sessions.
             ephemerals = if znodes.len() > ephemerals.len() { znodes } else { ephemerals };
-            most_per_address = most.or(most_per_address);
-            sessions.extend(connections.into_iter().map(|connection| session(place, connection)));
+            max_per_address = limit_per_address.or(max_per_address);
+            sessions.extend(connections.into_iter().map(|connection| client_session(target, connection)));
         }
-        Snapshot { sessions, ephemerals, silent, most_per_address, at: self.clock.now() }
+        Snapshot { sessions, ephemerals, unreachable, max_per_address, at: self.clock.now() }
     }
 
     /// Finds the client that owns an ephemeral znode, and counts the ephemeral znodes of its host.
-    pub(super) async fn held(&self, cx: &OpContext, name: &EnsembleName, stat: &Stat) -> Held {
-        let Some(owner) = &stat.ephemeral_owner else { return Held::Unknown };
-        let asked_at = Instant::now();
-        let Ok(mut clients) = self.connected(cx, name, MAX_AGE).await else { return Held::Unknown };
+    pub(super) async fn find_ephemeral_owner(&self, cx: &RequestContext, name: &EnsembleName, stat: &Stat) -> SessionOwner {
+        let Some(owner) = &stat.ephemeral_owner else { return SessionOwner::Unknown };
+        let requested_at = Instant::now();
+        let Ok(mut clients) = self.connected_clients(cx, name, MAX_AGE).await else { return SessionOwner::Unknown };
         // The owner may have connected since.
         if clients.sessions.iter().all(|session| session.session != *owner) {
-            let Ok(newer) = self.connected(cx, name, asked_at.elapsed()).await else { return Held::Unknown };
+            let Ok(newer) = self.connected_clients(cx, name, requested_at.elapsed()).await else { return SessionOwner::Unknown };
             clients = newer;
         }
         match clients.sessions.iter().find(|session| session.session == *owner).cloned() {
             Some(mut client) => {
-                let own = clients.sessions.iter().filter(|session| session.host() == client.host());
-                let znodes = own.map(|session| session.znodes.len() as u64).sum();
-                self.name_pods(name, std::slice::from_mut(&mut client)).await;
-                Held::By { client: Box::new(client), znodes }
+                let same_host = clients.sessions.iter().filter(|session| session.host() == client.host());
+                let znodes = same_host.map(|session| session.znodes.len() as u64).sum();
+                self.resolve_client_pods(name, std::slice::from_mut(&mut client)).await;
+                SessionOwner::Client { client: Box::new(client), znodes }
             }
-            None if clients.silent.is_empty() => Held::ByNobody,
-            None => Held::Unknown,
+            None if clients.unreachable.is_empty() => SessionOwner::Disconnected,
+            None => SessionOwner::Unknown,
         }
     }
 
     /// Fills in the client of each queue entry whose session a member reports.
-    pub(super) async fn name_clients(&self, cx: &OpContext, name: &EnsembleName, places: &mut [QueuePlace]) {
-        let Ok(clients) = self.connected(cx, name, MAX_AGE).await else { return };
-        let is_in_line = |client: &ClientSession| places.iter().any(|place| place.session == client.session);
-        let mut own: Vec<ClientSession> = clients.sessions.into_iter().filter(is_in_line).collect();
-        self.name_pods(name, &mut own).await;
-        for place in places {
-            place.client = own.iter().find(|client| client.session == place.session).cloned();
+    pub(super) async fn resolve_queue_clients(&self, cx: &RequestContext, name: &EnsembleName, entries: &mut [QueueEntry]) {
+        let Ok(clients) = self.connected_clients(cx, name, MAX_AGE).await else { return };
+        let is_queued = |client: &ClientSession| entries.iter().any(|entry| entry.session == client.session);
+        let mut queued: Vec<ClientSession> = clients.sessions.into_iter().filter(is_queued).collect();
+        self.resolve_client_pods(name, &mut queued).await;
+        for entry in entries {
+            entry.client = queued.iter().find(|client| client.session == entry.session).cloned();
         }
     }
 
-    pub(super) fn places_of(&self, name: &EnsembleName, members: &[menagerie_model::Member]) -> Vec<(Place, Option<u16>)> {
-        let Some(observed) = self.present.observed(name) else { return Vec::new() };
-        let serving = members.iter().filter(|member| member.state.serves());
-        let place = |member: &menagerie_model::Member| {
+    pub(super) fn member_ports(&self, name: &EnsembleName, members: &[menagerie_model::Member]) -> Vec<(PodPort, Option<u16>)> {
+        let Some(observed) = self.state.observed(name) else { return Vec::new() };
+        let serving = members.iter().filter(|member| member.state.is_serving());
+        let target = |member: &menagerie_model::Member| {
             let ip = member.facts.as_ref().and_then(|facts| facts.ip.clone());
-            (Place { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port: observed.client_port }, observed.admin_port)
+            (PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port: observed.client_port }, observed.admin_port)
         };
-        serving.map(place).collect()
+        serving.map(target).collect()
     }
 
     /// Queries a member's connections through its AdminServer, falling back to four-letter words on the client port.
-    async fn connected_to(&self, name: &EnsembleName, place: &Place, admin: Option<u16>) -> Option<Told> {
+    async fn query_connections(&self, name: &EnsembleName, target: &PodPort, admin_port: Option<u16>) -> Option<MemberReport> {
         let cluster = self.clusters.find(&name.cluster)?;
-        let open = async |port: u16| timeout(LIMIT, cluster.open(&Place { port, ..place.clone() })).await.ok()?.ok();
-        if let Some(port) = admin
+        let open = async |port: u16| timeout(QUERY_TIMEOUT, cluster.open_stream(&PodPort { port, ..target.clone() })).await.ok()?.ok();
+        if let Some(port) = admin_port
             && let Some(stream) = open(port).await
-            && let Ok(connections) = admin_server::connections(stream, LIMIT).await
+            && let Ok(connections) = admin_server::connections(stream, QUERY_TIMEOUT).await
         {
             let znodes = match open(port).await {
-                Some(stream) => admin_server::ephemerals(stream, LIMIT).await.unwrap_or_default(),
+                Some(stream) => admin_server::ephemerals(stream, QUERY_TIMEOUT).await.unwrap_or_default(),
                 None => PathsBySession::new(),
             };
-            let most = match open(port).await {
-                Some(stream) => admin_server::most_per_address(stream, LIMIT).await.ok(),
+            let limit_per_address = match open(port).await {
+                Some(stream) => admin_server::max_client_connections(stream, QUERY_TIMEOUT).await.ok(),
                 None => None,
             };
-            return Some(Told { connections, znodes, most });
+            return Some(MemberReport { connections, znodes, limit_per_address });
         }
-        let connections = four_letter::cons(open(place.port).await?, LIMIT).await.ok()?;
-        let znodes = four_letter::dump(open(place.port).await?, LIMIT).await.unwrap_or_default();
-        Some(Told { connections, znodes, most: None })
+        let connections = four_letter::cons(open(target.port).await?, QUERY_TIMEOUT).await.ok()?;
+        let znodes = four_letter::dump(open(target.port).await?, QUERY_TIMEOUT).await.unwrap_or_default();
+        Some(MemberReport { connections, znodes, limit_per_address: None })
     }
 
-    async fn name_pods(&self, name: &EnsembleName, sessions: &mut [ClientSession]) {
+    async fn resolve_client_pods(&self, name: &EnsembleName, sessions: &mut [ClientSession]) {
         let Some(cluster) = self.clusters.find(&name.cluster) else { return };
         let mut hosts: Vec<String> = sessions.iter().map(|session| session.host().to_owned()).collect();
         hosts.sort();
@@ -171,29 +172,29 @@ impl Services {
     }
 }
 
-struct Told {
+struct MemberReport {
     connections: Vec<Connection>,
     znodes: PathsBySession,
-    most: Option<u32>,
+    limit_per_address: Option<u32>,
 }
 
-fn hex(session: i64) -> String {
+fn format_session_id(session: i64) -> String {
     format!("{:#x}", session.cast_unsigned())
 }
 
-fn session(place: &Place, told: Connection) -> (i64, ClientSession) {
+fn client_session(target: &PodPort, connection: Connection) -> (i64, ClientSession) {
     let session = ClientSession {
-        session: hex(told.session),
-        member: place.pod.clone(),
-        address: told.address,
-        timeout_ms: told.timeout_ms,
-        since: (told.since_ms > 0).then(|| Timestamp::from_ms(told.since_ms)),
-        requests: told.requests,
-        outstanding: told.outstanding,
-        latency_ms: told.latency_ms,
+        session: format_session_id(connection.session),
+        member: target.pod.clone(),
+        address: connection.address,
+        timeout_ms: connection.timeout_ms,
+        since: (connection.since_ms > 0).then(|| Timestamp::from_ms(connection.since_ms)),
+        requests: connection.requests,
+        outstanding: connection.outstanding,
+        latency_ms: connection.latency_ms,
         znodes: Vec::new(),
         watches: None,
         pod: None,
     };
-    (told.session, session)
+    (connection.session, session)
 }

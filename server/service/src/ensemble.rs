@@ -3,41 +3,41 @@
 use std::sync::Arc;
 
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
     EnsembleName, EnsemblePage, EnsembleStatus, Verb,
     access::Rights,
-    ensemble::{page::Ability, polling::Polling},
+    ensemble::{page::ActionAvailability, polling::Polling},
     error::AppError,
     plan::GuardFact,
 };
 
-use super::{Services, objects::hideable, plan::verb};
+use super::{Services, objects::hideable_sets, plan::required_verb};
 
 /// The number of operations on an ensemble's page.
-const NEWEST: u32 = 5;
+const MAX_RECENT_OPERATIONS: u32 = 5;
 
 impl Services {
     /// Loads an ensemble's page. Omits the operations if Postgres is unavailable.
-    pub async fn get_ensemble(&self, cx: &OpContext, name: &EnsembleName) -> Result<EnsemblePage> {
+    pub async fn get_ensemble(&self, cx: &RequestContext, name: &EnsembleName) -> Result<EnsemblePage> {
         cx.authorize(Verb::View, name)?;
         // Objects that turned out to be part of another ensemble resolve to that ensemble.
-        let whole = self.present.whole_of(name);
-        let name = &whole;
+        let canonical = self.state.ensemble_of(name);
+        let name = &canonical;
         cx.authorize(Verb::View, name)?;
         let status = self.status_of(name)?;
-        self.present.hurry.attend(name);
-        let operations = self.store.operations_of(name, NEWEST).await.unwrap_or_default();
+        self.state.poll_requests.mark_viewed(name);
+        let operations = self.store.recent_operations(name, MAX_RECENT_OPERATIONS).await.unwrap_or_default();
         let rights = cx.rights();
-        let abilities = self.abilities(&status).into_iter().map(|ability| granted(ability, &rights, name)).collect();
+        let abilities = self.abilities(&status).into_iter().map(|ability| apply_permissions(ability, &rights, name)).collect();
         let can_read_znodes = rights.may(Verb::ZnodeRead, name);
         let can_read_audit = rights.may(Verb::AuditRead, name);
-        let can_hide = !hideable(&status).is_empty() && rights.may(Verb::Configure, name);
-        let backups = self.backups_of(&rights, name);
+        let can_hide = !hideable_sets(&status).is_empty() && rights.may(Verb::Configure, name);
+        let backups = self.backup_summary(&rights, name);
         let forbidden = self.clusters.find(&name.cluster).map(|cluster| cluster.forbidden()).unwrap_or_default();
-        let (actions, accepted) = (self.actions_on(&status.name), self.accepted_of(&status.name));
+        let (actions, accepted) = (self.recent_actions(&status.name), self.accepted_findings(&status.name));
         let (status, now) = ((*status).clone(), self.clock.now());
         Ok(EnsemblePage {
             abilities,
@@ -46,11 +46,11 @@ impl Services {
             can_read_audit,
             can_hide,
             can_share: rights.may(Verb::Configure, name),
-            alerts: self.count_alerts_of(name),
+            alerts: self.count_ensemble_alerts(name),
             polling: self
-                .present
+                .state
                 .costs
-                .last(name, now)
+                .last_minute(name, now)
                 .map(|used| Polling { used, budget: self.config.probe.budget(status.members.len()) }),
             status,
             accepted,
@@ -64,8 +64,8 @@ impl Services {
 
     /// Returns the latest status, or an error if the ensemble is unknown.
     pub fn status_of(&self, name: &EnsembleName) -> Result<Arc<EnsembleStatus>> {
-        self.present
-            .board
+        self.state
+            .statuses
             .find(name)
             .map(|row| row.status)
             .ok_or_else(|| Error::new(AppError::NoEnsemble { name: name.clone() }, format!("could not find ensemble `{name}`")))
@@ -73,11 +73,11 @@ impl Services {
 }
 
 /// Blocks an action that the caller lacks permission for. This overrides every other reason, unless the action is not currently offered.
-fn granted(ability: Ability, rights: &Rights, name: &EnsembleName) -> Ability {
-    let verb = verb(ability.action);
+fn apply_permissions(ability: ActionAvailability, rights: &Rights, name: &EnsembleName) -> ActionAvailability {
+    let verb = required_verb(ability.action);
     if rights.may(verb, name) || !ability.is_offered() {
         ability
     } else {
-        Ability { blocked_by: Some(GuardFact::NotGranted { verb }), ..ability }
+        ActionAvailability { blocked_by: Some(GuardFact::NotGranted { verb }), ..ability }
     }
 }

@@ -1,6 +1,6 @@
-//! Lists the fleet from memory. `task::open_operations` caches the open operations, so a page costs no query.
+//! Lists the fleet from memory. `menagerie_tasks::open_operations` caches the open operations, so a page costs no query.
 
-mod recent;
+mod cache;
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -8,7 +8,7 @@ use std::{
     sync::Arc,
 };
 
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, OperationId, Shared, Verb,
     access::Scope,
@@ -16,15 +16,15 @@ use menagerie_model::{
     operation::OperationRow,
 };
 
-pub use self::recent::Recent;
-pub(super) use self::recent::{Asked, Ground};
+pub use self::cache::ResponseCache;
+pub(super) use self::cache::{CacheKey, Inputs};
 use super::Services;
 
 /// Recently built fleet pages, keyed by the query and by whether the caller may create ensembles.
-pub type RecentPages = Recent<(FleetQuery, bool), Shared<FleetPage>>;
+pub type PageCache = ResponseCache<(FleetQuery, bool), Shared<FleetPage>>;
 
 /// A request for one page of the list: the ensembles after a name, ordered by name.
-pub struct Piece<'a> {
+pub struct PageRequest<'a> {
     pub query: &'a FleetQuery,
     pub after: Option<&'a EnsembleName>,
     pub limit: usize,
@@ -36,22 +36,27 @@ pub struct FleetChanges {
     pub revision: u64,
     /// Rows that changed.
     pub rows: Vec<FleetRow>,
-    pub visible: Visible,
+    pub visible: VisibleEnsembles,
 }
 
 /// The ensembles visible to a caller, each with its open operation.
-pub type Visible = BTreeMap<EnsembleName, Option<OperationId>>;
+pub type VisibleEnsembles = BTreeMap<EnsembleName, Option<OperationId>>;
 
 impl Services {
     /// Returns one page of the fleet.
-    pub fn list_fleet(&self, cx: &OpContext, query: &FleetQuery) -> Result<Shared<FleetPage>> {
+    pub fn list_fleet(&self, cx: &RequestContext, query: &FleetQuery) -> Result<Shared<FleetPage>> {
         let rights = cx.rights();
         let scopes = rights.scopes(Verb::View);
-        let ground = self.ground(&scopes);
-        let asked = Asked { scopes, what: (query.clone(), rights.may_somewhere(Verb::Create)) };
-        Ok(self.recent_pages.get(asked, ground, |Asked { scopes, what: (query, can_create) }, ground| {
-            let page =
-                menagerie_state::fleet::page(&self.visible(scopes), query, ground.open.as_deref(), ground.clusters.clone(), ground.now);
+        let inputs = self.fleet_inputs(&scopes);
+        let cache_key = CacheKey { scopes, request: (query.clone(), rights.may_somewhere(Verb::Create)) };
+        Ok(self.page_cache.get(cache_key, inputs, |CacheKey { scopes, request: (query, can_create) }, inputs| {
+            let page = menagerie_state::fleet::page(
+                &self.visible_statuses(scopes),
+                query,
+                inputs.open.as_deref(),
+                inputs.clusters.clone(),
+                inputs.now,
+            );
             Shared::new(FleetPage { has_role: !scopes.is_empty(), can_create: *can_create, ..page })
         }))
     }
@@ -59,32 +64,32 @@ impl Services {
     /// Passes one page of the list and the total number of matches to `respond`, and caches the result. `key` must identify the page.
     pub fn list_ensembles<K, V>(
         &self,
-        cx: &OpContext,
-        recent: &Recent<K, V>,
-        what: K,
-        piece: Piece<'_>,
-        answer: impl FnOnce(Vec<FleetRow>, usize) -> V,
+        cx: &RequestContext,
+        cache: &ResponseCache<K, V>,
+        key: K,
+        page: PageRequest<'_>,
+        respond: impl FnOnce(Vec<FleetRow>, usize) -> V,
     ) -> V
     where
         K: Eq + Hash,
         V: Clone,
     {
         let scopes = cx.rights().scopes(Verb::View);
-        let ground = self.ground(&scopes);
-        recent.get(Asked { scopes, what }, ground, |asked, ground| {
-            let everything = asked.scopes.contains(&Scope::Everything);
-            let (rows, matched) = self.present.board.look(|rows| {
-                let seen = rows.map(|row| &row.status).filter(|status| everything || covers(&asked.scopes, &status.name));
-                menagerie_state::fleet::after(seen, piece.query, ground.open.as_deref(), piece.after, piece.limit)
+        let inputs = self.fleet_inputs(&scopes);
+        cache.get(CacheKey { scopes, request: key }, inputs, |cache_key, inputs| {
+            let sees_all = cache_key.scopes.contains(&Scope::Everything);
+            let (rows, matched) = self.state.statuses.with_rows(|rows| {
+                let statuses = rows.map(|row| &row.status).filter(|status| sees_all || covers(&cache_key.scopes, &status.name));
+                menagerie_state::fleet::rows_after(statuses, page.query, inputs.open.as_deref(), page.after, page.limit)
             });
-            answer(rows, matched)
+            respond(rows, matched)
         })
     }
 
     /// Returns the current inputs of a response about these scopes.
-    pub(super) fn ground(&self, scopes: &[Scope]) -> Ground {
-        Ground {
-            changed: self.present.board.changed(),
+    pub(super) fn fleet_inputs(&self, scopes: &[Scope]) -> Inputs {
+        Inputs {
+            changed: self.state.statuses.changed(),
             open: self.open_operations.borrow().clone(),
             clusters: self.cluster_states(scopes),
             now: self.clock.now(),
@@ -92,36 +97,36 @@ impl Services {
     }
 
     /// Returns the changes since a revision that are visible to the caller.
-    pub fn fleet_changes(&self, cx: &OpContext, since: u64, known: &Visible) -> FleetChanges {
+    pub fn fleet_changes(&self, cx: &RequestContext, since: u64, previous: &VisibleEnsembles) -> FleetChanges {
         let scopes = cx.rights().scopes(Verb::View);
         let open = self.open_operations.borrow().clone();
-        let revision = self.present.board.revision();
-        let (mut rows, mut visible) = (Vec::new(), Visible::new());
-        for row in self.present.board.rows().into_iter().filter(|row| covers(&scopes, &row.status.name)) {
-            let (name, held) = (row.status.name.clone(), held(open.as_deref(), &row.status.name));
-            if row.listed > since || known.get(&name) != Some(&held) {
+        let revision = self.state.statuses.revision();
+        let (mut rows, mut visible) = (Vec::new(), VisibleEnsembles::new());
+        for row in self.state.statuses.rows().into_iter().filter(|row| covers(&scopes, &row.status.name)) {
+            let (name, operation) = (row.status.name.clone(), open_operation_id(open.as_deref(), &row.status.name));
+            if row.listed > since || previous.get(&name) != Some(&operation) {
                 rows.push(menagerie_state::fleet::row(&row.status, open.as_deref()));
             }
-            visible.insert(name, held);
+            visible.insert(name, operation);
         }
         FleetChanges { revision, rows, visible }
     }
 
     /// Returns the ensembles currently visible to the caller.
-    pub fn fleet_visible(&self, cx: &OpContext) -> Visible {
+    pub fn visible_ensembles(&self, cx: &RequestContext) -> VisibleEnsembles {
         let open = self.open_operations.borrow().clone();
-        let statuses = self.visible(&cx.rights().scopes(Verb::View));
-        statuses.iter().map(|status| (status.name.clone(), held(open.as_deref(), &status.name))).collect()
+        let statuses = self.visible_statuses(&cx.rights().scopes(Verb::View));
+        statuses.iter().map(|status| (status.name.clone(), open_operation_id(open.as_deref(), &status.name))).collect()
     }
 
     /// Returns whether every cluster has either been read once or is known to be unreachable.
     pub fn knows_every_cluster(&self) -> bool {
-        self.clusters.iter().map(|cluster| cluster.state()).all(|state| state.ready || state.silent_since.is_some())
+        self.clusters.iter().map(|cluster| cluster.state()).all(|state| state.ready || state.unreachable_since.is_some())
     }
 
     /// Returns the ensembles within `scopes`. Others must be neither listed nor counted.
-    pub(super) fn visible(&self, scopes: &[Scope]) -> Vec<Arc<EnsembleStatus>> {
-        let mut statuses = self.present.board.statuses();
+    pub(super) fn visible_statuses(&self, scopes: &[Scope]) -> Vec<Arc<EnsembleStatus>> {
+        let mut statuses = self.state.statuses.statuses();
         if !scopes.contains(&Scope::Everything) {
             statuses.retain(|status| covers(scopes, &status.name));
         }
@@ -131,11 +136,11 @@ impl Services {
     /// Returns the clusters that overlap `scopes`.
     pub(super) fn cluster_states(&self, scopes: &[Scope]) -> Vec<ClusterState> {
         let states = self.clusters.iter().map(|cluster| cluster.state());
-        states.filter(|state| scopes.iter().any(|scope| scope.meet(&Scope::Cluster(state.name.clone())).is_some())).collect()
+        states.filter(|state| scopes.iter().any(|scope| scope.intersect(&Scope::Cluster(state.name.clone())).is_some())).collect()
     }
 }
 
-fn held(open: Option<&HashMap<EnsembleName, OperationRow>>, name: &EnsembleName) -> Option<OperationId> {
+fn open_operation_id(open: Option<&HashMap<EnsembleName, OperationRow>>, name: &EnsembleName) -> Option<OperationId> {
     open?.get(name).map(|operation| operation.id.clone())
 }
 

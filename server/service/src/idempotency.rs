@@ -3,51 +3,51 @@
 use std::time::Duration;
 
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{OperationId, error::AppError};
-use menagerie_store::Kept;
-pub use menagerie_store::KeptAnswer;
+use menagerie_store::KeyState;
+pub use menagerie_store::StoredResponse;
 use tokio::time::{Instant, sleep};
 
 use crate::Services;
 
 /// The longest that a duplicate waits for the first request.
-const PATIENCE: Duration = Duration::from_secs(20);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The outcome of an earlier request with the same key.
-pub enum Earlier {
-    Answered(KeptAnswer),
+pub enum PriorOutcome {
+    Completed(StoredResponse),
     /// The request started an operation, but its replica stopped before storing the response.
-    Begun(OperationId),
+    Started(OperationId),
 }
 
 impl Services {
     /// Claims a key for the request with this hash. Returns `None` if the caller should run the request.
-    pub async fn take_key(&self, cx: &OpContext, key: &str, hash: &[u8; 32]) -> Result<Option<Earlier>> {
-        let until = Instant::now() + PATIENCE;
+    pub async fn claim_idempotency_key(&self, cx: &RequestContext, key: &str, hash: &[u8; 32]) -> Result<Option<PriorOutcome>> {
+        let deadline = Instant::now() + WAIT_TIMEOUT;
         loop {
-            match self.store.take_key(cx.account(), key, hash, &cx.request_id, self.clock.now()).await? {
-                Kept::Mine => return Ok(None),
-                Kept::Answered(answer) => return Ok(Some(Earlier::Answered(answer))),
-                Kept::Begun(id) => return Ok(Some(Earlier::Begun(id))),
-                Kept::Other => return Err(Error::new(AppError::KeyReused, "could not use an Idempotency-Key for another request")),
-                Kept::UnderWay if Instant::now() > until => {
-                    return Err(Error::new(AppError::NotNow, "could not wait longer for the same request"));
+            match self.store.acquire_idempotency_key(cx.account(), key, hash, &cx.request_id, self.clock.now()).await? {
+                KeyState::Acquired => return Ok(None),
+                KeyState::Completed(response) => return Ok(Some(PriorOutcome::Completed(response))),
+                KeyState::OperationStarted(id) => return Ok(Some(PriorOutcome::Started(id))),
+                KeyState::Mismatch => return Err(Error::new(AppError::KeyReused, "could not use an Idempotency-Key for another request")),
+                KeyState::InProgress if Instant::now() > deadline => {
+                    return Err(Error::new(AppError::InvalidState, "could not wait longer for the same request"));
                 }
-                Kept::UnderWay => sleep(Duration::from_millis(100)).await,
+                KeyState::InProgress => sleep(Duration::from_millis(100)).await,
             }
         }
     }
 
     /// Stores the response for replay to duplicates.
-    pub async fn keep_answer(&self, cx: &OpContext, key: &str, answer: &KeptAnswer) -> Result<()> {
-        Ok(self.store.keep_answer(cx.account(), key, answer).await?)
+    pub async fn save_idempotent_response(&self, cx: &RequestContext, key: &str, response: &StoredResponse) -> Result<()> {
+        Ok(self.store.save_response(cx.account(), key, response).await?)
     }
 
     /// Releases a key after a failure that a retry might overcome.
-    pub async fn give_key_back(&self, cx: &OpContext, key: &str) -> Result<()> {
-        Ok(self.store.give_key_back(cx.account(), key).await?)
+    pub async fn release_idempotency_key(&self, cx: &RequestContext, key: &str) -> Result<()> {
+        Ok(self.store.release_idempotency_key(cx.account(), key).await?)
     }
 }

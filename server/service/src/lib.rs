@@ -8,6 +8,7 @@ pub mod access;
 pub mod account;
 pub mod alert;
 pub mod audit;
+mod audited;
 pub mod backup;
 mod clients;
 pub mod create;
@@ -17,7 +18,6 @@ pub mod idempotency;
 mod logs;
 pub mod manifest;
 pub mod metrics;
-mod moment;
 pub mod note;
 pub mod objects;
 pub mod operation;
@@ -25,11 +25,11 @@ mod ownership;
 pub mod package;
 pub mod plan;
 pub mod pod_template;
-mod recorded;
 mod search;
 pub mod settings;
 mod status_link;
 pub mod stream;
+mod time_param;
 mod timeline;
 pub mod viewer;
 mod what_if;
@@ -43,9 +43,9 @@ use menagerie_kubernetes::Clusters;
 use menagerie_model::Timestamp;
 /// Open operations by ensemble, or `None` while Postgres is unavailable.
 pub use menagerie_state::OpenOperations;
-use menagerie_state::{Present, metrics::Metrics};
+use menagerie_state::{FleetState, metrics::Metrics};
 use menagerie_store::Store;
-use menagerie_zookeeper::Browsing;
+use menagerie_zookeeper::ZnodeCaches;
 use tokio::sync::{Notify, watch};
 use tokio_util::sync::CancellationToken;
 
@@ -80,45 +80,45 @@ pub struct Components {
     /// The configured Kubernetes clusters.
     pub clusters: Clusters,
     /// The in-memory state of every ensemble.
-    pub present: Arc<Present>,
+    pub state: Arc<FleetState>,
     /// Recently built fleet pages.
-    pub recent_pages: fleet::RecentPages,
+    pub page_cache: fleet::PageCache,
     /// Recently computed counts for the frame of every page.
-    pub recent_counts: viewer::RecentCounts,
+    pub count_cache: viewer::CountCache,
     /// The members' recent reports about their clients.
-    pub recent_clients: clients::RecentClients,
+    pub client_cache: clients::ClientCache,
     pub metrics: Arc<Metrics>,
-    /// Stored copies of OpenSaola actions, which OpenSaola may have garbage-collected since. Refreshed by `task::actions`.
-    pub kept_actions: package::KeptActions,
-    /// Users' notes, refreshed by `task::notes`.
+    /// Stored copies of OpenSaola actions, which OpenSaola may have garbage-collected since. Refreshed by `menagerie_tasks::actions`.
+    pub stored_actions: package::StoredActions,
+    /// Users' notes, refreshed by `menagerie_tasks::notes`.
     pub notes: note::Notes,
-    /// Alerts, mutes and thresholds, refreshed by `task::alerts`.
-    pub alerting: alert::Alerting,
-    /// Ensemble credentials, refreshed by `task::notes`.
+    /// Alerts, mutes and thresholds, refreshed by `menagerie_tasks::alerts`.
+    pub alerting: alert::AlertCache,
+    /// Ensemble credentials, refreshed by `menagerie_tasks::notes`.
     pub credentials: access::Credentials,
-    /// The latest backups, refreshed by `task::backups`.
-    pub backups: backup::KnownBackups,
+    /// The latest backups, refreshed by `menagerie_tasks::backups`.
+    pub backups: backup::BackupCache,
     /// Storage for backup files, or `None` if backups are disabled.
     pub archive: Option<Box<dyn Archive>>,
     /// ZooKeeper sessions of users who browse znodes.
-    pub browsing: Browsing,
+    pub browsing: ZnodeCaches,
     /// Open event streams.
     pub streams: stream::Streams,
-    /// Refreshed by `task::open_operations`.
+    /// Refreshed by `menagerie_tasks::open_operations`.
     pub open_operations: watch::Sender<OpenOperations>,
     /// The reason why Postgres is unusable, if known.
-    pub database_fault: watch::Sender<Option<String>>,
-    /// Wakes `task::open_operations` and the engine when an operation is requested, changes or ends.
+    pub database_error: watch::Sender<Option<String>>,
+    /// Wakes `menagerie_tasks::open_operations` and the engine when an operation is requested, changes or ends.
     pub operations_wake: Notify,
     /// This replica's start time.
-    pub started: Timestamp,
+    pub started_at: Timestamp,
     /// Cancelled on shutdown.
     pub stop: CancellationToken,
 }
 
 impl Services {
     /// Signals that an operation was requested, changed or ended.
-    pub fn operations_changed(&self) {
+    pub fn notify_operations_changed(&self) {
         self.operations_wake.notify_waiters();
     }
 }

@@ -8,7 +8,7 @@ use std::{io, time::Duration};
 use async_stream::try_stream;
 use futures::{StreamExt, future::join_all, stream};
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_integrations::archive::Content;
@@ -21,27 +21,27 @@ use menagerie_model::{
     },
     error::AppError,
 };
-use menagerie_zookeeper::log::known;
+use menagerie_zookeeper::log::classify;
 use tokio::time::timeout;
 
 use self::{
     filter::Filter,
-    source::{FAR, Reader, Source},
+    source::{MAX_TAIL_LINES, Reader, Source},
 };
 use super::{Services, backup::Download};
 
 /// The longest that one slow node may delay the other members' logs.
-const PATIENCE: Duration = Duration::from_secs(20);
+const READ_TIMEOUT: Duration = Duration::from_secs(20);
 /// The chunk size of a download.
-const PIECE: usize = 64 << 10;
+const CHUNK_BYTES: usize = 64 << 10;
 
 impl Services {
     /// Returns the newest matching entries.
-    pub async fn read_logs(&self, cx: &OpContext, name: &EnsembleName, query: &LogQuery) -> Result<LogPage> {
+    pub async fn read_logs(&self, cx: &RequestContext, name: &EnsembleName, query: &LogQuery) -> Result<LogPage> {
         cx.authorize(Verb::LogRead, name)?;
-        let (status, filter, read_at) = (self.status_of(name)?, Filter::of(query)?, self.clock.now());
+        let (status, filter, read_at) = (self.status_of(name)?, Filter::from_query(query)?, self.clock.now());
         let sources = self.log_sources(&status, &query.pod)?;
-        let read = join_all(sources.iter().map(|source| timeout(PATIENCE, source.newest(&filter)))).await;
+        let read = join_all(sources.iter().map(|source| timeout(READ_TIMEOUT, source.read_newest(&filter)))).await;
         let pods = status.members.iter().map(|member| member.pod.clone()).collect();
         let mut page = LogPage { ensemble: name.clone(), pods, entries: Vec::new(), has_older: false, unread: Vec::new(), read_at };
         for (source, read) in sources.iter().zip(read) {
@@ -53,18 +53,18 @@ impl Services {
             }
         }
         for entry in &mut page.entries {
-            entry.known = known(&entry.text);
+            entry.known = classify(&entry.text);
         }
         Ok(page)
     }
 
     /// Exports all matching entries as a file, oldest first. Its first lines name the logs that could not be read.
-    pub async fn export_logs(&self, cx: &OpContext, name: &EnsembleName, query: &LogQuery) -> Result<Download> {
+    pub async fn export_logs(&self, cx: &RequestContext, name: &EnsembleName, query: &LogQuery) -> Result<Download> {
         cx.authorize(Verb::LogRead, name)?;
-        let (status, filter) = (self.status_of(name)?, Filter::of(query)?);
+        let (status, filter) = (self.status_of(name)?, Filter::from_query(query)?);
         let sources = self.log_sources(&status, &query.pod)?;
         let (mut readers, mut missing) = (Vec::new(), Vec::new());
-        for (source, opened) in sources.iter().zip(join_all(sources.iter().map(|source| source.open(&filter, FAR))).await) {
+        for (source, opened) in sources.iter().zip(join_all(sources.iter().map(|source| source.open(&filter, MAX_TAIL_LINES))).await) {
             match opened {
                 Ok(reader) => readers.push(reader),
                 Err(error) => missing.push(Ok(format!("# {}: {error}\n", source.member.pod).into())),
@@ -73,16 +73,16 @@ impl Services {
         Ok(Download {
             name: format!("{}.log", name.name),
             bytes: None,
-            content: stream::iter(missing).chain(merged(readers, filter)).boxed(),
+            content: stream::iter(missing).chain(merge_by_time(readers, filter)).boxed(),
         })
     }
 
     /// Returns the containers to read. `pod` must be empty or one of the ensemble's pods.
     fn log_sources<'a>(&'a self, status: &'a EnsembleStatus, pod: &str) -> Result<Vec<Source<'a>>> {
         let (cluster, namespace) = (self.cluster(&status.name.cluster)?, &status.name.namespace);
-        let refused = |kind| Err(Error::new(kind, format!("could not read the logs of {}", status.name)));
-        if !cluster.gives(&[READ_LOG], namespace) {
-            return refused(AppError::PanelForbidden { permission: READ_LOG });
+        let refuse = |kind| Err(Error::new(kind, format!("could not read the logs of {}", status.name)));
+        if !cluster.has_permissions(&[READ_LOG], namespace) {
+            return refuse(AppError::ServerForbidden { permission: READ_LOG });
         }
         let mut sources = Vec::new();
         for member in status.members.iter().filter(|member| pod.is_empty() || member.pod == pod) {
@@ -94,13 +94,13 @@ impl Services {
             }
         }
         let is_known = pod.is_empty() || status.members.iter().any(|member| member.pod == pod);
-        if is_known { Ok(sources) } else { refused(AppError::NoObject { object: format!("Pod {pod}") }) }
+        if is_known { Ok(sources) } else { refuse(AppError::NoObject { object: format!("Pod {pod}") }) }
     }
 }
 
-fn merged(mut readers: Vec<Reader>, filter: Filter) -> Content<'static> {
+fn merge_by_time(mut readers: Vec<Reader>, filter: Filter) -> Content<'static> {
     Box::pin(try_stream! {
-        let (mut heads, mut piece) = (vec![None::<LogEntry>; readers.len()], String::new());
+        let (mut heads, mut chunk) = (vec![None::<LogEntry>; readers.len()], String::new());
         loop {
             for (head, reader) in heads.iter_mut().zip(&mut readers) {
                 if head.is_none() {
@@ -108,12 +108,12 @@ fn merged(mut readers: Vec<Reader>, filter: Filter) -> Content<'static> {
                 }
             }
             let Some(oldest) = take_oldest(&mut heads) else { break };
-            piece.extend([&oldest.at().rfc3339(), " ", &oldest.pod, " ", &oldest.text, "\n"]);
-            if piece.len() >= PIECE {
-                yield std::mem::take(&mut piece).into();
+            chunk.extend([&oldest.at().rfc3339(), " ", &oldest.pod, " ", &oldest.text, "\n"]);
+            if chunk.len() >= CHUNK_BYTES {
+                yield std::mem::take(&mut chunk).into();
             }
         }
-        yield piece.into();
+        yield chunk.into();
     })
 }
 

@@ -8,16 +8,16 @@ use super::Services;
 
 impl Services {
     /// Renders all metrics in the Prometheus exposition format.
-    pub fn exposition(&self) -> String {
-        let statuses = self.present.board.statuses();
+    pub fn render_metrics(&self) -> String {
+        let statuses = self.state.statuses.statuses();
         let clusters = self.clusters.iter().map(|cluster| cluster.state()).collect();
         let open_operations = self.open_operations.borrow().as_ref().map(|open| open.len());
-        self.metrics.exposition(
+        self.metrics.encode(
             &Snapshot {
                 statuses,
                 clusters,
                 open_operations,
-                backed_up: self.last_backups(),
+                last_backups: self.last_backups(),
                 unreadable_rows: self.store.unreadable.counts(),
             },
             self.clock.now(),

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use menagerie_core::error::Result;
 use menagerie_model::fleet::findings::Acceptance;
-use menagerie_store::View;
+use menagerie_store::StoredView;
 use tokio::sync::watch;
 
 use super::Services;
@@ -16,7 +16,7 @@ use super::Services;
 #[derive(Default)]
 pub struct Notes {
     accepted: watch::Sender<Arc<Vec<Acceptance>>>,
-    views: watch::Sender<Arc<Vec<View>>>,
+    views: watch::Sender<Arc<Vec<StoredView>>>,
 }
 
 impl Services {

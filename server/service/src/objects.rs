@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_kubernetes::{Cluster, WriteError};
@@ -11,103 +11,114 @@ use menagerie_model::{
     EnsembleName, EnsembleStatus, Permission, Verb,
     action::{
         ActionKind,
-        create::{Field, FieldFault, KeptVolumes},
+        create::{Field, FieldError, RetainedVolumes},
     },
     audit::AuditAction,
-    ensemble::driver::Layout,
+    ensemble::driver::ScalingMethod,
     error::AppError,
     fleet::{
-        object_deed::ObjectDeed,
-        objects::{HiddenRow, KeptRow, ObjectPlan, ObjectsPage},
+        object_action::ObjectAction,
+        objects::{HiddenRow, ObjectPlan, ObjectsPage, RetainedRow},
     },
     operation::OperationState,
 };
 use serde_json::json;
 
-use super::{Services, operation::invalid, package::Settled, recorded::Change};
+use super::{Services, audited::Change, operation::invalid, package::ChangeOutcome};
 
-const DELETE_SECRET: Permission = Permission::of("delete", "", "secrets");
+const DELETE_SECRET: Permission = Permission::new("delete", "", "secrets");
 
 impl Services {
     /// Lists the retained volumes of deleted ensembles and the hidden StatefulSets, within the caller's scopes.
-    pub async fn list_objects(&self, cx: &OpContext) -> ObjectsPage {
+    pub async fn list_objects(&self, cx: &RequestContext) -> ObjectsPage {
         let rights = cx.rights();
-        let kept = self.clusters.iter().flat_map(|cluster| cluster.kept_volumes()).filter(|kept| rights.may(Verb::View, &kept.ensemble));
-        let mut kept: Vec<KeptVolumes> = kept.collect();
-        for kept in &mut kept {
-            kept.last_size = self.last_size(kept).await;
+        let retained = self
+            .clusters
+            .iter()
+            .flat_map(|cluster| cluster.retained_volumes())
+            .filter(|retained| rights.may(Verb::View, &retained.ensemble));
+        let mut retained: Vec<RetainedVolumes> = retained.collect();
+        for retained in &mut retained {
+            retained.last_size = self.last_size(retained).await;
         }
-        let kept = kept.into_iter().map(|kept| KeptRow {
-            can_reuse: kept.members().is_some() && rights.may(Verb::Create, &kept.ensemble),
-            can_remove: rights.may(verb(ObjectDeed::Remove), &kept.ensemble),
-            kept,
+        let retained = retained.into_iter().map(|retained| RetainedRow {
+            can_reuse: retained.members().is_some() && rights.may(Verb::Create, &retained.ensemble),
+            can_remove: rights.may(required_verb(ObjectAction::Remove), &retained.ensemble),
+            retained,
         });
-        let hidden = self.clusters.iter().flat_map(|cluster| cluster.unshown()).filter(|set| rights.may(Verb::View, &set.name));
+        let hidden =
+            self.clusters.iter().flat_map(|cluster| cluster.hidden_stateful_sets()).filter(|set| rights.may(Verb::View, &set.name));
         let hidden = hidden.map(|set| HiddenRow {
-            can_show: rights.may(verb(ObjectDeed::Show), &set.name),
+            can_show: rights.may(required_verb(ObjectAction::Show), &set.name),
             name: set.name,
             image: set.image,
-            is_labelled: set.is_labelled,
+            is_labelled: set.is_opted_out,
         });
-        ObjectsPage { kept: kept.collect(), hidden: hidden.collect(), now: self.clock.now() }
+        ObjectsPage { retained: retained.collect(), hidden: hidden.collect(), now: self.clock.now() }
     }
 
     /// Reads the number of voters from the deletion that left these volumes. `None` if that isn't the name's last operation, or can't be read.
-    pub(super) async fn last_size(&self, kept: &KeptVolumes) -> Option<u16> {
-        let last = self.store.operations_of(&kept.ensemble, 1).await.ok()?.pop()?;
-        if last.action != ActionKind::Delete || kept.made.is_some_and(|made| made > last.asked_at) {
+    pub(super) async fn last_size(&self, retained: &RetainedVolumes) -> Option<u16> {
+        let last = self.store.recent_operations(&retained.ensemble, 1).await.ok()?.pop()?;
+        if last.action != ActionKind::Delete || retained.created_at.is_some_and(|created_at| created_at > last.requested_at) {
             return None;
         }
         let deletion = self.store.find_operation(&last.id).await.ok()??;
         // Without a quorum, the voters in the plan may be a guess from the replicas.
-        let is_certain = last.state == OperationState::Succeeded && deletion.plan.now.holds();
+        let is_certain = last.state == OperationState::Succeeded && deletion.plan.now.has_quorum();
         u16::try_from(deletion.plan.now.voters.len()).ok().filter(|_| is_certain)
     }
 
     /// Lists the objects that an action would change.
-    pub fn plan_object(&self, cx: &OpContext, name: &EnsembleName, deed: ObjectDeed) -> Result<ObjectPlan> {
-        cx.authorize(verb(deed), name)?;
+    pub fn plan_object(&self, cx: &RequestContext, name: &EnsembleName, action: ObjectAction) -> Result<ObjectPlan> {
+        cx.authorize(required_verb(action), name)?;
         let cluster = self.clusters.find(&name.cluster);
-        let kept = || cluster?.kept_of(name);
-        let objects: Vec<String> = match deed {
-            ObjectDeed::Remove => kept().into_iter().flat_map(|kept| kept.volumes).map(|volume| volume.claim).collect(),
-            ObjectDeed::Show => {
-                let unshown = cluster.iter().flat_map(|cluster| cluster.unshown());
-                unshown.filter(|set| set.name == *name).map(|set| set.name.name).collect()
+        let retained = || cluster?.retained_volumes_for(name);
+        let objects: Vec<String> = match action {
+            ObjectAction::Remove => retained().into_iter().flat_map(|retained| retained.volumes).map(|volume| volume.claim).collect(),
+            ObjectAction::Show => {
+                let hidden = cluster.iter().flat_map(|cluster| cluster.hidden_stateful_sets());
+                hidden.filter(|set| set.name == *name).map(|set| set.name.name).collect()
             }
-            ObjectDeed::Hide => self.status_of(name).map(|status| hideable(&status)).unwrap_or_default(),
+            ObjectAction::Hide => self.status_of(name).map(|status| hideable_sets(&status)).unwrap_or_default(),
         };
         if objects.is_empty() {
             return Err(Error::new(
                 AppError::NoObject { object: name.name.clone() },
-                format!("could not {} the objects of `{name}`", deed.key()),
+                format!("could not {} the objects of `{name}`", action.key()),
             ));
         }
-        Ok(ObjectPlan { ensemble: name.clone(), deed, objects })
+        Ok(ObjectPlan { ensemble: name.clone(), action, objects })
     }
 
     /// Runs the action. To delete data, a confirmation must match the ensemble's name.
     pub async fn change_object(
         self: &Arc<Self>,
-        cx: &OpContext,
-        (name, deed): (&EnsembleName, ObjectDeed),
+        cx: &RequestContext,
+        (name, action): (&EnsembleName, ObjectAction),
         reason: &str,
-        typed: Option<&str>,
-    ) -> Result<Settled> {
-        let refusal = Change { action: action(deed), reason, ensemble: Some(name), about: json!({}) };
-        let plan = self.refusal_recorded(cx, &refusal, self.ready_to_change(cx, name, deed, typed)).await?;
-        let about = json!({"objects": plan.objects});
+        confirmation: Option<&str>,
+    ) -> Result<ChangeOutcome> {
+        let change = Change { action: audit_action(action), reason, ensemble: Some(name), details: json!({}) };
+        let plan = self.audit_refused_change(cx, &change, self.validate_object_change(cx, name, action, confirmation)).await?;
+        let details = json!({"objects": plan.objects});
         let cluster = self.cluster(&name.cluster)?.clone();
-        self.recorded(cx, &Change { about, ..refusal }, async move { carried_out(&cluster, &plan).await }).await
+        self.run_audited(cx, &Change { details, ..change }, async move { execute(&cluster, &plan).await }).await
     }
 
-    fn ready_to_change(&self, cx: &OpContext, name: &EnsembleName, deed: ObjectDeed, typed: Option<&str>) -> Result<ObjectPlan> {
-        let plan = self.plan_object(cx, name, deed)?;
-        if typed.is_some_and(|typed| deed == ObjectDeed::Remove && typed.trim() != name.name) {
-            return Err(invalid(Field::Name, FieldFault::NotTheName { name: name.name.clone() }));
+    fn validate_object_change(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        action: ObjectAction,
+        confirmation: Option<&str>,
+    ) -> Result<ObjectPlan> {
+        let plan = self.plan_object(cx, name, action)?;
+        if confirmation.is_some_and(|confirmation| action == ObjectAction::Remove && confirmation.trim() != name.name) {
+            return Err(invalid(Field::Name, FieldError::NameMismatch { name: name.name.clone() }));
         }
-        match self.running_on(name) {
-            Some(operation) => Err(Error::new(AppError::Busy { operation }, format!("could not {} `{name}`", deed.key()))),
+        match self.running_operation(name) {
+            Some(operation) => Err(Error::new(AppError::Busy { operation }, format!("could not {} `{name}`", action.key()))),
             None => Ok(plan),
         }
     }
@@ -115,53 +126,53 @@ impl Services {
 
 /// Returns the StatefulSets of an ensemble that was detected heuristically. An ensemble declared by an operator or created by Menagerie
 /// cannot be hidden.
-pub(super) fn hideable(status: &EnsembleStatus) -> Vec<String> {
-    let sets = status.chain.iter().filter(|layer| layer.kind == "StatefulSet" && status.layout == Layout::Other);
+pub(super) fn hideable_sets(status: &EnsembleStatus) -> Vec<String> {
+    let sets = status.chain.iter().filter(|layer| layer.kind == "StatefulSet" && status.scaling == ScalingMethod::Other);
     sets.map(|layer| layer.name.clone()).collect()
 }
 
-async fn carried_out(cluster: &Cluster, plan: &ObjectPlan) -> Result<Settled> {
+async fn execute(cluster: &Cluster, plan: &ObjectPlan) -> Result<ChangeOutcome> {
     let (name, namespace) = (&plan.ensemble, plan.ensemble.namespace.as_str());
-    let failed = |error: WriteError| refused(name, error);
+    let map_error = |error: WriteError| map_write_error(name, error);
     for object in &plan.objects {
-        match plan.deed {
-            ObjectDeed::Remove => {
-                if let Some(uid) = cluster.claim_uid(namespace, object).await.map_err(failed)? {
-                    cluster.delete_claim(namespace, object, &uid).await.map_err(failed)?;
+        match plan.action {
+            ObjectAction::Remove => {
+                if let Some(uid) = cluster.claim_uid(namespace, object).await.map_err(map_error)? {
+                    cluster.delete_claim(namespace, object, &uid).await.map_err(map_error)?;
                 }
             }
-            ObjectDeed::Show => cluster.declare(namespace, object, true).await.map_err(failed)?,
-            ObjectDeed::Hide => cluster.declare(namespace, object, false).await.map_err(failed)?,
+            ObjectAction::Show => cluster.set_zookeeper_label(namespace, object, true).await.map_err(map_error)?,
+            ObjectAction::Hide => cluster.set_zookeeper_label(namespace, object, false).await.map_err(map_error)?,
         }
     }
-    if plan.deed == ObjectDeed::Remove {
+    if plan.action == ObjectAction::Remove {
         // Without the volumes, the ensemble's Secret and other remaining objects are useless.
-        cluster.delete_beside(name, cluster.lacks(&[DELETE_SECRET], namespace).is_empty()).await.map_err(failed)?;
+        cluster.delete_auxiliary(name, cluster.missing_permissions(&[DELETE_SECRET], namespace).is_empty()).await.map_err(map_error)?;
     }
-    Ok(Settled::Done)
+    Ok(ChangeOutcome::Done)
 }
 
-fn refused(name: &EnsembleName, error: WriteError) -> Error {
+fn map_write_error(name: &EnsembleName, error: WriteError) -> Error {
     let kind = match &error {
-        WriteError::Silent { .. } => AppError::ClusterSilent { cluster: name.cluster.clone() },
-        WriteError::Gone { object } => AppError::NoObject { object: object.clone() },
+        WriteError::Unreachable { .. } => AppError::ClusterUnreachable { cluster: name.cluster.clone() },
+        WriteError::NotFound { object } => AppError::NoObject { object: object.clone() },
         WriteError::Conflict { .. } => AppError::PlanOutdated,
-        WriteError::Owned { .. } | WriteError::Refused { .. } => AppError::KubernetesRefused { said: error.to_string() },
+        WriteError::FieldConflict { .. } | WriteError::Refused { .. } => AppError::KubernetesRefused { message: error.to_string() },
     };
-    Error::new(kind, format!("could not change the objects of `{name}`")).because(error)
+    Error::new(kind, format!("could not change the objects of `{name}`")).with_source(error)
 }
 
-const fn verb(deed: ObjectDeed) -> Verb {
-    match deed {
-        ObjectDeed::Remove => Verb::Delete,
-        ObjectDeed::Show | ObjectDeed::Hide => Verb::Configure,
+const fn required_verb(action: ObjectAction) -> Verb {
+    match action {
+        ObjectAction::Remove => Verb::Delete,
+        ObjectAction::Show | ObjectAction::Hide => Verb::Configure,
     }
 }
 
-const fn action(deed: ObjectDeed) -> AuditAction {
-    match deed {
-        ObjectDeed::Remove => AuditAction::RemoveVolumes,
-        ObjectDeed::Show => AuditAction::ShowEnsemble,
-        ObjectDeed::Hide => AuditAction::HideEnsemble,
+const fn audit_action(action: ObjectAction) -> AuditAction {
+    match action {
+        ObjectAction::Remove => AuditAction::RemoveVolumes,
+        ObjectAction::Show => AuditAction::ShowEnsemble,
+        ObjectAction::Hide => AuditAction::HideEnsemble,
     }
 }

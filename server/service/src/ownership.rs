@@ -14,7 +14,7 @@ const CLOCK_SKEW_MS: i64 = 5_000;
 impl Services {
     /// Returns the time before which rows belong to an earlier ensemble, or 0 if there is no ensemble now.
     pub(super) fn lifetime_start(&self, name: &EnsembleName) -> Timestamp {
-        let created_at = self.present.observed(name).and_then(|observed| observed.began_at());
+        let created_at = self.state.observed(name).and_then(|observed| observed.started_at());
         created_at.map_or(Timestamp::from_ms(0), |at| at.plus_ms(-CLOCK_SKEW_MS))
     }
 
@@ -31,17 +31,17 @@ impl Services {
 
     /// Identifies the current ensemble of a name. Without one, the UID is empty and matches no row.
     pub(super) fn incarnation(&self, rights: &Rights, name: &EnsembleName) -> Incarnation {
-        let uid = self.present.observed(name).map(|observed| observed.uid.clone()).unwrap_or_default();
+        let uid = self.state.observed(name).map(|observed| observed.uid.clone()).unwrap_or_default();
         Incarnation { uid, since: self.visible_since(rights, name) }
     }
 
     /// Returns whether a row belongs to the current ensemble, judging by its UID or, without one, by its time.
-    pub(super) fn is_of_present(&self, name: &EnsembleName, uid: Option<&str>, at: Timestamp) -> bool {
-        self.present.observed(name).is_some_and(|observed| uid.map_or_else(|| at >= self.lifetime_start(name), |uid| uid == observed.uid))
+    pub(super) fn belongs_to_current(&self, name: &EnsembleName, uid: Option<&str>, at: Timestamp) -> bool {
+        self.state.observed(name).is_some_and(|observed| uid.map_or_else(|| at >= self.lifetime_start(name), |uid| uid == observed.uid))
     }
 
     /// Returns whether a row scoped to one ensemble was written before the current ensemble of that name began.
-    pub(super) fn is_outlived(&self, scope: &Scope, written_at: Timestamp) -> bool {
+    pub(super) fn predates_ensemble(&self, scope: &Scope, written_at: Timestamp) -> bool {
         matches!(scope, Scope::Ensemble(name) if written_at < self.lifetime_start(name))
     }
 }

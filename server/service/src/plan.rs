@@ -1,21 +1,21 @@
 //! Plans changes without writing anything: runs the pure planner on the latest status, then a Kubernetes dry run of the first write.
 
 mod abilities;
-mod asked;
-mod before;
 mod dry_run;
 mod ended;
+mod inputs;
+mod preflight;
 mod upgrade;
 
 use std::sync::Arc;
 
-pub(super) use dry_run::judged;
+pub(super) use dry_run::dry_run_guard;
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
     observed::ObservedEnsemble,
 };
-use menagerie_kubernetes::{Cluster, needs_of_trigger};
+use menagerie_kubernetes::{Cluster, restart_permissions};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, OperationId, Permission, Verb,
     action::{ActionKind, forms::RestartPage},
@@ -23,74 +23,74 @@ use menagerie_model::{
     error::AppError,
     kubernetes::node::Node,
     plan,
-    plan::{GuardFact, Intent, Pace, Plan, PlanVerdict, RestartBy, Situation, restart::RestartWay},
+    plan::{GuardFact, Intent, Pace, Plan, PlanContext, PlanVerdict, RestartBy, restart::RestartMethod},
 };
 use sha2::{Digest, Sha256};
 
-use self::asked::Asked;
+use self::inputs::PlanInputs;
 use super::Services;
 
 impl Services {
     /// Plans a change to an existing ensemble. For a creation, see [`Services::get_create`].
-    pub async fn plan(&self, cx: &OpContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
-        cx.authorize(verb(intent.action()), name)?;
-        self.forget_ended(name).await;
-        let asked = self.asked_for(name, intent).await?;
-        let mut plan = self.plan_now(name, intent, &asked)?;
+    pub async fn plan(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
+        cx.authorize(required_verb(intent.action()), name)?;
+        self.sync_ended_operation(name).await;
+        let inputs = self.fetch_plan_inputs(name, intent).await?;
+        let mut plan = self.compute_plan(name, intent, &inputs)?;
         if plan.verdict != PlanVerdict::Blocked {
-            self.look_before(&mut plan).await;
+            self.add_preflight(&mut plan).await;
             self.dry_run(&mut plan).await?;
         }
         // Only informative, so the plan doesn't fail without Postgres.
-        plan.last = self.store.last_time(name, intent.action()).await.ok().flatten();
-        Ok(sealed(plan))
+        plan.last = self.store.last_successful_run(name, intent.action()).await.ok().flatten();
+        Ok(with_fingerprint(plan))
     }
 
     /// Plans a restart with the given method, and lists the other methods.
-    pub async fn get_restart(&self, cx: &OpContext, name: &EnsembleName, by: RestartBy) -> Result<RestartPage> {
+    pub async fn get_restart(&self, cx: &RequestContext, name: &EnsembleName, by: RestartBy) -> Result<RestartPage> {
         let plan = self.plan(cx, name, &Intent::Restart { by }).await?;
-        let (status, observed) = self.known(name)?;
-        let ways = RestartWay::all(&self.situation(&status, &observed, None, &[]));
-        Ok(RestartPage { driver: status.driver, plan, ways })
+        let (status, observed) = self.ensemble_state(name)?;
+        let methods = RestartMethod::all(&self.plan_context(&status, &observed, None, &[]));
+        Ok(RestartPage { driver: status.driver, plan, methods })
     }
 
     /// Runs the pure planner on the in-memory state and the fetched inputs.
-    fn plan_now(&self, name: &EnsembleName, intent: &Intent, asked: &Asked) -> Result<Plan> {
-        let (status, observed) = self.known(name)?;
-        let running = self.running_on(name);
-        let missing = self.missing_for(name, intent, status.driver);
-        let situation = self.situation(&status, &observed, running.as_ref(), &missing);
+    fn compute_plan(&self, name: &EnsembleName, intent: &Intent, inputs: &PlanInputs) -> Result<Plan> {
+        let (status, observed) = self.ensemble_state(name)?;
+        let running = self.running_operation(name);
+        let missing = self.missing_for_intent(name, intent, status.driver);
+        let context = self.plan_context(&status, &observed, running.as_ref(), &missing);
         match intent {
-            Intent::Restart { by } => Ok(plan::restart::plan(&situation, *by)),
-            Intent::Upgrade { version, .. } => Ok(plan::upgrade::plan(&situation, &self.target(&status, version))),
-            Intent::Scale { to } => Ok(plan::scale::plan(&situation, *to)),
-            Intent::Stop => Ok(plan::stop::plan(&situation)),
-            Intent::Start => Ok(plan::start::plan(&situation)),
-            Intent::Repair => Ok(plan::repair::plan(&situation, &asked.before)),
-            Intent::Replace { myid } => Ok(plan::replace::plan(&situation, *myid, &asked.remains)),
-            Intent::Delete { volumes } => Ok(plan::delete::plan(&situation, *volumes)),
-            Intent::Configure { changes, later } => Ok(plan::configure::plan(&situation, changes, *later)),
-            Intent::PodTemplate { changes } => Ok(plan::pod_template::plan(&situation, changes, self.nodes(&name.cluster).as_deref())),
+            Intent::Restart { by } => Ok(plan::restart::plan(&context, *by)),
+            Intent::Upgrade { version, .. } => Ok(plan::upgrade::plan(&context, &self.upgrade_target(&status, version))),
+            Intent::Scale { to } => Ok(plan::scale::plan(&context, *to)),
+            Intent::Stop => Ok(plan::stop::plan(&context)),
+            Intent::Start => Ok(plan::start::plan(&context)),
+            Intent::Repair => Ok(plan::repair::plan(&context, &inputs.rollback)),
+            Intent::Replace { myid } => Ok(plan::replace::plan(&context, *myid, &inputs.leftovers)),
+            Intent::Delete { volumes } => Ok(plan::delete::plan(&context, *volumes)),
+            Intent::Configure { changes, later } => Ok(plan::configure::plan(&context, changes, *later)),
+            Intent::PodTemplate { changes } => Ok(plan::pod_template::plan(&context, changes, self.nodes(&name.cluster).as_deref())),
             Intent::Create(_) => Err(Error::new(AppError::BadRequest, "could not plan a creation on an ensemble that exists")),
         }
     }
 
     /// Returns what blocks a running operation, ignoring its own lock on the ensemble.
-    pub fn obstacle(&self, status: &EnsembleStatus, observed: &ObservedEnsemble, intent: &Intent) -> Option<GuardFact> {
-        let missing = self.missing_for(&status.name, intent, status.driver);
-        let situation = self.situation(status, observed, None, &missing);
+    pub fn blocker(&self, status: &EnsembleStatus, observed: &ObservedEnsemble, intent: &Intent) -> Option<GuardFact> {
+        let missing = self.missing_for_intent(&status.name, intent, status.driver);
+        let context = self.plan_context(status, observed, None, &missing);
         match intent {
-            Intent::Restart { by } => plan::restart::plan(&situation, *by).obstacle().cloned(),
-            Intent::Upgrade { .. } => plan::upgrade::obstacle(&situation),
-            Intent::Scale { to } => plan::scale::obstacle_to(&situation, *to),
-            Intent::Stop => plan::stop::obstacle(&situation),
-            Intent::Start => plan::start::obstacle(&situation),
-            Intent::Repair => plan::repair::obstacle(&situation),
-            Intent::Replace { myid } => plan::replace::obstacle(&situation, *myid),
-            Intent::Delete { volumes } => plan::delete::plan(&situation, *volumes).obstacle().cloned(),
-            Intent::Configure { changes, later } => plan::configure::plan(&situation, changes, *later).obstacle().cloned(),
+            Intent::Restart { by } => plan::restart::plan(&context, *by).blocker().cloned(),
+            Intent::Upgrade { .. } => plan::upgrade::blocker(&context),
+            Intent::Scale { to } => plan::scale::blocker_for_size(&context, *to),
+            Intent::Stop => plan::stop::blocker(&context),
+            Intent::Start => plan::start::blocker(&context),
+            Intent::Repair => plan::repair::blocker(&context),
+            Intent::Replace { myid } => plan::replace::blocker(&context, *myid),
+            Intent::Delete { volumes } => plan::delete::plan(&context, *volumes).blocker().cloned(),
+            Intent::Configure { changes, later } => plan::configure::plan(&context, changes, *later).blocker().cloned(),
             Intent::PodTemplate { changes } => {
-                plan::pod_template::plan(&situation, changes, self.nodes(&status.name.cluster).as_deref()).obstacle().cloned()
+                plan::pod_template::plan(&context, changes, self.nodes(&status.name.cluster).as_deref()).blocker().cloned()
             }
             Intent::Create(_) => None,
         }
@@ -98,12 +98,12 @@ impl Services {
 
     /// Returns the StatefulSet after which the pods are named. An operator may name it differently from its custom resource.
     pub fn stateful_set(&self, name: &EnsembleName) -> String {
-        let observed = self.present.observed(name);
+        let observed = self.state.observed(name);
         observed.and_then(|observed| observed.stateful_set.clone()).unwrap_or_else(|| name.name.clone())
     }
 
     /// Returns the ensemble's open operation, from the cache.
-    pub(super) fn running_on(&self, name: &EnsembleName) -> Option<OperationId> {
+    pub(super) fn running_operation(&self, name: &EnsembleName) -> Option<OperationId> {
         self.open_operations.borrow().as_ref().and_then(|open| open.get(name).map(|row| row.id.clone()))
     }
 
@@ -119,55 +119,57 @@ impl Services {
 
     /// Returns a cluster, or an error if it is no longer configured.
     pub(super) fn cluster(&self, name: &str) -> Result<&Arc<Cluster>> {
-        let none = || Error::new(AppError::ClusterSilent { cluster: name.to_owned() }, format!("could not find cluster `{name}`"));
-        self.clusters.find(name).ok_or_else(none)
+        let not_found =
+            || Error::new(AppError::ClusterUnreachable { cluster: name.to_owned() }, format!("could not find cluster `{name}`"));
+        self.clusters.find(name).ok_or_else(not_found)
     }
 
     /// Returns an ensemble's latest status and objects, or an error if it is unknown.
-    pub(super) fn known(&self, name: &EnsembleName) -> Result<(Arc<EnsembleStatus>, Arc<ObservedEnsemble>)> {
+    pub(super) fn ensemble_state(&self, name: &EnsembleName) -> Result<(Arc<EnsembleStatus>, Arc<ObservedEnsemble>)> {
         let status = self.status_of(name)?;
-        let observed = self.present.observed(name);
-        let gone = || Error::new(AppError::NoEnsemble { name: name.clone() }, format!("could not find the objects of ensemble `{name}`"));
-        Ok((status, observed.ok_or_else(gone)?))
+        let observed = self.state.observed(name);
+        let not_found =
+            || Error::new(AppError::NoEnsemble { name: name.clone() }, format!("could not find the objects of ensemble `{name}`"));
+        Ok((status, observed.ok_or_else(not_found)?))
     }
 
     /// Returns the Kubernetes permissions that an action needs and that Menagerie is known to lack.
-    pub(super) fn missing(&self, name: &EnsembleName, action: ActionKind, driver: DriverKind) -> Vec<Permission> {
-        self.clusters.find(&name.cluster).map(|cluster| cluster.missing(action, driver, &name.namespace)).unwrap_or_default()
+    pub(super) fn missing_permissions(&self, name: &EnsembleName, action: ActionKind, driver: DriverKind) -> Vec<Permission> {
+        self.clusters.find(&name.cluster).map(|cluster| cluster.missing_for_action(action, driver, &name.namespace)).unwrap_or_default()
     }
 
     /// Like [`Self::missing_permissions`], but accounts for the restart method.
-    fn missing_for(&self, name: &EnsembleName, intent: &Intent, driver: DriverKind) -> Vec<Permission> {
+    fn missing_for_intent(&self, name: &EnsembleName, intent: &Intent, driver: DriverKind) -> Vec<Permission> {
         match intent {
             Intent::Restart { by: by @ (RestartBy::Owner | RestartBy::Annotation) } => {
                 let cluster = self.clusters.find(&name.cluster);
-                cluster.map(|cluster| cluster.lacks(needs_of_trigger(*by, driver), &name.namespace)).unwrap_or_default()
+                cluster.map(|cluster| cluster.missing_permissions(restart_permissions(*by, driver), &name.namespace)).unwrap_or_default()
             }
-            intent => self.missing(name, intent.action(), driver),
+            intent => self.missing_permissions(name, intent.action(), driver),
         }
     }
 
-    fn situation<'a>(
+    fn plan_context<'a>(
         &self,
         status: &'a EnsembleStatus,
         observed: &'a ObservedEnsemble,
         running: Option<&'a OperationId>,
         missing: &'a [Permission],
-    ) -> Situation<'a> {
-        Situation {
+    ) -> PlanContext<'a> {
+        PlanContext {
             status,
             stateful_set: observed.stateful_set.as_deref().unwrap_or(&status.name.name),
-            asks: &observed.asks,
-            beside: &observed.beside,
+            requirements: &observed.requirements,
+            colocated: &observed.colocated,
             size: observed.size.as_ref(),
-            troubles: &observed.troubles,
-            volumes_go_by: observed.volumes_go_by.as_deref(),
-            volumes_go_with_members: observed.volumes_go_with_members.as_deref(),
-            idle_finalizer: observed.idle_finalizer.as_deref(),
+            problems: &observed.operator_problems,
+            deletes_volumes_on_delete: observed.volumes_deleted_by.as_deref(),
+            deletes_volumes_on_scale: observed.volumes_deleted_on_scale_by.as_deref(),
+            orphaned_finalizer: observed.stale_finalizer.as_deref(),
             stopped: observed.stopped.as_ref(),
-            served: &observed.served,
+            last_good: &observed.last_known_good,
             update_strategy: &observed.update_strategy,
-            rollout_hold: observed.rollout_hold.as_ref(),
+            rollout_blocker: observed.rollout_hold.as_ref(),
             membership: observed.membership,
             can_reconfig: observed.super_secret.is_some(),
             running,
@@ -178,7 +180,7 @@ impl Services {
     }
 }
 
-pub(super) const fn verb(action: ActionKind) -> Verb {
+pub(super) const fn required_verb(action: ActionKind) -> Verb {
     match action {
         ActionKind::Create => Verb::Create,
         ActionKind::Scale => Verb::Scale,
@@ -197,9 +199,9 @@ pub(super) const fn verb(action: ActionKind) -> Verb {
 }
 
 /// Sets the fingerprint: a SHA-256 hash of everything in the plan that matters to the user who confirms it.
-pub(super) fn sealed(mut plan: Plan) -> Plan {
-    let essence = serde_json::to_vec(&plan.essence()).unwrap_or_default();
-    plan.fingerprint = hex::encode(Sha256::digest(essence));
+pub(super) fn with_fingerprint(mut plan: Plan) -> Plan {
+    let input = serde_json::to_vec(&plan.fingerprint_input()).unwrap_or_default();
+    plan.fingerprint = hex::encode(Sha256::digest(input));
     plan
 }
 
@@ -211,6 +213,6 @@ mod tests {
     #[test]
     fn fingerprint_matches_released_build() {
         let released: Plan = serde_json::from_str(&std::fs::read_to_string("../tests/golden/plan.json").unwrap()).unwrap();
-        assert_eq!(sealed(Plan { fingerprint: String::new(), ..released.clone() }).fingerprint, released.fingerprint);
+        assert_eq!(with_fingerprint(Plan { fingerprint: String::new(), ..released.clone() }).fingerprint, released.fingerprint);
     }
 }

@@ -1,17 +1,17 @@
 //! Reads an ensemble's settings on demand, validates changes field by field, and plans and requests them.
 
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_kubernetes::{SeenSettings, WriteError};
+use menagerie_kubernetes::{LiveSettings, WriteError};
 use menagerie_model::{
     EnsembleName, OperationId, Permission, Verb,
     action::{
         ActionKind,
-        create::CreateFault,
+        create::InvalidField,
         forms::ConfigurePage,
-        setting::{ConfigureForm, PresentSetting, SettingsHome, SettingsObject},
+        setting::{ConfigureForm, CurrentSetting, SettingsObject, SettingsSource},
     },
     error::AppError,
     plan::{Intent, Plan},
@@ -21,59 +21,59 @@ use super::Services;
 
 impl Services {
     /// Reads the current settings. The page is empty if Menagerie doesn't change them for this kind of ensemble.
-    pub async fn get_settings(&self, cx: &OpContext, name: &EnsembleName) -> Result<ConfigurePage> {
+    pub async fn get_settings(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ConfigurePage> {
         cx.authorize(Verb::View, name)?;
         self.settings_page(name, ConfigureForm::default()).await.map(|(page, _)| page)
     }
 
     /// Loads the form. With `review=yes`, adds its errors or its plan. If the settings cannot be changed, adds a blocked plan that says
     /// why.
-    pub async fn get_configure(&self, cx: &OpContext, name: &EnsembleName, form: ConfigureForm) -> Result<ConfigurePage> {
+    pub async fn get_configure(&self, cx: &RequestContext, name: &EnsembleName, form: ConfigureForm) -> Result<ConfigurePage> {
         cx.authorize(Verb::Configure, name)?;
-        let (mut page, kept) = self.settings_page(name, form).await?;
-        let later = page.form.is_later();
-        match kept {
+        let (mut page, current) = self.settings_page(name, form).await?;
+        let later = page.form.defers_restart();
+        match current {
             None => page.plan = Some(self.plan(cx, name, &Intent::Configure { changes: Vec::new(), later }).await?),
             Some(_) if !page.form.is_review() => {}
-            Some((object, seen)) => match page.form.changes(object.home, &seen.values) {
+            Some((object, live)) => match page.form.changes(object.source, &live.values) {
                 Ok(changes) => page.plan = Some(self.plan(cx, name, &Intent::Configure { changes, later }).await?),
-                Err(faults) => page.faults = faults,
+                Err(errors) => page.errors = errors,
             },
         }
         Ok(page)
     }
 
     /// Plans the change from a complete form. Fails with the first validation error.
-    pub async fn plan_configure(&self, cx: &OpContext, name: &EnsembleName, form: &ConfigureForm) -> Result<Plan> {
+    pub async fn plan_configure(&self, cx: &RequestContext, name: &EnsembleName, form: &ConfigureForm) -> Result<Plan> {
         cx.authorize(Verb::Configure, name)?;
-        let intent = self.configuring(name, form).await?;
+        let intent = self.configure_intent(name, form).await?;
         self.plan(cx, name, &intent).await
     }
 
     /// Requests the settings change that was reviewed with this fingerprint.
     pub async fn request_configure(
         &self,
-        cx: &OpContext,
+        cx: &RequestContext,
         name: &EnsembleName,
         form: &ConfigureForm,
         reason: &str,
         fingerprint: Option<&str>,
     ) -> Result<OperationId> {
-        let asked = async {
+        let result = async {
             cx.authorize(Verb::Configure, name)?;
-            let intent = self.configuring(name, form).await?;
-            self.confirmed(cx, name, &intent, reason, fingerprint).await
+            let intent = self.configure_intent(name, form).await?;
+            self.confirm_plan(cx, name, &intent, reason, fingerprint).await
         };
-        let asked = asked.await;
-        self.audited(cx, ActionKind::Configure, name, reason, asked).await
+        let result = result.await;
+        self.audit_refused_request(cx, ActionKind::Configure, name, reason, result).await
     }
 
-    async fn configuring(&self, name: &EnsembleName, form: &ConfigureForm) -> Result<Intent> {
-        let later = form.is_later();
+    async fn configure_intent(&self, name: &EnsembleName, form: &ConfigureForm) -> Result<Intent> {
+        let later = form.defers_restart();
         let Some(object) = self.settings_object(name)? else { return Ok(Intent::Configure { changes: Vec::new(), later }) };
-        let seen = self.read_settings(name, &object).await?;
-        let changes = form.changes(object.home, &seen.values).map_err(|faults| {
-            let first = faults.into_iter().next().map(|CreateFault { field, fault }| AppError::Invalid { field, fault });
+        let live = self.read_settings(name, &object).await?;
+        let changes = form.changes(object.source, &live.values).map_err(|errors| {
+            let first = errors.into_iter().next().map(|InvalidField { field, error }| AppError::Invalid { field, error });
             Error::new(first.unwrap_or(AppError::BadRequest), format!("could not accept the settings of ensemble `{name}`"))
         })?;
         Ok(Intent::Configure { changes, later })
@@ -83,49 +83,49 @@ impl Services {
         &self,
         name: &EnsembleName,
         form: ConfigureForm,
-    ) -> Result<(ConfigurePage, Option<(SettingsObject, SeenSettings)>)> {
-        let kept = match self.settings_object(name)? {
+    ) -> Result<(ConfigurePage, Option<(SettingsObject, LiveSettings)>)> {
+        let current = match self.settings_object(name)? {
             Some(object) => {
-                let seen = self.read_settings(name, &object).await?;
-                Some((object, seen))
+                let live = self.read_settings(name, &object).await?;
+                Some((object, live))
             }
             None => None,
         };
         let page = ConfigurePage {
             ensemble: name.clone(),
-            object: kept.as_ref().map(|(object, _)| object.title()),
-            settings: kept.as_ref().map(|(object, seen)| PresentSetting::all(object.home, &seen.values)).unwrap_or_default(),
+            object: current.as_ref().map(|(object, _)| object.title()),
+            settings: current.as_ref().map(|(object, live)| CurrentSetting::all(object.source, &live.values)).unwrap_or_default(),
             form,
-            faults: Vec::new(),
+            errors: Vec::new(),
             plan: None,
             read_at: self.clock.now(),
         };
-        Ok((page, kept))
+        Ok((page, current))
     }
 
     fn settings_object(&self, name: &EnsembleName) -> Result<Option<SettingsObject>> {
-        let (status, observed) = self.known(name)?;
-        Ok(SettingsObject::of(&status, observed.stateful_set.as_deref().unwrap_or(&name.name)))
+        let (status, observed) = self.ensemble_state(name)?;
+        Ok(SettingsObject::for_ensemble(&status, observed.stateful_set.as_deref().unwrap_or(&name.name)))
     }
 
-    async fn read_settings(&self, name: &EnsembleName, object: &SettingsObject) -> Result<SeenSettings> {
-        let what = format!("could not read the settings of {name} in {}", object.title());
+    async fn read_settings(&self, name: &EnsembleName, object: &SettingsObject) -> Result<LiveSettings> {
+        let message = format!("could not read the settings of {name} in {}", object.title());
         match self.cluster(&name.cluster)?.settings(&name.namespace, object).await {
-            Ok(Some(seen)) => Ok(seen),
-            Ok(None) | Err(WriteError::Gone { .. }) => Err(Error::new(AppError::NoObject { object: object.title() }, what)),
-            Err(refused @ WriteError::Refused { .. }) => {
-                Err(Error::new(AppError::PanelForbidden { permission: reading(object.home) }, what).because(refused))
+            Ok(Some(live)) => Ok(live),
+            Ok(None) | Err(WriteError::NotFound { .. }) => Err(Error::new(AppError::NoObject { object: object.title() }, message)),
+            Err(error @ WriteError::Refused { .. }) => {
+                Err(Error::new(AppError::ServerForbidden { permission: read_permission(object.source) }, message).with_source(error))
             }
-            Err(silent) => Err(Error::new(AppError::ClusterSilent { cluster: name.cluster.clone() }, what).because(silent)),
+            Err(error) => Err(Error::new(AppError::ClusterUnreachable { cluster: name.cluster.clone() }, message).with_source(error)),
         }
     }
 }
 
 /// Returns the Kubernetes permission needed to read the settings.
-fn reading(home: SettingsHome) -> Permission {
-    match home {
-        SettingsHome::ConfigMap => Permission::of("get", "", "configmaps"),
-        SettingsHome::Pravega => Permission::of("get", "zookeeper.pravega.io", "zookeeperclusters"),
-        SettingsHome::OpenSaola => Permission::of("get", "middleware.cn", "middlewares"),
+fn read_permission(source: SettingsSource) -> Permission {
+    match source {
+        SettingsSource::ConfigMap => Permission::new("get", "", "configmaps"),
+        SettingsSource::Pravega => Permission::new("get", "zookeeper.pravega.io", "zookeeperclusters"),
+        SettingsSource::OpenSaola => Permission::new("get", "middleware.cn", "middlewares"),
     }
 }

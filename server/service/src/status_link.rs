@@ -1,12 +1,12 @@
 //! Status pages. The link is the reader's only credential, and it reveals only one ensemble's current and past availability.
 
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
     EnsembleName, Verb,
-    access::{Fresh, Scope},
+    access::{OneTimeSecret, Scope},
     audit::AuditAction,
     ensemble::status_link::{Availability, StatusLink, StatusLinkForm, StatusPage},
     error::AppError,
@@ -20,52 +20,59 @@ use uuid::Uuid;
 
 use super::{
     Services,
-    access::{check, secret},
+    access::{secret, validate},
 };
 
 impl Services {
-    pub async fn list_status_links(&self, cx: &OpContext, name: &EnsembleName) -> Result<Vec<StatusLink>> {
+    pub async fn list_status_links(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<StatusLink>> {
         cx.authorize(Verb::Configure, name)?;
         let uid = self.status_of(name).ok().map(|status| status.uid.clone());
         Ok(self.store.status_links(name, uid.as_deref(), self.clock.now()).await?)
     }
 
     /// Creates a link and returns its URL. Only the hash of its secret is stored.
-    pub async fn create_status_link(&self, cx: &OpContext, name: &EnsembleName, form: &StatusLinkForm) -> Result<(StatusLink, Fresh)> {
+    pub async fn create_status_link(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: &StatusLinkForm,
+    ) -> Result<(StatusLink, OneTimeSecret)> {
         cx.authorize(Verb::Configure, name)?;
         let uid = self.status_of(name)?.uid.clone();
-        let (now, key, whose) = (self.clock.now(), secret::for_address(), check::name(&form.name)?);
-        let until = now.plus_ms(i64::from(check::days(&form.days)?) * DAY);
-        let link = StatusLink { id: Uuid::now_v7().to_string(), name: whose, by: cx.actor.clone(), until };
+        let (now, key, label) = (self.clock.now(), secret::generate_url_safe(), validate::name(&form.name)?);
+        let until = now.plus_ms(i64::from(validate::days(&form.days)?) * DAY);
+        let link = StatusLink { id: Uuid::now_v7().to_string(), name: label, by: cx.actor.clone(), until };
         let after = json!({ "link": link.name, "until": until.rfc3339() });
-        let intent = AuditIntent::new(cx, AuditAction::CreateStatusLink, now).on(name).changing(None, Some(after));
-        self.store.add_status_link((name, &uid), &link, &secret::hash_of(&key), &intent).await?;
-        let fresh = Fresh { name: link.name.clone(), secret: format!("{}{}", self.config.address(), routes::status(&key)) };
-        Ok((link, fresh))
+        let intent = AuditIntent::new(cx, AuditAction::CreateStatusLink, now).with_ensemble(name).with_change(None, Some(after));
+        self.store.add_status_link((name, &uid), &link, &secret::sha256(&key), &intent).await?;
+        let url = OneTimeSecret { name: link.name.clone(), secret: format!("{}{}", self.config.origin(), routes::status(&key)) };
+        Ok((link, url))
     }
 
-    pub async fn revoke_status_link(&self, cx: &OpContext, name: &EnsembleName, id: &str) -> Result<()> {
+    pub async fn revoke_status_link(&self, cx: &RequestContext, name: &EnsembleName, id: &str) -> Result<()> {
         let link = self.list_status_links(cx, name).await?.into_iter().find(|link| link.id == id);
         let link = link.ok_or_else(|| Error::new(AppError::NoSuchGrant, "could not find a status link"))?;
         let intent = AuditIntent::new(cx, AuditAction::RevokeStatusLink, self.clock.now())
-            .on(name)
-            .changing(Some(json!({ "link": link.name })), None);
+            .with_ensemble(name)
+            .with_change(Some(json!({ "link": link.name })), None);
         Ok(self.store.remove_status_link(id, &intent).await?)
     }
 
     /// Loads the status page for a link's secret.
-    pub async fn open_status(&self, key: &str) -> Result<StatusPage> {
+    pub async fn get_status_page(&self, key: &str) -> Result<StatusPage> {
         let now = self.clock.now();
-        let is_taken_over = |link: &LinkTarget| match &link.uid {
+        let is_name_reused = |link: &LinkTarget| match &link.uid {
             Some(uid) => self.status_of(&link.ensemble).is_ok_and(|status| status.uid != *uid),
-            None => self.is_outlived(&Scope::Ensemble(link.ensemble.clone()), link.written_at),
+            None => self.predates_ensemble(&Scope::Ensemble(link.ensemble.clone()), link.written_at),
         };
-        let link = self.store.linked_ensemble(&secret::hash_of(key), now).await?.filter(|link| !is_taken_over(link));
+        let link = self.store.linked_ensemble(&secret::sha256(key), now).await?.filter(|link| !is_name_reused(link));
         let ensemble = link.ok_or_else(|| Error::new(AppError::NoPage, "could not find a status link"))?.ensemble;
         let from = availability::first_day(now);
         let (verdicts, recorded) = tokio::try_join!(self.store.verdicts_since(&ensemble, from), self.store.recorded_days(&ensemble, from))?;
-        let states: Vec<_> = verdicts.into_iter().map(|(at, health, underway)| (at, availability::of(health, underway))).collect();
-        let state = self.status_of(&ensemble).map_or(Availability::Unknown, |status| availability::of(status.health, status.underway));
+        let states: Vec<_> =
+            verdicts.into_iter().map(|(at, health, maintenance)| (at, availability::from_health(health, maintenance))).collect();
+        let state =
+            self.status_of(&ensemble).map_or(Availability::Unknown, |status| availability::from_health(status.health, status.maintenance));
         Ok(StatusPage { ensemble, state, days: availability::days(&states, &recorded, now), now })
     }
 }

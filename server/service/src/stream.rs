@@ -6,7 +6,7 @@ use std::{
 };
 
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::error::AppError;
@@ -22,43 +22,43 @@ pub struct Streams {
 
 /// A permit for one open stream.
 #[derive(Debug)]
-pub struct Seat {
+pub struct StreamPermit {
     streams: Streams,
     account: Uuid,
 }
 
 impl Services {
     /// Acquires a permit, or fails if the caller's account is at its limit.
-    pub fn take_seat(&self, cx: &OpContext) -> Result<Seat> {
-        let most = self.config.limits.streams;
-        let full = || Error::new(AppError::TooManyStreams { most }, format!("could not open a stream for {}", cx.actor));
-        self.streams.seat(cx.account(), most).ok_or_else(full)
+    pub fn acquire_stream_permit(&self, cx: &RequestContext) -> Result<StreamPermit> {
+        let max = self.config.limits.streams;
+        let too_many = || Error::new(AppError::TooManyStreams { max }, format!("could not open a stream for {}", cx.actor));
+        self.streams.try_acquire(cx.account(), max).ok_or_else(too_many)
     }
 }
 
 impl Streams {
     /// Returns the number of open streams across all accounts.
-    pub fn open(&self) -> u32 {
+    pub fn open_count(&self) -> u32 {
         self.open.lock().unwrap_or_else(PoisonError::into_inner).values().sum()
     }
 
-    fn seat(&self, account: Uuid, most: u32) -> Option<Seat> {
+    fn try_acquire(&self, account: Uuid, max: u32) -> Option<StreamPermit> {
         let mut open = self.open.lock().unwrap_or_else(PoisonError::into_inner);
-        let taken = open.entry(account).or_default();
-        if *taken >= most {
+        let count = open.entry(account).or_default();
+        if *count >= max {
             return None;
         }
-        *taken += 1;
-        Some(Seat { streams: self.clone(), account })
+        *count += 1;
+        Some(StreamPermit { streams: self.clone(), account })
     }
 }
 
-impl Drop for Seat {
+impl Drop for StreamPermit {
     fn drop(&mut self) {
         let mut open = self.streams.open.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(taken) = open.get_mut(&self.account) {
-            *taken -= 1;
-            if *taken == 0 {
+        if let Some(count) = open.get_mut(&self.account) {
+            *count -= 1;
+            if *count == 0 {
                 open.remove(&self.account);
             }
         }
@@ -72,14 +72,14 @@ mod tests {
     #[test]
     fn dropping_a_permit_releases_it() {
         let streams = Streams::default();
-        let first = streams.seat(Uuid::nil(), 2).unwrap();
-        let second = streams.seat(Uuid::nil(), 2).unwrap();
-        assert!(streams.seat(Uuid::nil(), 2).is_none(), "the account is at its limit");
-        let other = streams.seat(Uuid::max(), 2);
-        assert_eq!((other.is_some(), streams.open()), (true, 3));
+        let first = streams.try_acquire(Uuid::nil(), 2).unwrap();
+        let second = streams.try_acquire(Uuid::nil(), 2).unwrap();
+        assert!(streams.try_acquire(Uuid::nil(), 2).is_none(), "the account is at its limit");
+        let other = streams.try_acquire(Uuid::max(), 2);
+        assert_eq!((other.is_some(), streams.open_count()), (true, 3));
         drop((first, other));
-        assert!(streams.seat(Uuid::nil(), 2).is_some());
+        assert!(streams.try_acquire(Uuid::nil(), 2).is_some());
         drop(second);
-        assert_eq!(streams.open(), 0, "all permits are released");
+        assert_eq!(streams.open_count(), 0, "all permits are released");
     }
 }

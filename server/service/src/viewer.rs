@@ -2,16 +2,16 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{EnsembleName, Verb, Viewer, access::Scope, fleet::ClusterState, operation::OperationRow};
 
 use super::{
     Services,
-    fleet::{Asked, Ground, Recent, covers},
+    fleet::{CacheKey, Inputs, ResponseCache, covers},
 };
 
 /// Recently computed [`Counts`].
-pub type RecentCounts = Recent<(), Arc<Counts>>;
+pub type CountCache = ResponseCache<(), Arc<Counts>>;
 
 /// Totals over everything visible to a user.
 pub struct Counts {
@@ -24,14 +24,15 @@ pub struct Counts {
 
 impl Services {
     /// Loads the data for the page frame.
-    pub fn get_viewer(&self, cx: &OpContext) -> Result<Viewer> {
+    pub fn get_viewer(&self, cx: &RequestContext) -> Result<Viewer> {
         let rights = cx.rights();
         let scopes = rights.scopes(Verb::View);
-        let ground = self.ground(&scopes);
-        let can_record = ground.open.is_some();
-        let administers = rights.may_everywhere(Verb::Admin);
-        let counts =
-            self.recent_counts.get(Asked { scopes, what: () }, ground, |asked, ground| Arc::new(self.count(&asked.scopes, ground)));
+        let inputs = self.fleet_inputs(&scopes);
+        let can_record = inputs.open.is_some();
+        let is_admin = rights.may_everywhere(Verb::Admin);
+        let counts = self
+            .count_cache
+            .get(CacheKey { scopes, request: () }, inputs, |key, inputs| Arc::new(self.compute_counts(&key.scopes, inputs)));
         Ok(Viewer {
             name: cx.actor.clone(),
             bindings: rights.bindings().to_vec(),
@@ -41,10 +42,10 @@ impl Services {
             alerts: counts.alerts,
             cordoned: counts.cordoned.clone(),
             clusters: counts.clusters.clone(),
-            views: self.views(cx),
+            views: self.saved_views(cx),
             can_record,
-            database_fault: if administers { self.database_fault.borrow().clone() } else { None },
-            unreadable_rows: if administers { self.unreadable_rows() } else { Vec::new() },
+            database_fault: if is_admin { self.database_error.borrow().clone() } else { None },
+            unreadable_rows: if is_admin { self.unreadable_rows() } else { Vec::new() },
         })
     }
 
@@ -52,15 +53,15 @@ impl Services {
         self.store.unreadable.counts().into_iter().map(|(table, rows)| (table.to_owned(), rows as u32)).collect()
     }
 
-    fn count(&self, scopes: &[Scope], ground: &Ground) -> Counts {
-        let statuses = self.visible(scopes);
-        let seen = |open: &HashMap<EnsembleName, OperationRow>| open.keys().filter(|name| covers(scopes, name)).count() as u32;
+    fn compute_counts(&self, scopes: &[Scope], inputs: &Inputs) -> Counts {
+        let statuses = self.visible_statuses(scopes);
+        let count_visible = |open: &HashMap<EnsembleName, OperationRow>| open.keys().filter(|name| covers(scopes, name)).count() as u32;
         Counts {
             ensembles: statuses.len() as u32,
-            open_operations: ground.open.as_deref().map(seen),
+            open_operations: inputs.open.as_deref().map(count_visible),
             alerts: self.count_alerts(scopes),
-            cordoned: self.cordoned(&statuses),
-            clusters: menagerie_state::fleet::counted(ground.clusters.clone(), &statuses),
+            cordoned: self.cordoned_nodes(&statuses),
+            clusters: menagerie_state::fleet::with_ensemble_counts(inputs.clusters.clone(), &statuses),
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use std::{collections::HashSet, sync::Arc};
 
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::{
     EnsembleStatus, Verb,
     fleet::what_if::{WhatIfPage, WhatIfQuery},
@@ -14,17 +14,17 @@ use super::Services;
 
 impl Services {
     /// Runs the simulation on the in-memory state.
-    pub fn what_if(&self, cx: &OpContext, query: &WhatIfQuery) -> WhatIfPage {
-        let known = |node: Node| (node.name.clone(), (node.zone().cloned(), node.taints.iter().any(|taint| taint.key == CORDONED)));
+    pub fn what_if(&self, cx: &RequestContext, query: &WhatIfQuery) -> WhatIfPage {
+        let describe = |node: Node| (node.name.clone(), (node.zone().cloned(), node.taints.iter().any(|taint| taint.key == CORDONED)));
         let nodes =
-            self.clusters.iter().map(|cluster| (cluster.name().to_owned(), cluster.nodes().into_iter().flatten().map(known).collect()));
-        menagerie_state::what_if::answer(&self.visible(&cx.rights().scopes(Verb::View)), &nodes.collect(), query)
+            self.clusters.iter().map(|cluster| (cluster.name().to_owned(), cluster.nodes().into_iter().flatten().map(describe).collect()));
+        menagerie_state::what_if::simulate(&self.visible_statuses(&cx.rights().scopes(Verb::View)), &nodes.collect(), query)
     }
 
     /// Returns the cordoned nodes that host members of these ensembles, by cluster.
-    pub(super) fn cordoned(&self, statuses: &[Arc<EnsembleStatus>]) -> Vec<(String, Vec<String>)> {
-        let of_cluster = self.clusters.iter().map(|cluster| {
-            let mut nodes = cluster.cordoned();
+    pub(super) fn cordoned_nodes(&self, statuses: &[Arc<EnsembleStatus>]) -> Vec<(String, Vec<String>)> {
+        let by_cluster = self.clusters.iter().map(|cluster| {
+            let mut nodes = cluster.cordoned_nodes();
             if !nodes.is_empty() {
                 let members = statuses.iter().filter(|status| status.name.cluster == cluster.name()).flat_map(|status| &status.members);
                 let used: HashSet<_> = members.filter_map(|member| member.facts.as_ref()?.node.as_ref()).collect();
@@ -33,6 +33,6 @@ impl Services {
             nodes.sort();
             (cluster.name().to_owned(), nodes)
         });
-        of_cluster.filter(|(_, nodes)| !nodes.is_empty()).collect()
+        by_cluster.filter(|(_, nodes)| !nodes.is_empty()).collect()
     }
 }

@@ -1,65 +1,65 @@
 //! The znode browser: the tree expanded along a path, the selected znode with its formatted data, and changes to znodes. Browsing reads
 //! nothing below what was requested.
 
+mod batch;
 mod bookmark;
 mod change;
 mod compare;
 mod compare_file;
+mod compression;
 mod counters;
+pub mod display;
+mod error;
 mod export;
 mod follow;
 mod import;
 mod indent;
 mod levels;
-mod opened;
-mod piece;
 mod queue;
 mod restore;
 mod route;
 mod search;
-pub mod shown;
 mod size;
-mod trouble;
 mod usage;
 mod view;
 
 use std::time::Duration;
 
-pub use change::{Changed, Confirmed, invalid, is_of_clients};
+pub use batch::{Batch, Record};
+pub use change::{AppliedChange, Confirmation, invalid, is_client_znode};
 pub use export::Export;
-pub use follow::Following;
+pub use follow::ZnodeSubscription;
 use futures::{StreamExt, TryStreamExt, stream};
-pub use import::{FILE, Imported, substitute_acl, substitute_hidden_digests};
+pub use import::{ImportSummary, MAX_IMPORT_FILE_BYTES, parse_substitute_acl, substitute_hidden_digests};
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
     EnsembleName, Verb,
     error::AppError,
     znode::{
-        Acl, DataView, PathFault, Stat, ZnodePath, ZnodeQuery,
-        change::{MOST_BYTES, ZnodeDeed},
-        page::{Held, ZnodePage},
+        Acl, DataView, PathError, Stat, ZnodePath, ZnodeQuery,
+        change::{MAX_DATA_BYTES, ZnodeAction},
+        page::{SessionOwner, ZnodePage},
     },
 };
 pub use menagerie_zookeeper::znodes::Counter;
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{ReadError, Told},
+    znodes::{ReadError, StatResult},
 };
-pub use piece::{Piece, Record};
 
-use self::trouble::Trouble;
-pub(super) use self::{restore::RestoreTarget, search::wanted};
+use self::error::ZnodeAccessError;
+pub(super) use self::{restore::RestoreTarget, search::search_pattern};
 use super::Services;
 
 /// Beyond this depth, the znode's existence is checked before its ancestors are read, because each request carries a full path.
-const DEEP: usize = 32;
+const DEEP_PATH_LEVELS: usize = 32;
 /// Keeps a hanging database from delaying a page.
-const PATIENCE: Duration = Duration::from_secs(1);
+const DATABASE_TIMEOUT: Duration = Duration::from_secs(1);
 /// Reads of single znodes in flight. Each reply may have a megabyte, and is held whole before its size is known.
-const AT_ONCE: usize = 32;
+const MAX_CONCURRENT_READS: usize = 32;
 /// The length of a cursor times its depth: a resumed walk holds the path of each ancestor.
 const MAX_ANCESTRY_BYTES: usize = 16 << 20;
 
@@ -67,93 +67,95 @@ impl Services {
     /// Loads a znode's page, with its available actions, past changes and ephemeral owner.
     ///
     /// Browsing starts at the root, so a user who may read only some subtrees is taken to the first of them.
-    pub async fn open_znode(&self, cx: &OpContext, name: &EnsembleName, query: &ZnodeQuery) -> Result<ZnodePage> {
-        let page = match first_readable(cx, name, &parse(&query.path)?) {
+    pub async fn open_znode(&self, cx: &RequestContext, name: &EnsembleName, query: &ZnodeQuery) -> Result<ZnodePage> {
+        let page = match first_readable(cx, name, &parse_path(&query.path)?) {
             Some(path) => self.get_znode(cx, name, &ZnodeQuery { path: path.to_string(), ..ZnodeQuery::default() }).await,
             None => self.get_znode(cx, name, query).await,
         }?;
-        let mut deeds = self.deeds_on(cx, name, &page.path);
-        deeds.retain(|deed| *deed != ZnodeDeed::Clear || page.stat.num_children > 0);
-        let (bookmarks, changes, held, queue) = tokio::join!(
+        let mut actions = self.allowed_znode_actions(cx, name, &page.path);
+        actions.retain(|action| *action != ZnodeAction::Clear || page.stat.num_children > 0);
+        let (bookmarks, changes, ephemeral_owner, queue) = tokio::join!(
             self.bookmarks(cx, name),
-            self.changes_of(cx, name, &page.path),
-            self.held(cx, name, &page.stat),
+            self.try_list_znode_changes(cx, name, &page.path),
+            self.find_ephemeral_owner(cx, name, &page.stat),
             self.queue(cx, name, &page)
         );
-        Ok(ZnodePage { deeds, changes, held, queue, bookmarks, ..page })
+        Ok(ZnodePage { actions, changes, ephemeral_owner, queue, bookmarks, ..page })
     }
 
     /// Reads a znode, and the tree expanded along its path.
-    pub async fn get_znode(&self, cx: &OpContext, name: &EnsembleName, query: &ZnodeQuery) -> Result<ZnodePage> {
+    pub async fn get_znode(&self, cx: &RequestContext, name: &EnsembleName, query: &ZnodeQuery) -> Result<ZnodePage> {
         cx.authorize(Verb::ZnodeRead, name)?;
         self.status_of(name)?;
-        let path = parse(&query.path)?;
+        let path = parse_path(&query.path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
-        let reach = cx.rights().paths(Verb::ZnodeRead, name);
-        let page = self.retry_if_lost(name, || self.read_page(cx, name, &path, query, &reach)).await;
-        page.map_err(|trouble| trouble.into_error(name, &path))
+        let readable = cx.rights().paths(Verb::ZnodeRead, name);
+        let page = self.retry_if_lost(name, || self.read_page(cx, name, &path, query, &readable)).await;
+        page.map_err(|error| error.into_error(name, &path))
     }
 
     /// Retries a read once in a new session, because a pooled session may have broken since its last use.
-    async fn retry_if_lost<T, F>(&self, name: &EnsembleName, read: impl Fn() -> F) -> Result<T, Trouble>
+    async fn retry_if_lost<T, F>(&self, name: &EnsembleName, read: impl Fn() -> F) -> Result<T, ZnodeAccessError>
     where
-        F: Future<Output = Result<T, Trouble>>,
+        F: Future<Output = Result<T, ZnodeAccessError>>,
     {
         match read().await {
-            Err(Trouble::Read(ReadError::Lost(_))) => {
-                self.browsing.sessions.forget(name);
+            Err(ZnodeAccessError::Read(ReadError::NoResponse(_))) => {
+                self.browsing.sessions.close(name);
                 read().await
             }
-            done => done,
+            result => result,
         }
     }
 
     /// Returns a znode's raw bytes and version.
-    pub async fn znode_data(&self, cx: &OpContext, name: &EnsembleName, path: &str) -> Result<(ZnodePath, Vec<u8>, i32)> {
-        let path = parse(path)?;
+    pub async fn znode_data(&self, cx: &RequestContext, name: &EnsembleName, path: &str) -> Result<(ZnodePath, Vec<u8>, i32)> {
+        let path = parse_path(path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.status_of(name)?;
         let read = || async {
             let session = self.session(cx, name, &path).await?;
             Ok(session.data_and_stat(&path).await?)
         };
-        let (data, stat) = self.retry_if_lost(name, read).await.map_err(|trouble| trouble.into_error(name, &path))?;
+        let (data, stat) = self.retry_if_lost(name, read).await.map_err(|error| error.into_error(name, &path))?;
         Ok((path, data.unwrap_or_default(), stat.version))
     }
 
     async fn read_page(
         &self,
-        cx: &OpContext,
+        cx: &RequestContext,
         name: &EnsembleName,
         path: &ZnodePath,
         query: &ZnodeQuery,
-        reach: &[ZnodePath],
-    ) -> Result<ZnodePage, Trouble> {
+        readable: &[ZnodePath],
+    ) -> Result<ZnodePage, ZnodeAccessError> {
         let session = self.session(cx, name, path).await?;
         let ancestry = path.ancestry();
-        if ancestry.len() > DEEP && matches!(session.stats(&ancestry[ancestry.len() - 1..]).await?.first(), Some(Told::Gone)) {
+        if ancestry.len() > DEEP_PATH_LEVELS
+            && matches!(session.stats(&ancestry[ancestry.len() - 1..]).await?.first(), Some(StatResult::NotFound))
+        {
             return Err(ReadError::NoNode.into());
         }
         let stats = session.stats(&ancestry).await?;
         let stat = match stats.last() {
-            Some(Told::Stat(stat)) => stat.clone(),
-            Some(Told::Denied) => return Err(ReadError::NoAuth.into()),
-            Some(Told::Gone) | None => return Err(ReadError::NoNode.into()),
+            Some(StatResult::Stat(stat)) => stat.clone(),
+            Some(StatResult::Denied) => return Err(ReadError::NoAuth.into()),
+            Some(StatResult::NotFound) | None => return Err(ReadError::NoNode.into()),
         };
         // In a very deep path, only the nearest ancestors are checked for a quota.
-        let near = &ancestry[ancestry.len().saturating_sub(DEEP)..];
-        let seen: Vec<ZnodePath> = near.iter().filter(|path| reach.iter().any(|own| own.holds(path))).cloned().collect();
+        let nearest = &ancestry[ancestry.len().saturating_sub(DEEP_PATH_LEVELS)..];
+        let visible: Vec<ZnodePath> = nearest.iter().filter(|path| readable.iter().any(|root| root.contains(path))).cloned().collect();
         let (levels, data, acl, quota) = tokio::try_join!(
-            levels::read(self, name, &session, (&ancestry, &stats, reach), query),
-            data(&session, path, &stat, query),
-            allowed(session.acl(path)),
-            session.quota(&seen),
+            levels::read(self, name, &session, (&ancestry, &stats, readable), query),
+            read_data_view(&session, path, &stat, query),
+            unless_denied(session.acl(path)),
+            session.quota(&visible),
         )?;
         let (ensemble, member, read_at) = (name.clone(), Some(session.pod.clone()), self.clock.now());
-        let known_as = session.names.to_vec();
-        let acl_skipped = self.present.observed(name).is_some_and(|observed| observed.startup.acls_skipped.is_some());
+        let identities = session.user_names.to_vec();
+        let acl_skipped = self.state.observed(name).is_some_and(|observed| observed.startup.acls_skipped.is_some());
         let acl = acl.map(|acl| acl.into_iter().map(Acl::masked).collect());
-        let (deeds, changes, held, queue) = (Vec::new(), None, Held::Unknown, None);
+        let (actions, changes, ephemeral_owner, queue) = (Vec::new(), None, SessionOwner::Unknown, None);
         Ok(ZnodePage {
             ensemble,
             path: path.clone(),
@@ -162,39 +164,39 @@ impl Services {
             data,
             acl,
             acl_skipped,
-            deeds,
+            actions,
             changes,
-            held,
+            ephemeral_owner,
             quota,
             queue,
             bookmarks: None,
             member,
-            known_as,
+            identities,
             read_at,
         })
     }
 }
 
 /// Runs the requests with limited concurrency, and returns the responses in order.
-async fn answers<T, E>(asked: Vec<impl Future<Output = Result<T, E>>>) -> Result<Vec<T>, E> {
-    stream::iter(asked).buffered(AT_ONCE).try_collect().await
+async fn join_limited<T, E>(requests: Vec<impl Future<Output = Result<T, E>>>) -> Result<Vec<T>, E> {
+    stream::iter(requests).buffered(MAX_CONCURRENT_READS).try_collect().await
 }
 
 /// Like [`join_limited`], but stops after the response that takes the total size above `max_bytes`.
-async fn answers_within<T, E>(
-    asked: Vec<impl Future<Output = Result<T, E>>>,
+async fn join_within_bytes<T, E>(
+    requests: Vec<impl Future<Output = Result<T, E>>>,
     max_bytes: usize,
     size_of: impl Fn(&T) -> usize,
 ) -> Result<Vec<T>, E> {
-    let mut arriving = stream::iter(asked).buffered(AT_ONCE);
-    let (mut kept, mut bytes) = (Vec::new(), 0);
+    let mut pending = stream::iter(requests).buffered(MAX_CONCURRENT_READS);
+    let (mut responses, mut bytes) = (Vec::new(), 0);
     while bytes <= max_bytes
-        && let Some(answer) = arriving.try_next().await?
+        && let Some(response) = pending.try_next().await?
     {
-        bytes += size_of(&answer);
-        kept.push(answer);
+        bytes += size_of(&response);
+        responses.push(response);
     }
-    Ok(kept)
+    Ok(responses)
 }
 
 /// Returns the memory that an ACL takes.
@@ -207,44 +209,44 @@ fn mask_digests(acl: Vec<Acl>, is_hidden: impl Fn(&Acl) -> bool) -> Vec<Acl> {
 }
 
 /// Returns whether the ID of an ACL entry names one of these users.
-fn is_of_user(entry: &Acl, users: &[String]) -> bool {
+fn names_user(entry: &Acl, users: &[String]) -> bool {
     users.iter().any(|user| entry.id.split(':').next() == Some(user))
 }
 
 /// Returns the first readable subtree under `requested`, if the caller cannot read `requested` itself.
-fn first_readable(cx: &OpContext, name: &EnsembleName, asked: &ZnodePath) -> Option<ZnodePath> {
-    let reach = cx.rights().paths(Verb::ZnodeRead, name);
-    let is_readable = reach.iter().any(|own| own.holds(asked));
-    reach.into_iter().find(|own| !is_readable && asked.holds(own))
+fn first_readable(cx: &RequestContext, name: &EnsembleName, requested: &ZnodePath) -> Option<ZnodePath> {
+    let readable = cx.rights().paths(Verb::ZnodeRead, name);
+    let is_readable = readable.iter().any(|root| root.contains(requested));
+    readable.into_iter().find(|root| !is_readable && requested.contains(root))
 }
 
-fn parse(path: &str) -> Result<ZnodePath> {
-    let path = ZnodePath::asked(path);
+fn parse_path(path: &str) -> Result<ZnodePath> {
+    let path = ZnodePath::or_root(path);
     ZnodePath::parse_input(path)
-        .map_err(|fault| Error::new(AppError::BadPath { path: path.chars().take(1024).collect(), fault }, "could not parse the znode path"))
+        .map_err(|error| Error::new(AppError::BadPath { path: path.chars().take(1024).collect(), error }, "could not parse the znode path"))
 }
 
 /// Parses the path at which a walk resumes. The walk produced it, so it may be deeper or longer than a path that users can open.
 fn parse_cursor(path: &str) -> Result<ZnodePath> {
     let is_too_long = path.len().saturating_mul(path.matches('/').count()) > MAX_ANCESTRY_BYTES;
-    if is_too_long { Err(PathFault::TooLong) } else { ZnodePath::parse(path) }.map_err(|fault| {
-        Error::new(AppError::BadPath { path: path.chars().take(1024).collect(), fault }, "could not read the path to continue after")
+    if is_too_long { Err(PathError::TooLong) } else { ZnodePath::parse(path) }.map_err(|error| {
+        Error::new(AppError::BadPath { path: path.chars().take(1024).collect(), error }, "could not read the path to continue after")
     })
 }
 
-async fn data(session: &Session, path: &ZnodePath, stat: &Stat, query: &ZnodeQuery) -> Result<Option<DataView>, ReadError> {
-    if stat.data_length.unsigned_abs() as usize > MOST_BYTES {
-        return Ok(Some(view::untold(stat.data_length.unsigned_abs().into())));
+async fn read_data_view(session: &Session, path: &ZnodePath, stat: &Stat, query: &ZnodeQuery) -> Result<Option<DataView>, ReadError> {
+    if stat.data_length.unsigned_abs() as usize > MAX_DATA_BYTES {
+        return Ok(Some(view::size_only(stat.data_length.unsigned_abs().into())));
     }
-    let Some((data, _)) = allowed(session.data_and_stat(path)).await? else { return Ok(None) };
-    let view = shown::of(path.as_str(), data.as_deref().unwrap_or_default(), &query.form);
+    let Some((data, _)) = unless_denied(session.data_and_stat(path)).await? else { return Ok(None) };
+    let view = display::render(path.as_str(), data.as_deref().unwrap_or_default(), &query.form);
     Ok(Some(DataView { is_null: data.is_none(), ..view }))
 }
 
 /// Turns an ACL denial into `None`, so that the page can still show the stat.
-async fn allowed<T>(asked: impl Future<Output = Result<T, ReadError>>) -> Result<Option<T>, ReadError> {
-    match asked.await {
+async fn unless_denied<T>(request: impl Future<Output = Result<T, ReadError>>) -> Result<Option<T>, ReadError> {
+    match request.await {
         Err(ReadError::NoAuth) => Ok(None),
-        answer => answer.map(Some),
+        response => response.map(Some),
     }
 }

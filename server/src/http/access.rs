@@ -2,7 +2,7 @@
 //!
 //! A new secret is rendered directly into the response to the form, so it never appears in a URL or a session.
 
-mod own;
+mod self_service;
 
 use std::sync::Arc;
 
@@ -15,17 +15,17 @@ use axum::{
 };
 use menagerie_api::problem;
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{AccountForm, AccountId, BindingId, Fresh, PeopleQuery},
+    access::{AccountForm, AccountId, BindingId, OneTimeSecret, UsersQuery},
     error::AppError,
 };
 use menagerie_routes as routes;
-use menagerie_routes::Address;
+use menagerie_routes::Href;
 use menagerie_service::Services;
-pub(crate) use own::{change_password, create_token, end_session, revoke_token};
+pub(crate) use self_service::{change_password, create_token, end_session, revoke_token};
 use serde::{Deserialize, de::DeserializeOwned};
 
 use super::{AppState, ui};
@@ -40,31 +40,31 @@ struct AddForm {
 }
 
 /// Adds an account, or resets an account's password.
-pub(crate) async fn add_account(State(state): State<AppState>, Extension(cx): Extension<OpContext>, request: Request) -> Response {
-    let (parts, form) = match read::<AddForm>(request, &cx).await {
-        Ok(read) => read,
-        Err(answer) => return answer,
+pub(crate) async fn add_account(State(state): State<AppState>, Extension(cx): Extension<RequestContext>, request: Request) -> Response {
+    let (parts, form) = match read_form::<AddForm>(request, &cx).await {
+        Ok(parsed) => parsed,
+        Err(response) => return response,
     };
-    let made = if form.reset.is_empty() {
+    let result = if form.reset.is_empty() {
         let added = async {
-            state.services.check_typed_scope(&cx, &form.account.scope)?;
+            state.services.check_form_scope(&cx, &form.account.scope)?;
             state.services.add_account(&cx, &form.account).await
         };
         added.await
     } else {
         let id = AccountId(form.reset.clone());
-        state.services.reset_password(&cx, &id).await.map(|fresh| (id, Some(fresh)))
+        state.services.reset_password(&cx, &id).await.map(|secret| (id, Some(secret)))
     };
-    match made {
-        Ok((_, Some(fresh))) => show(state, parts, fresh).await,
-        Ok((id, None)) => lead(Ok(()), &cx, &person(&id)),
-        Err(error) => lead(Err(error), &cx, &again(&form)),
+    match result {
+        Ok((_, Some(secret))) => render_with_secret(state, parts, secret).await,
+        Ok((id, None)) => redirect(Ok(()), &cx, &account_url(&id)),
+        Err(error) => redirect(Err(error), &cx, &retry_url(&form)),
     }
 }
 
 /// Returns the URL of the rejected form, with the user's input filled in.
-fn again(form: &AddForm) -> Address {
-    if form.reset.is_empty() { routes::add_account(&form.account) } else { person(&AccountId(form.reset.clone())) }
+fn retry_url(form: &AddForm) -> Href {
+    if form.reset.is_empty() { routes::add_account(&form.account) } else { account_url(&AccountId(form.reset.clone())) }
 }
 
 /// The form that binds a role to an account.
@@ -78,76 +78,80 @@ pub struct BindForm {
 /// Binds a role.
 pub(crate) async fn bind(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(id): Path<String>,
     Form(form): Form<BindForm>,
 ) -> Response {
     let id = AccountId(id);
     let bound = async {
-        services.check_typed_scope(&cx, &form.scope)?;
+        services.check_form_scope(&cx, &form.scope)?;
         services.bind_role(&cx, &id, &form.role, &form.scope).await.map(drop)
     };
-    lead(bound.await, &cx, &routes::bind_again(&id, &form.role, &form.scope))
+    redirect(bound.await, &cx, &routes::bind_form(&id, &form.role, &form.scope))
 }
 
 /// Removes a role binding.
-pub(crate) async fn unbind(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
+pub(crate) async fn unbind(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(id): Path<String>,
+) -> Response {
     match services.unbind_role(&cx, &BindingId(id)).await {
-        Ok(account) => lead(Ok(()), &cx, &person(&account)),
-        Err(error) => lead(Err(error), &cx, &routes::people(&PeopleQuery::default())),
+        Ok(account) => redirect(Ok(()), &cx, &account_url(&account)),
+        Err(error) => redirect(Err(error), &cx, &routes::users(&UsersQuery::default())),
     }
 }
 
 /// Disables an account.
-pub(crate) async fn disable(services: State<Arc<Services>>, cx: Extension<OpContext>, id: Path<String>) -> Response {
+pub(crate) async fn disable(services: State<Arc<Services>>, cx: Extension<RequestContext>, id: Path<String>) -> Response {
     set_disabled(services, cx, id, true).await
 }
 
 /// Enables a disabled account.
-pub(crate) async fn enable(services: State<Arc<Services>>, cx: Extension<OpContext>, id: Path<String>) -> Response {
+pub(crate) async fn enable(services: State<Arc<Services>>, cx: Extension<RequestContext>, id: Path<String>) -> Response {
     set_disabled(services, cx, id, false).await
 }
 
 async fn set_disabled(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(id): Path<String>,
     disabled: bool,
 ) -> Response {
     let id = AccountId(id);
-    lead(services.set_disabled(&cx, &id, disabled).await, &cx, &person(&id))
+    redirect(services.set_disabled(&cx, &id, disabled).await, &cx, &account_url(&id))
 }
 
-fn person(id: &AccountId) -> Address {
-    routes::people(&PeopleQuery { open: id.0.clone(), ..PeopleQuery::default() })
+fn account_url(id: &AccountId) -> Href {
+    routes::users(&UsersQuery { open: id.0.clone(), ..UsersQuery::default() })
 }
 
 /// Parses a form. Also returns the request head, which is needed to render the form's page.
-pub(super) async fn read<T: DeserializeOwned>(request: Request, cx: &OpContext) -> Result<(Parts, T), Response> {
+pub(super) async fn read_form<T: DeserializeOwned>(request: Request, cx: &RequestContext) -> Result<(Parts, T), Response> {
     let (parts, body) = request.into_parts();
     match Form::<T>::from_request(Request::from_parts(parts.clone(), body), &()).await {
         Ok(Form(form)) => Ok((parts, form)),
         Err(error) => {
-            let error = Error::new(AppError::BadRequest, "could not read an access form").because(error);
+            let error = Error::new(AppError::BadRequest, "could not read an access form").with_source(error);
             Err(problem::problem(&problem::log(error, &cx.request_id)))
         }
     }
 }
 
 /// Renders the form's page with a one-time secret.
-pub(super) async fn show(state: AppState, mut parts: Parts, fresh: Fresh) -> Response {
+pub(super) async fn render_with_secret(state: AppState, mut parts: Parts, secret: OneTimeSecret) -> Response {
     parts.method = Method::GET;
-    parts.extensions.insert(fresh);
+    parts.extensions.insert(secret);
     ui::render(State(state), Request::from_parts(parts, Body::empty())).await
 }
 
-pub(super) fn lead(done: Result<()>, cx: &OpContext, page: &Address) -> Response {
-    lead_with(done, cx, page, "")
+pub(super) fn redirect(result: Result<()>, cx: &RequestContext, page: &Href) -> Response {
+    redirect_with_reason(result, cx, page, "")
 }
 
 /// Redirects to `page`. On failure, the URL carries the error and the reason that the user entered.
-pub(super) fn lead_with(done: Result<()>, cx: &OpContext, page: &Address, reason: &str) -> Response {
-    match done {
+pub(super) fn redirect_with_reason(result: Result<()>, cx: &RequestContext, page: &Href, reason: &str) -> Response {
+    match result {
         Ok(()) => Redirect::to(&page.to_string()).into_response(),
         Err(error) => Redirect::to(&page.with_problem(&problem::log(error, &cx.request_id), reason)).into_response(),
     }

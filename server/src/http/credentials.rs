@@ -7,13 +7,13 @@ use axum::{
     extract::{Path, State},
     response::Response,
 };
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::access::{CredentialForm, CredentialId};
 use menagerie_routes as routes;
 use menagerie_service::{Services, access::Secrets};
 use serde::Deserialize;
 
-use super::access::lead;
+use super::access::redirect;
 
 /// The form that adds a credential.
 #[derive(Deserialize)]
@@ -25,20 +25,28 @@ pub struct AddForm {
 }
 
 /// Adds a credential.
-pub(crate) async fn add(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Form(form): Form<AddForm>) -> Response {
+pub(crate) async fn add(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Form(form): Form<AddForm>,
+) -> Response {
     let added = async {
-        services.check_typed_scope(&cx, &form.credential.scope)?;
+        services.check_form_scope(&cx, &form.credential.scope)?;
         services.add_credential(&cx, &form.credential, &form.secrets).await
     };
     match added.await {
-        Ok(_) => lead(Ok(()), &cx, &routes::credentials(&CredentialForm::default())),
-        Err(error) => lead(Err(error), &cx, &routes::credentials(&form.credential)),
+        Ok(_) => redirect(Ok(()), &cx, &routes::credentials(&CredentialForm::default())),
+        Err(error) => redirect(Err(error), &cx, &routes::credentials(&form.credential)),
     }
 }
 
 /// Removes a credential.
-pub(crate) async fn remove(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
-    lead(services.remove_credential(&cx, &CredentialId(id)).await, &cx, &routes::credentials(&CredentialForm::default()))
+pub(crate) async fn remove(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(id): Path<String>,
+) -> Response {
+    redirect(services.remove_credential(&cx, &CredentialId(id)).await, &cx, &routes::credentials(&CredentialForm::default()))
 }
 
 /// The ensemble that a credential is confirmed for.
@@ -51,9 +59,13 @@ pub struct Confirmation {
 /// Confirms a credential for a new ensemble.
 pub(crate) async fn confirm(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(id): Path<String>,
     Form(form): Form<Confirmation>,
 ) -> Response {
-    lead(services.confirm_credential(&cx, &CredentialId(id), &form.ensemble).await, &cx, &routes::credentials(&CredentialForm::default()))
+    redirect(
+        services.confirm_credential(&cx, &CredentialId(id), &form.ensemble).await,
+        &cx,
+        &routes::credentials(&CredentialForm::default()),
+    )
 }

@@ -15,24 +15,24 @@ use axum::{
     extract::{Path, Query, State},
     response::Response,
 };
-use feed::{EnsembleFeed, PanelFeed};
+use feed::{EnsembleFeed, LayoutFeed};
 use fleet::FleetFeed;
 use menagerie_api::problem;
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::{EnsembleName, OperationId, Verb, fleet::FleetQuery, operation::page::OperationQuery, znode::ZnodeQuery};
 use menagerie_service::Services;
 use operation::{OperationFeed, OperationsFeed};
 use znode::ZnodeFeed;
 
 /// Streams only the data of the layout that all pages share.
-pub(crate) async fn panel(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>) -> Response {
-    feed::stream(services, cx, PanelFeed)
+pub(crate) async fn layout(State(services): State<Arc<Services>>, Extension(cx): Extension<RequestContext>) -> Response {
+    feed::stream(services, cx, LayoutFeed)
 }
 
 /// Streams the fleet page for a query.
 pub(crate) async fn fleet(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Query(query): Query<FleetQuery>,
 ) -> Response {
     feed::stream(services.clone(), cx.clone(), FleetFeed::new(services, cx, query))
@@ -41,7 +41,7 @@ pub(crate) async fn fleet(
 /// Streams one ensemble. Waits for an unknown ensemble to appear, because a replica that has just started knows none.
 pub(crate) async fn ensemble(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path((cluster, namespace, name)): Path<(String, String, String)>,
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
@@ -54,14 +54,14 @@ pub(crate) async fn ensemble(
 /// Streams changes to the znodes on a page.
 pub(crate) async fn znode(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(name): Path<EnsembleName>,
     Query(query): Query<ZnodeQuery>,
 ) -> Response {
-    let known = services.follow_znode(&cx, &name, query);
-    match known {
-        Ok(page) => {
-            let feed = ZnodeFeed::new(services.clone(), cx.clone(), name, page);
+    let result = services.follow_znode(&cx, &name, query);
+    match result {
+        Ok(subscription) => {
+            let feed = ZnodeFeed::new(services.clone(), cx.clone(), name, subscription);
             feed::stream(services, cx, feed)
         }
         Err(error) => problem::problem(&problem::log(error, &cx.request_id)),
@@ -71,7 +71,7 @@ pub(crate) async fn znode(
 /// Streams one page of the operation list.
 pub(crate) async fn operations(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Query(query): Query<OperationQuery>,
 ) -> Response {
     feed::stream(services.clone(), cx.clone(), OperationsFeed::new(services, cx, query))
@@ -80,7 +80,7 @@ pub(crate) async fn operations(
 /// Streams one operation. The page keeps its content while Postgres is unavailable.
 pub(crate) async fn operation(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(id): Path<String>,
 ) -> Response {
     let id = OperationId(id);

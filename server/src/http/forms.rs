@@ -20,19 +20,19 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 use menagerie_api::{problem, problem::problem};
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, OperationId,
     action::{create::CreateForm, setting::ConfigureForm},
     error::AppError,
-    operation::OperationWish,
+    operation::ControlRequest,
     plan::{Intent, RestartBy},
 };
 use menagerie_routes as routes;
 use menagerie_service::Services;
 use serde::Deserialize;
 
-pub use self::znodes::Attempt;
+pub use self::znodes::RejectedForm;
 pub(crate) use self::{
     backups::{back_up, restore_backup, take_snapshot},
     notes::{accept_findings, bookmark_znode, remove_view, reopen_finding, save_view},
@@ -40,7 +40,7 @@ pub(crate) use self::{
     pods::pod_template,
     stop::{delete, replace, start, stop},
     znode_import::import_znodes,
-    znodes::{carry_znodes, change_znode, undo_znode_change},
+    znodes::{change_znode, copy_compared_znodes, undo_znode_change},
 };
 
 /// The path parameters that identify an ensemble: cluster, namespace and name.
@@ -48,7 +48,7 @@ type EnsemblePath = Path<EnsembleName>;
 
 /// The confirmation form of a plan page.
 #[derive(Deserialize)]
-pub struct Confirm {
+pub struct ConfirmForm {
     #[serde(default)]
     reason: String,
     #[serde(default)]
@@ -70,25 +70,25 @@ pub struct Confirm {
 /// Confirms a restart.
 pub(crate) async fn restart(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
-    Form(form): Form<Confirm>,
+    Form(form): Form<ConfirmForm>,
 ) -> Response {
     // An unknown value falls back to a restart by Menagerie, which the fingerprint of another method's plan won't match.
     let by = RestartBy::from_key(&form.by).unwrap_or_default();
-    let asked = services.request(&cx, &name, Intent::Restart { by }, &form.reason, Some(&form.fingerprint)).await;
-    lead(asked, &cx, |kind| routes::restart_by(&name, by).with_problem(kind, &form.reason))
+    let result = services.request(&cx, &name, Intent::Restart { by }, &form.reason, Some(&form.fingerprint)).await;
+    redirect_to_operation(result, &cx, |kind| routes::restart_by(&name, by).with_problem(kind, &form.reason))
 }
 
 /// Confirms a repair.
 pub(crate) async fn repair(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
-    Form(form): Form<Confirm>,
+    Form(form): Form<ConfirmForm>,
 ) -> Response {
-    let asked = services.request(&cx, &name, Intent::Repair, &form.reason, Some(&form.fingerprint)).await;
-    lead(asked, &cx, |kind| routes::repair(&name).with_problem(kind, &form.reason))
+    let result = services.request(&cx, &name, Intent::Repair, &form.reason, Some(&form.fingerprint)).await;
+    redirect_to_operation(result, &cx, |kind| routes::repair(&name).with_problem(kind, &form.reason))
 }
 
 /// The confirmation form for scaling. Scaling down also requires typing the ensemble's name.
@@ -97,23 +97,23 @@ pub struct ConfirmScale {
     #[serde(default)]
     typed: String,
     #[serde(flatten)]
-    form: Confirm,
+    form: ConfirmForm,
 }
 
 /// Confirms scaling.
 pub(crate) async fn scale(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
     Form(ConfirmScale { typed, form }): Form<ConfirmScale>,
 ) -> Response {
-    let asked = match form.to.trim().parse() {
+    let result = match form.to.trim().parse() {
         Ok(to) if services.scale_needs_typed_name(&name, to) => {
-            services.request_typed(&cx, &name, Intent::Scale { to }, &typed, &form.reason, Some(&form.fingerprint)).await
+            services.request_with_confirmation(&cx, &name, Intent::Scale { to }, &typed, &form.reason, Some(&form.fingerprint)).await
         }
         _ => services.request_scale(&cx, &name, &form.to, &form.reason, Some(&form.fingerprint)).await,
     };
-    lead(asked, &cx, |kind| routes::scale(&name, &form.to).with_problem(kind, &form.reason))
+    redirect_to_operation(result, &cx, |kind| routes::scale(&name, &form.to).with_problem(kind, &form.reason))
 }
 
 /// The confirmation form for an upgrade.
@@ -122,32 +122,32 @@ pub struct ConfirmUpgrade {
     #[serde(default)]
     version: String,
     #[serde(flatten)]
-    confirm: Confirm,
+    confirm: ConfirmForm,
 }
 
 /// Confirms an upgrade.
 pub(crate) async fn upgrade(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
     Form(ConfirmUpgrade { version, confirm }): Form<ConfirmUpgrade>,
 ) -> Response {
     let intent = Intent::Upgrade { version: version.clone(), image: String::new() };
-    let asked = services.request(&cx, &name, intent, &confirm.reason, Some(&confirm.fingerprint)).await;
-    lead(asked, &cx, |kind| routes::upgrade(&name, &version).with_problem(kind, &confirm.reason))
+    let result = services.request(&cx, &name, intent, &confirm.reason, Some(&confirm.fingerprint)).await;
+    redirect_to_operation(result, &cx, |kind| routes::upgrade(&name, &version).with_problem(kind, &confirm.reason))
 }
 
 /// Confirms a settings change. The request contains both the settings form and the confirmation.
 pub(crate) async fn configure(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
     Form(pairs): Form<Vec<(String, String)>>,
 ) -> Response {
-    let (reason, fingerprint) = (sent(&pairs, "reason"), sent(&pairs, "fingerprint"));
+    let (reason, fingerprint) = (form_field(&pairs, "reason"), form_field(&pairs, "fingerprint"));
     let form = ConfigureForm::from_pairs(pairs);
-    let asked = services.request_configure(&cx, &name, &form, &reason, Some(&fingerprint)).await;
-    lead(asked, &cx, |kind| routes::configure_as(&name, &form).with_problem(kind, &reason))
+    let result = services.request_configure(&cx, &name, &form, &reason, Some(&fingerprint)).await;
+    redirect_to_operation(result, &cx, |kind| routes::configure_with(&name, &form).with_problem(kind, &reason))
 }
 
 /// The form of the review page: the new ensemble's fields and the confirmation.
@@ -156,7 +156,7 @@ pub struct ConfirmCreate {
     #[serde(flatten)]
     form: CreateForm,
     #[serde(flatten)]
-    confirm: Confirm,
+    confirm: ConfirmForm,
     /// `yes` for the one-click creation of an empty fleet's first ensemble, whose plan the user hasn't seen.
     #[serde(default)]
     first: String,
@@ -165,35 +165,38 @@ pub struct ConfirmCreate {
 /// Confirms a new ensemble.
 pub(crate) async fn create(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Form(ConfirmCreate { form, confirm, first }): Form<ConfirmCreate>,
 ) -> Response {
-    let (form, seen) =
-        if first == "yes" { (services.first_form(&cx).unwrap_or_default(), None) } else { (form, Some(confirm.fingerprint.as_str())) };
-    let asked = services.request_create(&cx, &form, &confirm.reason, seen).await;
-    lead(asked, &cx, |kind| routes::create(&form).with_problem(kind, &confirm.reason))
+    let (form, fingerprint) = if first == "yes" {
+        (services.first_ensemble_form(&cx).unwrap_or_default(), None)
+    } else {
+        (form, Some(confirm.fingerprint.as_str()))
+    };
+    let result = services.request_create(&cx, &form, &confirm.reason, fingerprint).await;
+    redirect_to_operation(result, &cx, |kind| routes::create(&form).with_problem(kind, &confirm.reason))
 }
 
 /// Requests that a running operation pause, resume or abort.
-pub(crate) async fn wish(
+pub(crate) async fn control_operation(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Path((id, wish)): Path<(String, String)>,
+    Extension(cx): Extension<RequestContext>,
+    Path((id, control)): Path<(String, String)>,
 ) -> Response {
-    let Some(wish) = OperationWish::from_key(&wish) else { return problem(&AppError::NoPage) };
+    let Some(control) = ControlRequest::from_key(&control) else { return problem(&AppError::NoPage) };
     let id = OperationId(id);
-    let asked = services.wish(&cx, &id, wish).await.map(|()| id.clone());
-    lead(asked, &cx, |kind| routes::operation(&id).with_problem(kind, ""))
+    let result = services.control_operation(&cx, &id, control).await.map(|()| id.clone());
+    redirect_to_operation(result, &cx, |kind| routes::operation(&id).with_problem(kind, ""))
 }
 
 /// Returns the value of a form field, or an empty string if it is missing.
-fn sent(pairs: &[(String, String)], wanted: &str) -> String {
-    pairs.iter().find(|(name, _)| name == wanted).map(|(_, value)| value.clone()).unwrap_or_default()
+fn form_field(pairs: &[(String, String)], key: &str) -> String {
+    pairs.iter().find(|(name, _)| name == key).map(|(_, value)| value.clone()).unwrap_or_default()
 }
 
-fn lead(asked: Result<OperationId>, cx: &OpContext, back: impl FnOnce(&AppError) -> String) -> Response {
-    match asked {
+fn redirect_to_operation(result: Result<OperationId>, cx: &RequestContext, error_url: impl FnOnce(&AppError) -> String) -> Response {
+    match result {
         Ok(id) => Redirect::to(&routes::operation(&id).to_string()).into_response(),
-        Err(error) => Redirect::to(&back(&problem::log(error, &cx.request_id))).into_response(),
+        Err(error) => Redirect::to(&error_url(&problem::log(error, &cx.request_id))).into_response(),
     }
 }

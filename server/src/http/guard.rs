@@ -12,27 +12,27 @@ use axum::{
 };
 use futures::StreamExt as _;
 use menagerie_api::problem::problem;
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::error::AppError;
 use menagerie_service::account::Accounts;
 use tokio::time::timeout;
 use tracing::error;
 
-use super::session::BadToken;
+use super::session::InvalidToken;
 
 /// Rejects unauthenticated requests. Until the accounts are loaded, it reports that the server is starting instead of a 401.
-pub(crate) async fn signed_in(State(accounts): State<Arc<Accounts>>, request: Request, next: Next) -> Response {
-    if let Some(cx) = request.extensions().get::<OpContext>().cloned() {
+pub(crate) async fn require_auth(State(accounts): State<Arc<Accounts>>, request: Request, next: Next) -> Response {
+    if let Some(cx) = request.extensions().get::<RequestContext>().cloned() {
         let mut response = next.run(request).await;
         response.extensions_mut().insert(cx);
         return response;
     }
-    let wants_page = request.method() == Method::GET && !is_program(request.uri().path());
+    let wants_page = request.method() == Method::GET && !is_api_path(request.uri().path());
     if !wants_page {
-        if !accounts.are_known() {
+        if !accounts.is_loaded() {
             return problem(&AppError::Starting);
         }
-        let has_token = request.extensions().get::<BadToken>().is_some();
+        let has_token = request.extensions().get::<InvalidToken>().is_some();
         return problem(if has_token { &AppError::TokenRefused } else { &AppError::SignedOut });
     }
     let next_page = request.uri().path_and_query().map_or("/", |p| p.as_str());
@@ -40,19 +40,19 @@ pub(crate) async fn signed_in(State(accounts): State<Arc<Accounts>>, request: Re
 }
 
 /// Returns whether a path is called by scripts or API clients, rather than opened as a page.
-fn is_program(path: &str) -> bool {
+fn is_api_path(path: &str) -> bool {
     ["/ui/", "/events/", "/api/"].iter().any(|prefix| path.starts_with(prefix))
 }
 
 /// The time limit for a GET request. Calls to Kubernetes, Postgres and members have shorter timeouts of their own.
-const ANSWERED: Duration = Duration::from_secs(60);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Fails a GET request whose response doesn't start in time, and logs its path.
-pub(crate) async fn in_time(request: Request, next: Next) -> Response {
-    if *request.method() == Method::GET { within(ANSWERED, request, next).await } else { next.run(request).await }
+pub(crate) async fn limit_response_time(request: Request, next: Next) -> Response {
+    if *request.method() == Method::GET { run_with_timeout(RESPONSE_TIMEOUT, request, next).await } else { next.run(request).await }
 }
 
-async fn within(limit: Duration, request: Request, next: Next) -> Response {
+async fn run_with_timeout(limit: Duration, request: Request, next: Next) -> Response {
     let path = request.uri().path().to_owned();
     timeout(limit, next.run(request)).await.unwrap_or_else(|_| {
         error!(path, "no response within {limit:?}: this is a bug in Menagerie");
@@ -61,16 +61,16 @@ async fn within(limit: Duration, request: Request, next: Next) -> Response {
 }
 
 /// How long a rejected body is drained. The client is still sending, and would otherwise see a broken connection instead of the response.
-const READ_AWAY: Duration = Duration::from_secs(2);
+const BODY_DRAIN_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Rejects a body whose `Content-Length` exceeds the limit, before it is parsed. A body without that header is limited while it is read.
-pub(crate) async fn not_too_large(request: Request, next: Next) -> Response {
+pub(crate) async fn limit_body_size(request: Request, next: Next) -> Response {
     let length = request.headers().get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<usize>().ok());
     if length.is_none_or(|length| length <= menagerie_api::body_limit::body_limit(request.uri().path())) {
         return next.run(request).await;
     }
     let mut body = request.into_body().into_data_stream();
-    drop(timeout(READ_AWAY, async { while body.next().await.is_some_and(|piece| piece.is_ok()) {} }).await);
+    drop(timeout(BODY_DRAIN_TIMEOUT, async { while body.next().await.is_some_and(|chunk| chunk.is_ok()) {} }).await);
     problem(&AppError::TooLarge)
 }
 
@@ -78,9 +78,9 @@ pub(crate) async fn not_too_large(request: Request, next: Next) -> Response {
 ///
 /// `SameSite=Lax` already withholds the cookie from most of them. This check also protects sign-in and old browsers. `public_origin` is
 /// needed because a proxy may not forward the original `Host` header.
-pub(crate) async fn same_origin(State(own): State<Arc<str>>, request: Request, next: Next) -> Response {
+pub(crate) async fn require_same_origin(State(public_origin): State<Arc<str>>, request: Request, next: Next) -> Response {
     let is_read = matches!(*request.method(), Method::GET | Method::HEAD | Method::OPTIONS);
-    if is_read || is_program_with_token(&request) || comes_from_here(&own, &request) {
+    if is_read || has_api_token(&request) || is_same_origin(&public_origin, &request) {
         next.run(request).await
     } else {
         problem(&AppError::BadRequest)
@@ -88,17 +88,17 @@ pub(crate) async fn same_origin(State(own): State<Arc<str>>, request: Request, n
 }
 
 /// Returns whether the request used an API token. Browsers never attach one automatically, so another site can't forge such a request.
-fn is_program_with_token(request: &Request) -> bool {
-    request.extensions().get::<OpContext>().is_some_and(|cx| cx.access.token().is_some())
+fn has_api_token(request: &Request) -> bool {
+    request.extensions().get::<RequestContext>().is_some_and(|cx| cx.access.token().is_some())
 }
 
-fn comes_from_here(own: &str, request: &Request) -> bool {
+fn is_same_origin(public_origin: &str, request: &Request) -> bool {
     let text = |name| request.headers().get(name).and_then(|v: &HeaderValue| v.to_str().ok());
     if let Some(site) = text(header::HeaderName::from_static("sec-fetch-site")) {
         return matches!(site, "same-origin" | "none");
     }
     match (text(header::ORIGIN), text(header::HOST)) {
-        (Some(origin), _) if origin == own => true,
+        (Some(origin), _) if origin == public_origin => true,
         (Some(origin), Some(host)) => origin.split_once("://").is_some_and(|(_, rest)| rest == host),
         // Without either header this isn't a browser's form, and it has no effect without a session cookie.
         (None, _) => true,
@@ -117,18 +117,18 @@ mod tests {
 
     #[test]
     fn same_origin_accepts_host_rewritten_by_proxy() {
-        let sent =
+        let request =
             |origin: &str| Request::post("/login").header("origin", origin).header("host", "10.0.0.7:8080").body(Body::empty()).unwrap();
-        let is_ours = |origin: &str| comes_from_here("https://tools.example", &sent(origin));
-        assert!(is_ours("https://tools.example") && is_ours("http://10.0.0.7:8080"));
-        assert!(!is_ours("https://elsewhere.example") && !is_ours("null"));
+        let is_allowed = |origin: &str| is_same_origin("https://tools.example", &request(origin));
+        assert!(is_allowed("https://tools.example") && is_allowed("http://10.0.0.7:8080"));
+        assert!(!is_allowed("https://elsewhere.example") && !is_allowed("null"));
     }
 
     #[tokio::test]
     async fn hanging_request_times_out_with_error() {
-        let soon = from_fn(|request, next| within(Duration::from_millis(10), request, next));
-        let silent = Router::new().route("/", get(pending::<StatusCode>)).layer(soon);
-        let answer = silent.oneshot(Request::new(Body::empty())).await.unwrap();
-        assert_eq!(answer.status(), StatusCode::INTERNAL_SERVER_ERROR);
+        let short_timeout = from_fn(|request, next| run_with_timeout(Duration::from_millis(10), request, next));
+        let hanging = Router::new().route("/", get(pending::<StatusCode>)).layer(short_timeout);
+        let response = hanging.oneshot(Request::new(Body::empty())).await.unwrap();
+        assert_eq!(response.status(), StatusCode::INTERNAL_SERVER_ERROR);
     }
 }

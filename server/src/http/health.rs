@@ -14,7 +14,7 @@ pub(crate) async fn healthz() -> &'static str {
 ///
 /// Doesn't check Postgres again, because Menagerie still serves reads without it.
 pub(crate) async fn readyz(State(services): State<Arc<Services>>) -> (StatusCode, &'static str) {
-    let missing = match (services.accounts.are_known(), services.knows_every_cluster()) {
+    let missing = match (services.accounts.is_loaded(), services.knows_every_cluster()) {
         (true, true) => return (StatusCode::OK, "ok\n"),
         (false, _) => "reading accounts\n",
         (true, false) => "reading clusters\n",

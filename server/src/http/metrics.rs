@@ -14,5 +14,5 @@ pub fn router(services: Arc<Services>) -> Router {
 }
 
 async fn scrape(State(services): State<Arc<Services>>) -> impl IntoResponse {
-    ([(header::CONTENT_TYPE, CONTENT_TYPE), (header::CACHE_CONTROL, "no-store")], services.exposition())
+    ([(header::CONTENT_TYPE, CONTENT_TYPE), (header::CACHE_CONTROL, "no-store")], services.render_metrics())
 }

@@ -21,18 +21,18 @@ pub(crate) async fn fields(request: Request) -> Result<Vec<(String, Bytes)>> {
 }
 
 pub(crate) async fn parts(request: Request) -> Result<Vec<Part>> {
-    let broken = |error: MultipartError| refused(error.status().as_u16()).because(error);
-    let mut form = Multipart::from_request(request, &()).await.map_err(|error| refused(error.status().as_u16()).because(error))?;
+    let map_error = |error: MultipartError| form_error(error.status().as_u16()).with_source(error);
+    let mut form = Multipart::from_request(request, &()).await.map_err(|error| form_error(error.status().as_u16()).with_source(error))?;
     let mut fields = Vec::new();
-    while let Some(field) = form.next_field().await.map_err(broken)? {
+    while let Some(field) = form.next_field().await.map_err(map_error)? {
         let name = field.name().unwrap_or_default().to_owned();
         let has_file_name = field.file_name().is_some_and(|name| !name.is_empty());
-        fields.push(Part { name, has_file_name, bytes: field.bytes().await.map_err(broken)? });
+        fields.push(Part { name, has_file_name, bytes: field.bytes().await.map_err(map_error)? });
     }
     Ok(fields)
 }
 
 /// Maps the status of an axum rejection to the error for an unreadable form.
-pub fn refused(status: u16) -> Error {
+pub fn form_error(status: u16) -> Error {
     Error::new(if status == 413 { AppError::TooLarge } else { AppError::BadRequest }, "could not read a form")
 }

@@ -17,67 +17,67 @@ use axum::{
 };
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use menagerie_api::{problem, problem::problem};
-use menagerie_core::{context::OpContext, error::Error};
+use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::{
-    action::create::{Field, FieldFault},
+    action::create::{Field, FieldError},
     error::AppError,
-    package::{PackageDeed, Reviewed},
+    package::{CheckedUpload, PackageAction},
 };
 use menagerie_routes as routes;
-use menagerie_routes::Address;
+use menagerie_routes::Href;
 use menagerie_service::{
     Services,
-    package::{Asked, Confirmed, Settled},
+    package::{ChangeOutcome, Confirmation, PackageRequest},
 };
 pub(crate) use operator::{change as change_operator, create as create_operator};
 use serde::Deserialize;
 pub(crate) use update::update;
 
-use self::upload::{Upload, read};
+use self::upload::{Upload, read_upload};
 use super::{AppState, ui};
 
 /// Checks an archive, or publishes one that was checked.
 pub(crate) async fn publish(
     State(state): State<AppState>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(cluster): Path<String>,
     request: Request,
 ) -> Response {
     let page = routes::publish(&cluster);
-    if let Err(error) = state.services.may_publish(&cx, &cluster) {
-        return back(error, &cx, &routes::packages());
+    if let Err(error) = state.services.authorize_publish(&cx, &cluster) {
+        return redirect_with_error(error, &cx, &routes::packages());
     }
-    let (parts, upload) = match read(request, &cx).await {
-        Ok(read) => read,
-        Err(answer) => return answer,
+    let (parts, upload) = match read_upload(request, &cx).await {
+        Ok(parsed) => parsed,
+        Err(response) => return response,
     };
-    if !upload.kept.is_empty() {
+    if !upload.checked_archive.is_empty() {
         return confirm(&state.services, &cx, &cluster, upload).await;
     }
     if upload.archive.is_empty() {
-        let kind = AppError::Invalid { field: Field::Archive, fault: FieldFault::Missing };
-        return back(Error::new(kind, "could not check a package: no file was sent"), &cx, &page);
+        let kind = AppError::Invalid { field: Field::Archive, error: FieldError::Missing };
+        return redirect_with_error(Error::new(kind, "could not check a package: no file was sent"), &cx, &page);
     }
     match state.services.check_package(&cx, &cluster, upload.archive).await {
-        Ok(reviewed) => show(state, parts, reviewed).await,
-        Err(error) => back(error, &cx, &page),
+        Ok(review) => render_review(state, parts, review).await,
+        Err(error) => redirect_with_error(error, &cx, &page),
     }
 }
 
-async fn confirm(services: &Arc<Services>, cx: &OpContext, cluster: &str, upload: Upload) -> Response {
-    let Ok(archive) = URL_SAFE_NO_PAD.decode(&upload.kept) else { return problem(&AppError::BadRequest) };
+async fn confirm(services: &Arc<Services>, cx: &RequestContext, cluster: &str, upload: Upload) -> Response {
+    let Ok(archive) = URL_SAFE_NO_PAD.decode(&upload.checked_archive) else { return problem(&AppError::BadRequest) };
     match services.publish_package(cx, cluster, archive, (&upload.reason, Some(&upload.replaces))).await {
-        Ok((check, settled)) => lead("publish", &check.name, settled),
+        Ok((check, outcome)) => redirect_to_packages("publish", &check.name, outcome),
         // The package was written, so the package list shows its state.
-        Err(error @ Error { kind: AppError::PlatformRefused { .. }, .. }) => back(error, cx, &routes::packages()),
-        Err(error) => again(error, cx, &routes::publish(cluster), &upload.reason),
+        Err(error @ Error { kind: AppError::PlatformRefused { .. }, .. }) => redirect_with_error(error, cx, &routes::packages()),
+        Err(error) => redirect_with_input(error, cx, &routes::publish(cluster), &upload.reason),
     }
 }
 
 /// The confirmation form for a package or operator change.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Confirm {
+pub struct ConfirmForm {
     reason: String,
     seen: String,
     typed: String,
@@ -86,38 +86,38 @@ pub struct Confirm {
 /// Changes a package.
 pub(crate) async fn change(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Path((cluster, package, deed)): Path<(String, String, String)>,
-    Form(form): Form<Confirm>,
+    Extension(cx): Extension<RequestContext>,
+    Path((cluster, package, action)): Path<(String, String, String)>,
+    Form(form): Form<ConfirmForm>,
 ) -> Response {
-    let Some(deed) = PackageDeed::from_key(&deed) else { return problem(&AppError::NoPage) };
-    let asked = Asked { cluster: &cluster, package: &package, deed };
-    let confirmed = Confirmed { reason: &form.reason, seen: Some(&form.seen), typed: Some(&form.typed) };
-    match services.change_package(&cx, asked, confirmed).await {
-        Ok(settled) => lead(deed.key(), &package, settled),
+    let Some(action) = PackageAction::from_key(&action) else { return problem(&AppError::NoPage) };
+    let request = PackageRequest { cluster: &cluster, package: &package, action };
+    let confirmed = Confirmation { reason: &form.reason, reviewed_version: Some(&form.seen), typed_name: Some(&form.typed) };
+    match services.change_package(&cx, request, confirmed).await {
+        Ok(outcome) => redirect_to_packages(action.key(), &package, outcome),
         Err(error) if matches!(error.kind, AppError::PlatformRefused { .. } | AppError::NoPackage { .. } | AppError::NoCluster { .. }) => {
-            back(error, &cx, &routes::packages())
+            redirect_with_error(error, &cx, &routes::packages())
         }
-        Err(error) => again(error, &cx, &routes::package(&cluster, &package, deed), &form.reason),
+        Err(error) => redirect_with_input(error, &cx, &routes::package(&cluster, &package, action), &form.reason),
     }
 }
 
 /// Renders the publish page with the result of the check.
-async fn show(state: AppState, mut parts: Parts, reviewed: Reviewed) -> Response {
+async fn render_review(state: AppState, mut parts: Parts, review: CheckedUpload) -> Response {
     parts.method = Method::GET;
-    parts.extensions.insert(reviewed);
+    parts.extensions.insert(review);
     ui::render(State(state), Request::from_parts(parts, Body::empty())).await
 }
 
-fn lead(deed: &str, package: &str, settled: Settled) -> Response {
-    Redirect::to(&routes::packages_after(deed, package, settled == Settled::Done).to_string()).into_response()
+fn redirect_to_packages(action: &str, package: &str, outcome: ChangeOutcome) -> Response {
+    Redirect::to(&routes::packages_after(action, package, outcome == ChangeOutcome::Done).to_string()).into_response()
 }
 
-fn back(error: Error, cx: &OpContext, page: &Address) -> Response {
-    again(error, cx, page, "")
+fn redirect_with_error(error: Error, cx: &RequestContext, page: &Href) -> Response {
+    redirect_with_input(error, cx, page, "")
 }
 
 /// Redirects back to the form with the error and the reason that the user entered.
-fn again(error: Error, cx: &OpContext, page: &Address, reason: &str) -> Response {
+fn redirect_with_input(error: Error, cx: &RequestContext, page: &Href, reason: &str) -> Response {
     Redirect::to(&page.with_problem(&problem::log(error, &cx.request_id), reason)).into_response()
 }

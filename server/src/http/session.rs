@@ -11,9 +11,9 @@ use axum::{
     middleware::Next,
     response::Response,
 };
-use menagerie_core::{config::SessionConfig, context::OpContext};
+use menagerie_core::{config::SessionConfig, context::RequestContext};
 use menagerie_routes as routes;
-use menagerie_service::account::{Accounts, PERSON, Person, Visitor, WebSessions};
+use menagerie_service::account::{Accounts, USER_KEY, User, Visitor, WebSessions};
 use tower_sessions::{Session, SessionManagerLayer, cookie::SameSite};
 use tracing::warn;
 
@@ -32,21 +32,21 @@ pub fn layer(accounts: &Accounts) -> SessionManagerLayer<WebSessions> {
 
 /// Marks a request that carried an invalid token.
 #[derive(Clone, Copy, Debug)]
-pub struct BadToken;
+pub struct InvalidToken;
 
 /// Adds the [`Visitor`] to the request, and the [`RequestContext`] if it is authenticated.
 ///
 /// An unreadable session or an invalid token leaves the request unauthenticated.
-pub async fn person(State(accounts): State<Arc<Accounts>>, session: Session, mut request: Request, next: Next) -> Response {
+pub async fn authenticate(State(accounts): State<Arc<Accounts>>, session: Session, mut request: Request, next: Next) -> Response {
     let visitor = visitor(request.headers(), request.extensions(), accounts.session_config());
-    let secret = bearer(&request).map(str::to_owned);
+    let secret = bearer_token(&request).map(str::to_owned);
     match secret {
-        Some(secret) => match accounts.by_token(&secret, &visitor).await {
+        Some(secret) => match accounts.authenticate_token(&secret, &visitor).await {
             Ok(cx) => drop(request.extensions_mut().insert(cx)),
-            Err(_) => drop(request.extensions_mut().insert(BadToken)),
+            Err(_) => drop(request.extensions_mut().insert(InvalidToken)),
         },
         None => {
-            if let Some(cx) = by_cookie(&accounts, &session, &visitor).await {
+            if let Some(cx) = authenticate_cookie(&accounts, &session, &visitor).await {
                 request.extensions_mut().insert(cx);
             }
         }
@@ -55,9 +55,9 @@ pub async fn person(State(accounts): State<Arc<Accounts>>, session: Session, mut
     next.run(request).await
 }
 
-async fn by_cookie(accounts: &Accounts, session: &Session, visitor: &Visitor) -> Option<OpContext> {
-    match session.get::<Person>(PERSON).await {
-        Ok(person) => accounts.by_session(person?, &session.id()?, visitor).await,
+async fn authenticate_cookie(accounts: &Accounts, session: &Session, visitor: &Visitor) -> Option<RequestContext> {
+    match session.get::<User>(USER_KEY).await {
+        Ok(user) => accounts.authenticate_session(user?, &session.id()?, visitor).await,
         Err(error) => {
             warn!(request.id = visitor.request_id, "could not read a session: {error}");
             None
@@ -66,7 +66,7 @@ async fn by_cookie(accounts: &Accounts, session: &Session, visitor: &Visitor) ->
 }
 
 /// Returns the bearer token of a REST request. Pages and their event streams don't accept tokens.
-fn bearer(request: &Request) -> Option<&str> {
+fn bearer_token(request: &Request) -> Option<&str> {
     let text = request.headers().get(header::AUTHORIZATION).filter(|_| request.uri().path().starts_with("/api/"))?.to_str().ok()?;
     let (scheme, secret) = text.split_once(' ')?;
     scheme.eq_ignore_ascii_case("bearer").then(|| secret.trim())
@@ -76,19 +76,19 @@ fn bearer(request: &Request) -> Option<&str> {
 pub(super) fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
     let lines = headers.get_all(header::COOKIE).into_iter().filter_map(|line| line.to_str().ok());
     let mut pairs = lines.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
-    pairs.find(|(known, _)| *known == name).map(|(_, value)| value)
+    pairs.find(|(key, _)| *key == name).map(|(_, value)| value)
 }
 
 fn visitor(headers: &HeaderMap, extensions: &Extensions, config: &SessionConfig) -> Visitor {
     let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
     let peer = extensions.get::<ConnectInfo<SocketAddr>>().map(|ConnectInfo(address)| address.ip());
-    let told = if config.trust_forwarded_for { nearest(headers) } else { None };
-    let origin = told.or(peer).map_or_else(|| "unknown".to_owned(), |address| address.to_canonical().to_string());
+    let forwarded = if config.trust_forwarded_for { forwarded_ip(headers) } else { None };
+    let origin = forwarded.or(peer).map_or_else(|| "unknown".to_owned(), |address| address.to_canonical().to_string());
     Visitor { origin, request_id: text("x-request-id").unwrap_or_default().to_owned() }
 }
 
 /// Returns the address that the trusted proxy added: the last one in the last `X-Forwarded-For` header. The client can forge earlier ones.
-fn nearest(headers: &HeaderMap) -> Option<IpAddr> {
+fn forwarded_ip(headers: &HeaderMap) -> Option<IpAddr> {
     let last = headers.get_all("x-forwarded-for").iter().next_back()?;
     last.to_str().ok()?.rsplit(',').next()?.trim().parse().ok()
 }

@@ -8,14 +8,14 @@ use leptos::config::LeptosOptions;
 use menagerie_core::config::CargoLeptos;
 use menagerie_service::{Services, account::Accounts};
 
-use super::page_files;
+use super::assets;
 
 /// The services and the Leptos options. Every router layer clones it for every request, so it is a single `Arc`.
 #[derive(Clone)]
-pub struct AppState(Arc<Shared>);
+pub struct AppState(Arc<AppStateInner>);
 
 /// The contents of [`AppState`].
-pub struct Shared {
+pub struct AppStateInner {
     /// The business logic that the handlers call.
     pub services: Arc<Services>,
     /// The options that Leptos requires. They are the same for every page.
@@ -27,9 +27,9 @@ pub struct Shared {
 }
 
 impl Deref for AppState {
-    type Target = Shared;
+    type Target = AppStateInner;
 
-    fn deref(&self) -> &Shared {
+    fn deref(&self) -> &AppStateInner {
         &self.0
     }
 }
@@ -56,8 +56,8 @@ impl AppState {
     /// Creates the state and detects the available scripts.
     pub fn new(services: Arc<Services>) -> Self {
         let leptos = LeptosOptions::builder().output_name("menagerie").site_addr(services.config.listen).build();
-        let scripts = page_files::find_scripts(services.config.site_root.as_deref());
+        let scripts = assets::find_scripts(services.config.site_root.as_deref());
         let reload_port = CargoLeptos::from_environment().and_then(|leptos| leptos.reload_port);
-        Self(Arc::new(Shared { services, leptos, scripts, reload_port }))
+        Self(Arc::new(AppStateInner { services, leptos, scripts, reload_port }))
     }
 }

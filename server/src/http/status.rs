@@ -9,7 +9,7 @@ use axum::{
     response::Response,
 };
 use menagerie_api::problem;
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::{EnsembleName, ensemble::status_link::StatusLinkForm};
 use menagerie_routes as routes;
 use menagerie_service::Services;
@@ -17,22 +17,22 @@ use serde::Deserialize;
 
 use super::{
     AppState,
-    access::{lead, read, show},
+    access::{read_form, redirect, render_with_secret},
     trace::RequestId,
     ui,
 };
 
 #[derive(Default, Deserialize)]
-struct Link {
+struct LinkQuery {
     key: String,
 }
 
 /// Renders a status page. The link is the only authentication.
 pub(crate) async fn page(State(state): State<AppState>, Extension(RequestId(id)): Extension<RequestId>, request: Request) -> Response {
-    let Link { key } = routes::read(request.uri().query().unwrap_or_default());
-    let page = state.services.open_status(&key).await.map_err(|error| problem::log(error, &id));
+    let LinkQuery { key } = routes::parse_query(request.uri().query().unwrap_or_default());
+    let page = state.services.get_status_page(&key).await.map_err(|error| problem::log(error, &id));
     let status = page.as_ref().err().and_then(|error| StatusCode::from_u16(error.status()).ok());
-    let mut response = ui::plain(request, page).await;
+    let mut response = ui::render_static(request, page).await;
     *response.status_mut() = status.unwrap_or_default();
     response
 }
@@ -40,26 +40,26 @@ pub(crate) async fn page(State(state): State<AppState>, Extension(RequestId(id))
 /// Creates a status link and renders the page that shows it.
 pub(crate) async fn create_link(
     State(state): State<AppState>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(name): Path<EnsembleName>,
     request: Request,
 ) -> Response {
-    let (parts, form) = match read::<StatusLinkForm>(request, &cx).await {
-        Ok(read) => read,
-        Err(answer) => return answer,
+    let (parts, form) = match read_form::<StatusLinkForm>(request, &cx).await {
+        Ok(parsed) => parsed,
+        Err(response) => return response,
     };
     match state.services.create_status_link(&cx, &name, &form).await {
-        Ok((_, fresh)) => show(state, parts, fresh).await,
-        Err(error) => lead(Err(error), &cx, &routes::status_links(&name, &form)),
+        Ok((_, secret)) => render_with_secret(state, parts, secret).await,
+        Err(error) => redirect(Err(error), &cx, &routes::status_links(&name, &form)),
     }
 }
 
 /// Revokes a status link.
 pub(crate) async fn revoke_link(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path((cluster, namespace, name, id)): Path<(String, String, String, String)>,
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
-    lead(services.revoke_status_link(&cx, &name, &id).await, &cx, &routes::status_links(&name, &StatusLinkForm::default()))
+    redirect(services.revoke_status_link(&cx, &name, &id).await, &cx, &routes::status_links(&name, &StatusLinkForm::default()))
 }

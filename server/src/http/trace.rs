@@ -10,7 +10,7 @@ use axum::{
     middleware::Next,
     response::Response,
 };
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_service::Services;
 use tracing::{debug, error, info};
 use uuid::Uuid;
@@ -27,10 +27,10 @@ const NO_ROUTE: &str = "(none)";
 
 /// The paths that Kubernetes probes every few seconds. Like rate-limited requests, they are logged at debug level so that they can't fill a
 /// disk.
-const HEALTH: [&str; 2] = ["/healthz", "/readyz"];
+const HEALTH_PATHS: [&str; 2] = ["/healthz", "/readyz"];
 
 /// Assigns a request ID, sets the common response headers, and logs and counts the request.
-pub(crate) async fn request(State(services): State<Arc<Services>>, mut request: Request, next: Next) -> Response {
+pub(crate) async fn trace_request(State(services): State<Arc<Services>>, mut request: Request, next: Next) -> Response {
     let id = Uuid::now_v7().simple().to_string();
     let (method, path) = (request.method().clone(), request.uri().path().to_owned());
     let value = HeaderValue::from_str(&id).unwrap_or_else(|_| HeaderValue::from_static(""));
@@ -46,11 +46,11 @@ pub(crate) async fn request(State(services): State<Arc<Services>>, mut request: 
     headers.insert(header::REFERRER_POLICY, HeaderValue::from_static("same-origin"));
     headers.entry(header::CACHE_CONTROL).or_insert(HeaderValue::from_static("no-store"));
     let status = response.status();
-    let took = started.elapsed();
-    services.metrics.request(method.as_str(), route.as_ref().map_or(NO_ROUTE, MatchedPath::as_str), status.as_u16(), took);
-    let ms = took.as_secs_f64() * 1000.0;
-    let actor = response.extensions().get::<OpContext>().map_or("", |cx| cx.actor.as_str());
-    let is_quiet = status == StatusCode::TOO_MANY_REQUESTS || HEALTH.contains(&path.as_str());
+    let elapsed = started.elapsed();
+    services.metrics.record_request(method.as_str(), route.as_ref().map_or(NO_ROUTE, MatchedPath::as_str), status.as_u16(), elapsed);
+    let ms = elapsed.as_secs_f64() * 1000.0;
+    let actor = response.extensions().get::<RequestContext>().map_or("", |cx| cx.actor.as_str());
+    let is_quiet = status == StatusCode::TOO_MANY_REQUESTS || HEALTH_PATHS.contains(&path.as_str());
     if is_quiet {
         debug!(request.id = %id, http.method = %method, http.path = %path, http.status = status.as_u16(), ms, actor, "request");
     } else if status.is_server_error() {

@@ -1,12 +1,12 @@
 //! Mounts the Leptos pages. Each request gets a backend bound to its user.
 
-mod drawing;
-mod signed;
+mod backend;
+mod executor;
 
 use std::sync::{Arc, OnceLock};
 
 use app::{
-    App, Company,
+    App, OidcName,
     server_fns::BackendHandle,
     shell::{Scripts, shell},
 };
@@ -18,14 +18,14 @@ use axum::{
     response::{IntoResponse, Response},
     routing::get,
 };
+use backend::UserBackend;
 use leptos::prelude::provide_context;
 use leptos_axum::{AxumRouteListing, LeptosRoutes, generate_route_list};
 use menagerie_api::problem::problem;
-use menagerie_core::context::OpContext;
-use menagerie_model::{access::Fresh, error::AppError, package::Reviewed, znode::import::ImportFound};
-use signed::Signed;
+use menagerie_core::context::RequestContext;
+use menagerie_model::{access::OneTimeSecret, error::AppError, package::CheckedUpload, znode::import::ImportPreview};
 
-use super::{AppState, forms::Attempt, language};
+use super::{AppState, forms::RejectedForm, language};
 
 /// Builds the routes for the server functions and all pages that require sign-in.
 pub fn pages(state: &AppState) -> Router<AppState> {
@@ -41,7 +41,7 @@ pub fn login(state: &AppState) -> Router<AppState> {
 
 fn routes() -> (Vec<AxumRouteListing>, Vec<AxumRouteListing>) {
     // The status page has its own handler.
-    addresses().iter().filter(|route| route.path() != "/status").cloned().partition(|route| route.path() == "/login")
+    page_routes().iter().filter(|route| route.path() != "/status").cloned().partition(|route| route.path() == "/login")
 }
 
 /// Returns the routes of all pages.
@@ -49,51 +49,53 @@ fn routes() -> (Vec<AxumRouteListing>, Vec<AxumRouteListing>) {
 /// The list is generated once per process, before any request is served. A page rendered during generation, by any server in the process,
 /// would wait forever for its data.
 #[expect(clippy::disallowed_methods, reason = "the only permitted call site")]
-pub fn addresses() -> &'static [AxumRouteListing] {
-    static ADDRESSES: OnceLock<Vec<AxumRouteListing>> = OnceLock::new();
-    ADDRESSES.get_or_init(|| {
-        drawing::by_one_task();
+pub fn page_routes() -> &'static [AxumRouteListing] {
+    static ROUTES: OnceLock<Vec<AxumRouteListing>> = OnceLock::new();
+    ROUTES.get_or_init(|| {
+        executor::install();
         generate_route_list(App)
     })
 }
 
-fn handle(state: &AppState, request: &Request) -> BackendHandle {
-    let cx = request.extensions().get::<OpContext>().cloned();
-    let fresh = request.extensions().get::<Fresh>().cloned();
-    let reviewed = request.extensions().get::<Reviewed>().cloned();
-    let import = request.extensions().get::<ImportFound>().cloned();
-    let attempt = request.extensions().get::<Attempt>().cloned();
+fn backend_for(state: &AppState, request: &Request) -> BackendHandle {
+    let cx = request.extensions().get::<RequestContext>().cloned();
+    let secret = request.extensions().get::<OneTimeSecret>().cloned();
+    let review = request.extensions().get::<CheckedUpload>().cloned();
+    let import = request.extensions().get::<ImportPreview>().cloned();
+    let rejected_form = request.extensions().get::<RejectedForm>().cloned();
     BackendHandle(cx.map(|cx| {
-        Arc::new(Signed { services: state.services.clone(), cx, fresh, reviewed, import, attempt }) as Arc<dyn app::server_fns::Backend>
+        Arc::new(UserBackend { services: state.services.clone(), cx, secret, review, import, rejected_form })
+            as Arc<dyn app::server_fns::Backend>
     }))
 }
 
 /// Renders the requested page.
 pub(crate) async fn render(State(state): State<AppState>, request: Request) -> Response {
-    let backend = handle(&state, &request);
-    let language = language::of(request.headers());
-    let company = Company(state.services.accounts.company().map(|company| company.config().name.clone()));
-    let surroundings = move || {
-        provide_context(company.clone());
+    let backend = backend_for(&state, &request);
+    let language = language::from_headers(request.headers());
+    let oidc = OidcName(state.services.accounts.oidc().map(|oidc| oidc.config().name.clone()));
+    let provide_contexts = move || {
+        provide_context(oidc.clone());
         provide_context(backend.clone());
         provide_context(language);
     };
-    let render = leptos_axum::render_app_to_stream_in_order_with_context(surroundings, move || shell(state.scripts, state.reload_port));
-    drawing::drawn(render(request)).await
+    let render = leptos_axum::render_app_to_stream_in_order_with_context(provide_contexts, move || shell(state.scripts, state.reload_port));
+    executor::run_page(render(request)).await
 }
 
 /// Renders a page without scripts or a user, from data that its handler has loaded.
-pub(crate) async fn plain<T: Clone + Send + Sync + 'static>(request: Request, read: T) -> Response {
-    let language = language::of(request.headers());
-    let surroundings = move || {
-        provide_context(read.clone());
+pub(crate) async fn render_static<T: Clone + Send + Sync + 'static>(request: Request, data: T) -> Response {
+    let language = language::from_headers(request.headers());
+    let provide_contexts = move || {
+        provide_context(data.clone());
         provide_context(language);
     };
-    drawing::drawn(leptos_axum::render_app_to_stream_in_order_with_context(surroundings, || shell(Scripts::None, None))(request)).await
+    executor::run_page(leptos_axum::render_app_to_stream_in_order_with_context(provide_contexts, || shell(Scripts::None, None))(request))
+        .await
 }
 
 async fn server_function(State(state): State<AppState>, request: Request<Body>) -> Response {
-    let backend = handle(&state, &request);
+    let backend = backend_for(&state, &request);
     leptos_axum::handle_server_fns_with_context(move || provide_context(backend.clone()), request).await.into_response()
 }
 

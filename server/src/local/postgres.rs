@@ -8,32 +8,32 @@ use std::{
     process::Stdio,
 };
 
-use menagerie_core::config::program_folders;
+use menagerie_core::config::path_dirs;
 use secrecy::SecretString;
 use tempfile::TempDir;
 use tokio::process::Command;
 
-use super::folder::Folder;
+use super::data_dir::DataDir;
 
 /// Install locations outside `PATH`: Debian, Red Hat, Homebrew on Apple silicon and on Intel, and Postgres.app.
-const HIDDEN: [(&str, &str); 5] = [
+const INSTALL_DIRS: [(&str, &str); 5] = [
     ("/usr/lib/postgresql", "bin"),
     ("/usr", "bin"),
     ("/opt/homebrew/opt", "bin"),
     ("/usr/local/opt", "bin"),
     ("/Applications/Postgres.app/Contents/Versions", "bin"),
 ];
-const ADVICE: &str = "Menagerie needs Postgres to store accounts and history. Install it with `apt install postgresql`, `dnf install postgresql-server` or \
+const NOT_INSTALLED_MESSAGE: &str = "Menagerie needs Postgres to store accounts and history. Install it with `apt install postgresql`, `dnf install postgresql-server` or \
                       `brew install postgresql`; no further setup is needed";
 
 /// The UID of the `nobody` user, used because Postgres refuses to run as root.
-const NOBODY: u32 = 65_534;
+const NOBODY_UID: u32 = 65_534;
 
 /// The command that Postgres is started for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Purpose {
     /// `menagerie local`.
-    Laptop,
+    Local,
     /// `cargo leptos`. Also accepts the binaries that `make test` fetched, and works as root, often the only user in a development
     /// container.
     Development,
@@ -41,7 +41,7 @@ pub(super) enum Purpose {
 
 /// A running Postgres server.
 pub(super) struct Postgres {
-    programs: PathBuf,
+    bin_dir: PathBuf,
     data: PathBuf,
     /// The socket's directory. It is temporary because socket paths must be short.
     socket: TempDir,
@@ -50,23 +50,23 @@ pub(super) struct Postgres {
 
 impl Postgres {
     /// Starts Postgres, initialising its data directory if needed.
-    pub(super) async fn start(folder: &Folder, purpose: Purpose) -> Result<Self, String> {
-        let fetched = || std::path::absolute(".local/bin").ok().filter(|folder| purpose == Purpose::Development && has_programs(folder));
-        let programs = programs().or_else(fetched).ok_or(ADVICE)?;
+    pub(super) async fn start(dir: &DataDir, purpose: Purpose) -> Result<Self, String> {
+        let fetched = || std::path::absolute(".local/bin").ok().filter(|dir| purpose == Purpose::Development && has_binaries(dir));
+        let bin_dir = find_bin_dir().or_else(fetched).ok_or(NOT_INSTALLED_MESSAGE)?;
         // Any user who can reach the socket is the superuser.
         let socket = tempfile::Builder::new().prefix("menagerie").permissions(Permissions::from_mode(0o700)).tempdir();
         let socket = socket.map_err(|error| format!("could not create a socket folder: {error}"))?;
         let runs_as_nobody = purpose == Purpose::Development && rustix::process::geteuid().is_root();
-        let this = Self { programs, data: folder.path().join("postgres"), socket, runs_as_nobody };
+        let this = Self { bin_dir, data: dir.path().join("postgres"), socket, runs_as_nobody };
         if runs_as_nobody {
-            this.hand_over_folders().map_err(|error| format!("could not prepare {}: {error}", this.data.display()))?;
+            this.chown_dirs().map_err(|error| format!("could not prepare {}: {error}", this.data.display()))?;
         }
         if !this.data.join("PG_VERSION").exists() {
             this.run("initdb", &["--username=menagerie", "--auth=trust", "--encoding=UTF8", "--locale=C"]).await?;
         }
         // Stop a Postgres left behind by a killed process, because its socket is in another directory.
         let _ = this.run("pg_ctl", &["stop", "--mode=fast", "--wait"]).await;
-        let log = if runs_as_nobody { &this.data } else { folder.path() }.join("postgres.log");
+        let log = if runs_as_nobody { &this.data } else { dir.path() }.join("postgres.log");
         let options = format!("-c listen_addresses='' -c unix_socket_directories='{}' -c max_connections=40", this.socket.path().display());
         this.run("pg_ctl", &["start", "--wait", "--log", &log.display().to_string(), "--options", &options])
             .await
@@ -85,47 +85,47 @@ impl Postgres {
     }
 
     /// Makes `nobody` the owner of the socket directory and of a new data directory. Existing data keeps its owner.
-    fn hand_over_folders(&self) -> io::Result<()> {
+    fn chown_dirs(&self) -> io::Result<()> {
         if !self.data.exists() {
             fs::create_dir(&self.data)?;
-            chown(&self.data, Some(NOBODY), Some(NOBODY))?;
+            chown(&self.data, Some(NOBODY_UID), Some(NOBODY_UID))?;
         }
-        chown(self.socket.path(), Some(NOBODY), Some(NOBODY))
+        chown(self.socket.path(), Some(NOBODY_UID), Some(NOBODY_UID))
     }
 
     async fn run(&self, program: &str, arguments: &[&str]) -> Result<(), String> {
-        let mut command = Command::new(self.programs.join(program));
+        let mut command = Command::new(self.bin_dir.join(program));
         if self.runs_as_nobody {
-            command.uid(NOBODY).gid(NOBODY).current_dir("/");
+            command.uid(NOBODY_UID).gid(NOBODY_UID).current_dir("/");
         }
         // Use a separate process group, so that Ctrl-C reaches only Menagerie, which must stop first.
         command.args(arguments).arg("-D").arg(&self.data).process_group(0).stdin(Stdio::null()).stdout(Stdio::null());
-        let ended = command.output().await.map_err(|error| format!("could not run {program}: {error}"))?;
-        let said = String::from_utf8_lossy(&ended.stderr);
-        if ended.status.success() { Ok(()) } else { Err(format!("{program} failed: {}", said.trim())) }
+        let output = command.output().await.map_err(|error| format!("could not run {program}: {error}"))?;
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        if output.status.success() { Ok(()) } else { Err(format!("{program} failed: {}", stderr.trim())) }
     }
 }
 
-fn has_programs(folder: &Path) -> bool {
+fn has_binaries(folder: &Path) -> bool {
     ["initdb", "pg_ctl", "postgres"].iter().all(|program| folder.join(program).is_file())
 }
 
 /// Finds the Postgres binaries on `PATH`, or else the newest version in `INSTALL_DIRS`.
-fn programs() -> Option<PathBuf> {
-    let has_all = |folder: &PathBuf| has_programs(folder);
-    program_folders().into_iter().find(has_all).or_else(|| {
-        let versions = HIDDEN.iter().flat_map(|(folder, below)| below_each(Path::new(folder), below));
-        versions.filter(has_all).max_by_key(|folder| number(folder))
+fn find_bin_dir() -> Option<PathBuf> {
+    let has_all = |folder: &PathBuf| has_binaries(folder);
+    path_dirs().into_iter().find(has_all).or_else(|| {
+        let versions = INSTALL_DIRS.iter().flat_map(|(folder, suffix)| candidate_dirs(Path::new(folder), suffix));
+        versions.filter(has_all).max_by_key(|folder| major_version(folder))
     })
 }
 
-fn below_each(folder: &Path, below: &str) -> Vec<PathBuf> {
+fn candidate_dirs(folder: &Path, suffix: &str) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    entries.map(|entry| entry.path().join(below)).chain([folder.join(below)]).collect()
+    entries.map(|entry| entry.path().join(suffix)).chain([folder.join(suffix)]).collect()
 }
 
 /// Parses the major version from a path, so that `postgresql@17` and `17` rank above `9.6`.
-fn number(folder: &Path) -> u32 {
+fn major_version(folder: &Path) -> u32 {
     let name = folder.parent().and_then(Path::file_name).unwrap_or_default().to_string_lossy().into_owned();
     let digits: String = name.chars().skip_while(|c| !c.is_ascii_digit()).take_while(char::is_ascii_digit).collect();
     digits.parse().unwrap_or_default()

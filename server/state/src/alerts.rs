@@ -1,10 +1,10 @@
 //! Evaluates alert rules against the fleet's state, and tracks the notifications that each receiver is due.
 
-mod signs;
-mod telling;
+mod delivery;
+mod evaluation;
 #[cfg(test)]
 mod tests;
 mod tracker;
 
-pub use signs::{Sign, of_cluster, of_ensemble};
-pub use tracker::{Happened, Now, Tracker};
+pub use evaluation::{Evaluation, evaluate_cluster, evaluate_ensemble};
+pub use tracker::{Now, Tracker, TrackerEvent};

@@ -6,7 +6,7 @@ use menagerie_model::{
     EnsembleStatus, Member,
     ensemble::{
         finding::Finding,
-        member::{Mntr, Seen, Srvr},
+        member::{Mntr, Observation, Srvr},
         status::KubeEvent,
     },
 };
@@ -18,16 +18,16 @@ pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
         uid,
         resource_version: _,
         driver,
-        layout,
+        scaling: layout,
         chain,
         evidence,
         health,
         since,
-        underway,
+        maintenance,
         findings,
         quorum,
         weights,
-        strip,
+        quorum_bar,
         leader,
         members,
         spare_volumes,
@@ -43,9 +43,9 @@ pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
         seen_at: _,
         events,
     } = before;
-    (name, uid, driver, layout, chain, evidence) != (&after.name, &after.uid, &after.driver, &after.layout, &after.chain, &after.evidence)
-        || (health, since, underway, quorum) != (&after.health, &after.since, &after.underway, &after.quorum)
-        || (weights, strip, leader, replicas) != (&after.weights, &after.strip, &after.leader, &after.replicas)
+    (name, uid, driver, layout, chain, evidence) != (&after.name, &after.uid, &after.driver, &after.scaling, &after.chain, &after.evidence)
+        || (health, since, maintenance, quorum) != (&after.health, &after.since, &after.maintenance, &after.quorum)
+        || (weights, quorum_bar, leader, replicas) != (&after.weights, &after.quorum_bar, &after.leader, &after.replicas)
         || (version, image, client_endpoint, spare_volumes) != (&after.version, &after.image, &after.client_endpoint, &after.spare_volumes)
         || any_differs(findings, &after.findings, finding_differs)
         || any_differs(members, &after.members, member_differs)
@@ -54,11 +54,11 @@ pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
 
 /// Returns whether the ensemble's row in a list differs, ignoring counters.
 pub fn differs_in_lists(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
-    let shown = |status: &EnsembleStatus| {
-        let voters = (status.strip.voters.len(), status.strip.needed, status.survives());
-        (status.health, status.since, status.underway, voters, status.driver, status.version.clone())
+    let list_key = |status: &EnsembleStatus| {
+        let voters = (status.quorum_bar.voters.len(), status.quorum_bar.needed, status.fault_tolerance());
+        (status.health, status.since, status.maintenance, voters, status.driver, status.version.clone())
     };
-    shown(before) != shown(after)
+    list_key(before) != list_key(after)
 }
 
 fn any_differs<T>(before: &[T], after: &[T], differs: fn(&T, &T) -> bool) -> bool {
@@ -66,14 +66,14 @@ fn any_differs<T>(before: &[T], after: &[T], differs: fn(&T, &T) -> bool) -> boo
 }
 
 fn member_differs(before: &Member, after: &Member) -> bool {
-    let Member { myid, pod, peer_type, state, since, cell, behind: _, srvr, mntr, facts, volume, storage, survey: _ } = before;
+    let Member { myid, pod, peer_type, state, since, cell, behind: _, srvr, mntr, facts, volume, storage, diagnostics: _ } = before;
     (myid, pod, peer_type, state, since, cell) != (&after.myid, &after.pod, &after.peer_type, &after.state, &after.since, &after.cell)
         || (facts, volume, storage) != (&after.facts, &after.volume, &after.storage)
-        || seen_differs(srvr.as_ref(), after.srvr.as_ref(), srvr_differs)
-        || seen_differs(mntr.as_ref(), after.mntr.as_ref(), mntr_differs)
+        || sample_differs(srvr.as_ref(), after.srvr.as_ref(), srvr_differs)
+        || sample_differs(mntr.as_ref(), after.mntr.as_ref(), mntr_differs)
 }
 
-fn seen_differs<T>(before: Option<&Seen<T>>, after: Option<&Seen<T>>, differs: fn(&T, &T) -> bool) -> bool {
+fn sample_differs<T>(before: Option<&Observation<T>>, after: Option<&Observation<T>>, differs: fn(&T, &T) -> bool) -> bool {
     match (before, after) {
         // Ignore the source, because a member isn't always polled on the same port.
         (Some(a), Some(b)) => differs(&a.value, &b.value),
@@ -99,7 +99,7 @@ fn event_differs(before: &KubeEvent, after: &KubeEvent) -> bool {
 /// Compares two findings, ignoring their counters.
 fn finding_differs(before: &Finding, after: &Finding) -> bool {
     match (before, after) {
-        (Finding::HeapCrowded { heap_mb: a, .. }, Finding::HeapCrowded { heap_mb: b, .. }) => a != b,
+        (Finding::HeapPressure { heap_mb: a, .. }, Finding::HeapPressure { heap_mb: b, .. }) => a != b,
         (Finding::MemberLags { myid: a, .. }, Finding::MemberLags { myid: b, .. })
         | (Finding::ZnodeCountDiffers { myid: a, .. }, Finding::ZnodeCountDiffers { myid: b, .. })
         | (Finding::DigestDiffers { myid: a, .. }, Finding::DigestDiffers { myid: b, .. }) => a != b,

@@ -9,34 +9,34 @@ use menagerie_model::{EnsembleName, Timestamp, ensemble::polling::Traffic, times
 
 /// Each ensemble's traffic in the current and the previous minute.
 #[derive(Debug, Default)]
-pub struct Costs(Mutex<HashMap<EnsembleName, Minutes>>);
+pub struct PollCosts(Mutex<HashMap<EnsembleName, Minutes>>);
 
 #[derive(Debug)]
 struct Minutes {
-    began: Timestamp,
-    running: Traffic,
-    last: Option<Traffic>,
+    started: Timestamp,
+    current: Traffic,
+    previous: Option<Traffic>,
 }
 
-impl Costs {
+impl PollCosts {
     /// Adds the traffic of one poll.
     pub fn add(&self, name: &EnsembleName, traffic: Traffic, now: Timestamp) {
         let mut all = self.lock();
         let Some(minutes) = all.get_mut(name) else {
-            all.insert(name.clone(), Minutes { began: now, running: traffic, last: None });
+            all.insert(name.clone(), Minutes { started: now, current: traffic, previous: None });
             return;
         };
-        if !(0..MINUTE).contains(&(now.ms() - minutes.began.ms())) {
-            *minutes = Minutes { began: now, running: Traffic::default(), last: Some(minutes.running) };
+        if !(0..MINUTE).contains(&(now.ms() - minutes.started.ms())) {
+            *minutes = Minutes { started: now, current: Traffic::default(), previous: Some(minutes.current) };
         }
-        minutes.running.requests += traffic.requests;
-        minutes.running.connections += traffic.connections;
-        minutes.running.bytes += traffic.bytes;
+        minutes.current.requests += traffic.requests;
+        minutes.current.connections += traffic.connections;
+        minutes.current.bytes += traffic.bytes;
     }
 
     /// Returns the traffic of the last complete minute, if the ensemble is still being polled.
-    pub fn last(&self, name: &EnsembleName, now: Timestamp) -> Option<Traffic> {
-        self.lock().get(name).filter(|minutes| now < minutes.began.plus_ms(2 * MINUTE))?.last
+    pub fn last_minute(&self, name: &EnsembleName, now: Timestamp) -> Option<Traffic> {
+        self.lock().get(name).filter(|minutes| now < minutes.started.plus_ms(2 * MINUTE))?.previous
     }
 
     pub(super) fn forget(&self, name: &EnsembleName) {

@@ -1,32 +1,32 @@
 //! A builder of ensemble statuses for this crate's tests.
 
 use menagerie_model::{
-    Cell, EnsembleName, EnsembleStatus, Health, Member, MemberState, Quorum, Strip, Timestamp, Underway, Zxid,
+    EnsembleName, EnsembleStatus, Health, Maintenance, Member, MemberState, Quorum, QuorumBar, Timestamp, VoterState, Zxid,
     ensemble::{
-        driver::{DriverKind, Layout},
-        member::{PeerType, PodFacts, Seen, Source, Srvr},
+        driver::{DriverKind, ScalingMethod},
+        member::{Observation, PeerType, PodFacts, Source, Srvr},
     },
 };
 
 /// Returns a healthy ensemble of three members in `alpha/prod`.
-pub fn status(name: &str) -> StatusExample {
+pub fn status(name: &str) -> StatusBuilder {
     let at = Timestamp::from_ms(1_795_442_537_000);
-    let strip = Strip::new(vec![Cell::Leader, Cell::Follower, Cell::Follower], vec![]);
-    StatusExample(EnsembleStatus {
+    let quorum_bar = QuorumBar::new(vec![VoterState::Leader, VoterState::Follower, VoterState::Follower], vec![]);
+    StatusBuilder(EnsembleStatus {
         name: EnsembleName::new("alpha", "prod", name),
         uid: "u".into(),
         resource_version: "1".into(),
         driver: DriverKind::StatefulSet,
-        layout: Layout::Other,
+        scaling: ScalingMethod::Other,
         chain: vec![],
         evidence: vec![],
-        health: Health::Serves,
+        health: Health::Healthy,
         since: at,
-        underway: None,
+        maintenance: None,
         findings: vec![],
         quorum: Quorum { voters: 3, serving: 3 },
         weights: None,
-        strip,
+        quorum_bar,
         leader: Some(0),
         members: (1..=3).map(|myid| member(name, myid, at)).collect(),
         replicas: 3,
@@ -54,27 +54,27 @@ fn member(name: &str, myid: u8, at: Timestamp) -> Member {
         outstanding: 0,
         znodes: 400,
     };
-    let leads = myid == 1;
+    let is_leader = myid == 1;
     Member {
         myid,
         pod: format!("{name}-{}", myid - 1),
         peer_type: PeerType::Participant,
-        state: if leads { MemberState::Leader } else { MemberState::Follower },
+        state: if is_leader { MemberState::Leader } else { MemberState::Follower },
         since: Some(at),
-        cell: if leads { Cell::Leader } else { Cell::Follower },
+        cell: if is_leader { VoterState::Leader } else { VoterState::Follower },
         behind: Some(0),
-        srvr: Some(Seen { value: srvr, at, from: Source::Srvr }),
+        srvr: Some(Observation { value: srvr, at, from: Source::Srvr }),
         mntr: None,
         facts: Some(PodFacts { uid: format!("p{myid}"), phase: "Running".into(), ready: true, ..PodFacts::default() }),
         volume: None,
         storage: Default::default(),
-        survey: Default::default(),
+        diagnostics: Default::default(),
     }
 }
 
-pub struct StatusExample(EnsembleStatus);
+pub struct StatusBuilder(EnsembleStatus);
 
-impl StatusExample {
+impl StatusBuilder {
     pub fn status(self) -> EnsembleStatus {
         self.0
     }
@@ -88,8 +88,8 @@ impl StatusExample {
         self.with(|s| s.health = health)
     }
 
-    pub fn underway(self, what: Underway) -> Self {
-        self.with(|s| s.underway = Some(what))
+    pub fn maintenance(self, kind: Maintenance) -> Self {
+        self.with(|s| s.maintenance = Some(kind))
     }
 
     pub fn namespace(self, namespace: &str) -> Self {

@@ -7,7 +7,7 @@ mod order;
 use std::{collections::HashMap, hash::Hash, sync::Arc};
 
 use filter::Filter;
-use menagerie_i18n::Words;
+use menagerie_i18n::Messages;
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, Language, Timestamp,
     ensemble::finding::Finding,
@@ -26,15 +26,16 @@ pub fn page(
     clusters: Vec<ClusterState>,
     now: Timestamp,
 ) -> FleetPage {
-    let filter = Filter::read(query);
-    let mut matched: Vec<&EnsembleStatus> = statuses.iter().map(AsRef::as_ref).filter(|status| filter.shows(status, operations)).collect();
+    let filter = Filter::from_query(query);
+    let mut matched: Vec<&EnsembleStatus> =
+        statuses.iter().map(AsRef::as_ref).filter(|status| filter.matches_on_page(status, operations)).collect();
     order::sort(&mut matched, query);
-    let (page, shown) = cut(&matched, &query.page);
+    let (page, visible) = paginate(&matched, &query.page);
     FleetPage {
         tally: tally(statuses, operations),
-        clusters: counted(clusters, statuses),
+        clusters: with_ensemble_counts(clusters, statuses),
         facets: facets(statuses),
-        rows: shown.iter().map(|status| explained(row(status, operations), status, now)).collect(),
+        rows: visible.iter().map(|status| with_explanation(row(status, operations), status, now)).collect(),
         matched: matched.len() as u32,
         page,
         nearest: if matched.is_empty() { filter.nearest(statuses) } else { None },
@@ -48,16 +49,16 @@ pub fn page(
 /// Returns the rows after `name`, ordered by name, and the total number of matches.
 ///
 /// Paging by name never skips or repeats a row, even if the fleet changes between pages.
-pub fn after<'a>(
+pub fn rows_after<'a>(
     statuses: impl Iterator<Item = &'a Arc<EnsembleStatus>>,
     query: &FleetQuery,
     operations: Operations<'_>,
     name: Option<&EnsembleName>,
     limit: usize,
 ) -> (Vec<FleetRow>, usize) {
-    let filter = Filter::read(query);
+    let filter = Filter::from_query(query);
     let (mut rows, mut matched) = (Vec::new(), 0);
-    for status in statuses.filter(|status| filter.takes(status, operations)) {
+    for status in statuses.filter(|status| filter.matches(status, operations)) {
         matched += 1;
         if rows.len() < limit && name.is_none_or(|name| status.name > *name) {
             rows.push(row(status, operations));
@@ -72,27 +73,27 @@ pub fn row(status: &EnsembleStatus, operations: Operations<'_>) -> FleetRow {
         name: status.name.clone(),
         health: status.health,
         since: status.since,
-        underway: status.underway,
-        strip: status.strip.clone(),
-        survives: survives(status),
+        maintenance: status.maintenance,
+        quorum_bar: status.quorum_bar.clone(),
+        survives: fault_tolerance(status),
         lag: status.lag,
         driver: status.driver,
         version: status.version.clone(),
         znodes: status.znodes,
         clients: status.clients,
-        why: Default::default(),
+        summary: Default::default(),
         operation: operation_of(status, operations).cloned(),
     }
 }
 
 /// Adds the two worst findings to the row of an ensemble that needs attention or is stopped.
-fn explained(row: FleetRow, status: &EnsembleStatus, now: Timestamp) -> FleetRow {
+fn with_explanation(row: FleetRow, status: &EnsembleStatus, now: Timestamp) -> FleetRow {
     if !row.needs_attention() && row.health != Health::Stopped {
         return row;
     }
     let explains = |finding: &&Finding| matches!(row.health, Health::Unknown | Health::Stopped) || finding.severity().needs_attention();
     let worst: Vec<_> = status.findings.iter().filter(explains).take(2).collect();
-    FleetRow { why: Language::ALL.map(|language| Words::of(language).finding.facts(&worst, now)), ..row }
+    FleetRow { summary: Language::ALL.map(|language| Messages::for_language(language).finding.join_facts(&worst, now)), ..row }
 }
 
 /// Counts all ensembles by health, ignoring filters.
@@ -100,15 +101,15 @@ pub fn tally(statuses: &[Arc<EnsembleStatus>], operations: Operations<'_>) -> Ta
     let mut tally = Tally { all: statuses.len() as u32, ..Tally::default() };
     for status in statuses {
         for (count, health) in tally.by_health.iter_mut().zip(Health::ALL) {
-            *count += u32::from(status.health == health && status.underway.is_none());
+            *count += u32::from(status.health == health && status.maintenance.is_none());
         }
-        tally.changing += u32::from(changes(status, operations));
+        tally.changing += u32::from(is_changing(status, operations));
     }
     tally
 }
 
 /// Fills in the number of ensembles in each cluster.
-pub fn counted(mut clusters: Vec<ClusterState>, statuses: &[Arc<EnsembleStatus>]) -> Vec<ClusterState> {
+pub fn with_ensemble_counts(mut clusters: Vec<ClusterState>, statuses: &[Arc<EnsembleStatus>]) -> Vec<ClusterState> {
     for cluster in &mut clusters {
         cluster.ensembles = statuses.iter().filter(|status| status.name.cluster == cluster.name).count() as u32;
     }
@@ -116,15 +117,15 @@ pub fn counted(mut clusters: Vec<ClusterState>, statuses: &[Arc<EnsembleStatus>]
 }
 
 /// Returns how many voters the ensemble can lose, or `None` if it has no quorum or its health is unknown.
-fn survives(status: &EnsembleStatus) -> Option<u16> {
+fn fault_tolerance(status: &EnsembleStatus) -> Option<u16> {
     match status.health {
         Health::Unknown | Health::NoQuorum | Health::Stopped => None,
-        Health::AtRisk | Health::Degraded | Health::Serves => status.survives(),
+        Health::AtRisk | Health::Degraded | Health::Healthy => status.fault_tolerance(),
     }
 }
 
-fn changes(status: &EnsembleStatus, operations: Operations<'_>) -> bool {
-    status.underway.is_some() || operation_of(status, operations).is_some()
+fn is_changing(status: &EnsembleStatus, operations: Operations<'_>) -> bool {
+    status.maintenance.is_some() || operation_of(status, operations).is_some()
 }
 
 fn operation_of<'a>(status: &EnsembleStatus, operations: Operations<'a>) -> Option<&'a OperationRow> {
@@ -132,7 +133,7 @@ fn operation_of<'a>(status: &EnsembleStatus, operations: Operations<'a>) -> Opti
 }
 
 /// Returns the requested page, clamped to the last one. Anything but a positive number selects the first.
-fn cut<'a, 'b>(matched: &'b [&'a EnsembleStatus], page: &str) -> (u32, &'b [&'a EnsembleStatus]) {
+fn paginate<'a, 'b>(matched: &'b [&'a EnsembleStatus], page: &str) -> (u32, &'b [&'a EnsembleStatus]) {
     let size = PAGE_ROWS as usize;
     let last = matched.len().div_ceil(size).max(1);
     let page = page.parse::<usize>().unwrap_or(1).clamp(1, last);
@@ -151,13 +152,13 @@ fn facets(statuses: &[Arc<EnsembleStatus>]) -> Facets {
 }
 
 /// Returns each distinct value with its count. Values are counted before they are copied, because there are thousands and few are distinct.
-fn choices<T: Eq + Hash>(values: impl Iterator<Item = T>, word: impl Fn(T) -> String) -> Vec<Choice> {
+fn choices<T: Eq + Hash>(values: impl Iterator<Item = T>, to_label: impl Fn(T) -> String) -> Vec<Choice> {
     let mut counts: HashMap<T, u32> = HashMap::new();
     for value in values {
         *counts.entry(value).or_default() += 1;
     }
-    let mut choices: Vec<Choice> = counts.into_iter().map(|(value, count)| Choice { value: word(value), count }).collect();
-    choices.sort_by(|a, b| order::by_number_and_word(&a.value, &b.value));
+    let mut choices: Vec<Choice> = counts.into_iter().map(|(value, count)| Choice { value: to_label(value), count }).collect();
+    choices.sort_by(|a, b| order::cmp_natural(&a.value, &b.value));
     choices
 }
 

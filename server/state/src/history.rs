@@ -7,7 +7,7 @@ mod suspects;
 #[cfg(test)]
 mod tests;
 
-pub use events::between;
+pub use events::events_between;
 pub use recorder::Recorder;
 pub use sampler::Sampler;
-pub use suspects::suspects;
+pub use suspects::rank_suspects;

@@ -8,17 +8,17 @@ use std::{
 use menagerie_model::{EnsembleName, EnsembleStatus, MyId, Timestamp};
 
 /// The number of gaps, and of elections, retained per ensemble. An operation on the largest ensemble causes fewer.
-const KEPT: usize = 64;
+const MAX_HISTORY: usize = 64;
 
 /// The leader history of every ensemble.
 #[derive(Debug, Default)]
 pub struct LeaderWatch {
-    ensembles: Mutex<HashMap<EnsembleName, Track>>,
+    ensembles: Mutex<HashMap<EnsembleName, LeaderHistory>>,
 }
 
 /// Leader outages and elections within a period.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Leaderless {
+pub struct LeaderStats {
     /// The longest gap between two responses from a leader, if the leader was lost or changed in between. It includes the poll interval, so
     /// it is an upper bound.
     pub longest_ms: u64,
@@ -27,15 +27,15 @@ pub struct Leaderless {
 }
 
 #[derive(Debug, Default)]
-struct Track {
-    last: Option<Named>,
-    lost: bool,
+struct LeaderHistory {
+    last: Option<LeaderSample>,
+    is_lost: bool,
     gaps: Vec<(Timestamp, Timestamp)>,
     elections: Vec<Timestamp>,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Named {
+struct LeaderSample {
     myid: MyId,
     epoch: u32,
     at: Timestamp,
@@ -43,66 +43,66 @@ struct Named {
 
 impl LeaderWatch {
     /// Records the leader in an ensemble's latest status.
-    pub fn note(&self, status: &EnsembleStatus) {
-        let named = status.leader.and_then(|index| status.members.get(usize::from(index))).and_then(|member| {
-            let seen = member.srvr.as_ref()?;
-            Some(Named { myid: member.myid, epoch: seen.value.zxid.epoch(), at: seen.at })
+    pub fn record(&self, status: &EnsembleStatus) {
+        let sample = status.leader.and_then(|index| status.members.get(usize::from(index))).and_then(|member| {
+            let srvr = member.srvr.as_ref()?;
+            Some(LeaderSample { myid: member.myid, epoch: srvr.value.zxid.epoch(), at: srvr.at })
         });
         let mut ensembles = self.lock();
         match ensembles.get_mut(&status.name) {
-            Some(track) => track.note(named),
-            None => ensembles.entry(status.name.clone()).or_default().note(named),
+            Some(history) => history.record(sample),
+            None => ensembles.entry(status.name.clone()).or_default().record(sample),
         }
     }
 
     /// Returns the statistics from `since` to `now`, including an ongoing gap.
-    pub fn since(&self, name: &EnsembleName, since: Timestamp, now: Timestamp) -> Leaderless {
-        self.lock().get(name).map(|track| track.since(since, now)).unwrap_or_default()
+    pub fn stats_since(&self, name: &EnsembleName, since: Timestamp, now: Timestamp) -> LeaderStats {
+        self.lock().get(name).map(|history| history.stats_since(since, now)).unwrap_or_default()
     }
 
-    pub fn forget(&self, name: &EnsembleName) {
+    pub fn remove(&self, name: &EnsembleName) {
         self.lock().remove(name);
     }
 
     // Updates don't panic, so lock poisoning can be ignored.
-    fn lock(&self) -> MutexGuard<'_, HashMap<EnsembleName, Track>> {
+    fn lock(&self) -> MutexGuard<'_, HashMap<EnsembleName, LeaderHistory>> {
         self.ensembles.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-impl Track {
-    fn note(&mut self, named: Option<Named>) {
-        let Some(new) = named else {
-            self.lost = self.last.is_some();
+impl LeaderHistory {
+    fn record(&mut self, sample: Option<LeaderSample>) {
+        let Some(new) = sample else {
+            self.is_lost = self.last.is_some();
             return;
         };
         if let Some(last) = self.last {
-            let elected = (last.myid, last.epoch) != (new.myid, new.epoch);
-            if elected {
-                keep(&mut self.elections, new.at);
+            let is_new_leader = (last.myid, last.epoch) != (new.myid, new.epoch);
+            if is_new_leader {
+                push_bounded(&mut self.elections, new.at);
             }
             // The old leader's cached response may reappear. It predates the loss, so it doesn't end the gap.
-            if self.lost && !elected && new.at <= last.at {
+            if self.is_lost && !is_new_leader && new.at <= last.at {
                 return;
             }
-            if elected || self.lost {
-                keep(&mut self.gaps, (last.at, new.at));
+            if is_new_leader || self.is_lost {
+                push_bounded(&mut self.gaps, (last.at, new.at));
             }
         }
-        self.lost = false;
+        self.is_lost = false;
         self.last = Some(new);
     }
 
-    fn since(&self, since: Timestamp, now: Timestamp) -> Leaderless {
-        let lasting = self.last.filter(|_| self.lost).map(|last| (last.at, now));
-        let longest = self.gaps.iter().copied().chain(lasting).filter(|(_, to)| *to >= since).map(|(from, to)| to.ms() - from.ms()).max();
+    fn stats_since(&self, since: Timestamp, now: Timestamp) -> LeaderStats {
+        let ongoing = self.last.filter(|_| self.is_lost).map(|last| (last.at, now));
+        let longest = self.gaps.iter().copied().chain(ongoing).filter(|(_, to)| *to >= since).map(|(from, to)| to.ms() - from.ms()).max();
         let elections = self.elections.iter().filter(|at| **at >= since).count();
-        Leaderless { longest_ms: longest.unwrap_or(0).max(0).unsigned_abs(), elections: elections as u16 }
+        LeaderStats { longest_ms: longest.unwrap_or(0).max(0).unsigned_abs(), elections: elections as u16 }
     }
 }
 
-fn keep<T>(list: &mut Vec<T>, item: T) {
-    if list.len() == KEPT {
+fn push_bounded<T>(list: &mut Vec<T>, item: T) {
+    if list.len() == MAX_HISTORY {
         list.remove(0);
     }
     list.push(item);
@@ -116,44 +116,44 @@ mod tests {
         Timestamp::from_ms(ms)
     }
 
-    fn leads(myid: MyId, epoch: u32, ms: i64) -> Option<Named> {
-        Some(Named { myid, epoch, at: at(ms) })
+    fn leader(myid: MyId, epoch: u32, ms: i64) -> Option<LeaderSample> {
+        Some(LeaderSample { myid, epoch, at: at(ms) })
     }
 
-    fn seen(notes: &[Option<Named>]) -> Track {
-        let mut track = Track::default();
-        notes.iter().for_each(|named| track.note(*named));
-        track
+    fn history_from(samples: &[Option<LeaderSample>]) -> LeaderHistory {
+        let mut history = LeaderHistory::default();
+        samples.iter().for_each(|sample| history.record(*sample));
+        history
     }
 
     #[test]
     fn stable_leader_has_no_gap() {
-        let track = seen(&[leads(1, 1, 0), leads(1, 1, 2_000), leads(1, 1, 4_000)]);
-        assert_eq!(track.since(at(0), at(9_000)), Leaderless::default());
+        let history = history_from(&[leader(1, 1, 0), leader(1, 1, 2_000), leader(1, 1, 4_000)]);
+        assert_eq!(history.stats_since(at(0), at(9_000)), LeaderStats::default());
     }
 
     #[test]
     fn gap_spans_old_and_new_leader_responses() {
-        let track = seen(&[leads(1, 1, 2_000), None, None, leads(3, 2, 3_700), leads(3, 2, 5_700)]);
-        assert_eq!(track.since(at(0), at(9_000)), Leaderless { longest_ms: 1_700, elections: 1 });
-        assert_eq!(track.since(at(4_000), at(9_000)), Leaderless::default());
+        let history = history_from(&[leader(1, 1, 2_000), None, None, leader(3, 2, 3_700), leader(3, 2, 5_700)]);
+        assert_eq!(history.stats_since(at(0), at(9_000)), LeaderStats { longest_ms: 1_700, elections: 1 });
+        assert_eq!(history.stats_since(at(4_000), at(9_000)), LeaderStats::default());
     }
 
     #[test]
     fn ongoing_gap_counts_until_now() {
-        let track = seen(&[leads(1, 1, 2_000), None]);
-        assert_eq!(track.since(at(0), at(9_000)).longest_ms, 7_000);
+        let history = history_from(&[leader(1, 1, 2_000), None]);
+        assert_eq!(history.stats_since(at(0), at(9_000)).longest_ms, 7_000);
     }
 
     #[test]
     fn reelected_leader_counts_as_election() {
-        let track = seen(&[leads(1, 1, 2_000), leads(1, 2, 4_000)]);
-        assert_eq!(track.since(at(0), at(9_000)), Leaderless { longest_ms: 2_000, elections: 1 });
+        let history = history_from(&[leader(1, 1, 2_000), leader(1, 2, 4_000)]);
+        assert_eq!(history.stats_since(at(0), at(9_000)), LeaderStats { longest_ms: 2_000, elections: 1 });
     }
 
     #[test]
     fn stale_response_does_not_end_gap() {
-        let track = seen(&[leads(1, 1, 2_000), None, leads(1, 1, 2_000)]);
-        assert_eq!(track.since(at(0), at(9_000)).longest_ms, 7_000);
+        let history = history_from(&[leader(1, 1, 2_000), None, leader(1, 1, 2_000)]);
+        assert_eq!(history.stats_since(at(0), at(9_000)).longest_ms, 7_000);
     }
 }

@@ -5,33 +5,33 @@
 
 pub mod alerts;
 pub mod availability;
-mod board;
 mod change;
 mod costs;
 #[cfg(test)]
 mod example;
+pub mod finding_groups;
 mod findings;
 pub mod fleet;
-pub mod found;
+mod fleet_state;
 pub mod history;
-mod hurry;
 mod leader_watch;
+mod maintenance;
 pub mod metrics;
-mod present;
+mod poll_requests;
 mod projection;
 mod search;
-mod underway;
+mod status_table;
 mod verdict;
 pub mod what_if;
 
-pub use board::{Board, Revision, Row};
 pub use change::differs;
-pub use costs::Costs;
-pub use hurry::Hurry;
-pub use leader_watch::{LeaderWatch, Leaderless};
-pub use present::Present;
+pub use costs::PollCosts;
+pub use fleet_state::FleetState;
+pub use leader_watch::{LeaderStats, LeaderWatch};
+pub use maintenance::OpenOperations;
+pub use poll_requests::PollRequests;
 #[cfg(any(test, feature = "fixtures"))]
-pub use projection::example as ensembles;
+pub use projection::fixtures as ensembles;
 pub use projection::project;
 pub use search::search;
-pub use underway::OpenOperations;
+pub use status_table::{Revision, Row, StatusTable};

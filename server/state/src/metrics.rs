@@ -6,17 +6,17 @@
 #[cfg(test)]
 mod chart;
 mod members;
-mod present;
+mod snapshot;
 
 use std::{sync::Mutex, time::Duration};
 
 use menagerie_model::{action::ActionKind, operation::OperationState};
-use present::Present;
-pub use present::{LastBackup, Snapshot};
 use prometheus_client::{
     metrics::{counter::Counter, family::Family, gauge::Gauge, histogram::Histogram, info::Info},
     registry::Registry,
 };
+use snapshot::StateGauges;
+pub use snapshot::{LastBackup, Snapshot};
 
 type Labels<const N: usize> = [(&'static str, String); N];
 type Counters<const N: usize> = Family<Labels<N>, Counter>;
@@ -31,36 +31,36 @@ const BUCKETS: [f64; 7] = [0.005, 0.02, 0.1, 0.5, 1.0, 2.5, 10.0];
 pub struct Metrics {
     requests: Counters<3>,
     request_seconds: Histograms<2>,
-    probes_asked: Counters<1>,
+    probes_sent: Counters<1>,
     probes_failed: Counters<1>,
     probe_seconds: Histograms<1>,
-    operations_begun: Counters<1>,
+    operations_started: Counters<1>,
     operations_ended: Counters<2>,
     streams: Gauges<1>,
-    present: Present,
+    state: StateGauges,
     registry: Registry,
     /// Serialises scrapes, so that one doesn't read the gauges while another clears them.
-    scraping: Mutex<()>,
+    scrape_lock: Mutex<()>,
 }
 
 impl Default for Metrics {
     fn default() -> Self {
-        let seconds = || Histogram::new(BUCKETS);
-        let mut all = Self {
+        let histogram = || Histogram::new(BUCKETS);
+        let mut metrics = Self {
             requests: Family::default(),
-            request_seconds: Family::new_with_constructor(seconds),
-            probes_asked: Family::default(),
+            request_seconds: Family::new_with_constructor(histogram),
+            probes_sent: Family::default(),
             probes_failed: Family::default(),
-            probe_seconds: Family::new_with_constructor(seconds),
-            operations_begun: Family::default(),
+            probe_seconds: Family::new_with_constructor(histogram),
+            operations_started: Family::default(),
             operations_ended: Family::default(),
             streams: Family::default(),
-            present: Present::default(),
+            state: StateGauges::default(),
             registry: Registry::with_prefix("menagerie"),
-            scraping: Mutex::default(),
+            scrape_lock: Mutex::default(),
         };
-        all.register();
-        all
+        metrics.register();
+        metrics
     }
 }
 
@@ -70,43 +70,43 @@ impl Metrics {
         registry.register("build", "The running version.", Info::new([("version", env!("CARGO_PKG_VERSION"))]));
         registry.register("http_requests", "HTTP requests handled.", self.requests.clone());
         registry.register("http_request_duration_seconds", "Time until the response starts.", self.request_seconds.clone());
-        registry.register("probes_asked", "Probes sent to members.", self.probes_asked.clone());
+        registry.register("probes_asked", "Probes sent to members.", self.probes_sent.clone());
         registry.register("probes_failed", "Probes that did not return the member's state.", self.probes_failed.clone());
         registry.register("probe_duration_seconds", "Time until a probe completes or fails.", self.probe_seconds.clone());
-        registry.register("operations_begun", "Operations requested on this replica.", self.operations_begun.clone());
+        registry.register("operations_begun", "Operations requested on this replica.", self.operations_started.clone());
         registry.register("operations_ended", "Operations that ended on this replica.", self.operations_ended.clone());
         registry.register("streams_open", "Open event streams.", self.streams.clone());
-        self.present.register(registry);
+        self.state.register(registry);
     }
 
     /// Records a handled request. `route` is the router's pattern, which bounds the label's cardinality.
-    pub fn request(&self, method: &str, route: &str, status: u16, took: Duration) {
+    pub fn record_request(&self, method: &str, route: &str, status: u16, duration: Duration) {
         let method =
             ["GET", "POST", "HEAD", "DELETE", "PUT", "PATCH", "OPTIONS"].into_iter().find(|known| *known == method).unwrap_or("other");
         let (method, route) = (("method", method.to_owned()), ("route", route.to_owned()));
-        self.request_seconds.get_or_create(&[method.clone(), route.clone()]).observe(took.as_secs_f64());
+        self.request_seconds.get_or_create(&[method.clone(), route.clone()]).observe(duration.as_secs_f64());
         self.requests.get_or_create(&[method, route, ("class", format!("{}xx", status / 100))]).inc();
     }
 
-    pub fn probe(&self, question: &'static str, answered: bool, took: Duration) {
-        let labels = [("question", question.to_owned())];
-        self.probes_asked.get_or_create(&labels).inc();
-        self.probes_failed.get_or_create(&labels).inc_by(u64::from(!answered));
-        self.probe_seconds.get_or_create(&labels).observe(took.as_secs_f64());
+    pub fn record_probe(&self, command: &'static str, succeeded: bool, duration: Duration) {
+        let labels = [("question", command.to_owned())];
+        self.probes_sent.get_or_create(&labels).inc();
+        self.probes_failed.get_or_create(&labels).inc_by(u64::from(!succeeded));
+        self.probe_seconds.get_or_create(&labels).observe(duration.as_secs_f64());
     }
 
     /// Counts a newly stored operation.
-    pub fn operation_begun(&self, action: ActionKind) {
-        self.operations_begun.get_or_create(&[("action", action.key().to_owned())]).inc();
+    pub fn record_operation_start(&self, action: ActionKind) {
+        self.operations_started.get_or_create(&[("action", action.key().to_owned())]).inc();
     }
 
-    pub fn operation_ended(&self, action: ActionKind, state: OperationState) {
+    pub fn record_operation_end(&self, action: ActionKind, state: OperationState) {
         self.operations_ended.get_or_create(&[("action", action.key().to_owned()), ("state", state.key().to_owned())]).inc();
     }
 
     /// Counts a stream as open until the returned guard is dropped. `endpoint` is `page` or `rest`.
-    pub fn stream(&self, door: &'static str) -> OpenStream {
-        let gauge = self.streams.get_or_create_owned(&[("door", door.to_owned())]);
+    pub fn track_stream(&self, endpoint: &'static str) -> OpenStream {
+        let gauge = self.streams.get_or_create_owned(&[("door", endpoint.to_owned())]);
         gauge.inc();
         OpenStream(gauge)
     }

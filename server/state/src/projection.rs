@@ -3,31 +3,31 @@
 //! The computation is pure: the time, the probe results and the previous status are arguments. A Ready pod isn't assumed to be serving,
 //! expired responses are ignored, and unknown values stay unknown.
 
-mod elsewhere;
+mod external;
 mod lag;
 mod leader;
 mod member;
 mod totals;
 mod voters;
 
-pub(super) use elsewhere::named as named_elsewhere;
-pub(super) use leader::claims;
-pub(super) use member::cause;
-use menagerie_core::observed::{ObservedEnsemble, ProbeMemory, Probes, Told};
+pub(super) use external::finding as external_voters_finding;
+pub(super) use leader::claims_leadership;
+pub(super) use member::down_cause;
+use menagerie_core::observed::{ObservedEnsemble, ProbeState, Probes, ReportedConfig};
 use menagerie_model::{
-    Cell, EnsembleStatus, Health, Member, MemberState, Strip, Timestamp,
+    EnsembleStatus, Health, Member, MemberState, QuorumBar, Timestamp, VoterState,
     ensemble::{finding::Finding, member::Srvr},
 };
-pub(super) use totals::Standing;
+pub(super) use totals::QuorumStatus;
 pub(super) use voters::is_pod_of;
 
 use self::voters::Voters;
 use super::{change, findings, verdict};
 
 /// A member's status under construction, with the probe results that it is based on.
-pub(super) struct Sight<'a> {
+pub(super) struct MemberView<'a> {
     /// The probe results of the current pod.
-    pub memory: &'a ProbeMemory,
+    pub probe: &'a ProbeState,
     /// The status computed so far.
     pub member: Member,
 }
@@ -39,66 +39,69 @@ pub(super) struct Sight<'a> {
 pub fn project(
     observed: &ObservedEnsemble,
     probes: &Probes,
-    told: &Told,
+    reported: &ReportedConfig,
     previous: Option<&EnsembleStatus>,
-    silent_since: Option<Timestamp>,
+    unreachable_since: Option<Timestamp>,
     now: Timestamp,
 ) -> EnsembleStatus {
-    let nothing = ProbeMemory::default();
-    let mut sights: Vec<Sight<'_>> = observed
+    let empty_probe = ProbeState::default();
+    let mut views: Vec<MemberView<'_>> = observed
         .members
         .iter()
-        .map(|seen| {
-            let memory = probes.get(&seen.pod).map(Box::as_ref);
-            Sight { memory: memory.unwrap_or(&nothing), member: member::fold(seen, memory, observed.startup.heap_mb, now) }
+        .map(|observed_member| {
+            let probe = probes.get(&observed_member.pod).map(Box::as_ref);
+            MemberView {
+                probe: probe.unwrap_or(&empty_probe),
+                member: member::project(observed_member, probe, observed.startup.heap_mb, now),
+            }
         })
         .collect();
-    let voters = Voters::of(observed, &sights, told);
-    voters.give(&mut sights, observed, told, &nothing);
+    let voters = Voters::new(observed, &views, reported);
+    voters.apply(&mut views, observed, reported, &empty_probe);
     let weights = voters.weights;
-    sights.sort_by_key(|sight| sight.member.myid);
-    let leader = leader::of(&sights);
-    elsewhere::fill(&mut sights, leader, now);
-    remember(&mut sights, previous, now);
-    lag::fill(&mut sights, leader);
-    draw(&mut sights, leader.is_some());
+    views.sort_by_key(|view| view.member.myid);
+    let leader = leader::find(&views);
+    external::fill(&mut views, leader, now);
+    fill_since(&mut views, previous, now);
+    lag::fill(&mut views, leader);
+    fill_voter_states(&mut views, leader.is_some());
 
-    let unseen = leader::is_followed_unseen(&sights, previous, now);
-    let findings = findings::of(observed, &sights, told, (leader, unseen), silent_since, now);
-    draw_faulty_as_down(&mut sights, &findings);
-    let standing = Standing::of(&sights, (leader.is_some(), unseen), weights.as_ref());
-    let stopped = observed.stopped.is_some() && observed.replicas == 0;
-    let health = verdict::of(stopped, &standing, &findings);
+    let has_unseen_leader = leader::has_unseen_leader(&views, previous, now);
+    let findings = findings::collect(observed, &views, reported, (leader, has_unseen_leader), unreachable_since, now);
+    mark_faulty_as_down(&mut views, &findings);
+    let quorum_status = QuorumStatus::new(&views, (leader.is_some(), has_unseen_leader), weights.as_ref());
+    let is_stopped = observed.stopped.is_some() && observed.replicas == 0;
+    let health = verdict::health(is_stopped, &quorum_status, &findings);
     let since = previous.filter(|p| p.health == health).map_or(now, |p| p.since);
     let mut status = EnsembleStatus {
         name: observed.name.clone(),
         uid: observed.uid.clone(),
         resource_version: observed.resource_version.clone(),
         driver: observed.driver,
-        layout: observed.layout,
+        scaling: observed.scaling,
         chain: observed.chain.clone(),
         evidence: observed.evidence.clone(),
         health,
         since,
-        underway: None,
-        quorum: standing.quorum,
-        strip: Strip::of(sights.iter().map(|sight| &sight.member), weights.as_ref()),
+        maintenance: None,
+        quorum: quorum_status.quorum,
+        quorum_bar: QuorumBar::from_members(views.iter().map(|view| &view.member), weights.as_ref()),
         weights,
         leader: leader.map(|index| index as u16),
         spare_volumes: observed.spare_volumes.clone(),
         replicas: observed.replicas,
-        version: totals::version(&sights, leader, observed.image.as_deref()),
+        version: totals::version(&views, leader, observed.image.as_deref()),
         image: observed.image.clone(),
-        clients: totals::clients(&sights),
-        znodes: totals::told(&sights, leader, |s| s.fresh().map(|srvr| srvr.znodes)),
-        data_size: totals::told(&sights, leader, |s| s.fresh().and_then(|_| s.member.mntr.as_ref()?.value.data_size)),
-        lag: sights.iter().filter(|s| s.member.votes()).filter_map(|s| s.member.behind).max(),
+        clients: totals::clients(&views),
+        znodes: totals::leader_or_max(&views, leader, |v| v.fresh().map(|srvr| srvr.znodes)),
+        data_size: totals::leader_or_max(&views, leader, |v| v.fresh().and_then(|_| v.member.mntr.as_ref()?.value.data_size)),
+        lag: views.iter().filter(|v| v.member.votes()).filter_map(|v| v.member.behind).max(),
         client_endpoint: observed.client_endpoint.clone(),
         changed_at: now,
         seen_at: observed.seen_at,
         events: observed.events.clone(),
-        findings: findings::bare(health, findings),
-        members: sights.into_iter().map(|sight| sight.member).collect(),
+        findings: findings::filter_by_health(health, findings),
+        members: views.into_iter().map(|view| view.member).collect(),
     };
     if let Some(previous) = previous.filter(|p| !change::differs(p, &status)) {
         status.changed_at = previous.changed_at;
@@ -106,10 +109,10 @@ pub fn project(
     status
 }
 
-impl Sight<'_> {
+impl MemberView<'_> {
     /// Returns the `srvr` response of a member that is currently serving or read-only.
     pub fn fresh(&self) -> Option<&Srvr> {
-        self.member.fresh().map(|seen| &seen.value)
+        self.member.current_srvr().map(|srvr| &srvr.value)
     }
 }
 
@@ -117,41 +120,41 @@ impl Sight<'_> {
 ///
 /// Starting, not serving, down and unknown count as one state, because a member that can't recover cycles through them. A new pod that is
 /// serving resets the time.
-fn remember(sights: &mut [Sight<'_>], previous: Option<&EnsembleStatus>, now: Timestamp) {
-    for Sight { member, .. } in sights {
+fn fill_since(views: &mut [MemberView<'_>], previous: Option<&EnsembleStatus>, now: Timestamp) {
+    for MemberView { member, .. } in views {
         let same_pod = |before: &Member| before.facts.as_ref().map(|f| &f.uid) == member.facts.as_ref().map(|f| &f.uid);
         let before = previous.and_then(|p| p.members.iter().find(|m| m.myid == member.myid));
-        let same = |b: &&Member| b.state == member.state && (same_pod(b) || !member.state.serves());
-        let kept = before.filter(|b| same(b) || (lost(b.state) && lost(member.state))).and_then(|b| b.since);
-        member.since = kept.or(Some(now));
+        let is_unchanged = |b: &&Member| b.state == member.state && (same_pod(b) || !member.state.is_serving());
+        let since = before.filter(|b| is_unchanged(b) || (is_lost(b.state) && is_lost(member.state))).and_then(|b| b.since);
+        member.since = since.or(Some(now));
     }
 }
 
-const fn lost(state: MemberState) -> bool {
+const fn is_lost(state: MemberState) -> bool {
     matches!(state, MemberState::Down | MemberState::NotServing | MemberState::Starting | MemberState::Unknown)
 }
 
-fn draw(sights: &mut [Sight<'_>], led: bool) {
-    for Sight { member, .. } in sights {
-        member.cell = member::cell(member, led);
+fn fill_voter_states(views: &mut [MemberView<'_>], has_leader: bool) {
+    for MemberView { member, .. } in views {
+        member.cell = member::voter_state(member, has_leader);
     }
 }
 
 /// Shows members with a lasting fault as down. They aren't recovering, whatever their pods are doing at the moment.
-fn draw_faulty_as_down(sights: &mut [Sight<'_>], findings: &[Finding]) {
-    for Sight { member, .. } in sights.iter_mut().filter(|sight| !sight.member.state.serves()) {
-        let is_its_fault = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if !fault.may_pass() && members.contains(&member.myid));
-        if findings.iter().any(is_its_fault) {
-            member.cell = Cell::Down;
+fn mark_faulty_as_down(views: &mut [MemberView<'_>], findings: &[Finding]) {
+    for MemberView { member, .. } in views.iter_mut().filter(|view| !view.member.state.is_serving()) {
+        let is_lasting_fault = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if !fault.may_be_transient() && members.contains(&member.myid));
+        if findings.iter().any(is_lasting_fault) {
+            member.cell = VoterState::Down;
         }
     }
 }
 
-pub(super) const fn at_rest(health: Health) -> bool {
+pub(super) const fn is_stopped(health: Health) -> bool {
     matches!(health, Health::Stopped)
 }
 
 #[cfg(any(test, feature = "fixtures"))]
-pub mod example;
+pub mod fixtures;
 #[cfg(test)]
 mod tests;

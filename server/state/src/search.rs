@@ -2,104 +2,110 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use menagerie_i18n::Words;
-use menagerie_model::{EnsembleStatus, Language, action::ActionKind, fleet::search::Found};
+use menagerie_i18n::Messages;
+use menagerie_model::{EnsembleStatus, Language, action::ActionKind, fleet::search::SearchHit};
 
-const MOST: usize = 20;
-const MEMBERS: usize = 8;
+const MAX_RESULTS: usize = 20;
+const MAX_MEMBER_RESULTS: usize = 8;
 /// The minimum Jaro-Winkler similarity (0 to 1) of a fuzzy match.
-const LIKENESS: f64 = 0.85;
-const LETTERS: usize = 4;
+const MIN_SIMILARITY: f64 = 0.85;
+const MIN_FUZZY_CHARS: usize = 4;
 /// The minimum length of a term that selects an action.
-const NAMES_A_DEED: usize = 3;
+const MIN_ACTION_CHARS: usize = 3;
 
 /// Returns the results that match every term of `query`, best first.
-pub fn search(statuses: &[Arc<EnsembleStatus>], typed: &str) -> Vec<Found> {
-    let words: Vec<String> = typed.to_lowercase().split_whitespace().map(str::to_owned).collect();
-    if words.is_empty() {
+pub fn search(statuses: &[Arc<EnsembleStatus>], query: &str) -> Vec<SearchHit> {
+    let terms: Vec<String> = query.to_lowercase().split_whitespace().map(str::to_owned).collect();
+    if terms.is_empty() {
         return Vec::new();
     }
-    let mut found = matching(statuses, &words, contained);
+    let mut found = find_matches(statuses, &terms, substring_score);
     if found.is_empty() {
-        found = matching(statuses, &words, alike);
+        found = find_matches(statuses, &terms, fuzzy_score);
     }
     found.sort_by(|(a, _), (b, _)| b.cmp(a));
-    found.truncate(MOST);
+    found.truncate(MAX_RESULTS);
     found.into_iter().map(|(_, found)| found).collect()
 }
 
 /// A function that scores a term against a name. Zero means no match.
-type Fit = fn(&str, &str) -> u16;
+type Scorer = fn(&str, &str) -> u16;
 
-fn matching(statuses: &[Arc<EnsembleStatus>], words: &[String], fit: Fit) -> Vec<(u16, Found)> {
-    let mut found = deeds(statuses, words, fit);
+fn find_matches(statuses: &[Arc<EnsembleStatus>], terms: &[String], scorer: Scorer) -> Vec<(u16, SearchHit)> {
+    let mut results = find_actions(statuses, terms, scorer);
     let mut nodes: BTreeMap<(&str, &str), u16> = BTreeMap::new();
     let mut members = Vec::new();
     for status in statuses {
-        if let Some(score) = ensemble(status, words, fit) {
-            found.push((score, Found::Ensemble { name: status.name.clone(), health: status.health }));
+        if let Some(score) = ensemble_score(status, terms, scorer) {
+            results.push((score, SearchHit::Ensemble { name: status.name.clone(), health: status.health }));
         }
         for member in &status.members {
             let node = member.facts.as_ref().and_then(|facts| facts.node.as_deref());
-            if let Some(node) = node.filter(|node| words.iter().all(|word| fit(word, node) > 0)) {
+            if let Some(node) = node.filter(|node| terms.iter().all(|term| scorer(term, node) > 0)) {
                 *nodes.entry((&status.name.cluster, node)).or_default() += 1;
             }
             // A pod's name contains its ensemble's name, so list the pod only if a term matches more than that.
-            let is_meant = |word: &String| member.pod.contains(word.as_str()) && !status.name.name.contains(word.as_str());
-            if members.len() < MEMBERS && words.iter().any(is_meant) && words.iter().all(|word| fit(word, &member.pod) > 0) {
+            let is_pod_specific = |term: &String| member.pod.contains(term.as_str()) && !status.name.name.contains(term.as_str());
+            if members.len() < MAX_MEMBER_RESULTS
+                && terms.iter().any(is_pod_specific)
+                && terms.iter().all(|term| scorer(term, &member.pod) > 0)
+            {
                 let (ensemble, pod) = (status.name.clone(), member.pod.clone());
-                members.push((90, Found::Member { ensemble, myid: member.myid, pod, node: node.map(str::to_owned) }));
+                members.push((90, SearchHit::Member { ensemble, myid: member.myid, pod, node: node.map(str::to_owned) }));
             }
         }
     }
-    let node = |((cluster, node), members): ((&str, &str), u16)| (60, Found::Node { cluster: cluster.into(), node: node.into(), members });
-    found.extend(members);
-    found.extend(nodes.into_iter().map(node));
-    found
+    let node =
+        |((cluster, node), members): ((&str, &str), u16)| (60, SearchHit::Node { cluster: cluster.into(), node: node.into(), members });
+    results.extend(members);
+    results.extend(nodes.into_iter().map(node));
+    results
 }
 
 /// Returns the mean score of the terms, if all of them match.
-fn ensemble(status: &EnsembleStatus, words: &[String], fit: Fit) -> Option<u16> {
+fn ensemble_score(status: &EnsembleStatus, terms: &[String], score: Scorer) -> Option<u16> {
     let name = &status.name;
-    let best =
-        |word: &String| [&name.name, &name.namespace, &name.cluster].into_iter().map(|part| fit(word, part)).max().filter(|fit| *fit > 0);
-    let sum = words.iter().map(best).try_fold(0, |sum, fit| Some(sum + fit?))?;
-    Some(sum / u16::try_from(words.len()).unwrap_or(u16::MAX))
+    let best = |term: &String| {
+        [&name.name, &name.namespace, &name.cluster].into_iter().map(|part| score(term, part)).max().filter(|score| *score > 0)
+    };
+    let sum = terms.iter().map(best).try_fold(0, |sum, score| Some(sum + score?))?;
+    Some(sum / u16::try_from(terms.len()).unwrap_or(u16::MAX))
 }
 
 /// Matches queries such as `restart orders`: one term selects an action, and the others select ensembles.
-fn deeds(statuses: &[Arc<EnsembleStatus>], words: &[String], fit: Fit) -> Vec<(u16, Found)> {
-    let named = words.iter().enumerate().find_map(|(at, word)| Some((at, deed(word)?)));
-    let Some((at, action)) = named.filter(|_| words.len() > 1) else { return Vec::new() };
-    let others: Vec<String> = words.iter().enumerate().filter(|(other, _)| *other != at).map(|(_, word)| word.clone()).collect();
-    let found = |status: &Arc<EnsembleStatus>| {
-        Some((100 + ensemble(status, &others, fit)?, Found::Action { ensemble: status.name.clone(), action }))
+fn find_actions(statuses: &[Arc<EnsembleStatus>], terms: &[String], scorer: Scorer) -> Vec<(u16, SearchHit)> {
+    let action_term = terms.iter().enumerate().find_map(|(index, term)| Some((index, parse_action(term)?)));
+    let Some((index, action)) = action_term.filter(|_| terms.len() > 1) else { return Vec::new() };
+    let others: Vec<String> = terms.iter().enumerate().filter(|(other, _)| *other != index).map(|(_, term)| term.clone()).collect();
+    let to_result = |status: &Arc<EnsembleStatus>| {
+        Some((100 + ensemble_score(status, &others, scorer)?, SearchHit::Action { ensemble: status.name.clone(), action }))
     };
-    statuses.iter().filter_map(found).collect()
+    statuses.iter().filter_map(to_result).collect()
 }
 
 /// Returns the action whose title starts with `term` in any language.
-fn deed(word: &str) -> Option<ActionKind> {
-    let says =
-        |action: &ActionKind| Language::ALL.into_iter().any(|l| (Words::of(l).plan.title_of)(*action).to_lowercase().starts_with(word));
-    let is_long = word.chars().count() >= NAMES_A_DEED || !word.is_ascii();
-    ActionKind::ALL.into_iter().filter(|action| *action != ActionKind::Create && is_long).find(says)
+fn parse_action(term: &str) -> Option<ActionKind> {
+    let matches_title = |action: &ActionKind| {
+        Language::ALL.into_iter().any(|l| (Messages::for_language(l).plan.action_title)(*action).to_lowercase().starts_with(term))
+    };
+    let is_long = term.chars().count() >= MIN_ACTION_CHARS || !term.is_ascii();
+    ActionKind::ALL.into_iter().filter(|action| *action != ActionKind::Create && is_long).find(matches_title)
 }
 
-fn contained(word: &str, name: &str) -> u16 {
-    match name.find(word) {
+fn substring_score(term: &str, name: &str) -> u16 {
+    match name.find(term) {
         None => 0,
-        Some(_) if name.len() == word.len() => 100,
+        Some(_) if name.len() == term.len() => 100,
         Some(0) => 80,
-        Some(at) if name[..at].ends_with(['-', '.', '_']) => 70,
+        Some(index) if name[..index].ends_with(['-', '.', '_']) => 70,
         Some(_) => 50,
     }
 }
 
-fn alike(word: &str, name: &str) -> u16 {
-    let is_like = |part: &str| strsim::jaro_winkler(word, part) >= LIKENESS;
-    let likes = word.chars().count() >= LETTERS && (is_like(name) || name.split(['-', '.', '_']).any(is_like));
-    contained(word, name).max(if likes { 30 } else { 0 })
+fn fuzzy_score(term: &str, name: &str) -> u16 {
+    let is_similar = |part: &str| strsim::jaro_winkler(term, part) >= MIN_SIMILARITY;
+    let is_match = term.chars().count() >= MIN_FUZZY_CHARS && (is_similar(name) || name.split(['-', '.', '_']).any(is_similar));
+    substring_score(term, name).max(if is_match { 30 } else { 0 })
 }
 
 #[cfg(test)]
@@ -107,39 +113,39 @@ mod tests {
     use super::*;
     use crate::example::status;
 
-    fn said(typed: &str) -> Vec<String> {
-        let said = |found| match found {
-            Found::Action { ensemble, action } => format!("{} {}", action.key(), ensemble.name),
-            Found::Ensemble { name, .. } => name.name,
-            Found::Member { pod, .. } => format!("pod {pod}"),
-            Found::Node { node, .. } => format!("node {node}"),
-            Found::Operation { .. } | Found::Person { .. } => "not found here".into(),
+    fn search_labels(query: &str) -> Vec<String> {
+        let label = |result| match result {
+            SearchHit::Action { ensemble, action } => format!("{} {}", action.key(), ensemble.name),
+            SearchHit::Ensemble { name, .. } => name.name,
+            SearchHit::Member { pod, .. } => format!("pod {pod}"),
+            SearchHit::Node { node, .. } => format!("node {node}"),
+            SearchHit::Operation { .. } | SearchHit::User { .. } => "not found here".into(),
         };
         let all = ["zk-orders", "zk-payments", "orders-archive"].map(|name| Arc::new(status(name).namespace("shop").status()));
-        search(&all, typed).into_iter().map(said).collect()
+        search(&all, query).into_iter().map(label).collect()
     }
 
     #[test]
     fn search_requires_all_terms_and_ranks_best_first() {
-        assert_eq!(said("orders"), ["orders-archive", "zk-orders"]);
-        assert_eq!(said("shop PAY"), ["zk-payments"]);
-        assert_eq!(said("nothing"), [""; 0]);
-        assert_eq!(said("  "), [""; 0]);
+        assert_eq!(search_labels("orders"), ["orders-archive", "zk-orders"]);
+        assert_eq!(search_labels("shop PAY"), ["zk-payments"]);
+        assert_eq!(search_labels("nothing"), [""; 0]);
+        assert_eq!(search_labels("  "), [""; 0]);
     }
 
     #[test]
     fn action_and_ensemble_terms_find_the_action() {
-        assert_eq!(said("restart payments"), ["restart zk-payments"]);
-        assert_eq!(said("zk-payments 重启"), ["restart zk-payments"]);
+        assert_eq!(search_labels("restart payments"), ["restart zk-payments"]);
+        assert_eq!(search_labels("zk-payments 重启"), ["restart zk-payments"]);
     }
 
     #[test]
     fn pod_matches_need_more_than_ensemble_name() {
-        assert_eq!(said("zk-payments-1"), ["pod zk-payments-1"]);
+        assert_eq!(search_labels("zk-payments-1"), ["pod zk-payments-1"]);
     }
 
     #[test]
     fn mistyped_name_falls_back_to_fuzzy_match() {
-        assert_eq!(said("paymnets"), ["zk-payments"]);
+        assert_eq!(search_labels("paymnets"), ["zk-payments"]);
     }
 }

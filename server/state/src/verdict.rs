@@ -2,25 +2,25 @@
 
 use menagerie_model::{Health, ensemble::finding::Finding};
 
-use super::projection::Standing;
+use super::projection::QuorumStatus;
 
 /// Returns the health. `is_stopped` means that the ensemble was scaled to zero on purpose.
-pub fn of(stopped: bool, standing: &Standing, findings: &[Finding]) -> Health {
-    if stopped {
+pub fn health(is_stopped: bool, totals: &QuorumStatus, findings: &[Finding]) -> Health {
+    if is_stopped {
         return Health::Stopped;
     }
-    if !(standing.led && standing.holds) {
+    if !(totals.has_leader && totals.has_quorum) {
         // The unreachable voters may be the majority, and may include a leader.
-        return if standing.may_hold || standing.led_unseen { Health::Unknown } else { Health::NoQuorum };
+        return if totals.may_have_quorum || totals.has_unseen_leader { Health::Unknown } else { Health::NoQuorum };
     }
-    let two_lead_or_data_differ =
-        findings.iter().any(|finding| matches!(finding, Finding::TwoLeaders { .. }) || finding.data_differs().is_some());
-    let lacks_one = standing.quorum.serving < standing.quorum.voters;
+    let is_inconsistent =
+        findings.iter().any(|finding| matches!(finding, Finding::TwoLeaders { .. }) || finding.diverged_member().is_some());
+    let is_voter_missing = totals.quorum.serving < totals.quorum.voters;
     // `None` means that the quorum depends on terminating members, which keep it only briefly.
-    let next_loss_stops_writes = lacks_one && standing.survives.unwrap_or(0) == 0;
-    if two_lead_or_data_differ || next_loss_stops_writes {
+    let next_loss_stops_writes = is_voter_missing && totals.fault_tolerance.unwrap_or(0) == 0;
+    if is_inconsistent || next_loss_stops_writes {
         return Health::AtRisk;
     }
     let worst = findings.iter().map(Finding::severity).min();
-    if lacks_one || worst.is_some_and(|severity| severity <= Health::Degraded) { Health::Degraded } else { Health::Serves }
+    if is_voter_missing || worst.is_some_and(|severity| severity <= Health::Degraded) { Health::Degraded } else { Health::Healthy }
 }

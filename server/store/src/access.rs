@@ -1,7 +1,7 @@
 //! Accounts, role bindings and tokens: loading the access cache, paged lists, and changes. Each change is one transaction with its audit
 //! rows.
 
-mod book;
+mod cache;
 mod change;
 mod group_rule;
 mod insert;
@@ -68,9 +68,9 @@ pub enum AccessChange {
         binding: Binding,
     },
     /// Enables or disables a group rule.
-    EnforceRule {
+    SetRuleEnabled {
         id: Uuid,
-        in_force: bool,
+        is_enabled: bool,
     },
     /// Removes a group rule.
     RemoveRule {
@@ -98,13 +98,13 @@ pub struct NewToken {
 
 /// The outcome of an [`AccessChange`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Changed {
+pub enum ChangeOutcome {
     /// The change was applied and audited.
     Done,
     /// There is no such account, binding, session or token.
-    Missing,
+    NotFound,
     /// The entry already exists, or the name is taken.
-    Taken,
+    AlreadyExists,
     /// The change would remove the last global administrator.
     LastAdmin,
 }
@@ -118,12 +118,12 @@ impl Store {
 }
 
 /// Parses a binding from its columns. `scope_columns` are the cluster, namespace and ensemble.
-fn binding(role: String, within: [Option<String>; 3], path: Option<String>) -> Result<Binding> {
+fn parse_binding(role: String, scope_columns: [Option<String>; 3], path: Option<String>) -> Result<Binding> {
     let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
-    let [cluster, namespace, ensemble] = within;
+    let [cluster, namespace, ensemble] = scope_columns;
     let path = path.map(|path| ZnodePath::parse(&path).map_err(|_| unreadable("a path", &path))).transpose()?;
-    let ensembles = Scope::from_parts(cluster, namespace, ensemble).map_err(|_| unreadable("a scope", &role))?;
-    Ok(Binding { role: Role::from_key(&role).ok_or_else(|| unreadable("a role", &role))?, scope: ensembles.below(path) })
+    let scope = Scope::from_parts(cluster, namespace, ensemble).map_err(|_| unreadable("a scope", &role))?;
+    Ok(Binding { role: Role::from_key(&role).ok_or_else(|| unreadable("a role", &role))?, scope: scope.with_path(path) })
 }
 
 /// Returns the table that a row of the `account_role` view comes from.

@@ -12,19 +12,19 @@ use menagerie_model::{
 use serde::de::DeserializeOwned;
 use serde_json::json;
 
-use super::{Result, Store, error::ask};
+use super::{Result, Store, error::run_query};
 
-const KEPT: i64 = 90 * DAY;
+const RETENTION_MS: i64 = 90 * DAY;
 /// The maximum number of resolved alerts, or of deliveries, to list.
-const LISTED: i64 = 50;
+const MAX_LISTED: i64 = 50;
 
 impl Store {
     /// Inserts or updates alerts. A resolved alert stays resolved, even if a replica that was disconnected still considers it firing.
-    pub async fn keep_alerts(&self, alerts: &[Alert]) -> Result<()> {
+    pub async fn save_alerts(&self, alerts: &[Alert]) -> Result<()> {
         let columns = |alert: &Alert| {
             (
                 alert.id.clone(),
-                alert.on.to_string(),
+                alert.scope.to_string(),
                 alert.resolved_at.map(Timestamp::to_datetime),
                 alert.is_settled(),
                 json!(alert).to_string(),
@@ -42,13 +42,13 @@ impl Store {
             &settled,
             &bodies,
         );
-        ask("save alerts", rows.execute(&self.pool)).await.map(drop)
+        run_query("save alerts", rows.execute(&self.pool)).await.map(drop)
     }
 
     /// Lists the alerts that are firing, or whose resolution hasn't reached every receiver.
     pub async fn unsettled_alerts(&self) -> Result<Vec<Alert>> {
         let rows = sqlx::query!("select id, body, acknowledged_by from alert where not is_settled order by id");
-        Ok(ask("read alerts", rows.fetch_all(&self.pool))
+        Ok(run_query("read alerts", rows.fetch_all(&self.pool))
             .await?
             .into_iter()
             .filter_map(|row| Some(Alert { acknowledged_by: row.acknowledged_by, ..self.read_json("alert", &row.id, &row.body)? }))
@@ -64,9 +64,9 @@ impl Store {
                where '*' in (own, scope) or starts_with(scope || '/', own || '/') or starts_with(own || '/', scope || '/'))
              order by resolved_at desc limit $2",
             &scopes,
-            LISTED,
+            MAX_LISTED,
         );
-        Ok(ask("read resolved alerts", rows.fetch_all(&self.pool))
+        Ok(run_query("read resolved alerts", rows.fetch_all(&self.pool))
             .await?
             .into_iter()
             .filter_map(|row| Some(Alert { acknowledged_by: row.acknowledged_by, ..self.read_json("alert", &row.id, &row.body)? }))
@@ -74,7 +74,7 @@ impl Store {
     }
 
     /// Records a delivery attempt.
-    pub async fn keep_delivery(&self, delivery: &Delivery) -> Result<()> {
+    pub async fn save_delivery(&self, delivery: &Delivery) -> Result<()> {
         let row = sqlx::query!(
             "insert into alert_delivery as old (id, at, tries, body) values ($1, $2, $3, $4)
              on conflict (id) do update set at = excluded.at, tries = greatest(old.tries, excluded.tries), body = excluded.body",
@@ -83,13 +83,13 @@ impl Store {
             i32::try_from(delivery.tries).unwrap_or(i32::MAX),
             json!(delivery).to_string(),
         );
-        ask("save a delivery", row.execute(&self.pool)).await.map(drop)
+        run_query("save a delivery", row.execute(&self.pool)).await.map(drop)
     }
 
     /// Lists the latest deliveries, newest first.
     pub async fn deliveries(&self) -> Result<Vec<Delivery>> {
-        let rows = sqlx::query!("select id, body, tries from alert_delivery order by at desc limit $1", LISTED);
-        let rows = ask("read deliveries", rows.fetch_all(&self.pool)).await?.into_iter();
+        let rows = sqlx::query!("select id, body, tries from alert_delivery order by at desc limit $1", MAX_LISTED);
+        let rows = run_query("read deliveries", rows.fetch_all(&self.pool)).await?.into_iter();
         Ok(rows
             .filter_map(|row| Some(Delivery { tries: row.tries.unsigned_abs(), ..self.read_json("alert_delivery", &row.id, &row.body)? }))
             .collect())
@@ -97,17 +97,17 @@ impl Store {
 
     /// Deletes alerts, deliveries, mutes and status links that are past retention. Deletion is irreversible, so it uses the earlier of
     /// `now` and the Postgres clock.
-    pub async fn age_alerts(&self, now: Timestamp) -> Result<()> {
-        let deleted = sqlx::query!(
+    pub async fn sweep_alerts(&self, now: Timestamp) -> Result<()> {
+        let query = sqlx::query!(
             "with old as (select least($1::timestamptz, now()) - $2::bigint * interval '1 ms' as at),
                alerts as (delete from alert where resolved_at < (select at from old)),
                deliveries as (delete from alert_delivery where at < (select at from old)),
                mutes as (delete from alert_mute where ends_at < (select at from old))
              delete from status_link where ends_at < (select at from old)",
             now.to_datetime(),
-            KEPT,
+            RETENTION_MS,
         );
-        ask("delete old alerts", deleted.execute(&self.pool)).await.map(drop)
+        run_query("delete old alerts", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Parses the body of a row. A row that this version can't read is recorded and skipped.

@@ -1,57 +1,60 @@
 //! Rate limiting of sign-in attempts, counted in Postgres so that all replicas share the limit. An attempt is counted before the password
 //! is checked, so concurrent attempts all count.
 
-mod pace;
+mod backoff;
 
+pub use backoff::{FREE_TRIES_BY_NAME, FREE_TRIES_BY_ORIGIN};
+use backoff::{FailureCount, RESET_AFTER_MS};
 use menagerie_model::Timestamp;
-use pace::{Count, FORGOTTEN_MS};
-pub use pace::{FREE_TRIES_BY_NAME, FREE_TRIES_BY_ORIGIN};
 use sha2::{Digest, Sha256};
 use sqlx::{PgConnection, types::time::OffsetDateTime};
 
-use super::{Result, Store, error::ask};
+use super::{Result, Store, error::run_query};
 
 /// Whether a password may be tried now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Attempt {
     /// The attempt may proceed. If it fails, `tries_left` more are allowed before throttling starts.
-    Taken { tries_left: u8 },
+    Allowed { tries_left: u8 },
     /// The caller must wait. `is_first` marks the first refusal of this wait, which is the one to audit.
-    Slowed { wait_s: u32, first: bool },
+    Throttled { wait_s: u32, is_first: bool },
 }
 
 impl Store {
     /// Counts a sign-in attempt against the name and the origin, unless either is throttled.
-    pub async fn take_attempt(&self, name: &str, origin: &str, now: Timestamp) -> Result<Attempt> {
-        ask("count a sign-in", async {
+    pub async fn begin_attempt(&self, name: &str, origin: &str, now: Timestamp) -> Result<Attempt> {
+        run_query("count a sign-in", async {
             let mut tx = self.begin().await?;
-            let by_name = count(&mut tx, "name", &key(name), FREE_TRIES_BY_NAME, now).await?;
-            let by_origin = count(&mut tx, "origin", &key(origin), FREE_TRIES_BY_ORIGIN, now).await?;
+            let by_name = lock_count(&mut tx, "name", &hash_key(name), FREE_TRIES_BY_NAME, now).await?;
+            let by_origin = lock_count(&mut tx, "origin", &hash_key(origin), FREE_TRIES_BY_ORIGIN, now).await?;
             let wait_ms = by_name.wait_ms(now).max(by_origin.wait_ms(now));
-            let slowing = if by_name.wait_ms(now) >= by_origin.wait_ms(now) { by_name } else { by_origin };
-            let is_slowed = wait_ms > 0;
-            for (kind, key, count) in [("name", key(name), by_name), ("origin", key(origin), by_origin)] {
-                let after = if is_slowed { Count { noted: true, ..count } } else { count.taken(now) };
-                write(&mut tx, kind, &key, after).await?;
+            let limiting = if by_name.wait_ms(now) >= by_origin.wait_ms(now) { by_name } else { by_origin };
+            let is_throttled = wait_ms > 0;
+            for (kind, key, count) in [("name", hash_key(name), by_name), ("origin", hash_key(origin), by_origin)] {
+                let after = if is_throttled { FailureCount { is_audited: true, ..count } } else { count.with_attempt(now) };
+                save_count(&mut tx, kind, &key, after).await?;
             }
             tx.commit().await?;
-            if is_slowed {
-                return Ok(Attempt::Slowed { wait_s: u32::try_from((wait_ms + 999) / 1000).unwrap_or(u32::MAX), first: !slowing.noted });
+            if is_throttled {
+                return Ok(Attempt::Throttled {
+                    wait_s: u32::try_from((wait_ms + 999) / 1000).unwrap_or(u32::MAX),
+                    is_first: !limiting.is_audited,
+                });
             }
-            let left = (by_name.free - by_name.failures - 1).max(0).min((by_origin.free - by_origin.failures - 1).max(0));
-            Ok(Attempt::Taken { tries_left: u8::try_from(left).unwrap_or(0) })
+            let left = (by_name.free_tries - by_name.failures - 1).max(0).min((by_origin.free_tries - by_origin.failures - 1).max(0));
+            Ok(Attempt::Allowed { tries_left: u8::try_from(left).unwrap_or(0) })
         })
         .await
     }
 
     /// Clears a name's failures after a successful sign-in, and refunds the origin's attempt.
     pub async fn clear_attempts(&self, name: &str, origin: &str) -> Result<()> {
-        ask("clear failed sign-ins", async {
+        run_query("clear failed sign-ins", async {
             let mut tx = self.begin().await?;
-            sqlx::query!("delete from sign_in_attempt where kind = 'name' and key_hash = $1", key(name)).execute(&mut *tx).await?;
+            sqlx::query!("delete from sign_in_attempt where kind = 'name' and key_hash = $1", hash_key(name)).execute(&mut *tx).await?;
             sqlx::query!(
                 "update sign_in_attempt set failures = greatest(failures - 1, 0) where kind = 'origin' and key_hash = $1",
-                key(origin)
+                hash_key(origin)
             )
             .execute(&mut *tx)
             .await?;
@@ -62,17 +65,17 @@ impl Store {
 
     /// Deletes expired counts and returns how many there were.
     pub async fn sweep_attempts(&self, now: Timestamp) -> Result<u64> {
-        let swept = sqlx::query!("delete from sign_in_attempt where last_at < $1", now.plus_ms(-FORGOTTEN_MS).to_datetime());
-        Ok(ask("remove old sign-in counts", swept.execute(&self.pool)).await?.rows_affected())
+        let query = sqlx::query!("delete from sign_in_attempt where last_at < $1", now.plus_ms(-RESET_AFTER_MS).to_datetime());
+        Ok(run_query("remove old sign-in counts", query.execute(&self.pool)).await?.rows_affected())
     }
 }
 
-fn key(text: &str) -> Vec<u8> {
+fn hash_key(text: &str) -> Vec<u8> {
     Sha256::digest(text.trim().to_lowercase().as_bytes()).to_vec()
 }
 
 /// Reads a key's count and locks it until the transaction ends. Names are locked before origins, so two sign-ins can't deadlock.
-async fn count(tx: &mut PgConnection, kind: &str, key: &[u8], free: i32, now: Timestamp) -> sqlx::Result<Count> {
+async fn lock_count(tx: &mut PgConnection, kind: &str, key: &[u8], free_tries: i32, now: Timestamp) -> sqlx::Result<FailureCount> {
     sqlx::query!(
         "insert into sign_in_attempt (kind, key_hash, failures, last_at) values ($1, $2, 0, $3) on conflict do nothing",
         kind,
@@ -85,17 +88,17 @@ async fn count(tx: &mut PgConnection, kind: &str, key: &[u8], free: i32, now: Ti
         .fetch_one(tx)
         .await?;
     let last_at: OffsetDateTime = row.last_at;
-    Ok(Count { failures: row.failures, last_at: last_at.into(), noted: row.noted, free }.now(now))
+    Ok(FailureCount { failures: row.failures, last_at: last_at.into(), is_audited: row.noted, free_tries }.reset_if_expired(now))
 }
 
-async fn write(tx: &mut PgConnection, kind: &str, key: &[u8], count: Count) -> sqlx::Result<()> {
+async fn save_count(tx: &mut PgConnection, kind: &str, key: &[u8], count: FailureCount) -> sqlx::Result<()> {
     sqlx::query!(
         "update sign_in_attempt set failures = $3, last_at = $4, noted = $5 where kind = $1 and key_hash = $2",
         kind,
         key,
         count.failures,
         count.last_at.to_datetime(),
-        count.noted,
+        count.is_audited,
     )
     .execute(tx)
     .await

@@ -6,8 +6,8 @@ mod ledger;
 mod list;
 mod verify;
 
-pub(super) use ledger::{append_done, append_intent, outcome_of_operation};
-use menagerie_core::context::OpContext;
+pub(super) use ledger::{append_done, append_intent, append_operation_outcome};
+use menagerie_core::context::RequestContext;
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
     audit::{AuditAction, AuditQuery, AuditResult},
@@ -15,8 +15,8 @@ use menagerie_model::{
 pub use verify::ChainState;
 
 /// Returns the name of the first invalid field of a query, if any.
-pub fn audit_fault(query: &AuditQuery) -> Option<String> {
-    filter::read(query).fault
+pub fn invalid_audit_field(query: &AuditQuery) -> Option<String> {
+    filter::parse(query).invalid_field
 }
 
 /// The audit entry that is written before an action runs.
@@ -45,7 +45,7 @@ pub struct AuditIntent {
 
 impl AuditIntent {
     /// Creates an intent for the caller of a request, without a target.
-    pub fn new(cx: &OpContext, action: AuditAction, at: Timestamp) -> Self {
+    pub fn new(cx: &RequestContext, action: AuditAction, at: Timestamp) -> Self {
         Self {
             at,
             actor: cx.actor.clone(),
@@ -63,27 +63,27 @@ impl AuditIntent {
 
     /// Sets the previous and the requested state.
     #[must_use]
-    pub fn changing(mut self, before: Option<serde_json::Value>, after: Option<serde_json::Value>) -> Self {
+    pub fn with_change(mut self, before: Option<serde_json::Value>, after: Option<serde_json::Value>) -> Self {
         (self.before, self.after) = (before.map(|json| json.to_string()), after.map(|json| json.to_string()));
         self
     }
 
     #[must_use]
-    pub fn on(mut self, ensemble: &EnsembleName) -> Self {
+    pub fn with_ensemble(mut self, ensemble: &EnsembleName) -> Self {
         self.ensemble = Some(ensemble.clone());
         self
     }
 
     /// Sets the reason. A blank reason becomes `None`.
     #[must_use]
-    pub fn because(mut self, reason: &str) -> Self {
+    pub fn with_reason(mut self, reason: &str) -> Self {
         self.reason = Some(reason.trim()).filter(|reason| !reason.is_empty()).map(str::to_owned);
         self
     }
 
     /// Links the intent to an existing operation.
     #[must_use]
-    pub fn about(mut self, operation: &OperationId) -> Self {
+    pub fn with_operation(mut self, operation: &OperationId) -> Self {
         self.operation = Some(operation.clone());
         self
     }

@@ -6,19 +6,19 @@ use menagerie_model::{
 };
 use time::OffsetDateTime;
 
-use super::{Error, Result, Store, error::ask, storable};
+use super::{Error, Result, Store, error::run_query, sanitize_text};
 
 /// The time without progress after which a backup or restore counts as interrupted. Longer than any single step waits.
-const SILENT_MS: i64 = 180_000;
+const HEARTBEAT_TIMEOUT_MS: i64 = 180_000;
 
 /// A replica's claim to back up an ensemble in one time slot.
 #[derive(Clone, Debug)]
-pub struct Claim {
+pub struct BackupClaim {
     pub name: EnsembleName,
     /// The ensemble's UID.
     pub uid: String,
     /// The start of the time slot. Each slot has one backup.
-    pub span: i64,
+    pub slot_ms: i64,
     /// The time at which the backup started.
     pub at: Timestamp,
 }
@@ -26,7 +26,7 @@ pub struct Claim {
 impl Store {
     /// Claims a backup and returns whether this replica got it. A failed or running backup is taken over if its last heartbeat is older
     /// than `stale_before`.
-    pub async fn begin_backup(&self, claim: &Claim, given_up: Timestamp) -> Result<bool> {
+    pub async fn begin_backup(&self, claim: &BackupClaim, stale_before: Timestamp) -> Result<bool> {
         let row = sqlx::query!(
             "insert into backup as known (cluster, namespace, ensemble, span, began_at, alive_at, state, ensemble_uid)
              values ($1, $2, $3, $4, $5, $5, 'running', $7)
@@ -37,17 +37,17 @@ impl Store {
             claim.name.cluster,
             claim.name.namespace,
             claim.name.name,
-            claim.span,
+            claim.slot_ms,
             claim.at.to_datetime(),
-            given_up.to_datetime(),
+            stale_before.to_datetime(),
             claim.uid,
         );
-        Ok(ask("begin a backup", row.execute(&self.pool)).await?.rows_affected() == 1)
+        Ok(run_query("begin a backup", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Saves a backup's progress and state. Returns whether the claim is still held.
-    pub async fn note_backup(&self, claim: &Claim, now: Timestamp, backup: &Backup) -> Result<bool> {
-        let why = backup.state.why().map(|why| storable(why, 300));
+    pub async fn update_backup(&self, claim: &BackupClaim, now: Timestamp, backup: &Backup) -> Result<bool> {
+        let reason = backup.state.failure_reason().map(|reason| sanitize_text(reason, 300));
         let row = sqlx::query!(
             "update backup set alive_at = $6, state = $7, znodes = $8, bytes = $9, denied = $10, why = $11, hidden_digests = $12,
                  is_over_limit = $13, is_checked = true
@@ -55,18 +55,18 @@ impl Store {
             claim.name.cluster,
             claim.name.namespace,
             claim.name.name,
-            claim.span,
+            claim.slot_ms,
             claim.at.to_datetime(),
             now.to_datetime(),
             backup.state.key(),
             backup.znodes.cast_signed(),
             backup.bytes.cast_signed(),
             backup.denied.cast_signed(),
-            why,
+            reason,
             backup.hidden_digests.cast_signed(),
             backup.is_over_limit,
         );
-        Ok(ask("save a backup's progress", row.execute(&self.pool)).await?.rows_affected() == 1)
+        Ok(run_query("save a backup's progress", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Lists an ensemble's backups, newest first.
@@ -80,8 +80,8 @@ impl Store {
             name.namespace,
             name.name,
         );
-        let rows = ask("read the backups of an ensemble", rows.fetch_all(&self.pool)).await?;
-        rows.iter().map(|row| self.required("backup", row.backup())).collect()
+        let rows = run_query("read the backups of an ensemble", rows.fetch_all(&self.pool)).await?;
+        rows.iter().map(|row| self.require_row("backup", row.to_backup())).collect()
     }
 
     /// Returns the newest backup for each ensemble, state and completeness, with its time slot. Sorted oldest first.
@@ -93,13 +93,13 @@ impl Store {
                 is_over_limit
              from backup order by cluster, namespace, ensemble, state, denied + hidden_digests = 0, began_at desc"
         );
-        let mut rows = ask("read the newest backups", rows.fetch_all(&self.pool)).await?;
+        let mut rows = run_query("read the newest backups", rows.fetch_all(&self.pool)).await?;
         rows.sort_by_key(|row| row.began_at);
-        let read = rows.into_iter().map(|row| {
-            let backup = self.required("backup", row.backup())?;
+        let backups = rows.into_iter().map(|row| {
+            let backup = self.require_row("backup", row.to_backup())?;
             Ok((EnsembleName::new(row.cluster, row.namespace, row.ensemble), row.span, backup))
         });
-        read.collect()
+        backups.collect()
     }
 
     /// Returns the backups whose hidden digests weren't counted, newest first.
@@ -107,7 +107,7 @@ impl Store {
         let rows = sqlx::query!(
             "select cluster, namespace, ensemble, began_at from backup where state = 'done' and not is_checked order by began_at desc"
         );
-        let rows = ask("read the unchecked backups", rows.fetch_all(&self.pool)).await?;
+        let rows = run_query("read the unchecked backups", rows.fetch_all(&self.pool)).await?;
         Ok(rows.into_iter().map(|row| (EnsembleName::new(row.cluster, row.namespace, row.ensemble), row.began_at.into())).collect())
     }
 
@@ -122,7 +122,7 @@ impl Store {
             at.to_datetime(),
             hidden_digests.cast_signed(),
         );
-        ask("mark a backup as checked", row.execute(&self.pool)).await.map(drop)
+        run_query("mark a backup as checked", row.execute(&self.pool)).await.map(drop)
     }
 
     /// Records that the next backup was much smaller, which protects this one from retention.
@@ -134,11 +134,11 @@ impl Store {
             name.name,
             at.to_datetime(),
         );
-        ask("protect a backup from retention", row.execute(&self.pool)).await.map(drop)
+        run_query("protect a backup from retention", row.execute(&self.pool)).await.map(drop)
     }
 
     /// Removes the row of a backup whose file was deleted.
-    pub async fn forget_backup(&self, name: &EnsembleName, at: Timestamp) -> Result<()> {
+    pub async fn remove_backup(&self, name: &EnsembleName, at: Timestamp) -> Result<()> {
         let row = sqlx::query!(
             "delete from backup where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
             name.cluster,
@@ -146,26 +146,26 @@ impl Store {
             name.name,
             at.to_datetime(),
         );
-        ask("remove an old backup", row.execute(&self.pool)).await.map(drop)
+        run_query("remove an old backup", row.execute(&self.pool)).await.map(drop)
     }
 
     /// Marks backups and restores as failed if their heartbeat has stopped.
     pub async fn sweep_backups(&self, now: Timestamp) -> Result<()> {
-        let silent = sqlx::query!(
+        let query = sqlx::query!(
             "with backups as (update backup set state = 'failed', why = $2 where state = 'running' and alive_at < $1)
              update restore set state = 'failed', why = $2 where state = 'running' and alive_at < $1",
-            now.plus_ms(-SILENT_MS).to_datetime(),
+            now.plus_ms(-HEARTBEAT_TIMEOUT_MS).to_datetime(),
             "Menagerie stopped before it was finished",
         );
-        ask("end interrupted backups and restores", silent.execute(&self.pool)).await.map(drop)
+        run_query("end interrupted backups and restores", query.execute(&self.pool)).await.map(drop)
     }
 }
 
-pub(super) fn state_of(state: &str, why: Option<String>) -> Result<BackupState> {
+pub(super) fn parse_state(state: &str, reason: Option<String>) -> Result<BackupState> {
     match state {
         "running" => Ok(BackupState::Running),
         "done" => Ok(BackupState::Done),
-        "failed" => Ok(BackupState::Failed { why: why.unwrap_or_default() }),
+        "failed" => Ok(BackupState::Failed { reason: reason.unwrap_or_default() }),
         _ => Err(Error::Unreadable { what: "the state of a backup", value: state.to_owned() }),
     }
 }
@@ -188,9 +188,9 @@ struct Row {
 }
 
 impl Row {
-    fn backup(&self) -> Result<Backup> {
+    fn to_backup(&self) -> Result<Backup> {
         let [znodes, bytes, denied, hidden_digests] = [self.znodes, self.bytes, self.denied, self.hidden_digests].map(i64::cast_unsigned);
-        let state = state_of(&self.state, self.why.clone())?;
+        let state = parse_state(&self.state, self.why.clone())?;
         Ok(Backup {
             at: self.began_at.into(),
             state,

@@ -3,7 +3,7 @@
 use menagerie_model::{EnsembleName, znode::ZnodePath};
 use uuid::Uuid;
 
-use super::{Result, Store, error::ask};
+use super::{Result, Store, error::run_query};
 
 impl Store {
     /// Lists a user's bookmarks in an ensemble, sorted by path.
@@ -15,12 +15,12 @@ impl Store {
             name.namespace,
             name.name,
         );
-        let paths = ask("read bookmarks", rows.fetch_all(&self.pool)).await?;
-        let read = |path: &String| {
+        let paths = run_query("read bookmarks", rows.fetch_all(&self.pool)).await?;
+        let parse = |path: &String| {
             let parsed = ZnodePath::parse(path).map_err(|_| "not a znode path");
             self.unreadable.check("znode_bookmark", format_args!("{path:?} of {name}"), parsed).ok()
         };
-        Ok(paths.iter().filter_map(read).collect())
+        Ok(paths.iter().filter_map(parse).collect())
     }
 
     /// Adds a bookmark unless it exists.
@@ -33,7 +33,7 @@ impl Store {
             name.name,
             path.as_str(),
         );
-        ask("add a bookmark", row.execute(&self.pool)).await.map(drop)
+        run_query("add a bookmark", row.execute(&self.pool)).await.map(drop)
     }
 
     /// Removes a bookmark if it exists.
@@ -46,6 +46,6 @@ impl Store {
             name.name,
             path.as_str(),
         );
-        ask("remove a bookmark", row.execute(&self.pool)).await.map(drop)
+        run_query("remove a bookmark", row.execute(&self.pool)).await.map(drop)
     }
 }

@@ -1,18 +1,18 @@
 //! The committed configuration that each ensemble's members last reported.
 
-use menagerie_core::observed::{Committed, Remembered};
+use menagerie_core::observed::{CommittedConfig, StoredConfig};
 use menagerie_model::{EnsembleName, Timestamp};
 use sqlx::types::Json;
 
-use super::{Result, Store, error::ask};
+use super::{Result, Store, error::run_query};
 
 /// How long a configuration is retained without being read again. Those of existing ensembles are read at every start and election.
-const KEPT_MS: i64 = 400 * 86_400_000;
+const RETENTION_MS: i64 = 400 * 86_400_000;
 
 impl Store {
     /// Stores a configuration. Writes only if it has changed, or the stored one is more than a day old.
-    pub async fn keep_configuration(&self, name: &EnsembleName, uid: &str, config: &Committed) -> Result<()> {
-        let kept = sqlx::query!(
+    pub async fn save_configuration(&self, name: &EnsembleName, uid: &str, config: &CommittedConfig) -> Result<()> {
+        let query = sqlx::query!(
             "insert into ensemble_configuration as known (cluster, namespace, ensemble, uid, configuration, read_at)
              values ($1, $2, $3, $4, $5, $6)
              on conflict (cluster, namespace, ensemble)
@@ -26,27 +26,27 @@ impl Store {
             Json(config) as _,
             config.at.to_datetime(),
         );
-        ask("save an ensemble's configuration", kept.execute(&self.pool)).await?;
+        run_query("save an ensemble's configuration", query.execute(&self.pool)).await?;
         Ok(())
     }
 
     /// Lists all configurations. Skips those that this release can't read, because the members will report them again.
-    pub async fn configurations(&self) -> Result<Vec<Remembered>> {
+    pub async fn configurations(&self) -> Result<Vec<StoredConfig>> {
         let rows = sqlx::query!("select cluster, namespace, ensemble, uid, configuration, read_at from ensemble_configuration");
-        let rows = ask("read ensemble configurations", rows.fetch_all(&self.pool)).await?;
-        let remembered = rows.into_iter().filter_map(|row| {
+        let rows = run_query("read ensemble configurations", rows.fetch_all(&self.pool)).await?;
+        let stored = rows.into_iter().filter_map(|row| {
             let name = EnsembleName::new(row.cluster, row.namespace, row.ensemble);
-            let config: Committed =
+            let config: CommittedConfig =
                 self.unreadable.check("ensemble_configuration", &name, serde_json::from_value(row.configuration)).ok()?;
-            Some(Remembered { name, uid: row.uid, config: Committed { at: row.read_at.into(), ..config } })
+            Some(StoredConfig { name, uid: row.uid, config: CommittedConfig { at: row.read_at.into(), ..config } })
         });
-        Ok(remembered.collect())
+        Ok(stored.collect())
     }
 
     /// Deletes configurations that are past retention.
     pub async fn sweep_configurations(&self, now: Timestamp) -> Result<()> {
-        let old = sqlx::query!("delete from ensemble_configuration where read_at < $1", now.plus_ms(-KEPT_MS).to_datetime());
-        ask("delete old ensemble configurations", old.execute(&self.pool)).await?;
+        let query = sqlx::query!("delete from ensemble_configuration where read_at < $1", now.plus_ms(-RETENTION_MS).to_datetime());
+        run_query("delete old ensemble configurations", query.execute(&self.pool)).await?;
         Ok(())
     }
 }

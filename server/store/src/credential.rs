@@ -6,11 +6,11 @@ use menagerie_model::{
 };
 use sqlx::types::Uuid;
 
-use super::{AuditIntent, Error, Result, Store, audit::append_done, error::ask, storable};
+use super::{AuditIntent, Error, Result, Store, audit::append_done, error::run_query, sanitize_text};
 
 /// A stored credential.
 #[derive(Clone, Debug)]
-pub struct Sealed {
+pub struct EncryptedCredential {
     /// The fields that aren't secret.
     pub credential: Credential,
     /// The encrypted password, or `None` if it is stored elsewhere.
@@ -25,13 +25,13 @@ impl Store {
     /// Lists the readable credentials, widest scope first.
     ///
     /// An unreadable row is recorded and skipped. An error would keep the cache stale, and with it removed credentials in use.
-    pub async fn credentials(&self) -> Result<Vec<Sealed>> {
+    pub async fn credentials(&self) -> Result<Vec<EncryptedCredential>> {
         let rows = sqlx::query!(
             "select id, cluster, namespace, ensemble, scheme, username, used_for, sealed, confirmed_uids, confirmed_before from zookeeper_credential
              order by cluster nulls first, namespace nulls first, ensemble nulls first, username, id"
         );
-        let rows = ask("read the credentials for ensembles", rows.fetch_all(&self.pool)).await?;
-        let read = rows.into_iter().map(|row| {
+        let rows = run_query("read the credentials for ensembles", rows.fetch_all(&self.pool)).await?;
+        let credentials = rows.into_iter().map(|row| {
             let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
             let scope = Scope::from_parts(row.cluster, row.namespace, row.ensemble).map_err(|_| unreadable("a scope", &row.username))?;
             let credential = Credential {
@@ -41,20 +41,20 @@ impl Store {
                 user: row.username,
                 verb: Verb::from_key(&row.used_for).ok_or_else(|| unreadable("a verb", &row.used_for))?,
             };
-            Ok(Sealed {
+            Ok(EncryptedCredential {
                 credential,
                 password: row.sealed,
                 confirmed_uids: row.confirmed_uids,
                 confirmed_before: row.confirmed_before.map(Into::into),
             })
         });
-        Ok(read.filter_map(|row| self.required("zookeeper_credential", row).ok()).collect())
+        Ok(credentials.filter_map(|row| self.require_row("zookeeper_credential", row).ok()).collect())
     }
 
     /// Stores and audits a credential atomically. Replaces one with the same name and scope, including its password.
-    pub async fn add_credential(&self, id: Uuid, new: &Sealed, intent: &AuditIntent) -> Result<()> {
+    pub async fn add_credential(&self, id: Uuid, new: &EncryptedCredential, intent: &AuditIntent) -> Result<()> {
         let [cluster, namespace, ensemble] = new.credential.scope.parts();
-        ask("save a credential", async {
+        run_query("save a credential", async {
             let mut tx = self.begin().await?;
             let row = sqlx::query!(
                 "insert into zookeeper_credential (id, cluster, namespace, ensemble, scheme, username, used_for, sealed, created_at,
@@ -68,7 +68,7 @@ impl Store {
                 namespace,
                 ensemble,
                 new.credential.scheme.key(),
-                storable(&new.credential.user, 200),
+                sanitize_text(&new.credential.user, 200),
                 new.credential.verb.key(),
                 new.password,
                 intent.at.to_datetime(),
@@ -83,7 +83,7 @@ impl Store {
 
     /// Confirms a credential for one more ensemble, with an audit entry.
     pub async fn confirm_credential(&self, id: Uuid, uid: &str, intent: &AuditIntent) -> Result<()> {
-        ask("confirm a credential", async {
+        run_query("confirm a credential", async {
             let mut tx = self.begin().await?;
             let row = sqlx::query!(
                 "update zookeeper_credential set confirmed_uids = array_append(array_remove(confirmed_uids, $2), $2) where id = $1",
@@ -99,7 +99,7 @@ impl Store {
 
     /// Removes a credential, with an audit entry. Returns whether it existed.
     pub async fn remove_credential(&self, id: Uuid, intent: &AuditIntent) -> Result<bool> {
-        ask("remove a credential", async {
+        run_query("remove a credential", async {
             let mut tx = self.begin().await?;
             let removed = sqlx::query!("delete from zookeeper_credential where id = $1", id).execute(&mut *tx).await?;
             if removed.rows_affected() == 0 {

@@ -10,7 +10,6 @@ mod attempt;
 mod audit;
 mod backup;
 mod bookmark;
-mod company;
 mod configuration;
 mod credential;
 mod error;
@@ -18,6 +17,7 @@ mod history;
 mod idempotency;
 mod migrate;
 mod note;
+mod oidc;
 mod operation;
 mod platform_action;
 mod restore;
@@ -31,20 +31,20 @@ mod znode_usage;
 
 use std::{str::FromStr, time::Duration};
 
-pub use access::{AccessChange, Changed, NewToken};
+pub use access::{AccessChange, ChangeOutcome, NewToken};
 pub use account::Account;
 pub use alert::AlertChange;
 pub use attempt::{Attempt, FREE_TRIES_BY_NAME, FREE_TRIES_BY_ORIGIN};
-pub use audit::{AuditIntent, AuditOutcome, ChainState, audit_fault};
-pub use backup::Claim;
-pub use company::{CompanySession, Identity, Known};
-pub use credential::Sealed;
-use error::ask;
+pub use audit::{AuditIntent, AuditOutcome, ChainState, invalid_audit_field};
+pub use backup::BackupClaim;
+pub use credential::EncryptedCredential;
+use error::run_query;
 pub use error::{Error, Result};
 pub use history::{PackedSeries, StoredState, TimelineRow};
-pub use idempotency::{Kept, KeptAnswer};
-pub use note::View;
-pub use operation::{BeginError, Ending, Lease, NewOperation, Progress, Wished};
+pub use idempotency::{KeyState, StoredResponse};
+pub use note::StoredView;
+pub use oidc::{Identity, LinkedAccount, OidcSession};
+pub use operation::{BeginError, ControlOutcome, Lease, NewOperation, OperationOutcome, Progress};
 use secrecy::{ExposeSecret, SecretString};
 pub use session::{SessionRow, session_key};
 use sqlx::{
@@ -59,7 +59,7 @@ pub use znode_change::{Incarnation, Undo};
 const _: Option<&str> = option_env!("SQLX_OFFLINE_DIR");
 
 /// How long a request may wait for a connection. While Postgres is down, this bounds the time that a page waits for optional data.
-const ACQUIRE: Duration = Duration::from_secs(2);
+const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// A handle to the Postgres connection pool. Cloning is cheap.
 #[derive(Clone, Debug)]
@@ -77,23 +77,23 @@ impl Store {
             .map_err(|source| Error::failed("read the database URL", source))?
             .application_name("menagerie")
             .options([("statement_timeout", "4s"), ("lock_timeout", "3s")]);
-        let pool = PgPoolOptions::new().max_connections(16).acquire_timeout(ACQUIRE).connect_lazy_with(options);
+        let pool = PgPoolOptions::new().max_connections(16).acquire_timeout(ACQUIRE_TIMEOUT).connect_lazy_with(options);
         Ok(Self { pool, unreadable: UnreadableRows::default() })
     }
 
     /// Checks that Postgres responds.
     pub async fn ping(&self) -> Result<()> {
-        ask("ping Postgres", sqlx::query!("select 1 as one").fetch_one(&self.pool)).await?;
+        run_query("ping Postgres", sqlx::query!("select 1 as one").fetch_one(&self.pool)).await?;
         Ok(())
     }
 
     /// Collects rows that must not be skipped. An unreadable row is recorded by its value and fails the request.
     fn all_or_error<T>(&self, table: &'static str, rows: impl Iterator<Item = Result<T>>) -> Result<Vec<T>> {
-        rows.map(|row| self.required(table, row)).collect()
+        rows.map(|row| self.require_row(table, row)).collect()
     }
 
     /// Passes a row through, and records it if it is unreadable.
-    fn required<T>(&self, table: &'static str, row: Result<T>) -> Result<T> {
+    fn require_row<T>(&self, table: &'static str, row: Result<T>) -> Result<T> {
         if let Err(error @ Error::Unreadable { value, .. }) = &row {
             self.unreadable.record(table, format_args!("with the value {value:?}"), error);
         }
@@ -107,17 +107,17 @@ impl Store {
 }
 
 /// Prepares user input for Postgres: replaces NUL characters and truncates to `max_chars`.
-fn storable(text: &str, limit: usize) -> String {
-    text.chars().take(limit).map(|c| if c == '\0' { '\u{fffd}' } else { c }).collect()
+fn sanitize_text(text: &str, max_chars: usize) -> String {
+    text.chars().take(max_chars).map(|c| if c == '\0' { '\u{fffd}' } else { c }).collect()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::storable;
+    use super::sanitize_text;
 
     #[test]
     fn sanitize_text_replaces_nul_and_truncates() {
-        assert_eq!(storable("a\0b", 10), "a\u{fffd}b");
-        assert_eq!(storable("äöü", 2), "äö");
+        assert_eq!(sanitize_text("a\0b", 10), "a\u{fffd}b");
+        assert_eq!(sanitize_text("äöü", 2), "äö");
     }
 }

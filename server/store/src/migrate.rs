@@ -4,48 +4,48 @@ use std::time::Duration;
 
 use sqlx::{Connection, PgConnection, migrate::Migrator, postgres::PgPoolOptions};
 
-use super::{ACQUIRE, Error, Result, Store, error::ask};
+use super::{ACQUIRE_TIMEOUT, Error, Result, Store, error::run_query};
 
 static MIGRATIONS: Migrator = sqlx::migrate!("../../migrations");
 
 impl Store {
     /// Connects outside the pool and returns a description of the server. On failure this reports the cause, whereas the pool reports only
     /// a timeout.
-    pub async fn reach(&self) -> Result<String> {
-        self.reach_within(ACQUIRE).await
+    pub async fn check_connection(&self) -> Result<String> {
+        self.check_connection_within(ACQUIRE_TIMEOUT).await
     }
 
     /// Checks the connection with a custom timeout, for callers that can wait longer than a request.
-    pub async fn reach_within(&self, patience: Duration) -> Result<String> {
+    pub async fn check_connection_within(&self, timeout: Duration) -> Result<String> {
         let options = self.pool.connect_options();
-        let place = match options.get_socket() {
-            Some(folder) => folder.display().to_string(),
+        let address = match options.get_socket() {
+            Some(socket_dir) => socket_dir.display().to_string(),
             None => format!("{}:{}", options.get_host(), options.get_port()),
         };
-        let connected = async {
+        let connect = async {
             let mut connection = PgConnection::connect_with(&options).await?;
-            let found = sqlx::query!(
+            let info = sqlx::query!(
                 r#"select current_setting('server_version') as "version!", current_user::text as "role!",
                           coalesce((select ssl from pg_stat_ssl where pid = pg_backend_pid()), false) as "has_tls!""#
             );
-            let found = found.fetch_one(&mut connection).await?;
-            let tls = if found.has_tls { "by TLS" } else { "without TLS" };
-            let said = format!("PostgreSQL {} at {place}, as {}, {tls}", found.version, found.role);
+            let info = info.fetch_one(&mut connection).await?;
+            let tls = if info.has_tls { "by TLS" } else { "without TLS" };
+            let description = format!("PostgreSQL {} at {address}, as {}, {tls}", info.version, info.role);
             // A transaction pooler reuses the server connection, so the second client collides with the first one's prepared statement.
-            let mut another = PgConnection::connect_with(&options).await?;
-            sqlx::query!("select 1 as one").fetch_one(&mut another).await?;
-            tokio::try_join!(connection.close(), another.close())?;
-            Ok(said)
+            let mut second = PgConnection::connect_with(&options).await?;
+            sqlx::query!("select 1 as one").fetch_one(&mut second).await?;
+            tokio::try_join!(connection.close(), second.close())?;
+            Ok(description)
         };
-        let answer = tokio::time::timeout(patience, connected).await.unwrap_or_else(|_| {
-            let silence = format!("no response within {} s", patience.as_secs());
-            Err(sqlx::Error::Io(std::io::Error::new(std::io::ErrorKind::TimedOut, silence)))
+        let result = tokio::time::timeout(timeout, connect).await.unwrap_or_else(|_| {
+            let message = format!("no response within {} s", timeout.as_secs());
+            Err(sqlx::Error::Io(std::io::Error::new(std::io::ErrorKind::TimedOut, message)))
         });
-        answer.map_err(|source| Error::unreached(place.clone(), source))
+        result.map_err(|source| Error::connect_failed(address.clone(), source))
     }
 
     /// Returns the version of the latest embedded migration.
-    pub fn newest_known() -> i64 {
+    pub fn latest_known_migration() -> i64 {
         MIGRATIONS.iter().map(|migration| migration.version).max().unwrap_or_default()
     }
 
@@ -53,29 +53,29 @@ impl Store {
     ///
     /// A schema that is current or newer isn't touched, so Menagerie can run under a role that lacks permission to change it.
     pub async fn migrate(&self) -> Result<()> {
-        if self.newest_applied().await?.is_some_and(|applied| applied >= Self::newest_known()) {
+        if self.latest_applied_migration().await?.is_some_and(|applied| applied >= Self::latest_known_migration()) {
             return Ok(());
         }
         // Use a separate connection without timeouts, because a migration may take longer than a request is allowed to.
         let options = (*self.pool.connect_options()).clone().options([("statement_timeout", "0"), ("lock_timeout", "0")]);
-        let alone = PgPoolOptions::new().max_connections(1).acquire_timeout(ACQUIRE).connect_lazy_with(options);
-        let applied = MIGRATIONS.run(&alone).await.map_err(Error::Migrate);
-        alone.close().await;
+        let pool = PgPoolOptions::new().max_connections(1).acquire_timeout(ACQUIRE_TIMEOUT).connect_lazy_with(options);
+        let applied = MIGRATIONS.run(&pool).await.map_err(Error::Migrate);
+        pool.close().await;
         applied
     }
 
     /// Returns the version of the latest applied migration. The query is unchecked because sqlx owns the table, which doesn't exist before
     /// the first migration.
-    pub async fn newest_applied(&self) -> Result<Option<i64>> {
-        let is_there = ask(
+    pub async fn latest_applied_migration(&self) -> Result<Option<i64>> {
+        let has_table = run_query(
             "check for the migrations table",
             sqlx::query_scalar!(r#"select to_regclass('_sqlx_migrations') is not null as "is_there!""#).fetch_one(&self.pool),
         )
         .await?;
-        if !is_there {
+        if !has_table {
             return Ok(None);
         }
-        let newest = sqlx::query_scalar::<_, Option<i64>>("select max(version) from _sqlx_migrations where success");
-        ask("read the newest migration", newest.fetch_one(&self.pool)).await
+        let query = sqlx::query_scalar::<_, Option<i64>>("select max(version) from _sqlx_migrations where success");
+        run_query("read the newest migration", query.fetch_one(&self.pool)).await
     }
 }

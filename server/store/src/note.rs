@@ -3,11 +3,11 @@
 use menagerie_model::{EnsembleName, Timestamp, fleet::findings::Acceptance};
 use sqlx::types::Uuid;
 
-use super::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};
+use super::{AuditIntent, Result, Store, audit::append_done, error::run_query, sanitize_text};
 
 /// A saved view.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct View {
+pub struct StoredView {
     pub id: Uuid,
     /// The account that owns the view.
     pub account: Uuid,
@@ -19,9 +19,9 @@ pub struct View {
 
 impl Store {
     /// Accepts a finding and audits it atomically. Accepting it again replaces the reason and expiry.
-    pub async fn accept_finding(&self, accepted: &Acceptance, intent: &AuditIntent) -> Result<()> {
-        let EnsembleName { cluster, namespace, name } = &accepted.ensemble;
-        ask("accept a finding", async {
+    pub async fn accept_finding(&self, acceptance: &Acceptance, intent: &AuditIntent) -> Result<()> {
+        let EnsembleName { cluster, namespace, name } = &acceptance.ensemble;
+        run_query("accept a finding", async {
             let mut tx = self.begin().await?;
             let row = sqlx::query!(
                 "insert into accepted_finding (cluster, namespace, ensemble, kind, reason, accepted_by, ends_at)
@@ -31,10 +31,10 @@ impl Store {
                 cluster,
                 namespace,
                 name,
-                accepted.kind,
-                storable(&accepted.reason, 500),
-                storable(&accepted.by, 100),
-                accepted.until.to_datetime(),
+                acceptance.kind,
+                sanitize_text(&acceptance.reason, 500),
+                sanitize_text(&acceptance.by, 100),
+                acceptance.until.to_datetime(),
             );
             row.execute(&mut *tx).await?;
             append_done(&mut tx, intent).await?;
@@ -45,7 +45,7 @@ impl Store {
 
     /// Withdraws a finding's acceptance, with an audit entry. Returns whether it was accepted.
     pub async fn reopen_finding(&self, ensemble: &EnsembleName, kind: &str, intent: &AuditIntent) -> Result<bool> {
-        ask("reopen a finding", async {
+        run_query("reopen a finding", async {
             let mut tx = self.begin().await?;
             let row = sqlx::query!(
                 "delete from accepted_finding where cluster = $1 and namespace = $2 and ensemble = $3 and kind = $4",
@@ -71,45 +71,45 @@ impl Store {
              where ends_at > $1 order by cluster, namespace, ensemble, kind",
             now.to_datetime(),
         );
-        let rows = ask("read accepted findings", rows.fetch_all(&self.pool)).await?;
+        let rows = run_query("read accepted findings", rows.fetch_all(&self.pool)).await?;
         let rows = rows.into_iter().map(|row| {
-            let accepted = Acceptance {
+            let acceptance = Acceptance {
                 ensemble: EnsembleName::new(row.cluster, row.namespace, row.ensemble),
                 kind: row.kind,
                 reason: row.reason,
                 by: row.accepted_by,
                 until: row.ends_at.into(),
             };
-            (accepted, row.written_at.into())
+            (acceptance, row.written_at.into())
         });
         Ok(rows.collect())
     }
 
     /// Saves a view; one of the same name and owner is replaced. Returns false if the owner has `limit` others.
-    pub async fn save_view(&self, view: &View, limit: u16) -> Result<bool> {
+    pub async fn save_view(&self, view: &StoredView, limit: u16) -> Result<bool> {
         let row = sqlx::query!(
             "insert into saved_view (id, account, name, query, is_shared)
              select $1, $2, $3, $4, $5 where (select count(*) from saved_view where account = $2 and name <> $3) < $6
              on conflict (account, name) do update set query = excluded.query, is_shared = excluded.is_shared",
             view.id,
             view.account,
-            storable(&view.name, 100),
-            storable(&view.query, 2_000),
+            sanitize_text(&view.name, 100),
+            sanitize_text(&view.query, 2_000),
             view.is_shared,
             i64::from(limit),
         );
-        Ok(ask("save a view", row.execute(&self.pool)).await?.rows_affected() == 1)
+        Ok(run_query("save a view", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Removes a view and returns whether it did. If `owner` is given, the view must belong to that account.
     pub async fn remove_view(&self, id: Uuid, owner: Option<Uuid>) -> Result<bool> {
         let row = sqlx::query!("delete from saved_view where id = $1 and ($2::uuid is null or account = $2)", id, owner);
-        Ok(ask("remove a view", row.execute(&self.pool)).await?.rows_affected() == 1)
+        Ok(run_query("remove a view", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Lists all views, sorted by name.
-    pub async fn saved_views(&self) -> Result<Vec<View>> {
-        let rows = sqlx::query_as!(View, "select id, account, name, query, is_shared from saved_view order by name, id");
-        ask("read saved views", rows.fetch_all(&self.pool)).await
+    pub async fn saved_views(&self) -> Result<Vec<StoredView>> {
+        let rows = sqlx::query_as!(StoredView, "select id, account, name, query, is_shared from saved_view order by name, id");
+        run_query("read saved views", rows.fetch_all(&self.pool)).await
     }
 }

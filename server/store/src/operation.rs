@@ -2,16 +2,16 @@
 //! planned and checked elsewhere.
 
 mod begin;
+mod control_request;
 mod finish;
-mod last;
+mod last_run;
 mod lease;
 mod list;
 mod record;
-mod wish;
 
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
-    operation::{OperationState, OperationWish, StepRecord, StepState, Trouble},
+    operation::{ControlRequest, FailureReason, OperationState, StepRecord, StepState},
     plan::Plan,
 };
 
@@ -26,8 +26,8 @@ pub struct NewOperation {
     pub reason: String,
     /// The request ID, as in the log.
     pub request_id: String,
-    pub asked_by: String,
-    pub asked_at: Timestamp,
+    pub requested_by: String,
+    pub requested_at: Timestamp,
 }
 
 /// The reason why an operation wasn't created.
@@ -45,7 +45,7 @@ pub enum BeginError {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lease {
     /// The lease is held. Includes any pending request to pause, continue or abort.
-    Held { wish: Option<OperationWish> },
+    Held { control_request: Option<ControlRequest> },
     /// Another engine took over, or the operation ended. Nothing was written, and the engine must stop.
     Lost,
 }
@@ -62,38 +62,38 @@ pub struct Progress {
 
 impl Progress {
     /// Counts the steps that are done or skipped.
-    fn done(&self) -> i16 {
-        self.steps.iter().filter(|s| matches!(s.state, StepState::Done | StepState::Skipped)).count() as i16
+    fn steps_done(&self) -> i16 {
+        self.steps.iter().filter(|step| matches!(step.state, StepState::Done | StepState::Skipped)).count() as i16
     }
 }
 
 /// The final result of an operation.
 #[derive(Clone, Debug)]
-pub enum Ending {
+pub enum OperationOutcome {
     /// Every step was completed and verified.
     Succeeded,
     /// A step failed.
-    Failed(Trouble),
+    Failed(FailureReason),
     /// A user aborted the operation.
     Aborted,
 }
 
-impl Ending {
+impl OperationOutcome {
     fn state(&self) -> OperationState {
         match self {
-            Ending::Succeeded => OperationState::Succeeded,
-            Ending::Failed(_) => OperationState::Failed,
-            Ending::Aborted => OperationState::Aborted,
+            OperationOutcome::Succeeded => OperationState::Succeeded,
+            OperationOutcome::Failed(_) => OperationState::Failed,
+            OperationOutcome::Aborted => OperationState::Aborted,
         }
     }
 }
 
 /// The outcome of a request to pause, continue or abort.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wished {
+pub enum ControlOutcome {
     /// The request is stored. The engine acts on it between steps.
     Recorded,
-    Missing,
+    NotFound,
     /// The operation's state doesn't allow the request.
-    NotNow,
+    InvalidState,
 }

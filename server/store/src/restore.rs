@@ -7,17 +7,17 @@ use menagerie_model::{
     znode::ZnodePath,
 };
 
-use super::{Error, Result, Store, backup::state_of, error::ask, storable};
+use super::{Error, Result, Store, backup::parse_state, error::run_query, sanitize_text};
 
 /// The maximum number of restores listed per ensemble.
-const LISTED: i64 = 20;
+const MAX_LISTED: i64 = 20;
 
 impl Store {
     /// Inserts a restore of the ensemble's backup, or updates its progress.
-    pub async fn note_restore(&self, name: &EnsembleName, restore: &Restore) -> Result<()> {
+    pub async fn save_restore(&self, name: &EnsembleName, restore: &Restore) -> Result<()> {
         let gaps = &restore.gaps;
         let parents_behind: Vec<String> = gaps.parents_behind.iter().map(ToString::to_string).collect();
-        let row = sqlx::query!(
+        let query = sqlx::query!(
             "insert into restore (number, cluster, namespace, ensemble, backup_at, target, actor, alive_at, state, written, same, different, why,
                  denied, substituted, has_counters, counters_behind, parents_behind, has_ledgers, target_uid)
              values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20)
@@ -35,7 +35,7 @@ impl Store {
             restore.written.cast_signed(),
             restore.same.cast_signed(),
             restore.different.cast_signed(),
-            restore.state.why().map(|why| storable(why, 300)),
+            restore.state.failure_reason().map(|reason| sanitize_text(reason, 300)),
             gaps.denied.cast_signed(),
             gaps.substituted.cast_signed(),
             gaps.has_counters,
@@ -44,7 +44,7 @@ impl Store {
             restore.has_ledgers,
             restore.target_uid,
         );
-        ask("save the progress of a restore", row.execute(&self.pool)).await.map(drop)
+        run_query("save the progress of a restore", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Returns, for each target, the number of the last restore that started writing to it, from any source.
@@ -53,7 +53,7 @@ impl Store {
             r#"select max(number) as "number!" from restore where target = any($1) and (target_uid is not null or written > 0) group by target"#,
             targets,
         );
-        ask("read the last restores into ensembles", numbers.fetch_all(&self.pool)).await
+        run_query("read the last restores into ensembles", numbers.fetch_all(&self.pool)).await
     }
 
     /// Returns the most recent restores of an ensemble's backups.
@@ -65,15 +65,15 @@ impl Store {
             name.cluster,
             name.namespace,
             name.name,
-            LISTED,
+            MAX_LISTED,
         );
-        let rows = ask("read the restores of an ensemble", rows.fetch_all(&self.pool)).await?;
-        let read = rows.into_iter().map(|row| {
+        let rows = run_query("read the restores of an ensemble", rows.fetch_all(&self.pool)).await?;
+        let restores = rows.into_iter().map(|row| {
             let Ok(Scope::Ensemble(into)) = row.target.parse() else {
                 return Err(Error::Unreadable { what: "the ensemble of a restore", value: row.target });
             };
             let [written, same, different] = [row.written, row.same, row.different].map(i64::cast_unsigned);
-            let (backup_at, at, state) = (row.backup_at.into(), row.alive_at.into(), state_of(&row.state, row.why)?);
+            let (backup_at, at, state) = (row.backup_at.into(), row.alive_at.into(), parse_state(&row.state, row.why)?);
             let [denied, substituted, counters_behind] = [row.denied, row.substituted, row.counters_behind].map(i64::cast_unsigned);
             let parse = |path: String| ZnodePath::parse(&path).map_err(|_| Error::Unreadable { what: "a path", value: path });
             let parents_behind = row.parents_behind.into_iter().map(parse).collect::<Result<_>>()?;
@@ -93,6 +93,6 @@ impl Store {
                 target_uid: row.target_uid,
             })
         });
-        self.all_or_error("restore", read)
+        self.all_or_error("restore", restores)
     }
 }

@@ -11,7 +11,7 @@ pub(super) struct ScopeColumns {
 }
 
 impl ScopeColumns {
-    pub(super) fn of(scopes: &[Scope]) -> Self {
+    pub(super) fn new(scopes: &[Scope]) -> Self {
         let column = |part: usize| scopes.iter().map(|scope| scope.parts()[part].map(str::to_owned)).collect();
         Self { clusters: column(0), namespaces: column(1), ensembles: column(2) }
     }

@@ -4,7 +4,7 @@ use menagerie_model::Timestamp;
 use sha2::{Digest, Sha256};
 use sqlx::types::Uuid;
 
-use super::{Result, Store, error::ask};
+use super::{Result, Store, error::run_query};
 
 /// A stored session.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,7 +33,7 @@ pub fn session_key(id: &[u8]) -> [u8; 32] {
 impl Store {
     /// Inserts a session. Returns `false` if the key is taken.
     pub async fn create_session(&self, row: &SessionRow) -> Result<bool> {
-        let added = sqlx::query!(
+        let query = sqlx::query!(
             "insert into web_session (id_hash, account, data, origin, started_at, expires_at, ends_at)
              values ($1, $2, $3, $4, $5, $6, $7) on conflict do nothing",
             &row.key[..],
@@ -44,7 +44,7 @@ impl Store {
             row.expires_at.to_datetime(),
             row.ends_at.to_datetime(),
         );
-        Ok(ask("record a session", added.execute(&self.pool)).await?.rows_affected() == 1)
+        Ok(run_query("record a session", query.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Returns the session, unless it has expired or its account is disabled.
@@ -56,7 +56,7 @@ impl Store {
             &key[..],
             now.to_datetime(),
         );
-        let row = ask("read a session", row.fetch_optional(&self.pool)).await?;
+        let row = run_query("read a session", row.fetch_optional(&self.pool)).await?;
         Ok(row.map(|row| SessionRow {
             key: *key,
             account: row.account,
@@ -70,36 +70,36 @@ impl Store {
 
     /// Replaces a session's data.
     pub async fn save_session(&self, key: &[u8; 32], data: &[u8]) -> Result<()> {
-        let saved = sqlx::query!("update web_session set data = $2 where id_hash = $1", &key[..], data);
-        ask("save a session", saved.execute(&self.pool)).await.map(drop)
+        let query = sqlx::query!("update web_session set data = $2 where id_hash = $1", &key[..], data);
+        run_query("save a session", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Extends a session's idle expiry, but never past its absolute expiry.
     pub async fn touch_session(&self, key: &[u8; 32], expires_at: Timestamp) -> Result<()> {
-        let touched = sqlx::query!(
+        let query = sqlx::query!(
             "update web_session set expires_at = greatest(expires_at, least($2, ends_at)) where id_hash = $1",
             &key[..],
             expires_at.to_datetime()
         );
-        ask("extend a session", touched.execute(&self.pool)).await.map(drop)
+        run_query("extend a session", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Ends a session.
     pub async fn delete_session(&self, key: &[u8; 32]) -> Result<()> {
-        let deleted = sqlx::query!("delete from web_session where id_hash = $1", &key[..]);
-        ask("end a session", deleted.execute(&self.pool)).await.map(drop)
+        let query = sqlx::query!("delete from web_session where id_hash = $1", &key[..]);
+        run_query("end a session", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Returns up to 100 unexpired sessions of an account, newest first.
-    pub async fn sessions_of(&self, account: Uuid, now: Timestamp) -> Result<Vec<SessionRow>> {
+    pub async fn account_sessions(&self, account: Uuid, now: Timestamp) -> Result<Vec<SessionRow>> {
         let rows = sqlx::query!(
             "select id_hash, data, origin, started_at, expires_at, ends_at
              from web_session where account = $1 and expires_at > $2 order by started_at desc limit 100",
             account,
             now.to_datetime(),
         );
-        let rows = ask("read the sessions of an account", rows.fetch_all(&self.pool)).await?;
-        let read = rows.into_iter().filter_map(|row| {
+        let rows = run_query("read the sessions of an account", rows.fetch_all(&self.pool)).await?;
+        let sessions = rows.into_iter().filter_map(|row| {
             Some(SessionRow {
                 key: row.id_hash.try_into().ok()?,
                 account,
@@ -110,12 +110,12 @@ impl Store {
                 ends_at: row.ends_at.into(),
             })
         });
-        Ok(read.collect())
+        Ok(sessions.collect())
     }
 
     /// Deletes expired sessions and returns their number.
     pub async fn sweep_sessions(&self, now: Timestamp) -> Result<u64> {
-        let swept = sqlx::query!("delete from web_session where expires_at <= $1", now.to_datetime());
-        Ok(ask("remove expired sessions", swept.execute(&self.pool)).await?.rows_affected())
+        let query = sqlx::query!("delete from web_session where expires_at <= $1", now.to_datetime());
+        Ok(run_query("remove expired sessions", query.execute(&self.pool)).await?.rows_affected())
     }
 }

@@ -1,8 +1,8 @@
 //! Links to status pages, and the history that those pages show.
 
-use menagerie_model::{EnsembleName, Health, Timestamp, Underway, access::Scope, ensemble::status_link::StatusLink};
+use menagerie_model::{EnsembleName, Health, Maintenance, Timestamp, access::Scope, ensemble::status_link::StatusLink};
 
-use super::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};
+use super::{AuditIntent, Result, Store, audit::append_done, error::run_query, sanitize_text};
 
 /// The ensemble that a link was created for.
 pub struct LinkTarget {
@@ -23,19 +23,19 @@ impl Store {
         hash: &[u8],
         intent: &AuditIntent,
     ) -> Result<()> {
-        ask("add a status link", async {
+        run_query("add a status link", async {
             let mut tx = self.begin().await?;
-            let row = sqlx::query!(
+            let query = sqlx::query!(
                 "insert into status_link (id, ensemble, hash, name, created_by, ends_at, ensemble_uid) values ($1, $2, $3, $4, $5, $6, $7)",
                 link.id,
                 name.to_string(),
                 hash,
-                storable(&link.name, 100),
-                storable(&link.by, 100),
+                sanitize_text(&link.name, 100),
+                sanitize_text(&link.by, 100),
                 link.until.to_datetime(),
                 uid,
             );
-            row.execute(&mut *tx).await?;
+            query.execute(&mut *tx).await?;
             append_done(&mut tx, intent).await?;
             tx.commit().await
         })
@@ -44,7 +44,7 @@ impl Store {
 
     /// Deletes a link and writes its audit rows in one transaction.
     pub async fn remove_status_link(&self, id: &str, intent: &AuditIntent) -> Result<()> {
-        ask("remove a status link", async {
+        run_query("remove a status link", async {
             let mut tx = self.begin().await?;
             sqlx::query!("delete from status_link where id = $1", id).execute(&mut *tx).await?;
             append_done(&mut tx, intent).await?;
@@ -58,11 +58,11 @@ impl Store {
         let rows = sqlx::query!(
             "select id, name, created_by, ends_at from status_link where ensemble = $1 and ends_at > $2
                  and coalesce(ensemble_uid = $3, true) order by id desc",
-            storable(&name.to_string(), 900),
+            sanitize_text(&name.to_string(), 900),
             now.to_datetime(),
             uid,
         );
-        let rows = ask("read status links", rows.fetch_all(&self.pool)).await?.into_iter();
+        let rows = run_query("read status links", rows.fetch_all(&self.pool)).await?.into_iter();
         Ok(rows.map(|row| StatusLink { id: row.id, name: row.name, by: row.created_by, until: row.ends_at.into() }).collect())
     }
 
@@ -73,7 +73,7 @@ impl Store {
             hash,
             now.to_datetime()
         );
-        let Some(row) = ask("read a status link", row.fetch_optional(&self.pool)).await? else { return Ok(None) };
+        let Some(row) = run_query("read a status link", row.fetch_optional(&self.pool)).await? else { return Ok(None) };
         let Ok(Scope::Ensemble(ensemble)) = row.ensemble.parse() else {
             self.unreadable.record("status_link", row.id, "it names no ensemble");
             return Ok(None);
@@ -84,7 +84,7 @@ impl Store {
     /// Returns an ensemble's verdicts, oldest first, starting with the last one before `from`.
     ///
     /// The query extracts them from the stored states, because there may be 10,000 of those.
-    pub async fn verdicts_since(&self, name: &EnsembleName, from: Timestamp) -> Result<Vec<(Timestamp, Health, Option<Underway>)>> {
+    pub async fn verdicts_since(&self, name: &EnsembleName, from: Timestamp) -> Result<Vec<(Timestamp, Health, Option<Maintenance>)>> {
         let rows = sqlx::query!(
             r#"select at, substring(body from '"health":("\w+")') as health, substring(body from '"underway":("\w+")') as underway from timeline
                where ensemble = $1 and kind = 'state'
@@ -93,17 +93,17 @@ impl Store {
             name.to_string(),
             from.to_datetime(),
         );
-        let rows = ask("read verdicts", rows.fetch_all(&self.pool)).await?.into_iter();
+        let rows = run_query("read verdicts", rows.fetch_all(&self.pool)).await?.into_iter();
         let verdicts = rows.map(|row| {
             let at = Timestamp::from(row.at);
-            let place = || format!("state of {name} at {}", at.rfc3339());
+            let location = || format!("state of {name} at {}", at.rfc3339());
             let health = serde_json::from_str(&row.health.unwrap_or_default());
-            let underway = row.underway.as_deref().map(serde_json::from_str).transpose();
-            if let Some(error) = health.as_ref().err().or(underway.as_ref().err()) {
-                self.unreadable.record("timeline", place(), error);
+            let maintenance = row.underway.as_deref().map(serde_json::from_str).transpose();
+            if let Some(error) = health.as_ref().err().or(maintenance.as_ref().err()) {
+                self.unreadable.record("timeline", location(), error);
             }
             // Skipping an unreadable row would attribute its time to the previous verdict.
-            (at, health.unwrap_or(Health::Unknown), underway.unwrap_or_default())
+            (at, health.unwrap_or(Health::Unknown), maintenance.unwrap_or_default())
         });
         Ok(verdicts.collect())
     }
@@ -115,6 +115,6 @@ impl Store {
             name.to_string(),
             from.to_datetime(),
         );
-        Ok(ask("read the days that were recorded", days.fetch_all(&self.pool)).await?.into_iter().map(Into::into).collect())
+        Ok(run_query("read the days that were recorded", days.fetch_all(&self.pool)).await?.into_iter().map(Into::into).collect())
     }
 }

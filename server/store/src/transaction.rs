@@ -8,22 +8,22 @@ use sqlx::{Error, Postgres, Result, Transaction};
 
 use super::Store;
 
-type Begun = Transaction<'static, Postgres>;
+type Tx = Transaction<'static, Postgres>;
 
 impl Store {
     /// Begins a read-write transaction.
-    pub(super) async fn begin(&self) -> Result<Begun> {
+    pub(super) async fn begin(&self) -> Result<Tx> {
         let pool = self.pool.clone();
-        taken(async move { pool.begin().await }).await
+        spawn_begin(async move { pool.begin().await }).await
     }
 
     /// Begins a read-only transaction that sees a single snapshot.
-    pub(super) async fn begin_reading(&self) -> Result<Begun> {
+    pub(super) async fn begin_read_only(&self) -> Result<Tx> {
         let pool = self.pool.clone();
-        taken(async move { pool.begin_with("begin isolation level repeatable read read only").await }).await
+        spawn_begin(async move { pool.begin_with("begin isolation level repeatable read read only").await }).await
     }
 }
 
-async fn taken(begins: impl Future<Output = Result<Begun>> + Send + 'static) -> Result<Begun> {
-    tokio::spawn(begins).await.map_err(|_| Error::WorkerCrashed)?
+async fn spawn_begin(begin: impl Future<Output = Result<Tx>> + Send + 'static) -> Result<Tx> {
+    tokio::spawn(begin).await.map_err(|_| Error::WorkerCrashed)?
 }

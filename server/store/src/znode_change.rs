@@ -3,13 +3,13 @@
 use menagerie_model::{
     EnsembleName, Timestamp,
     audit::{AuditAction, AuditResult},
-    znode::{ZnodePath, change::ZnodeChanged},
+    znode::{ZnodePath, change::ZnodeChangeRecord},
 };
 
-use super::{AuditIntent, Error, Result, Store, audit::append_intent, error::ask};
+use super::{AuditIntent, Error, Result, Store, audit::append_intent, error::run_query};
 
 /// How long a change can be undone.
-const KEPT_MS: i64 = 30 * 86_400_000;
+const UNDO_RETENTION_MS: i64 = 30 * 86_400_000;
 
 /// The data needed to undo a change.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,10 +41,10 @@ impl Store {
         (name, uid, path): (&EnsembleName, &str, &ZnodePath),
         undo: Option<&str>,
     ) -> Result<i64> {
-        ask("record a znode change", async {
+        run_query("record a znode change", async {
             let mut tx = self.begin().await?;
             let number = append_intent(&mut tx, intent).await?;
-            let row = sqlx::query!(
+            let query = sqlx::query!(
                 "insert into znode_change (number, cluster, namespace, ensemble, path, at, undo, ensemble_uid)
                  values ($1, $2, $3, $4, $5, $6, $7, $8)",
                 number,
@@ -56,7 +56,7 @@ impl Store {
                 undo,
                 uid,
             );
-            row.execute(&mut *tx).await?;
+            query.execute(&mut *tx).await?;
             tx.commit().await?;
             Ok(number)
         })
@@ -64,28 +64,28 @@ impl Store {
     }
 
     /// Saves undo data that is known only after the change, because the change created znodes.
-    pub async fn keep_undo(&self, number: i64, path: &ZnodePath, undo: Option<&str>) -> Result<()> {
-        let row = sqlx::query!("update znode_change set path = $2, undo = $3 where number = $1", number, path.as_str(), undo);
-        ask("save the undo data of a znode change", row.execute(&self.pool)).await?;
+    pub async fn save_undo(&self, number: i64, path: &ZnodePath, undo: Option<&str>) -> Result<()> {
+        let query = sqlx::query!("update znode_change set path = $2, undo = $3 where number = $1", number, path.as_str(), undo);
+        run_query("save the undo data of a znode change", query.execute(&self.pool)).await?;
         Ok(())
     }
 
     /// Marks a change as partly applied, and saves the undo data for that part.
-    pub async fn keep_undo_of_part(&self, number: i64, undo: Option<&str>) -> Result<()> {
-        let row = sqlx::query!("update znode_change set undo = $2, is_part = true where number = $1", number, undo);
-        ask("save the undo data of a partial znode change", row.execute(&self.pool)).await?;
+    pub async fn save_partial_undo(&self, number: i64, undo: Option<&str>) -> Result<()> {
+        let query = sqlx::query!("update znode_change set undo = $2, is_part = true where number = $1", number, undo);
+        run_query("save the undo data of a partial znode change", query.execute(&self.pool)).await?;
         Ok(())
     }
 
     /// Records that a change was undone by another change.
-    pub async fn znode_change_undone(&self, number: i64, by: i64) -> Result<()> {
-        let row = sqlx::query!("update znode_change set undone_by = $2 where number = $1", number, by);
-        ask("mark a znode change as undone", row.execute(&self.pool)).await?;
+    pub async fn mark_znode_change_undone(&self, number: i64, undone_by: i64) -> Result<()> {
+        let query = sqlx::query!("update znode_change set undone_by = $2 where number = $1", number, undone_by);
+        run_query("mark a znode change as undone", query.execute(&self.pool)).await?;
         Ok(())
     }
 
     /// Returns the undo data for one of an ensemble's znode changes.
-    pub async fn find_undo(&self, name: &EnsembleName, of: &Incarnation, number: i64) -> Result<Option<Undo>> {
+    pub async fn find_undo(&self, name: &EnsembleName, incarnation: &Incarnation, number: i64) -> Result<Option<Undo>> {
         let row = sqlx::query!(
             r#"select c.path, c.undo, c.undone_by is not null as "is_undone!", o.at as "completed_at?"
                from znode_change c
@@ -95,13 +95,13 @@ impl Store {
             name.cluster,
             name.namespace,
             name.name,
-            of.uid,
-            of.since.to_datetime(),
+            incarnation.uid,
+            incarnation.since.to_datetime(),
         );
-        let row = ask("read the undo data of a znode change", row.fetch_optional(&self.pool)).await?;
+        let row = run_query("read the undo data of a znode change", row.fetch_optional(&self.pool)).await?;
         row.map(|row| {
             Ok(Undo {
-                path: path(&row.path)?,
+                path: parse_path(&row.path)?,
                 writes: row.undo,
                 is_undone: row.is_undone,
                 completed_at: row.completed_at.map(Timestamp::from),
@@ -111,8 +111,14 @@ impl Store {
     }
 
     /// Returns up to `limit` changes at or below `root`, newest first.
-    pub async fn znode_changes(&self, name: &EnsembleName, of: &Incarnation, at: &ZnodePath, most: i64) -> Result<Vec<ZnodeChanged>> {
-        let below = if at.as_str() == "/" { "/".to_owned() } else { format!("{at}/") };
+    pub async fn znode_changes(
+        &self,
+        name: &EnsembleName,
+        incarnation: &Incarnation,
+        root: &ZnodePath,
+        limit: i64,
+    ) -> Result<Vec<ZnodeChangeRecord>> {
+        let prefix = if root.as_str() == "/" { "/".to_owned() } else { format!("{root}/") };
         let rows = sqlx::query!(
             r#"select c.number, c.path, c.at, i.actor as "actor!", i.action as "action!", coalesce(o.result, 'started') as "result!",
                       c.undo is not null as "has_undo!", c.undone_by is not null as "is_undone!", c.is_part
@@ -125,40 +131,42 @@ impl Store {
             name.cluster,
             name.namespace,
             name.name,
-            at.as_str(),
-            below,
-            most,
-            of.uid,
-            of.since.to_datetime(),
+            root.as_str(),
+            prefix,
+            limit,
+            incarnation.uid,
+            incarnation.since.to_datetime(),
         );
-        let rows = ask("read znode changes", rows.fetch_all(&self.pool)).await?;
-        let changed = rows.into_iter().map(|row| {
+        let rows = run_query("read znode changes", rows.fetch_all(&self.pool)).await?;
+        let changes = rows.into_iter().map(|row| {
             let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
             let result = AuditResult::from_key(&row.result).ok_or_else(|| unreadable("a result", &row.result))?;
             let action = AuditAction::from_key(&row.action).ok_or_else(|| unreadable("an action", &row.action));
-            Ok(ZnodeChanged {
+            Ok(ZnodeChangeRecord {
                 number: row.number,
                 at: row.at.into(),
                 actor: row.actor,
                 action: self.unreadable.check("audit_event", row.number, action).unwrap_or(AuditAction::Unreadable),
-                path: path(&row.path)?,
+                path: parse_path(&row.path)?,
                 result,
                 undoable: row.has_undo && !row.is_undone && (result == AuditResult::Done || row.is_part),
                 undone: row.is_undone,
             })
         });
-        self.all_or_error("znode_change", changed)
+        self.all_or_error("znode_change", changes)
     }
 
     /// Clears undo data that is past its retention.
     pub async fn sweep_znode_changes(&self, now: Timestamp) -> Result<()> {
-        let old =
-            sqlx::query!("update znode_change set undo = null where undo is not null and at < $1", now.plus_ms(-KEPT_MS).to_datetime());
-        ask("remove the undo data of old znode changes", old.execute(&self.pool)).await?;
+        let query = sqlx::query!(
+            "update znode_change set undo = null where undo is not null and at < $1",
+            now.plus_ms(-UNDO_RETENTION_MS).to_datetime()
+        );
+        run_query("remove the undo data of old znode changes", query.execute(&self.pool)).await?;
         Ok(())
     }
 }
 
-fn path(text: &str) -> Result<ZnodePath> {
+fn parse_path(text: &str) -> Result<ZnodePath> {
     ZnodePath::parse(text).map_err(|_| Error::Unreadable { what: "a path", value: text.to_owned() })
 }

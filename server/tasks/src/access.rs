@@ -15,24 +15,24 @@ use tokio_util::sync::CancellationToken;
 use tracing::{debug, error};
 
 /// A change on another replica takes effect here within this interval, plus the time to reload the cache.
-const INTERVAL: Duration = Duration::from_millis(500);
+const REFRESH_INTERVAL: Duration = Duration::from_millis(500);
 /// How often last-seen times are written.
-const WRITE: Duration = Duration::from_secs(10);
+const LAST_SEEN_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Refreshes the access cache until cancelled. While Postgres is unavailable, the cache stays unchanged.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
-    let mut written = Instant::now();
+    let mut written_at = Instant::now();
     loop {
         tokio::select! {
             () = stop.cancelled() => return,
-            () = sleep(INTERVAL) => {}
+            () = sleep(REFRESH_INTERVAL) => {}
         }
         if let Err(error) = services.accounts.refresh().await {
             debug!("{}", error.chain());
         }
-        if written.elapsed() >= WRITE {
-            written = Instant::now();
-            if let Err(error) = services.accounts.write_seen().await {
+        if written_at.elapsed() >= LAST_SEEN_INTERVAL {
+            written_at = Instant::now();
+            if let Err(error) = services.accounts.flush_activity().await {
                 debug!("{}", error.chain());
             }
         }
@@ -48,13 +48,13 @@ pub(crate) async fn audit_denials(services: Arc<Services>, mut denials: mpsc::Re
         };
         let Some(denial) = denial else { return };
         let request_id = denial.request_id.clone();
-        if let Err(error) = services.store.record_refused(&intent(denial, services.clock.now()), "forbidden").await {
+        if let Err(error) = services.store.record_refused(&audit_intent(denial, services.clock.now()), "forbidden").await {
             error!(request.id = request_id, error = %error, "could not record a denied request");
         }
     }
 }
 
-fn intent(denial: Denial, at: menagerie_model::Timestamp) -> AuditIntent {
+fn audit_intent(denial: Denial, at: menagerie_model::Timestamp) -> AuditIntent {
     AuditIntent {
         at,
         actor: denial.actor,
@@ -69,7 +69,7 @@ fn intent(denial: Denial, at: menagerie_model::Timestamp) -> AuditIntent {
             Verb::Configure => AuditAction::Configure,
             Verb::ZnodeWrite => AuditAction::WriteZnode,
             Verb::ZnodeDelete => AuditAction::DeleteZnode,
-            Verb::View | Verb::ZnodeRead | Verb::LogRead | Verb::Package | Verb::AuditRead | Verb::Admin => AuditAction::Ask,
+            Verb::View | Verb::ZnodeRead | Verb::LogRead | Verb::Package | Verb::AuditRead | Verb::Admin => AuditAction::AccessDenied,
         },
         ensemble: denial.ensemble,
         reason: None,

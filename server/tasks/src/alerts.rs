@@ -2,8 +2,8 @@
 //!
 //! Neither waits for Postgres. Missed writes are made when it is back, and its outage is itself an alert.
 
-mod look;
-mod tell;
+mod evaluate;
+mod notify;
 
 use std::{
     collections::HashMap,
@@ -25,101 +25,101 @@ use tokio_util::sync::CancellationToken;
 use tracing::debug;
 use uuid::Uuid;
 
-const LOOK: Duration = Duration::from_secs(2);
-const WRITE: Duration = Duration::from_secs(2);
-const AGE: Duration = Duration::from_secs(3_600);
+const EVALUATION_INTERVAL: Duration = Duration::from_secs(2);
+const SYNC_INTERVAL: Duration = Duration::from_secs(2);
+const PRUNE_INTERVAL: Duration = Duration::from_secs(3_600);
 /// The time allowed for the final writes.
-const FAREWELL: Duration = Duration::from_secs(3);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
 /// The maximum number of timeline entries buffered for Postgres. Beyond it, the oldest are dropped.
-const MOST_WAITING: usize = 10_000;
+const MAX_PENDING_EVENTS: usize = 10_000;
 
 /// The state shared by the alert loops.
 #[derive(Default)]
-struct Desk {
+struct AlertState {
     tracker: Tracker,
     /// Whether another replica held the lease at the last check. A replica that has never reached Postgres is active, because a duplicate
     /// alert is better than none.
-    stands_by: bool,
+    is_standby: bool,
     /// The latest delivery attempt of each message, until it is stored.
     deliveries: HashMap<String, Delivery>,
 }
 
 /// Runs the alert loops until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
-    let (holder, desk, began) = (Uuid::now_v7(), Mutex::new(Desk::default()), Instant::now());
+    let (holder, state, started_at) = (Uuid::now_v7(), Mutex::new(AlertState::default()), Instant::now());
     if !services.config.alerts.enabled {
         return;
     }
-    let look = async {
+    let evaluate_loop = async {
         loop {
-            sleep(LOOK).await;
-            let mut desk = desk.lock().await;
-            if !desk.stands_by {
-                look::at_all(&services, &mut desk.tracker, Now { wall: services.clock.now(), steady: began.elapsed() });
+            sleep(EVALUATION_INTERVAL).await;
+            let mut state = state.lock().await;
+            if !state.is_standby {
+                evaluate::evaluate_all(&services, &mut state.tracker, Now { wall: services.clock.now(), monotonic: started_at.elapsed() });
             }
         }
     };
-    let write = async {
+    let sync_loop = async {
         loop {
-            if let Err(error) = exchange(&services, holder, &desk).await {
+            if let Err(error) = sync(&services, holder, &state).await {
                 debug!("{}", error.chain());
-                let desk = desk.lock().await;
-                if !desk.stands_by {
-                    services.alerting.alerts.send_replace(Arc::new(desk.tracker.alerts().cloned().collect()));
+                let state = state.lock().await;
+                if !state.is_standby {
+                    services.alerting.alerts.send_replace(Arc::new(state.tracker.alerts().cloned().collect()));
                 }
             }
-            sleep(WRITE).await;
+            sleep(SYNC_INTERVAL).await;
         }
     };
-    let age = async {
+    let prune_loop = async {
         loop {
-            sleep(AGE).await;
-            desk.lock().await.tracker.give_up(services.clock.now());
-            drop(services.store.age_alerts(services.clock.now()).await);
+            sleep(PRUNE_INTERVAL).await;
+            state.lock().await.tracker.expire_undelivered(services.clock.now());
+            drop(services.store.sweep_alerts(services.clock.now()).await);
         }
     };
-    let tell = join_all(services.config.alerts.receivers.iter().map(|receiver| tell::run(&services, receiver, &desk)));
-    stop.run_until_cancelled(join4(look, write, age, tell)).await;
-    drop(timeout(FAREWELL, async { (store(&services, &desk).await, services.store.release_history(holder).await) }).await);
+    let notify_loops = join_all(services.config.alerts.receivers.iter().map(|receiver| notify::run(&services, receiver, &state)));
+    stop.run_until_cancelled(join4(evaluate_loop, sync_loop, prune_loop, notify_loops)).await;
+    drop(timeout(SHUTDOWN_TIMEOUT, async { (flush(&services, &state).await, services.store.release_history(holder).await) }).await);
 }
 
 /// Writes pending changes, renews the lease, and reads the changes made by users and other replicas.
-async fn exchange(services: &Services, holder: Uuid, desk: &Mutex<Desk>) -> Result<()> {
-    store(services, desk).await?;
+async fn sync(services: &Services, holder: Uuid, state: &Mutex<AlertState>) -> Result<()> {
+    flush(services, state).await?;
     // Cluster names can't contain a slash. Replicas with a different set of clusters use a different lease.
     let mut clusters: Vec<&str> = services.clusters.iter().map(|cluster| cluster.name()).collect();
     clusters.sort_unstable();
-    let stands_by = services.store.lease_history(holder, &[format!("alerts/{}", clusters.join("/"))]).await?.is_empty();
+    let is_standby = services.store.lease_history(holder, &[format!("alerts/{}", clusters.join("/"))]).await?.is_empty();
     let stored = services.refresh_alerts().await?;
-    let mut desk = desk.lock().await;
-    desk.stands_by = stands_by;
-    if stands_by {
-        desk.tracker.forget_stored();
+    let mut state = state.lock().await;
+    state.is_standby = is_standby;
+    if is_standby {
+        state.tracker.forget_stored();
     } else {
-        desk.tracker.adopt(&stored);
+        state.tracker.adopt(&stored);
     }
     Ok(())
 }
 
-async fn store(services: &Services, desk: &Mutex<Desk>) -> Result<()> {
-    let (alerts, happened, deliveries) = {
-        let mut desk = desk.lock().await;
-        let surplus = desk.tracker.happened.len().saturating_sub(MOST_WAITING);
-        desk.tracker.happened.drain(..surplus);
-        (desk.tracker.changed(), desk.tracker.happened.clone(), desk.deliveries.clone())
+async fn flush(services: &Services, state: &Mutex<AlertState>) -> Result<()> {
+    let (alerts, events, deliveries) = {
+        let mut state = state.lock().await;
+        let surplus = state.tracker.events.len().saturating_sub(MAX_PENDING_EVENTS);
+        state.tracker.events.drain(..surplus);
+        (state.tracker.changed(), state.tracker.events.clone(), state.deliveries.clone())
     };
     if !alerts.is_empty() {
-        services.store.keep_alerts(&alerts).await?;
-        desk.lock().await.tracker.stored(&alerts);
+        services.store.save_alerts(&alerts).await?;
+        state.lock().await.tracker.mark_stored(&alerts);
     }
-    if services.config.history.enabled && !happened.is_empty() {
-        let rows = happened.iter().map(|(on, at, rule, what)| TimelineRow::alert(on, *at, Some(*rule), what.clone()));
-        services.store.keep_timeline(&rows.collect::<Vec<_>>()).await?;
+    if services.config.history.enabled && !events.is_empty() {
+        let rows = events.iter().map(|(scope, at, rule, event)| TimelineRow::alert(scope, *at, Some(*rule), event.clone()));
+        services.store.save_timeline(&rows.collect::<Vec<_>>()).await?;
     }
-    desk.lock().await.tracker.happened.drain(..happened.len());
+    state.lock().await.tracker.events.drain(..events.len());
     for delivery in deliveries.into_values() {
-        services.store.keep_delivery(&delivery).await?;
-        desk.lock().await.deliveries.retain(|_, waiting| *waiting != delivery);
+        services.store.save_delivery(&delivery).await?;
+        state.lock().await.deliveries.retain(|_, pending| *pending != delivery);
     }
     Ok(())
 }

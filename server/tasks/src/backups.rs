@@ -10,10 +10,10 @@ use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
 /// How often to check for due backups.
-const INTERVAL: Duration = Duration::from_secs(5);
+const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// How long a backup must have been due before it starts. While an operator is still creating an ensemble, its objects and its name can
 /// change.
-const SETTLED: Duration = Duration::from_secs(30);
+const SETTLE_DELAY: Duration = Duration::from_secs(30);
 
 /// Replicas of an earlier release may still add backups during an upgrade.
 const CHECK_INTERVAL: Duration = Duration::from_secs(6 * 3_600);
@@ -23,7 +23,7 @@ const PARALLEL_BACKUPS: usize = 3;
 /// Runs backups until cancelled. Does nothing if no archive is configured.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     if services.archive.is_some() {
-        stop.run_until_cancelled(async { tokio::join!(refresh(&services), check_older(&services), make(&services)) }).await;
+        stop.run_until_cancelled(async { tokio::join!(refresh(&services), check_older(&services), run_scheduled(&services)) }).await;
     }
 }
 
@@ -32,33 +32,33 @@ async fn refresh(services: &Services) {
         if let Err(error) = services.refresh_backups().await {
             debug!("{}", error.chain());
         }
-        sleep(INTERVAL).await;
+        sleep(POLL_INTERVAL).await;
     }
 }
 
 async fn check_older(services: &Services) {
     loop {
         let checked = services.check_older_backups(None).await.inspect_err(|error| debug!("{}", error.chain()));
-        sleep(if checked.is_ok() { CHECK_INTERVAL } else { INTERVAL }).await;
+        sleep(if checked.is_ok() { CHECK_INTERVAL } else { POLL_INTERVAL }).await;
     }
 }
 
-async fn make(services: &Services) {
+async fn run_scheduled(services: &Services) {
     let mut due: HashMap<EnsembleName, Instant> = HashMap::new();
     let mut waiting: Vec<EnsembleName> = Vec::new();
     let mut running: Vec<EnsembleName> = Vec::new();
     let mut backups = FuturesUnordered::new();
-    let mut ticks = interval(INTERVAL);
+    let mut ticks = interval(POLL_INTERVAL);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         tokio::select! {
-            Some(ended) = backups.next() => running.retain(|name| *name != ended),
+            Some(finished) = backups.next() => running.retain(|name| *name != finished),
             _ = ticks.tick() => {
                 let since = |name: EnsembleName| (name.clone(), due.get(&name).copied().unwrap_or_else(Instant::now));
                 due = services.due_backups().into_iter().map(since).collect();
                 // Waiting ensembles keep their place in the queue, so that one that keeps failing can't starve the others.
                 for (name, since) in &due {
-                    if since.elapsed() >= SETTLED && !waiting.contains(name) && !running.contains(name) {
+                    if since.elapsed() >= SETTLE_DELAY && !waiting.contains(name) && !running.contains(name) {
                         waiting.push(name.clone());
                     }
                 }

@@ -2,32 +2,32 @@
 //!
 //! It never decides which steps an operation has. It changes nothing without a stored record, or without holding the lease.
 
-mod alone;
-mod away;
-mod back;
-mod before;
-mod by_owner;
+mod cluster_lease;
 mod conditions;
 mod create;
+mod data_loss;
 mod delete;
-mod eyes;
+mod eviction;
+mod freshness;
 mod guard;
 mod halt;
-mod held;
-mod hold;
-mod look;
+mod heartbeat;
+mod last_known_good;
+mod leader_stats;
 mod margin;
-mod observe;
+mod operator_scale;
+mod outcome;
 mod pods;
+mod preflight;
 mod repair;
 mod replace;
 mod restart;
+mod rollback;
 mod rollout;
 mod run;
 mod scale;
-mod served;
 mod settings;
-mod settle;
+mod snapshot;
 mod steady;
 mod stop;
 mod trigger;
@@ -46,38 +46,38 @@ use tracing::{error, info, warn};
 use self::{halt::Halt, run::Run};
 
 /// How often to look for operations left by dead replicas. Local requests wake the loop immediately.
-const INTERVAL: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The limit per replica. Operations spend nearly all their time waiting.
-const AT_ONCE: usize = 32;
+const MAX_CONCURRENT_OPERATIONS: usize = 32;
 
 /// Runs operations until cancelled, then lets their current checks finish and releases the leases.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let holder: Arc<str> = format!("{}-{}", std::process::id(), uuid::Uuid::now_v7()).into();
     let mut running = JoinSet::new();
     while !stop.is_cancelled() {
-        while running.len() < AT_ONCE {
-            let Some(operation) = lease(&services, &holder).await else { break };
-            running.spawn(carry_out(services.clone(), holder.clone(), operation, stop.clone()));
+        while running.len() < MAX_CONCURRENT_OPERATIONS {
+            let Some(operation) = lease_next(&services, &holder).await else { break };
+            running.spawn(execute(services.clone(), holder.clone(), operation, stop.clone()));
         }
         tokio::select! {
             () = stop.cancelled() => {}
-            Some(ended) = running.join_next(), if !running.is_empty() => report(ended),
-            _ = timeout(INTERVAL, services.operations_wake.notified()) => {}
+            Some(result) = running.join_next(), if !running.is_empty() => log_join_error(result),
+            _ = timeout(POLL_INTERVAL, services.operations_wake.notified()) => {}
         }
     }
-    while let Some(ended) = running.join_next().await {
-        report(ended);
+    while let Some(result) = running.join_next().await {
+        log_join_error(result);
     }
 }
 
-async fn lease(services: &Services, holder: &str) -> Option<Operation> {
-    let lease_for = hold::lease_for(services);
+async fn lease_next(services: &Services, holder: &str) -> Option<Operation> {
+    let duration = heartbeat::lease_duration(services);
     // In a cluster that isn't synced yet, or isn't configured on this replica, every ensemble would appear to be gone.
-    let read: Vec<String> =
+    let ready_clusters: Vec<String> =
         services.clusters.iter().filter(|cluster| cluster.state().ready).map(|cluster| cluster.name().to_owned()).collect();
-    match services.store.lease_next(holder, services.clock.now(), lease_for, &read).await {
+    match services.store.lease_next(holder, services.clock.now(), duration, &ready_clusters).await {
         Ok(leased) => leased,
-        Err(error) if error.is_away() => None,
+        Err(error) if error.is_unavailable() => None,
         Err(error) => {
             error!(error = %menagerie_core::error::Error::from(error).chain(), "could not lease the next operation");
             None
@@ -88,25 +88,25 @@ async fn lease(services: &Services, holder: &str) -> Option<Operation> {
 /// Runs a leased operation, concurrently with its heartbeats.
 ///
 /// If a lease is lost, the work is dropped at its next await point. That is safe because the next engine checks the state before it acts.
-async fn carry_out(services: Arc<Services>, holder: Arc<str>, operation: Operation, stop: CancellationToken) {
+async fn execute(services: Arc<Services>, holder: Arc<str>, operation: Operation, stop: CancellationToken) {
     let (id, name) = (operation.row.id.clone(), operation.row.ensemble.clone());
     info!(operation.id = %id, ensemble.name = %name, "running {} on `{name}`", operation.row.action.key());
     let mut run = Run::new(&services, &holder, operation, &stop);
     let halt = tokio::select! {
         biased;
-        () = hold::lost(&services, &holder, &id) => Halt::LeaseLost,
-        () = alone::lost(&services, &name, &id) => Halt::LeaseLost,
+        () = heartbeat::renew_until_lost(&services, &holder, &id) => Halt::LeaseLost,
+        () = cluster_lease::renew_until_lost(&services, &name, &id) => Halt::LeaseLost,
         halt = run.finish() => halt,
     };
     match &halt {
         Halt::LeaseLost => warn!(operation.id = %id, "lost the lease of operation {id}: this replica stops working on it"),
         halt => info!(operation.id = %id, ensemble.name = %name, "operation {id} {halt}"),
     }
-    services.operations_changed();
+    services.notify_operations_changed();
 }
 
-fn report(ended: Result<(), tokio::task::JoinError>) {
-    if let Err(error) = ended {
+fn log_join_error(result: Result<(), tokio::task::JoinError>) {
+    if let Err(error) = result {
         // The lease will expire, and an engine will resume from the recorded steps.
         error!(error = %error, "an operation's task ended unexpectedly");
     }

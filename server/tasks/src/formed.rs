@@ -10,55 +10,55 @@ use std::{
 };
 
 use menagerie_core::observed::ObservedEnsemble;
-use menagerie_model::{Permission, ensemble::driver::Layout};
+use menagerie_model::{Permission, ensemble::driver::ScalingMethod};
 use menagerie_service::Services;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, info};
 
 /// How soon after its first leader an ensemble is protected.
-const INTERVAL: Duration = Duration::from_secs(2);
+const POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// The delay before retrying a failed write.
-const AGAIN: Duration = Duration::from_secs(60);
+const RETRY_DELAY: Duration = Duration::from_secs(60);
 /// The permissions without which no request is sent.
-const NEEDS: [Permission; 4] = [
-    Permission::of("get", "", "configmaps"),
-    Permission::of("patch", "", "configmaps"),
-    Permission::of("get", "apps", "statefulsets"),
-    Permission::of("patch", "apps", "statefulsets"),
+const REQUIRED_PERMISSIONS: [Permission; 4] = [
+    Permission::new("get", "", "configmaps"),
+    Permission::new("patch", "", "configmaps"),
+    Permission::new("get", "apps", "statefulsets"),
+    Permission::new("patch", "apps", "statefulsets"),
 ];
 
 /// Marks ensembles until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
-    let mut put_off: HashMap<String, Instant> = HashMap::new();
+    let mut attempted: HashMap<String, Instant> = HashMap::new();
     loop {
         tokio::select! {
             () = stop.cancelled() => return,
-            () = sleep(INTERVAL) => {}
+            () = sleep(POLL_INTERVAL) => {}
         }
-        put_off.retain(|_, at| at.elapsed() < AGAIN);
-        let due = |observed: &Arc<ObservedEnsemble>| !put_off.contains_key(&observed.uid) && has_served_unnoted(&services, observed);
-        let due: Vec<_> = services.present.all_observed().into_iter().filter(due).collect();
+        attempted.retain(|_, at| at.elapsed() < RETRY_DELAY);
+        let due = |observed: &Arc<ObservedEnsemble>| !attempted.contains_key(&observed.uid) && needs_mark(&services, observed);
+        let due: Vec<_> = services.state.all_observed().into_iter().filter(due).collect();
         for observed in due {
             // This covers successful writes too, which take a moment to show in memory.
-            put_off.insert(observed.uid.clone(), Instant::now());
-            note(&services, &observed).await;
+            attempted.insert(observed.uid.clone(), Instant::now());
+            mark_formed(&services, &observed).await;
         }
     }
 }
 
-fn has_served_unnoted(services: &Services, observed: &ObservedEnsemble) -> bool {
-    let serves = || {
-        let status = services.present.board.find(&observed.name).map(|row| row.status);
+fn needs_mark(services: &Services, observed: &ObservedEnsemble) -> bool {
+    let is_serving = || {
+        let status = services.state.statuses.find(&observed.name).map(|row| row.status);
         status.is_some_and(|status| status.uid == observed.uid && status.leader.is_some() && status.quorum.holds())
     };
-    observed.layout == Layout::Menagerie && observed.formed != Some(true) && serves()
+    observed.scaling == ScalingMethod::Menagerie && observed.formed != Some(true) && is_serving()
 }
 
-async fn note(services: &Services, observed: &ObservedEnsemble) {
+async fn mark_formed(services: &Services, observed: &ObservedEnsemble) {
     let name = &observed.name;
     let Some(cluster) = services.clusters.find(&name.cluster) else { return };
-    if !cluster.gives(&NEEDS, &name.namespace) {
+    if !cluster.has_permissions(&REQUIRED_PERMISSIONS, &name.namespace) {
         return;
     }
     match cluster.mark_formed(name, &observed.uid).await {

@@ -22,11 +22,11 @@ use self::{outbox::Outbox, recording::Recording};
 /// The delay before recording starts. A new replica hasn't polled every member or read any log yet, and the missing data would look like
 /// changes.
 const WARM_UP: Duration = Duration::from_secs(25);
-const LOOK: Duration = Duration::from_secs(2);
-const WRITE: Duration = Duration::from_secs(3);
-const AGE: Duration = Duration::from_secs(300);
+const SAMPLE_INTERVAL: Duration = Duration::from_secs(2);
+const FLUSH_INTERVAL: Duration = Duration::from_secs(3);
+const PRUNE_INTERVAL: Duration = Duration::from_secs(300);
 /// The time allowed for the final writes.
-const FAREWELL: Duration = Duration::from_secs(3);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Records history until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
@@ -34,55 +34,55 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
         return;
     }
     let (holder, recording, mut outbox) = (Uuid::now_v7(), Mutex::new(Recording::default()), Outbox::default());
-    let look = async {
+    let sample_loop = async {
         loop {
-            sleep(LOOK).await;
-            recording.lock().await.look(&services);
+            sleep(SAMPLE_INTERVAL).await;
+            recording.lock().await.sample(&services);
         }
     };
-    let write = async {
+    let flush_loop = async {
         loop {
-            outbox.take_from(&mut recording.lock().await.new);
-            log(lease(&services, holder, &recording).await);
-            log(outbox.send(&services.store).await);
-            sleep(WRITE).await;
+            outbox.take_from(&mut recording.lock().await.pending);
+            log_error(renew_leases(&services, holder, &recording).await);
+            log_error(outbox.flush(&services.store).await);
+            sleep(FLUSH_INTERVAL).await;
         }
     };
-    let age = async {
+    let prune_loop = async {
         loop {
-            log(services.store.age_history(services.clock.now()).await);
-            sleep(AGE).await;
+            log_error(services.store.compact_history(services.clock.now()).await);
+            sleep(PRUNE_INTERVAL).await;
         }
     };
-    stop.run_until_cancelled(futures::future::join3(look, write, age)).await;
+    stop.run_until_cancelled(futures::future::join3(sample_loop, flush_loop, prune_loop)).await;
     let mut recording = recording.into_inner();
-    recording.keep_only(&[]);
-    outbox.take_from(&mut recording.new);
-    let farewell = async { outbox.send(&services.store).await.and(services.store.release_history(holder).await) };
-    timeout(FAREWELL, farewell).await.into_iter().for_each(log);
+    recording.retain(&[]);
+    outbox.take_from(&mut recording.pending);
+    let shutdown = async { outbox.flush(&services.store).await.and(services.store.release_history(holder).await) };
+    timeout(SHUTDOWN_TIMEOUT, shutdown).await.into_iter().for_each(log_error);
 }
 
 /// Renews the leases and updates the set of ensembles that this replica records. While Postgres is unavailable, the set stays unchanged.
-async fn lease(services: &Services, holder: Uuid, recording: &Mutex<Recording>) -> menagerie_store::Result<()> {
-    let mut names = services.present.names();
+async fn renew_leases(services: &Services, holder: Uuid, recording: &Mutex<Recording>) -> menagerie_store::Result<()> {
+    let mut names = services.state.names();
     names.sort();
     let clusters: Vec<String> = names.iter().map(|name| &name.cluster).collect::<BTreeSet<_>>().into_iter().cloned().collect();
-    let held = services.store.lease_history(holder, &clusters).await?;
-    names.retain(|name| held.contains(&name.cluster));
-    let new = recording.lock().await.keep_only(&names);
-    if !new.is_empty() {
+    let leased = services.store.lease_history(holder, &clusters).await?;
+    names.retain(|name| leased.contains(&name.cluster));
+    let added = recording.lock().await.retain(&names);
+    if !added.is_empty() {
         // The previous replica's clock may be ahead.
-        let last = services.store.states_before(&new, services.clock.now().plus_ms(HOUR)).await?;
-        recording.lock().await.begin(new, last);
+        let last_states = services.store.states_before(&added, services.clock.now().plus_ms(HOUR)).await?;
+        recording.lock().await.begin(added, last_states);
     }
     Ok(())
 }
 
 /// Logs an error. A Postgres outage is reported elsewhere, so it only gets debug level.
-fn log(result: menagerie_store::Result<()>) {
+fn log_error(result: menagerie_store::Result<()>) {
     match result {
         Ok(()) => {}
-        Err(error) if error.is_away() => debug!("{}", Error::from(error).chain()),
+        Err(error) if error.is_unavailable() => debug!("{}", Error::from(error).chain()),
         Err(error) => warn!("{}", Error::from(error).chain()),
     }
 }

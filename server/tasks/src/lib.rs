@@ -7,21 +7,21 @@ pub mod access;
 pub mod actions;
 pub mod alerts;
 pub mod backups;
-pub mod committed;
-pub mod company;
-pub mod copies;
-pub mod doubts;
+pub mod candidates;
+pub mod committed_config;
+pub mod crash_log;
+pub mod default_password;
+pub mod diagnostics;
 pub mod engine;
 pub mod formed;
 pub mod history;
-pub mod last_words;
-pub mod login;
 pub mod notes;
+pub mod oidc;
 pub mod open_operations;
+pub mod open_snapshots;
 pub mod pod_usage;
 pub mod prepare;
 pub mod probe;
-pub mod survey;
 pub mod sweep;
 pub mod usage;
 pub mod watch;
@@ -38,38 +38,38 @@ pub fn start(services: &Arc<Services>, denials: mpsc::Receiver<Denial>, tasks: &
     for cluster in services.clusters.iter() {
         tasks.spawn(watch::run(services.clone(), cluster.clone(), stop.clone()));
     }
-    let of_certificates = services.clone();
+    let certificate_source = services.clone();
     let prober = probe::Prober {
-        certificates: Arc::new(move |name| of_certificates.certificates_for_polls(name)),
-        present: services.present.clone(),
-        open: probe::open::through(services.clusters.clone()),
+        certificates: Arc::new(move |name| certificate_source.certificates_for_polls(name)),
+        state: services.state.clone(),
+        open: probe::open::via_clusters(services.clusters.clone()),
         config: services.config.probe.clone(),
         clock: services.clock,
         metrics: services.metrics.clone(),
     };
     tasks.spawn(prober.run(stop.clone()));
-    tasks.spawn(with_schema(services.clone(), stop.clone()));
+    tasks.spawn(run_database_tasks(services.clone(), stop.clone()));
     tasks.spawn(formed::run(services.clone(), stop.clone()));
-    tasks.spawn(copies::run(services.clone(), stop.clone()));
-    tasks.spawn(last_words::run(services.clone(), stop.clone()));
-    tasks.spawn(login::run(services.clone(), stop.clone()));
-    tasks.spawn(committed::run(services.clone(), stop.clone()));
-    tasks.spawn(company::run(services.clone(), stop.clone()));
-    tasks.spawn(doubts::run(services.clone(), stop.clone()));
+    tasks.spawn(open_snapshots::run(services.clone(), stop.clone()));
+    tasks.spawn(crash_log::run(services.clone(), stop.clone()));
+    tasks.spawn(default_password::run(services.clone(), stop.clone()));
+    tasks.spawn(committed_config::run(services.clone(), stop.clone()));
+    tasks.spawn(oidc::run(services.clone(), stop.clone()));
+    tasks.spawn(candidates::run(services.clone(), stop.clone()));
     tasks.spawn(access::run(services.clone(), stop.clone()));
     tasks.spawn(access::audit_denials(services.clone(), denials, stop.clone()));
-    tasks.spawn(survey::run(services.clone(), stop.clone()));
+    tasks.spawn(diagnostics::run(services.clone(), stop.clone()));
     tasks.spawn(pod_usage::run(services.clone(), stop.clone()));
     tasks.spawn(alerts::run(services.clone(), stop.clone()));
     tasks.spawn(sweep::run(services.clone(), stop.clone()));
 }
 
 /// Migrates the schema, then runs the tasks that need it. A failure to create the first administrator doesn't block operations.
-async fn with_schema(services: Arc<Services>, stop: CancellationToken) {
-    prepare::schema(&services, &stop).await;
-    committed::recall(&services).await;
+async fn run_database_tasks(services: Arc<Services>, stop: CancellationToken) {
+    prepare::migrate_schema(&services, &stop).await;
+    committed_config::load_saved(&services).await;
     tokio::join!(
-        prepare::first_admin(&services, &stop),
+        prepare::ensure_first_admin(&services, &stop),
         engine::run(services.clone(), stop.clone()),
         open_operations::run(services.clone(), stop.clone()),
         actions::run(services.clone(), stop.clone()),

@@ -7,19 +7,19 @@ use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
-const INTERVAL: Duration = Duration::from_secs(5);
+const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Refreshes both until cancelled. While Postgres is unavailable, they stay unchanged.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     while !stop.is_cancelled() {
-        for read in [services.refresh_notes().await, services.refresh_credentials().await] {
-            if let Err(error) = read {
+        for result in [services.refresh_notes().await, services.refresh_credentials().await] {
+            if let Err(error) = result {
                 debug!("{}", error.chain());
             }
         }
         tokio::select! {
             () = stop.cancelled() => return,
-            () = sleep(INTERVAL) => {}
+            () = sleep(REFRESH_INTERVAL) => {}
         }
     }
 }

@@ -11,7 +11,7 @@ use tokio_util::sync::CancellationToken;
 use tracing::warn;
 
 /// Operations of other replicas appear within this interval. Local ones wake the loop immediately.
-const INTERVAL: Duration = Duration::from_secs(1);
+const REFRESH_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Refreshes the cache until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
@@ -20,26 +20,26 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
             Ok(rows) => (Some(Arc::new(rows.into_iter().map(|row| (row.ensemble.clone(), row)).collect::<HashMap<_, _>>())), None),
             Err(error) => {
                 // The pool only reports a timeout. A separate connection reveals the cause and the address.
-                let why = services.store.reach().await.err().unwrap_or(error);
-                let why = Error::from(why).chain();
-                if services.database_fault.borrow().as_ref() != Some(&why) {
-                    warn!("{why}; actions are refused until Postgres answers");
+                let cause = services.store.check_connection().await.err().unwrap_or(error);
+                let cause = Error::from(cause).chain();
+                if services.database_error.borrow().as_ref() != Some(&cause) {
+                    warn!("{cause}; actions are refused until Postgres answers");
                 }
-                (None, Some(why))
+                (None, Some(cause))
             }
         };
-        services.database_fault.send_replace(fault);
+        services.database_error.send_replace(fault);
         let mut before = None;
-        let changed = services.open_operations.send_if_modified(|known| {
-            before = replace(known, open.clone());
+        let changed = services.open_operations.send_if_modified(|cached| {
+            before = replace(cached, open.clone());
             before != open
         });
         if changed {
-            services.present.operated(&before, &open, services.clock.now());
+            services.state.on_operations_changed(&before, &open, services.clock.now());
         }
         tokio::select! {
             () = stop.cancelled() => return,
-            _ = timeout(INTERVAL, services.operations_wake.notified()) => {}
+            _ = timeout(REFRESH_INTERVAL, services.operations_wake.notified()) => {}
         }
     }
 }

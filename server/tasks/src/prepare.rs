@@ -8,58 +8,58 @@ use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 
-const PAUSE: Duration = Duration::from_secs(2);
+const RETRY_DELAY: Duration = Duration::from_secs(2);
 
 /// Migrates the schema, retrying until it succeeds or is cancelled.
-pub(crate) async fn schema(services: &Services, stop: &CancellationToken) {
+pub(crate) async fn migrate_schema(services: &Services, stop: &CancellationToken) {
     let ready = || async {
-        services.store.reach().await?;
+        services.store.check_connection().await?;
         services.store.migrate().await
     };
     let migrate = || async {
         let ready = ready().await.map_err(Error::from);
-        services.database_fault.send_replace(ready.as_ref().err().map(Error::chain));
+        services.database_error.send_replace(ready.as_ref().err().map(Error::chain));
         ready?;
         info!("Postgres is ready");
-        services.operations_changed();
+        services.notify_operations_changed();
         Ok(())
     };
-    until_done(stop, migrate).await;
+    retry(stop, migrate).await;
 }
 
 /// Creates the first administrator if one is configured, and otherwise logs how to create one. Retries until it succeeds or is cancelled.
-pub(crate) async fn first_admin(services: &Services, stop: &CancellationToken) {
+pub(crate) async fn ensure_first_admin(services: &Services, stop: &CancellationToken) {
     match &services.config.first_admin {
-        Some(first) => until_done(stop, || services.accounts.ensure_first_admin(first)).await,
-        None => until_done(stop, || offer_first(services)).await,
+        Some(admin) => retry(stop, || services.accounts.ensure_first_admin(admin)).await,
+        None => retry(stop, || log_setup_link(services)).await,
     }
 }
 
-async fn offer_first(services: &Services) -> Result<()> {
-    if let Some(secret) = services.accounts.offer_first().await? {
-        let page = menagerie_routes::login_first(&secret);
+async fn log_setup_link(services: &Services) -> Result<()> {
+    if let Some(secret) = services.accounts.create_setup_link().await? {
+        let page = menagerie_routes::login_setup(&secret);
         // A warning, so that it shows even with a quiet log level.
-        warn!("no account exists yet. Create the first administrator within a day at {}{page}", services.config.address());
+        warn!("no account exists yet. Create the first administrator within a day at {}{page}", services.config.origin());
     }
     Ok(())
 }
 
 /// The minimum time before the same cause is logged again. Refusals and timeouts may alternate while Postgres starts.
-const TOLD: Duration = Duration::from_mins(10);
+const LOG_REPEAT_INTERVAL: Duration = Duration::from_mins(10);
 
 /// Retries until `attempt` succeeds or `stop` is cancelled. Logs each distinct cause, because a server that is reachable again may still
 /// refuse.
-async fn until_done<F: Future<Output = Result<()>>>(stop: &CancellationToken, attempt: impl Fn() -> F) {
-    let mut told: HashMap<String, Instant> = HashMap::new();
+async fn retry<F: Future<Output = Result<()>>>(stop: &CancellationToken, attempt: impl Fn() -> F) {
+    let mut logged_at: HashMap<String, Instant> = HashMap::new();
     while let Err(error) = attempt().await {
-        let why = error.chain();
-        if told.get(&why).is_none_or(|at| at.elapsed() > TOLD) {
-            warn!("{why}; trying again every {} s", PAUSE.as_secs());
-            told.insert(why, Instant::now());
+        let cause = error.chain();
+        if logged_at.get(&cause).is_none_or(|at| at.elapsed() > LOG_REPEAT_INTERVAL) {
+            warn!("{cause}; trying again every {} s", RETRY_DELAY.as_secs());
+            logged_at.insert(cause, Instant::now());
         }
         tokio::select! {
             () = stop.cancelled() => return,
-            () = sleep(PAUSE) => {}
+            () = sleep(RETRY_DELAY) => {}
         }
     }
 }

@@ -9,9 +9,9 @@ use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
 /// The delay before each pass, including the first: a new replica has more urgent requests to make.
-const INTERVAL: Duration = Duration::from_secs(900);
+const PASS_INTERVAL: Duration = Duration::from_secs(900);
 /// The delay between ensembles.
-const PAUSE: Duration = Duration::from_secs(2);
+const ENSEMBLE_DELAY: Duration = Duration::from_secs(2);
 
 /// Measures trees until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
@@ -23,16 +23,16 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
 async fn measure(services: &Services) {
     let mut tried = HashSet::new();
     loop {
-        sleep(INTERVAL).await;
+        sleep(PASS_INTERVAL).await;
         let today = services.clock.now().to_datetime().date();
         tried.retain(|(day, _)| *day == today);
-        for name in services.present.names() {
-            let is_healthy = services.status_of(&name).is_ok_and(|status| status.health == Health::Serves);
+        for name in services.state.names() {
+            let is_healthy = services.status_of(&name).is_ok_and(|status| status.health == Health::Healthy);
             if is_healthy && tried.insert((today, name.clone())) {
                 if let Err(error) = services.measure_daily(&name).await {
                     debug!("{}", error.chain());
                 }
-                sleep(PAUSE).await;
+                sleep(ENSEMBLE_DELAY).await;
             }
         }
     }

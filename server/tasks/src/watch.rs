@@ -12,71 +12,72 @@ use tokio::time::{Instant, interval_at};
 use tokio_util::sync::CancellationToken;
 
 /// How often a full pass repairs anything that events may have missed.
-const FULL_PASS: Duration = Duration::from_secs(30);
+const RESYNC_INTERVAL: Duration = Duration::from_secs(30);
 /// How often to check for operator problems that have lasted too long. A stalled object produces no events.
-const RIPENING: Duration = Duration::from_secs(5);
+const STALL_CHECK_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Watches one cluster until cancelled.
 pub(crate) async fn run(services: Arc<Services>, cluster: Arc<Cluster>, stop: CancellationToken) {
     tokio::select! {
         () = stop.cancelled() => {}
         () = cluster.watch(services.clock) => {}
-        () = follow(&services, &cluster) => {}
+        () = process_changes(&services, &cluster) => {}
     }
 }
 
-async fn follow(services: &Services, cluster: &Cluster) {
-    let every = |span| interval_at(Instant::now() + span, span);
-    let (mut passes, mut ripening) = (every(FULL_PASS), every(RIPENING));
+async fn process_changes(services: &Services, cluster: &Cluster) {
+    let every = |period| interval_at(Instant::now() + period, period);
+    let (mut resyncs, mut stall_checks) = (every(RESYNC_INTERVAL), every(STALL_CHECK_INTERVAL));
     loop {
         let changed = tokio::select! {
             changed = cluster.changed() => changed,
-            _ = passes.tick() => Changed::Everything,
-            _ = ripening.tick() => {
-                services.present.ripen(cluster.name(), services.clock.now());
+            _ = resyncs.tick() => Changed::Everything,
+            _ = stall_checks.tick() => {
+                services.state.refresh_operator_problems(cluster.name(), services.clock.now());
                 continue;
             }
         };
         match changed {
-            Changed::Everything => everything(services, cluster),
-            Changed::These(names) => {
+            Changed::Everything => sync_all(services, cluster),
+            Changed::Only(names) => {
                 for (namespace, name) in names {
-                    cluster.weigh(&namespace, &name);
-                    one(services, cluster, &namespace, &name);
+                    cluster.refresh_candidate(&namespace, &name);
+                    sync_one(services, cluster, &namespace, &name);
                 }
             }
         }
     }
 }
 
-fn everything(services: &Services, cluster: &Cluster) {
+fn sync_all(services: &Services, cluster: &Cluster) {
     let now = services.clock.now();
-    let silent_since = cluster.silent_since();
-    cluster.weigh_all();
-    let mut there = HashSet::new();
+    let unreachable_since = cluster.unreachable_since();
+    cluster.refresh_all_candidates();
+    let mut existing = HashSet::new();
     for observed in cluster.observe_all(now) {
-        there.insert(observed.name.clone());
-        services.present.observe(observed, silent_since, now);
+        existing.insert(observed.name.clone());
+        services.state.observe(observed, unreachable_since, now);
     }
     // Before the first full list an empty cache says nothing about what is gone.
     if cluster.state().ready {
-        services.present.keep(cluster.name(), &there, now);
+        services.state.retain(cluster.name(), &existing, now);
     }
-    services.present.silence(cluster.name(), silent_since, now);
+    services.state.set_unreachable(cluster.name(), unreachable_since, now);
 }
 
 /// Updates the fleet state from the objects that currently have this name.
-pub(super) fn one(services: &Services, cluster: &Cluster, namespace: &str, name: &str) {
+pub(super) fn sync_one(services: &Services, cluster: &Cluster, namespace: &str, name: &str) {
     let now = services.clock.now();
-    let seen = cluster.observe(namespace, name, now);
-    let there: HashSet<EnsembleName> = seen.iter().map(|observed| observed.name.clone()).collect();
-    let silent_since = cluster.silent_since();
-    for observed in seen {
-        services.present.observe(observed, silent_since, now);
+    let ensembles = cluster.observe(namespace, name, now);
+    let existing: HashSet<EnsembleName> = ensembles.iter().map(|observed| observed.name.clone()).collect();
+    let unreachable_since = cluster.unreachable_since();
+    for observed in ensembles {
+        services.state.observe(observed, unreachable_since, now);
     }
-    for gone in
-        DriverKind::names_from(name).map(|name| EnsembleName::new(cluster.name(), namespace, name)).filter(|name| !there.contains(name))
+    for gone in DriverKind::candidate_names(name)
+        .map(|name| EnsembleName::new(cluster.name(), namespace, name))
+        .filter(|name| !existing.contains(name))
     {
-        services.present.forget(&gone, now);
+        services.state.remove(&gone, now);
     }
 }

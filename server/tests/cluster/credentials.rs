@@ -3,29 +3,29 @@
 use serde_json::json;
 
 use crate::support::{
-    credentials::{add, guarded, read},
+    creation::create,
+    credentials::{add, create_protected, read},
     ensemble::TestEnsemble,
-    made::create,
-    operations::succeeded,
-    panel::{TestPanel, config, test_cluster},
-    people::program,
+    operations::assert_succeeded,
     postgres::TestDatabase,
+    test_server::{TestServer, config, test_cluster},
+    users::api_client,
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn super_credential_is_used_only_for_admins() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    panel.sign_in().await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    succeeded(&create(services, &name, 1).await);
-    let path = guarded(&ensemble.client_address().await, "app:open sesame").await;
-    let address = format!("/ensembles/test/{}/zk", ensemble.namespace);
-    let [viewer, admin] = [program(&panel, "viewer", "*").await, program(&panel, "admin", "*").await];
-    assert_eq!(read(&admin, &address, &path).await.0, 403);
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    server.sign_in().await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    assert_succeeded(&create(services, &name, 1).await);
+    let path = create_protected(&ensemble.client_address().await, "app:open sesame").await;
+    let url = format!("/ensembles/test/{}/zk", ensemble.namespace);
+    let [viewer, admin] = [api_client(&server, "viewer", "*").await, api_client(&server, "admin", "*").await];
+    assert_eq!(read(&admin, &url, &path).await.0, 403);
     add(&admin, json!({"kind": "super", "scope": "*", "usedFor": "admin"})).await;
-    assert_eq!([read(&admin, &address, &path).await.0, read(&viewer, &address, &path).await.0], [200, 403]);
-    let page = panel.get(&format!("{address}/znodes?path={path}")).await.text().await.unwrap();
+    assert_eq!([read(&admin, &url, &path).await.0, read(&viewer, &url, &path).await.0], [200, 403]);
+    let page = server.get(&format!("{url}/znodes?path={path}")).await.text().await.unwrap();
     assert!(page.contains("via zk-0, as super"), "{page}");
 }

@@ -14,16 +14,16 @@ use menagerie_model::{
     action::{
         create::{CreateForm, Field},
         pod_template::{PodForm, PodKey},
-        setting::{ConfigureForm, SettingKey, TypedSetting},
+        setting::{ConfigureForm, SettingInput, SettingKey},
     },
     ensemble::{
-        driver::{DriverKind, Layout},
+        driver::{DriverKind, ScalingMethod},
         finding::Finding,
-        owner_trouble::OwnerTrouble,
+        operator_problem::OperatorProblem,
     },
     error::AppError,
     kubernetes::manifest::ManifestQuery,
-    operation::{Condition, OperationState, Trouble},
+    operation::{Condition, FailureReason, OperationState},
     plan::{GuardFact, Intent, Step},
 };
 use menagerie_service::Services;
@@ -31,20 +31,22 @@ use serde_json::{Value, json};
 
 use crate::{
     operation_configure,
-    operation_pod_template::{self, wanted},
+    operation_pod_template::{self, pod_form},
     support::{
         ensemble::TestEnsemble,
-        labelled::{label, lost_under_way},
-        operations::{admin, ask, ended, scaled, serves, story, succeeded, until},
-        panel::{TestPanel, config, test_cluster},
-        people::program,
+        node_label::{label_node, unlabel_during_rollout},
+        operations::{
+            admin, assert_succeeded, describe_operation, scale_and_wait, start_operation, wait_for_end, wait_until, wait_until_healthy,
+        },
         postgres::TestDatabase,
+        test_server::{TestServer, config, test_cluster},
+        users::api_client,
         writer::Writer,
     },
 };
 
 /// A version whose image is on no node and in no registry.
-const NOWHERE: &str = "3.9.99";
+const MISSING_VERSION: &str = "3.9.99";
 
 fn form(ensemble: &TestEnsemble) -> CreateForm {
     let name = ensemble.name();
@@ -64,9 +66,9 @@ fn form(ensemble: &TestEnsemble) -> CreateForm {
     }
 }
 
-pub fn panel_config(url: &str, ensemble: &TestEnsemble) -> menagerie_core::config::Config {
+pub fn server_config(url: &str, ensemble: &TestEnsemble) -> menagerie_core::config::Config {
     let mut config = config(url, vec![ensemble.cluster()]);
-    config.versions.extend(["3.8.6", "3.9.4", NOWHERE].map(|version| menagerie_model::action::create::VersionOffer {
+    config.versions.extend(["3.8.6", "3.9.4", MISSING_VERSION].map(|version| menagerie_model::action::create::VersionOffer {
         version: version.into(),
         image: format!("docker.io/local/pravega-zookeeper:{version}"),
         driver: DriverKind::Pravega,
@@ -86,94 +88,94 @@ async fn patch(ensemble: &TestEnsemble, change: Value) {
 
 pub async fn create(services: &Services, ensemble: &TestEnsemble) {
     let (form, name) = (form(ensemble), ensemble.name());
-    let offered = async || {
+    let is_offered = async || {
         let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|c| c.namespaces.contains(&name.namespace) && c.drivers.contains(&DriverKind::Pravega))
     };
-    until("the driver is offered", 30, offered).await;
+    wait_until("the driver is offered", 30, is_offered).await;
     let page = services.get_create(&admin(), form.clone()).await.unwrap();
-    assert_eq!(page.faults, []);
+    assert_eq!(page.errors, []);
     let plan = page.plan.expect("a plan");
     let objects: Vec<_> = plan.writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(objects, [format!("ZookeeperCluster {}/zk", name.namespace)]);
     let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("the request is accepted");
-    succeeded(&ended(services, &id, 240).await);
+    assert_succeeded(&wait_for_end(services, &id, 240).await);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn pravega_lifecycle_goes_through_zookeeper_cluster() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
+    let (services, name) = (&server.app.services, ensemble.name());
 
     create(services, &ensemble).await;
-    serves(services, &name).await;
-    let status = services.present.board.find(&name).expect("the ensemble has a status").status;
-    assert_eq!((status.driver, status.layout), (DriverKind::Pravega, Layout::Operator));
+    wait_until_healthy(services, &name).await;
+    let status = services.state.statuses.find(&name).expect("the ensemble has a status").status;
+    assert_eq!((status.driver, status.scaling), (DriverKind::Pravega, ScalingMethod::Operator));
     let kinds: Vec<_> = status.chain.iter().map(|layer| layer.kind.as_str()).collect();
     assert_eq!(kinds, ["ZookeeperCluster", "StatefulSet"]);
-    let whole = services.get_manifest(&admin(), &name, &ManifestQuery::default()).await.expect("the manifest");
-    assert!(whole.yaml.contains("kind: ZookeeperCluster"), "{}", whole.yaml);
+    let manifest = services.get_manifest(&admin(), &name, &ManifestQuery::default()).await.expect("the manifest");
+    assert!(manifest.yaml.contains("kind: ZookeeperCluster"), "{}", manifest.yaml);
     let writer = Writer::start(&ensemble.client_address().await).await;
 
-    scaled(services, &name, 5).await;
-    scaled(services, &name, 3).await;
-    what_is_left_is_shown(&panel, &ensemble).await;
+    scale_and_wait(services, &name, 5).await;
+    scale_and_wait(services, &name, 3).await;
+    check_spare_volumes(&server, &ensemble).await;
 
     let before = ensemble.pod_uids().await;
-    let id = ask(services, &name, Intent::RESTART).await.expect("the request is accepted");
-    let operation = ended(services, &id, 240).await;
-    succeeded(&operation);
+    let id = start_operation(services, &name, Intent::RESTART).await.expect("the request is accepted");
+    let operation = wait_for_end(services, &id, 240).await;
+    assert_succeeded(&operation);
     let restarts: Vec<_> = operation.steps.iter().filter(|record| matches!(record.step, Step::RestartMember { .. })).collect();
-    assert!(matches!(restarts.last().unwrap().step, Step::RestartMember { leads: true, .. }), "{}", story(&operation));
+    assert!(matches!(restarts.last().unwrap().step, Step::RestartMember { leads: true, .. }), "{}", describe_operation(&operation));
     assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
-    assert!(operation.elections <= 2, "{}", story(&operation));
+    assert!(operation.elections <= 2, "{}", describe_operation(&operation));
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
     writer.assert_undisturbed();
     drop(writer);
 
     // The operator updates its ConfigMap from the `ZookeeperCluster`, but restarts nothing.
     let before = ensemble.pod_uids().await;
-    let typed = vec![TypedSetting { key: SettingKey::MaxClientCnxns, value: "77".into() }];
-    let form = ConfigureForm { typed, later: "yes".into(), review: "yes".into() };
-    let id = operation_configure::asked(services, &name, &form).await;
-    let operation = ended(services, &id, 120).await;
-    succeeded(&operation);
-    let evidence = operation.steps.last().unwrap().checks.last().unwrap();
+    let settings = vec![SettingInput { key: SettingKey::MaxClientCnxns, value: "77".into() }];
+    let form = ConfigureForm { inputs: settings, later: "yes".into(), review: "yes".into() };
+    let id = operation_configure::start_configure(services, &name, &form).await;
+    let operation = wait_for_end(services, &id, 120).await;
+    assert_succeeded(&operation);
+    let check = operation.steps.last().unwrap().checks.last().unwrap();
     assert_eq!(
-        (evidence.condition, evidence.evidence.as_str()),
+        (check.condition, check.evidence.as_str()),
         (Condition::SettingsWritten, "maxClientCnxns=77"),
         "{}",
-        story(&operation)
+        describe_operation(&operation)
     );
-    let declared = clusters(&ensemble).get("zk").await.expect("the operator's object");
-    assert_eq!(declared.data["spec"]["config"]["maxClientCnxns"], json!(77));
+    let cluster = clusters(&ensemble).get("zk").await.expect("the operator's object");
+    assert_eq!(cluster.data["spec"]["config"]["maxClientCnxns"], json!(77));
     assert_eq!(ensemble.pod_uids().await, before, "no member was restarted");
 
-    the_operator_replaces_the_pods_for_another_template(services, &ensemble).await;
+    check_pod_template_change(services, &ensemble).await;
 
     // The reclaim policy retains the volumes, so the operation deletes them after the `ZookeeperCluster`.
-    let id = ask(services, &name, Intent::Delete { volumes: true }).await.expect("the request is accepted");
-    succeeded(&ended(services, &id, 120).await);
+    let id = start_operation(services, &name, Intent::Delete { volumes: true }).await.expect("the request is accepted");
+    assert_succeeded(&wait_for_end(services, &id, 120).await);
     assert_eq!(ensemble.claims().list(&ListParams::default()).await.unwrap().items.len(), 0, "no volume is left");
     assert_eq!(ensemble.pod_uids().await, [""; 0]);
 }
 
 /// Checks that the page and REST list the volumes that the operator retains after scaling down, and how to delete them.
-async fn what_is_left_is_shown(panel: &TestPanel, ensemble: &TestEnsemble) {
-    panel.sign_in().await;
-    let address = format!("/ensembles/test/{}/zk", ensemble.namespace);
-    let ci = program(panel, "viewer", &format!("test/{}", ensemble.namespace)).await;
-    let (status, shown) = ci.get(&address).await;
-    let spare = |key: &str| shown["spareVolumes"].as_array().unwrap().iter().map(|spare| spare[key].clone()).collect::<Vec<_>>();
+async fn check_spare_volumes(server: &TestServer, ensemble: &TestEnsemble) {
+    server.sign_in().await;
+    let url = format!("/ensembles/test/{}/zk", ensemble.namespace);
+    let ci = api_client(server, "viewer", &format!("test/{}", ensemble.namespace)).await;
+    let (status, body) = ci.get(&url).await;
+    let spare = |key: &str| body["spareVolumes"].as_array().unwrap().iter().map(|spare| spare[key].clone()).collect::<Vec<_>>();
     assert_eq!(
         (status, spare("claim"), spare("members")),
         (200, vec![json!("data-zk-3"), json!("data-zk-4")], vec![json!(4), json!(5)]),
-        "{shown}"
+        "{body}"
     );
-    assert!(spare("usedAgain")[0].as_str().unwrap().contains("Menagerie deletes it before scaling"), "{shown}");
-    let page = panel.get(&address).await.text().await.unwrap();
+    assert!(spare("usedAgain")[0].as_str().unwrap().contains("Menagerie deletes it before scaling"), "{body}");
+    let page = server.get(&url).await.text().await.unwrap();
     let command = format!("kubectl --namespace {} delete persistentvolumeclaim data-zk-3 data-zk-4", ensemble.namespace);
     assert!(page.contains(&command), "{page}");
 }
@@ -181,27 +183,31 @@ async fn what_is_left_is_shown(panel: &TestPanel, ensemble: &TestEnsemble) {
 /// Changes the pod template through the `ZookeeperCluster`, and verifies the result on every pod.
 ///
 /// An unschedulable template stops the rollout at the first pod, and a corrected template resumes it.
-async fn the_operator_replaces_the_pods_for_another_template(services: &Services, ensemble: &TestEnsemble) {
+async fn check_pod_template_change(services: &Services, ensemble: &TestEnsemble) {
     let name = ensemble.name();
-    let changed = async |form: &PodForm| {
-        let id = operation_pod_template::asked(services, &name, form).await;
-        ended(services, &id, 240).await
+    let apply = async |form: &PodForm| {
+        let id = operation_pod_template::start_template_change(services, &name, form).await;
+        wait_for_end(services, &id, 240).await
     };
-    let refused = services.plan_pod_template(&admin(), &name, &wanted(&[(PodKey::LogLevel, "DEBUG")])).await.unwrap_err();
-    assert!(matches!(refused.kind, AppError::Invalid { field: Field::Pod(PodKey::LogLevel), .. }), "{:?}", refused.kind);
+    let error = services.plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::LogLevel, "DEBUG")])).await.unwrap_err();
+    assert!(matches!(error.kind, AppError::Invalid { field: Field::Pod(PodKey::LogLevel), .. }), "{:?}", error.kind);
 
     let before = ensemble.pod_uids().await;
-    let form = wanted(&[
+    let form = pod_form(&[
         (PodKey::HeapMb, "104"),
         (PodKey::Labels, "team=orders"),
         (PodKey::Tolerations, "dedicated=zk:NoSchedule"),
         (PodKey::AntiAffinity, "preferred_zone"),
     ]);
-    let operation = changed(&form).await;
-    succeeded(&operation);
-    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced: {}", story(&operation));
-    for pod in operation_pod_template::pods(ensemble).await {
-        let (pod, container) = operation_pod_template::server(&pod);
+    let operation = apply(&form).await;
+    assert_succeeded(&operation);
+    assert!(
+        ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)),
+        "every pod was replaced: {}",
+        describe_operation(&operation)
+    );
+    for pod in operation_pod_template::list_pods(ensemble).await {
+        let (pod, container) = operation_pod_template::pod_and_container(&pod);
         let heap = json!({"name": "ZK_SERVER_HEAP", "value": "104"});
         assert!(container["env"].as_array().unwrap().contains(&heap), "{}", container["env"]);
         assert_eq!((&pod["metadata"]["labels"]["team"], &pod["metadata"]["labels"]["app"]), (&json!("orders"), &json!("zk")));
@@ -209,89 +215,88 @@ async fn the_operator_replaces_the_pods_for_another_template(services: &Services
 
     let before = ensemble.pod_uids().await;
     let key = format!("example.org/{}", ensemble.namespace);
-    label(ensemble, &key).await;
-    let form = wanted(&[(PodKey::NodeSelector, &format!("{key}=yes"))]);
-    let (operation, ()) = tokio::join!(changed(&form), lost_under_way(ensemble, &key));
-    let named = |trouble: &Trouble| matches!(trouble, Trouble::PodNotPlaced { pod, .. } if pod == "zk-2");
-    assert!(operation.trouble.as_ref().is_some_and(named), "{}", story(&operation));
-    let kept = ensemble.pod_uids().await.iter().filter(|uid| before.contains(uid)).count();
-    assert_eq!(kept, 2, "the others were not touched");
-    let operation = changed(&wanted(&[(PodKey::NodeSelector, "")])).await;
-    succeeded(&operation);
-    serves(services, &name).await;
+    label_node(ensemble, &key).await;
+    let form = pod_form(&[(PodKey::NodeSelector, &format!("{key}=yes"))]);
+    let (operation, ()) = tokio::join!(apply(&form), unlabel_during_rollout(ensemble, &key));
+    let is_expected = |failure: &FailureReason| matches!(failure, FailureReason::PodUnschedulable { pod, .. } if pod == "zk-2");
+    assert!(operation.failure.as_ref().is_some_and(is_expected), "{}", describe_operation(&operation));
+    let untouched = ensemble.pod_uids().await.iter().filter(|uid| before.contains(uid)).count();
+    assert_eq!(untouched, 2, "the others were not touched");
+    let operation = apply(&pod_form(&[(PodKey::NodeSelector, "")])).await;
+    assert_succeeded(&operation);
+    wait_until_healthy(services, &name).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn template_change_reaches_failing_member() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
+    let (services, name) = (&server.app.services, ensemble.name());
     create(services, &ensemble).await;
-    serves(services, &name).await;
+    wait_until_healthy(services, &name).await;
     // Break the lowest ordinal. Kubernetes starts with the highest, and replaces no pod while any is not Ready.
-    let bad = json!({"spec": {"containers": [{"name": "zookeeper", "image": "127.0.0.1:1/zookeeper:no-such"}]}});
-    ensemble.pods().patch("zk-0", &PatchParams::default(), &Patch::Strategic(bad)).await.expect("its pod is changed");
-    let is_out = async || services.present.board.find(&name).is_some_and(|row| row.status.quorum.serving == 2);
-    until("the member is down", 60, is_out).await;
+    let bad_image = json!({"spec": {"containers": [{"name": "zookeeper", "image": "127.0.0.1:1/zookeeper:no-such"}]}});
+    ensemble.pods().patch("zk-0", &PatchParams::default(), &Patch::Strategic(bad_image)).await.expect("its pod is changed");
+    let is_down = async || services.state.statuses.find(&name).is_some_and(|row| row.status.quorum.serving == 2);
+    wait_until("the member is down", 60, is_down).await;
 
-    let form = wanted(&[(PodKey::HeapMb, "104")]);
-    let id = operation_pod_template::asked(services, &name, &form).await;
-    succeeded(&ended(services, &id, 240).await);
-    serves(services, &name).await;
+    let form = pod_form(&[(PodKey::HeapMb, "104")]);
+    let id = operation_pod_template::start_template_change(services, &name, &form).await;
+    assert_succeeded(&wait_for_end(services, &id, 240).await);
+    wait_until_healthy(services, &name).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn unpullable_image_is_reported_and_blocks_changes() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
+    let (services, name) = (&server.app.services, ensemble.name());
     create(services, &ensemble).await;
-    serves(services, &name).await;
+    wait_until_healthy(services, &name).await;
 
     patch(&ensemble, json!({"spec": {"image": {"tag": "no-such"}}})).await;
-    let upgrading = |fact: &GuardFact| matches!(fact, GuardFact::OwnerTroubled { trouble: OwnerTrouble::Upgrading { .. } });
-    let blocked = async |intent: &Intent| {
+    let is_upgrading = |fact: &GuardFact| matches!(fact, GuardFact::OperatorProblem { problem: OperatorProblem::Upgrading { .. } });
+    let is_blocked = async |intent: &Intent| {
         let plan = services.plan(&admin(), &name, intent).await.unwrap();
-        plan.guards.iter().any(|guard| upgrading(&guard.fact))
+        plan.guards.iter().any(|guard| is_upgrading(&guard.fact))
     };
-    until("the upgrade is seen", 30, async || blocked(&Intent::RESTART).await && blocked(&Intent::Scale { to: 5 }).await).await;
-    let named = async || {
-        let status = services.present.board.find(&name).expect("the ensemble has a status").status;
-        status.findings.iter().any(|finding| matches!(finding, Finding::ImageGone { .. }))
+    wait_until("the upgrade is seen", 30, async || is_blocked(&Intent::RESTART).await && is_blocked(&Intent::Scale { to: 5 }).await).await;
+    let is_reported = async || {
+        let status = services.state.statuses.find(&name).expect("the ensemble has a status").status;
+        status.findings.iter().any(|finding| matches!(finding, Finding::ImagePullFailed { .. }))
     };
-    until("the missing image is reported", 60, named).await;
+    wait_until("the missing image is reported", 60, is_reported).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn pravega_upgrade_is_verified_on_pods() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
+    let (services, name) = (&server.app.services, ensemble.name());
     create(services, &ensemble).await;
-    serves(services, &name).await;
-    let to = |version: &str| Intent::Upgrade { version: version.into(), image: String::new() };
+    wait_until_healthy(services, &name).await;
+    let upgrade_to = |version: &str| Intent::Upgrade { version: version.into(), image: String::new() };
 
-    let id = ask(services, &name, to("3.9.4")).await.expect("the request is accepted");
-    let operation = ended(services, &id, 300).await;
-    succeeded(&operation);
-    let status = services.present.board.find(&name).expect("the ensemble has a status").status;
-    let answered: Vec<_> = status.members.iter().filter_map(|member| Some(member.srvr.as_ref()?.value.version.clone())).collect();
-    assert_eq!(answered, ["3.9.4"; 3], "{}", story(&operation));
+    let id = start_operation(services, &name, upgrade_to("3.9.4")).await.expect("the request is accepted");
+    let operation = wait_for_end(services, &id, 300).await;
+    assert_succeeded(&operation);
+    let status = services.state.statuses.find(&name).expect("the ensemble has a status").status;
+    let versions: Vec<_> = status.members.iter().filter_map(|member| Some(member.srvr.as_ref()?.value.version.clone())).collect();
+    assert_eq!(versions, ["3.9.4"; 3], "{}", describe_operation(&operation));
 
-    let id = ask(services, &name, to(NOWHERE)).await.expect("the plan has only warnings");
-    let operation = ended(services, &id, 180).await;
-    assert_eq!(operation.row.state, OperationState::Failed, "{}", story(&operation));
-    let named =
-        |trouble: &Trouble| matches!(trouble, Trouble::ImageNotPulled { pod, reason, .. } if pod == "zk-2" && reason == "ImagePullBackOff");
-    assert!(operation.trouble.as_ref().is_some_and(named), "{}", story(&operation));
+    let id = start_operation(services, &name, upgrade_to(MISSING_VERSION)).await.expect("the plan has only warnings");
+    let operation = wait_for_end(services, &id, 180).await;
+    assert_eq!(operation.row.state, OperationState::Failed, "{}", describe_operation(&operation));
+    let is_expected = |failure: &FailureReason| matches!(failure, FailureReason::ImageNotPulled { pod, reason, .. } if pod == "zk-2" && reason == "ImagePullBackOff");
+    assert!(operation.failure.as_ref().is_some_and(is_expected), "{}", describe_operation(&operation));
 }
 
 /// Writes the `UpgradeFailed` condition that the operator was observed to write after ten minutes. From then on the operator ignores all
 /// changes.
-async fn given_up(ensemble: &TestEnsemble) {
+async fn mark_upgrade_failed(ensemble: &TestEnsemble) {
     let cluster = clusters(ensemble).get("zk").await.expect("the operator's object");
     let mut conditions = cluster.data["status"]["conditions"].clone();
     for condition in conditions.as_array_mut().expect("its conditions").iter_mut().filter(|condition| condition["type"] == "Error") {
@@ -303,40 +308,40 @@ async fn given_up(ensemble: &TestEnsemble) {
     clusters(ensemble).patch_status("zk", &PatchParams::default(), &patch).await.expect("its status");
 }
 
-fn trouble(services: &Services, name: &EnsembleName, is_it: fn(&OwnerTrouble) -> bool) -> bool {
-    let status = services.present.board.find(name).expect("the ensemble has a status").status;
-    status.findings.iter().any(|finding| matches!(finding, Finding::Owner { trouble, .. } if is_it(trouble)))
+fn has_operator_problem(services: &Services, name: &EnsembleName, predicate: fn(&OperatorProblem) -> bool) -> bool {
+    let status = services.state.statuses.find(name).expect("the ensemble has a status").status;
+    status.findings.iter().any(|finding| matches!(finding, Finding::Owner { problem, .. } if predicate(problem)))
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn failed_upgrade_repair_replaces_only_stuck_pod() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
+    let (services, name) = (&server.app.services, ensemble.name());
     create(services, &ensemble).await;
-    serves(services, &name).await;
-    let obstacle = async || services.plan(&admin(), &name, &Intent::Repair).await.unwrap().obstacle().cloned();
-    until("there is nothing to repair", 20, async || obstacle().await == Some(GuardFact::NothingToRepair)).await;
+    wait_until_healthy(services, &name).await;
+    let blocker = async || services.plan(&admin(), &name, &Intent::Repair).await.unwrap().blocker().cloned();
+    wait_until("there is nothing to repair", 20, async || blocker().await == Some(GuardFact::NothingToRepair)).await;
     let before = ensemble.pod_uids().await;
 
     patch(&ensemble, json!({"spec": {"image": {"tag": "no-such"}}})).await;
-    until("the stuck upgrade can be rolled back", 90, async || obstacle().await.is_none()).await;
-    given_up(&ensemble).await;
-    let failed = |trouble: &OwnerTrouble| matches!(trouble, OwnerTrouble::UpgradeFailed { .. });
-    until("the failed upgrade is reported", 20, async || trouble(services, &name, failed)).await;
+    wait_until("the stuck upgrade can be rolled back", 90, async || blocker().await.is_none()).await;
+    mark_upgrade_failed(&ensemble).await;
+    let is_upgrade_failure = |problem: &OperatorProblem| matches!(problem, OperatorProblem::UpgradeFailed { .. });
+    wait_until("the failed upgrade is reported", 20, async || has_operator_problem(services, &name, is_upgrade_failure)).await;
     // Restoring the tag, which a user would try first, has no effect because the operator has stopped reconciling.
     patch(&ensemble, json!({"spec": {"image": {"tag": "3.8.6"}}})).await;
     tokio::time::sleep(Duration::from_secs(35)).await;
-    let template = ensemble.stateful_sets().get("zk").await.unwrap().spec.unwrap().template.spec.unwrap().containers[0].image.clone();
-    assert_eq!(template.as_deref(), Some("docker.io/local/pravega-zookeeper:no-such"));
+    let image = ensemble.stateful_sets().get("zk").await.unwrap().spec.unwrap().template.spec.unwrap().containers[0].image.clone();
+    assert_eq!(image.as_deref(), Some("docker.io/local/pravega-zookeeper:no-such"));
     let writer = Writer::start(&ensemble.client_address().await).await;
 
-    let id = ask(services, &name, Intent::Repair).await.expect("the plan has only warnings");
-    let operation = ended(services, &id, 300).await;
-    succeeded(&operation);
+    let id = start_operation(services, &name, Intent::Repair).await.expect("the plan has only warnings");
+    let operation = wait_for_end(services, &id, 300).await;
+    assert_succeeded(&operation);
     let after = ensemble.pod_uids().await;
-    assert_eq!((&after[..2], after.len()), (&before[..2], 3), "serving members were not touched\n{}", story(&operation));
+    assert_eq!((&after[..2], after.len()), (&before[..2], 3), "serving members were not touched\n{}", describe_operation(&operation));
     let cluster = clusters(&ensemble).get("zk").await.expect("the operator's object");
     let status = |kind: &str| {
         let conditions = cluster.data["status"]["conditions"].as_array().unwrap();
@@ -347,27 +352,27 @@ async fn failed_upgrade_repair_replaces_only_stuck_pod() {
         (Some(json!("False")), Some(json!("False")), Some(json!("True")))
     );
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
-    assert!(!trouble(services, &name, failed));
+    assert!(!has_operator_problem(services, &name, is_upgrade_failure));
     // The operator is reconciling again: it adds its finalizer when the reclaim policy changes.
-    volumes_that_were_to_go_and_shall_stay_keep_no_deletion_from_ending(services, &ensemble).await;
+    check_deletion_with_stale_finalizer(services, &ensemble).await;
 }
 
 /// Checks that a deletion finishes after the policy changes from `Delete` to `Retain`. The operator leaves its finalizer in place but
 /// ignores it from then on.
-async fn volumes_that_were_to_go_and_shall_stay_keep_no_deletion_from_ending(services: &Services, ensemble: &TestEnsemble) {
+async fn check_deletion_with_stale_finalizer(services: &Services, ensemble: &TestEnsemble) {
     let finalizers = async || clusters(ensemble).get("zk").await.expect("the ZookeeperCluster").metadata.finalizers.unwrap_or_default();
     let policy = |policy: &str| json!({"spec": {"persistence": {"reclaimPolicy": policy}}});
     patch(ensemble, policy("Delete")).await;
-    until("the operator sets its finalizer", 60, async || finalizers().await == ["cleanUpZookeeperPVC"]).await;
+    wait_until("the operator sets its finalizer", 60, async || finalizers().await == ["cleanUpZookeeperPVC"]).await;
     patch(ensemble, policy("Retain")).await;
     let name = ensemble.name();
     let delete = Intent::Delete { volumes: false };
-    let seen = async || {
+    let removes_finalizer = async || {
         let plan = services.plan(&admin(), &name, &delete).await.unwrap();
-        plan.obstacle().is_none() && plan.steps.iter().any(|planned| matches!(planned.step, Step::RemoveFinalizer { .. }))
+        plan.blocker().is_none() && plan.steps.iter().any(|planned| matches!(planned.step, Step::RemoveFinalizer { .. }))
     };
-    until("the plan removes the finalizer", 20, seen).await;
-    let id = ask(services, &name, delete.clone()).await.expect("the request is accepted");
-    succeeded(&ended(services, &id, 120).await);
+    wait_until("the plan removes the finalizer", 20, removes_finalizer).await;
+    let id = start_operation(services, &name, delete.clone()).await.expect("the request is accepted");
+    assert_succeeded(&wait_for_end(services, &id, 120).await);
     assert_eq!(ensemble.claims().list(&ListParams::default()).await.unwrap().items.len(), 3, "the volumes are retained");
 }

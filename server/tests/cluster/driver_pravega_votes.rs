@@ -11,18 +11,18 @@ use serde_json::json;
 use zookeeper_client::Client;
 
 use crate::{
-    driver_pravega::{clusters, panel_config},
+    driver_pravega::{clusters, server_config},
     support::{
         ensemble::TestEnsemble,
         members::connector,
-        operations::{admin, ask, ended, story, succeeded, until},
-        panel::{TestPanel, test_cluster},
+        operations::{admin, assert_succeeded, describe_operation, start_operation, wait_for_end, wait_until},
         postgres::TestDatabase,
+        test_server::{TestServer, test_cluster},
     },
 };
 
 /// Creates a `ZookeeperCluster` outside Menagerie, with the operator's default grace period.
-async fn made_by_hand(ensemble: &TestEnsemble, members: u16) {
+async fn create_directly(ensemble: &TestEnsemble, members: u16) {
     let volume = json!({"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "100Mi"}}});
     let object: DynamicObject = serde_json::from_value(json!({
         "apiVersion": "zookeeper.pravega.io/v1beta1",
@@ -45,7 +45,7 @@ async fn made_by_hand(ensemble: &TestEnsemble, members: u16) {
 }
 
 /// Opens a session on this member only.
-async fn client_of(ensemble: &TestEnsemble, pod: &str) -> Client {
+async fn connect_to(ensemble: &TestEnsemble, pod: &str) -> Client {
     let ip = ensemble.pods().get(pod).await.expect("the pod").status.and_then(|status| status.pod_ip).expect("its address");
     connector().connect(&format!("{ip}:2181")).await.expect("a session")
 }
@@ -53,24 +53,25 @@ async fn client_of(ensemble: &TestEnsemble, pod: &str) -> Client {
 #[tokio::test(flavor = "multi_thread")]
 async fn scale_down_removes_vote_of_killed_member() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    made_by_hand(&ensemble, 5).await;
-    let votes = || services.present.board.find(&name).map(|row| (row.status.quorum.voters, row.status.quorum.serving));
-    until("all five vote", 300, async || votes() == Some((5, 5))).await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    create_directly(&ensemble, 5).await;
+    let votes = || services.state.statuses.find(&name).map(|row| (row.status.quorum.voters, row.status.quorum.serving));
+    wait_until("all five vote", 300, async || votes() == Some((5, 5))).await;
 
-    let _clients = [client_of(&ensemble, "zk-4").await, client_of(&ensemble, "zk-3").await];
-    let told = async || {
+    let _clients = [connect_to(&ensemble, "zk-4").await, connect_to(&ensemble, "zk-3").await];
+    let has_warning = async || {
         let plan = services.plan(&admin(), &name, &Intent::Scale { to: 3 }).await.expect("a plan");
-        plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::StopsTooSoon { seconds: 30, .. }))
+        plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::GracePeriodTooShort { seconds: 30, .. }))
     };
-    until("the plan warns about the short grace period", 60, told).await;
-    let id = ask(services, &name, Intent::Scale { to: 3 }).await.expect("the plan has only warnings");
-    let operation = ended(services, &id, 300).await;
-    succeeded(&operation);
-    println!("{}", story(&operation));
-    assert_eq!(votes(), Some((3, 3)), "{}", story(&operation));
-    let agreed = |check: &menagerie_model::operation::Check| check.condition == Condition::VotingView && check.evidence == "1, 2, 3";
-    assert!(operation.steps.iter().flat_map(|record| &record.checks).any(agreed), "{}", story(&operation));
+    wait_until("the plan warns about the short grace period", 60, has_warning).await;
+    let id = start_operation(services, &name, Intent::Scale { to: 3 }).await.expect("the plan has only warnings");
+    let operation = wait_for_end(services, &id, 300).await;
+    assert_succeeded(&operation);
+    println!("{}", describe_operation(&operation));
+    assert_eq!(votes(), Some((3, 3)), "{}", describe_operation(&operation));
+    let has_three_voters =
+        |check: &menagerie_model::operation::Check| check.condition == Condition::VotingView && check.evidence == "1, 2, 3";
+    assert!(operation.steps.iter().flat_map(|record| &record.checks).any(has_three_voters), "{}", describe_operation(&operation));
 }

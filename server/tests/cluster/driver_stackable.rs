@@ -11,13 +11,13 @@ use kube::{
 use menagerie_model::{
     Health,
     action::{
-        create::{CreateFault, CreateForm, Field, FieldFault, VersionOffer},
+        create::{CreateForm, Field, FieldError, InvalidField, VersionOffer},
         pod_template::PodKey,
     },
     ensemble::{
         driver::DriverKind,
         finding::Finding,
-        owner_trouble::{OwnerTrouble, UnheededChange},
+        operator_problem::{OperatorProblem, UnappliedChange},
     },
     error::AppError,
     operation::Condition,
@@ -27,18 +27,18 @@ use menagerie_service::Services;
 use serde_json::{Value, json};
 
 use crate::{
-    operation_pod_template::{self, wanted},
+    operation_pod_template::{self, pod_form},
     support::{
         ensemble::TestEnsemble,
-        operations::{admin, ask, ended, read, serves, succeeded, until},
-        panel::{TestPanel, config, test_cluster},
+        operations::{admin, assert_succeeded, get_operation, start_operation, wait_for_end, wait_until, wait_until_healthy},
         postgres::TestDatabase,
+        test_server::{TestServer, config, test_cluster},
     },
 };
 
-const KIND: &str = include_str!("../../../end2end/local/operators/stackable-crd.yaml");
+const CRD: &str = include_str!("../../../end2end/local/operators/stackable-crd.yaml");
 const OBJECTS: &str = include_str!("../../../end2end/local/operators/stackable-objects.yaml");
-const SET: &str = "zk-server-default";
+const STATEFUL_SET: &str = "zk-server-default";
 
 fn form(ensemble: &TestEnsemble) -> CreateForm {
     let name = ensemble.name();
@@ -66,7 +66,7 @@ async fn spec(ensemble: &TestEnsemble) -> Value {
 }
 
 /// Force-applies every object in a YAML stream.
-async fn applied(ensemble: &TestEnsemble, text: &str) {
+async fn apply(ensemble: &TestEnsemble, text: &str) {
     for document in text.split("\n---\n") {
         let object: DynamicObject = serde_saphyr::from_str(document).expect("an object");
         let types = object.types.clone().expect("its kind");
@@ -82,154 +82,162 @@ async fn applied(ensemble: &TestEnsemble, text: &str) {
 }
 
 /// Creates the objects and status that the operator would create for the `ZookeeperCluster`.
-async fn acted_on(ensemble: &TestEnsemble) {
+async fn simulate_reconcile(ensemble: &TestEnsemble) {
     let uid = clusters(ensemble).get("zk").await.expect("the ZookeeperCluster").metadata.uid.expect("its uid");
-    let filled = [("@NAMESPACE@", ensemble.namespace.as_str()), ("@NAME@", "zk"), ("@VERSION@", "3.9.4"), ("@UID@", uid.as_str())];
-    let text = filled.iter().fold(OBJECTS.to_owned(), |text, (mark, value)| text.replace(mark, value));
-    applied(ensemble, &text).await;
-    let ready = async || ensemble.stateful_sets().get(SET).await.is_ok_and(|set| set.status.is_some_and(|s| s.ready_replicas == Some(3)));
-    until("all three members are ready", 120, ready).await;
+    let substitutions = [("@NAMESPACE@", ensemble.namespace.as_str()), ("@NAME@", "zk"), ("@VERSION@", "3.9.4"), ("@UID@", uid.as_str())];
+    let text = substitutions.iter().fold(OBJECTS.to_owned(), |text, (placeholder, value)| text.replace(placeholder, value));
+    apply(ensemble, &text).await;
+    let ready =
+        async || ensemble.stateful_sets().get(STATEFUL_SET).await.is_ok_and(|set| set.status.is_some_and(|s| s.ready_replicas == Some(3)));
+    wait_until("all three members are ready", 120, ready).await;
     let label = Patch::Merge(json!({"metadata": {"labels": {format!("listener.stackable.tech/mnt.{uid}"): "zk-server"}}}));
     for ordinal in 0..3 {
-        ensemble.pods().patch(&format!("{SET}-{ordinal}"), &PatchParams::default(), &label).await.expect("its label");
+        ensemble.pods().patch(&format!("{STATEFUL_SET}-{ordinal}"), &PatchParams::default(), &label).await.expect("its label");
     }
     let available = json!({"status": {"conditions": [{"type": "Available", "status": "True", "message": "all pods are available"}]}});
     clusters(ensemble).patch_status("zk", &PatchParams::default(), &Patch::Merge(available)).await.expect("its status");
 }
 
 /// Scales the StatefulSet, as the operator would on a stop or a start.
-async fn numbered(ensemble: &TestEnsemble, replicas: i32) {
+async fn set_replicas(ensemble: &TestEnsemble, replicas: i32) {
     let sets: Api<StatefulSet> = ensemble.stateful_sets();
-    sets.patch(SET, &PatchParams::default(), &Patch::Merge(json!({"spec": {"replicas": replicas}})))
+    sets.patch(STATEFUL_SET, &PatchParams::default(), &Patch::Merge(json!({"spec": {"replicas": replicas}})))
         .await
         .expect("the StatefulSet is scaled");
 }
 
 async fn create(services: &Services, ensemble: &TestEnsemble) {
     let (form, name) = (form(ensemble), ensemble.name());
-    let offered = async || {
+    let is_offered = async || {
         let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|c| c.namespaces.contains(&name.namespace) && c.drivers.contains(&DriverKind::Stackable))
     };
-    until("the driver is offered", 90, offered).await;
+    wait_until("the driver is offered", 90, is_offered).await;
     let page = services.get_create(&admin(), form.clone()).await.unwrap();
-    assert_eq!(page.faults, []);
+    assert_eq!(page.errors, []);
     let plan = page.plan.expect("a plan");
-    assert_eq!(plan.obstacle(), None, "{:?}", plan.guards);
+    assert_eq!(plan.blocker(), None, "{:?}", plan.guards);
     let objects: Vec<_> = plan.writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(objects, [format!("ZookeeperCluster {}/zk", name.namespace)]);
     let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("the request is accepted");
 
-    let named = async || {
-        let status = services.present.board.find(&name).map(|row| row.status);
-        let missing = |finding: &Finding| matches!(finding, Finding::Owner { trouble: OwnerTrouble::NoStatefulSet { .. }, .. });
-        status.is_some_and(|status| status.findings.iter().any(missing))
+    let is_reported = async || {
+        let status = services.state.statuses.find(&name).map(|row| row.status);
+        let is_missing = |finding: &Finding| matches!(finding, Finding::Owner { problem: OperatorProblem::NoStatefulSet { .. }, .. });
+        status.is_some_and(|status| status.findings.iter().any(is_missing))
     };
-    until("the missing StatefulSet is reported", 40, named).await;
-    let vain =
-        async || read(services, &id).await.steps.iter().flat_map(|step| &step.checks).any(|check| check.condition == Condition::OwnerActs);
-    until("the operation reports the inactive operator", 10, vain).await;
+    wait_until("the missing StatefulSet is reported", 40, is_reported).await;
+    let waits_for_operator = async || {
+        get_operation(services, &id).await.steps.iter().flat_map(|step| &step.checks).any(|check| check.condition == Condition::OwnerActs)
+    };
+    wait_until("the operation reports the inactive operator", 10, waits_for_operator).await;
     let group = json!({"replicas": 3, "config": {"resources": {
         "cpu": {"min": "20m", "max": "1"}, "memory": {"limit": "384Mi"}, "storage": {"data": {"capacity": "1Gi"}},
     }}});
-    let sent = spec(ensemble).await;
-    assert_eq!((&sent["image"]["productVersion"], &sent["servers"]["roleGroups"]), (&json!("3.9.4"), &json!({"default": group})), "{sent}");
-    acted_on(ensemble).await;
-    succeeded(&ended(services, &id, 240).await);
+    let actual = spec(ensemble).await;
+    assert_eq!(
+        (&actual["image"]["productVersion"], &actual["servers"]["roleGroups"]),
+        (&json!("3.9.4"), &json!({"default": group})),
+        "{actual}"
+    );
+    simulate_reconcile(ensemble).await;
+    assert_succeeded(&wait_for_end(services, &id, 240).await);
 }
 
 /// Checks that a pod template change is written to the role group, and finishes only once the pods have it. The test updates the
 /// StatefulSet in the operator's place. Returns the new spec.
-async fn the_role_group_is_told_and_the_pods_are_read(services: &Services, ensemble: &TestEnsemble) -> Value {
+async fn check_pod_template_change(services: &Services, ensemble: &TestEnsemble) -> Value {
     let name = ensemble.name();
-    let refused = services.plan_pod_template(&admin(), &name, &wanted(&[(PodKey::HeapMb, "300")])).await.unwrap_err();
-    assert!(matches!(refused.kind, AppError::Invalid { field: Field::Pod(PodKey::HeapMb), .. }), "{:?}", refused.kind);
-    let form = wanted(&[(PodKey::Memory, "0.4Gi"), (PodKey::Labels, "team=orders"), (PodKey::Tolerations, "dedicated=zk:NoSchedule")]);
-    let id = operation_pod_template::asked(services, &name, &form).await;
-    let told = async || spec(ensemble).await["servers"]["roleGroups"]["default"].clone();
-    until("the role group is updated", 30, async || told().await["config"]["resources"]["memory"]["limit"] == json!("409Mi")).await;
-    let overrides = told().await["podOverrides"].clone();
-    let tolerates = json!({"operator": "Equal", "key": "dedicated", "value": "zk", "effect": "NoSchedule"});
-    assert_eq!(overrides, json!({"metadata": {"labels": {"team": "orders"}}, "spec": {"tolerations": [tolerates]}}));
-    assert!(read(services, &id).await.row.state.open(), "no pod has the new template yet");
+    let error = services.plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::HeapMb, "300")])).await.unwrap_err();
+    assert!(matches!(error.kind, AppError::Invalid { field: Field::Pod(PodKey::HeapMb), .. }), "{:?}", error.kind);
+    let form = pod_form(&[(PodKey::Memory, "0.4Gi"), (PodKey::Labels, "team=orders"), (PodKey::Tolerations, "dedicated=zk:NoSchedule")]);
+    let id = operation_pod_template::start_template_change(services, &name, &form).await;
+    let role_group = async || spec(ensemble).await["servers"]["roleGroups"]["default"].clone();
+    wait_until("the role group is updated", 30, async || role_group().await["config"]["resources"]["memory"]["limit"] == json!("409Mi"))
+        .await;
+    let overrides = role_group().await["podOverrides"].clone();
+    let toleration = json!({"operator": "Equal", "key": "dedicated", "value": "zk", "effect": "NoSchedule"});
+    assert_eq!(overrides, json!({"metadata": {"labels": {"team": "orders"}}, "spec": {"tolerations": [toleration]}}));
+    assert!(get_operation(services, &id).await.row.state.is_open(), "no pod has the new template yet");
     let container = json!({"name": "zookeeper", "resources": {"requests": {"memory": "409Mi"}, "limits": {"memory": "409Mi"}}});
-    let template = json!({"metadata": {"labels": {"team": "orders"}}, "spec": {"tolerations": [tolerates], "containers": [container]}});
+    let template = json!({"metadata": {"labels": {"team": "orders"}}, "spec": {"tolerations": [toleration], "containers": [container]}});
     let patch = Patch::Strategic(json!({"spec": {"updateStrategy": {"type": "RollingUpdate"}, "template": template}}));
-    ensemble.stateful_sets().patch(SET, &PatchParams::default(), &patch).await.expect("its StatefulSet");
-    succeeded(&ended(services, &id, 240).await);
-    serves(services, &name).await;
+    ensemble.stateful_sets().patch(STATEFUL_SET, &PatchParams::default(), &patch).await.expect("its StatefulSet");
+    assert_succeeded(&wait_for_end(services, &id, 240).await);
+    wait_until_healthy(services, &name).await;
     spec(ensemble).await
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn stackable_lifecycle_waits_for_operator() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    applied(&ensemble, KIND).await;
-    let mut offering = config(&database.url(), vec![ensemble.cluster()]);
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    apply(&ensemble, CRD).await;
+    let mut server_config = config(&database.url(), vec![ensemble.cluster()]);
     let image = "oci.stackable.tech/sdp/zookeeper:3.9.4-stackable26.7.0".to_owned();
-    offering.versions.push(VersionOffer { version: "3.9.4".into(), image, driver: DriverKind::Stackable });
-    let panel = TestPanel::start(offering).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
+    server_config.versions.push(VersionOffer { version: "3.9.4".into(), image, driver: DriverKind::Stackable });
+    let server = TestServer::start(server_config).await;
+    let (services, name) = (&server.app.services, ensemble.name());
     create(services, &ensemble).await;
-    serves(services, &name).await;
-    let endpoint = async || services.present.board.find(&name).and_then(|row| row.status.client_endpoint.clone());
+    wait_until_healthy(services, &name).await;
+    let endpoint = async || services.state.statuses.find(&name).and_then(|row| row.status.client_endpoint.clone());
     let address = format!("zk-server.{}.svc:2181", name.namespace);
-    until("its listener's address is shown", 20, async || endpoint().await.as_ref() == Some(&address)).await;
+    wait_until("its listener's address is shown", 20, async || endpoint().await.as_ref() == Some(&address)).await;
 
     // A member is added outside Menagerie while no operator is running.
-    let members = async |replicas: u16| {
+    let declare_replicas = async |replicas: u16| {
         let patch = Patch::Merge(json!({"spec": {"servers": {"roleGroups": {"default": {"replicas": replicas}}}}}));
         clusters(&ensemble).patch("zk", &PatchParams::default(), &patch).await.expect("the replica count is patched");
     };
-    members(4).await;
-    let change = UnheededChange::Members { declared: 4, wanted: 3 };
-    let idle = OwnerTrouble::NobodyActs { object: "ZookeeperCluster zk".into(), change };
-    let named = async || {
-        let status = services.present.board.find(&name).expect("the ensemble has a status").status;
-        status.findings.iter().any(|finding| matches!(finding, Finding::Owner { trouble, .. } if *trouble == idle))
+    declare_replicas(4).await;
+    let change = UnappliedChange::Members { declared: 4, replicas: 3 };
+    let expected = OperatorProblem::NotReconciled { object: "ZookeeperCluster zk".into(), change };
+    let is_reported = async || {
+        let status = services.state.statuses.find(&name).expect("the ensemble has a status").status;
+        status.findings.iter().any(|finding| matches!(finding, Finding::Owner { problem, .. } if *problem == expected))
     };
-    until("the inactive operator is reported", 80, named).await;
-    members(3).await;
-    serves(services, &name).await;
+    wait_until("the inactive operator is reported", 80, is_reported).await;
+    declare_replicas(3).await;
+    wait_until_healthy(services, &name).await;
 
     // Kubernetes rolls the StatefulSet of the only role group. The `ZookeeperCluster` is unchanged.
-    let (pods, declared) = (ensemble.pod_uids().await, spec(&ensemble).await);
-    let id = ask(services, &name, Intent::Restart { by: RestartBy::Owner }).await.expect("the plan has only warnings");
-    succeeded(&ended(services, &id, 240).await);
+    let (pods, original_spec) = (ensemble.pod_uids().await, spec(&ensemble).await);
+    let id = start_operation(services, &name, Intent::Restart { by: RestartBy::Owner }).await.expect("the plan has only warnings");
+    assert_succeeded(&wait_for_end(services, &id, 240).await);
     assert!(ensemble.pod_uids().await.iter().all(|uid| !pods.contains(uid)), "every pod was replaced");
-    assert_eq!(spec(&ensemble).await, declared);
+    assert_eq!(spec(&ensemble).await, original_spec);
 
-    let before = the_role_group_is_told_and_the_pods_are_read(services, &ensemble).await;
+    let before = check_pod_template_change(services, &ensemble).await;
 
-    let id = ask(services, &name, Intent::Stop).await.expect("the request is accepted");
-    let says = async |stopped: bool| spec(&ensemble).await["clusterOperation"]["stopped"] == json!(stopped);
-    until("the stopped flag is set", 20, async || says(true).await).await;
-    let mut told = spec(&ensemble).await;
-    told["clusterOperation"]["stopped"] = json!(false);
-    assert_eq!(told, before, "only the stopped flag changes");
-    numbered(&ensemble, 0).await;
-    succeeded(&ended(services, &id, 60).await);
-    let status = services.present.board.find(&name).expect("the ensemble has a status").status;
+    let id = start_operation(services, &name, Intent::Stop).await.expect("the request is accepted");
+    let has_stopped_flag = async |stopped: bool| spec(&ensemble).await["clusterOperation"]["stopped"] == json!(stopped);
+    wait_until("the stopped flag is set", 20, async || has_stopped_flag(true).await).await;
+    let mut after = spec(&ensemble).await;
+    after["clusterOperation"]["stopped"] = json!(false);
+    assert_eq!(after, before, "only the stopped flag changes");
+    set_replicas(&ensemble, 0).await;
+    assert_succeeded(&wait_for_end(services, &id, 60).await);
+    let status = services.state.statuses.find(&name).expect("the ensemble has a status").status;
     assert_eq!((status.health, status.members.len()), (Health::Stopped, 3), "{:?}", status.findings);
     assert!(matches!(status.findings[..], [Finding::Stopped { members: 3, .. }]), "{:?}", status.findings);
 
-    let id = ask(services, &name, Intent::Start).await.expect("the request is accepted");
-    until("the stopped flag is cleared", 20, async || says(false).await).await;
-    numbered(&ensemble, 3).await;
-    succeeded(&ended(services, &id, 120).await);
+    let id = start_operation(services, &name, Intent::Start).await.expect("the request is accepted");
+    wait_until("the stopped flag is cleared", 20, async || has_stopped_flag(false).await).await;
+    set_replicas(&ensemble, 3).await;
+    assert_succeeded(&wait_for_end(services, &id, 120).await);
     assert_eq!(spec(&ensemble).await, before);
 
     let znode = "apiVersion: zookeeper.stackable.tech/v1alpha1\nkind: ZookeeperZnode\nmetadata: {name: kafka, namespace: @}\nspec: {clusterRef: {name: zk}}";
-    applied(&ensemble, &znode.replace('@', &name.namespace)).await;
+    apply(&ensemble, &znode.replace('@', &name.namespace)).await;
     let plan = services.plan(&admin(), &name, &Intent::Delete { volumes: false }).await.expect("a plan");
-    let lost = GuardFact::ChrootsLost { objects: vec![format!("{}/kafka", name.namespace)] };
-    assert!(plan.guards.iter().any(|guard| guard.fact == lost), "{:?}", plan.guards);
-    let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("the request is accepted");
-    succeeded(&ended(services, &id, 120).await);
+    let chroots_lost = GuardFact::ChrootsLost { objects: vec![format!("{}/kafka", name.namespace)] };
+    assert!(plan.guards.iter().any(|guard| guard.fact == chroots_lost), "{:?}", plan.guards);
+    let id = start_operation(services, &name, Intent::Delete { volumes: false }).await.expect("the request is accepted");
+    assert_succeeded(&wait_for_end(services, &id, 120).await);
     let claims = ensemble.claims().list(&ListParams::default()).await.expect("the claims").items;
     assert_eq!(claims.len(), 3, "the volumes are retained");
-    let taken = [CreateFault { field: Field::Name, fault: FieldFault::Taken { by: format!("PersistentVolumeClaim data-{SET}-0") } }];
-    let by_a_volume = async || services.get_create(&admin(), form(&ensemble)).await.unwrap().faults == taken;
-    until("the retained volumes block the name", 10, by_a_volume).await;
+    let name_taken =
+        [InvalidField { field: Field::Name, error: FieldError::Taken { by: format!("PersistentVolumeClaim data-{STATEFUL_SET}-0") } }];
+    let is_name_taken = async || services.get_create(&admin(), form(&ensemble)).await.unwrap().errors == name_taken;
+    wait_until("the retained volumes block the name", 10, is_name_taken).await;
 }

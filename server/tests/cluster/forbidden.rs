@@ -3,17 +3,17 @@
 use menagerie_core::config::ClusterConfig;
 use menagerie_model::{
     EnsembleName,
-    action::create::{CreateFault, CreateForm, Field, FieldFault},
+    action::create::{CreateForm, Field, FieldError, InvalidField},
     plan::Intent,
 };
 
 use crate::support::{
+    creation::{create, form},
     ensemble::TestEnsemble,
-    identity::{Identity, directly},
-    made::{create, form},
-    operations::{admin, ask, ended, serves, succeeded},
-    panel::{TestPanel, config, test_cluster},
+    identity::{Identity, direct_cluster},
+    operations::{admin, assert_succeeded, start_operation, wait_for_end, wait_until_healthy},
     postgres::TestDatabase,
+    test_server::{TestServer, config, test_cluster},
 };
 
 #[tokio::test(flavor = "multi_thread")]
@@ -21,18 +21,18 @@ async fn namespaced_server_needs_only_namespace_permissions() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (name, namespace) = (ensemble.name(), &ensemble.namespace);
-    let tenant = Identity::new(&ensemble.client, namespace).await.may_here("menagerie-read").await;
-    let tenant = tenant.may_here("menagerie-act").await.may_here("menagerie-secrets").await;
-    let cluster = ClusterConfig { namespace: Some(namespace.clone()), ..directly(&tenant) };
-    let panel = TestPanel::start(config(&database.url(), vec![cluster])).await;
-    let services = &panel.panel.services;
-    serves(services, &name).await;
-    let id = ask(services, &name, Intent::RESTART).await.expect("the request is accepted");
-    succeeded(&ended(services, &id, 120).await);
-    succeeded(&create(services, &EnsembleName::new("test", namespace.clone(), "zk-new"), 1).await);
+    let tenant = Identity::new(&ensemble.client, namespace).await.with_namespace_role("menagerie-read").await;
+    let tenant = tenant.with_namespace_role("menagerie-act").await.with_namespace_role("menagerie-secrets").await;
+    let cluster = ClusterConfig { namespace: Some(namespace.clone()), ..direct_cluster(&tenant) };
+    let server = TestServer::start(config(&database.url(), vec![cluster])).await;
+    let services = &server.app.services;
+    wait_until_healthy(services, &name).await;
+    let id = start_operation(services, &name, Intent::RESTART).await.expect("the request is accepted");
+    assert_succeeded(&wait_for_end(services, &id, 120).await);
+    assert_succeeded(&create(services, &EnsembleName::new("test", namespace.clone(), "zk-new"), 1).await);
 
-    let elsewhere = CreateForm { namespace: "default".into(), ..form(&name, 1) };
-    let fault = CreateFault { field: Field::Namespace, fault: FieldFault::OtherNamespace { only: namespace.clone() } };
-    assert_eq!(services.get_create(&admin(), elsewhere).await.unwrap().faults, [fault]);
+    let other_namespace = CreateForm { namespace: "default".into(), ..form(&name, 1) };
+    let error = InvalidField { field: Field::Namespace, error: FieldError::OtherNamespace { only: namespace.clone() } };
+    assert_eq!(services.get_create(&admin(), other_namespace).await.unwrap().errors, [error]);
     tenant.remove().await;
 }

@@ -7,42 +7,43 @@ use serde_json::json;
 
 use crate::support::{
     ensemble::TestEnsemble,
-    installed::{Forwarded, PANEL, POSTGRES, VERSIONS, helm, import_images, kubectl, said},
+    installed::{MENAGERIE_IMAGE, POSTGRES_IMAGE, PortForward, VERSIONS, helm, import_images, kubectl, run_checked},
     node,
-    operations::until,
-    panel::{PASSWORD, test_cluster},
-    people::Program,
+    operations::wait_until,
     shell::Shell,
+    test_server::{PASSWORD, test_cluster},
+    users::ApiClient,
 };
 
 /// Signs in with the link from the log, through a port-forward, as the chart's notes describe.
-async fn first_administrator(namespace: &str) {
+async fn sign_in_first_admin(namespace: &str) {
     let logs = || kubectl(namespace, &["logs", "-l", "app.kubernetes.io/name=menagerie", "--tail", "-1"]);
-    let link = |logs: String| logs.split("/login?first=").nth(1).map(|rest| rest.split('"').next().unwrap().to_owned());
-    let secret = link(logs()).expect("a link for the first administrator");
-    let door = Forwarded::to(namespace, "service/panel-menagerie");
-    let person = Client::builder().redirect(Policy::none()).build().unwrap();
+    let parse_secret = |logs: String| logs.split("/login?first=").nth(1).map(|rest| rest.split('"').next().unwrap().to_owned());
+    let secret = parse_secret(logs()).expect("a link for the first administrator");
+    let forward = PortForward::start(namespace, "service/panel-menagerie");
+    let browser = Client::builder().redirect(Policy::none()).build().unwrap();
     let form = [("first", secret.as_str()), ("name", "mei"), ("password", PASSWORD)];
-    let mut signed_in = None;
-    until("the new Postgres responds in time", 3, async || {
-        let answer = person.post(format!("{}/login", door.url)).header("sec-fetch-site", "same-origin").form(&form).send().await.unwrap();
-        !signed_in.insert(answer).headers()["location"].to_str().unwrap().contains("cannot_record")
+    let mut login = None;
+    wait_until("the new Postgres responds in time", 3, async || {
+        let response =
+            browser.post(format!("{}/login", forward.url)).header("sec-fetch-site", "same-origin").form(&form).send().await.unwrap();
+        !login.insert(response).headers()["location"].to_str().unwrap().contains("cannot_record")
     })
     .await;
-    let signed_in = signed_in.unwrap();
-    assert_eq!(signed_in.headers()["location"], "/", "{signed_in:?}");
+    let login = login.unwrap();
+    assert_eq!(login.headers()["location"], "/", "{login:?}");
     // Browsers send a secure cookie to localhost even without TLS, but this client doesn't.
-    let cookie = signed_in.headers()["set-cookie"].to_str().unwrap().split(';').next().unwrap().to_owned();
-    let fleet = person.get(&door.url).header("cookie", cookie).send().await.unwrap();
+    let cookie = login.headers()["set-cookie"].to_str().unwrap().split(';').next().unwrap().to_owned();
+    let fleet = browser.get(&forward.url).header("cookie", cookie).send().await.unwrap();
     assert_eq!(fleet.status(), 200, "the administrator sees the fleet");
 }
 
 /// Sends a request every 50 ms, each on a new connection, like API clients of a load balancer. Returns the first failure.
-async fn ask_on(url: String, token: String, path: String) -> String {
+async fn poll_until_failure(url: String, token: String, path: String) -> String {
     loop {
-        let answer = Program::with(&url, &token).ask("GET", &path).send().await;
-        if !answer.as_ref().is_ok_and(|answer| answer.status() == 200) {
-            return format!("{answer:?}");
+        let response = ApiClient::new(&url, &token).request("GET", &path).send().await;
+        if !response.as_ref().is_ok_and(|response| response.status() == 200) {
+            return format!("{response:?}");
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
@@ -53,49 +54,49 @@ async fn chart_upgrade_during_operation_loses_no_request() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
     let namespace = ensemble.namespace.as_str();
     tokio::task::block_in_place(import_images);
-    let image = format!("image.repository={PANEL}");
-    let (postgres, only) = (format!("postgres.image={POSTGRES}"), format!("cluster.namespace={namespace}"));
-    let quick = ["settings.operation.steady_s=4", "settings.operation.watch_s=2", "postgres.enabled=true", "cluster.name=test"];
+    let image = format!("image.repository={MENAGERIE_IMAGE}");
+    let (postgres, scope) = (format!("postgres.image={POSTGRES_IMAGE}"), format!("cluster.namespace={namespace}"));
+    let settings = ["settings.operation.steady_s=4", "settings.operation.watch_s=2", "postgres.enabled=true", "cluster.name=test"];
     let install = |verb: &str, version: &str| {
         let tag = format!("image.tag={version}");
-        tokio::task::block_in_place(|| helm(verb, namespace, &[&quick[..], &[&image, &postgres, &only, &tag]].concat()))
+        tokio::task::block_in_place(|| helm(verb, namespace, &[&settings[..], &[&image, &postgres, &scope, &tag]].concat()))
     };
     install("install", VERSIONS[0]);
-    first_administrator(namespace).await;
+    sign_in_first_admin(namespace).await;
 
     let create = ["exec", "deployment/panel-menagerie", "--", "/menagerie", "token", "create", "ci", "--role", "admin"];
     let token = kubectl(namespace, &create);
     let address = kubectl(namespace, &["get", "service", "panel-menagerie", "--output", "jsonpath={.spec.clusterIP}"]);
     let url = format!("http://{address}");
-    let ci = Program::with(&url, token.trim());
+    let ci = ApiClient::new(&url, token.trim());
     let path = format!("/ensembles/test/{namespace}/zk");
-    until("the ensemble is healthy", 120, async || ci.get(&path).await.1["health"] == "serves").await;
+    wait_until("the ensemble is healthy", 120, async || ci.get(&path).await.1["health"] == "serves").await;
 
-    let asking = tokio::spawn(ask_on(url.clone(), token.trim().to_owned(), path.clone()));
+    let poller = tokio::spawn(poll_until_failure(url.clone(), token.trim().to_owned(), path.clone()));
     let shell = Shell::new(&url, token.trim());
-    let restart = shell.follow(&["restart", &format!("test/{namespace}/zk"), "--reason", "a test wants it", "--wait"]);
-    until("the restart has started", 60, async || !ci.get(&path).await.1["operations"].as_array().unwrap().is_empty()).await;
+    let restart = shell.spawn(&["restart", &format!("test/{namespace}/zk"), "--reason", "a test wants it", "--wait"]);
+    wait_until("the restart has started", 60, async || !ci.get(&path).await.1["operations"].as_array().unwrap().is_empty()).await;
     install("upgrade", VERSIONS[1]);
-    assert_eq!(restart.ended().await, 0, "the operation continued after the upgrade");
-    assert!(!asking.is_finished(), "{:?}", asking.await);
-    asking.abort();
-    without_helm(&ensemble).await;
+    assert_eq!(restart.wait().await, 0, "the operation continued after the upgrade");
+    assert!(!poller.is_finished(), "{:?}", poller.await);
+    poller.abort();
+    install_with_kustomize(&ensemble).await;
 }
 
 /// Runs `kubectl apply -k` with a custom namespace, next to the Helm release and on the same database.
-async fn without_helm(ensemble: &TestEnsemble) {
+async fn install_with_kustomize(ensemble: &TestEnsemble) {
     let namespace = ensemble.namespace.as_str();
     let url = kubectl(namespace, &["get", "secret", "panel-menagerie-postgres", "--output", "go-template={{.data.url | base64decode}}"]);
     kubectl(namespace, &["create", "secret", "generic", "menagerie-database", "--from-literal", &format!("url={url}")]);
-    let state = concat!(env!("CARGO_MANIFEST_DIR"), "/../.local");
-    let folder = tempfile::Builder::new().prefix("kustomize-").tempdir_in(state).unwrap();
+    let state_dir = concat!(env!("CARGO_MANIFEST_DIR"), "/../.local");
+    let folder = tempfile::Builder::new().prefix("kustomize-").tempdir_in(state_dir).unwrap();
     // Prefix the names, because the other tests' roles already have the default ones.
-    let own = json!({
+    let kustomization = json!({
         "namespace": namespace, "namePrefix": format!("{namespace}-"), "resources": ["../../deploy/kubernetes"],
-        "images": [{"name": "menagerie", "newName": PANEL, "newTag": VERSIONS[1]}], "replicas": [{"name": "menagerie", "count": 1}],
+        "images": [{"name": "menagerie", "newName": MENAGERIE_IMAGE, "newTag": VERSIONS[1]}], "replicas": [{"name": "menagerie", "count": 1}],
     });
-    std::fs::write(folder.path().join("kustomization.yaml"), own.to_string()).unwrap();
-    let kustomize = |verb: &str| said(node::script("kubectl").args([verb, "-k"]).arg(folder.path()).arg("--wait=false"));
+    std::fs::write(folder.path().join("kustomization.yaml"), kustomization.to_string()).unwrap();
+    let kustomize = |verb: &str| run_checked(node::script("kubectl").args([verb, "-k"]).arg(folder.path()).arg("--wait=false"));
     kustomize("apply");
     kubectl(namespace, &["rollout", "status", &format!("deployment/{namespace}-menagerie"), "--timeout", "3m"]);
     kustomize("delete");

@@ -18,20 +18,19 @@ mod driver_pravega_votes;
 mod driver_stackable;
 mod forbidden;
 mod installed;
-mod kept_volumes;
 mod logs;
-mod operation_alone;
-mod operation_before;
+mod operation_api_outage;
 mod operation_configure;
-mod operation_copies;
-mod operation_late;
+mod operation_data_loss;
+mod operation_late_start;
+mod operation_lease;
 mod operation_pod_template;
+mod operation_preflight;
 mod operation_quorum;
 mod operation_refused;
 mod operation_repair;
 mod operation_replace;
 mod operation_resume;
-mod operation_silence;
 mod operation_stop;
 mod operation_trigger;
 mod operation_upgrade;
@@ -41,6 +40,7 @@ mod packages;
 mod port_forward;
 mod rest_curl;
 mod rest_retries;
+mod retained_volumes;
 mod traps;
 mod wild;
 mod zk_reconfig;
@@ -48,7 +48,7 @@ mod zk_reconfig;
 /// Create, scale, restart and delete: the tests of this binary that `.ci/run` runs.
 mod smoke {
     mod operation_delete;
-    mod operation_life;
+    mod operation_lifecycle;
     mod operation_restart;
 }
 

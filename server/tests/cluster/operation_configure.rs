@@ -12,7 +12,7 @@ use kube::{
 };
 use menagerie_model::{
     EnsembleName, OperationId,
-    action::setting::{ConfigureForm, SettingChange, SettingKey, TypedSetting},
+    action::setting::{ConfigureForm, SettingChange, SettingInput, SettingKey},
     ensemble::finding::Finding,
     plan::{GuardFact, GuardOutcome, Intent, Plan, Step},
 };
@@ -20,28 +20,30 @@ use menagerie_service::Services;
 use serde_json::{Value, json};
 
 use crate::support::{
+    creation::create,
     ensemble::TestEnsemble,
-    made::create,
-    operations::{admin, ask, confirmed, ended, serves, story, succeeded, until},
-    panel::{TestPanel, config, test_cluster},
-    people::program,
+    operations::{
+        admin, assert_succeeded, confirm_with_retry, describe_operation, start_operation, wait_for_end, wait_until, wait_until_healthy,
+    },
     postgres::TestDatabase,
+    test_server::{TestServer, config, test_cluster},
+    users::api_client,
     writer::Writer,
 };
 
-fn wanted(settings: &[(SettingKey, &str)], later: bool) -> ConfigureForm {
-    let typed = |(key, value): &(SettingKey, &str)| TypedSetting { key: *key, value: (*value).to_owned() };
+fn settings_form(settings: &[(SettingKey, &str)], later: bool) -> ConfigureForm {
+    let to_setting = |(key, value): &(SettingKey, &str)| SettingInput { key: *key, value: (*value).to_owned() };
     let later = if later { "yes" } else { "" };
-    ConfigureForm { typed: settings.iter().map(typed).collect(), later: later.into(), review: "yes".into() }
+    ConfigureForm { inputs: settings.iter().map(to_setting).collect(), later: later.into(), review: "yes".into() }
 }
 
 /// Reviews a valid form until nothing blocks its plan.
-async fn reviewed(services: &Services, name: &EnsembleName, form: &ConfigureForm) -> Plan {
+async fn wait_for_review(services: &Services, name: &EnsembleName, form: &ConfigureForm) -> Plan {
     for _ in 0..300 {
         let page = services.get_configure(&admin(), name, form.clone()).await.expect("the settings are read");
-        assert_eq!(page.faults, []);
+        assert_eq!(page.errors, []);
         let plan = page.plan.expect("a review");
-        if plan.obstacle().is_none() {
+        if plan.blocker().is_none() {
             return plan;
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
@@ -50,134 +52,134 @@ async fn reviewed(services: &Services, name: &EnsembleName, form: &ConfigureForm
 }
 
 /// Reviews the form and confirms its plan.
-pub async fn asked(services: &Services, name: &EnsembleName, form: &ConfigureForm) -> OperationId {
+pub async fn start_configure(services: &Services, name: &EnsembleName, form: &ConfigureForm) -> OperationId {
     let confirm = async |plan: Plan| services.request_configure(&admin(), name, form, "slow disks", Some(&plan.fingerprint)).await;
-    confirmed(async || reviewed(services, name, form).await, confirm).await.expect("the plan is not blocked")
+    confirm_with_retry(async || wait_for_review(services, name, form).await, confirm).await.expect("the plan is not blocked")
 }
 
 async fn zoo_cfg(ensemble: &TestEnsemble) -> String {
-    let maps: Api<ConfigMap> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
-    maps.get("zk-start").await.expect("the ConfigMap").data.unwrap_or_default().remove("zoo.cfg").unwrap_or_default()
+    let config_maps: Api<ConfigMap> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
+    config_maps.get("zk-start").await.expect("the ConfigMap").data.unwrap_or_default().remove("zoo.cfg").unwrap_or_default()
 }
 
 /// Returns the value that each member reports for a setting.
-async fn say(ensemble: &TestEnsemble, key: &str) -> Vec<Value> {
-    let mut said = Vec::new();
+async fn reported_values(ensemble: &TestEnsemble, key: &str) -> Vec<Value> {
+    let mut values = Vec::new();
     for pod in ensemble.pods().list(&ListParams::default()).await.expect("the pods") {
         let ip = pod.status.and_then(|status| status.pod_ip).expect("a pod IP");
-        let answer = reqwest::get(format!("http://{ip}:8080/commands/configuration")).await.expect("a response");
-        let configuration: Value = answer.json().await.expect("JSON");
-        said.push(configuration[key].clone());
+        let response = reqwest::get(format!("http://{ip}:8080/commands/configuration")).await.expect("a response");
+        let configuration: Value = response.json().await.expect("JSON");
+        values.push(configuration[key].clone());
     }
-    said
+    values
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn configure_restarts_each_member_leader_last() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    succeeded(&create(services, &name, 3).await);
-    serves(services, &name).await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    assert_succeeded(&create(services, &name, 3).await);
+    wait_until_healthy(services, &name).await;
     let (before, text) = (ensemble.pod_uids().await, zoo_cfg(&ensemble).await);
     let writer = Writer::start(&ensemble.client_address().await).await;
 
-    let form = wanted(&[(SettingKey::SyncLimit, "12"), (SettingKey::MaxClientCnxns, "77")], false);
-    let plan = reviewed(services, &name, &form).await;
+    let form = settings_form(&[(SettingKey::SyncLimit, "12"), (SettingKey::MaxClientCnxns, "77")], false);
+    let plan = wait_for_review(services, &name, &form).await;
     assert_eq!(plan.writes[0].object, format!("ConfigMap {}/zk-start", name.namespace));
     let id =
         services.request_configure(&admin(), &name, &form, "slow disks", Some(&plan.fingerprint)).await.expect("the request is accepted");
-    let operation = ended(services, &id, 240).await;
-    succeeded(&operation);
+    let operation = wait_for_end(services, &id, 240).await;
+    assert_succeeded(&operation);
 
     let restarts: Vec<_> = operation.steps.iter().filter(|record| matches!(record.step, Step::RestartMember { .. })).collect();
-    assert_eq!(restarts.len(), 3, "{}", story(&operation));
-    assert!(matches!(restarts[2].step, Step::RestartMember { leads: true, .. }), "{}", story(&operation));
+    assert_eq!(restarts.len(), 3, "{}", describe_operation(&operation));
+    assert!(matches!(restarts[2].step, Step::RestartMember { leads: true, .. }), "{}", describe_operation(&operation));
     assert_eq!(operation.elections, 1, "one election, for the leader");
     assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
     let changed = text.replace("syncLimit=5", "syncLimit=12").replace("maxClientCnxns=200", "maxClientCnxns=77");
     assert_eq!(zoo_cfg(&ensemble).await, changed, "the rest of zoo.cfg is unchanged");
-    assert_eq!(say(&ensemble, "max_client_cnxns").await, vec![json!(77); 3]);
+    assert_eq!(reported_values(&ensemble, "max_client_cnxns").await, vec![json!(77); 3]);
     assert_eq!(writer.sessions(), 1, "the client kept its session");
 
-    let same = async || services.get_configure(&admin(), &name, form.clone()).await.unwrap().plan.expect("a plan");
-    let changes_nothing = async || same().await.obstacle() == Some(&GuardFact::SettingsChanged { count: 0 });
-    until("repeating the change is a no-op", 20, changes_nothing).await;
+    let replan = async || services.get_configure(&admin(), &name, form.clone()).await.unwrap().plan.expect("a plan");
+    let changes_nothing = async || replan().await.blocker() == Some(&GuardFact::SettingsChanged { count: 0 });
+    wait_until("repeating the change is a no-op", 20, changes_nothing).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn configure_validates_fields_and_can_defer_restart() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    panel.sign_in().await;
-    succeeded(&create(services, &name, 1).await);
-    serves(services, &name).await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    server.sign_in().await;
+    assert_succeeded(&create(services, &name, 1).await);
+    wait_until_healthy(services, &name).await;
     let (before, text) = (ensemble.pod_uids().await, zoo_cfg(&ensemble).await);
-    let page = format!("/ensembles/test/{}/zk/configure", name.namespace);
+    let page_url = format!("/ensembles/test/{}/zk/configure", name.namespace);
 
-    let back = panel.post(&page, &[("syncLimit", "soon"), ("snapCount", "5000"), ("review", "yes"), ("reason", "CHG-9")]).await;
-    let back = TestPanel::leads_to(&back);
-    assert!(back.contains("problem=invalid") && back.contains("snapCount=5000") && back.contains("reason=CHG-9"), "{back}");
-    let shown = panel.get(&back).await;
-    assert_eq!(shown.status().as_u16(), 422);
-    let shown = shown.text().await.unwrap();
-    assert!(shown.contains("“soon” is not a whole number.") && shown.contains("value=\"5000\""), "{shown}");
+    let redirect = server.post(&page_url, &[("syncLimit", "soon"), ("snapCount", "5000"), ("review", "yes"), ("reason", "CHG-9")]).await;
+    let redirect = TestServer::location(&redirect);
+    assert!(redirect.contains("problem=invalid") && redirect.contains("snapCount=5000") && redirect.contains("reason=CHG-9"), "{redirect}");
+    let response = server.get(&redirect).await;
+    assert_eq!(response.status().as_u16(), 422);
+    let response = response.text().await.unwrap();
+    assert!(response.contains("“soon” is not a whole number.") && response.contains("value=\"5000\""), "{response}");
 
-    let ci = program(&panel, "operator", &format!("test/{}", name.namespace)).await;
-    let address = format!("/ensembles/test/{}/zk", name.namespace);
+    let ci = api_client(&server, "operator", &format!("test/{}", name.namespace)).await;
+    let url = format!("/ensembles/test/{}/zk", name.namespace);
     for (key, value) in [("tickTime", json!(1)), ("syncLimit", Value::Null), ("4lw.commands.whitelist", json!("srvr"))] {
-        let (status, problem) = ci.post(&format!("{address}/configure?dryRun=true"), &json!({"settings": {key: value}})).await;
+        let (status, problem) = ci.post(&format!("{url}/configure?dryRun=true"), &json!({"settings": {key: value}})).await;
         assert_eq!((status, problem["field"].as_str()), (422, Some(key)), "{problem}");
     }
-    let (status, problem) = ci.post(&format!("{address}/configure?dryRun=true"), &json!({"settings": {"dataDir": "/tmp"}})).await;
+    let (status, problem) = ci.post(&format!("{url}/configure?dryRun=true"), &json!({"settings": {"dataDir": "/tmp"}})).await;
     assert_eq!((status, problem["field"].as_str()), (400, Some("dataDir")), "{problem}");
     assert_eq!(zoo_cfg(&ensemble).await, text, "nothing was written");
 
-    let (_, settings) = ci.get(&format!("{address}/settings")).await;
+    let (_, settings) = ci.get(&format!("{url}/settings")).await;
     let sync = settings["items"].as_array().unwrap().iter().find(|item| item["key"] == "syncLimit").unwrap();
     assert_eq!((sync["value"].as_str(), sync["unit"].as_str(), sync["changeable"].as_bool()), (Some("5"), Some("ticks"), Some(true)));
 
-    let form = wanted(&[(SettingKey::SnapCount, "5000"), (SettingKey::MaxClientCnxns, "")], true);
-    let plan = reviewed(services, &name, &form).await;
+    let form = settings_form(&[(SettingKey::SnapCount, "5000"), (SettingKey::MaxClientCnxns, "")], true);
+    let plan = wait_for_review(services, &name, &form).await;
     assert!(plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == GuardFact::OldUntilRestart));
     let id = services.request_configure(&admin(), &name, &form, "before the next restart", Some(&plan.fingerprint)).await.unwrap();
-    succeeded(&ended(services, &id, 60).await);
+    assert_succeeded(&wait_for_end(services, &id, 60).await);
     assert_eq!(zoo_cfg(&ensemble).await, format!("{}snapCount=5000\n", text.replace("maxClientCnxns=200\n", "")));
     assert_eq!(ensemble.pod_uids().await, before, "no member was restarted");
 
     // A finding reports the pending settings until the next restart.
-    let waits = || {
-        let row = services.present.board.find(&name).expect("the ensemble is known");
-        row.status.findings.iter().any(|finding| matches!(finding, Finding::SettingsWait { waiting: 1, .. }))
+    let is_pending = || {
+        let row = services.state.statuses.find(&name).expect("the ensemble is known");
+        row.status.findings.iter().any(|finding| matches!(finding, Finding::SettingsPending { waiting: 1, .. }))
     };
-    until("pending settings are reported", 20, async || waits()).await;
-    let id = ask(services, &name, Intent::RESTART).await.expect("the request is accepted");
-    succeeded(&ended(services, &id, 120).await);
-    until("no settings are pending", 20, async || !waits()).await;
+    wait_until("pending settings are reported", 20, async || is_pending()).await;
+    let id = start_operation(services, &name, Intent::RESTART).await.expect("the request is accepted");
+    assert_succeeded(&wait_for_end(services, &id, 120).await);
+    wait_until("no settings are pending", 20, async || !is_pending()).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn configure_does_not_overwrite_concurrent_edit() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    succeeded(&create(services, &name, 1).await);
-    serves(services, &name).await;
-    let form = wanted(&[(SettingKey::SyncLimit, "12")], true);
-    let plan = reviewed(services, &name, &form).await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    assert_succeeded(&create(services, &name, 1).await);
+    wait_until_healthy(services, &name).await;
+    let form = settings_form(&[(SettingKey::SyncLimit, "12")], true);
+    let plan = wait_for_review(services, &name, &form).await;
     let text = zoo_cfg(&ensemble).await.replace("syncLimit=5", "syncLimit=20");
-    let maps: Api<ConfigMap> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
-    let by_hand = Patch::Merge(json!({"data": {"zoo.cfg": text}}));
-    maps.patch("zk-start", &PatchParams::default(), &by_hand).await.expect("the manual edit is applied");
+    let config_maps: Api<ConfigMap> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
+    let manual_edit = Patch::Merge(json!({"data": {"zoo.cfg": text}}));
+    config_maps.patch("zk-start", &PatchParams::default(), &manual_edit).await.expect("the manual edit is applied");
 
-    let refused = services.request_configure(&admin(), &name, &form, "slow disks", Some(&plan.fingerprint)).await.unwrap_err();
-    assert_eq!(refused.kind, menagerie_model::error::AppError::PlanOutdated);
-    let anew = reviewed(services, &name, &form).await;
+    let error = services.request_configure(&admin(), &name, &form, "slow disks", Some(&plan.fingerprint)).await.unwrap_err();
+    assert_eq!(error.kind, menagerie_model::error::AppError::PlanOutdated);
+    let new_plan = wait_for_review(services, &name, &form).await;
     let change = SettingChange { key: SettingKey::SyncLimit, before: Some("20".into()), after: Some("12".into()) };
-    assert_eq!(anew.intent, Intent::Configure { changes: vec![change], later: true });
+    assert_eq!(new_plan.intent, Intent::Configure { changes: vec![change], later: true });
     assert_eq!(zoo_cfg(&ensemble).await, text);
 }

@@ -9,63 +9,63 @@ use k8s_openapi::api::core::v1::Pod;
 use kube::api::{ListParams, Patch, PatchParams};
 use menagerie_model::{
     EnsembleName, OperationId,
-    action::pod_template::{PodForm, PodKey, TypedPod},
-    kubernetes::node::Misfit,
-    operation::{Condition, OperationState, StepState, Trouble},
+    action::pod_template::{PodFieldInput, PodForm, PodKey},
+    kubernetes::node::Unschedulable,
+    operation::{Condition, FailureReason, OperationState, StepState},
     plan::{GuardFact, Plan, Step},
 };
 use menagerie_service::Services;
 use serde_json::{Value, json};
 
 use crate::support::{
+    creation::create,
     ensemble::TestEnsemble,
-    labelled::{label, lost_under_way},
-    made::create,
-    operations::{admin, confirmed, ended, serves, story, succeeded},
-    panel::{TestPanel, config, test_cluster},
-    people::program,
+    node_label::{label_node, unlabel_during_rollout},
+    operations::{admin, assert_succeeded, confirm_with_retry, describe_operation, wait_for_end, wait_until_healthy},
     postgres::TestDatabase,
+    test_server::{TestServer, config, test_cluster},
+    users::api_client,
     writer::Writer,
 };
 
-pub fn wanted(fields: &[(PodKey, &str)]) -> PodForm {
-    let typed = |(key, value): &(PodKey, &str)| TypedPod { key: *key, value: (*value).to_owned() };
-    PodForm { typed: fields.iter().map(typed).collect(), review: "yes".into() }
+pub fn pod_form(fields: &[(PodKey, &str)]) -> PodForm {
+    let to_field = |(key, value): &(PodKey, &str)| PodFieldInput { key: *key, value: (*value).to_owned() };
+    PodForm { inputs: fields.iter().map(to_field).collect(), review: "yes".into() }
 }
 
 /// Reviews a valid form until nothing blocks its plan.
-pub async fn reviewed(services: &Services, name: &EnsembleName, form: &PodForm) -> Plan {
-    let mut last = None;
+pub async fn wait_for_review(services: &Services, name: &EnsembleName, form: &PodForm) -> Plan {
+    let mut last_guards = None;
     for _ in 0..300 {
         let page = services.get_pod_template(&admin(), name, form.clone()).await.expect("the pod template is read");
-        assert_eq!(page.faults, []);
+        assert_eq!(page.errors, []);
         let plan = page.plan.expect("a review");
-        if plan.obstacle().is_none() {
+        if plan.blocker().is_none() {
             return plan;
         }
-        last = Some(plan.guards);
+        last_guards = Some(plan.guards);
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
-    panic!("still blocked: {last:?}");
+    panic!("still blocked: {last_guards:?}");
 }
 
 /// Reviews the form and confirms its plan.
-pub async fn asked(services: &Services, name: &EnsembleName, form: &PodForm) -> OperationId {
+pub async fn start_template_change(services: &Services, name: &EnsembleName, form: &PodForm) -> OperationId {
     let confirm = async |plan: Plan| services.request_pod_template(&admin(), name, form, "more heap", Some(&plan.fingerprint)).await;
-    confirmed(async || reviewed(services, name, form).await, confirm).await.expect("the plan is not blocked")
+    confirm_with_retry(async || wait_for_review(services, name, form).await, confirm).await.expect("the plan is not blocked")
 }
 
-async fn changed(services: &Services, name: &EnsembleName, form: &PodForm, seconds: u64) -> menagerie_model::Operation {
-    let id = asked(services, name, form).await;
-    ended(services, &id, seconds).await
+async fn change_template(services: &Services, name: &EnsembleName, form: &PodForm, seconds: u64) -> menagerie_model::Operation {
+    let id = start_template_change(services, name, form).await;
+    wait_for_end(services, &id, seconds).await
 }
 
-pub async fn pods(ensemble: &TestEnsemble) -> Vec<Pod> {
+pub async fn list_pods(ensemble: &TestEnsemble) -> Vec<Pod> {
     ensemble.pods().list(&ListParams::default()).await.expect("the pods").items
 }
 
 /// Returns the pod and its ZooKeeper container as JSON.
-pub fn server(pod: &Pod) -> (Value, Value) {
+pub fn pod_and_container(pod: &Pod) -> (Value, Value) {
     let pod = serde_json::to_value(pod).unwrap();
     let container =
         pod["spec"]["containers"].as_array().unwrap().iter().find(|container| container["name"] == "zookeeper").unwrap().clone();
@@ -75,15 +75,15 @@ pub fn server(pod: &Pod) -> (Value, Value) {
 #[tokio::test(flavor = "multi_thread")]
 async fn template_change_reaches_every_pod_leader_last() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    succeeded(&create(services, &name, 3).await);
-    serves(services, &name).await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    assert_succeeded(&create(services, &name, 3).await);
+    wait_until_healthy(services, &name).await;
     let before = ensemble.pod_uids().await;
     let writer = Writer::start(&ensemble.client_address().await).await;
 
-    let form = wanted(&[
+    let form = pod_form(&[
         (PodKey::Cpu, "25m"),
         (PodKey::HeapMb, "112"),
         (PodKey::Tolerations, "dedicated=zk:NoSchedule"),
@@ -92,33 +92,34 @@ async fn template_change_reaches_every_pod_leader_last() {
         (PodKey::AntiAffinity, "preferred_hostname"),
         (PodKey::LogLevel, "WARN"),
     ]);
-    let operation = changed(services, &name, &form, 240).await;
-    succeeded(&operation);
+    let operation = change_template(services, &name, &form, 240).await;
+    assert_succeeded(&operation);
 
     let restarts: Vec<_> = operation.steps.iter().filter(|record| matches!(record.step, Step::RestartMember { .. })).collect();
-    assert_eq!(restarts.len(), 3, "{}", story(&operation));
-    assert!(matches!(restarts[2].step, Step::RestartMember { leads: true, .. }), "{}", story(&operation));
+    assert_eq!(restarts.len(), 3, "{}", describe_operation(&operation));
+    assert!(matches!(restarts[2].step, Step::RestartMember { leads: true, .. }), "{}", describe_operation(&operation));
     for record in restarts {
-        let read = record.checks.iter().find(|check| check.condition == Condition::PodAsWritten).expect("the pod was read");
-        assert!(read.met && read.evidence.contains("heapMb: 112"), "{}", story(&operation));
+        let pod_check = record.checks.iter().find(|check| check.condition == Condition::PodAsWritten).expect("the pod was read");
+        assert!(pod_check.met && pod_check.evidence.contains("heapMb: 112"), "{}", describe_operation(&operation));
     }
     assert_eq!(operation.elections, 1, "one election, for the leader");
     assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
-    for pod in pods(&ensemble).await {
-        let (pod, container) = server(&pod);
+    for pod in list_pods(&ensemble).await {
+        let (pod, container) = pod_and_container(&pod);
         assert_eq!(
             (&container["resources"]["requests"]["cpu"], &container["resources"]["limits"]["memory"]),
             (&json!("25m"), &json!("256Mi"))
         );
-        let variable = |name: &str| container["env"].as_array().unwrap().iter().find(|one| one["name"] == name).unwrap()["value"].clone();
-        assert_eq!((variable("HEAP_MB"), variable("LOG_LEVEL"), variable("INITIAL_SIZE")), (json!("112"), json!("WARN"), json!("3")));
+        let env_var =
+            |name: &str| container["env"].as_array().unwrap().iter().find(|entry| entry["name"] == name).unwrap()["value"].clone();
+        assert_eq!((env_var("HEAP_MB"), env_var("LOG_LEVEL"), env_var("INITIAL_SIZE")), (json!("112"), json!("WARN"), json!("3")));
         assert_eq!(
             (&pod["metadata"]["labels"]["team"], &pod["metadata"]["labels"]["app.kubernetes.io/instance"]),
             (&json!("orders"), &json!("zk"))
         );
         assert_eq!(pod["metadata"]["annotations"]["example.org/note"], json!("any text, it is"));
-        let tolerates = json!({"key": "dedicated", "operator": "Equal", "value": "zk", "effect": "NoSchedule"});
-        assert!(pod["spec"]["tolerations"].as_array().unwrap().contains(&tolerates), "{}", pod["spec"]["tolerations"]);
+        let toleration = json!({"key": "dedicated", "operator": "Equal", "value": "zk", "effect": "NoSchedule"});
+        assert!(pod["spec"]["tolerations"].as_array().unwrap().contains(&toleration), "{}", pod["spec"]["tolerations"]);
         let terms = &pod["spec"]["affinity"]["podAntiAffinity"]["preferredDuringSchedulingIgnoredDuringExecution"];
         assert_eq!(terms.as_array().map(Vec::len), Some(1), "{terms}");
     }
@@ -127,75 +128,76 @@ async fn template_change_reaches_every_pod_leader_last() {
     writer.assert_undisturbed();
 
     // Repeating the change is a no-op.
-    let again = services.get_pod_template(&admin(), &name, form).await.unwrap().plan.expect("a plan");
-    assert_eq!(again.obstacle(), Some(&GuardFact::PodTemplateChanged { count: 0 }));
+    let repeated = services.get_pod_template(&admin(), &name, form).await.unwrap().plan.expect("a plan");
+    assert_eq!(repeated.blocker(), Some(&GuardFact::PodTemplateChanged { count: 0 }));
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn unschedulable_template_affects_only_first_member() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    succeeded(&create(services, &name, 3).await);
-    serves(services, &name).await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    assert_succeeded(&create(services, &name, 3).await);
+    wait_until_healthy(services, &name).await;
     let before = ensemble.pod_uids().await;
     let writer = Writer::start(&ensemble.client_address().await).await;
 
     // The node has the label during planning, and loses it before the first pod is replaced.
     let key = format!("example.org/{}", ensemble.namespace);
-    let form = wanted(&[(PodKey::NodeSelector, &format!("{key}=yes"))]);
-    let nowhere = services.get_pod_template(&admin(), &name, form.clone()).await.unwrap().plan.expect("a plan");
-    let Some(GuardFact::NodesFit { fit }) = nowhere.obstacle() else { panic!("{:?}", nowhere.guards) };
-    assert_eq!(fit.misfits, [(Misfit::Label { pair: format!("{key}=yes") }, 1)]);
-    label(&ensemble, &key).await;
-    let (operation, ()) = tokio::join!(changed(services, &name, &form, 120), lost_under_way(&ensemble, &key));
-    assert_eq!(operation.row.state, OperationState::Failed, "{}", story(&operation));
-    match &operation.trouble {
-        Some(Trouble::PodNotPlaced { message, .. }) => assert!(message.contains("node"), "{message}"),
-        other => panic!("{other:?}\n{}", story(&operation)),
+    let form = pod_form(&[(PodKey::NodeSelector, &format!("{key}=yes"))]);
+    let unschedulable = services.get_pod_template(&admin(), &name, form.clone()).await.unwrap().plan.expect("a plan");
+    let Some(GuardFact::NodesFit { fit }) = unschedulable.blocker() else { panic!("{:?}", unschedulable.guards) };
+    assert_eq!(fit.reasons, [(Unschedulable::Label { pair: format!("{key}=yes") }, 1)]);
+    label_node(&ensemble, &key).await;
+    let (operation, ()) = tokio::join!(change_template(services, &name, &form, 120), unlabel_during_rollout(&ensemble, &key));
+    assert_eq!(operation.row.state, OperationState::Failed, "{}", describe_operation(&operation));
+    match &operation.failure {
+        Some(FailureReason::PodUnschedulable { message, .. }) => assert!(message.contains("node"), "{message}"),
+        other => panic!("{other:?}\n{}", describe_operation(&operation)),
     }
-    let now = ensemble.pod_uids().await;
-    let kept = || now.iter().filter(|uid| before.contains(uid)).count();
-    assert_eq!(kept(), 2, "the others were not touched");
+    let current = ensemble.pod_uids().await;
+    let untouched = || current.iter().filter(|uid| before.contains(uid)).count();
+    assert_eq!(untouched(), 2, "the others were not touched");
 
-    let operation = changed(services, &name, &wanted(&[(PodKey::NodeSelector, "")]), 180).await;
-    succeeded(&operation);
-    serves(services, &name).await;
+    let operation = change_template(services, &name, &pod_form(&[(PodKey::NodeSelector, "")]), 180).await;
+    assert_succeeded(&operation);
+    wait_until_healthy(services, &name).await;
     let after = ensemble.pod_uids().await;
     assert_eq!(
         after.iter().filter(|uid| before.contains(uid)).count(),
         2,
         "members with the old template are not restarted: {}",
-        story(&operation)
+        describe_operation(&operation)
     );
     assert!(operation.steps.iter().all(|record| record.state == StepState::Done));
-    assert_eq!(operation.elections, 0, "{}", story(&operation));
+    assert_eq!(operation.elections, 0, "{}", describe_operation(&operation));
     writer.assert_undisturbed();
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn template_change_rejects_bad_fields_and_stale_plan() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    panel.sign_in().await;
-    succeeded(&create(services, &name, 1).await);
-    serves(services, &name).await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    server.sign_in().await;
+    assert_succeeded(&create(services, &name, 1).await);
+    wait_until_healthy(services, &name).await;
     let before = ensemble.pod_uids().await;
-    let page = format!("/ensembles/test/{}/zk/pod-template", name.namespace);
+    let page_url = format!("/ensembles/test/{}/zk/pod-template", name.namespace);
 
-    let back = panel.post(&page, &[("heapMb", "lots"), ("labels", "team=a\r\ntier=1"), ("review", "yes"), ("reason", "CHG-9")]).await;
-    let back = TestPanel::leads_to(&back);
-    assert!(back.contains("problem=invalid") && back.contains("heapMb=lots") && back.contains("reason=CHG-9"), "{back}");
-    let shown = panel.get(&back).await;
-    assert_eq!(shown.status().as_u16(), 422);
-    let shown = shown.text().await.unwrap();
-    assert!(shown.contains("“lots” is not a whole number.") && shown.contains("tier=1"), "{shown}");
+    let redirect =
+        server.post(&page_url, &[("heapMb", "lots"), ("labels", "team=a\r\ntier=1"), ("review", "yes"), ("reason", "CHG-9")]).await;
+    let redirect = TestServer::location(&redirect);
+    assert!(redirect.contains("problem=invalid") && redirect.contains("heapMb=lots") && redirect.contains("reason=CHG-9"), "{redirect}");
+    let response = server.get(&redirect).await;
+    assert_eq!(response.status().as_u16(), 422);
+    let response = response.text().await.unwrap();
+    assert!(response.contains("“lots” is not a whole number.") && response.contains("tier=1"), "{response}");
 
-    let ci = program(&panel, "operator", &format!("test/{}", name.namespace)).await;
-    let address = format!("/ensembles/test/{}/zk/pod-template", name.namespace);
+    let ci = api_client(&server, "operator", &format!("test/{}", name.namespace)).await;
+    let url = format!("/ensembles/test/{}/zk/pod-template", name.namespace);
     for (key, value) in [
         ("cpu", json!("fast")),
         ("heapMb", json!(4096)),
@@ -204,22 +206,26 @@ async fn template_change_rejects_bad_fields_and_stale_plan() {
         ("antiAffinity", json!("always")),
         ("memory", Value::Null),
     ] {
-        let (status, problem) = ci.post(&format!("{address}?dryRun=true"), &json!({"fields": {key: value}})).await;
+        let (status, problem) = ci.post(&format!("{url}?dryRun=true"), &json!({"fields": {key: value}})).await;
         assert_eq!((status, problem["field"].as_str()), (422, Some(key)), "{problem}");
     }
-    let (status, problem) = ci.post(&format!("{address}?dryRun=true"), &json!({"fields": {"storage": "1Ti"}})).await;
+    let (status, problem) = ci.post(&format!("{url}?dryRun=true"), &json!({"fields": {"storage": "1Ti"}})).await;
     assert_eq!((status, problem["field"].as_str()), (400, Some("storage")), "{problem}");
-    let (_, template) = ci.get(&address).await;
+    let (_, template) = ci.get(&url).await;
     assert_eq!((template["object"].as_str(), template["volumeSize"].as_str()), (Some("StatefulSet zk"), Some("100Mi")), "{template}");
-    let (status, plan) = ci.post(&format!("{address}?dryRun=true"), &json!({"fields": {"labels": {"team": "a"}}})).await;
+    let (status, plan) = ci.post(&format!("{url}?dryRun=true"), &json!({"fields": {"labels": {"team": "a"}}})).await;
     assert_eq!((status, plan["verdict"].as_str()), (200, Some("warned")), "{plan}");
 
-    let form = wanted(&[(PodKey::HeapMb, "112")]);
-    let plan = reviewed(services, &name, &form).await;
-    let by_hand =
+    let form = pod_form(&[(PodKey::HeapMb, "112")]);
+    let plan = wait_for_review(services, &name, &form).await;
+    let manual_edit =
         json!({"spec": {"template": {"spec": {"containers": [{"name": "zookeeper", "env": [{"name": "HEAP_MB", "value": "100"}]}]}}}});
-    ensemble.stateful_sets().patch("zk", &PatchParams::default(), &Patch::Strategic(by_hand)).await.expect("the manual edit is applied");
-    let refused = services.request_pod_template(&admin(), &name, &form, "more heap", Some(&plan.fingerprint)).await.unwrap_err();
-    assert_eq!(refused.kind, menagerie_model::error::AppError::PlanOutdated);
+    ensemble
+        .stateful_sets()
+        .patch("zk", &PatchParams::default(), &Patch::Strategic(manual_edit))
+        .await
+        .expect("the manual edit is applied");
+    let error = services.request_pod_template(&admin(), &name, &form, "more heap", Some(&plan.fingerprint)).await.unwrap_err();
+    assert_eq!(error.kind, menagerie_model::error::AppError::PlanOutdated);
     assert_eq!(ensemble.pod_uids().await, before, "nothing was restarted");
 }

@@ -3,57 +3,60 @@
 use kube::api::DeleteParams;
 use menagerie_model::{
     action::{
-        create::{Field, FieldFault},
-        size::SizeFault,
+        create::{Field, FieldError},
+        size::SizeError,
     },
     audit::{AuditQuery, AuditResult},
     error::AppError,
-    operation::{OperationState, OperationWish, StepState},
+    operation::{ControlRequest, OperationState, StepState},
     plan::{GuardFact, Intent, Step},
 };
 
 use crate::support::{
     ensemble::TestEnsemble,
-    operations::{admin, ask, ended, planned, read, serves, story, succeeded, until, until_state},
-    panel::{TestPanel, config, test_cluster},
+    operations::{
+        admin, assert_succeeded, describe_operation, get_operation, start_operation, wait_for_end, wait_for_plan, wait_for_state,
+        wait_until, wait_until_healthy,
+    },
     postgres::TestDatabase,
-    wire::Wire,
+    postgres_proxy::PostgresProxy,
+    test_server::{TestServer, config, test_cluster},
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn operation_locks_ensemble_and_obeys_control_requests() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    serves(services, &name).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    wait_until_healthy(services, &name).await;
 
-    let plan = planned(services, &name, &Intent::RESTART).await;
+    let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
     let request = async |reason: &str, fingerprint: &str| {
         services.request(&admin(), &name, Intent::RESTART, reason, Some(fingerprint)).await.map_err(|error| error.kind)
     };
-    let no_reason = AppError::Invalid { field: Field::Reason, fault: FieldFault::Missing };
+    let no_reason = AppError::Invalid { field: Field::Reason, error: FieldError::Missing };
     assert_eq!(request("  ", &plan.fingerprint).await, Err(no_reason));
     assert_eq!(request("why not", "another plan").await, Err(AppError::PlanOutdated));
     let id = request("why not", &plan.fingerprint).await.unwrap();
     assert_eq!(request("me too", &plan.fingerprint).await, Err(AppError::Busy { operation: id.clone() }));
 
-    let even = services.request_scale(&admin(), &name, "4", "why not", Some("")).await.unwrap_err().kind;
-    assert_eq!(even, AppError::Invalid { field: Field::Members, fault: FieldFault::Members(SizeFault::Even) });
-    let foreign = services.plan(&admin(), &name, &Intent::Scale { to: 5 }).await.unwrap();
-    assert!(foreign.guards.iter().any(|guard| guard.fact == GuardFact::LayoutUnderstood { understood: false }));
+    let even_size = services.request_scale(&admin(), &name, "4", "why not", Some("")).await.unwrap_err().kind;
+    assert_eq!(even_size, AppError::Invalid { field: Field::Members, error: FieldError::Members(SizeError::Even) });
+    let scale_plan = services.plan(&admin(), &name, &Intent::Scale { to: 5 }).await.unwrap();
+    assert!(scale_plan.guards.iter().any(|guard| guard.fact == GuardFact::LayoutUnderstood { understood: false }));
 
-    services.wish(&admin(), &id, OperationWish::Pause).await.unwrap();
-    let paused = until_state(services, &id, 120, |operation| operation.row.state == OperationState::Paused).await;
-    let under_way = paused.steps.iter().filter(|record| record.state == StepState::Running).count();
-    assert!(under_way == 0 && paused.row.done < paused.row.steps, "{}", story(&paused));
+    services.control_operation(&admin(), &id, ControlRequest::Pause).await.unwrap();
+    let paused = wait_for_state(services, &id, 120, |operation| operation.row.state == OperationState::Paused).await;
+    let running = paused.steps.iter().filter(|record| record.state == StepState::Running).count();
+    assert!(running == 0 && paused.row.done < paused.row.steps, "{}", describe_operation(&paused));
     assert_eq!(request("me too", &plan.fingerprint).await, Err(AppError::Busy { operation: id.clone() }), "pausing keeps the lock");
-    services.wish(&admin(), &id, OperationWish::Continue).await.unwrap();
-    until_state(services, &id, 120, |operation| operation.row.done > paused.row.done).await;
-    services.wish(&admin(), &id, OperationWish::Abort).await.unwrap();
-    let aborted = ended(services, &id, 120).await;
-    assert_eq!(aborted.row.state, OperationState::Aborted, "{}", story(&aborted));
-    assert_eq!(services.wish(&admin(), &id, OperationWish::Continue).await.unwrap_err().kind, AppError::NotNow);
+    services.control_operation(&admin(), &id, ControlRequest::Continue).await.unwrap();
+    wait_for_state(services, &id, 120, |operation| operation.row.done > paused.row.done).await;
+    services.control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
+    let aborted = wait_for_end(services, &id, 120).await;
+    assert_eq!(aborted.row.state, OperationState::Aborted, "{}", describe_operation(&aborted));
+    assert_eq!(services.control_operation(&admin(), &id, ControlRequest::Continue).await.unwrap_err().kind, AppError::InvalidState);
 
     let audit = services.list_audit(&admin(), &AuditQuery::default()).await.unwrap();
     let refusals: Vec<_> =
@@ -66,57 +69,57 @@ async fn operation_locks_ensemble_and_obeys_control_requests() {
 async fn plan_is_outdated_after_pod_or_ensemble_is_deleted() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    serves(services, &name).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    wait_until_healthy(services, &name).await;
 
-    let plan = planned(services, &name, &Intent::RESTART).await;
+    let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
     let Step::RestartMember { uid, pod, .. } = &plan.steps[1].step else { panic!("{:?}", plan.steps) };
     ensemble.pods().delete(pod, &DeleteParams::default()).await.unwrap();
     let is_new = async || {
-        let row = services.present.board.find(&name).unwrap();
+        let row = services.state.statuses.find(&name).unwrap();
         row.status.members[0].facts.as_ref().is_some_and(|facts| facts.uid != *uid)
     };
-    until("the pod is replaced", 60, is_new).await;
-    planned(services, &name, &Intent::RESTART).await;
+    wait_until("the pod is replaced", 60, is_new).await;
+    wait_for_plan(services, &name, &Intent::RESTART).await;
     let confirm = async || services.request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap_err().kind;
     assert_eq!(confirm().await, AppError::PlanOutdated);
 
     ensemble.stateful_sets().delete("zk", &DeleteParams::default()).await.unwrap();
-    until("the ensemble is gone", 60, async || services.present.board.find(&name).is_none()).await;
+    wait_until("the ensemble is gone", 60, async || services.state.statuses.find(&name).is_none()).await;
     assert_eq!(confirm().await, AppError::PlanOutdated);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn postgres_outage_stops_operations_but_not_reads() {
     let database = TestDatabase::new().await;
-    let mut wire = Wire::to(&database.url());
+    let mut proxy = PostgresProxy::start(&database.url());
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
-    let panel = TestPanel::start(config(&wire.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    serves(services, &name).await;
-    let plan = planned(services, &name, &Intent::RESTART).await;
+    let server = TestServer::start(config(&proxy.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    wait_until_healthy(services, &name).await;
+    let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
     let before = ensemble.pod_uids().await;
 
-    wire.cut().await;
-    let refused = services.request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap_err();
-    assert_eq!(refused.kind, AppError::CannotRecord);
+    proxy.cut().await;
+    let error = services.request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap_err();
+    assert_eq!(error.kind, AppError::CannotRecord);
     assert!(services.get_ensemble(&admin(), &name).await.is_ok(), "reads still work");
     tokio::time::sleep(std::time::Duration::from_secs(3)).await;
     assert_eq!(ensemble.pod_uids().await, before, "nothing was touched");
 
-    wire.mend();
-    let back = async || services.open_operations.borrow().is_some() && services.store.ping().await.is_ok();
-    until("Postgres is back", 30, back).await;
-    let id = ask(services, &name, Intent::RESTART).await.unwrap();
+    proxy.restore();
+    let has_recovered = async || services.open_operations.borrow().is_some() && services.store.ping().await.is_ok();
+    wait_until("Postgres is back", 30, has_recovered).await;
+    let id = start_operation(services, &name, Intent::RESTART).await.unwrap();
     // A second outage, mid-operation: the engine stops before its lease expires, and resumes once it can record progress again.
-    until_state(services, &id, 60, |operation| operation.row.done >= 1).await;
-    wire.cut().await;
+    wait_for_state(services, &id, 60, |operation| operation.row.done >= 1).await;
+    proxy.cut().await;
     tokio::time::sleep(std::time::Duration::from_secs(8)).await;
-    wire.mend();
-    until("Postgres is back", 30, async || services.store.ping().await.is_ok()).await;
-    succeeded(&ended(services, &id, 240).await);
-    assert_eq!(read(services, &id).await.row.state, OperationState::Succeeded);
+    proxy.restore();
+    wait_until("Postgres is back", 30, async || services.store.ping().await.is_ok()).await;
+    assert_succeeded(&wait_for_end(services, &id, 240).await);
+    assert_eq!(get_operation(services, &id).await.row.state, OperationState::Succeeded);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -126,14 +129,14 @@ async fn abort_interrupts_waiting_step() {
     let mut config = config(&database.url(), vec![ensemble.cluster()]);
     config.operation.watch_s = 500;
     config.operation.step_timeout_s = 600;
-    let panel = TestPanel::start(config).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    serves(services, &name).await;
-    let plan = planned(services, &name, &Intent::RESTART).await;
+    let server = TestServer::start(config).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    wait_until_healthy(services, &name).await;
+    let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
     let id = services.request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap();
-    until_state(services, &id, 240, |operation| operation.steps.last().is_some_and(|watch| watch.state == StepState::Running)).await;
+    wait_for_state(services, &id, 240, |operation| operation.steps.last().is_some_and(|watch| watch.state == StepState::Running)).await;
 
-    services.wish(&admin(), &id, OperationWish::Abort).await.unwrap();
-    let aborted = ended(services, &id, 60).await;
-    assert_eq!(aborted.row.state, OperationState::Aborted, "{}", story(&aborted));
+    services.control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
+    let aborted = wait_for_end(services, &id, 60).await;
+    assert_eq!(aborted.row.state, OperationState::Aborted, "{}", describe_operation(&aborted));
 }

@@ -17,20 +17,20 @@ use reqwest::StatusCode;
 use serde_json::json;
 
 use crate::support::{
+    creation::create,
     ensemble::{NAME, TestEnsemble},
-    made::create,
-    operations::{admin, ask, ended, planned, serves, succeeded, until},
-    panel::{TestPanel, config, test_cluster},
+    operations::{admin, assert_succeeded, start_operation, wait_for_end, wait_for_plan, wait_until, wait_until_healthy},
     postgres::TestDatabase,
+    test_server::{TestServer, config, test_cluster},
     writer::Writer,
 };
 
 fn health(services: &Services, name: &EnsembleName) -> Option<Health> {
-    services.present.board.find(name).map(|row| row.status.health)
+    services.state.statuses.find(name).map(|row| row.status.health)
 }
 
 /// Returns the actions that the ensemble's page currently offers.
-async fn offered(services: &Services, name: &EnsembleName) -> Vec<ActionKind> {
+async fn offered_actions(services: &Services, name: &EnsembleName) -> Vec<ActionKind> {
     let page = services.get_ensemble(&admin(), name).await.expect("the ensemble");
     page.abilities.into_iter().filter(|ability| ability.is_offered()).map(|ability| ability.action).collect()
 }
@@ -38,25 +38,25 @@ async fn offered(services: &Services, name: &EnsembleName) -> Vec<ActionKind> {
 #[tokio::test(flavor = "multi_thread")]
 async fn stop_then_start_keeps_voters_and_data() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    succeeded(&create(services, &name, 3).await);
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    assert_succeeded(&create(services, &name, 3).await);
     let writer = Writer::start(&ensemble.client_address().await).await;
-    let told = async || services.present.board.find(&name).and_then(|row| row.status.clients).is_some_and(|clients| clients > 0);
-    until("the client is counted", 20, told).await;
-    let plan = planned(services, &name, &Intent::Stop).await;
-    let warned = |fact: &GuardFact| matches!(fact, GuardFact::ClientsConnected { clients: 1.. });
-    assert!(plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && warned(&guard.fact)), "{:?}", plan.guards);
+    let has_clients = async || services.state.statuses.find(&name).and_then(|row| row.status.clients).is_some_and(|clients| clients > 0);
+    wait_until("the client is counted", 20, has_clients).await;
+    let plan = wait_for_plan(services, &name, &Intent::Stop).await;
+    let is_client_warning = |fact: &GuardFact| matches!(fact, GuardFact::ClientsConnected { clients: 1.. });
+    assert!(plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && is_client_warning(&guard.fact)), "{:?}", plan.guards);
     let accepted = writer.accepted();
     drop(writer);
 
-    let id = ask(services, &name, Intent::Stop).await.expect("the plan is not blocked");
-    succeeded(&ended(services, &id, 60).await);
+    let id = start_operation(services, &name, Intent::Stop).await.expect("the plan is not blocked");
+    assert_succeeded(&wait_for_end(services, &id, 60).await);
     assert!(ensemble.pod_uids().await.is_empty());
     assert_eq!(ensemble.claims().list(&ListParams::default()).await.unwrap().items.len(), 3, "the volumes are retained");
-    until("the ensemble is reported as stopped", 10, async || health(services, &name) == Some(Health::Stopped)).await;
-    let status = services.present.board.find(&name).unwrap().status;
+    wait_until("the ensemble is reported as stopped", 10, async || health(services, &name) == Some(Health::Stopped)).await;
+    let status = services.state.statuses.find(&name).unwrap().status;
     assert!(
         matches!(&status.findings[..], [Finding::Stopped { members: 3, since: Some(_), by: Some(by) }] if by == "admin"),
         "{:?}",
@@ -64,31 +64,31 @@ async fn stop_then_start_keeps_voters_and_data() {
     );
     assert!(status.members.iter().all(|member| member.state == MemberState::Stopped && member.volume.is_some()), "{:?}", status.members);
     assert_eq!((status.members.len(), status.quorum.voters), (3, 3));
-    assert_eq!(offered(services, &name).await, [ActionKind::Start, ActionKind::Delete]);
+    assert_eq!(offered_actions(services, &name).await, [ActionKind::Start, ActionKind::Delete]);
     let restart = services.plan(&admin(), &name, &Intent::RESTART).await.unwrap();
-    assert_eq!(restart.obstacle(), Some(&GuardFact::IsStopped { stopped: true }));
+    assert_eq!(restart.blocker(), Some(&GuardFact::IsStopped { stopped: true }));
 
-    let id = ask(services, &name, Intent::Start).await.expect("the plan is not blocked");
-    let started = ended(services, &id, 120).await;
-    succeeded(&started);
-    let held = started.steps.iter().find_map(|record| record.held).expect("the start checks the stop's watermark");
-    assert!(held.znodes > 4, "{held:?}");
-    serves(services, &name).await;
-    let status = services.present.board.find(&name).unwrap().status;
+    let id = start_operation(services, &name, Intent::Start).await.expect("the plan is not blocked");
+    let started = wait_for_end(services, &id, 120).await;
+    assert_succeeded(&started);
+    let watermark = started.steps.iter().find_map(|record| record.watermark).expect("the start checks the stop's watermark");
+    assert!(watermark.znodes > 4, "{watermark:?}");
+    wait_until_healthy(services, &name).await;
+    let status = services.state.statuses.find(&name).unwrap().status;
     assert_eq!((status.quorum.voters, status.quorum.serving, status.leader.is_some()), (3, 3, true));
     let query = ZnodeQuery { path: "/written".into(), ..ZnodeQuery::default() };
     let page = services.get_znode(&admin(), &name, &query).await.expect("the znode still exists");
-    let kept = page.stat.version;
-    assert!(u64::try_from(kept).is_ok_and(|kept| kept >= accepted), "{kept} writes survived out of {accepted}");
+    let stored = page.stat.version;
+    assert!(u64::try_from(stored).is_ok_and(|stored| stored >= accepted), "{stored} writes survived out of {accepted}");
     let set = ensemble.stateful_sets().get(NAME).await.unwrap();
-    let notes = set.metadata.annotations.unwrap_or_default();
-    assert!(!notes.keys().any(|key| key.starts_with("menagerie.dev/stopped")), "a start removes the annotations: {notes:?}");
+    let annotations = set.metadata.annotations.unwrap_or_default();
+    assert!(!annotations.keys().any(|key| key.starts_with("menagerie.dev/stopped")), "a start removes the annotations: {annotations:?}");
 }
 
 /// Fails the first query that reads a stop by its ID while a start is running.
 ///
 /// An advisory lock records that, because the transaction is read-only and rolls back.
-const FAIL_READING_THE_STOP: &str = "
+const FAIL_STOP_LOOKUP_SQL: &str = "
     create function has_failed() returns boolean language sql as $$
         select exists (select from pg_locks join pg_database on database = pg_database.oid
                        where datname = current_database() and locktype = 'advisory' and objid = 4711) $$;
@@ -107,18 +107,18 @@ const FAIL_READING_THE_STOP: &str = "
 #[tokio::test(flavor = "multi_thread")]
 async fn start_checks_data_loss_despite_failed_stop_lookup() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    succeeded(&create(services, &name, 1).await);
-    let stop = ended(services, &ask(services, &name, Intent::Stop).await.unwrap(), 60).await;
-    succeeded(&stop);
-    let at_stop = stop.steps.iter().find_map(|record| record.held).expect("the stop records the data");
-    sqlx::raw_sql(FAIL_READING_THE_STOP).execute(&database.pool).await.unwrap();
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    assert_succeeded(&create(services, &name, 1).await);
+    let stop = wait_for_end(services, &start_operation(services, &name, Intent::Stop).await.unwrap(), 60).await;
+    assert_succeeded(&stop);
+    let at_stop = stop.steps.iter().find_map(|record| record.watermark).expect("the stop records the data");
+    sqlx::raw_sql(FAIL_STOP_LOOKUP_SQL).execute(&database.pool).await.unwrap();
 
-    let start = ended(services, &ask(services, &name, Intent::Start).await.unwrap(), 120).await;
-    succeeded(&start);
-    assert_eq!(start.steps.iter().find_map(|record| record.held), Some(at_stop));
+    let start = wait_for_end(services, &start_operation(services, &name, Intent::Start).await.unwrap(), 120).await;
+    assert_succeeded(&start);
+    assert_eq!(start.steps.iter().find_map(|record| record.watermark), Some(at_stop));
     let has_failed: bool = sqlx::query_scalar("select has_failed()").fetch_one(&database.pool).await.unwrap();
     assert!(has_failed, "no failure was injected");
 }
@@ -126,68 +126,68 @@ async fn start_checks_data_loss_despite_failed_stop_lookup() {
 #[tokio::test(flavor = "multi_thread")]
 async fn start_restores_manually_removed_voter() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    succeeded(&create(services, &name, 3).await);
-    let fewer = Patch::Merge(json!({"spec": {"replicas": 2}}));
-    ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &fewer).await.expect("replicas are patched");
-    let quorum = || services.present.board.find(&name).map(|row| (row.status.quorum.voters, row.status.quorum.serving));
-    until("the pod is gone but still a voter", 60, async || ensemble.pod_uids().await.len() == 2 && quorum() == Some((3, 2))).await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    assert_succeeded(&create(services, &name, 3).await);
+    let scale_down = Patch::Merge(json!({"spec": {"replicas": 2}}));
+    ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &scale_down).await.expect("replicas are patched");
+    let quorum = || services.state.statuses.find(&name).map(|row| (row.status.quorum.voters, row.status.quorum.serving));
+    wait_until("the pod is gone but still a voter", 60, async || ensemble.pod_uids().await.len() == 2 && quorum() == Some((3, 2))).await;
 
     for (intent, seconds) in [(Intent::Stop, 60), (Intent::Start, 120)] {
-        let id = ask(services, &name, intent).await.expect("the plan is not blocked");
-        succeeded(&ended(services, &id, seconds).await);
+        let id = start_operation(services, &name, intent).await.expect("the plan is not blocked");
+        assert_succeeded(&wait_for_end(services, &id, seconds).await);
     }
-    until("all three serve", 30, async || quorum() == Some((3, 3))).await;
+    wait_until("all three serve", 30, async || quorum() == Some((3, 3))).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn stop_needs_typed_name_and_start_undoes_manual_stop() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    panel.sign_in().await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    succeeded(&create(services, &name, 1).await);
-    let address = menagerie_routes::stop(&name).to_string();
-    let plan = planned(services, &name, &Intent::Stop).await;
-    let typed = async |typed: &str| {
-        let form = [("typed", typed), ("reason", "CHG-9"), ("fingerprint", plan.fingerprint.as_str())];
-        panel.post(&address, &form).await
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    server.sign_in().await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    assert_succeeded(&create(services, &name, 1).await);
+    let url = menagerie_routes::stop(&name).to_string();
+    let plan = wait_for_plan(services, &name, &Intent::Stop).await;
+    let confirm = async |confirm: &str| {
+        let form = [("typed", confirm), ("reason", "CHG-9"), ("fingerprint", plan.fingerprint.as_str())];
+        server.post(&url, &form).await
     };
-    let refused = typed("zk-other").await;
-    let back = refused.headers()["location"].to_str().unwrap().to_owned();
-    assert_eq!(panel.get(&back).await.status(), StatusCode::UNPROCESSABLE_ENTITY);
+    let refused = confirm("zk-other").await;
+    let redirect = refused.headers()["location"].to_str().unwrap().to_owned();
+    assert_eq!(server.get(&redirect).await.status(), StatusCode::UNPROCESSABLE_ENTITY);
     let audit = services.list_audit(&admin(), &AuditQuery { action: "stop".into(), ..AuditQuery::default() }).await.unwrap();
     assert_eq!(
         audit.events.iter().map(|event| (event.action, event.result)).collect::<Vec<_>>(),
         [(AuditAction::Stop, AuditResult::Refused)]
     );
-    assert_eq!(health(services, &name), Some(Health::Serves));
+    assert_eq!(health(services, &name), Some(Health::Healthy));
 
     // Scale to zero as kubectl would, without recording the previous size.
-    let nobody = Patch::Merge(json!({"spec": {"replicas": 0}}));
-    ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &nobody).await.expect("replicas are patched");
-    until("the ensemble is reported as stopped", 60, async || health(services, &name) == Some(Health::Stopped)).await;
-    until("its pod is gone", 60, async || ensemble.pod_uids().await.is_empty()).await;
-    let html = panel.get(&menagerie_routes::ensemble(&name).to_string()).await.text().await.unwrap();
+    let scale_to_zero = Patch::Merge(json!({"spec": {"replicas": 0}}));
+    ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &scale_to_zero).await.expect("replicas are patched");
+    wait_until("the ensemble is reported as stopped", 60, async || health(services, &name) == Some(Health::Stopped)).await;
+    wait_until("its pod is gone", 60, async || ensemble.pod_uids().await.is_empty()).await;
+    let html = server.get(&menagerie_routes::ensemble(&name).to_string()).await.text().await.unwrap();
     assert!(html.contains("No members are running.") && html.contains("/start\"") && !html.contains("/restart\""), "{html}");
-    let plan = planned(services, &name, &Intent::Start).await;
-    let counted = GuardFact::ComeBack { members: 1, noted: false };
-    assert!(plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == counted), "{:?}", plan.guards);
-    let id = ask(services, &name, Intent::Start).await.expect("the plan is not blocked");
-    succeeded(&ended(services, &id, 120).await);
+    let plan = wait_for_plan(services, &name, &Intent::Start).await;
+    let inferred_size = GuardFact::MembersToStart { members: 1, recorded: false };
+    assert!(plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == inferred_size), "{:?}", plan.guards);
+    let id = start_operation(services, &name, Intent::Start).await.expect("the plan is not blocked");
+    assert_succeeded(&wait_for_end(services, &id, 120).await);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn stop_is_blocked_for_foreign_stateful_set() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    serves(services, &name).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    wait_until_healthy(services, &name).await;
     let plan = services.plan(&admin(), &name, &Intent::Stop).await.unwrap();
-    assert_eq!(plan.obstacle(), Some(&GuardFact::StopElsewhere { driver: DriverKind::StatefulSet }));
+    assert_eq!(plan.blocker(), Some(&GuardFact::StopUnsupported { driver: DriverKind::StatefulSet }));
     assert_eq!(plan.steps, []);
 }

@@ -12,9 +12,9 @@ use kube::{
 };
 use menagerie_model::{
     Operation, OperationId,
-    ensemble::driver::RolloutHold,
-    operation::{Condition, OperationState, Trouble},
-    plan::{GuardFact, Intent, NoTrigger, RestartBy},
+    ensemble::driver::RolloutBlocker,
+    operation::{Condition, FailureReason, OperationState},
+    plan::{GuardFact, Intent, RestartBy, TriggerBlocker},
 };
 use menagerie_store::Store;
 use serde_json::{Value, json};
@@ -23,50 +23,57 @@ use crate::{
     driver_opensaola, driver_pravega,
     support::{
         ensemble::TestEnsemble,
-        operations::{admin, ask, ended, planned, serves, story, succeeded, until},
-        packages::platform,
-        panel::{TestPanel, config, signed_in, test_cluster},
-        people::program,
+        operations::{
+            admin, assert_succeeded, describe_operation, start_operation, wait_for_end, wait_for_plan, wait_until, wait_until_healthy,
+        },
+        packages::lock_platform,
         postgres::TestDatabase,
-        process::PanelProcess,
+        process::ServerProcess,
         shell::Shell,
+        test_server::{TestServer, config, signed_in, test_cluster},
+        users::api_client,
         writer::Writer,
     },
 };
 
 const BY_OWNER: Intent = Intent::Restart { by: RestartBy::Owner };
 
-async fn read(store: &Store, id: &OperationId) -> Operation {
+async fn load_operation(store: &Store, id: &OperationId) -> Operation {
     store.find_operation(id).await.unwrap().unwrap()
 }
 
 /// Counts the pod template revisions. Each restart by the owner adds one.
-async fn revisions(ensemble: &TestEnsemble) -> usize {
+async fn count_revisions(ensemble: &TestEnsemble) -> usize {
     let revisions: Api<ControllerRevision> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
     revisions.list(&ListParams::default()).await.expect("the revisions").items.len()
 }
 
-fn begun(operation: &Operation) -> bool {
+fn has_begun(operation: &Operation) -> bool {
     operation.steps.iter().flat_map(|record| &record.checks).any(|check| check.condition == Condition::RestartBegun && check.met)
 }
 
 /// Lets one replica trigger the restart, kills it once the restart has begun, and lets a second replica finish the operation.
-async fn told_by_one_panel_and_watched_by_another(database: &TestDatabase, ensemble: &TestEnsemble, id: &OperationId) {
-    let (before, had) = (ensemble.pod_uids().await, revisions(ensemble).await);
+async fn run_with_failover(database: &TestDatabase, ensemble: &TestEnsemble, id: &OperationId) {
+    let (before, revisions_before) = (ensemble.pod_uids().await, count_revisions(ensemble).await);
     let writer = Writer::start(&ensemble.client_address().await).await;
-    let first = PanelProcess::start(&database.url(), &test_cluster());
-    until("the restart has begun", 90, async || begun(&read(&database.store, id).await)).await;
+    let first = ServerProcess::start(&database.url(), &test_cluster());
+    wait_until("the restart has begun", 90, async || has_begun(&load_operation(&database.store, id).await)).await;
     first.kill();
-    let stopped = read(&database.store, id).await;
-    assert_eq!(stopped.row.state, OperationState::Running, "a killed replica cannot update the state\n{}", story(&stopped));
+    let interrupted = load_operation(&database.store, id).await;
+    assert_eq!(
+        interrupted.row.state,
+        OperationState::Running,
+        "a killed replica cannot update the state\n{}",
+        describe_operation(&interrupted)
+    );
 
-    let _second = PanelProcess::start(&database.url(), &test_cluster());
-    until("the operation ends", 300, async || !read(&database.store, id).await.row.state.open()).await;
-    let operation = read(&database.store, id).await;
-    succeeded(&operation);
+    let _second = ServerProcess::start(&database.url(), &test_cluster());
+    wait_until("the operation ends", 300, async || !load_operation(&database.store, id).await.row.state.is_open()).await;
+    let operation = load_operation(&database.store, id).await;
+    assert_succeeded(&operation);
     let after = ensemble.pod_uids().await;
     assert!(after.len() == 3 && after.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
-    assert_eq!(revisions(ensemble).await, had + 1, "the restart was triggered once");
+    assert_eq!(count_revisions(ensemble).await, revisions_before + 1, "the restart was triggered once");
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
 }
 
@@ -74,107 +81,111 @@ async fn told_by_one_panel_and_watched_by_another(database: &TestDatabase, ensem
 async fn rollout_is_triggered_once_across_failover() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
-    let asked = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    serves(&asked.panel.services, &ensemble.name()).await;
-    let id = ask(&asked.panel.services, &ensemble.name(), BY_OWNER).await.expect("the plan only warns");
-    drop(asked);
-    told_by_one_panel_and_watched_by_another(&database, &ensemble, &id).await;
+    let first_server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    wait_until_healthy(&first_server.app.services, &ensemble.name()).await;
+    let id = start_operation(&first_server.app.services, &ensemble.name(), BY_OWNER).await.expect("the plan only warns");
+    drop(first_server);
+    run_with_failover(&database, &ensemble, &id).await;
 
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    serves(services, &name).await;
-    let held = async |strategy: Value, hold: RolloutHold| {
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    wait_until_healthy(services, &name).await;
+    let assert_blocked_by = async |strategy: Value, hold: RolloutBlocker| {
         let patch = Patch::Merge(json!({"spec": {"updateStrategy": strategy}}));
         ensemble.stateful_sets().patch("zk", &PatchParams::default(), &patch).await.expect("the strategy is patched");
-        let why = GuardFact::NoTrigger { why: NoTrigger::Held(hold) };
-        let blocked = async || services.plan(&admin(), &name, &BY_OWNER).await.unwrap().obstacle() == Some(&why);
-        until("the plan is blocked", 20, blocked).await;
-        assert_eq!(planned(services, &name, &Intent::RESTART).await.obstacle(), None, "Menagerie can still restart it");
+        let expected = GuardFact::NoTrigger { why: TriggerBlocker::Rollout(hold) };
+        let is_blocked = async || services.plan(&admin(), &name, &BY_OWNER).await.unwrap().blocker() == Some(&expected);
+        wait_until("the plan is blocked", 20, is_blocked).await;
+        assert_eq!(wait_for_plan(services, &name, &Intent::RESTART).await.blocker(), None, "Menagerie can still restart it");
     };
-    held(json!({"rollingUpdate": {"partition": 2}}), RolloutHold::Partition { from: 2 }).await;
-    held(json!({"type": "OnDelete", "rollingUpdate": null}), RolloutHold::OnDelete).await;
+    assert_blocked_by(json!({"rollingUpdate": {"partition": 2}}), RolloutBlocker::Partition { from: 2 }).await;
+    assert_blocked_by(json!({"type": "OnDelete", "rollingUpdate": null}), RolloutBlocker::OnDelete).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn pravega_restart_is_triggered_once_across_failover() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let asked = TestPanel::start(driver_pravega::panel_config(&database.url(), &ensemble)).await;
-    driver_pravega::create(&asked.panel.services, &ensemble).await;
-    serves(&asked.panel.services, &ensemble.name()).await;
-    let id = ask(&asked.panel.services, &ensemble.name(), BY_OWNER).await.expect("the plan only warns");
-    drop(asked);
-    told_by_one_panel_and_watched_by_another(&database, &ensemble, &id).await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let first_server = TestServer::start(driver_pravega::server_config(&database.url(), &ensemble)).await;
+    driver_pravega::create(&first_server.app.services, &ensemble).await;
+    wait_until_healthy(&first_server.app.services, &ensemble.name()).await;
+    let id = start_operation(&first_server.app.services, &ensemble.name(), BY_OWNER).await.expect("the plan only warns");
+    drop(first_server);
+    run_with_failover(&database, &ensemble, &id).await;
     let cluster = driver_pravega::clusters(&ensemble).get("zk").await.expect("the operator's object");
     assert_eq!(cluster.data["spec"].get("triggerRollingRestart"), None, "the operator cleared the trigger");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn ignored_opensaola_action_times_out_and_cleans_up() {
-    let _turn = platform().await;
+    let _lock = lock_platform().await;
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(driver_opensaola::panel_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(driver_opensaola::server_config(&database.url(), &ensemble)).await;
+    let (services, name) = (&server.app.services, ensemble.name());
     driver_opensaola::create(services, &ensemble).await;
-    serves(services, &name).await;
+    wait_until_healthy(services, &name).await;
     let before = ensemble.pod_uids().await;
 
-    let id = ask(services, &name, BY_OWNER).await.expect("the plan only warns");
-    let told = Instant::now();
-    let operation = ended(services, &id, 120).await;
-    let took = told.elapsed().as_secs_f32();
-    println!("detected after {took:.1} s\n{}", story(&operation));
-    let mark = |key: &str| format!("middleware.maintenance.{key} of ZookeeperCluster zk");
-    let unheard = Trouble::TriggerUnheard { object: "Middleware zk".into(), after_s: 60, removed: vec![mark("lock"), mark("step")] };
-    assert_eq!((operation.row.state, &operation.trouble), (OperationState::Failed, &Some(unheard)), "{}", story(&operation));
-    assert!((59.0..75.0).contains(&took), "{took}");
-    panel.sign_in().await;
-    let shell = Shell::new(&panel.url, &program(&panel, "viewer", "test").await.secret);
-    let (code, said) = shell.says(&["operations", "wait", &id.0]).await;
-    assert!(code != 0 && said.contains("No operator reacted to the restart of Middleware zk"), "{code}: {said}");
+    let id = start_operation(services, &name, BY_OWNER).await.expect("the plan only warns");
+    let started = Instant::now();
+    let operation = wait_for_end(services, &id, 120).await;
+    let elapsed_s = started.elapsed().as_secs_f32();
+    println!("detected after {elapsed_s:.1} s\n{}", describe_operation(&operation));
+    let annotation = |key: &str| format!("middleware.maintenance.{key} of ZookeeperCluster zk");
+    let expected = FailureReason::TriggerIgnored {
+        object: "Middleware zk".into(),
+        after_s: 60,
+        removed: vec![annotation("lock"), annotation("step")],
+    };
+    assert_eq!((operation.row.state, &operation.failure), (OperationState::Failed, &Some(expected)), "{}", describe_operation(&operation));
+    assert!((59.0..75.0).contains(&elapsed_s), "{elapsed_s}");
+    server.sign_in().await;
+    let shell = Shell::new(&server.url, &api_client(&server, "viewer", "test").await.secret);
+    let (code, output) = shell.run(&["operations", "wait", &id.0]).await;
+    assert!(code != 0 && output.contains("No operator reacted to the restart of Middleware zk"), "{code}: {output}");
     assert_eq!(ensemble.pod_uids().await, before, "no member was restarted");
-    let cluster = driver_opensaola::objects(&ensemble, "zookeeper.pravega.io", "v1beta1", "ZookeeperCluster").get("zk").await.unwrap();
-    let left = cluster.metadata.annotations.unwrap_or_default().into_keys().filter(|key| key.starts_with("middleware.maintenance."));
-    assert_eq!(left.count(), 0, "the maintenance annotations are removed");
+    let cluster = driver_opensaola::dynamic_api(&ensemble, "zookeeper.pravega.io", "v1beta1", "ZookeeperCluster").get("zk").await.unwrap();
+    let leftover = cluster.metadata.annotations.unwrap_or_default().into_keys().filter(|key| key.starts_with("middleware.maintenance."));
+    assert_eq!(leftover.count(), 0, "the maintenance annotations are removed");
     let actions =
-        driver_opensaola::objects(&ensemble, "middleware.cn", "v1", "MiddlewareAction").list(&ListParams::default()).await.unwrap();
+        driver_opensaola::dynamic_api(&ensemble, "middleware.cn", "v1", "MiddlewareAction").list(&ListParams::default()).await.unwrap();
     let [action] = &actions.items[..] else { panic!("{} actions", actions.items.len()) };
     assert_eq!(action.metadata.name, Some(format!("zk-restart-{id}")));
-    let shown: Vec<_> = services.get_ensemble(&admin(), &name).await.unwrap().actions.into_iter().map(|shown| shown.name).collect();
-    assert_eq!(shown, [format!("zk-restart-{id}")], "the ensemble's page lists the action");
+    let listed: Vec<_> = services.get_ensemble(&admin(), &name).await.unwrap().actions.into_iter().map(|listed| listed.name).collect();
+    assert_eq!(listed, [format!("zk-restart-{id}")], "the ensemble's page lists the action");
 
-    let had = revisions(&ensemble).await;
-    let id = ask(services, &name, Intent::Restart { by: RestartBy::Annotation }).await.expect("the plan only warns");
-    succeeded(&ended(services, &id, 240).await);
+    let revisions_before = count_revisions(&ensemble).await;
+    let id = start_operation(services, &name, Intent::Restart { by: RestartBy::Annotation }).await.expect("the plan only warns");
+    assert_succeeded(&wait_for_end(services, &id, 240).await);
     assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
-    assert_eq!(revisions(&ensemble).await, had + 1);
+    assert_eq!(count_revisions(&ensemble).await, revisions_before + 1);
 }
 
 /// The page offers the restart methods in a plain form, and the CLI accepts the same values.
 #[tokio::test(flavor = "multi_thread")]
 async fn page_cli_and_rest_accept_restart_method() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let (panel, _database) = signed_in().await;
+    let (server, _database) = signed_in().await;
     // The plan is blocked until the single member has reported its data directories.
-    planned(&panel.panel.services, &ensemble.name(), &BY_OWNER).await;
-    let address = format!("{}/ensembles/test/{}/zk/restart", panel.url, ensemble.namespace);
-    let page = async |address: &str| panel.client.get(address).header("accept-language", "en").send().await.unwrap().text().await.unwrap();
-    let (own, by_owner) = (page(&address).await, page(&format!("{address}?by=owner")).await);
+    wait_for_plan(&server.app.services, &ensemble.name(), &BY_OWNER).await;
+    let url = format!("{}/ensembles/test/{}/zk/restart", server.url, ensemble.namespace);
+    let get_page = async |url: &str| server.client.get(url).header("accept-language", "en").send().await.unwrap().text().await.unwrap();
+    let (by_menagerie, by_owner) = (get_page(&url).await, get_page(&format!("{url}?by=owner")).await);
     let radio = |by: &str, checked: &str| format!(r#"<input type="radio" name="by" value="{by}"{checked}>"#);
-    assert!(own.contains(&radio("panel", " checked")) && own.contains(&radio("owner", "")), "{own}");
+    assert!(by_menagerie.contains(&radio("panel", " checked")) && by_menagerie.contains(&radio("owner", "")), "{by_menagerie}");
     assert!(by_owner.contains(&radio("owner", " checked")) && by_owner.contains("be paused once started."), "{by_owner}");
     assert!(by_owner.contains(r#"<input type="hidden" name="by" value="owner">"#), "the confirmation form carries the method");
 
-    let shell = Shell::new(&panel.url, &program(&panel, "operator", &format!("test/{}", ensemble.namespace)).await.secret);
+    let shell = Shell::new(&server.url, &api_client(&server, "operator", &format!("test/{}", ensemble.namespace)).await.secret);
     let name = ensemble.name().to_string();
-    let (code, plan) = shell.says(&["plan", "restart", &name, "--by", "owner"]).await;
+    let (code, plan) = shell.run(&["plan", "restart", &name, "--by", "owner"]).await;
     assert_eq!((code, plan.contains("Annotate the pods of StatefulSet zk")), (0, true), "{plan}");
     let fingerprint = plan.rsplit("--plan ").next().unwrap().trim().to_owned();
-    let (code, other) = shell.says(&["restart", &name, "--reason", "test", "--plan", &fingerprint]).await;
-    assert_eq!((code, other.contains("(plan_outdated)")), (5, true), "a restart by Menagerie is a different plan: {other}");
-    let confirmed = ["restart", &name, "--by", "owner", "--reason", "test", "--plan", &fingerprint, "--wait"];
-    let (code, done) = shell.says(&confirmed).await;
-    assert_eq!((code, done.contains("succeeded")), (0, true), "{done}");
-    assert_eq!(shell.says(&["plan", "restart", &name, "--by", "nobody"]).await.0, 2);
+    let (code, output) = shell.run(&["restart", &name, "--reason", "test", "--plan", &fingerprint]).await;
+    assert_eq!((code, output.contains("(plan_outdated)")), (5, true), "a restart by Menagerie is a different plan: {output}");
+    let arguments = ["restart", &name, "--by", "owner", "--reason", "test", "--plan", &fingerprint, "--wait"];
+    let (code, output) = shell.run(&arguments).await;
+    assert_eq!((code, output.contains("succeeded")), (0, true), "{output}");
+    assert_eq!(shell.run(&["plan", "restart", &name, "--by", "nobody"]).await.0, 2);
 }

@@ -12,7 +12,7 @@ use menagerie_model::{
     EnsembleName,
     ensemble::{
         finding::Finding,
-        owner_trouble::{EditedField, OwnerTrouble},
+        operator_problem::{DriftedField, OperatorProblem},
     },
     plan::{GuardFact, Intent},
 };
@@ -20,14 +20,14 @@ use menagerie_service::Services;
 use serde_json::{Value, json};
 
 use crate::{
-    driver_opensaola::{self, objects},
+    driver_opensaola::{self, dynamic_api},
     driver_pravega::clusters,
     support::{
         ensemble::TestEnsemble,
-        operations::{admin, serves, until},
-        packages::platform,
-        panel::{TestPanel, test_cluster},
+        operations::{admin, wait_until, wait_until_healthy},
+        packages::lock_platform,
         postgres::TestDatabase,
+        test_server::{TestServer, test_cluster},
     },
 };
 
@@ -36,67 +36,67 @@ async fn patch(api: &Api<DynamicObject>, change: Value) {
 }
 
 /// Returns the first operator problem among the ensemble's findings that matches `predicate`.
-fn named(services: &Services, name: &EnsembleName, is_it: fn(&OwnerTrouble) -> bool) -> Option<OwnerTrouble> {
-    let status = services.present.board.find(name)?.status;
+fn find_problem(services: &Services, name: &EnsembleName, predicate: fn(&OperatorProblem) -> bool) -> Option<OperatorProblem> {
+    let status = services.state.statuses.find(name)?.status;
     status.findings.iter().find_map(|finding| match finding {
-        Finding::Owner { trouble, .. } if is_it(trouble) => Some(trouble.clone()),
+        Finding::Owner { problem, .. } if predicate(problem) => Some(problem.clone()),
         _ => None,
     })
 }
 
-async fn is_in_the_way(services: &Services, name: &EnsembleName, is_it: fn(&OwnerTrouble) -> bool) -> bool {
+async fn blocks_scaling(services: &Services, name: &EnsembleName, predicate: fn(&OperatorProblem) -> bool) -> bool {
     let plan = services.plan(&admin(), name, &Intent::Scale { to: 5 }).await.expect("a plan");
-    plan.guards.iter().any(|guard| matches!(&guard.fact, GuardFact::OwnerTroubled { trouble } if is_it(trouble)))
+    plan.guards.iter().any(|guard| matches!(&guard.fact, GuardFact::OperatorProblem { problem } if predicate(problem)))
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn changes_below_middleware_are_reported_and_block_plans() {
-    let _turn = platform().await;
+    let _lock = lock_platform().await;
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(driver_opensaola::panel_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(driver_opensaola::server_config(&database.url(), &ensemble)).await;
+    let (services, name) = (&server.app.services, ensemble.name());
     driver_opensaola::create(services, &ensemble).await;
-    serves(services, &name).await;
-    let middlewares = objects(&ensemble, "middleware.cn", "v1", "Middleware");
+    wait_until_healthy(services, &name).await;
+    let middlewares = dynamic_api(&ensemble, "middleware.cn", "v1", "Middleware");
 
     let package = middlewares.get("zk").await.unwrap().metadata.labels.unwrap().remove("middleware.cn/packagename").unwrap();
-    let gone: fn(&OwnerTrouble) -> bool = |trouble| matches!(trouble, OwnerTrouble::PackageGone { .. });
-    let of_package = |package: &str| json!({"metadata": {"labels": {"middleware.cn/packagename": package}}});
-    patch(&middlewares, of_package("zookeeper-never-was")).await;
-    until("the missing package is reported", 60, async || named(services, &name, gone).is_some()).await;
-    let trouble = OwnerTrouble::PackageGone { object: "Middleware zk".into(), package: "zookeeper-never-was".into() };
-    assert_eq!(named(services, &name, gone), Some(trouble));
-    assert!(is_in_the_way(services, &name, gone).await);
+    let is_package_gone: fn(&OperatorProblem) -> bool = |problem| matches!(problem, OperatorProblem::PackageGone { .. });
+    let package_label = |package: &str| json!({"metadata": {"labels": {"middleware.cn/packagename": package}}});
+    patch(&middlewares, package_label("zookeeper-never-was")).await;
+    wait_until("the missing package is reported", 60, async || find_problem(services, &name, is_package_gone).is_some()).await;
+    let problem = OperatorProblem::PackageGone { object: "Middleware zk".into(), package: "zookeeper-never-was".into() };
+    assert_eq!(find_problem(services, &name, is_package_gone), Some(problem));
+    assert!(blocks_scaling(services, &name, is_package_gone).await);
     let delete = services.plan(&admin(), &name, &Intent::Delete { volumes: true }).await.expect("a plan");
     assert!(
-        matches!(delete.obstacle(), Some(GuardFact::OwnerTroubled { trouble }) if gone(trouble)),
+        matches!(delete.blocker(), Some(GuardFact::OperatorProblem { problem }) if is_package_gone(problem)),
         "its finalizer would never be removed"
     );
-    patch(&middlewares, of_package(&package)).await;
-    until("the package is found", 30, async || named(services, &name, gone).is_none()).await;
+    patch(&middlewares, package_label(&package)).await;
+    wait_until("the package is found", 30, async || find_problem(services, &name, is_package_gone).is_none()).await;
 
     patch(&middlewares, json!({"spec": {"parameters": {"config": {"syncLimit": 12}}}})).await;
     let clusters = clusters(&ensemble);
     let sync_limit = async || clusters.get("zk").await.ok()?.data["spec"]["config"]["syncLimit"].as_i64();
-    until("the setting reaches the ZookeeperCluster", 30, async || sync_limit().await == Some(12)).await;
-    let edited: fn(&OwnerTrouble) -> bool = |trouble| matches!(trouble, OwnerTrouble::EditedBelow { .. });
+    wait_until("the setting reaches the ZookeeperCluster", 30, async || sync_limit().await == Some(12)).await;
+    let is_edited: fn(&OperatorProblem) -> bool = |problem| matches!(problem, OperatorProblem::Drifted { .. });
     patch(&clusters, json!({"spec": {"config": {"syncLimit": 13}}})).await;
-    until("the manual edit is reported", 60, async || named(services, &name, edited).is_some()).await;
-    let field = EditedField { field: "config.syncLimit".into(), declared: "12".into(), has: "13".into() };
-    let trouble = OwnerTrouble::EditedBelow { object: "ZookeeperCluster zk".into(), above: "Middleware zk".into(), fields: vec![field] };
-    assert_eq!(named(services, &name, edited), Some(trouble));
-    assert!(is_in_the_way(services, &name, edited).await);
+    wait_until("the manual edit is reported", 60, async || find_problem(services, &name, is_edited).is_some()).await;
+    let field = DriftedField { field: "config.syncLimit".into(), declared: "12".into(), actual: "13".into() };
+    let problem = OperatorProblem::Drifted { object: "ZookeeperCluster zk".into(), parent: "Middleware zk".into(), fields: vec![field] };
+    assert_eq!(find_problem(services, &name, is_edited), Some(problem));
+    assert!(blocks_scaling(services, &name, is_edited).await);
     patch(&clusters, json!({"spec": {"config": {"syncLimit": 12}}})).await;
-    until("nothing differs", 30, async || named(services, &name, edited).is_none()).await;
+    wait_until("nothing differs", 30, async || find_problem(services, &name, is_edited).is_none()).await;
 
     // The platform recreates a deleted ZookeeperCluster immediately, but all members stop with the old one.
     let uid = clusters.get("zk").await.unwrap().metadata.uid;
     clusters.delete("zk", &DeleteParams::default()).await.expect("the cluster is deleted");
-    until("the cluster is recreated", 30, async || clusters.get("zk").await.is_ok_and(|made| made.metadata.uid != uid)).await;
-    let record: fn(&OwnerTrouble) -> bool = |trouble| matches!(trouble, OwnerTrouble::RecordInTheWay { .. });
-    until("the stale record is reported", 240, async || named(services, &name, record).is_some()).await;
-    assert!(is_in_the_way(services, &name, record).await);
+    wait_until("the cluster is recreated", 30, async || clusters.get("zk").await.is_ok_and(|cluster| cluster.metadata.uid != uid)).await;
+    let is_stale_record: fn(&OperatorProblem) -> bool = |problem| matches!(problem, OperatorProblem::RecordConflict { .. });
+    wait_until("the stale record is reported", 240, async || find_problem(services, &name, is_stale_record).is_some()).await;
+    assert!(blocks_scaling(services, &name, is_stale_record).await);
 }
 
 /// Builds a StatefulSet with the given owner references, which may be empty.
@@ -117,26 +117,26 @@ fn stateful_set(name: &str, owner: Value) -> StatefulSet {
 #[tokio::test(flavor = "multi_thread")]
 async fn stateful_set_of_deleted_owner_is_not_listed() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(crate::driver_pravega::panel_config(&database.url(), &ensemble)).await;
-    let (services, namespace) = (&panel.panel.services, &ensemble.namespace);
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(crate::driver_pravega::server_config(&database.url(), &ensemble)).await;
+    let (services, namespace) = (&server.app.services, &ensemble.namespace);
     let owner = json!([{"apiVersion": "zookeeper.pravega.io/v1beta1", "kind": "ZookeeperCluster", "name": "zk", "uid": "gone", "controller": true}]);
-    let of_nobody_here =
+    let unknown_owner =
         json!([{"apiVersion": "example.com/v1", "kind": "ZookeeperThing", "name": "zk", "uid": "gone", "controller": true}]);
     let sets = ensemble.stateful_sets();
-    for set in [stateful_set("zk", owner), stateful_set("zk-plain", json!([])), stateful_set("zk-foreign", of_nobody_here)] {
+    for set in [stateful_set("zk", owner), stateful_set("zk-plain", json!([])), stateful_set("zk-foreign", unknown_owner)] {
         sets.create(&PostParams::default(), &set).await.expect("a StatefulSet");
     }
-    let shown = || {
-        let all = services.present.board.statuses().into_iter().filter(|status| status.name.namespace == *namespace);
+    let listed = || {
+        let all = services.state.statuses.statuses().into_iter().filter(|status| status.name.namespace == *namespace);
         all.map(|status| status.name.name.clone()).collect::<Vec<_>>()
     };
-    until("the others are shown", 30, async || shown() == ["zk-foreign", "zk-plain"]).await;
+    wait_until("the others are shown", 30, async || listed() == ["zk-foreign", "zk-plain"]).await;
     tokio::time::sleep(Duration::from_secs(2)).await;
     assert!(sets.get("zk").await.is_ok(), "the StatefulSet still exists");
-    assert_eq!(shown(), ["zk-foreign", "zk-plain"]);
+    assert_eq!(listed(), ["zk-foreign", "zk-plain"]);
     for name in ["zk", "zk-plain", "zk-foreign"] {
-        let let_go = Patch::Merge(json!({"metadata": {"finalizers": null}}));
-        sets.patch(name, &PatchParams::default(), &let_go).await.expect("the finalizer is removed");
+        let clear_finalizers = Patch::Merge(json!({"metadata": {"finalizers": null}}));
+        sets.patch(name, &PatchParams::default(), &clear_finalizers).await.expect("the finalizer is removed");
     }
 }

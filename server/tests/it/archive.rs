@@ -13,7 +13,7 @@ use axum::{
 };
 use futures::{StreamExt, TryStreamExt, stream};
 use hyper::body::Bytes;
-use menagerie_core::config::{BackupConfig, BucketConfig};
+use menagerie_core::config::{BackupConfig, S3Config};
 use menagerie_integrations::archive;
 use tokio::net::TcpListener;
 
@@ -23,17 +23,17 @@ use crate::support::bucket::TestBucket;
 async fn put_stores_file_atomically() {
     let (bucket, folder) = (TestBucket::start().await, tempfile::tempdir().unwrap());
     // Large enough for a multipart upload of more than two parts.
-    let pieces: Vec<Bytes> = (0..11).map(|n| vec![n; 1 << 20].into()).collect();
+    let chunks: Vec<Bytes> = (0..11).map(|n| vec![n; 1 << 20].into()).collect();
     for config in [&bucket.config, &BackupConfig { folder: Some(folder.path().into()), ..BackupConfig::default() }] {
-        let archive = archive::of(config).unwrap().unwrap();
+        let archive = archive::from_config(config).unwrap().unwrap();
         let is_missing = async || archive.get("a/file").await.is_err_and(|error| error.kind() == io::ErrorKind::NotFound);
-        let whole = || stream::iter(pieces.clone()).map(Ok);
-        let broken = whole().chain(stream::iter([Err(io::Error::other("no member answers"))]));
+        let complete = || stream::iter(chunks.clone()).map(Ok);
+        let broken = complete().chain(stream::iter([Err(io::Error::other("no member answers"))]));
         assert_eq!(archive.put("a/file", broken.boxed()).await.unwrap_err().to_string(), "no member answers");
         assert!(is_missing().await, "{archive}");
-        archive.put("a/file", whole().boxed()).await.unwrap();
-        let read: Vec<Bytes> = archive.get("a/file").await.unwrap().try_collect().await.unwrap();
-        assert!(read.concat() == pieces.concat(), "{archive}");
+        archive.put("a/file", complete().boxed()).await.unwrap();
+        let downloaded: Vec<Bytes> = archive.get("a/file").await.unwrap().try_collect().await.unwrap();
+        assert!(downloaded.concat() == chunks.concat(), "{archive}");
         archive.remove("a/file").await.and(archive.remove("a/file").await).unwrap();
         assert!(is_missing().await, "{archive}");
     }
@@ -43,22 +43,22 @@ async fn put_stores_file_atomically() {
 #[tokio::test(flavor = "multi_thread")]
 async fn bucket_errors_give_cause_without_signed_url() {
     let bucket = TestBucket::start().await;
-    let right = bucket.config.s3.clone().unwrap();
-    let refused = async |s3| {
-        let archive = archive::of(&BackupConfig { s3: Some(s3), ..BackupConfig::default() }).unwrap().unwrap();
+    let valid = bucket.config.s3.clone().unwrap();
+    let check_error = async |s3| {
+        let archive = archive::from_config(&BackupConfig { s3: Some(s3), ..BackupConfig::default() }).unwrap().unwrap();
         archive.check().await.unwrap_err().to_string()
     };
-    let wrong_secret = BucketConfig { secret_access_key: Some("wrong".into()), ..right.clone() };
-    assert_eq!(refused(wrong_secret).await, "the store answered 403 Forbidden (SignatureDoesNotMatch)");
-    assert_eq!(refused(BucketConfig { bucket: "other".into(), ..right.clone() }).await, "the store answered 404 Not Found (NoSuchBucket)");
+    let wrong_secret = S3Config { secret_access_key: Some("wrong".into()), ..valid.clone() };
+    assert_eq!(check_error(wrong_secret).await, "the store answered 403 Forbidden (SignatureDoesNotMatch)");
+    assert_eq!(check_error(S3Config { bucket: "other".into(), ..valid.clone() }).await, "the store answered 404 Not Found (NoSuchBucket)");
     drop(bucket);
-    assert_eq!(refused(right).await, "the store can't be reached: Connection refused (os error 111)");
+    assert_eq!(check_error(valid).await, "the store can't be reached: Connection refused (os error 111)");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn upload_retries_errors_and_sends_equal_parts() {
-    let seen = Arc::new(Mutex::new(Vec::new()));
-    let requests = seen.clone();
+    let received = Arc::new(Mutex::new(Vec::new()));
+    let requests = received.clone();
     // Each request fails once. The namespace is that of Alibaba's OSS.
     let store = async move |method: Method, uri: Uri, body: Bytes| {
         let query = uri.query().unwrap_or_default().to_owned();
@@ -80,14 +80,14 @@ async fn upload_retries_errors_and_sends_equal_parts() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let endpoint = format!("http://{}", listener.local_addr().unwrap());
     tokio::spawn(axum::serve(listener, Router::new().fallback(store).layer(DefaultBodyLimit::disable())).into_future());
-    let keys = BucketConfig { access_key_id: "id".into(), secret_access_key: Some("secret".into()), ..BucketConfig::default() };
-    let s3 = BucketConfig { endpoint, bucket: "backups".into(), ..keys };
-    let archive = archive::of(&BackupConfig { s3: Some(s3), ..BackupConfig::default() }).unwrap().unwrap();
+    let keys = S3Config { access_key_id: "id".into(), secret_access_key: Some("secret".into()), ..S3Config::default() };
+    let s3 = S3Config { endpoint, bucket: "backups".into(), ..keys };
+    let archive = archive::from_config(&BackupConfig { s3: Some(s3), ..BackupConfig::default() }).unwrap().unwrap();
 
     archive.put("file", stream::iter([3, 4, 4].map(|mib| Ok(Bytes::from(vec![0; mib << 20])))).boxed()).await.unwrap();
 
-    let seen = seen.lock().unwrap();
-    let parts: BTreeMap<_, _> = seen.iter().filter(|(query, _)| query.contains("partNumber")).cloned().collect();
+    let received = received.lock().unwrap();
+    let parts: BTreeMap<_, _> = received.iter().filter(|(query, _)| query.contains("partNumber")).cloned().collect();
     assert_eq!(parts.into_values().collect::<Vec<_>>(), [5 << 20, 5 << 20, 1 << 20]);
-    assert_eq!(seen.len(), 10, "{seen:?}");
+    assert_eq!(received.len(), 10, "{received:?}");
 }

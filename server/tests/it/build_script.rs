@@ -14,13 +14,13 @@ use crate::support::environment::repository;
 const MARKER: &str = "erases_components";
 
 /// A fake Cargo for the two nested runs, which take many minutes. The first compiles the frontend and the second writes its JavaScript.
-const CARGO: &str = r#"#!/bin/sh
+const FAKE_CARGO: &str = r#"#!/bin/sh
 if [ "$1" = build ]; then echo "$RUSTFLAGS" >"$OUT_DIR/flags"; exit; fi
 mkdir -p "$OUT_DIR/page"
 sed 's/--cfg erase_components/erases_components/' "$OUT_DIR/flags" >"$OUT_DIR/page/menagerie.js"
 "#;
 /// A fake compiler that reports a standard library for every target.
-const RUSTC: &str = "#!/bin/sh\necho /\n";
+const FAKE_RUSTC: &str = "#!/bin/sh\necho /\n";
 
 struct BuildScript(TempDir);
 
@@ -30,7 +30,7 @@ impl BuildScript {
         let mut rustc = Command::new(Path::new(env!("CARGO")).with_file_name("rustc"));
         let output = rustc.arg("--edition=2024").arg(repository("server/build.rs")).arg("--out-dir").arg(folder.path()).output().unwrap();
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-        for (name, script) in [("cargo", CARGO), ("rustc", RUSTC)] {
+        for (name, script) in [("cargo", FAKE_CARGO), ("rustc", FAKE_RUSTC)] {
             fs::write(folder.path().join(name), script).unwrap();
             fs::set_permissions(folder.path().join(name), Permissions::from_mode(0o755)).unwrap();
         }

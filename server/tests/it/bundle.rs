@@ -10,34 +10,35 @@ use serde_json::json;
 
 use crate::support::{
     environment::program,
-    kube::{Site, spec},
+    kube::{TestNamespace, spec},
 };
 
 /// The bundle contains compiled Java because members have no compiler.
 #[test]
 fn compiled_probes_match_source() {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("kubernetes/src/bundle");
-    let made = tempfile::tempdir().unwrap();
-    let compiler = program("javac")
+    let out_dir = tempfile::tempdir().unwrap();
+    let output = program("javac")
         .args(["--release", "8", "-g:none", "-Xlint:-options", "-d"])
-        .args([made.path(), &folder.join("Probes.java")])
+        .args([out_dir.path(), &folder.join("Probes.java")])
         .output()
         .expect("a JDK is installed (building the images also needs one)");
-    assert!(compiler.status.success(), "{}", String::from_utf8_lossy(&compiler.stderr));
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let read = |path: std::path::PathBuf| std::fs::read(path).unwrap();
-    assert!(read(made.path().join("Probes.class")) == read(folder.join("Probes.class")), "recompile Probes.java");
+    assert!(read(out_dir.path().join("Probes.class")) == read(folder.join("Probes.class")), "recompile Probes.java");
 }
 
 #[tokio::test]
 async fn bundle_omits_run_as_user_on_openshift() {
-    let site = Site::new(Route::Auto).await;
+    let site = TestNamespace::new(Route::Auto).await;
     let name = site.name("zk-any");
-    let names_user = || site.cluster.render_bundle(&name, &spec(3)).iter().any(|write| format!("{:?}", write.lines).contains("runAsUser"));
-    site.until("the namespace is known", async || names_user().then_some(())).await;
+    let sets_run_as_user =
+        || site.cluster.render_bundle(&name, &spec(3)).iter().any(|write| format!("{:?}", write.lines).contains("runAsUser"));
+    site.wait_for("the namespace is known", async || sets_run_as_user().then_some(())).await;
     // OpenShift puts this annotation on every namespace.
     let range = json!({"metadata": {"annotations": {"openshift.io/sa.scc.uid-range": "1000660000/10000"}}});
     let namespaces: Api<Namespace> = Api::all(site.client.clone());
     namespaces.patch(&site.namespace, &PatchParams::default(), &Patch::Merge(range)).await.unwrap();
-    site.until("a bundle without runAsUser", async || (!names_user()).then_some(())).await;
+    site.wait_for("a bundle without runAsUser", async || (!sets_run_as_user()).then_some(())).await;
     site.remove().await;
 }

@@ -6,88 +6,90 @@ use serde_json::Value;
 use crate::support::{
     ensemble::TestEnsemble,
     members::Members,
-    operations::{planned, serves},
-    panel::{TestPanel, config, empty_namespace, signed_in, signed_in_to, test_cluster},
-    people::program,
+    operations::{wait_for_plan, wait_until_healthy},
     postgres::TestDatabase,
     shell::Shell,
+    test_server::{TestServer, config, empty_namespace, signed_in, signed_in_to, test_cluster},
+    users::api_client,
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn cli_prints_tables_or_json_and_sets_exit_code() {
     let shared = Members::shared().await;
-    let (panel, _database) = signed_in().await;
+    let (server, _database) = signed_in().await;
     let name = format!("test/{}/zk", shared.namespace);
-    let shell = Shell::new(&panel.url, &program(&panel, "viewer", &format!("test/{}", shared.namespace)).await.secret);
-    panel.until("the ensemble is serving", async || shell.says(&["ensembles", "get", &name]).await.1.contains(": serves, 3 of 3")).await;
+    let shell = Shell::new(&server.url, &api_client(&server, "viewer", &format!("test/{}", shared.namespace)).await.secret);
+    server
+        .wait_until("the ensemble is serving", async || shell.run(&["ensembles", "get", &name]).await.1.contains(": serves, 3 of 3"))
+        .await;
 
-    let (code, table) = shell.says(&["ensembles", "list"]).await;
+    let (code, table) = shell.run(&["ensembles", "list"]).await;
     assert_eq!((code, table.lines().count()), (0, 2), "{table}");
     assert!(table.starts_with(" ENSEMBLE") && table.contains(&name), "{table}");
-    let (_, json) = shell.says(&["ensembles", "list", "-o", "json"]).await;
+    let (_, json) = shell.run(&["ensembles", "list", "-o", "json"]).await;
     assert_eq!(serde_json::from_str::<Value>(&json).unwrap()[0]["health"], "serves");
-    let (code, one) = shell.says(&["ensembles", "get", &name]).await;
-    assert_eq!((code, one.matches("zk-").count() >= 3, one.contains(" MYID  POD")), (0, true, true), "{one}");
-    let (code, znode) = shell.says(&["znodes", "ls", &name, "/zookeeper"]).await;
+    let (code, details) = shell.run(&["ensembles", "get", &name]).await;
+    assert_eq!((code, details.matches("zk-").count() >= 3, details.contains(" MYID  POD")), (0, true, true), "{details}");
+    let (code, znode) = shell.run(&["znodes", "ls", &name, "/zookeeper"]).await;
     assert_eq!((code, znode.contains("config")), (0, true), "{znode}");
-    let (code, znode) = shell.says(&["znodes", "get", &name, "/zookeeper/config"]).await;
+    let (code, znode) = shell.run(&["znodes", "get", &name, "/zookeeper/config"]).await;
     assert_eq!((code, znode.starts_with("/zookeeper/config  version ")), (0, true), "{znode}");
-    assert_eq!(shell.says(&["operations", "list"]).await, (0, " ID  WHAT  ENSEMBLE  STATE  STEPS  BY  ASKED\n".to_owned()));
+    assert_eq!(shell.run(&["operations", "list"]).await, (0, " ID  WHAT  ENSEMBLE  STATE  STEPS  BY  ASKED\n".to_owned()));
 
-    let (code, refused) = shell.says(&["restart", &name, "--reason", "test"]).await;
+    let (code, refused) = shell.run(&["restart", &name, "--reason", "test"]).await;
     assert_eq!((code, refused.contains("(forbidden)")), (3, true), "{refused}");
-    let (code, missing) = shell.says(&["ensembles", "get", "test/elsewhere/zk"]).await;
+    let (code, missing) = shell.run(&["ensembles", "get", "test/elsewhere/zk"]).await;
     assert_eq!((code, missing.contains("(no_ensemble)")), (4, true), "{missing}");
-    for wrong in [&["ensembles", "get", "zk"][..], &["explode"], &["scale", &name], &["ensembles", "list", "-o", "xml"]] {
-        assert_eq!(shell.says(wrong).await.0, 2, "{wrong:?}");
+    for invalid_args in [&["ensembles", "get", "zk"][..], &["explode"], &["scale", &name], &["ensembles", "list", "-o", "xml"]] {
+        assert_eq!(shell.run(invalid_args).await.0, 2, "{invalid_args:?}");
     }
-    let away = Shell::new("http://127.0.0.1:1", "");
-    assert_eq!(away.says(&["ensembles", "list"]).await.0, 6);
-    let (code, unknown) = Shell::new(&panel.url, "mng_forged").says(&["ensembles", "list"]).await;
+    let unreachable = Shell::new("http://127.0.0.1:1", "");
+    assert_eq!(unreachable.run(&["ensembles", "list"]).await.0, 6);
+    let (code, unknown) = Shell::new(&server.url, "mng_forged").run(&["ensembles", "list"]).await;
     assert_eq!((code, unknown.contains("(token_refused)")), (3, true), "{unknown}");
-    let (code, _) = shell.piped(&["ensembles", "list"], "true").await;
+    let (code, _) = shell.run_piped(&["ensembles", "list"], "true").await;
     assert_eq!(code, 0, "a closed pipe is not a failure");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn cli_plans_confirms_and_waits_for_operation() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let (panel, _database) = signed_in_to(ensemble.cluster()).await;
+    let (server, _database) = signed_in_to(ensemble.cluster()).await;
     // A single member can't be restarted until it has reported its data directory.
-    planned(&panel.panel.services, &ensemble.name(), &Intent::RESTART).await;
+    wait_for_plan(&server.app.services, &ensemble.name(), &Intent::RESTART).await;
     let name = ensemble.name().to_string();
-    let shell = Shell::new(&panel.url, &program(&panel, "operator", &format!("test/{}", ensemble.namespace)).await.secret);
+    let shell = Shell::new(&server.url, &api_client(&server, "operator", &format!("test/{}", ensemble.namespace)).await.secret);
 
-    let (code, plan) = shell.says(&["plan", "restart", &name]).await;
+    let (code, plan) = shell.run(&["plan", "restart", &name]).await;
     let fingerprint = plan.rsplit("--plan ").next().unwrap().trim().to_owned();
     assert_eq!((code, plan.contains("QUORUM DURING")), (0, true), "{plan}");
-    let (code, outdated) = shell.says(&["restart", &name, "--reason", "test", "--plan", "another"]).await;
+    let (code, outdated) = shell.run(&["restart", &name, "--reason", "test", "--plan", "another"]).await;
     assert_eq!((code, outdated.contains("(plan_outdated)")), (5, true), "{outdated}");
-    let (code, silent) = shell.says(&["restart", &name, "--plan", &fingerprint]).await;
-    assert_eq!((code, silent.contains("Field: reason")), (3, true), "{silent}");
-    let (code, blocked) = shell.says(&["plan", "scale", &name, "--members", "3"]).await;
+    let (code, no_reason) = shell.run(&["restart", &name, "--plan", &fingerprint]).await;
+    assert_eq!((code, no_reason.contains("Field: reason")), (3, true), "{no_reason}");
+    let (code, blocked) = shell.run(&["plan", "scale", &name, "--members", "3"]).await;
     assert_eq!(code, 3, "a blocked plan exits with an error: {blocked}");
-    let (code, blocked) = shell.says(&["scale", &name, "--members", "3", "--reason", "test"]).await;
+    let (code, blocked) = shell.run(&["scale", &name, "--members", "3", "--reason", "test"]).await;
     assert_eq!((code, blocked.contains("(blocked)")), (3, true), "{blocked}");
 
-    let (code, begun) = shell.says(&["restart", &name, "--reason", "CHG-1", "--plan", &fingerprint, "-o", "json"]).await;
-    let id = serde_json::from_str::<Value>(&begun).unwrap()["id"].as_str().unwrap().to_owned();
-    assert_eq!(code, 0, "{begun}");
-    let (code, busy) = shell.says(&["restart", &name, "--reason", "again"]).await;
+    let (code, started) = shell.run(&["restart", &name, "--reason", "CHG-1", "--plan", &fingerprint, "-o", "json"]).await;
+    let id = serde_json::from_str::<Value>(&started).unwrap()["id"].as_str().unwrap().to_owned();
+    assert_eq!(code, 0, "{started}");
+    let (code, busy) = shell.run(&["restart", &name, "--reason", "again"]).await;
     assert_eq!((code, busy.contains(&format!("Operation: {id}"))), (5, true), "{busy}");
-    let (code, still) = shell.says(&["operations", "wait", &id, "--timeout", "0"]).await;
-    assert_eq!((code, still.contains("still ")), (7, true), "{still}");
-    let (code, ended) = shell.says(&["operations", "wait", &id]).await;
-    assert_eq!((code, ended.contains("restart") && ended.contains("succeeded")), (0, true), "{ended}");
-    assert_eq!(shell.says(&["operations", "pause", &id]).await.0, 5, "pausing a finished operation is a conflict");
-    assert_eq!(shell.says(&["operations", "get", "nothing"]).await.0, 4);
+    let (code, timed_out) = shell.run(&["operations", "wait", &id, "--timeout", "0"]).await;
+    assert_eq!((code, timed_out.contains("still ")), (7, true), "{timed_out}");
+    let (code, finished) = shell.run(&["operations", "wait", &id]).await;
+    assert_eq!((code, finished.contains("restart") && finished.contains("succeeded")), (0, true), "{finished}");
+    assert_eq!(shell.run(&["operations", "pause", &id]).await.0, 5, "pausing a finished operation is a conflict");
+    assert_eq!(shell.run(&["operations", "get", "nothing"]).await.0, 4);
 
-    serves(&panel.panel.services, &ensemble.name()).await;
-    planned(&panel.panel.services, &ensemble.name(), &Intent::RESTART).await;
-    let (_, begun) = shell.says(&["restart", &name, "--reason", "CHG-2", "-o", "json"]).await;
-    let id = serde_json::from_str::<Value>(&begun).unwrap()["id"].as_str().unwrap().to_owned();
-    assert_eq!(shell.says(&["operations", "abort", &id]).await.0, 0);
-    let (code, aborted) = shell.says(&["operations", "wait", &id]).await;
+    wait_until_healthy(&server.app.services, &ensemble.name()).await;
+    wait_for_plan(&server.app.services, &ensemble.name(), &Intent::RESTART).await;
+    let (_, started) = shell.run(&["restart", &name, "--reason", "CHG-2", "-o", "json"]).await;
+    let id = serde_json::from_str::<Value>(&started).unwrap()["id"].as_str().unwrap().to_owned();
+    assert_eq!(shell.run(&["operations", "abort", &id]).await.0, 0);
+    let (code, aborted) = shell.run(&["operations", "wait", &id]).await;
     assert_eq!((code, aborted.contains("aborted")), (1, true), "an aborted operation is a failure: {aborted}");
 }
 
@@ -95,39 +97,39 @@ async fn cli_plans_confirms_and_waits_for_operation() {
 async fn watch_prints_changes_until_server_stops() {
     let shared = Members::shared().await;
     let database = TestDatabase::new().await;
-    let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
-    panel.sign_in().await;
-    let token = program(&panel, "viewer", &format!("test/{}", shared.namespace)).await.secret;
-    let mut table = Shell::new(&panel.url, &token).follow(&["ensembles", "watch"]);
-    assert!(table.line().await.starts_with(&format!("test/{}/zk ", shared.namespace)));
-    let mut json = Shell::new(&panel.url, &token).follow(&["ensembles", "watch", "-o", "json", "--reconnect", "2"]);
-    let row: Value = serde_json::from_str(&json.line().await).unwrap();
+    let server = TestServer::start(config(&database.url(), vec![test_cluster()])).await;
+    server.sign_in().await;
+    let token = api_client(&server, "viewer", &format!("test/{}", shared.namespace)).await.secret;
+    let mut table = Shell::new(&server.url, &token).spawn(&["ensembles", "watch"]);
+    assert!(table.next_line().await.starts_with(&format!("test/{}/zk ", shared.namespace)));
+    let mut json = Shell::new(&server.url, &token).spawn(&["ensembles", "watch", "-o", "json", "--reconnect", "2"]);
+    let row: Value = serde_json::from_str(&json.next_line().await).unwrap();
     assert_eq!((row["event"].as_str(), row["namespace"].as_str()), (Some("ensemble"), Some(shared.namespace.as_str())));
-    drop(panel);
-    assert_eq!(json.ended().await, 6, "the watch exits if the server stays down");
+    drop(server);
+    assert_eq!(json.wait().await, 6, "the watch exits if the server stays down");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn cli_generates_completions_and_verifies_audit() {
-    let (panel, database) = signed_in_to(empty_namespace()).await;
-    let shell = Shell::new(&panel.url, "");
+    let (server, database) = signed_in_to(empty_namespace()).await;
+    let shell = Shell::new(&server.url, "");
     for name in ["bash", "zsh", "fish"] {
-        let (code, script) = shell.says(&["completion", name]).await;
+        let (code, script) = shell.run(&["completion", name]).await;
         assert_eq!((code, script.contains("menagerie") && script.contains("ensembles")), (0, true), "{name}");
     }
-    let (code, _) = shell.piped(&["completion", "bash"], "bash -n").await;
+    let (code, _) = shell.run_piped(&["completion", "bash"], "bash -n").await;
     assert_eq!(code, 0, "bash can parse the script");
 
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("menagerie.toml");
-    let written = format!("database_url = '{}'\n[[clusters]]\nname = 'test'\n", database.url());
-    std::fs::write(&file, written).unwrap();
+    let toml = format!("database_url = '{}'\n[[clusters]]\nname = 'test'\n", database.url());
+    std::fs::write(&file, toml).unwrap();
     let verify = ["audit", "verify", "--config", file.to_str().unwrap()];
-    let (code, verified) = shell.says(&verify).await;
+    let (code, verified) = shell.run(&verify).await;
     assert_eq!((code, verified.starts_with("verified: ")), (0, true), "{verified}");
     sqlx::query("alter table audit_event disable trigger all").execute(&database.pool).await.unwrap();
     sqlx::query("update audit_event set actor = 'nobody' where number = 1").execute(&database.pool).await.unwrap();
-    let (code, broken) = shell.says(&verify).await;
+    let (code, broken) = shell.run(&verify).await;
     assert_eq!((code, broken.contains("broken at row 1")), (1, true), "{broken}");
-    assert_eq!(shell.says(&["audit", "verify", "--config", "/nowhere.toml"]).await.0, 2);
+    assert_eq!(shell.run(&["audit", "verify", "--config", "/nowhere.toml"]).await.0, 2);
 }

@@ -6,59 +6,59 @@ use zookeeper_client::{Acl, Acls, AuthId, CreateMode, Permission};
 
 use crate::support::{
     authority::Authority,
-    ensemble::{Shape, TestEnsemble},
+    ensemble::{EnsembleOptions, TestEnsemble},
     members::connector,
-    operations::{serves, until},
-    panel::{TestPanel, config, test_cluster},
-    people::{Program, program},
+    operations::{wait_until, wait_until_healthy},
     postgres::TestDatabase,
+    test_server::{TestServer, config, test_cluster},
+    users::{ApiClient, api_client},
 };
 
 /// Clients must have a certificate, unless `ssl.clientAuth` says otherwise.
 const SETTINGS: &str = "serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory\n\
     ssl.keyStore.location=/conf/server.pem\nssl.trustStore.location=/conf/authority.pem\n";
 
-async fn ensemble(authority: &Authority, port: u16) -> TestEnsemble {
+async fn tls_ensemble(authority: &Authority, port: u16) -> TestEnsemble {
     let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
-    let shape = Shape { zoo_cfg: SETTINGS, secure_port: Some(port), files, ..Shape::default() };
-    TestEnsemble::shaped(&test_cluster(), 1, &shape).await
+    let shape = EnsembleOptions { zoo_cfg: SETTINGS, secure_port: Some(port), files, ..EnsembleOptions::default() };
+    TestEnsemble::with_options(&test_cluster(), 1, &shape).await
 }
 
-async fn panel(database: &TestDatabase, ensemble: &TestEnsemble) -> (TestPanel, Program, String) {
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    panel.sign_in().await;
-    serves(&panel.panel.services, &ensemble.name()).await;
-    let admin = program(&panel, "admin", "*").await;
-    (panel, admin, format!("/ensembles/test/{}/zk", ensemble.namespace))
+async fn start_server(database: &TestDatabase, ensemble: &TestEnsemble) -> (TestServer, ApiClient, String) {
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    server.sign_in().await;
+    wait_until_healthy(&server.app.services, &ensemble.name()).await;
+    let admin = api_client(&server, "admin", "*").await;
+    (server, admin, format!("/ensembles/test/{}/zk", ensemble.namespace))
 }
 
-async fn add(admin: &Program, certificates: &str) {
+async fn add_certificates(admin: &ApiClient, certificates: &str) {
     let credential = json!({"kind": "tls", "name": "panel", "certificates": certificates, "scope": "*", "usedFor": "znode_read"});
-    let (status, made) = admin.post("/credentials", &credential).await;
-    assert_eq!(status, 201, "{made}");
+    let (status, body) = admin.post("/credentials", &credential).await;
+    assert_eq!(status, 201, "{body}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn tls_only_ensemble_explains_certificate_errors() {
     let (database, authority) = (TestDatabase::new().await, Authority::new());
-    let ensemble = ensemble(&authority, 2181).await;
-    let (panel, admin, address) = panel(&database, &ensemble).await;
+    let ensemble = tls_ensemble(&authority, 2181).await;
+    let (server, admin, url) = start_server(&database, &ensemble).await;
     let read = async || {
-        let (status, answer) = admin.get(&format!("{address}/znode?path=/")).await;
-        (status, answer["detail"].as_str().unwrap_or_default().to_owned() + answer["title"].as_str().unwrap_or_default())
+        let (status, body) = admin.get(&format!("{url}/znode?path=/")).await;
+        (status, body["detail"].as_str().unwrap_or_default().to_owned() + body["title"].as_str().unwrap_or_default())
     };
-    let says = async |wanted: &str| {
-        let (status, told) = read().await;
-        assert!(status == 403 && told.contains(wanted), "{status} {told}, not {wanted}");
+    let assert_denied = async |expected: &str| {
+        let (status, message) = read().await;
+        assert!(status == 403 && message.contains(expected), "{status} {message}, not {expected}");
     };
-    says("accepts only TLS").await;
-    add(&admin, &Authority::new().certificate).await;
-    says("not signed by a CA that Menagerie trusts").await;
-    add(&admin, &authority.certificate).await;
-    says("rejects Menagerie's client certificate").await;
-    add(&admin, &(authority.issue("panel") + &authority.certificate)).await;
+    assert_denied("accepts only TLS").await;
+    add_certificates(&admin, &Authority::new().certificate).await;
+    assert_denied("not signed by a CA that Menagerie trusts").await;
+    add_certificates(&admin, &authority.certificate).await;
+    assert_denied("rejects Menagerie's client certificate").await;
+    add_certificates(&admin, &(authority.issue("panel") + &authority.certificate)).await;
     assert_eq!(read().await.0, 200);
-    let page = panel.get(&format!("{address}/znodes")).await.text().await.unwrap();
+    let page = server.get(&format!("{url}/znodes")).await.text().await.unwrap();
     assert!(page.contains("via zk-0, as panel"), "{page}");
     let listed = admin.get("/credentials").await.1.to_string() + &admin.get("/audit").await.1.to_string();
     assert!(listed.contains("add_credential") && !listed.contains("BEGIN"), "{listed}");
@@ -67,17 +67,17 @@ async fn tls_only_ensemble_explains_certificate_errors() {
 #[tokio::test(flavor = "multi_thread")]
 async fn client_certificate_satisfies_x509_acl() {
     let (database, authority) = (TestDatabase::new().await, Authority::new());
-    let ensemble = ensemble(&authority, 2281).await;
-    let (_panel, admin, address) = panel(&database, &ensemble).await;
-    let guard = [Acl::new(Permission::ALL, AuthId::new("x509", "CN=panel"))];
+    let ensemble = tls_ensemble(&authority, 2281).await;
+    let (_server, admin, url) = start_server(&database, &ensemble).await;
+    let acl = [Acl::new(Permission::ALL, AuthId::new("x509", "CN=panel"))];
     let client = connector().connect(&ensemble.client_address().await).await.unwrap();
-    client.create("/guarded", b"a secret plan", &CreateMode::Persistent.with_acls(Acls::new(&guard))).await.unwrap();
+    client.create("/guarded", b"a secret plan", &CreateMode::Persistent.with_acls(Acls::new(&acl))).await.unwrap();
     let read = async || {
-        let (status, answer) = admin.get(&format!("{address}/znode?path=/guarded")).await;
-        (status, answer["data"]["text"].clone())
+        let (status, body) = admin.get(&format!("{url}/znode?path=/guarded")).await;
+        (status, body["data"]["text"].clone())
     };
     assert_eq!(read().await, (403, Value::Null));
-    add(&admin, &(authority.issue("panel") + &authority.certificate)).await;
+    add_certificates(&admin, &(authority.issue("panel") + &authority.certificate)).await;
     assert_eq!(read().await, (200, json!("a secret plan")));
 }
 
@@ -86,19 +86,19 @@ async fn tls_only_ensemble_is_unknown_without_certificate() {
     let (database, authority) = (TestDatabase::new().await, Authority::new());
     let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
     let zoo_cfg = format!("{SETTINGS}admin.enableServer=false\n").leak();
-    let shape = Shape { zoo_cfg, secure_port: Some(9_443), has_no_plain_port: true, files, ..Shape::default() };
-    let ensemble = TestEnsemble::shaped(&test_cluster(), 1, &shape).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    panel.sign_in().await;
-    let admin = program(&panel, "admin", "*").await;
-    let address = format!("/ensembles/test/{}/zk", ensemble.namespace);
+    let shape = EnsembleOptions { zoo_cfg, secure_port: Some(9_443), has_no_plain_port: true, files, ..EnsembleOptions::default() };
+    let ensemble = TestEnsemble::with_options(&test_cluster(), 1, &shape).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    server.sign_in().await;
+    let admin = api_client(&server, "admin", "*").await;
+    let url = format!("/ensembles/test/{}/zk", ensemble.namespace);
 
-    until("the missing certificate is reported", 180, async || {
-        let ensemble = admin.get(&address).await.1;
+    wait_until("the missing certificate is reported", 180, async || {
+        let ensemble = admin.get(&url).await.1;
         ensemble["health"] == "unknown" && ensemble.to_string().contains("Polling over TLS fails")
     })
     .await;
-    add(&admin, &(authority.issue("panel") + &authority.certificate)).await;
-    serves(&panel.panel.services, &ensemble.name()).await;
-    assert_eq!(admin.get(&format!("{address}/znode?path=/")).await.0, 200);
+    add_certificates(&admin, &(authority.issue("panel") + &authority.certificate)).await;
+    wait_until_healthy(&server.app.services, &ensemble.name()).await;
+    assert_eq!(admin.get(&format!("{url}/znode?path=/")).await.0, 200);
 }

@@ -10,27 +10,27 @@ use menagerie_model::{
 };
 
 use crate::support::{
-    asked::Asked,
+    creation::form,
     ensemble::TestEnsemble,
-    identity::{Identity, changed_kubeconfig, directly},
-    kube::{Site, panel_kubeconfig, watched},
-    made::form,
-    operations::{admin, serves, until},
-    panel::{TestPanel, config, test_cluster},
+    identity::{Identity, changed_kubeconfig, direct_cluster},
+    kube::{TestNamespace, server_kubeconfig, watch_cluster},
+    kube_audit::AuditedRequest,
+    operations::{admin, wait_until, wait_until_healthy},
     postgres::TestDatabase,
-    process::{OlderApiServer, over_port_6444},
+    process::{OlderApiServer, older_api_kubeconfig},
+    test_server::{TestServer, config, test_cluster},
 };
 
 /// Returns the missing Kubernetes permissions that block the plan, if any.
-fn lacks(plan: &Plan) -> Vec<String> {
-    match plan.obstacle() {
-        Some(GuardFact::PanelMayNot { missing, .. }) => missing.iter().map(Permission::to_string).collect(),
+fn missing_permissions(plan: &Plan) -> Vec<String> {
+    match plan.blocker() {
+        Some(GuardFact::MissingPermissions { missing, .. }) => missing.iter().map(Permission::to_string).collect(),
         _ => vec![],
     }
 }
 
-async fn page(panel: &TestPanel, path: &str, language: &str) -> String {
-    let request = panel.client.get(format!("{}{path}", panel.url)).header("accept-language", language);
+async fn get_page(server: &TestServer, path: &str, language: &str) -> String {
+    let request = server.client.get(format!("{}{path}", server.url)).header("accept-language", language);
     request.send().await.unwrap().text().await.unwrap()
 }
 
@@ -38,23 +38,23 @@ async fn page(panel: &TestPanel, path: &str, language: &str) -> String {
 async fn read_only_server_reports_missing_permissions() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let reader = Identity::new(&ensemble.client, &ensemble.namespace).await.may("menagerie-read").await;
-    let panel = TestPanel::start(config(&database.url(), vec![directly(&reader)])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    serves(services, &name).await;
+    let reader = Identity::new(&ensemble.client, &ensemble.namespace).await.with_cluster_role("menagerie-read").await;
+    let server = TestServer::start(config(&database.url(), vec![direct_cluster(&reader)])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    wait_until_healthy(services, &name).await;
     let plan = async |intent: &Intent| services.plan(&admin(), &name, intent).await.unwrap();
     // Until the permissions are loaded, planning tries the first write, which is denied.
-    until("the permissions are loaded", 120, async || {
+    wait_until("the permissions are loaded", 120, async || {
         let abilities = services.get_ensemble(&admin(), &name).await.unwrap().abilities;
-        abilities.iter().any(|ability| matches!(ability.blocked_by, Some(GuardFact::PanelMayNot { .. })))
+        abilities.iter().any(|ability| matches!(ability.blocked_by, Some(GuardFact::MissingPermissions { .. })))
     })
     .await;
 
     let restart = plan(&Intent::RESTART).await;
-    assert_eq!(lacks(&restart), ["delete pods"]);
+    assert_eq!(missing_permissions(&restart), ["delete pods"]);
     let refused = services.request(&admin(), &name, Intent::RESTART, "why not", Some(&restart.fingerprint)).await.unwrap_err().kind;
-    assert!(matches!(refused, AppError::Blocked { fact } if matches!(*fact, GuardFact::PanelMayNot { .. })));
-    assert!(lacks(&plan(&Intent::Scale { to: 3 }).await).contains(&"patch statefulsets.apps".to_owned()));
+    assert!(matches!(refused, AppError::Blocked { fact } if matches!(*fact, GuardFact::MissingPermissions { .. })));
+    assert!(missing_permissions(&plan(&Intent::Scale { to: 3 }).await).contains(&"patch statefulsets.apps".to_owned()));
     let form = CreateForm {
         cluster: "test".into(),
         namespace: name.namespace.clone(),
@@ -64,18 +64,21 @@ async fn read_only_server_reports_missing_permissions() {
         ..CreateForm::default()
     };
     let create = services.plan_creation(&admin(), &form).await.unwrap();
-    assert!(lacks(&create).contains(&"create secrets".to_owned()) && !lacks(&create).contains(&"create namespaces".to_owned()));
+    assert!(
+        missing_permissions(&create).contains(&"create secrets".to_owned())
+            && !missing_permissions(&create).contains(&"create namespaces".to_owned())
+    );
 
-    panel.sign_in().await;
-    let address = format!("/ensembles/test/{}/zk", name.namespace);
+    server.sign_in().await;
+    let url = format!("/ensembles/test/{}/zk", name.namespace);
     let english = format!("Menagerie lacks permission to delete pods in {} on test.", name.namespace);
-    assert!(page(&panel, &format!("{address}/restart"), "en").await.contains(&english));
-    assert!(page(&panel, &address, "en").await.contains(&english), "the ensemble's page says why");
+    assert!(get_page(&server, &format!("{url}/restart"), "en").await.contains(&english));
+    assert!(get_page(&server, &url, "en").await.contains(&english), "the ensemble's page says why");
     let chinese = format!("Menagerie 在 test 的 {} 中没有权限：delete pods。", name.namespace);
-    assert!(page(&panel, &format!("{address}/restart"), "zh-CN").await.contains(&chinese));
-    assert!(!page(&panel, "/", "en").await.contains("Menagerie lacks permission"), "no read permission is missing");
+    assert!(get_page(&server, &format!("{url}/restart"), "zh-CN").await.contains(&chinese));
+    assert!(!get_page(&server, "/", "en").await.contains("Menagerie lacks permission"), "no read permission is missing");
 
-    let refused: Vec<_> = Asked::all(&reader.user()).into_iter().filter(Asked::refused).collect();
+    let refused: Vec<_> = AuditedRequest::by_user(&reader.user()).into_iter().filter(AuditedRequest::is_forbidden).collect();
     assert!(refused.is_empty(), "the server sent forbidden requests: {refused:#?}");
     reader.remove().await;
 }
@@ -84,63 +87,64 @@ async fn read_only_server_reports_missing_permissions() {
 async fn forbidden_kinds_are_reported_on_pages() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let reader = Identity::new(&ensemble.client, &ensemble.namespace).await.may_read_a_part().await;
-    let panel = TestPanel::start(config(&database.url(), vec![directly(&reader)])).await;
-    serves(&panel.panel.services, &ensemble.name()).await;
-    panel.sign_in().await;
-    let address = format!("/ensembles/test/{}/zk", ensemble.namespace);
+    let reader = Identity::new(&ensemble.client, &ensemble.namespace).await.with_partial_read().await;
+    let server = TestServer::start(config(&database.url(), vec![direct_cluster(&reader)])).await;
+    wait_until_healthy(&server.app.services, &ensemble.name()).await;
+    server.sign_in().await;
+    let url = format!("/ensembles/test/{}/zk", ensemble.namespace);
     let english = "Menagerie lacks permission to watch poddisruptionbudgets.policy, watch nodes and watch events on test.";
     let chinese = "Menagerie 在 test 上没有权限：watch poddisruptionbudgets.policy、watch nodes 和 watch events。";
-    for path in ["/", &address] {
-        let text = page(&panel, path, "en").await;
+    for path in ["/", &url] {
+        let text = get_page(&server, path, "en").await;
         assert!(text.contains(english) && text.contains("Kubernetes events are not shown."), "{path}");
-        assert!(page(&panel, path, "zh-CN").await.contains(chinese), "{path}");
+        assert!(get_page(&server, path, "zh-CN").await.contains(chinese), "{path}");
     }
-    let beside = "missing permissions: watch poddisruptionbudgets.policy, watch nodes and watch events";
-    assert!(page(&panel, "/operations", "en").await.contains(beside), "the note appears next to the cluster on every page");
+    let cluster_note = "missing permissions: watch poddisruptionbudgets.policy, watch nodes and watch events";
+    assert!(get_page(&server, "/operations", "en").await.contains(cluster_note), "the note appears next to the cluster on every page");
     // If nodes can't be read, the plan warns instead of rejecting the selector.
     let form = CreateForm { node_selector: "disk=none-has-it".into(), name: "zk-new".into(), ..form(&ensemble.name(), 1) };
-    let plan = panel.panel.services.plan_creation(&admin(), &form).await.unwrap();
+    let plan = server.app.services.plan_creation(&admin(), &form).await.unwrap();
     assert!(plan.guards.contains(&Guard::warns(GuardFact::NodesNotSeen)), "{:?}", plan.guards);
     reader.remove().await;
 }
 
 #[tokio::test]
 async fn role_binding_applies_only_in_its_namespace() {
-    let site = Site::new(Route::Auto).await;
-    let here = Identity::new(&site.client, &site.namespace).await.may("menagerie-read").await;
-    let here = here.may_here("menagerie-act").await.may_here("menagerie-secrets").await;
-    let (cluster, watching) = watched(here.kubeconfig.path().into(), Route::Auto, None).await;
-    let lacking =
-        async || Some(cluster.missing(ActionKind::Restart, DriverKind::StatefulSet, "default")).filter(|missing| !missing.is_empty());
-    let elsewhere = site.until("the permissions are loaded", lacking).await;
-    assert_eq!(elsewhere, [Permission::of("delete", "", "pods")]);
+    let site = TestNamespace::new(Route::Auto).await;
+    let identity = Identity::new(&site.client, &site.namespace).await.with_cluster_role("menagerie-read").await;
+    let identity = identity.with_namespace_role("menagerie-act").await.with_namespace_role("menagerie-secrets").await;
+    let (cluster, watch_task) = watch_cluster(identity.kubeconfig.path().into(), Route::Auto, None).await;
+    let missing_in_default = async || {
+        Some(cluster.missing_for_action(ActionKind::Restart, DriverKind::StatefulSet, "default")).filter(|missing| !missing.is_empty())
+    };
+    let missing_elsewhere = site.wait_for("the permissions are loaded", missing_in_default).await;
+    assert_eq!(missing_elsewhere, [Permission::new("delete", "", "pods")]);
     for action in ActionKind::ALL {
-        assert_eq!(cluster.missing(action, DriverKind::StatefulSet, &site.namespace), [], "{action:?}");
+        assert_eq!(cluster.missing_for_action(action, DriverKind::StatefulSet, &site.namespace), [], "{action:?}");
     }
-    let nowhere = cluster.missing(ActionKind::Create, DriverKind::StatefulSet, "not-there-yet");
-    assert!(nowhere.contains(&Permission::of("create", "", "namespaces")), "{nowhere:?}");
-    watching.abort();
-    here.remove().await;
+    let missing_for_new_namespace = cluster.missing_for_action(ActionKind::Create, DriverKind::StatefulSet, "not-there-yet");
+    assert!(missing_for_new_namespace.contains(&Permission::new("create", "", "namespaces")), "{missing_for_new_namespace:?}");
+    watch_task.abort();
+    identity.remove().await;
     site.remove().await;
 }
 
 /// Covers Kubernetes 1.33 and older, where a watch's initial list is not streamed.
 #[tokio::test]
 async fn watches_work_without_streaming_lists() {
-    let site = Site::new(Route::Auto).await;
-    site.write(include_str!("../fixtures/opted_in.yaml")).await;
-    let older = OlderApiServer::start().await;
-    let file = changed_kubeconfig(|access| *access = over_port_6444(panel_kubeconfig()));
-    let (cluster, watching) = watched(file.path().into(), Route::Auto, None).await;
-    site.until("the cluster is ready", async || cluster.state().ready.then_some(())).await;
+    let site = TestNamespace::new(Route::Auto).await;
+    site.apply(include_str!("../fixtures/opted_in.yaml")).await;
+    let api_server = OlderApiServer::start().await;
+    let file = changed_kubeconfig(|kubeconfig| *kubeconfig = older_api_kubeconfig(server_kubeconfig()));
+    let (cluster, watch_task) = watch_cluster(file.path().into(), Route::Auto, None).await;
+    site.wait_for("the cluster is ready", async || cluster.state().ready.then_some(())).await;
     let now = menagerie_model::Timestamp::from_ms(0);
     assert_eq!(cluster.observe(&site.namespace, "zk-opted", now).len(), 1);
-    site.write(&include_str!("../fixtures/opted_in.yaml").replace("zk-opted", "zk-later")).await;
-    site.until("a later change is observed", async || cluster.observe(&site.namespace, "zk-later", now).pop()).await;
-    site.until("the package objects are loaded", async || (!cluster.packages().is_unread).then_some(())).await;
+    site.apply(&include_str!("../fixtures/opted_in.yaml").replace("zk-opted", "zk-later")).await;
+    site.wait_for("a later change is observed", async || cluster.observe(&site.namespace, "zk-later", now).pop()).await;
+    site.wait_for("the package objects are loaded", async || (!cluster.packages().secrets_unreadable).then_some(())).await;
     assert_eq!(cluster.forbidden(), []);
-    watching.abort();
-    drop(older);
+    watch_task.abort();
+    drop(api_server);
     site.remove().await;
 }

@@ -6,61 +6,64 @@ use k8s_openapi::api::core::v1::Pod;
 use kube::{Api, api::DeleteParams};
 use menagerie_core::config::Route;
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Health, MemberState, Timestamp, ensemble::finding::Finding, error::AppError, znode::DataForm,
+    EnsembleName, EnsembleStatus, Health, MemberState, Timestamp, ensemble::finding::Finding, error::AppError, znode::DisplayMode,
 };
 use zookeeper_client::{Acls, Client, CreateMode};
 
 use crate::support::{
-    members::{Members, kube},
-    reader::{Reader, name_of},
+    members::{Members, kube_client},
+    reader::{Reader, ensemble_name},
 };
 
 async fn kill(members: &Members, pod: &str) {
-    let pods: Api<Pod> = Api::namespaced(kube().await, &members.namespace);
+    let pods: Api<Pod> = Api::namespaced(kube_client().await, &members.namespace);
     pods.delete(pod, &DeleteParams::default().grace_period(0)).await.unwrap();
 }
 
-fn pod_that(status: &EnsembleStatus, state: MemberState) -> String {
+fn pod_in_state(status: &EnsembleStatus, state: MemberState) -> String {
     status.members.iter().find(|member| member.state == state).unwrap().pod.clone()
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn status_tracks_pod_loss_and_recovery() {
     let members = Members::start("kill", 3, "3.9.4").await;
-    let (name, reader) = (name_of(&members), Reader::start(Route::Auto).await);
+    let (name, reader) = (ensemble_name(&members), Reader::start(Route::Auto).await);
     // A member may briefly count a connection that has just closed. If probes counted as clients, the count would never reach zero.
-    let whole_and_unused = |status: &EnsembleStatus| status.data_size.is_some() && status.clients == Some(0);
-    let (whole, _) =
-        reader.until(&name, "all members are serving, with no clients", |s| s.health == Health::Serves && whole_and_unused(s)).await;
-    assert_eq!((whole.quorum.voters, whole.version.as_deref(), whole.lag), (3, Some("3.9.4"), Some(0)));
+    let is_polled_and_idle = |status: &EnsembleStatus| status.data_size.is_some() && status.clients == Some(0);
+    let (healthy, _) = reader
+        .wait_for_status(&name, "all members are serving, with no clients", |s| s.health == Health::Healthy && is_polled_and_idle(s))
+        .await;
+    assert_eq!((healthy.quorum.voters, healthy.version.as_deref(), healthy.lag), (3, Some("3.9.4"), Some(0)));
 
-    kill(&members, &pod_that(&whole, MemberState::Follower)).await;
-    let (fallen, took) = reader.until(&name, "the loss is detected", |status| status.health != Health::Serves).await;
-    println!("the loss was detected after {took:?}");
-    assert_eq!(fallen.health, Health::AtRisk);
-    let (healed, _) = reader.until(&name, "the ensemble recovers", |status| status.health == Health::Serves).await;
+    kill(&members, &pod_in_state(&healthy, MemberState::Follower)).await;
+    let (degraded, elapsed) = reader.wait_for_status(&name, "the loss is detected", |status| status.health != Health::Healthy).await;
+    println!("the loss was detected after {elapsed:?}");
+    assert_eq!(degraded.health, Health::AtRisk);
+    let (recovered, _) = reader.wait_for_status(&name, "the ensemble recovers", |status| status.health == Health::Healthy).await;
 
-    let since = Timestamp::from_ms(healed.members.iter().filter_map(|member| member.srvr.as_ref()).map(|seen| seen.at.ms()).max().unwrap());
-    let (mut serving, mut attempts) = (healed, 0);
-    let headless = loop {
+    let since =
+        Timestamp::from_ms(recovered.members.iter().filter_map(|member| member.srvr.as_ref()).map(|sample| sample.at.ms()).max().unwrap());
+    let (mut serving, mut attempts) = (recovered, 0);
+    let without_leader = loop {
         attempts += 1;
         assert!(attempts <= 5, "a member was also unreachable in every attempt");
-        kill(&members, &pod_that(&serving, MemberState::Leader)).await;
-        let (headless, took) = reader.until(&name, "the leader's loss is detected", |status| status.leader.is_none()).await;
-        println!("the leader's loss was detected after {took:?}");
+        kill(&members, &pod_in_state(&serving, MemberState::Leader)).await;
+        let (without_leader, elapsed) =
+            reader.wait_for_status(&name, "the leader's loss is detected", |status| status.leader.is_none()).await;
+        println!("the leader's loss was detected after {elapsed:?}");
         // On a busy machine a member may miss its poll. It could be the new leader, so nothing is known yet.
-        if !headless.findings.iter().any(|finding| matches!(finding, Finding::MemberUnreachable { .. })) {
-            break headless;
+        if !without_leader.findings.iter().any(|finding| matches!(finding, Finding::MemberUnreachable { .. })) {
+            break without_leader;
         }
-        serving = reader.until(&name, "the ensemble recovers", |status| status.health == Health::Serves).await.0;
+        serving = reader.wait_for_status(&name, "the ensemble recovers", |status| status.health == Health::Healthy).await.0;
     };
-    assert!(matches!(headless.findings[0], Finding::NoLeader), "{:?}", headless.findings);
-    let (led, _) = reader.until(&name, "a new leader is elected", |status| status.leader.is_some()).await;
-    let clock = led.members.iter().filter_map(|member| member.srvr.as_ref()).map(|seen| seen.at).max().unwrap();
-    let leaderless = reader.panel.services.present.leaders.since(&name, since, clock);
+    assert!(matches!(without_leader.findings[0], Finding::NoLeader), "{:?}", without_leader.findings);
+    let (with_leader, _) = reader.wait_for_status(&name, "a new leader is elected", |status| status.leader.is_some()).await;
+    let last_poll_at = with_leader.members.iter().filter_map(|member| member.srvr.as_ref()).map(|sample| sample.at).max().unwrap();
+    let leaderless = reader.app.services.state.leaders.stats_since(&name, since, last_poll_at);
     assert!(leaderless.elections >= 1 && leaderless.longest_ms > 0, "{leaderless:?}");
     eprintln!("leaderless for {} ms", leaderless.longest_ms);
-    members.end().await;
+    members.remove().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -80,8 +83,8 @@ async fn znode_children_are_paginated() {
     }
     client.create("/blob", &vec![0xfe; 1_000_000], &options).await.unwrap();
 
-    let (name, reader) = (name_of(&members), Reader::start(Route::Auto).await);
-    reader.until(&name, "the ensemble is serving", |status| status.health == Health::Serves).await;
+    let (name, reader) = (ensemble_name(&members), Reader::start(Route::Auto).await);
+    reader.wait_for_status(&name, "the ensemble is serving", |status| status.health == Health::Healthy).await;
     let first = reader.znode(&name, |query| query.path = "/solr/docs".into()).await.unwrap();
     let last = &first.levels[2];
     assert_eq!((last.total, last.children.len(), last.children[0].name.as_str()), (20_000, 200, "n-00000"));
@@ -94,9 +97,9 @@ async fn znode_children_are_paginated() {
     assert!(deep.levels[2].children.iter().any(|child| child.name == "n-15007"));
 
     let json = reader.znode(&name, |query| query.path = "/solr".into()).await.unwrap().data.unwrap();
-    assert_eq!((json.form, json.text.lines().count()), (DataForm::Json, 5));
+    assert_eq!((json.form, json.text.lines().count()), (DisplayMode::Json, 5));
     let blob = reader.znode(&name, |query| query.path = "/blob".into()).await.unwrap().data.unwrap();
-    assert_eq!((blob.form, blob.bytes), (DataForm::Hex, 1_000_000));
+    assert_eq!((blob.form, blob.bytes), (DisplayMode::Hex, 1_000_000));
     assert!(blob.shown_bytes < 100_000);
 
     let gone = reader.znode(&name, |query| query.path = "/solr/nothing".into()).await;
@@ -105,7 +108,7 @@ async fn znode_children_are_paginated() {
         let refused = reader.znode(&name, |query| query.path = malformed.into()).await;
         assert!(matches!(refused, Err(AppError::BadPath { .. })), "{malformed:?}: {refused:?}");
     }
-    let nowhere = reader.znode(&EnsembleName::new("test", "nowhere", "zk"), |_| ()).await;
-    assert!(matches!(nowhere, Err(AppError::NoEnsemble { .. })), "{nowhere:?}");
-    members.end().await;
+    let unknown_ensemble = reader.znode(&EnsembleName::new("test", "nowhere", "zk"), |_| ()).await;
+    assert!(matches!(unknown_ensemble, Err(AppError::NoEnsemble { .. })), "{unknown_ensemble:?}");
+    members.remove().await;
 }

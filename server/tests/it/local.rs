@@ -16,15 +16,15 @@ use crate::support::{environment::program_path, kube, process::unprivileged};
 ///
 /// Tests often run as root, which Postgres refuses. The unprivileged user can't read the binary or the kubeconfig, so both are copied to
 /// `home`.
-fn at_home(home: &Path) -> Command {
-    let program = home.join("menagerie");
-    if !program.exists() {
-        fs::copy(env!("CARGO_BIN_EXE_menagerie"), &program).unwrap();
-        fs::copy(kube::panel_kubeconfig(), home.join("kubeconfig")).unwrap();
+fn local_command(home: &Path) -> Command {
+    let binary = home.join("menagerie");
+    if !binary.exists() {
+        fs::copy(env!("CARGO_BIN_EXE_menagerie"), &binary).unwrap();
+        fs::copy(kube::server_kubeconfig(), home.join("kubeconfig")).unwrap();
         Command::new("chmod").arg("-R").arg("a+rwX").arg(home).status().unwrap();
     }
     let postgres = fs::read_link(program_path("initdb")).unwrap().with_file_name("");
-    let mut command = unprivileged(&program);
+    let mut command = unprivileged(&binary);
     command.env("PATH", format!("{}:/usr/bin:/bin", postgres.display()));
     command.args(["local", "--no-browser", "--listen", "127.0.0.1:0"]);
     command.current_dir(home).env("HOME", home).env("XDG_DATA_HOME", home.join("data")).env("KUBECONFIG", home.join("kubeconfig"));
@@ -33,19 +33,19 @@ fn at_home(home: &Path) -> Command {
 }
 
 /// Starts the server and returns its process and sign-in URL.
-fn started(home: &Path) -> (Child, String) {
+fn start(home: &Path) -> (Child, String) {
     // Discard stderr, because an unread pipe would block the process once it is full.
-    let mut child = at_home(home).stderr(Stdio::null()).spawn().unwrap();
+    let mut child = local_command(home).stderr(Stdio::null()).spawn().unwrap();
     let lines = BufReader::new(child.stdout.take().unwrap()).lines().map_while(Result::ok);
-    let door = lines.map(|line| line.trim().to_owned()).find(|line| line.starts_with("http://"));
-    (child, door.expect("a sign-in URL"))
+    let sign_in_url = lines.map(|line| line.trim().to_owned()).find(|line| line.starts_with("http://"));
+    (child, sign_in_url.expect("a sign-in URL"))
 }
 
-fn interrupted(mut child: Child) {
+fn interrupt(mut child: Child) {
     Command::new("kill").args(["-INT", &child.id().to_string()]).status().unwrap();
     for _ in 0..600 {
-        if let Some(ended) = child.try_wait().unwrap() {
-            assert!(ended.success(), "{ended}");
+        if let Some(status) = child.try_wait().unwrap() {
+            assert!(status.success(), "{status}");
             return;
         }
         std::thread::sleep(Duration::from_millis(100));
@@ -57,21 +57,21 @@ fn interrupted(mut child: Child) {
 #[tokio::test(flavor = "multi_thread")]
 async fn local_mode_runs_postgres_and_persists_data() {
     let home = tempfile::Builder::new().tempdir_in("/var/tmp").unwrap();
-    let (first, door) = started(home.path());
-    let person = Client::builder().cookie_store(true).build().unwrap();
-    assert_eq!(person.get(&door).send().await.unwrap().url().path(), "/", "the link redirects to the fleet page");
-    let again = Client::builder().cookie_store(true).build().unwrap().get(&door).send().await.unwrap();
-    assert!(again.url().path() == "/login" && again.status() == StatusCode::UNAUTHORIZED, "the link works only once");
+    let (first, sign_in_url) = start(home.path());
+    let browser = Client::builder().cookie_store(true).build().unwrap();
+    assert_eq!(browser.get(&sign_in_url).send().await.unwrap().url().path(), "/", "the link redirects to the fleet page");
+    let reused = Client::builder().cookie_store(true).build().unwrap().get(&sign_in_url).send().await.unwrap();
+    assert!(reused.url().path() == "/login" && reused.status() == StatusCode::UNAUTHORIZED, "the link works only once");
 
-    let second = at_home(home.path()).output().unwrap();
-    let said = String::from_utf8(second.stderr).unwrap();
-    assert!(!second.status.success() && said.contains("already running: http://127.0.0.1:"), "{said}");
-    interrupted(first);
+    let second = local_command(home.path()).output().unwrap();
+    let stderr = String::from_utf8(second.stderr).unwrap();
+    assert!(!second.status.success() && stderr.contains("already running: http://127.0.0.1:"), "{stderr}");
+    interrupt(first);
 
-    let (third, door) = started(home.path());
-    let person = Client::builder().cookie_store(true).build().unwrap();
-    person.get(&door).send().await.unwrap();
-    let audit = person.get(door.split("/enter/").next().unwrap().to_owned() + "/audit").send().await.unwrap().text().await.unwrap();
+    let (third, sign_in_url) = start(home.path());
+    let browser = Client::builder().cookie_store(true).build().unwrap();
+    browser.get(&sign_in_url).send().await.unwrap();
+    let audit = browser.get(sign_in_url.split("/enter/").next().unwrap().to_owned() + "/audit").send().await.unwrap().text().await.unwrap();
     assert_eq!(audit.matches(r#"\"action\":\"sign_in\""#).count(), 2, "{audit}");
-    interrupted(third);
+    interrupt(third);
 }

@@ -7,6 +7,7 @@ mod support;
 
 mod access;
 mod access_matrix;
+mod admin_commands;
 mod alerts;
 mod architecture;
 mod archive;
@@ -17,27 +18,26 @@ mod build_script;
 mod bundle;
 mod chart;
 mod cluster_access;
-mod cluster_silence;
+mod cluster_outage;
 mod cluster_writes;
 mod command;
 mod command_znodes;
 mod configuration;
 mod credentials;
 mod credentials_tls;
-mod doors;
+mod endpoints;
+mod environments;
 mod forbidden;
 mod group_roles;
 mod language;
 mod least_privilege;
 mod live;
 mod local;
-mod maintain;
 mod metrics;
 mod nodes;
 mod notes;
 mod notify;
 mod package_access;
-mod page_files;
 mod page_routes;
 mod released;
 mod rest;
@@ -47,11 +47,11 @@ mod rest_limits;
 mod rest_retries;
 mod rest_streams;
 mod sign_in;
+mod static_assets;
 mod status_page;
 mod store_audit;
 mod store_operations;
 mod store_schema;
-mod surroundings;
 mod tier_scripts;
 mod timeline;
 mod timeline_charts;
@@ -70,10 +70,10 @@ mod znode_usage;
 /// Tests against programs that only Debian or a Go compiler can provide. They are ignored by default; `make test-external` runs them.
 mod external {
     mod alert_receivers;
-    mod company;
     mod forecasts;
     /// Slow to start, so only `make test-all` runs these.
     mod keycloak;
+    mod oidc;
     mod pgbouncer;
 }
 

@@ -8,15 +8,15 @@ use tokio::net::TcpListener;
 
 use crate::support::{
     members::Members,
-    panel::{TestPanel, config, test_cluster},
     postgres::TestDatabase,
+    test_server::{TestServer, config, test_cluster},
 };
 
 /// Starts a metrics listener for an in-process server and returns its address.
-async fn metrics_of(panel: &TestPanel) -> SocketAddr {
+async fn serve_metrics(server: &TestServer) -> SocketAddr {
     let listener = TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
     let address = listener.local_addr().unwrap();
-    let router = http::metrics::router(panel.panel.services.clone());
+    let router = http::metrics::router(server.app.services.clone());
     tokio::spawn(async move { axum::serve(listener, router).await });
     address
 }
@@ -25,18 +25,18 @@ async fn metrics_of(panel: &TestPanel) -> SocketAddr {
 async fn metrics_are_served_only_on_metrics_listener() {
     let members = Members::shared().await;
     let database = TestDatabase::new().await;
-    let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
-    assert_eq!(panel.get("/metrics").await.status(), StatusCode::NOT_FOUND, "for an anonymous user");
-    panel.sign_in().await;
-    assert_eq!(panel.get("/metrics").await.status(), StatusCode::NOT_FOUND, "for an administrator");
-    panel.get("/ensembles/test/somewhere/typed-by-somebody").await;
+    let server = TestServer::start(config(&database.url(), vec![test_cluster()])).await;
+    assert_eq!(server.get("/metrics").await.status(), StatusCode::NOT_FOUND, "for an anonymous user");
+    server.sign_in().await;
+    assert_eq!(server.get("/metrics").await.status(), StatusCode::NOT_FOUND, "for an administrator");
+    server.get("/ensembles/test/somewhere/typed-by-somebody").await;
 
-    let address = metrics_of(&panel).await;
+    let address = serve_metrics(&server).await;
     let scrape = async || reqwest::get(format!("http://{address}/metrics")).await.unwrap();
     assert_eq!(scrape().await.headers()["content-type"], "text/plain; version=0.0.4; charset=utf-8");
     let verdict =
         format!("menagerie_ensemble_verdict{{cluster=\"test\",namespace=\"{}\",ensemble=\"zk\",health=\"serves\"}} 1", members.namespace);
-    panel.until("the ensemble appears in the metrics", async || scrape().await.text().await.unwrap().contains(&verdict)).await;
+    server.wait_until("the ensemble appears in the metrics", async || scrape().await.text().await.unwrap().contains(&verdict)).await;
 
     let text = scrape().await.text().await.unwrap();
     assert!(text.contains(concat!("menagerie_build_info{version=\"", env!("CARGO_PKG_VERSION"), "\"} 1")), "{text}");
@@ -46,7 +46,7 @@ async fn metrics_are_served_only_on_metrics_listener() {
         text.contains("menagerie_probes_asked_total{question=\"srvr\"}") && text.contains("menagerie_cluster_ready{cluster=\"test\"} 1")
     );
     assert!(text.contains("menagerie_can_record 1") && text.contains("menagerie_cluster_silent{cluster=\"test\"} 0"), "{text}");
-    for other in ["/", "/login", "/api/v1/ensembles"] {
-        assert_eq!(reqwest::get(format!("http://{address}{other}")).await.unwrap().status(), StatusCode::NOT_FOUND, "{other}");
+    for path in ["/", "/login", "/api/v1/ensembles"] {
+        assert_eq!(reqwest::get(format!("http://{address}{path}")).await.unwrap().status(), StatusCode::NOT_FOUND, "{path}");
     }
 }

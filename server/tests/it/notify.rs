@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex};
 use axum::{Router, http::Uri};
 use menagerie_core::config::{ReceiverConfig, ReceiverKind};
 use menagerie_integrations::notify::Message;
-use menagerie_model::{Timestamp, alert::DeliveryFault};
+use menagerie_model::{Timestamp, alert::DeliveryError};
 use serde_json::Value;
 use tokio::{
     io::{AsyncBufReadExt, AsyncWriteExt, BufReader},
@@ -14,42 +14,45 @@ use tokio::{
 
 use crate::support::receivers::receiver;
 
-async fn send(to: &ReceiverConfig) -> Option<DeliveryFault> {
-    Message { to, alerts: &[], address: "https://menagerie.example".into(), now: Timestamp::from_ms(1_700_000_000_000) }.send().await.fault
+async fn send(to: &ReceiverConfig) -> Option<DeliveryError> {
+    Message { receiver: to, alerts: &[], origin: "https://menagerie.example".into(), now: Timestamp::from_ms(1_700_000_000_000) }
+        .send()
+        .await
+        .error
 }
 
 /// Sends a test message to a server that responds with status 200 and `response`. Returns the delivery error, and the query string and body
 /// that the server received.
-async fn post(kind: ReceiverKind, answer: &'static str) -> (Option<DeliveryFault>, String, Value) {
+async fn post(kind: ReceiverKind, response: &'static str) -> (Option<DeliveryError>, String, Value) {
     drop(rustls::crypto::ring::default_provider().install_default());
-    let heard = Arc::new(Mutex::new(None));
-    let slot = heard.clone();
-    let hear = async move |uri: Uri, body: String| {
+    let received = Arc::new(Mutex::new(None));
+    let slot = received.clone();
+    let handler = async move |uri: Uri, body: String| {
         *slot.lock().unwrap() = Some((uri.query().unwrap().to_owned(), body.parse::<Value>().unwrap()));
-        answer
+        response
     };
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/robot?key=1", listener.local_addr().unwrap());
-    tokio::spawn(axum::serve(listener, Router::new().fallback(hear)).into_future());
-    let fault = send(&ReceiverConfig { secret: Some("SEC1".into()), ..receiver("chat", kind, &url) }).await;
-    let (query, body) = heard.lock().unwrap().take().unwrap();
-    (fault, query, body)
+    tokio::spawn(axum::serve(listener, Router::new().fallback(handler)).into_future());
+    let error = send(&ReceiverConfig { secret: Some("SEC1".into()), ..receiver("chat", kind, &url) }).await;
+    let (query, body) = received.lock().unwrap().take().unwrap();
+    (error, query, body)
 }
 
 #[tokio::test]
 async fn error_code_in_200_response_fails_delivery() {
-    let (ding, fei) = (r#"{"errcode":310000,"errmsg":"sign not match"}"#, r#"{"code":19021,"msg":"sign match fail"}"#);
-    for (kind, answer, code) in [
-        (ReceiverKind::Dingtalk, ding, Some(310_000)),
-        (ReceiverKind::Wecom, ding, Some(310_000)),
-        (ReceiverKind::Feishu, fei, Some(19_021)),
-        (ReceiverKind::Slack, fei, Some(19_021)),
-        (ReceiverKind::Webhook, ding, Some(310_000)),
+    let (dingtalk_error, feishu_error) = (r#"{"errcode":310000,"errmsg":"sign not match"}"#, r#"{"code":19021,"msg":"sign match fail"}"#);
+    for (kind, response, code) in [
+        (ReceiverKind::Dingtalk, dingtalk_error, Some(310_000)),
+        (ReceiverKind::Wecom, dingtalk_error, Some(310_000)),
+        (ReceiverKind::Feishu, feishu_error, Some(19_021)),
+        (ReceiverKind::Slack, feishu_error, Some(19_021)),
+        (ReceiverKind::Webhook, dingtalk_error, Some(310_000)),
         (ReceiverKind::Webhook, r#"{"code":1}"#, None),
         (ReceiverKind::Dingtalk, r#"{"errcode":0,"errmsg":"ok"}"#, None),
         (ReceiverKind::Teams, "", None),
     ] {
-        assert_eq!(post(kind, answer).await.0, code.map(DeliveryFault::Rejected), "{kind:?} {answer}");
+        assert_eq!(post(kind, response).await.0, code.map(DeliveryError::Rejected), "{kind:?} {response}");
     }
 }
 
@@ -72,8 +75,8 @@ async fn chat_messages_match_service_format_and_signature() {
 async fn refused_recipient_does_not_stop_mail_for_the_others() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("smtp://{}", listener.local_addr().unwrap());
-    let heard = Arc::new(Mutex::new(Vec::new()));
-    let lines = heard.clone();
+    let received = Arc::new(Mutex::new(Vec::new()));
+    let lines = received.clone();
     tokio::spawn(async move {
         while let Ok((stream, _)) = listener.accept().await {
             let (reader, mut writer) = stream.into_split();
@@ -82,26 +85,26 @@ async fn refused_recipient_does_not_stop_mail_for_the_others() {
             let mut is_in_data = false;
             while let Ok(Some(line)) = reader.next_line().await {
                 lines.lock().unwrap().push(line.clone());
-                let answer = match line.as_str() {
+                let response = match line.as_str() {
                     text if is_in_data && text != "." => continue,
                     "RCPT TO:<gone@example.com>" => "550 no such user\r\n",
                     "DATA" => "354 go on\r\n",
                     _ => "250 ok\r\n",
                 };
                 is_in_data = line == "DATA";
-                drop(writer.write_all(answer.as_bytes()).await);
+                drop(writer.write_all(response.as_bytes()).await);
             }
         }
     });
-    let to = |all: &[&str]| ReceiverConfig {
+    let mail_to = |recipients: &[&str]| ReceiverConfig {
         from: "menagerie@example.com".into(),
-        to: all.iter().map(ToString::to_string).collect(),
+        to: recipients.iter().map(ToString::to_string).collect(),
         ..receiver("mail", ReceiverKind::Email, &url)
     };
 
-    assert_eq!(send(&to(&["gone@example.com"])).await, Some(DeliveryFault::Refused(550)));
-    assert_eq!(send(&to(&["gone@example.com", "ops@example.com"])).await, None);
-    let heard = heard.lock().unwrap();
-    assert_eq!(heard[0], "EHLO menagerie.example");
-    assert_eq!(heard.windows(2).filter(|two| two == &["RCPT TO:<ops@example.com>", "DATA"]).count(), 1, "{heard:?}");
+    assert_eq!(send(&mail_to(&["gone@example.com"])).await, Some(DeliveryError::Refused(550)));
+    assert_eq!(send(&mail_to(&["gone@example.com", "ops@example.com"])).await, None);
+    let received = received.lock().unwrap();
+    assert_eq!(received[0], "EHLO menagerie.example");
+    assert_eq!(received.windows(2).filter(|pair| pair == &["RCPT TO:<ops@example.com>", "DATA"]).count(), 1, "{received:?}");
 }

@@ -6,13 +6,13 @@ use menagerie_model::{
     EnsembleName, OperationId, Verb,
     action::create::CreateForm,
     audit::AuditQuery,
-    fleet::{FleetQuery, object_deed::ObjectDeed},
+    fleet::{FleetQuery, object_action::ObjectAction},
     operation::page::OperationQuery,
     package::{
-        PackageDeed,
-        operator::{OperatorDeed, OperatorForm},
+        PackageAction,
+        operator::{OperatorAction, OperatorForm},
     },
-    znode::{ZnodeQuery, change::ZnodeDeed, compare::CompareQuery, search::FindQuery, usage_page::UsageQuery},
+    znode::{ZnodeQuery, change::ZnodeAction, compare::CompareQuery, search::FindQuery, usage_page::UsageQuery},
 };
 use menagerie_routes::*;
 
@@ -23,12 +23,12 @@ fn name() -> EnsembleName {
 #[test]
 fn every_link_matches_a_page_route() {
     let id = OperationId("01".into());
-    let pages: Vec<_> = server::http::ui::addresses().iter().map(|route| route.path()).collect();
-    let addresses = [
+    let pages: Vec<_> = server::http::ui::page_routes().iter().map(|route| route.path()).collect();
+    let urls = [
         fleet(&FleetQuery::default()),
         ensemble(&name()),
         znodes(&name(), &ZnodeQuery::default()),
-        znode_change(&name(), ZnodeDeed::Write, "/a"),
+        znode_change(&name(), ZnodeAction::Write, "/a"),
         find_znodes(&name(), &FindQuery::default()),
         clients(&name()),
         compare_znodes(&name(), &CompareQuery::default()),
@@ -48,13 +48,13 @@ fn every_link_matches_a_page_route() {
         status("secret"),
         save_view(&FleetQuery::default()),
         search(),
-        object(&name(), ObjectDeed::Remove),
+        object(&name(), ObjectAction::Remove),
         packages(),
         publish("alpha eu"),
-        package("alpha eu", "zookeeper-1.3.1-1.0.0", PackageDeed::Remove),
+        package("alpha eu", "zookeeper-1.3.1-1.0.0", PackageAction::Remove),
         package_update(&name()),
         new_operator(&OperatorForm { cluster: "alpha eu".into(), ..Default::default() }),
-        operator("alpha eu", "orders", "zk-operator", OperatorDeed::Remove),
+        operator("alpha eu", "orders", "zk-operator", OperatorAction::Remove),
         restart(&name()),
         scale(&name(), "5"),
         upgrade(&name(), "3.9.4"),
@@ -69,20 +69,20 @@ fn every_link_matches_a_page_route() {
         operations(&OperationQuery::default()),
         operation(&id),
         audit(&AuditQuery::default()),
-        people(&Default::default()),
-        why(Verb::Scale, "alpha"),
+        users(&Default::default()),
+        explain_access(Verb::Scale, "alpha"),
         tokens(),
         sessions(),
-        company(&Default::default()),
+        oidc(&Default::default()),
         credentials(&Default::default()),
         login(""),
     ];
-    for address in &addresses {
-        let path = address.to_string();
+    for url in &urls {
+        let path = url.to_string();
         let path = path.split('?').next().unwrap_or_default();
         assert!(pages.iter().any(|page| matches(page, path)), "{path} is not among {pages:?}");
     }
-    assert_eq!(pages.len(), addresses.len(), "{pages:?}");
+    assert_eq!(pages.len(), urls.len(), "{pages:?}");
 }
 
 fn matches(pattern: &str, path: &str) -> bool {

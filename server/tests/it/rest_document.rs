@@ -6,9 +6,9 @@ use menagerie_model::error::AppError;
 use serde_json::{Value, json};
 
 use crate::support::{
-    panel::{TestPanel, config, empty_namespace, test_cluster},
-    people::program,
     postgres::TestDatabase,
+    test_server::{TestServer, config, empty_namespace, test_cluster},
+    users::api_client,
 };
 
 /// An OpenAPI operation, with `nothing` in place of each path parameter.
@@ -16,7 +16,7 @@ pub struct Operation {
     pub method: String,
     pub path: String,
     pub id: String,
-    promised: Vec<String>,
+    documented_statuses: Vec<String>,
 }
 
 /// Lists all operations in the document.
@@ -37,7 +37,7 @@ pub fn operations() -> Vec<Operation> {
                     .collect::<Vec<_>>()
                     .join("/"),
                 id: operation["operationId"].as_str().unwrap().to_owned(),
-                promised: operation["responses"].as_object().unwrap().keys().cloned().collect(),
+                documented_statuses: operation["responses"].as_object().unwrap().keys().cloned().collect(),
             });
         }
     }
@@ -50,10 +50,10 @@ fn document_matches_snapshot() {
 }
 
 /// Follows a response's `$ref`, if it has one.
-fn referred<'a>(document: &'a Value, answer: &'a Value) -> &'a Value {
-    match answer["$ref"].as_str() {
+fn resolve_response<'a>(document: &'a Value, response: &'a Value) -> &'a Value {
+    match response["$ref"].as_str() {
         Some(name) => &document["components"]["responses"][name.rsplit('/').next().unwrap()],
-        None => answer,
+        None => response,
     }
 }
 
@@ -68,8 +68,8 @@ fn every_operation_has_summary_and_error_responses() {
             statuses.extend(path.contains('{').then_some("404"));
             statuses.extend(["409", "413", "415", "422"].into_iter().filter(|_| method == "post"));
             for status in statuses {
-                let told = &referred(&document, &operation["responses"][status])["content"]["application/problem+json"];
-                assert_eq!(told["schema"]["$ref"], "#/components/schemas/Problem", "{method} {path} {status}");
+                let content = &resolve_response(&document, &operation["responses"][status])["content"]["application/problem+json"];
+                assert_eq!(content["schema"]["$ref"], "#/components/schemas/Problem", "{method} {path} {status}");
             }
         }
     }
@@ -87,17 +87,17 @@ fn paginated_lists_have_cursor_parameter() {
 #[test]
 fn every_api_problem_kind_has_example() {
     let document = serde_json::to_value(document()).unwrap();
-    let mut shown: Vec<&str> = Vec::new();
-    for answer in document["components"]["responses"].as_object().unwrap().values() {
-        for (kind, example) in answer["content"]["application/problem+json"]["examples"].as_object().unwrap() {
+    let mut documented: Vec<&str> = Vec::new();
+    for response in document["components"]["responses"].as_object().unwrap().values() {
+        for (kind, example) in response["content"]["application/problem+json"]["examples"].as_object().unwrap() {
             assert_eq!(example["value"]["kind"], kind.as_str());
-            fits(&document, &json!({ "$ref": "#/components/schemas/Problem" }), &example["value"], kind);
-            shown.push(kind);
+            assert_matches_schema(&document, &json!({ "$ref": "#/components/schemas/Problem" }), &example["value"], kind);
+            documented.push(kind);
         }
     }
     // These occur only with forms, in browsers or with a wrong HTTP method.
-    let elsewhere = ["sign_in_refused", "sign_in_slowed", "sign_in_insecure", "no_page", "unreachable", "no_method"];
-    let missing: Vec<_> = AppError::KINDS.iter().filter(|kind| !shown.contains(kind) && !elsewhere.contains(kind)).collect();
+    let exempt = ["sign_in_refused", "sign_in_slowed", "sign_in_insecure", "no_page", "unreachable", "no_method"];
+    let missing: Vec<_> = AppError::KINDS.iter().filter(|kind| !documented.contains(kind) && !exempt.contains(kind)).collect();
     assert!(missing.is_empty(), "{missing:?}");
 }
 
@@ -109,26 +109,26 @@ fn every_schema_has_valid_example() {
     // A page's example is built from the examples of its items.
     for (name, schema) in schemas.iter().filter(|(name, _)| !name.starts_with("Page_")) {
         assert!(!schema["example"].is_null(), "{name} has no example");
-        fits(&document, schema, &schema["example"], name);
+        assert_matches_schema(&document, schema, &schema["example"], name);
     }
 }
 
 /// Asserts that a value matches a schema. Supports only what this document uses: references, types, properties, arrays and enums.
-fn fits(document: &Value, schema: &Value, value: &Value, place: &str) {
+fn assert_matches_schema(document: &Value, schema: &Value, value: &Value, location: &str) {
     if let Some(name) = schema["$ref"].as_str() {
-        return fits(document, &document["components"]["schemas"][name.rsplit('/').next().unwrap()], value, place);
+        return assert_matches_schema(document, &document["components"]["schemas"][name.rsplit('/').next().unwrap()], value, location);
     }
     for part in schema["allOf"].as_array().into_iter().flatten() {
-        fits(document, part, value, place);
+        assert_matches_schema(document, part, value, location);
     }
-    if let Some(either) = schema["oneOf"].as_array() {
-        let is_null = value.is_null() && either.iter().any(|one| one["type"] == "null");
+    if let Some(alternatives) = schema["oneOf"].as_array() {
+        let is_null = value.is_null() && alternatives.iter().any(|choice| choice["type"] == "null");
         if !is_null {
-            fits(document, either.iter().find(|one| one["type"] != "null").unwrap(), value, place);
+            assert_matches_schema(document, alternatives.iter().find(|choice| choice["type"] != "null").unwrap(), value, location);
         }
         return;
     }
-    let is = match value {
+    let actual_type = match value {
         Value::Null => "null",
         Value::Bool(_) => "boolean",
         Value::Number(number) if number.is_f64() => "number",
@@ -138,43 +138,46 @@ fn fits(document: &Value, schema: &Value, value: &Value, place: &str) {
         Value::Object(_) => "object",
     };
     let types: Vec<&str> = match &schema["type"] {
-        Value::String(one) => vec![one],
+        Value::String(choice) => vec![choice],
         many => many.as_array().into_iter().flatten().filter_map(Value::as_str).collect(),
     };
-    assert!(types.is_empty() || types.contains(&is) || (is == "integer" && types.contains(&"number")), "{place} is {is}, not {types:?}");
-    assert!(schema["enum"].as_array().is_none_or(|words| words.contains(value)), "{place}: {value} is not in the enum");
+    assert!(
+        types.is_empty() || types.contains(&actual_type) || (actual_type == "integer" && types.contains(&"number")),
+        "{location} is {actual_type}, not {types:?}"
+    );
+    assert!(schema["enum"].as_array().is_none_or(|values| values.contains(value)), "{location}: {value} is not in the enum");
     for required in schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str) {
-        assert!(value.get(required).is_some(), "{place} lacks {required}");
+        assert!(value.get(required).is_some(), "{location} lacks {required}");
     }
     for (name, property) in schema["properties"].as_object().into_iter().flatten() {
-        value.get(name).into_iter().for_each(|value| fits(document, property, value, &format!("{place}.{name}")));
+        value.get(name).into_iter().for_each(|value| assert_matches_schema(document, property, value, &format!("{location}.{name}")));
     }
     for item in value.as_array().into_iter().flatten() {
-        fits(document, &schema["items"], item, &format!("{place}[]"));
+        assert_matches_schema(document, &schema["items"], item, &format!("{location}[]"));
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn operations_require_auth_and_return_documented_statuses() {
     let database = TestDatabase::new().await;
-    let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
-    panel.sign_in().await;
-    let admin = program(&panel, "admin", "*").await;
-    let stranger = reqwest::Client::new();
+    let server = TestServer::start(config(&database.url(), vec![test_cluster()])).await;
+    server.sign_in().await;
+    let admin = api_client(&server, "admin", "*").await;
+    let anonymous = reqwest::Client::new();
     assert!(operations().len() > 20);
-    for Operation { method, path, id, promised } in operations() {
-        let address = format!("{}/api/v1{path}", panel.url);
-        let refused = stranger.request(method.parse().unwrap(), &address).json(&Value::Null).send().await.unwrap();
+    for Operation { method, path, id, documented_statuses } in operations() {
+        let url = format!("{}/api/v1{path}", server.url);
+        let refused = anonymous.request(method.parse().unwrap(), &url).json(&Value::Null).send().await.unwrap();
         assert_eq!(
             (refused.status().as_u16(), refused.headers()["content-type"].to_str().unwrap()),
             (401, "application/problem+json"),
             "{id}"
         );
         for body in [Value::Null, json!({}), json!({ "name": 1 }), json!([1])] {
-            let request = admin.ask(&method, &path);
-            let answer = if method == "POST" { request.json(&body).send() } else { request.send() }.await.unwrap();
-            let status = answer.status().as_u16();
-            assert!(status < 500 && promised.contains(&status.to_string()), "{id} returned {status} for {body}");
+            let request = admin.request(&method, &path);
+            let response = if method == "POST" { request.json(&body).send() } else { request.send() }.await.unwrap();
+            let status = response.status().as_u16();
+            assert!(status < 500 && documented_statuses.contains(&status.to_string()), "{id} returned {status} for {body}");
         }
     }
 }
@@ -182,10 +185,10 @@ async fn operations_require_auth_and_return_documented_statuses() {
 #[tokio::test(flavor = "multi_thread")]
 async fn api_docs_need_no_internet() {
     let database = TestDatabase::without_schema().await;
-    let panel = TestPanel::start(config(&database.url(), vec![empty_namespace()])).await;
-    let document: Value = panel.get("/api/v1/openapi.json").await.json().await.unwrap();
+    let server = TestServer::start(config(&database.url(), vec![empty_namespace()])).await;
+    let document: Value = server.get("/api/v1/openapi.json").await.json().await.unwrap();
     assert_eq!(document["info"]["title"], "Menagerie");
-    let page = panel.get("/api/docs/").await;
+    let page = server.get("/api/docs/").await;
     assert_eq!(page.status(), 200);
     assert!(page.headers()["content-security-policy"].to_str().unwrap().starts_with("default-src 'self'"));
     let text = page.text().await.unwrap();

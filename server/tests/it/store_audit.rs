@@ -6,7 +6,7 @@ use menagerie_model::{
     audit::{AuditAction, AuditQuery, AuditResult},
 };
 use menagerie_store::{AuditIntent, AuditOutcome, ChainState, Store};
-use server::maintain::verify_audit;
+use server::admin::verify_audit;
 use sqlx::{Connection, Executor, PgConnection};
 
 use crate::support::postgres::TestDatabase;
@@ -15,7 +15,7 @@ fn at(seconds: i64) -> Timestamp {
     Timestamp::from_ms(1_795_442_537_250 + seconds * 1000)
 }
 
-fn sign_in(actor: &str, seconds: i64) -> AuditIntent {
+fn sign_in_intent(actor: &str, seconds: i64) -> AuditIntent {
     AuditIntent {
         at: at(seconds),
         actor: actor.into(),
@@ -32,78 +32,81 @@ fn sign_in(actor: &str, seconds: i64) -> AuditIntent {
 }
 
 /// Creates a database with three audit events in five rows. The second event was refused, and the third has no outcome.
-async fn ledger() -> TestDatabase {
+async fn seeded_database() -> TestDatabase {
     let db = TestDatabase::new().await;
-    let done = db.store.begin_audit(&sign_in("mei", 0)).await.unwrap();
+    let done = db.store.begin_audit(&sign_in_intent("mei", 0)).await.unwrap();
     db.store.complete_audit(done, &AuditOutcome::done(at(1))).await.unwrap();
-    db.store.record_refused(&sign_in("guest", 2), "sign_in_refused").await.unwrap();
-    let scale = AuditIntent { action: AuditAction::Scale, ..sign_in("Ana Kovač", 3) };
-    db.store.begin_audit(&scale.on(&EnsembleName::new("alpha", "orders", "zk-orders")).because(" CHG-20417 ")).await.unwrap();
+    db.store.record_refused(&sign_in_intent("guest", 2), "sign_in_refused").await.unwrap();
+    let scale = AuditIntent { action: AuditAction::Scale, ..sign_in_intent("Ana Kovač", 3) };
+    db.store
+        .begin_audit(&scale.with_ensemble(&EnsembleName::new("alpha", "orders", "zk-orders")).with_reason(" CHG-20417 "))
+        .await
+        .unwrap();
     db
 }
 
-async fn matching(store: &Store, query: AuditQuery) -> Vec<i64> {
+async fn matching_numbers(store: &Store, query: AuditQuery) -> Vec<i64> {
     store.list_audit(&query, &[Scope::Everything], at(9)).await.unwrap().events.into_iter().map(|event| event.number).collect()
 }
 
 #[tokio::test]
 async fn intent_and_outcome_are_listed_as_one_event() {
-    let db = ledger().await;
+    let db = seeded_database().await;
     let page = db.store.list_audit(&AuditQuery::default(), &[Scope::Everything], at(9)).await.unwrap();
-    let told: Vec<_> = page.events.iter().map(|e| (e.number, e.actor.as_str(), e.result, e.refusal.as_deref())).collect();
+    let events: Vec<_> = page.events.iter().map(|e| (e.number, e.actor.as_str(), e.result, e.refusal.as_deref())).collect();
     assert_eq!(
-        told,
+        events,
         [
             (5, "Ana Kovač", AuditResult::Started, None),
             (3, "guest", AuditResult::Refused, Some("sign_in_refused")),
             (1, "mei", AuditResult::Done, None),
         ]
     );
-    assert_eq!((page.matched, page.next_before, page.fault), (3, None, None));
+    assert_eq!((page.matched, page.next_before, page.invalid_field), (3, None, None));
     assert_eq!(page.events[0].reason.as_deref(), Some("CHG-20417"));
     assert_eq!((page.events[2].at, page.events[2].ended_at), (at(0), Some(at(1))));
 }
 
 #[tokio::test]
 async fn repeated_outcome_is_recorded_once() {
-    let db = ledger().await;
+    let db = seeded_database().await;
     for _ in 0..2 {
         db.store.complete_audit(5, &AuditOutcome::failed(at(4), "conflict")).await.unwrap();
     }
-    assert_eq!(matching(&db.store, AuditQuery { result: "failed".into(), ..AuditQuery::default() }).await, [5]);
+    assert_eq!(matching_numbers(&db.store, AuditQuery { result: "failed".into(), ..AuditQuery::default() }).await, [5]);
     assert!(matches!(db.store.verify_chain().await.unwrap(), ChainState::Verified { rows: 6, .. }));
 }
 
 #[tokio::test]
 async fn filters_select_matching_events() {
-    let db = ledger().await;
+    let db = seeded_database().await;
     let q = AuditQuery::default;
-    assert_eq!(matching(&db.store, AuditQuery { actor: "KOVA".into(), ..q() }).await, [5]);
-    assert_eq!(matching(&db.store, AuditQuery { ensemble: "orders/zk".into(), ..q() }).await, [5]);
-    assert_eq!(matching(&db.store, AuditQuery { action: "sign_in".into(), ..q() }).await, [3, 1]);
-    assert_eq!(matching(&db.store, AuditQuery { result: "started".into(), ..q() }).await, [5]);
-    assert_eq!(matching(&db.store, AuditQuery { since: at(2).rfc3339(), ..q() }).await, [5, 3]);
-    assert_eq!(matching(&db.store, AuditQuery { until: at(2).rfc3339(), ..q() }).await, [3, 1]);
-    assert_eq!(matching(&db.store, AuditQuery { before: "3".into(), ..q() }).await, [1]);
-    assert_eq!(matching(&db.store, AuditQuery { actor: "%\0_'".into(), ..q() }).await, [0i64; 0]);
+    assert_eq!(matching_numbers(&db.store, AuditQuery { actor: "KOVA".into(), ..q() }).await, [5]);
+    assert_eq!(matching_numbers(&db.store, AuditQuery { ensemble: "orders/zk".into(), ..q() }).await, [5]);
+    assert_eq!(matching_numbers(&db.store, AuditQuery { action: "sign_in".into(), ..q() }).await, [3, 1]);
+    assert_eq!(matching_numbers(&db.store, AuditQuery { result: "started".into(), ..q() }).await, [5]);
+    assert_eq!(matching_numbers(&db.store, AuditQuery { since: at(2).rfc3339(), ..q() }).await, [5, 3]);
+    assert_eq!(matching_numbers(&db.store, AuditQuery { until: at(2).rfc3339(), ..q() }).await, [3, 1]);
+    assert_eq!(matching_numbers(&db.store, AuditQuery { before: "3".into(), ..q() }).await, [1]);
+    assert_eq!(matching_numbers(&db.store, AuditQuery { actor: "%\0_'".into(), ..q() }).await, [0i64; 0]);
 }
 
 #[tokio::test]
 async fn pagination_continues_after_previous_page() {
     let db = TestDatabase::new().await;
     for i in 0..60 {
-        db.store.begin_audit(&sign_in("mei", i)).await.unwrap();
+        db.store.begin_audit(&sign_in_intent("mei", i)).await.unwrap();
     }
     let first = db.store.list_audit(&AuditQuery::default(), &[Scope::Everything], at(9)).await.unwrap();
     assert_eq!((first.events.len(), first.next_before, first.matched), (50, Some(11), 60));
-    let below = AuditQuery { before: "11".into(), ..AuditQuery::default() };
-    let second = db.store.list_audit(&below, &[Scope::Everything], at(9)).await.unwrap();
+    let next_page = AuditQuery { before: "11".into(), ..AuditQuery::default() };
+    let second = db.store.list_audit(&next_page, &[Scope::Everything], at(9)).await.unwrap();
     assert_eq!((second.events[0].number, second.events.len(), second.next_before), (10, 10, None));
 }
 
 #[tokio::test]
 async fn superuser_cannot_update_delete_or_truncate_rows() {
-    let db = ledger().await;
+    let db = seeded_database().await;
     for statement in [
         "update audit_event set actor = 'nobody'",
         "delete from audit_event where number = 5",
@@ -113,8 +116,8 @@ async fn superuser_cannot_update_delete_or_truncate_rows() {
          select 9, 'outcome', at, 5, 'done', previous_hash, hash from audit_event where number = 5",
     ] {
         let mut connection = db.pool.acquire().await.unwrap();
-        let refused = connection.execute(sqlx::AssertSqlSafe(statement)).await;
-        assert!(refused.is_err(), "{statement}");
+        let result = connection.execute(sqlx::AssertSqlSafe(statement)).await;
+        assert!(result.is_err(), "{statement}");
         connection.detach();
     }
     assert!(matches!(db.store.verify_chain().await.unwrap(), ChainState::Verified { rows: 5, .. }));
@@ -122,19 +125,19 @@ async fn superuser_cannot_update_delete_or_truncate_rows() {
 
 #[tokio::test]
 async fn table_owner_has_no_privilege_to_change_rows() {
-    let db = ledger().await;
+    let db = seeded_database().await;
     let mut owner = PgConnection::connect(&db.url()).await.unwrap();
     for change in ["update audit_event set actor = ''", "delete from audit_event", "truncate audit_event cascade"] {
-        let refused = owner.execute(sqlx::AssertSqlSafe(change)).await.unwrap_err().to_string();
-        assert!(refused.contains("permission denied"), "{change}: {refused}");
+        let error = owner.execute(sqlx::AssertSqlSafe(change)).await.unwrap_err().to_string();
+        assert!(error.contains("permission denied"), "{change}: {error}");
     }
     owner.close().await.unwrap();
 }
 
 #[tokio::test]
 async fn triggers_work_in_restore_without_search_path() {
-    let db = ledger().await;
-    let outcome_of = |intent: i64| {
+    let db = seeded_database().await;
+    let insert_outcome = |intent: i64| {
         let columns = "number, kind, at, intent, result, previous_hash, hash";
         format!(
             "set search_path = ''; insert into public.audit_event ({columns})
@@ -145,25 +148,25 @@ async fn triggers_work_in_restore_without_search_path() {
         let mut connection = db.pool.acquire().await.unwrap().detach();
         connection.execute(sqlx::AssertSqlSafe(sql)).await.map(drop)
     };
-    for none in [4, 9] {
-        let refused = run(outcome_of(none)).await.unwrap_err().to_string();
-        assert!(refused.contains("there is no intent"), "{none}: {refused}");
+    for number in [4, 9] {
+        let error = run(insert_outcome(number)).await.unwrap_err().to_string();
+        assert!(error.contains("there is no intent"), "{number}: {error}");
     }
-    run(outcome_of(5)).await.unwrap();
+    run(insert_outcome(5)).await.unwrap();
     let account = "insert into public.account (id, name, kind, created_at) values (gen_random_uuid(), 'ci', 'service', '2026-11-23')";
     run(format!("set search_path = ''; {account}")).await.unwrap();
 }
 
 /// Runs a statement with the table's triggers disabled, which only its owner can do.
 async fn tamper(db: &TestDatabase, statement: &str) {
-    let all = format!("alter table audit_event disable trigger all; {statement}; alter table audit_event enable always trigger all");
-    let all = all.replace(" enable always trigger all", " enable trigger all");
-    db.pool.execute(sqlx::AssertSqlSafe(all)).await.unwrap();
+    let sql = format!("alter table audit_event disable trigger all; {statement}; alter table audit_event enable always trigger all");
+    let sql = sql.replace(" enable always trigger all", " enable trigger all");
+    db.pool.execute(sqlx::AssertSqlSafe(sql)).await.unwrap();
 }
 
 #[tokio::test]
 async fn audit_verify_reports_length_and_last_hash() {
-    let db = ledger().await;
+    let db = seeded_database().await;
     let ChainState::Verified { rows, last_hash } = db.store.verify_chain().await.unwrap() else { panic!("broken") };
     let stored: Vec<u8> = sqlx::query_scalar("select hash from audit_event where number = 5").fetch_one(&db.pool).await.unwrap();
     assert_eq!((rows, last_hash), (5, hex::encode(stored)));
@@ -178,7 +181,7 @@ async fn audit_verify_detects_modified_row() {
         ("update audit_event set reason = null where number = 5", 5),
         ("delete from audit_event where number = 2", 2),
     ] {
-        let db = ledger().await;
+        let db = seeded_database().await;
         tamper(&db, statement).await;
         assert_eq!(db.store.verify_chain().await.unwrap(), ChainState::Broken { number }, "{statement}");
     }
@@ -191,7 +194,7 @@ async fn concurrent_replicas_write_one_gapless_chain() {
         let store = Store::connect_lazy(&db.url().into()).unwrap();
         tokio::spawn(async move {
             for i in 0..25 {
-                store.record_refused(&sign_in(&format!("writer {writer}"), i), "busy").await.unwrap();
+                store.record_refused(&sign_in_intent(&format!("writer {writer}"), i), "busy").await.unwrap();
             }
         })
     });
@@ -202,21 +205,21 @@ async fn concurrent_replicas_write_one_gapless_chain() {
 #[tokio::test]
 async fn arbitrary_user_input_is_stored() {
     let db = TestDatabase::new().await;
-    let typed = AuditIntent { actor: "a\0b\u{202e}'; drop table audit_event; --".repeat(500), ..sign_in("", 0) };
-    db.store.record_refused(&typed.because("\0"), "sign_in_refused").await.unwrap();
+    let intent = AuditIntent { actor: "a\0b\u{202e}'; drop table audit_event; --".repeat(500), ..sign_in_intent("", 0) };
+    db.store.record_refused(&intent.with_reason("\0"), "sign_in_refused").await.unwrap();
     assert!(matches!(db.store.verify_chain().await.unwrap(), ChainState::Verified { rows: 2, .. }));
 }
 
 #[tokio::test]
 async fn audit_verify_has_exit_code_for_each_outcome() {
-    let db = ledger().await;
+    let db = seeded_database().await;
     let verified = verify_audit(&db.store).await;
     assert_eq!((verified.code, verified.text.starts_with("verified: 5 rows")), (0, true), "{}", verified.text);
     tamper(&db, "update audit_event set origin = '' where number = 3").await;
     let broken = verify_audit(&db.store).await;
     assert_eq!((broken.code, broken.text.starts_with("broken at row 3")), (1, true), "{}", broken.text);
-    let nowhere = Store::connect_lazy(&"postgres:///none?host=/nowhere".into()).unwrap();
-    assert_eq!(verify_audit(&nowhere).await.code, 2);
+    let unreachable = Store::connect_lazy(&"postgres:///none?host=/nowhere".into()).unwrap();
+    assert_eq!(verify_audit(&unreachable).await.code, 2);
 }
 
 /// Clients can disconnect at any moment, which drops their request's future at an arbitrary await point.
@@ -226,15 +229,15 @@ async fn cancelled_write_leaves_no_open_transaction() {
     let open = "select count(*) from pg_stat_activity where datname = current_database() and state like 'idle in transaction%'";
     let count = async || sqlx::query_scalar::<_, i64>(open).fetch_one(&db.pool).await.unwrap();
     for polls in 1..=12 {
-        let (mut left, intent) = (polls, sign_in("mei", 0));
-        let mut asked = Box::pin(async { db.store.begin_audit(&intent).await.map(drop) });
+        let (mut polls_left, intent) = (polls, sign_in_intent("mei", 0));
+        let mut write = Box::pin(async { db.store.begin_audit(&intent).await.map(drop) });
         std::future::poll_fn(|cx| {
-            left -= 1;
-            let goes_on = asked.as_mut().poll(cx).is_pending() && left > 0;
-            if goes_on { std::task::Poll::Pending } else { std::task::Poll::Ready(()) }
+            polls_left -= 1;
+            let should_continue = write.as_mut().poll(cx).is_pending() && polls_left > 0;
+            if should_continue { std::task::Poll::Pending } else { std::task::Poll::Ready(()) }
         })
         .await;
-        drop(asked);
+        drop(write);
         let mut tries = 0;
         while count().await > 0 {
             tries += 1;

@@ -4,27 +4,27 @@
 use std::time::Duration;
 
 use menagerie_model::{
-    EnsembleName, Operation, OperationId, Strip, Timestamp,
+    EnsembleName, Operation, OperationId, QuorumBar, Timestamp,
     access::Scope,
     audit::{AuditAction, AuditEvent, AuditQuery, AuditResult},
-    ensemble::quorum::Cell,
-    operation::{OperationState, OperationWish, StepState, Trouble, page::OperationQuery},
+    ensemble::quorum::VoterState,
+    operation::{ControlRequest, FailureReason, OperationState, StepState, page::OperationQuery},
     plan::{Intent, Plan, PlanVerdict, PlannedStep, Step},
 };
-use menagerie_store::{AuditIntent, BeginError, Ending, Lease, NewOperation, Progress, Store, Wished};
+use menagerie_store::{AuditIntent, BeginError, ControlOutcome, Lease, NewOperation, OperationOutcome, Progress, Store};
 
 use crate::support::postgres::TestDatabase;
 
-const LEASE: Duration = Duration::from_secs(30);
+const LEASE_DURATION: Duration = Duration::from_secs(30);
 
 /// Moves the expiry of all leases earlier, as if `seconds` had passed in Postgres.
-async fn later(db: &TestDatabase, seconds: i32) {
-    let earlier = sqlx::query("update operation set lease_until = lease_until - make_interval(secs => $1)").bind(f64::from(seconds));
-    earlier.execute(&db.pool).await.unwrap();
+async fn age_leases(db: &TestDatabase, seconds: i32) {
+    let update = sqlx::query("update operation set lease_until = lease_until - make_interval(secs => $1)").bind(f64::from(seconds));
+    update.execute(&db.pool).await.unwrap();
 }
 
 /// Returns the Kubernetes clusters that an engine is configured with.
-fn here() -> [String; 2] {
+fn clusters() -> [String; 2] {
     ["alpha", "beta"].map(str::to_owned)
 }
 
@@ -37,18 +37,18 @@ fn orders() -> EnsembleName {
 }
 
 fn new_operation(ensemble: &EnsembleName, intent: Intent) -> NewOperation {
-    let strip = Strip::new(vec![Cell::Leader, Cell::Follower, Cell::Follower], vec![]);
-    let step = |step| PlannedStep { step, during: strip.clone(), about_s: 20 };
+    let quorum_bar = QuorumBar::new(vec![VoterState::Leader, VoterState::Follower, VoterState::Follower], vec![]);
+    let step = |step| PlannedStep { step, during: quorum_bar.clone(), estimate_s: 20 };
     let plan = Plan {
         ensemble: ensemble.clone(),
         intent,
         verdict: PlanVerdict::Allowed,
         guards: vec![],
-        now: strip.clone(),
-        after: strip.clone(),
-        steps: vec![step(Step::CheckAgain), step(Step::AwaitServing { voters: 3 })],
+        now: quorum_bar.clone(),
+        after: quorum_bar.clone(),
+        steps: vec![step(Step::Recheck), step(Step::AwaitServing { voters: 3 })],
         writes: vec![],
-        seen: "4711".into(),
+        observed_version: "4711".into(),
         uid: "7c1f".into(),
         fingerprint: "f00d".into(),
         planned_at: at(0),
@@ -59,15 +59,15 @@ fn new_operation(ensemble: &EnsembleName, intent: Intent) -> NewOperation {
         plan,
         reason: "new CA bundle".into(),
         request_id: "req-1".into(),
-        asked_by: "mei".into(),
-        asked_at: at(0),
+        requested_by: "mei".into(),
+        requested_at: at(0),
     }
 }
 
-fn intent_of(new: &NewOperation) -> AuditIntent {
+fn audit_intent(new: &NewOperation) -> AuditIntent {
     AuditIntent {
-        at: new.asked_at,
-        actor: new.asked_by.clone(),
+        at: new.requested_at,
+        actor: new.requested_by.clone(),
         action: AuditAction::from_key(new.plan.intent.action().key()).unwrap(),
         ensemble: Some(new.ensemble.clone()),
         reason: Some(new.reason.clone()),
@@ -82,10 +82,10 @@ fn intent_of(new: &NewOperation) -> AuditIntent {
 
 async fn begin(store: &Store, ensemble: &EnsembleName, intent: Intent) -> Result<OperationId, BeginError> {
     let new = new_operation(ensemble, intent);
-    store.begin_operation(&new, &intent_of(&new)).await
+    store.begin_operation(&new, &audit_intent(&new)).await
 }
 
-async fn events(store: &Store) -> Vec<AuditEvent> {
+async fn audit_events(store: &Store) -> Vec<AuditEvent> {
     store.list_audit(&AuditQuery::default(), &[Scope::Everything], at(0)).await.unwrap().events
 }
 
@@ -102,22 +102,22 @@ async fn find(store: &Store, id: &OperationId) -> Operation {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn only_one_concurrent_operation_starts_per_ensemble() {
     let db = TestDatabase::new().await;
-    let asked = (0..12).map(|_| {
+    let requests = (0..12).map(|_| {
         let store = db.store.clone();
         tokio::spawn(async move { begin(&store, &orders(), Intent::RESTART).await })
     });
-    let mut begun = Vec::new();
+    let mut started = Vec::new();
     let mut busy = Vec::new();
-    for answer in futures::future::join_all(asked).await {
-        match answer.unwrap() {
-            Ok(id) => begun.push(id),
+    for result in futures::future::join_all(requests).await {
+        match result.unwrap() {
+            Ok(id) => started.push(id),
             Err(BeginError::Busy(id)) => busy.push(id),
             Err(error) => panic!("{error:?}"),
         }
     }
-    assert_eq!((begun.len(), busy.len()), (1, 11));
-    assert!(busy.iter().all(|id| *id == begun[0]), "the refusal names the operation that holds the ensemble");
-    assert_eq!(events(&db.store).await.len(), 1, "the store audits only the operation that started");
+    assert_eq!((started.len(), busy.len()), (1, 11));
+    assert!(busy.iter().all(|id| *id == started[0]), "the refusal names the operation that holds the ensemble");
+    assert_eq!(audit_events(&db.store).await.len(), 1, "the store audits only the operation that started");
     assert!(begin(&db.store, &EnsembleName::new("beta", "orders", "zk-orders"), Intent::RESTART).await.is_ok());
 }
 
@@ -130,8 +130,8 @@ async fn operation_round_trips_through_store() {
     assert_eq!((operation.row.sizes, operation.row.state), (Some((3, 5)), OperationState::Queued));
     assert_eq!((operation.row.done, operation.row.steps), (0, 2));
     assert_eq!(db.store.open_operations().await.unwrap(), std::slice::from_ref(&operation.row));
-    assert_eq!(db.store.operations_of(&orders(), 5).await.unwrap(), [operation.row]);
-    let event = &events(&db.store).await[0];
+    assert_eq!(db.store.recent_operations(&orders(), 5).await.unwrap(), [operation.row]);
+    let event = &audit_events(&db.store).await[0];
     assert_eq!((event.operation.as_ref(), event.result, event.action), (Some(&id), AuditResult::Started, AuditAction::Scale));
 }
 
@@ -141,9 +141,9 @@ async fn operation_is_leased_to_only_one_engine() {
     begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
     let engines = (0..8).map(|i| {
         let store = db.store.clone();
-        tokio::spawn(async move { store.lease_next(&format!("engine-{i}"), at(1), LEASE, &here()).await.unwrap() })
+        tokio::spawn(async move { store.lease_next(&format!("engine-{i}"), at(1), LEASE_DURATION, &clusters()).await.unwrap() })
     });
-    let leased: Vec<_> = futures::future::join_all(engines).await.into_iter().filter_map(|answer| answer.unwrap()).collect();
+    let leased: Vec<_> = futures::future::join_all(engines).await.into_iter().filter_map(|result| result.unwrap()).collect();
     assert_eq!(leased.len(), 1);
     assert_eq!((leased[0].row.state, leased[0].started_at), (OperationState::Running, Some(at(1))));
 }
@@ -152,17 +152,17 @@ async fn operation_is_leased_to_only_one_engine() {
 async fn expired_lease_is_taken_over_by_another_engine() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    let operation = db.store.lease_next("killed", at(1), LEASE, &here()).await.unwrap().unwrap();
+    let operation = db.store.lease_next("killed", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
     db.store.save_progress(&id, "killed", &progress(&operation, 1)).await.unwrap();
     // A replica whose clock is ahead waits as long as the others.
-    assert!(db.store.lease_next("next", at(3000), LEASE, &here()).await.unwrap().is_none());
-    later(&db, 31).await;
-    let resumed = db.store.lease_next("next", at(32), LEASE, &here()).await.unwrap().unwrap();
+    assert!(db.store.lease_next("next", at(3000), LEASE_DURATION, &clusters()).await.unwrap().is_none());
+    age_leases(&db, 31).await;
+    let resumed = db.store.lease_next("next", at(32), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
     assert_eq!((resumed.row.done, resumed.started_at, resumed.longest_leaderless_ms), (1, Some(at(1)), Some(1840)));
-    let late = progress(&operation, 2);
-    assert_eq!(db.store.save_progress(&id, "killed", &late).await.unwrap(), Lease::Lost);
-    assert_eq!(db.store.renew_lease(&id, "killed", LEASE).await.unwrap(), Lease::Lost);
-    assert_eq!(db.store.finish(&id, "killed", &Ending::Succeeded, &late, at(33)).await.unwrap(), Lease::Lost);
+    let late_progress = progress(&operation, 2);
+    assert_eq!(db.store.save_progress(&id, "killed", &late_progress).await.unwrap(), Lease::Lost);
+    assert_eq!(db.store.renew_lease(&id, "killed", LEASE_DURATION).await.unwrap(), Lease::Lost);
+    assert_eq!(db.store.finish(&id, "killed", &OperationOutcome::Succeeded, &late_progress, at(33)).await.unwrap(), Lease::Lost);
     assert_eq!(find(&db.store, &id).await.row.done, 1, "an engine that lost its lease must not overwrite progress");
 }
 
@@ -170,20 +170,20 @@ async fn expired_lease_is_taken_over_by_another_engine() {
 async fn operation_is_leased_only_for_configured_cluster() {
     let db = TestDatabase::new().await;
     begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    assert!(db.store.lease_next("configured anew", at(1), LEASE, &["beta".to_owned()]).await.unwrap().is_none());
-    assert!(db.store.lease_next("not yet", at(1), LEASE, &here()).await.unwrap().is_some());
+    assert!(db.store.lease_next("configured anew", at(1), LEASE_DURATION, &["beta".to_owned()]).await.unwrap().is_none());
+    assert!(db.store.lease_next("not yet", at(1), LEASE_DURATION, &clusters()).await.unwrap().is_some());
 }
 
 #[tokio::test]
 async fn unreadable_operation_is_not_leased_and_blocks_no_other() {
     let db = TestDatabase::new().await;
     begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    let of_a_newer_version = "update operation set plan = '{}', asked_at = asked_at - interval '1 hour' returning operation::text";
-    let before: String = sqlx::query_scalar(of_a_newer_version).fetch_one(&db.pool).await.unwrap();
+    let make_unreadable = "update operation set plan = '{}', asked_at = asked_at - interval '1 hour' returning operation::text";
+    let before: String = sqlx::query_scalar(make_unreadable).fetch_one(&db.pool).await.unwrap();
     let readable = begin(&db.store, &EnsembleName { namespace: "other".into(), ..orders() }, Intent::RESTART).await.unwrap();
 
-    assert_eq!(db.store.lease_next("older", at(1), LEASE, &here()).await.unwrap().unwrap().row.id, readable);
-    assert!(db.store.lease_next("older", at(2), LEASE, &here()).await.unwrap().is_none());
+    assert_eq!(db.store.lease_next("older", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap().row.id, readable);
+    assert!(db.store.lease_next("older", at(2), LEASE_DURATION, &clusters()).await.unwrap().is_none());
     let after: String =
         sqlx::query_scalar("select operation::text from operation where namespace <> 'other'").fetch_one(&db.pool).await.unwrap();
     assert_eq!(after, before);
@@ -194,18 +194,21 @@ async fn unreadable_operation_is_not_leased_and_blocks_no_other() {
 async fn unknown_control_request_pauses_the_operation() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    db.store.lease_next("older", at(1), LEASE, &here()).await.unwrap().unwrap();
+    db.store.lease_next("older", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
     let newer_schema = "alter table operation drop constraint operation_wish_check; update operation set wish = 'roll_back'";
     sqlx::raw_sql(newer_schema).execute(&db.pool).await.unwrap();
 
-    assert_eq!(db.store.renew_lease(&id, "older", LEASE).await.unwrap(), Lease::Held { wish: Some(OperationWish::Pause) });
+    assert_eq!(
+        db.store.renew_lease(&id, "older", LEASE_DURATION).await.unwrap(),
+        Lease::Held { control_request: Some(ControlRequest::Pause) }
+    );
     db.store.release_lease(&id, "older").await.unwrap();
-    let resumed = db.store.lease_next("next", at(2), LEASE, &here()).await.unwrap().expect("it may be at an unsafe step");
-    assert_eq!(resumed.wish, Some(OperationWish::Pause));
+    let resumed = db.store.lease_next("next", at(2), LEASE_DURATION, &clusters()).await.unwrap().expect("it may be at an unsafe step");
+    assert_eq!(resumed.control_request, Some(ControlRequest::Pause));
     db.store.pause_operation(&id, "next", None).await.unwrap();
     let request: String = sqlx::query_scalar("select wish from operation").fetch_one(&db.pool).await.unwrap();
     assert_eq!(request, "roll_back");
-    assert!(db.store.lease_next("next", at(3), LEASE, &here()).await.unwrap().is_none());
+    assert!(db.store.lease_next("next", at(3), LEASE_DURATION, &clusters()).await.unwrap().is_none());
     assert_eq!(db.store.unreadable.counts(), [("operation", 1)]);
 }
 
@@ -213,25 +216,25 @@ async fn unknown_control_request_pauses_the_operation() {
 async fn lease_is_extended_by_renewal_and_freed_by_release() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    db.store.lease_next("a", at(1), LEASE, &here()).await.unwrap().unwrap();
-    later(&db, 29).await;
-    assert_eq!(db.store.renew_lease(&id, "a", LEASE).await.unwrap(), Lease::Held { wish: None });
-    later(&db, 29).await;
-    assert!(db.store.lease_next("b", at(40), LEASE, &here()).await.unwrap().is_none());
+    db.store.lease_next("a", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    age_leases(&db, 29).await;
+    assert_eq!(db.store.renew_lease(&id, "a", LEASE_DURATION).await.unwrap(), Lease::Held { control_request: None });
+    age_leases(&db, 29).await;
+    assert!(db.store.lease_next("b", at(40), LEASE_DURATION, &clusters()).await.unwrap().is_none());
     db.store.release_lease(&id, "a").await.unwrap();
-    assert!(db.store.lease_next("b", at(41), LEASE, &here()).await.unwrap().is_some());
+    assert!(db.store.lease_next("b", at(41), LEASE_DURATION, &clusters()).await.unwrap().is_some());
 }
 
 #[tokio::test]
 async fn finishing_operation_records_audit_outcome() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    let operation = db.store.lease_next("a", at(1), LEASE, &here()).await.unwrap().unwrap();
-    let ending = Ending::Failed(Trouble::KubernetesRefused { message: "quota".into() });
-    db.store.finish(&id, "a", &ending, &progress(&operation, 1), at(60)).await.unwrap();
+    let operation = db.store.lease_next("a", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    let outcome = OperationOutcome::Failed(FailureReason::KubernetesRefused { message: "quota".into() });
+    db.store.finish(&id, "a", &outcome, &progress(&operation, 1), at(60)).await.unwrap();
     let ended = find(&db.store, &id).await;
     assert_eq!((ended.row.state, ended.row.ended_at, ended.elections), (OperationState::Failed, Some(at(60)), 1));
-    let event = &events(&db.store).await[0];
+    let event = &audit_events(&db.store).await[0];
     assert_eq!((event.result, event.refusal.as_deref(), event.ended_at), (AuditResult::Failed, Some("kubernetes_refused"), Some(at(60))));
     assert!(db.store.open_operations().await.unwrap().is_empty());
     assert!(begin(&db.store, &orders(), Intent::RESTART).await.is_ok(), "an ended operation frees its ensemble");
@@ -241,26 +244,26 @@ async fn finishing_operation_records_audit_outcome() {
 async fn control_requests_reach_engine_between_steps() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    let wish = async |wish, seconds| {
-        let action = AuditAction::from_key(OperationWish::key(wish)).unwrap();
-        let intent = AuditIntent { action, at: at(seconds), ..intent_of(&new_operation(&orders(), Intent::RESTART)) };
-        db.store.set_wish(&id, wish, &intent).await.unwrap()
+    let request = async |request, seconds| {
+        let action = AuditAction::from_key(ControlRequest::key(request)).unwrap();
+        let intent = AuditIntent { action, at: at(seconds), ..audit_intent(&new_operation(&orders(), Intent::RESTART)) };
+        db.store.set_control_request(&id, request, &intent).await.unwrap()
     };
-    assert_eq!(wish(OperationWish::Continue, 1).await, Wished::NotNow);
-    let operation = db.store.lease_next("a", at(1), LEASE, &here()).await.unwrap().unwrap();
-    assert_eq!(wish(OperationWish::Pause, 2).await, Wished::Recorded);
-    let held = db.store.save_progress(&id, "a", &progress(&operation, 1)).await.unwrap();
-    assert_eq!(held, Lease::Held { wish: Some(OperationWish::Pause) });
+    assert_eq!(request(ControlRequest::Continue, 1).await, ControlOutcome::InvalidState);
+    let operation = db.store.lease_next("a", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    assert_eq!(request(ControlRequest::Pause, 2).await, ControlOutcome::Recorded);
+    let lease = db.store.save_progress(&id, "a", &progress(&operation, 1)).await.unwrap();
+    assert_eq!(lease, Lease::Held { control_request: Some(ControlRequest::Pause) });
     db.store.pause_operation(&id, "a", None).await.unwrap();
     assert_eq!(find(&db.store, &id).await.row.state, OperationState::Paused);
-    assert!(db.store.lease_next("a", at(3), LEASE, &here()).await.unwrap().is_none(), "a paused operation waits for a user");
-    assert_eq!(wish(OperationWish::Continue, 4).await, Wished::Recorded);
-    let resumed = db.store.lease_next("b", at(5), LEASE, &here()).await.unwrap().unwrap();
-    assert_eq!((resumed.wish, resumed.row.state), (None, OperationState::Running));
-    assert_eq!(wish(OperationWish::Abort, 6).await, Wished::Recorded);
-    db.store.finish(&id, "b", &Ending::Aborted, &progress(&resumed, 1), at(7)).await.unwrap();
-    assert_eq!(wish(OperationWish::Abort, 8).await, Wished::NotNow);
-    let recorded: Vec<_> = events(&db.store).await.into_iter().map(|e| (e.action, e.result)).collect();
+    assert!(db.store.lease_next("a", at(3), LEASE_DURATION, &clusters()).await.unwrap().is_none(), "a paused operation waits for a user");
+    assert_eq!(request(ControlRequest::Continue, 4).await, ControlOutcome::Recorded);
+    let resumed = db.store.lease_next("b", at(5), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    assert_eq!((resumed.control_request, resumed.row.state), (None, OperationState::Running));
+    assert_eq!(request(ControlRequest::Abort, 6).await, ControlOutcome::Recorded);
+    db.store.finish(&id, "b", &OperationOutcome::Aborted, &progress(&resumed, 1), at(7)).await.unwrap();
+    assert_eq!(request(ControlRequest::Abort, 8).await, ControlOutcome::InvalidState);
+    let recorded: Vec<_> = audit_events(&db.store).await.into_iter().map(|e| (e.action, e.result)).collect();
     use AuditAction as A;
     use AuditResult as R;
     assert_eq!(recorded, [(A::Abort, R::Done), (A::Continue, R::Done), (A::Pause, R::Done), (A::Restart, R::Failed)]);

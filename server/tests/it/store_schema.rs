@@ -24,21 +24,21 @@ async fn migrations_can_run_repeatedly_and_concurrently() {
 #[tokio::test]
 async fn migrate_accepts_schema_of_newer_version() {
     let db = TestDatabase::new().await;
-    let later =
+    let newer_migration =
         "insert into _sqlx_migrations (version, description, success, checksum, execution_time) values (9000, 'later', true, '', 1)";
-    db.pool.execute(later).await.unwrap();
+    db.pool.execute(newer_migration).await.unwrap();
     db.store.migrate().await.unwrap();
 }
 
 #[tokio::test]
 async fn store_fails_fast_without_postgres() {
-    let folder = tempfile::tempdir().unwrap();
-    let url = format!("postgres:///menagerie?host={}", folder.path().display());
+    let dir = tempfile::tempdir().unwrap();
+    let url = format!("postgres:///menagerie?host={}", dir.path().display());
     let store = Store::connect_lazy(&SecretString::from(url)).unwrap();
-    let asked = Instant::now();
-    assert!(store.ping().await.unwrap_err().is_away());
-    assert!(store.migrate().await.unwrap_err().is_away());
-    assert!(asked.elapsed() < Duration::from_secs(5), "{:?}", asked.elapsed());
+    let started = Instant::now();
+    assert!(store.ping().await.unwrap_err().is_unavailable());
+    assert!(store.migrate().await.unwrap_err().is_unavailable());
+    assert!(started.elapsed() < Duration::from_secs(5), "{:?}", started.elapsed());
 }
 
 #[tokio::test]
@@ -62,12 +62,12 @@ async fn schema_rejects_invalid_states() {
         ("state, steps_done", "'queued', 1", "operation_steps_are_counted"),
         ("state, wish", "'queued', 'explode'", "operation_wish"),
     ] {
-        let refused = db.pool.execute(sqlx::AssertSqlSafe(operation(columns, values))).await.unwrap_err().to_string();
-        assert!(refused.contains(constraint), "{columns} = {values}: {refused}");
+        let error = db.pool.execute(sqlx::AssertSqlSafe(operation(columns, values))).await.unwrap_err().to_string();
+        assert!(error.contains(constraint), "{columns} = {values}: {error}");
     }
-    let plain =
+    let plaintext_password =
         "insert into account (id, name, kind, password_hash, created_at) values (gen_random_uuid(), 'm', 'person', 'hunter2', now())";
-    assert!(db.pool.execute(plain).await.unwrap_err().to_string().contains("account_password_hash_check"));
+    assert!(db.pool.execute(plaintext_password).await.unwrap_err().to_string().contains("account_password_hash_check"));
 }
 
 /// Replicas are upgraded one by one, and a release may be rolled back. An older replica must see all the grants that it understands and no
@@ -79,11 +79,11 @@ async fn older_release_sees_only_grants_it_understands() {
         "insert into account (id, name, kind, created_at) values ('00000000-0000-7000-8000-000000000001', 'ci', 'service', now())";
     db.pool.execute(account).await.unwrap();
     // The statements with which the previous release creates and revokes a token.
-    let made = "insert into api_token (id, account, name, secret_hash, hint, role, cluster, namespace, ensemble, created_at, expires_at)
+    let insert_token = "insert into api_token (id, account, name, secret_hash, hint, role, cluster, namespace, ensemble, created_at, expires_at)
          select gen_random_uuid(), '00000000-0000-7000-8000-000000000001', 'old', decode(repeat('01', 32), 'hex'), 'mng_', 'viewer', null, null, null,
                 now(), now() + interval '1 day'
          where not exists (select 1 from api_token where name = 'old')";
-    assert_eq!(db.pool.execute(made).await.unwrap().rows_affected(), 1);
+    assert_eq!(db.pool.execute(insert_token).await.unwrap().rows_affected(), 1);
     assert_eq!(
         db.pool.execute("update api_token set revoked_at = greatest(now(), created_at) where name = 'old'").await.unwrap().rows_affected(),
         1

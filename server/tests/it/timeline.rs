@@ -22,26 +22,26 @@ use tokio_util::sync::CancellationToken;
 
 use crate::support::{
     ensemble::TestEnsemble,
-    operations::{admin, serves, until},
-    panel::{TestPanel, config, test_cluster},
-    people::program,
+    operations::{admin, wait_until, wait_until_healthy},
     postgres::TestDatabase,
-    wire::Wire,
+    postgres_proxy::PostgresProxy,
+    test_server::{TestServer, config, test_cluster},
+    users::api_client,
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn timeline_survives_postgres_outage_and_failover() {
     let (ensemble, database) = (TestEnsemble::plain(&test_cluster(), 3).await, TestDatabase::new().await);
-    let (mut wire, name) = (Wire::to(&database.url()), ensemble.name());
-    let replica = async |url: String| {
+    let (mut proxy, name) = (PostgresProxy::start(&database.url()), ensemble.name());
+    let start_replica = async |url: String| {
         let mut config = config(&url, vec![ensemble.cluster()]);
         (config.history.enabled, config.probe.mntr_interval_ms) = (true, 4_000);
-        TestPanel::start(config).await
+        TestServer::start(config).await
     };
-    let told = async |panel: &TestPanel, wanted: &Event| -> Vec<Timestamp> {
+    let event_times = async |server: &TestServer, expected: &Event| -> Vec<Timestamp> {
         let (mut times, mut query) = (Vec::new(), TimelineQuery::default());
-        while let Ok(page) = panel.panel.services.list_timeline(&admin(), &name, &query).await {
-            times.extend(page.items.iter().filter(|(_, event)| event == wanted).map(|(at, _)| *at));
+        while let Ok(page) = server.app.services.list_timeline(&admin(), &name, &query).await {
+            times.extend(page.items.iter().filter(|(_, event)| event == expected).map(|(at, _)| *at));
             let Some(older) = page.older else { break };
             query.before = older.rfc3339();
         }
@@ -54,47 +54,50 @@ async fn timeline_survives_postgres_outage_and_failover() {
             .await
             .unwrap();
     };
-    let first = replica(wire.url()).await;
-    serves(&first.panel.services, &name).await;
-    let healthy = Event::Health { health: Health::Serves, underway: None };
-    until("recording has begun", 120, async || !told(&first, &healthy).await.is_empty()).await;
+    let first = start_replica(proxy.url()).await;
+    wait_until_healthy(&first.app.services, &name).await;
+    let healthy = Event::Health { health: Health::Healthy, maintenance: None };
+    wait_until("recording has begun", 120, async || !event_times(&first, &healthy).await.is_empty()).await;
 
-    wire.cut().await;
+    proxy.cut().await;
     scale(1).await;
     let is_lost = || {
         first
-            .panel
+            .app
             .services
             .status_of(&name)
             .is_ok_and(|status| status.health == Health::NoQuorum && status.since.plus_ms(8_000) < Clock.now())
     };
-    until("the quorum has been lost for a while", 180, async || is_lost()).await;
-    let mended = Clock.now();
-    wire.mend();
-    let second = replica(database.url()).await;
-    let lost = Event::Health { health: Health::NoQuorum, underway: None };
+    wait_until("the quorum has been lost for a while", 180, async || is_lost()).await;
+    let restored_at = Clock.now();
+    proxy.restore();
+    let second = start_replica(database.url()).await;
+    let lost = Event::Health { health: Health::NoQuorum, maintenance: None };
     // The ensemble also had no quorum during startup, so ignore events before the scale-down.
     let lost_at = async || {
-        let scaled = told(&second, &Event::Size { from: 3, to: 1 }).await.pop()?;
-        told(&second, &lost).await.into_iter().filter(|at| *at >= scaled).min()
+        let scaled = event_times(&second, &Event::Size { from: 3, to: 1 }).await.pop()?;
+        event_times(&second, &lost).await.into_iter().filter(|at| *at >= scaled).min()
     };
-    until("the quorum loss is recorded", 120, async || lost_at().await.is_some()).await;
+    wait_until("the quorum loss is recorded", 120, async || lost_at().await.is_some()).await;
     let at = lost_at().await.unwrap();
-    assert!(at < mended, "the event must keep its original time");
+    assert!(at < restored_at, "the event must keep its original time");
     let query = TimelineQuery { at: at.rfc3339(), ..TimelineQuery::default() };
-    let then = second.panel.services.open_timeline(&admin(), &name, &query).await.unwrap().then.unwrap();
-    assert_eq!((then.state.unwrap().health, &then.suspects[0].1), (Health::NoQuorum, &Event::Size { from: 3, to: 1 }));
+    let moment = second.app.services.get_timeline_page(&admin(), &name, &query).await.unwrap().selected.unwrap();
+    assert_eq!((moment.state.unwrap().health, &moment.suspects[0].1), (Health::NoQuorum, &Event::Size { from: 3, to: 1 }));
 
     drop(first);
     scale(2).await;
-    until("the second replica takes over", 180, async || told(&second, &Event::Size { from: 1, to: 2 }).await.len() == 1).await;
-    assert_eq!(told(&second, &Event::Size { from: 3, to: 1 }).await.len(), 1);
+    wait_until("the second replica takes over", 180, async || event_times(&second, &Event::Size { from: 1, to: 2 }).await.len() == 1).await;
+    assert_eq!(event_times(&second, &Event::Size { from: 3, to: 1 }).await.len(), 1);
     second.sign_in().await;
-    let viewer = program(&second, "viewer", "*").await;
-    let has = async |path: &str, text: &str| viewer.get(&format!("/ensembles/{name}/{path}")).await.1.to_string().contains(text);
-    assert!(has(&format!("timeline?before={}", mended.rfc3339()), "Pod zk-2, Killing").await);
-    until("latency is recorded", 240, async || has("series", "latency").await).await;
-    assert!(has("series?range=2h", r#""field":"range""#).await && has("series?at=noon", r#""field":"at""#).await);
+    let viewer = api_client(&second, "viewer", "*").await;
+    let response_contains =
+        async |path: &str, text: &str| viewer.get(&format!("/ensembles/{name}/{path}")).await.1.to_string().contains(text);
+    assert!(response_contains(&format!("timeline?before={}", restored_at.rfc3339()), "Pod zk-2, Killing").await);
+    wait_until("latency is recorded", 240, async || response_contains("series", "latency").await).await;
+    assert!(
+        response_contains("series?range=2h", r#""field":"range""#).await && response_contains("series?at=noon", r#""field":"at""#).await
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -102,26 +105,26 @@ async fn external_setting_change_is_recorded_with_both_values() {
     let (ensemble, database) = (TestEnsemble::plain(&test_cluster(), 1).await, TestDatabase::new().await);
     let mut config = config(&database.url(), vec![ensemble.cluster()]);
     config.history.enabled = true;
-    let (panel, name) = (TestPanel::start(config).await, ensemble.name());
+    let (server, name) = (TestServer::start(config).await, ensemble.name());
     let recorded = async || {
         let states = database.store.states_before(std::slice::from_ref(&name), Clock.now()).await.unwrap();
         states.values().any(|state| state.members.iter().any(|member| member.settings[3].is_some()))
     };
-    until("its settings are recorded", 240, recorded).await;
+    wait_until("its settings are recorded", 240, recorded).await;
 
-    let maps = Api::<ConfigMap>::namespaced(ensemble.client.clone(), &ensemble.namespace);
-    let zoo_cfg = maps.get("zk-config").await.unwrap().data.unwrap()["zoo.cfg"].clone() + "maxSessionTimeout=77000\n";
-    maps.patch("zk-config", &PatchParams::default(), &Patch::Merge(json!({"data": {"zoo.cfg": zoo_cfg}}))).await.unwrap();
+    let config_maps = Api::<ConfigMap>::namespaced(ensemble.client.clone(), &ensemble.namespace);
+    let zoo_cfg = config_maps.get("zk-config").await.unwrap().data.unwrap()["zoo.cfg"].clone() + "maxSessionTimeout=77000\n";
+    config_maps.patch("zk-config", &PatchParams::default(), &Patch::Merge(json!({"data": {"zoo.cfg": zoo_cfg}}))).await.unwrap();
     ensemble.pods().delete("zk-0", &DeleteParams::default()).await.unwrap();
     let changes = async || {
-        let entries = panel.panel.services.list_timeline(&admin(), &name, &TimelineQuery::default()).await.unwrap().items;
+        let entries = server.app.services.list_timeline(&admin(), &name, &TimelineQuery::default()).await.unwrap().items;
         let setting = |(_, event)| match event {
-            Event::Member { pod, what: MemberEvent::Setting { key, from, to } } => Some((pod, key, from < to, to)),
+            Event::Member { pod, event: MemberEvent::Setting { key, from, to } } => Some((pod, key, from < to, to)),
             _ => None,
         };
         entries.into_iter().filter_map(setting).collect::<Vec<_>>()
     };
-    until("the change is recorded", 240, async || !changes().await.is_empty()).await;
+    wait_until("the change is recorded", 240, async || !changes().await.is_empty()).await;
     assert_eq!(changes().await, [("zk-0".into(), "maxSessionTimeout".into(), true, 77_000)]);
 }
 
@@ -136,21 +139,21 @@ async fn concurrent_downsampling_never_hides_peaks() {
     let write_and_read = async {
         for minute in 0..60 {
             let mut series = Series::new(hour.plus_ms(i64::from(minute) * MINUTE), MINUTE, 10_000);
-            series.note(Metric::Lag, 1, series.from, minute);
-            let rows: Vec<_> = names.iter().map(|name| (name.clone(), PackedSeries::of(&series).unwrap())).collect();
-            store.keep_series(&rows).await.unwrap();
-            let so_far: Vec<_> = (0..60).map(|then| (then <= minute).then_some(then)).collect();
-            assert_eq!(peaks(&names[minute as usize % names.len()]).await, so_far);
+            series.record(Metric::Lag, 1, series.from, minute);
+            let rows: Vec<_> = names.iter().map(|name| (name.clone(), PackedSeries::pack(&series).unwrap())).collect();
+            store.save_series(&rows).await.unwrap();
+            let expected: Vec<_> = (0..60).map(|index| (index <= minute).then_some(index)).collect();
+            assert_eq!(peaks(&names[minute as usize % names.len()]).await, expected);
         }
         is_written.cancel();
     };
     let age = async || {
         while !is_written.is_cancelled() {
-            store.age_history(now).await.unwrap();
+            store.compact_history(now).await.unwrap();
         }
     };
     tokio::join!(write_and_read, age(), age());
-    store.age_history(now).await.unwrap();
+    store.compact_history(now).await.unwrap();
     for name in &names {
         assert_eq!(peaks(name).await, (0..60).map(Some).collect::<Vec<_>>());
     }
@@ -167,13 +170,13 @@ async fn downsampling_keeps_peaks_and_survives_clock_jump() {
     for (hour, _) in ages {
         let minute = |index| {
             let mut series = Series::new(hour.plus_ms(index * MINUTE), MINUTE, 10_000);
-            series.note(Metric::Lag, 1, series.from, if index == 7 { 900 } else { 1 });
-            (name.clone(), PackedSeries::of(&series).unwrap())
+            series.record(Metric::Lag, 1, series.from, if index == 7 { 900 } else { 1 });
+            (name.clone(), PackedSeries::pack(&series).unwrap())
         };
-        store.keep_series(&(0..30).map(minute).collect::<Vec<_>>()).await.unwrap();
+        store.save_series(&(0..30).map(minute).collect::<Vec<_>>()).await.unwrap();
     }
-    tokio::try_join!(store.age_history(now), store.age_history(now)).unwrap();
-    store.age_history(now.plus_ms(3_000 * DAY)).await.unwrap();
+    tokio::try_join!(store.compact_history(now), store.compact_history(now)).unwrap();
+    store.compact_history(now.plus_ms(3_000 * DAY)).await.unwrap();
     for (hour, points) in ages {
         let peaks = store.read_series(&name, Series::new(hour, HOUR, 10_000)).await.unwrap().peaks(Metric::Lag);
         assert_eq!(peaks.iter().filter(|peak| **peak == Some(900)).count(), points);
@@ -186,28 +189,28 @@ async fn downsampling_keeps_peaks_and_survives_clock_jump() {
 #[tokio::test]
 async fn events_are_deduplicated_and_capped_per_ensemble() {
     let (database, name, now) = (TestDatabase::new().await, EnsembleName::new("alpha", "orders", "zk"), Clock.now().floor(HOUR));
-    let many = "insert into timeline select 'alpha/orders/' || name, 'event', int4send(n), now() - interval '1 day' - n * interval '1 s', '\"settings\"'
+    let insert_events = "insert into timeline select 'alpha/orders/' || name, 'event', int4send(n), now() - interval '1 day' - n * interval '1 s', '\"settings\"'
                 from generate_series(1, 10100) as n, unnest('{zk,other}'::text[]) as name";
-    database.pool.execute(many).await.unwrap();
+    database.pool.execute(insert_events).await.unwrap();
     for count in [1, 2] {
         let at = now.plus_ms(i64::from(count) * MINUTE);
         let event = KubeEvent { warning: true, reason: "Unhealthy".into(), message: "a\0b".into(), object: "Pod zk-0".into(), count, at };
-        database.store.keep_timeline(&[TimelineRow::event(&name, event)]).await.unwrap();
+        database.store.save_timeline(&[TimelineRow::event(&name, event)]).await.unwrap();
     }
     assert_eq!(database.store.events_within(&name, &(now..now.plus_ms(HOUR)), 9).await.unwrap().len(), 1);
-    let kept: Vec<i64> =
+    let counts: Vec<i64> =
         sqlx::query_scalar("select count(*) from timeline group by ensemble order by ensemble").fetch_all(&database.pool).await.unwrap();
-    assert_eq!(kept, [10_100, 10_001]);
+    assert_eq!(counts, [10_100, 10_001]);
 }
 
 #[tokio::test]
 async fn cluster_is_recorded_by_one_replica_at_a_time() {
     let (database, one, other) = (TestDatabase::new().await, uuid::Uuid::new_v4(), uuid::Uuid::new_v4());
     let clusters = ["alpha", "beta", "alpha"].map(String::from);
-    let held = async |holder, count: usize| database.store.lease_history(holder, &clusters[..count]).await.unwrap().join(" ");
-    assert_eq!([held(one, 1).await, held(other, 2).await, held(one, 2).await], ["alpha", "beta", "alpha"]);
+    let lease = async |holder, count: usize| database.store.lease_history(holder, &clusters[..count]).await.unwrap().join(" ");
+    assert_eq!([lease(one, 1).await, lease(other, 2).await, lease(one, 2).await], ["alpha", "beta", "alpha"]);
     database.store.release_history(one).await.unwrap();
-    assert_eq!(held(other, 2).await, "alpha beta");
+    assert_eq!(lease(other, 2).await, "alpha beta");
     database.pool.execute("update history_lease set ends_at = now() - interval '1 s'").await.unwrap();
-    assert_eq!(held(one, 3).await, "alpha beta");
+    assert_eq!(lease(one, 3).await, "alpha beta");
 }

@@ -10,7 +10,7 @@ use regex::Regex;
 
 use crate::support::{
     members::Members,
-    panel::{known, signed_in_to},
+    test_server::{shared_ensemble_path, signed_in_to},
 };
 
 const NOON: Timestamp = Timestamp::from_ms(1_795_435_200_000);
@@ -20,33 +20,34 @@ const NOON: Timestamp = Timestamp::from_ms(1_795_435_200_000);
 fn incident() -> Series {
     let mut series = Series::new(NOON, HOUR, MINUTE);
     for (minute, myid) in (0..60).filter(|minute| !(40..45).contains(minute)).flat_map(|minute| [1, 2, 3].map(|myid| (minute, myid))) {
-        let (at, is_bad) = (series.at(minute), (20..25).contains(&minute));
-        let leads = myid == if minute < 20 { 1 } else { 2 };
-        if is_bad && myid == 1 {
-            series.note(Metric::Role, myid, at, 7);
+        let (at, is_outage) = (series.at(minute), (20..25).contains(&minute));
+        let is_leader = myid == if minute < 20 { 1 } else { 2 };
+        if is_outage && myid == 1 {
+            series.record(Metric::Role, myid, at, 7);
             continue;
         }
-        series.note(Metric::Role, myid, at, 1 + u32::from(leads));
-        series.note(Metric::Latency, myid, at, if is_bad && leads { 420 } else { 10 * u32::from(myid) });
-        series.note(Metric::Bytes, myid, at, 2_000 + minute as u32 / 15 * 500);
+        series.record(Metric::Role, myid, at, 1 + u32::from(is_leader));
+        series.record(Metric::Latency, myid, at, if is_outage && is_leader { 420 } else { 10 * u32::from(myid) });
+        series.record(Metric::Bytes, myid, at, 2_000 + minute as u32 / 15 * 500);
     }
     series
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn charts_show_roles_peaks_gaps_and_previous_day() {
-    let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
-    let address = known(&panel).await;
-    let name = EnsembleName::new("test", address.split('/').nth(3).unwrap(), "zk");
+    let (server, database) = signed_in_to(Members::shared().await.cluster()).await;
+    let url = shared_ensemble_path(&server).await;
+    let name = EnsembleName::new("test", url.split('/').nth(3).unwrap(), "zk");
     let mut yesterday = Series::new(NOON.plus_ms(-DAY), HOUR, HOUR);
-    yesterday.note(Metric::Latency, 1, yesterday.from, 50);
-    database.store.keep_series(&[incident(), yesterday].map(|series| (name.clone(), PackedSeries::of(&series).unwrap()))).await.unwrap();
+    yesterday.record(Metric::Latency, 1, yesterday.from, 50);
+    database.store.save_series(&[incident(), yesterday].map(|series| (name.clone(), PackedSeries::pack(&series).unwrap()))).await.unwrap();
 
-    let page = panel.get(&format!("{address}/timeline?range=1h&at={}", NOON.plus_ms(30 * MINUTE).rfc3339())).await.text().await.unwrap();
-    let parts =
+    let page = server.get(&format!("{url}/timeline?range=1h&at={}", NOON.plus_ms(30 * MINUTE).rfc3339())).await.text().await.unwrap();
+    let chart_parts =
         Regex::new(r#"(?s)<figcaption>.*?</figcaption>|<svg role="img".*?</svg>|<(span|div) class="axis">.*?</(span|div)>(</div>)?"#)
             .unwrap();
-    let marks = Regex::new("<!(--[^>]*)?>").unwrap();
-    let drawn: Vec<_> = parts.find_iter(&page).map(|part| marks.replace_all(part.as_str(), "").replace("<path", "\n  <path")).collect();
-    insta::assert_snapshot!(drawn.join("\n"));
+    let hydration_markers = Regex::new("<!(--[^>]*)?>").unwrap();
+    let rendered: Vec<_> =
+        chart_parts.find_iter(&page).map(|part| hydration_markers.replace_all(part.as_str(), "").replace("<path", "\n  <path")).collect();
+    insta::assert_snapshot!(rendered.join("\n"));
 }

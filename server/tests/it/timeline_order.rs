@@ -13,24 +13,24 @@ use menagerie_store::TimelineRow;
 use crate::support::{
     members::Members,
     operations::admin,
-    panel::{known, signed_in_to},
+    test_server::{shared_ensemble_path, signed_in_to},
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn notification_follows_alert_in_any_write_order() {
-    let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
-    let name = EnsembleName::new("test", known(&panel).await.split('/').nth(3).unwrap(), "zk");
+    let (server, database) = signed_in_to(Members::shared().await.cluster()).await;
+    let name = EnsembleName::new("test", shared_ensemble_path(&server).await.split('/').nth(3).unwrap(), "zk");
     let sent = |is_resolved| AlertEvent::Sent { receiver: "on-call".into(), is_resolved };
     let newest_first = [sent(true), AlertEvent::Resolved, sent(false), AlertEvent::Fired];
     let (scope, at) = (Scope::Ensemble(name.clone()), Clock.now().plus_ms(-MINUTE));
     for index in [1, 3, 0, 2] {
         let row = TimelineRow::alert(&scope, at, Some(Rule::Unreachable), newest_first[index].clone());
-        database.store.keep_timeline(&[row]).await.unwrap();
+        database.store.save_timeline(&[row]).await.unwrap();
     }
 
-    let entries = panel.panel.services.list_timeline(&admin(), &name, &TimelineQuery::default()).await.unwrap().items;
-    let listed = entries.into_iter().filter_map(|(then, event)| match event {
-        Event::Alert { what, .. } if then == at.whole_second() => Some(what),
+    let entries = server.app.services.list_timeline(&admin(), &name, &TimelineQuery::default()).await.unwrap().items;
+    let listed = entries.into_iter().filter_map(|(event_time, event)| match event {
+        Event::Alert { event: what, .. } if event_time == at.floor_to_second() => Some(what),
         _ => None,
     });
     assert_eq!(listed.collect::<Vec<_>>(), newest_first);

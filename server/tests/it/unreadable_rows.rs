@@ -12,13 +12,13 @@ use sqlx::Executor;
 use crate::support::{
     actor, credentials,
     members::Members,
-    panel::{TestPanel, empty_namespace, known, signed_in_to},
-    people::{program, somebody},
     postgres::TestDatabase,
+    test_server::{TestServer, empty_namespace, shared_ensemble_path, signed_in_to},
+    users::{api_client, signed_in_user},
 };
 
-fn counted(panel: &TestPanel) -> Vec<String> {
-    let metrics = panel.panel.services.exposition();
+fn unreadable_metrics(server: &TestServer) -> Vec<String> {
+    let metrics = server.app.services.render_metrics();
     let mut lines: Vec<_> = metrics.lines().filter_map(|line| line.strip_prefix("menagerie_unreadable_rows")).map(str::to_owned).collect();
     lines.sort();
     lines
@@ -34,8 +34,8 @@ fn column(page: &Value, field: &str) -> Vec<Value> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn timeline_shows_unreadable_rows_in_their_place() {
-    let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
-    let address = known(&panel).await;
+    let (server, database) = signed_in_to(Members::shared().await.cluster()).await;
+    let url = shared_ensemble_path(&server).await;
     let name = EnsembleName::new("test", &Members::shared().await.namespace, "zk");
     let readable = TimelineRow::alert(
         &name.to_string().parse().unwrap(),
@@ -43,7 +43,7 @@ async fn timeline_shows_unreadable_rows_in_their_place() {
         None,
         menagerie_model::alert::AlertEvent::Fired,
     );
-    database.store.keep_timeline(&[readable]).await.unwrap();
+    database.store.save_timeline(&[readable]).await.unwrap();
     let rows = format!(
         r#"insert into timeline (ensemble, kind, key, at, body) values
              ('{name}', 'event', 'a', date_trunc('second', now()) - interval '5 min', '{{"of_a_newer_version":{{}}}}'),
@@ -52,40 +52,44 @@ async fn timeline_shows_unreadable_rows_in_their_place() {
     );
     execute(&database, rows).await;
 
-    let viewer = program(&panel, "viewer", "*").await;
-    assert_eq!(column(&viewer.get(&format!("{address}/timeline")).await.1, "kind"), ["unreadable", "alert", "unreadable"]);
-    let page = panel.get(&format!("{address}/timeline")).await.text().await.unwrap();
+    let viewer = api_client(&server, "viewer", "*").await;
+    assert_eq!(column(&viewer.get(&format!("{url}/timeline")).await.1, "kind"), ["unreadable", "alert", "unreadable"]);
+    let page = server.get(&format!("{url}/timeline")).await.text().await.unwrap();
     assert!(page.contains("Unreadable record"), "{page}");
-    assert_eq!(counted(&panel), [r#"{table="series"} 1"#, r#"{table="timeline"} 2"#], "each counts once, although it was read twice");
+    assert_eq!(
+        unreadable_metrics(&server),
+        [r#"{table="series"} 1"#, r#"{table="timeline"} 2"#],
+        "each counts once, although it was read twice"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn unreadable_rows_banner_is_only_for_administrators() {
-    let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
-    let admin = program(&panel, "admin", "*").await;
+    let (server, database) = signed_in_to(Members::shared().await.cluster()).await;
+    let admin = api_client(&server, "admin", "*").await;
     assert_eq!(admin.post("/alert-mutes", &json!({"scope": "test", "hours": 1, "reason": "readable"})).await.0, 201);
     let banner = "Unreadable rows by table: alert (1), alert_delivery (1), alert_mute (1), alert_threshold (1).";
-    assert!(!panel.get("/").await.text().await.unwrap().contains("Unreadable rows"));
+    assert!(!server.get("/").await.text().await.unwrap().contains("Unreadable rows"));
     let rows = "insert into alert values ('a', 'test', now(), true, null, '{}');
                 insert into alert_delivery values ('d', now(), 1, '[]');
                 insert into alert_mute values ('m', now() + interval '1 hour', 'no JSON');
                 insert into alert_threshold values ('t', 't', '{\"rule\":\"of_a_newer_version\"}')";
     execute(&database, rows.into()).await;
 
-    panel.panel.services.refresh_alerts().await.unwrap();
+    server.app.services.refresh_alerts().await.unwrap();
     for list in ["/alerts/resolved", "/alert-deliveries"] {
         assert_eq!(column(&admin.get(list).await.1, "id"), [""; 0], "{list}");
     }
     assert_eq!(column(&admin.get("/alert-mutes").await.1, "reason"), ["readable"]);
-    assert!(panel.get("/").await.text().await.unwrap().contains(banner));
-    assert_eq!(counted(&panel).len(), 4);
-    assert!(!somebody(&panel, "mei", "viewer", "*").await.read("/").await.contains("alert_mute"));
+    assert!(server.get("/").await.text().await.unwrap().contains(banner));
+    assert_eq!(unreadable_metrics(&server).len(), 4);
+    assert!(!signed_in_user(&server, "mei", "viewer", "*").await.get_text("/").await.contains("alert_mute"));
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn unknown_actions_do_not_break_audit_or_operation_list() {
-    let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
-    let admin = program(&panel, "admin", "*").await;
+    let (server, database) = signed_in_to(Members::shared().await.cluster()).await;
+    let admin = api_client(&server, "admin", "*").await;
     let operation = |number: u8, action: &str| {
         format!(
             "insert into operation (id, cluster, namespace, ensemble, action, state, plan, steps, steps_done, steps_total, asked_by, reason, request_id, asked_at, started_at, ended_at)
@@ -101,41 +105,41 @@ async fn unknown_actions_do_not_break_audit_or_operation_list() {
 
     let actions = column(&admin.get("/audit").await.1, "action");
     assert!(actions.contains(&json!("unreadable")) && actions.contains(&json!("create_token")), "{actions:?}");
-    assert!(panel.get("/audit").await.text().await.unwrap().contains("Unreadable action"));
+    assert!(server.get("/audit").await.text().await.unwrap().contains("Unreadable action"));
 
     let first = admin.get("/operations?limit=2").await.1;
     let second = admin.get(&format!("/operations?limit=2&cursor={}", first["next"].as_str().expect("a next page"))).await.1;
     assert_eq!([column(&first, "id").len(), column(&second, "id").len()], [2, 1], "pagination continues past unreadable rows");
     assert_eq!(admin.get("/operations/00000000-0000-7000-8000-000000000001").await.0, 500, "its plan can't be read");
-    assert_eq!(counted(&panel), [r#"{table="audit_event"} 1"#, r#"{table="operation"} 3"#]);
+    assert_eq!(unreadable_metrics(&server), [r#"{table="audit_event"} 1"#, r#"{table="operation"} 3"#]);
 }
 
 #[tokio::test]
 async fn downsampling_keeps_unreadable_rows() {
     let database = TestDatabase::new().await;
-    let of_a_newer_version = {
+    let newer_format = {
         let mut packed = DeflateEncoder::new(Vec::new(), Compression::default());
         packed.write_all(&rmp_serde::to_vec(&(10_000, [(200, 1, [1, 2, 3, 4, 5, 6])])).unwrap()).unwrap();
         packed.finish().unwrap()
     };
-    let rows = [b"damaged".to_vec(), of_a_newer_version];
+    let rows = [b"damaged".to_vec(), newer_format];
     let insert = "insert into series (tier, ensemble, starts_at, ends_at, packed)
                   select 0, 'test/orders/zk', at, at + interval '1 min', unnest($1::bytea[]) from date_trunc('hour', now() - interval '9 days') as at";
     sqlx::query(insert).bind(&rows[..]).execute(&database.pool).await.unwrap();
 
-    database.store.age_history(Clock.now()).await.unwrap();
-    let kept: Vec<Vec<u8>> = sqlx::query_scalar("select packed from series where tier = 3").fetch_all(&database.pool).await.unwrap();
-    assert_eq!(BTreeSet::from_iter(kept), BTreeSet::from(rows));
+    database.store.compact_history(Clock.now()).await.unwrap();
+    let remaining: Vec<Vec<u8>> = sqlx::query_scalar("select packed from series where tier = 3").fetch_all(&database.pool).await.unwrap();
+    assert_eq!(BTreeSet::from_iter(remaining), BTreeSet::from(rows));
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn revocations_apply_despite_unreadable_access_rows() {
-    let (panel, database) = signed_in_to(empty_namespace()).await;
-    let admin = program(&panel, "admin", "*").await;
-    let revoked = program(&panel, "viewer", "*").await;
-    let unreadable = program(&panel, "auditor", "*").await;
-    let mei = somebody(&panel, "mei", "operator", "*").await;
-    let li = somebody(&panel, "li", "viewer", "*").await;
+    let (server, database) = signed_in_to(empty_namespace()).await;
+    let admin = api_client(&server, "admin", "*").await;
+    let revoked = api_client(&server, "viewer", "*").await;
+    let unreadable = api_client(&server, "auditor", "*").await;
+    let mei = signed_in_user(&server, "mei", "operator", "*").await;
+    let li = signed_in_user(&server, "li", "viewer", "*").await;
     let newer_schema = "alter table access_binding drop constraint role_binding_role_check;
         alter table access_token drop constraint api_token_role_check;
         alter table account drop constraint account_kind_check;
@@ -145,23 +149,23 @@ async fn revocations_apply_despite_unreadable_access_rows() {
     execute(&database, newer_schema.into()).await;
 
     let id: String = sqlx::query_scalar("select id::text from access_token where role = 'viewer'").fetch_one(&database.pool).await.unwrap();
-    assert_eq!(admin.ask("DELETE", &format!("/tokens/{id}")).send().await.unwrap().status(), 204);
-    panel.until("the revoked token is refused", async || revoked.get("/me").await.0 == 401).await;
+    assert_eq!(admin.request("DELETE", &format!("/tokens/{id}")).send().await.unwrap().status(), 204);
+    server.wait_until("the revoked token is refused", async || revoked.get("/me").await.0 == 401).await;
     assert_eq!(unreadable.get("/me").await.0, 401);
     assert_eq!(li.get("/api/v1/me").await.status(), 401);
     assert_eq!(mei.get("/api/v1/me").await.json::<Value>().await.unwrap()["verbs"], json!([]));
 
     assert_eq!(admin.post(&format!("/people/{}/disable", mei.id.0), &json!({})).await.0, 204);
-    panel.until("the disabled account is refused", async || mei.get("/api/v1/me").await.status() == 401).await;
+    server.wait_until("the disabled account is refused", async || mei.get("/api/v1/me").await.status() == 401).await;
     for list in ["/people", "/tokens"] {
         assert_eq!(admin.get(list).await.0, 500, "{list} would look complete");
     }
-    assert_eq!(counted(&panel), [r#"{table="access_binding"} 1"#, r#"{table="access_token"} 1"#, r#"{table="account"} 1"#]);
+    assert_eq!(unreadable_metrics(&server), [r#"{table="access_binding"} 1"#, r#"{table="access_token"} 1"#, r#"{table="account"} 1"#]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn group_rule_is_removed_despite_unreadable_rule() {
-    let (panel, database) = signed_in_to(empty_namespace()).await;
+    let (server, database) = signed_in_to(empty_namespace()).await;
     let id = uuid::Uuid::now_v7();
     let newer_schema = format!(
         "alter table group_rule drop constraint group_rule_role_check;
@@ -170,16 +174,16 @@ async fn group_rule_is_removed_despite_unreadable_rule() {
     );
     execute(&database, newer_schema).await;
 
-    panel.panel.services.remove_group_rule(&actor::admin("admin"), &GroupRuleId(id.to_string())).await.unwrap();
+    server.app.services.remove_group_rule(&actor::admin("admin"), &GroupRuleId(id.to_string())).await.unwrap();
     let roles: Vec<String> = sqlx::query_scalar("select role from group_rule").fetch_all(&database.pool).await.unwrap();
     assert_eq!(roles, ["approver"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn unreadable_account_does_not_count_as_the_last_administrator() {
-    let (panel, database) = signed_in_to(empty_namespace()).await;
-    let admin = program(&panel, "admin", "*").await;
-    somebody(&panel, "li", "admin", "*").await;
+    let (server, database) = signed_in_to(empty_namespace()).await;
+    let admin = api_client(&server, "admin", "*").await;
+    signed_in_user(&server, "li", "admin", "*").await;
     let newer_schema = "alter table account drop constraint account_kind_check, drop constraint account_password_is_a_persons;
         update account set kind = 'team' where name = 'li'";
     execute(&database, newer_schema.into()).await;
@@ -191,15 +195,15 @@ async fn unreadable_account_does_not_count_as_the_last_administrator() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn credential_is_removed_despite_unreadable_credential() {
-    let (panel, database) = signed_in_to(empty_namespace()).await;
-    let admin = program(&panel, "admin", "*").await;
+    let (server, database) = signed_in_to(empty_namespace()).await;
+    let admin = api_client(&server, "admin", "*").await;
     let id = credentials::add(&admin, json!({ "kind": "super", "scope": "*", "usedFor": "admin" })).await;
     let newer_schema = "alter table zookeeper_credential drop constraint zookeeper_credential_scheme_check;
         insert into zookeeper_credential (id, scheme, username, used_for, sealed, created_at)
         values (gen_random_uuid(), 'kerberos', 'app', 'admin', 'x', now())";
     execute(&database, newer_schema.into()).await;
 
-    assert_eq!(admin.ask("DELETE", &format!("/credentials/{id}")).send().await.unwrap().status(), 204);
-    assert!(panel.panel.services.credentials.known().is_empty());
-    assert_eq!(counted(&panel), [r#"{table="zookeeper_credential"} 1"#]);
+    assert_eq!(admin.request("DELETE", &format!("/credentials/{id}")).send().await.unwrap().status(), 204);
+    assert!(server.app.services.credentials.all().is_empty());
+    assert_eq!(unreadable_metrics(&server), [r#"{table="zookeeper_credential"} 1"#]);
 }

@@ -4,18 +4,18 @@ use std::time::Duration;
 
 use menagerie_model::{EnsembleName, znode::ZnodePath};
 use menagerie_zookeeper::{
-    Browsing,
+    ZnodeCaches,
     name_list::NameRange,
-    session::{KnownAs, Session},
-    znodes::{MAX_SHOWN_NAME_BYTES, ReadError, Step, Told, Walk},
+    session::{CredentialIds, Session},
+    znodes::{MAX_CHILD_LIST_BYTES, ReadError, StatResult, Step, Walk},
 };
 use tokio::time::{Instant, timeout};
 use zookeeper_client::{Acl, Acls, AuthId, Client, CreateMode, Permission};
 
 use crate::support::{
-    member_wire::{self as wire, Wire},
+    member_proxy::{self as proxy, MemberProxy},
     members::{Members, connector},
-    sessions::{hosts, opened},
+    sessions::{hosts, open_session},
 };
 
 fn path(text: &str) -> ZnodePath {
@@ -30,8 +30,8 @@ async fn writer(members: &Members) -> Client {
     connector().connect(&members.addresses[0].to_string()).await.unwrap()
 }
 
-async fn reader(browsing: &Browsing, members: &Members) -> Session {
-    opened(browsing, &orders(), || hosts(&members.addresses)).await
+async fn reader(browsing: &ZnodeCaches, members: &Members) -> Session {
+    open_session(browsing, &orders(), || hosts(&members.addresses)).await
 }
 
 #[tokio::test]
@@ -48,18 +48,18 @@ async fn large_child_list_is_cached_until_it_changes() {
         writes.commit().await.unwrap();
     }
 
-    let browsing = Browsing::default();
+    let browsing = ZnodeCaches::default();
     let session = reader(&browsing, members).await;
     let many = path("/many");
     let stat = session.stat(&many).await.unwrap();
-    let names = browsing.names.get(&orders(), &session, &many, &stat, MAX_SHOWN_NAME_BYTES).await.unwrap().unwrap();
+    let names = browsing.names.get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES).await.unwrap().unwrap();
     let first = session.children(&many, &Vec::from_iter(names.range(0..200).map(str::to_owned))).await.unwrap();
     assert_eq!((names.len(), first.len(), first[0].name.as_str(), first[0].num_children), (20_000, 200, "n-00000", Some(0)));
 
-    let again = browsing.names.get(&orders(), &session, &many, &stat, MAX_SHOWN_NAME_BYTES).await.unwrap().unwrap();
-    assert!(std::sync::Arc::ptr_eq(&names, &again), "the list was fetched twice");
+    let cached = browsing.names.get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES).await.unwrap().unwrap();
+    assert!(std::sync::Arc::ptr_eq(&names, &cached), "the list was fetched twice");
     client.delete("/many/n-00000", None).await.unwrap();
-    let told = async {
+    let updated_stat = async {
         loop {
             let stat = session.stat(&many).await.unwrap();
             if stat.num_children == 19_999 {
@@ -67,8 +67,8 @@ async fn large_child_list_is_cached_until_it_changes() {
             }
         }
     };
-    let stat = timeout(Duration::from_secs(60), told).await.expect("the session's server sees the deletion");
-    let fresh = browsing.names.get(&orders(), &session, &many, &stat, MAX_SHOWN_NAME_BYTES).await.unwrap().unwrap();
+    let stat = timeout(Duration::from_secs(60), updated_stat).await.expect("the session's server sees the deletion");
+    let fresh = browsing.names.get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES).await.unwrap().unwrap();
     assert_eq!((fresh.len(), fresh.iter().next()), (19_999, Some("n-00001")));
 }
 
@@ -81,11 +81,11 @@ async fn reads_respect_acls_and_mask_digests() {
     let readable = [Acl::new(Permission::READ, AuthId::anyone()), secret[0].clone()];
     client.create("/shown", b"hello", &CreateMode::Persistent.with_acls(Acls::new(&readable))).await.unwrap();
 
-    let session = reader(&Browsing::default(), members).await;
+    let session = reader(&ZnodeCaches::default(), members).await;
     assert!(matches!(session.data(&path("/secret")).await, Err(ReadError::NoAuth)));
     assert!(matches!(session.names(&path("/secret"), NameRange::default()).await, Err(ReadError::NoAuth)));
-    let told = session.stats(&[path("/secret"), path("/shown"), path("/nowhere")]).await.unwrap();
-    assert!(matches!(told[..], [Told::Denied, Told::Stat(_), Told::Gone]), "{told:?}");
+    let stats = session.stats(&[path("/secret"), path("/shown"), path("/nowhere")]).await.unwrap();
+    assert!(matches!(stats[..], [StatResult::Denied, StatResult::Stat(_), StatResult::NotFound]), "{stats:?}");
     let listed = session.children(&ZnodePath::root(), &["secret".into(), "shown".into()]).await.unwrap();
     assert_eq!(listed.iter().map(|child| child.num_children).collect::<Vec<_>>(), [None, Some(0)]);
     let acl = session.acl(&path("/shown")).await.unwrap();
@@ -101,7 +101,7 @@ async fn reads_return_ephemeral_owner_and_large_data() {
     let binary: Vec<u8> = (0..1_000_000_u32).map(|n| n.to_le_bytes()[0]).collect();
     client.create("/binary", &binary, &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
 
-    let session = reader(&Browsing::default(), members).await;
+    let session = reader(&ZnodeCaches::default(), members).await;
     let stat = session.stat(&path("/held")).await.unwrap();
     assert_eq!(stat.ephemeral_owner, Some(client.session_id().to_string()));
     assert_eq!(session.data(&path("/binary")).await.unwrap(), binary);
@@ -110,47 +110,47 @@ async fn reads_return_ephemeral_owner_and_large_data() {
 #[tokio::test]
 async fn shared_session_reconnects_through_another_member() {
     let members = Members::shared().await;
-    let wire = Wire::before(members.addresses[0]).await;
-    let browsing = Browsing::default();
-    let first = opened(&browsing, &orders(), || hosts(&[wire.address])).await;
-    let second = browsing.sessions.get(&orders(), KnownAs::default(), async || panic!("a second session was opened")).await.unwrap();
+    let proxy = MemberProxy::start(members.addresses[0]).await;
+    let browsing = ZnodeCaches::default();
+    let first = open_session(&browsing, &orders(), || hosts(&[proxy.address])).await;
+    let second = browsing.sessions.get(&orders(), CredentialIds::default(), async || panic!("a second session was opened")).await.unwrap();
     assert!(second.stat(&ZnodePath::root()).await.is_ok());
 
-    wire.becomes(wire::Mode::Cut);
-    let lost = async {
+    proxy.set_mode(proxy::Mode::Cut);
+    let first_error = async {
         loop {
             if let Err(error) = first.stat(&ZnodePath::root()).await {
                 return error;
             }
         }
     };
-    let broken = timeout(Duration::from_secs(60), lost).await.expect("the session is lost once its connection is cut");
-    assert!(matches!(broken, ReadError::Lost(_)), "{broken:?}");
-    let third = opened(&browsing, &orders(), || hosts(&[wire.address, members.addresses[1]])).await;
+    let error = timeout(Duration::from_secs(60), first_error).await.expect("the session is lost once its connection is cut");
+    assert!(matches!(error, ReadError::NoResponse(_)), "{error:?}");
+    let third = open_session(&browsing, &orders(), || hosts(&[proxy.address, members.addresses[1]])).await;
     assert_eq!(third.pod, members.addresses[1].to_string());
     assert!(third.stat(&ZnodePath::root()).await.is_ok());
 }
 
 #[tokio::test]
 async fn session_fails_fast_without_reachable_member() {
-    let asked = Instant::now();
-    let nobody = [std::net::SocketAddr::from(([127, 0, 0, 1], 9))];
-    assert!(Browsing::default().sessions.get(&orders(), KnownAs::default(), async || hosts(&nobody)).await.is_err());
-    assert!(asked.elapsed() < Duration::from_secs(3));
+    let started = Instant::now();
+    let closed_port = [std::net::SocketAddr::from(([127, 0, 0, 1], 9))];
+    assert!(ZnodeCaches::default().sessions.get(&orders(), CredentialIds::default(), async || hosts(&closed_port)).await.is_err());
+    assert!(started.elapsed() < Duration::from_secs(3));
 }
 
 /// Walks a tree, resuming after every `page_size` znodes as a paginating client does.
-async fn walked(session: &Session, root: &ZnodePath, piece: usize) -> Vec<String> {
-    let (mut all, mut walk, mut left) = (Vec::new(), Walk::from(root), piece);
+async fn walk_in_pages(session: &Session, root: &ZnodePath, page_size: usize) -> Vec<String> {
+    let (mut paths, mut walk, mut remaining) = (Vec::new(), Walk::new(root), page_size);
     while let Some(step) = walk.next(session).await.unwrap() {
         let Step::Found(found) = step else { panic!("nothing is hidden here") };
-        all.push(found.path.to_string());
-        left -= 1;
-        if left == 0 {
-            (walk, left) = (Walk::after(session, root, &found.path).await.unwrap(), piece);
+        paths.push(found.path.to_string());
+        remaining -= 1;
+        if remaining == 0 {
+            (walk, remaining) = (Walk::after(session, root, &found.path).await.unwrap(), page_size);
         }
     }
-    all
+    paths
 }
 
 #[tokio::test]
@@ -172,18 +172,18 @@ async fn walk_visits_every_znode_once_in_order() {
     }
     paths.sort_by(|one, other| one.split('/').cmp(other.split('/')));
 
-    let browsing = Browsing::default();
+    let browsing = ZnodeCaches::default();
     let new = reader(&browsing, members).await;
     let root = path(&root);
-    assert_eq!(walked(&new, &root, usize::MAX).await, paths);
-    assert_eq!(walked(&new, &root, 7).await, paths);
+    assert_eq!(walk_in_pages(&new, &root, usize::MAX).await, paths);
+    assert_eq!(walk_in_pages(&new, &root, 7).await, paths);
     let old = || {
         let mut old = hosts(&members.addresses);
-        old.hosts.hosts.iter_mut().for_each(|host| host.reads_many = false);
+        old.hosts.hosts.iter_mut().for_each(|host| host.supports_multi_read = false);
         old
     };
-    let old = opened(&browsing, &EnsembleName::new("test", "it", "old"), old).await;
-    assert_eq!(walked(&old, &root, usize::MAX).await, paths);
+    let old = open_session(&browsing, &EnsembleName::new("test", "it", "old"), old).await;
+    assert_eq!(walk_in_pages(&old, &root, usize::MAX).await, paths);
     assert_eq!((new.count(&root).await, old.count(&root).await), (Some(401), None));
 }
 
@@ -195,7 +195,7 @@ async fn resumed_walk_reports_unreadable_ancestor() {
         client.mkdir(znode, &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
     }
     client.set_acl("/resumed/a", &[Acl::new(Permission::ADMIN, AuthId::anyone())], None).await.unwrap();
-    let session = reader(&Browsing::default(), members).await;
+    let session = reader(&ZnodeCaches::default(), members).await;
     session.catch_up().await.unwrap();
     let mut walk = Walk::after(&session, &path("/resumed"), &path("/resumed/a/b")).await.unwrap();
     assert_eq!(walk.denied_ancestor, Some(path("/resumed/a")));

@@ -1,30 +1,31 @@
 //! Znode watches across the loss of a session.
 
-use menagerie_model::{live::Moved, znode::ZnodePath};
+use menagerie_model::{live::ZnodeRowChange, znode::ZnodePath};
 use menagerie_zookeeper::znodes::Watches;
 use zookeeper_client::{Acls, CreateMode};
 
 use crate::{
     support::{
-        member_wire::{Mode, Wire},
+        member_proxy::{MemberProxy, Mode},
         members::{Members, connector},
-        operations::until,
+        operations::wait_until,
     },
-    zk_writes::session,
+    zk_writes::connect_session,
 };
 
 #[tokio::test]
 async fn watch_reports_changes_between_sessions() {
     let member = Members::shared().await.addresses[0];
-    let (wire, client) = (Wire::before(member).await, connector().connect(&member.to_string()).await.unwrap());
+    let (proxy, client) = (MemberProxy::start(member).await, connector().connect(&member.to_string()).await.unwrap());
     let path = ZnodePath::parse(&format!("/watched-{:08x}", rand::random::<u32>())).unwrap();
     client.create(path.as_str(), b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
-    let (mut watches, lost) = (Watches::of(vec![path.clone()]), session(wire.address).await);
-    assert_eq!(watches.look(&lost).await.unwrap(), []);
-    wire.becomes(Mode::Hang);
+    let (mut watches, lost) = (Watches::new(vec![path.clone()]), connect_session(proxy.address).await);
+    assert_eq!(watches.poll(&lost).await.unwrap(), []);
+    proxy.set_mode(Mode::Hang);
     client.set_data(path.as_str(), b"new", None).await.unwrap();
-    let next = session(member).await;
-    assert_eq!(watches.look(&next).await.unwrap(), [(path.clone(), Moved::Changed)]);
+    let next = connect_session(member).await;
+    assert_eq!(watches.poll(&next).await.unwrap(), [(path.clone(), ZnodeRowChange::Changed)]);
     client.delete(path.as_str(), None).await.unwrap();
-    until("it is gone", 60, async || watches.look(&next).await.is_ok_and(|moved| moved == [(path.clone(), Moved::Gone)])).await;
+    wait_until("it is gone", 60, async || watches.poll(&next).await.is_ok_and(|changes| changes == [(path.clone(), ZnodeRowChange::Gone)]))
+        .await;
 }

@@ -8,15 +8,15 @@ use reqwest::RequestBuilder;
 use serde_json::json;
 
 use crate::support::{
-    ensemble::{Shape, TestEnsemble},
+    ensemble::{EnsembleOptions, TestEnsemble},
     kazoo::kazoo,
-    operations::{serves, until},
+    operations::{wait_until, wait_until_healthy},
     packages::multipart,
-    panel::{TestPanel, config, signed_in, signed_in_to, test_cluster},
-    people::program,
     postgres::TestDatabase,
-    process::PanelProcess,
+    process::ServerProcess,
     shell::Shell,
+    test_server::{TestServer, config, signed_in, signed_in_to, test_cluster},
+    users::api_client,
 };
 
 /// The memory that one request may add.
@@ -24,13 +24,15 @@ const MAX_ADDED_KB: u64 = 64_000;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn writes_follow_jute_maxbuffer() {
-    let start = async |bytes| TestEnsemble::shaped(&test_cluster(), 1, &Shape { max_buffer: Some(bytes), ..Shape::default() }).await;
+    let start = async |bytes| {
+        TestEnsemble::with_options(&test_cluster(), 1, &EnsembleOptions { max_buffer: Some(bytes), ..EnsembleOptions::default() }).await
+    };
     let (raised, lowered) = (start(4_000_000).await, start(100_000).await);
-    let (panel, _database) = signed_in().await;
+    let (server, _database) = signed_in().await;
     for ensemble in [&raised, &lowered] {
-        serves(&panel.panel.services, &ensemble.name()).await;
+        wait_until_healthy(&server.app.services, &ensemble.name()).await;
     }
-    let editor = program(&panel, "editor", "*").await;
+    let editor = api_client(&server, "editor", "*").await;
     let post = async |ensemble: &TestEnsemble, action: &str, body| {
         editor.post(&format!("/ensembles/{}/znode/{action}", ensemble.name()), &body).await
     };
@@ -40,12 +42,12 @@ async fn writes_follow_jute_maxbuffer() {
     assert_eq!(post(&raised, "write", write).await.0, 200);
     assert_eq!(kazoo(&raised.client_address().await, "/", &["result = len(zk.get('/large')[0])"]).await, 3_100_000);
 
-    let shell = Shell::new(&panel.url, &editor.secret);
+    let shell = Shell::new(&server.url, &editor.secret);
     let (from, to) = (raised.name().to_string(), lowered.name().to_string());
-    let (code, said) = shell.says(&["znodes", "transfer", &from, "/large", &to, "--reason", "x"]).await;
-    assert!(code != 0 && said.contains("/large has 3") && said.contains("jute.maxbuffer"), "{said}");
-    let (code, said) = shell.says(&["znodes", "transfer", &from, "/small", &to, "--reason", "x"]).await;
-    assert!(code == 0 && said.starts_with("created 31"), "in several transactions: {said}");
+    let (code, output) = shell.run(&["znodes", "transfer", &from, "/large", &to, "--reason", "x"]).await;
+    assert!(code != 0 && output.contains("/large has 3") && output.contains("jute.maxbuffer"), "{output}");
+    let (code, output) = shell.run(&["znodes", "transfer", &from, "/small", &to, "--reason", "x"]).await;
+    assert!(code == 0 && output.starts_with("created 31"), "in several transactions: {output}");
 
     // A request to set the data of `/small` has 26 bytes more.
     for (bytes, expected) in [(99_975, 422), (99_974, 200)] {
@@ -58,9 +60,10 @@ async fn writes_follow_jute_maxbuffer() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn no_request_adds_more_than_64_mb() {
-    let ensemble = TestEnsemble::shaped(&test_cluster(), 1, &Shape { heap_mb: Some(768), ..Shape::default() }).await;
-    let (panel, database) = signed_in_to(ensemble.cluster()).await;
-    serves(&panel.panel.services, &ensemble.name()).await;
+    let ensemble =
+        TestEnsemble::with_options(&test_cluster(), 1, &EnsembleOptions { heap_mb: Some(768), ..EnsembleOptions::default() }).await;
+    let (server, database) = signed_in_to(ensemble.cluster()).await;
+    wait_until_healthy(&server.app.services, &ensemble.name()).await;
     // Large znodes follow small siblings, so nothing warns a walk of them.
     let tree = [
         "zk.create('/t')",
@@ -71,83 +74,83 @@ async fn no_request_adds_more_than_64_mb() {
         "zk.create('/t/c', b'needle')",
     ];
     kazoo(&ensemble.client_address().await, "/", &tree).await;
-    let process = PanelProcess::start(&database.url(), &ensemble.cluster());
+    let process = ServerProcess::start(&database.url(), &ensemble.cluster());
     let url = format!("http://{}", process.address().await);
-    let editor = program(&panel, "editor", "*").await.at(&url);
+    let editor = api_client(&server, "editor", "*").await.with_url(&url);
     let at = |rest: &str| format!("/ensembles/{}/{rest}", ensemble.name());
-    until("the process reads znodes", 120, async || editor.get(&at("znode?path=/")).await.0 == 200).await;
+    wait_until("the process reads znodes", 120, async || editor.get(&at("znode?path=/")).await.0 == 200).await;
 
-    let post = |action: &str, body| editor.ask("POST", &at(action)).json(&body);
-    let page = |action: &str| panel.client.post(format!("{url}{}", at(action))).header("sec-fetch-site", "same-origin");
-    let mut packed = GzEncoder::new(Vec::new(), Compression::fast());
-    packed.write_all(&vec![b' '; 1 << 20]).unwrap();
-    let (kind, bomb) = multipart(&[("file", &packed.finish().unwrap().repeat(200))]);
+    let post = |action: &str, body| editor.request("POST", &at(action)).json(&body);
+    let page = |action: &str| server.client.post(format!("{url}{}", at(action))).header("sec-fetch-site", "same-origin");
+    let mut gzip = GzEncoder::new(Vec::new(), Compression::fast());
+    gzip.write_all(&vec![b' '; 1 << 20]).unwrap();
+    let (kind, bomb) = multipart(&[("file", &gzip.finish().unwrap().repeat(200))]);
     let empty_znodes = format!(r#"{{"reason":"x","znodes":[{}{{"path":"/a"}}]}}"#, r#"{"path":"/a"},"#.repeat(800_000));
-    let exported = process.adding_at_most(MAX_ADDED_KB, "export", count_lines(editor.ask("GET", &at("znode/export?path=/t")))).await;
+    let exported = process.with_memory_limit(MAX_ADDED_KB, "export", count_lines(editor.request("GET", &at("znode/export?path=/t")))).await;
     assert_eq!(exported, 3_102);
-    back_up_within_the_cap(&database, &ensemble, 3_103).await;
+    assert_backup_within_memory_limit(&database, &ensemble, 3_103).await;
     let large_acls = [
         "acl = [make_acl('world', 'anyone', all=True)] + [make_acl('digest', f'{n:x<9000}:hash', read=True) for n in range(100)]",
         "zk.create('/acls')",
         "for n in range(80): zk.create(f'/acls/{n}', acl=acl)",
     ];
     kazoo(&ensemble.client_address().await, "/", &large_acls).await;
-    let export = count_lines(editor.ask("GET", &at("znode/export?path=/acls")));
-    assert_eq!(process.adding_at_most(MAX_ADDED_KB, "export of large ACLs", export).await, 81);
+    let export = count_lines(editor.request("GET", &at("znode/export?path=/acls")));
+    assert_eq!(process.with_memory_limit(MAX_ADDED_KB, "export of large ACLs", export).await, 81);
     let largest_import: Vec<_> = (0..11).map(|n| json!({ "path": format!("/imported{n}"), "text": "x".repeat(1_000_000) })).collect();
     let acl = json!({ "path": "/t", "version": 0, "acl": ["world:anyone:cdrwa", "ip:10.0.0.1:r"], "below": 3_102, "reason": "x" });
     let cases: [(&str, RequestBuilder, u16); 14] = [
         ("import", post("znode/import", json!({ "znodes": largest_import, "reason": "x" })), 200),
         ("ACL of a subtree", post("znode/acl", acl), 200),
         ("move", post("znode/move", json!({ "path": "/t", "to": "/u", "reason": "x" })), 409),
-        ("search", editor.ask("GET", &at("znode/find?path=/t&text=needle")), 200),
-        ("compare", editor.ask("GET", &at("znode/compare?path=/t&other=/t/c")), 200),
+        ("search", editor.request("GET", &at("znode/find?path=/t&text=needle")), 200),
+        ("compare", editor.request("GET", &at("znode/compare?path=/t&other=/t/c")), 200),
         ("plan of a delete", post("znode/delete?dryRun=true", json!({ "path": "/t" })), 200),
         ("plan of a clear", post("znode/clear?dryRun=true", json!({ "path": "/t" })), 200),
         ("copy", post("znode/copy", json!({ "path": "/t", "to": "/u", "reason": "x" })), 409),
         ("copy of large ACLs", post("znode/copy", json!({ "path": "/acls", "to": "/u", "reason": "x" })), 409),
         ("delete of large ACLs", post("znode/delete", json!({ "path": "/acls", "below": 81, "reason": "x" })), 200),
-        ("deep path", editor.ask("GET", &at(&format!("znode?path={}", "/a".repeat(20_000)))), 422),
-        ("many values", editor.ask("POST", &at("znode/import")).header("content-type", "application/json").body(empty_znodes), 413),
+        ("deep path", editor.request("GET", &at(&format!("znode?path={}", "/a".repeat(20_000)))), 422),
+        ("many values", editor.request("POST", &at("znode/import")).header("content-type", "application/json").body(empty_znodes), 413),
         ("200 MB of gzip", page("znodes/import").header("content-type", kind).body(bomb), 303),
         ("delete", post("znode/delete", json!({ "path": "/t", "below": 3_102, "reason": "x" })), 200),
     ];
     for (name, request, expected) in cases {
-        let answered = async {
+        let send = async {
             // On a busy machine the member may take too long for its largest reply.
             for _ in 0..4 {
-                let answer = request.try_clone().unwrap().send().await.unwrap();
-                if answer.status() != 503 {
-                    return answer;
+                let response = request.try_clone().unwrap().send().await.unwrap();
+                if response.status() != 503 {
+                    return response;
                 }
             }
             request.send().await.unwrap()
         };
-        let answer = process.adding_at_most(MAX_ADDED_KB, name, answered).await;
-        let status = answer.status().as_u16();
-        assert!(status != 303 || TestPanel::leads_to(&answer).contains("problem="), "{name}: {}", TestPanel::leads_to(&answer));
-        assert_eq!(status, expected, "{name}: {:.500}", answer.text().await.unwrap());
+        let response = process.with_memory_limit(MAX_ADDED_KB, name, send).await;
+        let status = response.status().as_u16();
+        assert!(status != 303 || TestServer::location(&response).contains("problem="), "{name}: {}", TestServer::location(&response));
+        assert_eq!(status, expected, "{name}: {:.500}", response.text().await.unwrap());
     }
 }
 
 /// Starts a replica that has a folder for backups, and waits for its first.
-async fn back_up_within_the_cap(database: &TestDatabase, ensemble: &TestEnsemble, znodes: u64) {
+async fn assert_backup_within_memory_limit(database: &TestDatabase, ensemble: &TestEnsemble, znodes: u64) {
     let folder = tempfile::tempdir().unwrap();
     let variables = [("MENAGERIE_BACKUP__FOLDER", folder.path().display().to_string())];
-    let process = PanelProcess::start_among(&database.url(), &ensemble.cluster(), &variables);
+    let process = ServerProcess::start_with_env(&database.url(), &ensemble.cluster(), &variables);
     process.address().await;
     let newest = async || database.store.backups(&ensemble.name()).await.unwrap().into_iter().next();
-    let ended = until("a backup ends", 300, async || newest().await.is_some_and(|backup| backup.state.key() != "running"));
-    process.adding_at_most(MAX_ADDED_KB, "backup", ended).await;
+    let ended = wait_until("a backup ends", 300, async || newest().await.is_some_and(|backup| backup.state.key() != "running"));
+    process.with_memory_limit(MAX_ADDED_KB, "backup", ended).await;
     let backup = newest().await.unwrap();
     assert_eq!((backup.state, backup.znodes), (BackupState::Done, znodes));
 }
 
 /// Counts the lines of a response without buffering it.
 async fn count_lines(request: RequestBuilder) -> usize {
-    let mut answer = request.send().await.unwrap().error_for_status().unwrap();
+    let mut response = request.send().await.unwrap().error_for_status().unwrap();
     let mut lines = 0;
-    while let Some(chunk) = answer.chunk().await.unwrap() {
+    while let Some(chunk) = response.chunk().await.unwrap() {
         lines += String::from_utf8_lossy(&chunk).matches('\n').count();
     }
     lines
@@ -158,28 +161,29 @@ async fn parent_with_30_mb_of_names_is_read_whole_within_64_mb() {
     // Few enough that only the reply shows their size.
     const CHILDREN: usize = 9_900;
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::shaped(&test_cluster(), 1, &Shape { heap_mb: Some(512), ..Shape::default() }).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    panel.sign_in().await;
-    let process = PanelProcess::start(&database.url(), &ensemble.cluster());
-    let editor = program(&panel, "editor", "*").await.at(&format!("http://{}", process.address().await));
+    let ensemble =
+        TestEnsemble::with_options(&test_cluster(), 1, &EnsembleOptions { heap_mb: Some(512), ..EnsembleOptions::default() }).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    server.sign_in().await;
+    let process = ServerProcess::start(&database.url(), &ensemble.cluster());
+    let editor = api_client(&server, "editor", "*").await.with_url(&format!("http://{}", process.address().await));
     let at = |rest: &str| format!("/ensembles/{}/{rest}", ensemble.name());
-    until("the process reads znodes", 120, async || editor.get(&at("znode?path=/")).await.0 == 200).await;
+    wait_until("the process reads znodes", 120, async || editor.get(&at("znode?path=/")).await.0 == 200).await;
     let fill = format!(
         "for first in range(0, {CHILDREN}, 150): t = zk.transaction(); [t.create(f'/q/{{n:05}}' + 'x' * 3_000) for n in range(first, first + 150)]; t.commit()"
     );
     kazoo(&ensemble.client_address().await, "/", &["zk.create('/q')", "zk.create('/small/child', makepath=True)", &fill]).await;
 
     let get = async |what: &str, rest: &str| {
-        let (status, answer) = process.adding_at_most(MAX_ADDED_KB, what, editor.get(&at(rest))).await;
-        assert_eq!(status, 200, "{what}: {answer}");
-        answer
+        let (status, response) = process.with_memory_limit(MAX_ADDED_KB, what, editor.get(&at(rest))).await;
+        assert_eq!(status, 200, "{what}: {response}");
+        response
     };
     assert_eq!(get("znode", "znode?path=/q").await["stat"]["numChildren"], CHILDREN);
     assert_eq!(get("usage", "znode/usage?path=/").await["wide"][0]["children"], CHILDREN);
-    let exported = process.adding_at_most(MAX_ADDED_KB, "export", count_lines(editor.ask("GET", &at("znode/export?path=/q")))).await;
+    let exported = process.with_memory_limit(MAX_ADDED_KB, "export", count_lines(editor.request("GET", &at("znode/export?path=/q")))).await;
     assert_eq!(exported, CHILDREN + 1);
     let clear = json!({ "path": "/q", "batch": 1_000, "confirm": "q", "reason": "x" });
-    let (_, change) = process.adding_at_most(MAX_ADDED_KB, "clear", editor.post(&at("znode/clear"), &clear)).await;
+    let (_, change) = process.with_memory_limit(MAX_ADDED_KB, "clear", editor.post(&at("znode/clear"), &clear)).await;
     assert_eq!(change["cleared"], json!({ "deleted": 1_000, "skipped": 0, "remaining": CHILDREN - 1_000 }), "{change}");
 }

@@ -12,10 +12,10 @@ use crate::support::{
     ensemble::TestEnsemble,
     environment::program_path,
     members::{Members, connector},
-    operations::{admin, serves, until},
-    panel::{signed_in, signed_in_to, test_cluster},
-    people::program,
+    operations::{admin, wait_until, wait_until_healthy},
     shell::Shell,
+    test_server::{signed_in, signed_in_to, test_cluster},
+    users::api_client,
 };
 
 /// Returns the hex data and ACL of each znode as kazoo reads them, by relative path.
@@ -28,52 +28,52 @@ async fn kazoo(members: &Members, arguments: &[&str]) -> BTreeMap<String, (Strin
 
 #[tokio::test(flavor = "multi_thread")]
 async fn tree_commands_agree_with_kazoo_across_releases() {
-    let all = futures::future::join_all(["3.7.2", "3.8.6", "3.9.4"].map(|version| Members::start("trees", 1, version))).await;
-    let (panel, _database) = signed_in().await;
-    let names: Vec<EnsembleName> = all.iter().map(|members| EnsembleName::new("test", &members.namespace, "zk")).collect();
+    let ensembles = futures::future::join_all(["3.7.2", "3.8.6", "3.9.4"].map(|version| Members::start("trees", 1, version))).await;
+    let (server, _database) = signed_in().await;
+    let names: Vec<EnsembleName> = ensembles.iter().map(|members| EnsembleName::new("test", &members.namespace, "zk")).collect();
     for name in &names {
-        serves(&panel.panel.services, name).await;
+        wait_until_healthy(&server.app.services, name).await;
     }
-    let shell = Shell::new(&panel.url, &program(&panel, "editor", "*").await.secret);
+    let shell = Shell::new(&server.url, &api_client(&server, "editor", "*").await.secret);
     let znodes = async |arguments: &[&str]| {
-        let (code, said) = shell.says(&[&["znodes"], arguments, &["--output", "json"]].concat()).await;
-        assert_eq!(code, 0, "{arguments:?}: {said}");
-        serde_json::from_str::<Value>(&said).unwrap_or_default()
+        let (code, output) = shell.run(&[&["znodes"], arguments, &["--output", "json"]].concat()).await;
+        assert_eq!(code, 0, "{arguments:?}: {output}");
+        serde_json::from_str::<Value>(&output).unwrap_or_default()
     };
     // Reuse one folder, as in a Git checkout: each export replaces the previous one.
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path().to_str().unwrap();
-    for (here, there) in [(0, 1), (1, 2), (2, 0)] {
-        let planted = kazoo(&all[here], &["/t", &here.to_string()]).await;
-        let (name, other) = (names[here].to_string(), names[there].to_string());
+    for (source, target) in [(0, 1), (1, 2), (2, 0)] {
+        let expected = kazoo(&ensembles[source], &["/t", &source.to_string()]).await;
+        let (name, other) = (names[source].to_string(), names[target].to_string());
         let hits = znodes(&["find", &name, "needle"]).await;
         let hits: BTreeSet<&str> = hits.as_array().unwrap().iter().filter_map(|hit| hit["path"].as_str()?.strip_prefix("/t")).collect();
         assert_eq!(
             hits,
-            planted.iter().filter(|(_, (data, _))| data.contains(&hex::encode("Needle"))).map(|(path, _)| path.as_str()).collect()
+            expected.iter().filter(|(_, (data, _))| data.contains(&hex::encode("Needle"))).map(|(path, _)| path.as_str()).collect()
         );
         let total = znodes(&["usage", &name, "/t"]).await["total"].take();
-        let bytes: usize = planted.iter().map(|(path, (data, _))| "/t".len() + path.len() + data.len() / 2).sum();
+        let bytes: usize = expected.iter().map(|(path, (data, _))| "/t".len() + path.len() + data.len() / 2).sum();
         assert!(total["bytes"] == bytes && total["znodes"] == 701 && total["estimated"] == false, "{total}, not {bytes}");
 
         znodes(&["transfer", &name, "/t", &other, "--under", "/direct", "--reason", "CHG-1"]).await;
         znodes(&["export", &name, "/t", "--to", folder]).await;
         znodes(&["import", &other, folder, "--under", "/by-folder", "--reason", "CHG-1"]).await;
         for copy in ["/direct", "/by-folder"] {
-            assert!(kazoo(&all[there], &[copy]).await == planted, "{copy} of {name}");
+            assert!(kazoo(&ensembles[target], &[copy]).await == expected, "{copy} of {name}");
         }
     }
-    let (code, said) = shell.says(&["znodes", "export", &names[0].to_string(), "/typo"]).await;
-    assert!(code != 0 && said.contains("/typo"), "{said}");
-    futures::future::join_all(all.into_iter().map(Members::end)).await;
+    let (code, output) = shell.run(&["znodes", "export", &names[0].to_string(), "/typo"]).await;
+    assert!(code != 0 && output.contains("/typo"), "{output}");
+    futures::future::join_all(ensembles.into_iter().map(Members::remove)).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn tree_walks_resume_after_session_loss() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let (panel, _database) = signed_in_to(ensemble.cluster()).await;
-    let (services, name, cx) = (&panel.panel.services, ensemble.name(), admin());
-    serves(services, &name).await;
+    let (server, _database) = signed_in_to(ensemble.cluster()).await;
+    let (services, name, cx) = (&server.app.services, ensemble.name(), admin());
+    wait_until_healthy(services, &name).await;
     let client = connector().connect(&ensemble.client_address().await).await.unwrap();
     let mut paths: Vec<String> = ["/t".to_owned()].into_iter().chain((0..5_000).map(|n| format!("/t/{n:04}"))).collect();
     let (mut writes, open) = (client.new_multi_writer(), CreateMode::Persistent.with_acls(Acls::anyone_all()));
@@ -84,22 +84,22 @@ async fn tree_walks_resume_after_session_loss() {
 
     let mut export = services.export_znodes(&cx, &name, "/t", "").await.unwrap();
     let mut exported = export.next(services, &cx).await.unwrap().unwrap();
-    let reader = program(&panel, "viewer", "*").await;
+    let reader = api_client(&server, "viewer", "*").await;
     let lists = ["find?path=/t&text=needle", "compare?path=/t&other=/none"].map(|list| format!("/ensembles/{name}/znode/{list}"));
-    let firsts = [reader.get(&lists[0]).await.1, reader.get(&lists[1]).await.1];
+    let first_pages = [reader.get(&lists[0]).await.1, reader.get(&lists[1]).await.1];
     // Delete the znode at the export's cursor, and one that it hasn't reached.
     client.delete(exported.last().unwrap().path.as_str(), None).await.unwrap();
     client.delete(&paths.remove(4_900), None).await.unwrap();
     let before = ensemble.pod_uids().await;
     ensemble.pods().delete("zk-0", &DeleteParams::default()).await.unwrap();
-    until("the member is gone", 180, async || ensemble.pod_uids().await != before).await;
-    until("another answers", 300, async || reader.get(&format!("/ensembles/{name}/znode?path=/t/0000")).await.0 == 200).await;
+    wait_until("the member is gone", 180, async || ensemble.pod_uids().await != before).await;
+    wait_until("another answers", 300, async || reader.get(&format!("/ensembles/{name}/znode?path=/t/0000")).await.0 == 200).await;
 
     while let Some(records) = export.next(services, &cx).await.unwrap() {
         exported.extend(records);
     }
     assert!(exported.iter().map(|record| record.path.as_str()).eq(&paths), "{} of {}", exported.len(), paths.len());
-    for (list, first) in lists.iter().zip(firsts) {
+    for (list, first) in lists.iter().zip(first_pages) {
         let (_, next) = reader.get(&format!("{list}&cursor={}", first["next"].as_str().unwrap())).await;
         let expected = format!("{:04}\"", first["items"].as_array().unwrap().len() - 1);
         assert!(next["items"][0].to_string().contains(&expected), "{list}: {} is not {expected}", next["items"][0]);

@@ -6,17 +6,17 @@ use zookeeper_client::{Acls, CreateMode};
 use crate::support::{
     ensemble::TestEnsemble,
     members::connector,
-    operations::serves,
-    panel::{signed_in_to, test_cluster},
-    people::program,
+    operations::wait_until_healthy,
+    test_server::{signed_in_to, test_cluster},
+    users::api_client,
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn usage_reports_size_growth_and_wide_parents() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let (panel, database) = signed_in_to(ensemble.cluster()).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    serves(services, &name).await;
+    let (server, database) = signed_in_to(ensemble.cluster()).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    wait_until_healthy(services, &name).await;
     let (client, open) =
         (connector().connect(&ensemble.client_address().await).await.unwrap(), CreateMode::Persistent.with_acls(Acls::anyone_all()));
     client.create("/queue", b"", &open).await.unwrap();
@@ -31,11 +31,11 @@ async fn usage_reports_size_growth_and_wide_parents() {
         }
         writes.commit().await.unwrap();
     }
-    let reader = program(&panel, "viewer", "*").await;
+    let reader = api_client(&server, "viewer", "*").await;
     let mut usage = json!({});
     // On a busy machine the walk may back off until it reports a partial result.
-    panel
-        .until("all is measured", async || {
+    server
+        .wait_until("all is measured", async || {
             usage = reader.get(&format!("/ensembles/{name}/znode/usage")).await.1;
             usage["partial"] == false
         })
@@ -47,6 +47,6 @@ async fn usage_reports_size_growth_and_wide_parents() {
         json!({"path": "/fresh", "bytes": 5_006, "znodes": 1, "children": 0, "estimated": false, "earlierBytes": 0, "earlierZnodes": 0});
     assert_eq!(usage["branches"][1], fresh);
     assert_eq!(usage["wide"], json!([{"path": "/queue", "children": 10_000, "listBytes": 800_020}]));
-    let page = panel.get(&format!("/ensembles/{name}/znodes/usage?by=children")).await.text().await.unwrap();
+    let page = server.get(&format!("/ensembles/{name}/znodes/usage?by=children")).await.text().await.unwrap();
     assert!(page.contains("+10,000") && page.contains("76% of the default packet limit"), "{page}");
 }

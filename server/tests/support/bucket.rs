@@ -2,10 +2,10 @@
 
 use std::process::{Child, Stdio};
 
-use menagerie_core::config::{BackupConfig, BucketConfig};
+use menagerie_core::config::{BackupConfig, S3Config};
 use tempfile::TempDir;
 
-use super::{environment::program, operations::until, process::free};
+use super::{environment::program, operations::wait_until, process::free_address};
 
 const USER: &str = "menagerie";
 pub const SECRET: &str = "what/only+the=store knows";
@@ -20,22 +20,22 @@ pub struct TestBucket {
 
 impl TestBucket {
     pub async fn start() -> Self {
-        let (address, data) = (free(), tempfile::tempdir().unwrap());
+        let (address, data) = (free_address(), tempfile::tempdir().unwrap());
         std::fs::create_dir(data.path().join("backups")).unwrap();
         let mut command = program("minio");
         command.args(["server", "--address", &address.to_string()]).arg(data.path()).stdout(Stdio::null()).stderr(Stdio::null());
         command.envs([("MINIO_ROOT_USER", USER), ("MINIO_ROOT_PASSWORD", SECRET), ("MINIO_UPDATE", "off"), ("MINIO_BROWSER", "off")]);
-        let s3 = BucketConfig {
+        let s3 = S3Config {
             endpoint: format!("http://{address}"),
             bucket: "backups".into(),
             prefix: "/zoo keeper/".into(),
             access_key_id: USER.into(),
             secret_access_key: Some(SECRET.into()),
-            ..BucketConfig::default()
+            ..S3Config::default()
         };
         let this = Self { child: command.spawn().unwrap(), config: BackupConfig { s3: Some(s3), ..BackupConfig::default() }, _data: data };
-        let archive = menagerie_integrations::archive::of(&this.config).unwrap().unwrap();
-        until("the store accepts files", 120, async || archive.check().await.is_ok()).await;
+        let archive = menagerie_integrations::archive::from_config(&this.config).unwrap().unwrap();
+        wait_until("the store accepts files", 120, async || archive.check().await.is_ok()).await;
         this
     }
 }

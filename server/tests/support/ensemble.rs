@@ -14,7 +14,7 @@ use menagerie_core::config::ClusterConfig;
 use menagerie_model::EnsembleName;
 use serde_json::{Value, json};
 
-use super::{environment::Tier, kubelet::Kubelet, loopback, members, node, operations::until, panel::test_cluster};
+use super::{environment::Tier, kubelet::Kubelet, loopback, members, node, operations::wait_until, test_server::test_cluster};
 
 /// The name of every test ensemble. Their namespaces tell them apart.
 pub const NAME: &str = "zk";
@@ -30,7 +30,7 @@ pub struct TestEnsemble {
 
 /// Options for a test ensemble.
 #[derive(Default)]
-pub struct Shape {
+pub struct EnsembleOptions {
     /// Extra lines for `zoo.cfg`.
     pub zoo_cfg: &'static str,
     /// The servers' `jaas.conf`.
@@ -48,13 +48,13 @@ pub struct Shape {
     /// Whether the transaction log has a volume of its own, as in the Docker image. Only on a node.
     pub has_log_volume: bool,
     /// Whether a PodDisruptionBudget allows only one unavailable pod.
-    pub budget: bool,
+    pub has_disruption_budget: bool,
     /// How long a server keeps serving after its pod starts terminating.
-    pub ends_after_s: u16,
+    pub pre_stop_delay_s: u16,
 }
 
 /// Returns an administrator's client for the test node. Its kubeconfig is next to Menagerie's.
-pub async fn kubernetes(cluster: &ClusterConfig) -> Client {
+pub async fn kube_client(cluster: &ClusterConfig) -> Client {
     drop(rustls::crypto::ring::default_provider().install_default());
     let file = cluster.kubeconfig.as_ref().expect("a kubeconfig").with_file_name("kubeconfig");
     let kubeconfig = Kubeconfig::read_from(file).expect("the test node's kubeconfig can be read");
@@ -64,15 +64,15 @@ pub async fn kubernetes(cluster: &ClusterConfig) -> Client {
 
 impl TestEnsemble {
     /// Creates a namespace without an ensemble.
-    pub async fn nowhere(cluster: &ClusterConfig) -> Self {
+    pub async fn empty_namespace(cluster: &ClusterConfig) -> Self {
         Self::in_namespace(&format!("it-{}", &uuid::Uuid::new_v4().simple().to_string()[..12]), cluster).await
     }
 
     /// Creates the namespace. One of that name from an earlier run may still be terminating.
     async fn in_namespace(namespace: &str, cluster: &ClusterConfig) -> Self {
-        let client = kubernetes(cluster).await;
+        let client = kube_client(cluster).await;
         let namespaces = Api::<Namespace>::all(client.clone());
-        until("the namespace's name is free", 30, async || namespaces.get_opt(namespace).await.expect("a response").is_none()).await;
+        wait_until("the namespace's name is free", 30, async || namespaces.get_opt(namespace).await.expect("a response").is_none()).await;
         namespaces.create(&PostParams::default(), &object(json!({"metadata": {"name": namespace}}))).await.expect("a namespace");
         Self { client, namespace: namespace.into(), kubelet: None, has_fixed_name: false }
     }
@@ -81,27 +81,27 @@ impl TestEnsemble {
     pub async fn plain_in(namespace: &str, cluster: &ClusterConfig, members: u16) -> Self {
         let mut ensemble = Self::in_namespace(namespace, cluster).await;
         ensemble.has_fixed_name = true;
-        ensemble.add_ensemble(members, &Shape::default()).await
+        ensemble.add_ensemble(members, &EnsembleOptions::default()).await
     }
 
     /// Creates an ensemble with a static server list and no `reconfig`.
     pub async fn plain(cluster: &ClusterConfig, members: u16) -> Self {
-        Self::shaped(cluster, members, &Shape::default()).await
+        Self::with_options(cluster, members, &EnsembleOptions::default()).await
     }
 
     /// Works like [`Self::plain`], with options.
-    pub async fn shaped(cluster: &ClusterConfig, members: u16, shape: &Shape) -> Self {
-        Self::nowhere(cluster).await.add_ensemble(members, shape).await
+    pub async fn with_options(cluster: &ClusterConfig, members: u16, options: &EnsembleOptions) -> Self {
+        Self::empty_namespace(cluster).await.add_ensemble(members, options).await
     }
 
-    async fn add_ensemble(mut self, members: u16, shape: &Shape) -> Self {
+    async fn add_ensemble(mut self, members: u16, options: &EnsembleOptions) -> Self {
         let labels = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": NAME});
         let meta = |name: &str| json!({"name": name, "labels": labels});
-        let settings = zoo_cfg(members, shape.secure_port) + shape.zoo_cfg;
-        let settings = if shape.has_no_plain_port { settings.replace(";2181", "").replace("clientPort=2181\n", "") } else { settings };
-        let settings = if shape.has_log_volume { settings.replace("=/data/log", "=/datalog") } else { settings };
-        let mut files = json!({"zoo.cfg": settings, "start.sh": START, "jaas.conf": shape.jaas});
-        for (name, text) in &shape.files {
+        let settings = zoo_cfg(members, options.secure_port) + options.zoo_cfg;
+        let settings = if options.has_no_plain_port { settings.replace(";2181", "").replace("clientPort=2181\n", "") } else { settings };
+        let settings = if options.has_log_volume { settings.replace("=/data/log", "=/datalog") } else { settings };
+        let mut files = json!({"zoo.cfg": settings, "start.sh": START_SCRIPT, "jaas.conf": options.jaas});
+        for (name, text) in &options.files {
             files[name] = json!(text);
         }
         self.create::<ConfigMap>(json!({"metadata": meta("zk-config"), "data": files})).await;
@@ -110,31 +110,31 @@ impl TestEnsemble {
         self.create::<Service>(json!({"metadata": meta("zk-headless"), "spec": headless})).await;
         let clients = json!({"selector": labels, "ports": [{"name": "client", "port": 2181}]});
         self.create::<Service>(json!({"metadata": meta("zk-client"), "spec": clients})).await;
-        if shape.budget {
+        if options.has_disruption_budget {
             let spec = json!({"maxUnavailable": 1, "selector": {"matchLabels": labels}});
             self.create::<PodDisruptionBudget>(json!({"metadata": meta("zk-budget"), "spec": spec})).await;
         }
         let mut set = stateful_set(&labels, members);
         let pod = &mut set["template"]["spec"];
-        pod["terminationGracePeriodSeconds"] = json!(shape.ends_after_s + 10);
+        pod["terminationGracePeriodSeconds"] = json!(options.pre_stop_delay_s + 10);
         pod["containers"][0]["volumeMounts"].as_array_mut().expect("mounts").extend(loopback::data_mount(&self.namespace));
-        if let Some(port) = shape.secure_port.filter(|port| *port != CLIENT_PORT) {
+        if let Some(port) = options.secure_port.filter(|port| *port != CLIENT_PORT) {
             let ports = pod["containers"][0]["ports"].as_array_mut().expect("ports");
-            ports.retain(|port| !shape.has_no_plain_port || port["containerPort"] != CLIENT_PORT);
-            ports.push(json!({"name": if shape.has_no_plain_port { "apps" } else { "secure-client" }, "containerPort": port}));
+            ports.retain(|port| !options.has_no_plain_port || port["containerPort"] != CLIENT_PORT);
+            ports.push(json!({"name": if options.has_no_plain_port { "apps" } else { "secure-client" }, "containerPort": port}));
         }
         let jvm_flags = [
-            (!shape.jaas.is_empty()).then(|| "-Djava.security.auth.login.config=/conf/jaas.conf".to_owned()),
-            shape.heap_mb.map(|megabytes| format!("-Xmx{megabytes}m")),
-            shape.max_buffer.map(|bytes| format!("-Djute.maxbuffer={bytes}")),
+            (!options.jaas.is_empty()).then(|| "-Djava.security.auth.login.config=/conf/jaas.conf".to_owned()),
+            options.heap_mb.map(|megabytes| format!("-Xmx{megabytes}m")),
+            options.max_buffer.map(|bytes| format!("-Djute.maxbuffer={bytes}")),
         ];
         let variables = jvm_flags.into_iter().flatten().map(|flag| json!({"name": "SERVER_JVMFLAGS", "value": flag}));
         pod["containers"][0]["env"].as_array_mut().expect("variables").extend(variables);
-        if shape.ends_after_s > 0 {
-            let wait = ["sleep".to_owned(), shape.ends_after_s.to_string()];
+        if options.pre_stop_delay_s > 0 {
+            let wait = ["sleep".to_owned(), options.pre_stop_delay_s.to_string()];
             pod["containers"][0]["lifecycle"] = json!({"preStop": {"exec": {"command": wait}}});
         }
-        if shape.has_log_volume {
+        if options.has_log_volume {
             pod["containers"][0]["volumeMounts"].as_array_mut().expect("mounts").push(json!({"name": "log", "mountPath": "/datalog"}));
             let claims = set["volumeClaimTemplates"].as_array_mut().expect("claims");
             claims.push(json!({"metadata": {"name": "log"}, "spec": claims[0]["spec"]}));
@@ -203,7 +203,7 @@ impl TestEnsemble {
 impl Drop for TestEnsemble {
     fn drop(&mut self) {
         if std::thread::panicking() {
-            let logs = if crate::TIER == Tier::Node { node::last_words } else { loopback::log_tails };
+            let logs = if crate::TIER == Tier::Node { node::pod_diagnostics } else { loopback::log_tails };
             eprintln!("{}", logs(&self.namespace));
         }
         if self.kubelet.is_none() || self.has_fixed_name {
@@ -220,7 +220,7 @@ fn object<T: serde::de::DeserializeOwned>(value: Value) -> T {
 ///
 /// Java caches an address for 30 s and a failed lookup for 10 s. A member that came back with a new address would be excluded for that
 /// long, because a server with a higher ID connects back by name.
-const START: &str = "set -e\nmkdir -p /data/log\necho $((${HOSTNAME##*-} + 1)) >/data/myid\n\
+const START_SCRIPT: &str = "set -e\nmkdir -p /data/log\necho $((${HOSTNAME##*-} + 1)) >/data/myid\n\
     export SERVER_JVMFLAGS=\"-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1 $SERVER_JVMFLAGS\"\nexec zkServer.sh start-foreground\n";
 
 const CLIENT_PORT: u16 = 2181;

@@ -16,7 +16,7 @@ use secrecy::SecretString;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 
-use super::{kube::panel_kubeconfig, operations::until, panel::test_cluster};
+use super::{kube::server_kubeconfig, operations::wait_until, test_server::test_cluster};
 
 /// The account's name, in the test's namespace.
 const NAME: &str = "panel";
@@ -30,10 +30,10 @@ pub struct Identity {
 
 /// Writes a modified copy of Menagerie's kubeconfig.
 pub fn changed_kubeconfig(change: impl FnOnce(&mut Kubeconfig)) -> NamedTempFile {
-    let mut access = Kubeconfig::read_from(panel_kubeconfig()).unwrap();
-    change(&mut access);
+    let mut config = Kubeconfig::read_from(server_kubeconfig()).unwrap();
+    change(&mut config);
     let file = NamedTempFile::new().unwrap();
-    std::fs::write(file.path(), serde_json::to_string(&access).unwrap()).unwrap();
+    std::fs::write(file.path(), serde_json::to_string(&config).unwrap()).unwrap();
     file
 }
 
@@ -43,15 +43,15 @@ impl Identity {
         let accounts: Api<ServiceAccount> = Api::namespaced(client.clone(), namespace);
         let account = serde_json::from_value(json!({"metadata": {"name": NAME}})).unwrap();
         accounts.create(&PostParams::default(), &account).await.unwrap();
-        let wish: TokenRequest = serde_json::from_value(json!({"metadata": {}, "spec": {"audiences": []}})).unwrap();
-        let token = accounts.create_token_request(NAME, &PostParams::default(), &wish).await.unwrap().status.unwrap().token;
+        let request: TokenRequest = serde_json::from_value(json!({"metadata": {}, "spec": {"audiences": []}})).unwrap();
+        let token = accounts.create_token_request(NAME, &PostParams::default(), &request).await.unwrap().status.unwrap().token;
         let kubeconfig =
-            changed_kubeconfig(|access| access.auth_infos[0].auth_info.as_mut().unwrap().token = Some(SecretString::from(token)));
+            changed_kubeconfig(|config| config.auth_infos[0].auth_info.as_mut().unwrap().token = Some(SecretString::from(token)));
         Self { client: client.clone(), namespace: namespace.into(), kubeconfig }
     }
 
     /// Binds a ClusterRole cluster-wide.
-    pub async fn may(self, role: &str) -> Self {
+    pub async fn with_cluster_role(self, role: &str) -> Self {
         let binding: ClusterRoleBinding = serde_json::from_value(self.binding(&format!("{role}-{}", self.namespace), role)).unwrap();
         Api::all(self.client.clone()).create(&PostParams::default(), &binding).await.unwrap();
         self.wait_for_role(role, None).await;
@@ -59,7 +59,7 @@ impl Identity {
     }
 
     /// Binds a ClusterRole in the account's namespace.
-    pub async fn may_here(self, role: &str) -> Self {
+    pub async fn with_namespace_role(self, role: &str) -> Self {
         let binding: RoleBinding = serde_json::from_value(self.binding(role, role)).unwrap();
         Api::namespaced(self.client.clone(), &self.namespace).create(&PostParams::default(), &binding).await.unwrap();
         self.wait_for_role(role, Some(&self.namespace)).await;
@@ -67,20 +67,20 @@ impl Identity {
     }
 
     /// Grants cluster-wide read access, except to events and PodDisruptionBudgets.
-    pub async fn may_read_a_part(self) -> Self {
-        let may = json!(["get", "list", "watch"]);
+    pub async fn with_partial_read(self) -> Self {
+        let verbs = json!(["get", "list", "watch"]);
         let role = format!("part-{}", self.namespace);
         let rules = json!([
-            {"apiGroups": [""], "resources": ["pods", "services", "persistentvolumeclaims", "namespaces"], "verbs": may},
-            {"apiGroups": ["apps"], "resources": ["statefulsets"], "verbs": may},
-            {"apiGroups": ["discovery.k8s.io"], "resources": ["endpointslices"], "verbs": may},
-            {"apiGroups": ["storage.k8s.io"], "resources": ["storageclasses"], "verbs": may},
-            {"apiGroups": ["zookeeper.pravega.io", "zookeeper.stackable.tech"], "resources": ["zookeeperclusters"], "verbs": may},
-            {"apiGroups": ["middleware.cn"], "resources": ["*"], "verbs": may},
+            {"apiGroups": [""], "resources": ["pods", "services", "persistentvolumeclaims", "namespaces"], "verbs": verbs},
+            {"apiGroups": ["apps"], "resources": ["statefulsets"], "verbs": verbs},
+            {"apiGroups": ["discovery.k8s.io"], "resources": ["endpointslices"], "verbs": verbs},
+            {"apiGroups": ["storage.k8s.io"], "resources": ["storageclasses"], "verbs": verbs},
+            {"apiGroups": ["zookeeper.pravega.io", "zookeeper.stackable.tech"], "resources": ["zookeeperclusters"], "verbs": verbs},
+            {"apiGroups": ["middleware.cn"], "resources": ["*"], "verbs": verbs},
         ]);
         let object: ClusterRole = serde_json::from_value(json!({"metadata": {"name": role}, "rules": rules})).unwrap();
         Api::all(self.client.clone()).create(&PostParams::default(), &object).await.unwrap();
-        self.may(&role).await
+        self.with_cluster_role(&role).await
     }
 
     /// Returns a configuration that accesses the test cluster as this account.
@@ -122,7 +122,7 @@ impl Identity {
             let review = json!({"metadata": {}, "spec": {"user": self.user(), "resourceAttributes": attributes}});
             let review: SubjectAccessReview = serde_json::from_value(review).unwrap();
             let is_allowed = async || reviews.create(&PostParams::default(), &review).await.unwrap().status.unwrap().allowed;
-            until(&format!("the role {role} is in effect"), 30, is_allowed).await;
+            wait_until(&format!("the role {role} is in effect"), 30, is_allowed).await;
         }
     }
 
@@ -138,6 +138,6 @@ impl Identity {
 /// Returns the reader's cluster configuration with direct connections only.
 ///
 /// Other tests' pods have no route while they start, and this reader lacks permission to fall back to port-forwarding.
-pub fn directly(reader: &Identity) -> ClusterConfig {
+pub fn direct_cluster(reader: &Identity) -> ClusterConfig {
     ClusterConfig { route: Route::Direct, ..reader.cluster() }
 }

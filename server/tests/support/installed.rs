@@ -12,12 +12,12 @@ use super::{
 };
 
 /// The Menagerie image, which is tagged with both `VERSIONS`. `POSTGRES_IMAGE` behaves like the official Postgres image.
-pub const PANEL: &str = "docker.io/local/menagerie";
-pub const POSTGRES: &str = "docker.io/local/postgres:17";
+pub const MENAGERIE_IMAGE: &str = "docker.io/local/menagerie";
+pub const POSTGRES_IMAGE: &str = "docker.io/local/postgres:17";
 pub const VERSIONS: [&str; 2] = ["now", "next"];
 
 /// Runs a command and returns its stdout. Panics if it fails.
-pub fn said(command: &mut Command) -> String {
+pub fn run_checked(command: &mut Command) -> String {
     let output = command.output().unwrap();
     assert!(output.status.success(), "{command:?}: {}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap()
@@ -27,60 +27,60 @@ pub fn said(command: &mut Command) -> String {
 pub fn import_images() {
     let folder = tempfile::tempdir().unwrap();
     let archives = ["panel.tar", "postgres.tar"].map(|name| folder.path().join(name));
-    let names = VERSIONS.map(|version| format!("{PANEL}:{version}"));
-    said(Command::new(repository("deploy/package/image.sh")).arg(env!("CARGO_BIN_EXE_menagerie")).arg(&archives[0]).args(names));
-    said(Command::new(repository("end2end/local/postgres-image.sh")).arg(&archives[1]).arg(POSTGRES));
+    let names = VERSIONS.map(|version| format!("{MENAGERIE_IMAGE}:{version}"));
+    run_checked(Command::new(repository("deploy/package/image.sh")).arg(env!("CARGO_BIN_EXE_menagerie")).arg(&archives[0]).args(names));
+    run_checked(Command::new(repository("end2end/local/postgres-image.sh")).arg(&archives[1]).arg(POSTGRES_IMAGE));
     for archive in archives {
         let file = std::fs::File::open(archive).unwrap();
-        said(node::script("in").args(["ctr", "-n", "k8s.io", "images", "import", "-"]).stdin(file));
+        run_checked(node::script("in").args(["ctr", "-n", "k8s.io", "images", "import", "-"]).stdin(file));
     }
 }
 
 /// Runs kubectl in a namespace and returns its stdout.
 pub fn kubectl(namespace: &str, arguments: &[&str]) -> String {
-    said(cluster_client("kubectl").args(["-n", namespace]).args(arguments))
+    run_checked(cluster_client("kubectl").args(["-n", namespace]).args(arguments))
 }
 
 /// Installs or upgrades the chart, and waits until it is ready.
 pub fn helm(verb: &str, namespace: &str, values: &[&str]) -> String {
     let mut command = cluster_client("helm");
     command.args([verb, "panel"]).arg(repository("deploy/chart")).args(["--namespace", namespace]);
-    said(command.args(values.iter().flat_map(|value| ["--set", value])).args(["--wait", "--timeout", "5m"]))
+    run_checked(command.args(values.iter().flat_map(|value| ["--set", value])).args(["--wait", "--timeout", "5m"]))
 }
 
 /// Renders the chart and applies it as a server-side dry run. Returns the manifests and kubectl's output.
-pub fn tried(values: &Path, arguments: &[&str]) -> (String, String) {
+pub fn dry_run_chart(values: &Path, arguments: &[&str]) -> (String, String) {
     let mut template = cluster_client("helm");
     template.args(["template", "panel"]).arg(repository("deploy/chart")).args(["--namespace", "default", "--values"]).arg(values);
-    let objects = said(template.args(arguments));
+    let objects = run_checked(template.args(arguments));
     let file = values.with_extension("objects");
     std::fs::write(&file, &objects).unwrap();
     let mut apply = cluster_client("kubectl");
-    let accepted = said(apply.args(["apply", "--dry-run=server", "--validate=strict", "--filename"]).arg(file));
+    let accepted = run_checked(apply.args(["apply", "--dry-run=server", "--validate=strict", "--filename"]).arg(file));
     (objects, accepted)
 }
 
 /// A running `kubectl port-forward` to a Service. It is killed when dropped.
-pub struct Forwarded {
+pub struct PortForward {
     child: Child,
     /// Held open, because kubectl exits when its stdout is closed.
-    _says: BufReader<ChildStdout>,
+    _stdout: BufReader<ChildStdout>,
     pub url: String,
 }
 
-impl Forwarded {
-    pub fn to(namespace: &str, service: &str) -> Self {
+impl PortForward {
+    pub fn start(namespace: &str, service: &str) -> Self {
         let mut command = cluster_client("kubectl");
         let mut child = command.args(["-n", namespace, "port-forward", service, ":80"]).stdout(Stdio::piped()).spawn().unwrap();
         let mut line = String::new();
-        let mut says = BufReader::new(child.stdout.take().unwrap());
-        says.read_line(&mut line).unwrap();
+        let mut stdout = BufReader::new(child.stdout.take().unwrap());
+        stdout.read_line(&mut line).unwrap();
         let address = line.split(' ').nth(2).expect("Forwarding from ADDRESS -> PORT").to_owned();
-        Self { child, _says: says, url: format!("http://{address}") }
+        Self { child, _stdout: stdout, url: format!("http://{address}") }
     }
 }
 
-impl Drop for Forwarded {
+impl Drop for PortForward {
     fn drop(&mut self) {
         drop(self.child.kill());
         drop(self.child.wait());

@@ -4,8 +4,8 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use super::{
-    panel::patient,
     provider::{MEI, PASSWORD, SECRET},
+    test_server::client_builder,
 };
 
 /// A realm for one test, with the client `menagerie` and the user `mei`.
@@ -17,7 +17,7 @@ pub struct Realm {
 
 impl Realm {
     /// Creates a realm for the Menagerie at this URL. Mei gets these groups and realm roles.
-    pub async fn create(panel: &str, groups: &[String], roles: &[&str]) -> Self {
+    pub async fn create(menagerie_url: &str, groups: &[String], roles: &[&str]) -> Self {
         let server = std::env::var_os("MENAGERIE_TEST_KEYCLOAK").expect("Keycloak isn't running: use `make test-all PARTS=keycloak`");
         let user_id = uuid::Uuid::now_v7().to_string();
         let name = format!("ops-{user_id}");
@@ -33,8 +33,8 @@ impl Realm {
             "groups": groups.iter().map(|group| json!({ "name": group })).collect::<Vec<_>>(),
             "clients": [{
                 "clientId": "menagerie", "secret": SECRET, "publicClient": false, "protocolMappers": [groups_mapper],
-                "redirectUris": [format!("{panel}/login/company/back")],
-                "attributes": { "post.logout.redirect.uris": format!("{panel}/login") },
+                "redirectUris": [format!("{menagerie_url}/login/company/back")],
+                "attributes": { "post.logout.redirect.uris": format!("{menagerie_url}/login") },
             }],
             "users": [{
                 "id": user_id, "username": "mei", "email": MEI, "firstName": "Mei", "lastName": "Lin", "enabled": true,
@@ -78,7 +78,7 @@ impl Realm {
 
     /// Calls the admin API. Signs in each time, because its tokens last a minute.
     async fn request(&self, method: Method, path: &str, body: Option<Value>) -> Value {
-        let client = patient().build().unwrap();
+        let client = client_builder().build().unwrap();
         let form = [("grant_type", "password"), ("client_id", "admin-cli"), ("username", "admin"), ("password", "admin")];
         let tokens = client.post(format!("{}/realms/master/protocol/openid-connect/token", self.server)).form(&form);
         let tokens: Value = tokens.send().await.unwrap().json().await.unwrap();

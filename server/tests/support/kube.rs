@@ -11,9 +11,9 @@ use kube::{
 use menagerie_core::{
     clock::Clock,
     config::{ClusterConfig, Route},
-    observed::{Answer, Mode, ObservedEnsemble},
+    observed::{Mode, ObservedEnsemble, ProbeOutcome},
 };
-use menagerie_kubernetes::{Cluster, Clusters, Place};
+use menagerie_kubernetes::{Cluster, Clusters, PodPort};
 use menagerie_model::{EnsembleName, action::create::CreateSpec};
 use menagerie_zookeeper::{four_letter, reconfig::SuperUser};
 use secrecy::SecretString;
@@ -24,38 +24,38 @@ use tokio::{
 };
 use uuid::Uuid;
 
-use super::{environment::kubeconfig, members, panel::test_cluster};
+use super::{environment::kubeconfig, members, test_server::test_cluster};
 
 const IMAGE: &str = "docker.io/local/zookeeper:3.9.4";
 
 /// Returns the kubeconfig of Menagerie's service account, which has the roles in `deploy/kubernetes/`.
-pub fn panel_kubeconfig() -> PathBuf {
+pub fn server_kubeconfig() -> PathBuf {
     kubeconfig().with_file_name("panel.kubeconfig")
 }
 
 /// A namespace for one test, and a `Cluster` that watches it.
-pub struct Site {
+pub struct TestNamespace {
     pub cluster: Arc<Cluster>,
     pub client: Client,
     pub namespace: String,
-    watching: JoinHandle<()>,
+    watch_task: JoinHandle<()>,
 }
 
 /// Connects to a cluster and watches it until the handle is aborted.
-pub async fn watched(kubeconfig: PathBuf, route: Route, namespace: Option<&str>) -> (Arc<Cluster>, JoinHandle<()>) {
+pub async fn watch_cluster(kubeconfig: PathBuf, route: Route, namespace: Option<&str>) -> (Arc<Cluster>, JoinHandle<()>) {
     let config = ClusterConfig { kubeconfig: Some(kubeconfig), route, namespace: namespace.map(str::to_owned), ..test_cluster() };
     let clusters = Clusters::connect(&[config]);
     let cluster = clusters.find("test").unwrap().clone();
-    let watching = tokio::spawn({
+    let watch_task = tokio::spawn({
         let cluster = cluster.clone();
         async move { cluster.watch(Clock).await }
     });
-    (cluster, watching)
+    (cluster, watch_task)
 }
 
-impl Drop for Site {
+impl Drop for TestNamespace {
     fn drop(&mut self) {
-        self.watching.abort();
+        self.watch_task.abort();
         // The pods of a failed test would take CPU time from other tests.
         if std::thread::panicking() {
             members::delete_namespace_blocking(&self.namespace);
@@ -63,34 +63,34 @@ impl Drop for Site {
     }
 }
 
-impl Site {
+impl TestNamespace {
     /// Creates a namespace and watches only that one.
     pub async fn new(route: Route) -> Self {
-        Self::seen_by(route, true).await
+        Self::create(route, true).await
     }
 
     /// Creates a namespace and watches all namespaces.
-    pub async fn among_others(route: Route) -> Self {
-        Self::seen_by(route, false).await
+    pub async fn cluster_wide(route: Route) -> Self {
+        Self::create(route, false).await
     }
 
-    async fn seen_by(route: Route, alone: bool) -> Self {
-        let client = members::kube().await;
+    async fn create(route: Route, is_namespaced: bool) -> Self {
+        let client = members::kube_client().await;
         let namespace = format!("it-{}", &Uuid::now_v7().simple().to_string()[20..]);
         let object: Namespace = serde_json::from_value(json!({"metadata": {"name": namespace}})).unwrap();
         Api::all(client.clone()).create(&PostParams::default(), &object).await.unwrap();
-        let (cluster, watching) = watched(panel_kubeconfig(), route, alone.then_some(&*namespace)).await;
-        let site = Self { cluster, client, namespace, watching };
-        site.until("the initial sync", async || site.cluster.state().ready.then_some(())).await;
-        site
+        let (cluster, watch_task) = watch_cluster(server_kubeconfig(), route, is_namespaced.then_some(&*namespace)).await;
+        let this = Self { cluster, client, namespace, watch_task };
+        this.wait_for("the initial sync", async || this.cluster.state().ready.then_some(())).await;
+        this
     }
 
     /// Watches the namespace of `other`, with a different route to its pods.
-    pub async fn over(other: &Site, route: Route) -> Self {
-        let (cluster, watching) = watched(panel_kubeconfig(), route, Some(&other.namespace)).await;
-        let site = Self { cluster, client: other.client.clone(), namespace: other.namespace.clone(), watching };
-        site.until("the initial sync", async || site.cluster.state().ready.then_some(())).await;
-        site
+    pub async fn with_route(other: &TestNamespace, route: Route) -> Self {
+        let (cluster, watch_task) = watch_cluster(server_kubeconfig(), route, Some(&other.namespace)).await;
+        let this = Self { cluster, client: other.client.clone(), namespace: other.namespace.clone(), watch_task };
+        this.wait_for("the initial sync", async || this.cluster.state().ready.then_some(())).await;
+        this
     }
 
     pub fn name(&self, name: &str) -> EnsembleName {
@@ -98,7 +98,7 @@ impl Site {
     }
 
     /// Applies a fixture's objects with a field manager other than Menagerie's.
-    pub async fn write(&self, yaml: &str) {
+    pub async fn apply(&self, yaml: &str) {
         for document in yaml.replace("NAMESPACE", &self.namespace).replace("IMAGE", IMAGE).split("\n---\n") {
             let object: DynamicObject = serde_saphyr::from_str(document).unwrap();
             let types = object.types.clone().unwrap();
@@ -125,48 +125,48 @@ impl Site {
     }
 
     /// Returns the ensemble from the watch caches.
-    pub fn seen(&self, name: &str) -> Option<ObservedEnsemble> {
+    pub fn observe(&self, name: &str) -> Option<ObservedEnsemble> {
         self.cluster.observe(&self.namespace, name, Clock.now()).pop()
     }
 
     /// Returns the ensemble only if every member has a pod.
-    pub fn seen_whole(&self, name: &str) -> Option<ObservedEnsemble> {
-        self.seen(name).filter(|seen| seen.members.iter().all(|member| member.facts.is_some()))
+    pub fn observe_with_pods(&self, name: &str) -> Option<ObservedEnsemble> {
+        self.observe(name).filter(|observed| observed.members.iter().all(|member| member.facts.is_some()))
     }
 
     /// Polls every 100 ms until `poll` returns a value, for at most 180 s.
     ///
     /// Two members that start together may both elect themselves. The one without followers gives up only after `initLimit`, about a
     /// minute.
-    pub async fn until<T>(&self, what: &str, look: impl AsyncFn() -> Option<T>) -> T {
-        let end = Instant::now() + Duration::from_secs(180);
+    pub async fn wait_for<T>(&self, what: &str, poll: impl AsyncFn() -> Option<T>) -> T {
+        let deadline = Instant::now() + Duration::from_secs(180);
         loop {
-            if let Some(found) = look().await {
+            if let Some(found) = poll().await {
                 return found;
             }
-            assert!(Instant::now() < end, "timed out waiting for {what} in {}", self.namespace);
+            assert!(Instant::now() < deadline, "timed out waiting for {what} in {}", self.namespace);
             sleep(Duration::from_millis(100)).await;
         }
     }
 
-    pub fn place(&self, seen: &ObservedEnsemble, ordinal: usize) -> Option<Place> {
-        let member = seen.members.get(ordinal)?;
+    pub fn pod_port(&self, observed: &ObservedEnsemble, ordinal: usize) -> Option<PodPort> {
+        let member = observed.members.get(ordinal)?;
         let ip = member.facts.as_ref()?.ip.clone();
-        Some(Place { namespace: self.namespace.clone(), pod: member.pod.clone(), ip, port: seen.client_port })
+        Some(PodPort { namespace: self.namespace.clone(), pod: member.pod.clone(), ip, port: observed.client_port })
     }
 
     /// Returns a member's response to `srvr`.
-    pub async fn srvr(&self, seen: &ObservedEnsemble, ordinal: usize) -> Option<Answer> {
-        let stream = self.cluster.open(&self.place(seen, ordinal)?).await.ok()?;
+    pub async fn srvr(&self, observed: &ObservedEnsemble, ordinal: usize) -> Option<ProbeOutcome> {
+        let stream = self.cluster.open_stream(&self.pod_port(observed, ordinal)?).await.ok()?;
         four_letter::srvr(stream, Duration::from_secs(2)).await.ok()
     }
 
     /// Returns the modes of the serving members, ordered by ordinal.
     pub async fn modes(&self, name: &str) -> Vec<Mode> {
-        let Some(seen) = self.seen(name) else { return vec![] };
+        let Some(observed) = self.observe(name) else { return vec![] };
         let mut modes = Vec::new();
-        for ordinal in 0..seen.members.len() {
-            if let Some(Answer::Serving { mode, .. }) = self.srvr(&seen, ordinal).await {
+        for ordinal in 0..observed.members.len() {
+            if let Some(ProbeOutcome::Serving { mode, .. }) = self.srvr(&observed, ordinal).await {
                 modes.push(mode);
             }
         }
@@ -174,27 +174,28 @@ impl Site {
     }
 
     /// Waits until this many members are serving and one of them is the leader.
-    pub async fn serving(&self, name: &str, members: usize) {
-        self.until("all to serve under one leader", async || {
+    pub async fn wait_until_serving(&self, name: &str, members: usize) {
+        self.wait_for("all to serve under one leader", async || {
             let modes = self.modes(name).await;
-            let leads = modes.iter().filter(|mode| **mode == Mode::Leader).count();
-            (modes.len() == members && leads == 1).then_some(())
+            let leaders = modes.iter().filter(|mode| **mode == Mode::Leader).count();
+            (modes.len() == members && leaders == 1).then_some(())
         })
         .await;
     }
 
     /// Waits until a standalone server serves.
-    pub async fn serving_alone(&self, name: &str) {
-        self.until("the standalone server to serve", async || (self.modes(name).await == [Mode::Standalone]).then_some(())).await;
+    pub async fn wait_until_standalone(&self, name: &str) {
+        self.wait_for("the standalone server to serve", async || (self.modes(name).await == [Mode::Standalone]).then_some(())).await;
     }
 
     /// Opens a super-user session through the production code.
     pub async fn super_user(&self, name: &str) -> SuperUser {
-        let seen = self.seen(name).unwrap();
-        let password: SecretString = self.cluster.read_super_secret(&self.namespace, seen.super_secret.as_deref().unwrap()).await.unwrap();
-        let address = self.cluster.reach(self.place(&seen, 0).unwrap()).await.unwrap().address;
+        let observed = self.observe(name).unwrap();
+        let password: SecretString =
+            self.cluster.read_super_secret(&self.namespace, observed.super_secret.as_deref().unwrap()).await.unwrap();
+        let address = self.cluster.endpoint(self.pod_port(&observed, 0).unwrap()).await.unwrap().address;
         // A member refuses sessions for a moment after a leader change.
-        self.until("a super-user session", async || SuperUser::sign_in(&[address], &password).await.ok()).await
+        self.wait_for("a super-user session", async || SuperUser::connect(&[address], &password).await.ok()).await
     }
 }
 
@@ -214,6 +215,6 @@ pub fn spec(members: u16) -> CreateSpec {
         pods: vec![],
         package: None,
         network_policy: true,
-        takes_over: false,
+        reuses_volumes: false,
     }
 }

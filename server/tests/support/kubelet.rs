@@ -56,7 +56,8 @@ impl Kubelet {
         // Use a separate runtime, because the test's may be blocked or gone when the pods have to be removed.
         let thread = thread::spawn(move || {
             tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(async {
-                let runner = PodRunner { client: members::kube().await, ensemble: LoopbackEnsemble::new(&namespace), namespace, zoo_cfg };
+                let runner =
+                    PodRunner { client: members::kube_client().await, ensemble: LoopbackEnsemble::new(&namespace), namespace, zoo_cfg };
                 stopped.run_until_cancelled(runner.run()).await;
                 runner.remove_ensemble().await;
             });
@@ -159,13 +160,13 @@ impl PodRunner {
 
     /// Removes a terminating pod. Errors are ignored, because it may already be gone or replaced.
     async fn confirm_deletion(&self, pod: &Pod) {
-        let now = DeleteParams::default().grace_period(0).preconditions(Preconditions { uid: pod.uid(), resource_version: None });
-        drop(self.pods().delete(&pod.name_any(), &now).await);
+        let params = DeleteParams::default().grace_period(0).preconditions(Preconditions { uid: pod.uid(), resource_version: None });
+        drop(self.pods().delete(&pod.name_any(), &params).await);
     }
 
     /// Deletes without a grace period, because no kubelet is left to confirm that the pods have stopped.
     async fn remove_ensemble(&self) {
-        let now = DeleteParams::default().grace_period(0);
+        let params = DeleteParams::default().grace_period(0);
         let kinds = [
             ApiResource::erase::<StatefulSet>(&()),
             ApiResource::erase::<Pod>(&()),
@@ -174,7 +175,7 @@ impl PodRunner {
         ];
         for kind in kinds {
             let objects = Api::<DynamicObject>::namespaced_with(self.client.clone(), &self.namespace, &kind);
-            drop(objects.delete_collection(&now, &ListParams::default()).await);
+            drop(objects.delete_collection(&params, &ListParams::default()).await);
         }
     }
 }
@@ -200,8 +201,8 @@ async fn report_status(pods: Api<Pod>, pod: Pod, address: Ipv4Addr) {
         }
     };
     report(false).await;
-    let declared = || container.ports.iter().flatten().filter_map(|port| u16::try_from(port.container_port).ok());
-    let client_port = declared().find(|port| ![2888, 3888].contains(port)).filter(|_| declared().all(|port| port != 2181)).unwrap_or(2181);
+    let ports = || container.ports.iter().flatten().filter_map(|port| u16::try_from(port.container_port).ok());
+    let client_port = ports().find(|port| ![2888, 3888].contains(port)).filter(|_| ports().all(|port| port != 2181)).unwrap_or(2181);
     while TcpStream::connect((address, client_port)).await.is_err() {
         sleep(Duration::from_millis(100)).await;
     }

@@ -83,17 +83,17 @@ impl LoopbackEnsemble {
     }
 
     /// Binds every port to the server's own address, where a pod would listen on all of its addresses.
-    fn zoo_cfg(&self, ordinal: u8, of_pod: &str) -> String {
-        let own = self.address(ordinal);
-        let mut lines = vec![format!("admin.serverAddress={own}")];
-        for line in of_pod.lines() {
+    fn zoo_cfg(&self, ordinal: u8, pod_config: &str) -> String {
+        let address = self.address(ordinal);
+        let mut lines = vec![format!("admin.serverAddress={address}")];
+        for line in pod_config.lines() {
             let myid = line.strip_prefix("server.").and_then(|rest| rest.split_once('=')?.0.parse::<u8>().ok());
             lines.push(match myid {
                 Some(myid) => line.replace(';', &format!(";{}:", self.address(myid - 1))),
                 None => line.to_owned(),
             });
             if line.starts_with("secureClientPort=") {
-                lines.push(format!("secureClientPortAddress={own}"));
+                lines.push(format!("secureClientPortAddress={address}"));
             }
         }
         lines.join("\n") + "\n"

@@ -11,7 +11,7 @@ use kube::{
     api::{DeleteParams, PostParams},
     config::{KubeConfigOptions, Kubeconfig},
 };
-use menagerie_core::{config::ClusterConfig, observed::Answer};
+use menagerie_core::{config::ClusterConfig, observed::ProbeOutcome};
 use menagerie_zookeeper::four_letter;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -21,10 +21,10 @@ use super::{
     environment::{self, kubeconfig},
     kubelet::Kubelet,
     loopback,
-    panel::test_cluster,
+    test_server::test_cluster,
 };
 
-const LIMIT: Duration = Duration::from_secs(2);
+const SRVR_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The image's default, in ticks of two seconds.
 const IMAGE_SYNC_LIMIT: u8 = 2;
@@ -42,7 +42,7 @@ pub struct Members {
 }
 
 /// Returns a Kubernetes client for the test cluster.
-pub async fn kube() -> Client {
+pub async fn kube_client() -> Client {
     let _ = rustls::crypto::ring::default_provider().install_default();
     let config = Kubeconfig::read_from(kubeconfig()).unwrap();
     Client::try_from(Config::from_custom_kubeconfig(config, &KubeConfigOptions::default()).await.unwrap()).unwrap()
@@ -50,7 +50,7 @@ pub async fn kube() -> Client {
 
 /// Deletes a namespace from `drop`, where the test's runtime may be shutting down.
 pub fn delete_namespace_blocking(namespace: &str) {
-    let delete = async { Api::<Namespace>::all(kube().await).delete(namespace, &DeleteParams::default()).await };
+    let delete = async { Api::<Namespace>::all(kube_client().await).delete(namespace, &DeleteParams::default()).await };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     std::thread::scope(|scope| drop(scope.spawn(move || drop(runtime.block_on(delete))).join()));
 }
@@ -62,20 +62,20 @@ impl Members {
     }
 
     async fn with_sync_limit(name: &str, count: u16, version: &str, sync_limit: u8) -> Self {
-        let client = kube().await;
+        let client = kube_client().await;
         let namespace = format!("it-{name}-{:08x}", rand::random::<u32>());
         create::<Namespace>(&Api::all(client.clone()), json!({"metadata": {"name": namespace}})).await;
-        create::<Service>(&Api::namespaced(client.clone(), &namespace), headless()).await;
+        create::<Service>(&Api::namespaced(client.clone(), &namespace), headless_service()).await;
         create::<StatefulSet>(&Api::namespaced(client.clone(), &namespace), stateful_set(&namespace, count, version, sync_limit)).await;
         let kubelet = Kubelet::start_if_needed(&namespace, Some(zoo_cfg(&namespace, count, sync_limit)));
-        Self::serving(namespace, count, kubelet).await
+        Self::wait_until_serving(namespace, count, kubelet).await
     }
 
-    async fn serving(namespace: String, count: u16, kubelet: Option<Kubelet>) -> Self {
-        let pods = Api::namespaced(kube().await, &namespace);
+    async fn wait_until_serving(namespace: String, count: u16, kubelet: Option<Kubelet>) -> Self {
+        let pods = Api::namespaced(kube_client().await, &namespace);
         let mut addresses = Vec::new();
         for ordinal in 0..count {
-            addresses.push(serving(&pods, &format!("zk-{ordinal}")).await);
+            addresses.push(wait_for_member(&pods, &format!("zk-{ordinal}")).await);
         }
         Self { namespace, addresses, kubelet }
     }
@@ -90,7 +90,7 @@ impl Members {
         let _lock = environment::lock("shared-members").await;
         let record = kubeconfig().with_file_name("shared-members");
         if let Ok(namespace) = fs::read_to_string(&record) {
-            return Self::serving(namespace, 3, None).await;
+            return Self::wait_until_serving(namespace, 3, None).await;
         }
         let members = Self::with_sync_limit("shared", 3, "3.9.4", SHARED_SYNC_LIMIT).await;
         fs::write(record, &members.namespace).unwrap();
@@ -103,19 +103,19 @@ impl Members {
     }
 
     /// Deletes the ensemble.
-    pub async fn end(self) {
+    pub async fn remove(self) {
         if self.kubelet.is_none() {
-            let _ = Api::<Namespace>::all(kube().await).delete(&self.namespace, &DeleteParams::default()).await;
+            let _ = Api::<Namespace>::all(kube_client().await).delete(&self.namespace, &DeleteParams::default()).await;
         }
     }
 
     /// Returns each member's response to `srvr`.
-    pub async fn answers(&self) -> Vec<Answer> {
-        let mut answers = Vec::new();
+    pub async fn srvr_all(&self) -> Vec<ProbeOutcome> {
+        let mut responses = Vec::new();
         for address in &self.addresses {
-            answers.push(srvr(*address).await);
+            responses.push(srvr(*address).await);
         }
-        answers
+        responses
     }
 }
 
@@ -125,13 +125,13 @@ pub fn connector() -> zookeeper_client::Connector {
 }
 
 /// Returns a member's response to `srvr`.
-pub async fn srvr(address: SocketAddr) -> Answer {
-    let stream = match tokio::time::timeout(LIMIT, TcpStream::connect(address)).await {
+pub async fn srvr(address: SocketAddr) -> ProbeOutcome {
+    let stream = match tokio::time::timeout(SRVR_TIMEOUT, TcpStream::connect(address)).await {
         Ok(Ok(stream)) => stream,
-        Ok(Err(_)) => return Answer::Refused,
-        Err(_) => return Answer::Silent,
+        Ok(Err(_)) => return ProbeOutcome::Refused,
+        Err(_) => return ProbeOutcome::TimedOut,
     };
-    four_letter::srvr(stream, LIMIT).await.unwrap_or_else(|error| error.answer())
+    four_letter::srvr(stream, SRVR_TIMEOUT).await.unwrap_or_else(|error| error.to_response())
 }
 
 async fn create<T>(api: &Api<T>, object: Value)
@@ -141,14 +141,14 @@ where
     api.create(&PostParams::default(), &serde_json::from_value(object).unwrap()).await.unwrap();
 }
 
-async fn serving(pods: &Api<Pod>, name: &str) -> SocketAddr {
+async fn wait_for_member(pods: &Api<Pod>, name: &str) -> SocketAddr {
     for _ in 0..600 {
         let status = pods.get_opt(name).await.unwrap().and_then(|pod| pod.status);
         let is_ready = |status: &PodStatus| status.container_statuses.iter().flatten().any(|container| container.ready);
         let ip = status.filter(is_ready).and_then(|status| status.pod_ip);
         if let Some(ip) = ip {
             let address = SocketAddr::new(ip.parse().unwrap(), 2181);
-            if matches!(srvr(address).await, Answer::Serving { .. }) {
+            if matches!(srvr(address).await, ProbeOutcome::Serving { .. }) {
                 return address;
             }
         }
@@ -157,7 +157,7 @@ async fn serving(pods: &Api<Pod>, name: &str) -> SocketAddr {
     panic!("{name} did not serve within two minutes");
 }
 
-fn headless() -> Value {
+fn headless_service() -> Value {
     json!({
         "metadata": {"name": "zk-headless"},
         "spec": {"clusterIP": "None", "publishNotReadyAddresses": true, "selector": {"app": "zk"}, "ports": [{"name": "client", "port": 2181}]},

@@ -5,10 +5,10 @@ use std::process::{Command, Output};
 use super::environment::repository;
 
 /// Builds a call of `end2end/local/node.sh` with this subcommand and the node's name.
-pub fn script(verb: &str) -> Command {
+pub fn script(subcommand: &str) -> Command {
     let name = std::env::var_os("MENAGERIE_TEST_NODE").expect("MENAGERIE_TEST_NODE is not set: run this test with `make test-cluster`");
     let mut command = Command::new(repository("end2end/local/node.sh"));
-    command.arg(verb).arg(name);
+    command.arg(subcommand).arg(name);
     command
 }
 
@@ -18,7 +18,7 @@ pub fn exec(namespace: &str, pod: &str, bash: &str) -> Output {
 }
 
 /// Returns a namespace's pod list and log tails. Once the namespace is deleted, nothing else shows why a member wasn't serving.
-pub fn last_words(namespace: &str) -> String {
+pub fn pod_diagnostics(namespace: &str) -> String {
     let kubectl = |arguments: &[&str]| {
         let output = script("kubectl").args(["-n", namespace]).args(arguments).output().unwrap();
         String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned()
@@ -28,10 +28,10 @@ pub fn last_words(namespace: &str) -> String {
 }
 
 /// A rule on the node's bridge that rejects a pod's outgoing connections to a port. It is removed when dropped.
-pub struct Refused(#[expect(dead_code, reason = "held for its `Drop`")] Rule);
+pub struct RejectConnections(#[expect(dead_code, reason = "held for its `Drop`")] Rule);
 
-impl Refused {
-    pub fn to(pod_ip: &str, port: u16) -> Self {
+impl RejectConnections {
+    pub fn new(pod_ip: &str, port: u16) -> Self {
         Self(Rule::new(&format!("FORWARD -p tcp -s {pod_ip} --dport {port} -j REJECT --reject-with tcp-reset")))
     }
 }
@@ -39,10 +39,10 @@ impl Refused {
 /// A rule that discards the packets that a pod sends from a port. It is removed when dropped.
 ///
 /// Requests still arrive, and TCP retransmits the responses, so they arrive late.
-pub struct Unanswered(#[expect(dead_code, reason = "held for its `Drop`")] Rule);
+pub struct DropResponses(#[expect(dead_code, reason = "held for its `Drop`")] Rule);
 
-impl Unanswered {
-    pub fn by(pod_ip: &str, port: u16) -> Self {
+impl DropResponses {
+    pub fn new(pod_ip: &str, port: u16) -> Self {
         Self(Rule::new(&format!("FORWARD -p tcp -s {pod_ip} --sport {port} -j DROP")))
     }
 }
@@ -58,8 +58,8 @@ impl Rule {
         this
     }
 
-    fn iptables(&self, change: &str) -> Output {
-        script("in").args(["iptables", "-w", "5", change]).args(&self.0).output().unwrap()
+    fn iptables(&self, flag: &str) -> Output {
+        script("in").args(["iptables", "-w", "5", flag]).args(&self.0).output().unwrap()
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use menagerie_core::{context::OpContext, error::Error};
+use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::{
     EnsembleName, Health, Operation, OperationId,
     error::AppError,
@@ -15,18 +15,18 @@ use super::actor;
 
 /// Multiplier for timeouts, which callers give for an idle machine. Tests start several ensembles at once on few cores, and a longer
 /// timeout still detects a hang.
-const PATIENCE: u64 = 2;
+const TIMEOUT_FACTOR: u64 = 2;
 
 /// Returns the administrator's request context.
-pub fn admin() -> OpContext {
+pub fn admin() -> RequestContext {
     actor::admin("admin")
 }
 
 /// Polls every 100 ms until the condition holds. `seconds` is the timeout for an idle machine.
-pub async fn until(what: &str, seconds: u64, mut holds: impl AsyncFnMut() -> bool) {
-    let seconds = seconds * PATIENCE;
+pub async fn wait_until(what: &str, seconds: u64, mut condition: impl AsyncFnMut() -> bool) {
+    let seconds = seconds * TIMEOUT_FACTOR;
     for _ in 0..seconds * 10 {
-        if holds().await {
+        if condition().await {
             return;
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
@@ -35,16 +35,16 @@ pub async fn until(what: &str, seconds: u64, mut holds: impl AsyncFnMut() -> boo
 }
 
 /// Waits until the ensemble is discovered and every voter is serving.
-pub async fn serves(services: &Services, name: &EnsembleName) {
-    let health = || services.present.board.find(name).map(|row| row.status.health);
-    until(&format!("{name} is healthy"), 90, async || health() == Some(Health::Serves)).await;
+pub async fn wait_until_healthy(services: &Services, name: &EnsembleName) {
+    let health = || services.state.statuses.find(name).map(|row| row.status.health);
+    wait_until(&format!("{name} is healthy"), 90, async || health() == Some(Health::Healthy)).await;
 }
 
 /// Plans an intent repeatedly until nothing blocks it, and returns that plan.
-pub async fn planned(services: &Services, name: &EnsembleName, intent: &Intent) -> Plan {
-    for _ in 0..300 * PATIENCE {
+pub async fn wait_for_plan(services: &Services, name: &EnsembleName, intent: &Intent) -> Plan {
+    for _ in 0..300 * TIMEOUT_FACTOR {
         let plan = services.plan(&admin(), name, intent).await.expect("a plan");
-        if plan.obstacle().is_none() {
+        if plan.blocker().is_none() {
             return plan;
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
@@ -52,82 +52,82 @@ pub async fn planned(services: &Services, name: &EnsembleName, intent: &Intent) 
     panic!("still blocked: {:?}", services.plan(&admin(), name, intent).await.map(|plan| plan.guards));
 }
 
-const READINGS: usize = 5;
+const MAX_CONFIRM_ATTEMPTS: usize = 5;
 
 /// Plans an intent and confirms the plan.
-pub async fn ask(services: &Services, name: &EnsembleName, intent: Intent) -> Result<OperationId, AppError> {
+pub async fn start_operation(services: &Services, name: &EnsembleName, intent: Intent) -> Result<OperationId, AppError> {
     let confirm = async |plan: Plan| services.request(&admin(), name, intent.clone(), "a test wants it", Some(&plan.fingerprint)).await;
-    confirmed(async || planned(services, name, &intent).await, confirm).await
+    confirm_with_retry(async || wait_for_plan(services, name, &intent).await, confirm).await
 }
 
 /// Gets a plan and confirms it.
 ///
 /// If the plan has become outdated or is briefly blocked, plans again as a user would, and prints both versions.
-pub async fn confirmed(
-    read: impl AsyncFn() -> Plan,
+pub async fn confirm_with_retry(
+    get_plan: impl AsyncFn() -> Plan,
     confirm: impl AsyncFn(Plan) -> menagerie_core::error::Result<OperationId>,
 ) -> Result<OperationId, AppError> {
-    let mut plan = read().await;
-    for _ in 1..READINGS {
-        let seen = essence(&plan);
+    let mut plan = get_plan().await;
+    for _ in 1..MAX_CONFIRM_ATTEMPTS {
+        let previous = fingerprint_json(&plan);
         match confirm(plan).await {
-            Err(Error { kind: AppError::PlanOutdated | AppError::Blocked { .. }, .. }) => plan = read().await,
-            answer => return answer.map_err(|error| error.kind),
+            Err(Error { kind: AppError::PlanOutdated | AppError::Blocked { .. }, .. }) => plan = get_plan().await,
+            result => return result.map_err(|error| error.kind),
         }
-        println!("planned {seen}\nand now {}", essence(&plan));
+        println!("planned {previous}\nand now {}", fingerprint_json(&plan));
     }
     confirm(plan).await.map_err(|error| error.kind)
 }
 
 /// Returns the fingerprinted part of a plan as JSON, to show why a plan was outdated.
-pub fn essence(plan: &Plan) -> String {
-    serde_json::to_string(&plan.essence()).expect("JSON")
+pub fn fingerprint_json(plan: &Plan) -> String {
+    serde_json::to_string(&plan.fingerprint_input()).expect("JSON")
 }
 
-pub async fn read(services: &Services, id: &OperationId) -> Operation {
+pub async fn get_operation(services: &Services, id: &OperationId) -> Operation {
     services.get_operation(&admin(), id).await.expect("the operation").operation
 }
 
 /// Waits for the operation to finish, whatever its result.
-pub async fn ended(services: &Services, id: &OperationId, seconds: u64) -> Operation {
-    let operation = until_state(services, id, seconds, |operation| !operation.row.state.open()).await;
+pub async fn wait_for_end(services: &Services, id: &OperationId, seconds: u64) -> Operation {
+    let operation = wait_for_state(services, id, seconds, |operation| !operation.row.state.is_open()).await;
     // Plans and pages read the in-memory state, which is updated a moment later.
     let is_open = || services.open_operations.borrow().as_ref().is_some_and(|open| open.values().any(|row| row.id == *id));
-    until("the operation is no longer cached as open", 20, async || !is_open()).await;
+    wait_until("the operation is no longer cached as open", 20, async || !is_open()).await;
     operation
 }
 
 /// Waits until the operation meets the condition. `seconds` is the timeout for an idle machine; the panic message lists the steps.
-pub async fn until_state(services: &Services, id: &OperationId, seconds: u64, holds: impl Fn(&Operation) -> bool) -> Operation {
-    let seconds = seconds * PATIENCE;
+pub async fn wait_for_state(services: &Services, id: &OperationId, seconds: u64, condition: impl Fn(&Operation) -> bool) -> Operation {
+    let seconds = seconds * TIMEOUT_FACTOR;
     for _ in 0..seconds * 5 {
-        let operation = read(services, id).await;
-        if holds(&operation) {
+        let operation = get_operation(services, id).await;
+        if condition(&operation) {
             return operation;
         }
         tokio::time::sleep(Duration::from_millis(200)).await;
     }
-    panic!("gave up after {seconds} s\n{}", story(&read(services, id).await));
+    panic!("gave up after {seconds} s\n{}", describe_operation(&get_operation(services, id).await));
 }
 
 /// Scales an ensemble and asserts that its members report the new size.
-pub async fn scaled(services: &Services, name: &EnsembleName, to: u16) {
-    let id = ask(services, name, Intent::Scale { to }).await.expect("the request is accepted");
-    let operation = ended(services, &id, 300).await;
-    succeeded(&operation);
-    let status = services.present.board.find(name).expect("the ensemble has a status").status;
-    assert_eq!((status.quorum.voters, status.quorum.serving, status.replicas), (to, to, to), "{}", story(&operation));
+pub async fn scale_and_wait(services: &Services, name: &EnsembleName, to: u16) {
+    let id = start_operation(services, name, Intent::Scale { to }).await.expect("the request is accepted");
+    let operation = wait_for_end(services, &id, 300).await;
+    assert_succeeded(&operation);
+    let status = services.state.statuses.find(name).expect("the ensemble has a status").status;
+    assert_eq!((status.quorum.voters, status.quorum.serving, status.replicas), (to, to, to), "{}", describe_operation(&operation));
 }
 
 /// Formats an operation's steps and checks for test output.
-pub fn story(operation: &Operation) -> String {
+pub fn describe_operation(operation: &Operation) -> String {
     let mut lines = vec![format!(
         "{:?} {:?} {:?}, longest without leader {:?} ms, {} elections",
-        operation.row.action, operation.row.state, operation.trouble, operation.longest_leaderless_ms, operation.elections
+        operation.row.action, operation.row.state, operation.failure, operation.longest_leaderless_ms, operation.elections
     )];
     for record in &operation.steps {
-        let took = record.started_at.zip(record.ended_at).map(|(from, to)| to.ms() - from.ms());
-        lines.push(format!("  {:?} {:?} {took:?} ms", record.state, record.step));
+        let duration_ms = record.started_at.zip(record.ended_at).map(|(from, to)| to.ms() - from.ms());
+        lines.push(format!("  {:?} {:?} {duration_ms:?} ms", record.state, record.step));
         lines.extend(
             record
                 .checks
@@ -139,8 +139,8 @@ pub fn story(operation: &Operation) -> String {
 }
 
 /// Asserts that the operation succeeded and that every step is done.
-pub fn succeeded(operation: &Operation) {
+pub fn assert_succeeded(operation: &Operation) {
     let all_done = operation.steps.iter().all(|record| record.state == StepState::Done);
-    assert!(operation.row.state == OperationState::Succeeded && all_done, "{}", story(operation));
-    println!("{}", story(operation));
+    assert!(operation.row.state == OperationState::Succeeded && all_done, "{}", describe_operation(operation));
+    println!("{}", describe_operation(operation));
 }

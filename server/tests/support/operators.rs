@@ -7,60 +7,60 @@ use kube::{
 };
 use serde_json::{Value, json};
 
-use super::{members, panel::TestPanel};
+use super::{members, test_server::TestServer};
 
-const DEFINITION: &str = "zookeeperclusters.zookeeper.pravega.io";
+const CRD_NAME: &str = "zookeeperclusters.zookeeper.pravega.io";
 
 /// A namespace for one test.
-pub struct Place {
+pub struct OperatorNamespace {
     pub namespace: String,
-    tag: u32,
+    suffix: u32,
 }
 
 /// Returns the API for an OpenSaola kind.
-pub async fn objects(kind: &str, namespace: &str) -> Api<DynamicObject> {
-    of("middleware.cn", "v1", kind, namespace).await
+pub async fn opensaola_api(kind: &str, namespace: &str) -> Api<DynamicObject> {
+    dynamic_api("middleware.cn", "v1", kind, namespace).await
 }
 
-async fn of(group: &str, version: &str, kind: &str, namespace: &str) -> Api<DynamicObject> {
+async fn dynamic_api(group: &str, version: &str, kind: &str, namespace: &str) -> Api<DynamicObject> {
     let resource = ApiResource::from_gvk(&GroupVersionKind::gvk(group, version, kind));
-    Api::namespaced_with(members::kube().await, namespace, &resource)
+    Api::namespaced_with(members::kube_client().await, namespace, &resource)
 }
 
-impl Place {
+impl OperatorNamespace {
     pub async fn new() -> Self {
-        let tag = rand::random::<u32>();
-        let namespace = format!("operator-{tag:08x}");
-        let made = serde_json::from_value(json!({"metadata": {"name": namespace}})).unwrap();
-        Api::<Namespace>::all(members::kube().await).create(&PostParams::default(), &made).await.unwrap();
-        Self { namespace, tag }
+        let suffix = rand::random::<u32>();
+        let namespace = format!("operator-{suffix:08x}");
+        let object = serde_json::from_value(json!({"metadata": {"name": namespace}})).unwrap();
+        Api::<Namespace>::all(members::kube_client().await).create(&PostParams::default(), &object).await.unwrap();
+        Self { namespace, suffix }
     }
 
     /// Returns a name that is unique to this test.
-    pub fn name(&self, about: &str) -> String {
-        format!("zk-{about}-{:08x}", self.tag)
+    pub fn name(&self, purpose: &str) -> String {
+        format!("zk-{purpose}-{:08x}", self.suffix)
     }
 
     /// Returns whether the server has discovered the namespace.
-    pub async fn is_known(&self, panel: &TestPanel) -> bool {
-        panel.get("/packages/test/operator").await.text().await.unwrap().contains(&self.namespace)
+    pub async fn is_known(&self, server: &TestServer) -> bool {
+        server.get("/packages/test/operator").await.text().await.unwrap().contains(&self.namespace)
     }
 
     /// Creates a `Middleware` that names no package, so OpenSaola creates nothing for it.
-    pub async fn declare_middleware(&self) {
+    pub async fn create_middleware(&self) {
         let labels = json!({"middleware.cn/component": "ZooKeeper"});
         let object =
             json!({"apiVersion": "middleware.cn/v1", "kind": "Middleware", "metadata": {"name": "zk", "labels": labels}, "spec": {}});
         let object: DynamicObject = serde_json::from_value(object).unwrap();
-        objects("Middleware", &self.namespace).await.create(&PostParams::default(), &object).await.unwrap();
+        opensaola_api("Middleware", &self.namespace).await.create(&PostParams::default(), &object).await.unwrap();
     }
 
-    pub async fn take_middleware_away(&self) {
-        objects("Middleware", &self.namespace).await.delete("zk", &DeleteParams::default()).await.unwrap();
+    pub async fn delete_middleware(&self) {
+        opensaola_api("Middleware", &self.namespace).await.delete("zk", &DeleteParams::default()).await.unwrap();
     }
 
     /// Creates a `ZookeeperCluster` without a `Middleware`. Its image doesn't exist.
-    pub async fn declare_stranger(&self) {
+    pub async fn create_unmanaged_cluster(&self) {
         let spec = json!({"replicas": 1, "image": {"repository": "docker.io/local/nobody", "tag": "0"}, "storageType": "ephemeral"});
         let object =
             json!({"apiVersion": "zookeeper.pravega.io/v1beta1", "kind": "ZookeeperCluster", "metadata": {"name": "zk"}, "spec": spec});
@@ -68,31 +68,31 @@ impl Place {
         self.clusters().await.create(&PostParams::default(), &object).await.unwrap();
     }
 
-    pub async fn take_stranger_away(&self) {
+    pub async fn delete_unmanaged_cluster(&self) {
         self.clusters().await.delete("zk", &DeleteParams::default()).await.unwrap();
     }
 
     async fn clusters(&self) -> Api<DynamicObject> {
-        of("zookeeper.pravega.io", "v1beta1", "ZookeeperCluster", &self.namespace).await
+        dynamic_api("zookeeper.pravega.io", "v1beta1", "ZookeeperCluster", &self.namespace).await
     }
 
     /// Returns the `WATCH_NAMESPACE` of the operator's Deployment.
-    pub async fn watched_by(&self, operator: &str) -> Option<String> {
-        let deployment = Api::<Deployment>::namespaced(members::kube().await, &self.namespace).get(operator).await.unwrap();
+    pub async fn watch_namespace(&self, operator: &str) -> Option<String> {
+        let deployment = Api::<Deployment>::namespaced(members::kube_client().await, &self.namespace).get(operator).await.unwrap();
         let containers = deployment.spec?.template.spec?.containers;
         let mut variables = containers.into_iter().flat_map(|container| container.env.unwrap_or_default());
         variables.find(|variable| variable.name == "WATCH_NAMESPACE")?.value
     }
 
-    pub async fn end(self) {
-        Api::<Namespace>::all(members::kube().await).delete(&self.namespace, &DeleteParams::default()).await.unwrap();
+    pub async fn remove(self) {
+        Api::<Namespace>::all(members::kube_client().await).delete(&self.namespace, &DeleteParams::default()).await.unwrap();
     }
 }
 
 /// Labels the CRD with this package again, because an operator upgrade elsewhere overwrites the label.
-pub async fn relabel_definition(package: &str) {
+pub async fn relabel_crd(package: &str) {
     let resource = ApiResource::from_gvk(&GroupVersionKind::gvk("apiextensions.k8s.io", "v1", "CustomResourceDefinition"));
-    let api: Api<DynamicObject> = Api::all_with(members::kube().await, &resource);
+    let api: Api<DynamicObject> = Api::all_with(members::kube_client().await, &resource);
     let labels: Value = json!({"metadata": {"labels": {"middleware.cn/packagename": package}}});
-    api.patch_metadata(DEFINITION, &PatchParams::default(), &Patch::Merge(labels)).await.unwrap();
+    api.patch_metadata(CRD_NAME, &PatchParams::default(), &Patch::Merge(labels)).await.unwrap();
 }

@@ -16,10 +16,10 @@ use kube::{
 use ruzstd::encoding::{CompressionLevel, compress_to_vec};
 use serde_json::json;
 
-use super::{environment, members, panel::PACKAGES};
+use super::{environment, members, test_server::PACKAGE_NAMESPACE};
 
 /// Locks the test node's OpenSaola. A cluster has one enabled package, so tests that change or use it must take turns.
-pub async fn platform() -> fs::File {
+pub async fn lock_platform() -> fs::File {
     environment::lock("platform").await
 }
 
@@ -32,10 +32,10 @@ pub fn example(version: &str) -> Files {
     let read = |path: PathBuf| fs::read_to_string(path).unwrap();
     let metadata = read(folder.join("metadata.yaml")).replace("version: 1.3.1-0.1.0", &format!("version: {version}"));
     let mut files = Files::from([("metadata.yaml".into(), metadata)]);
-    for below in ["baselines", "actions", "configurations", "manifests"] {
-        for entry in fs::read_dir(folder.join(below)).unwrap() {
+    for subfolder in ["baselines", "actions", "configurations", "manifests"] {
+        for entry in fs::read_dir(folder.join(subfolder)).unwrap() {
             let path = entry.unwrap().path();
-            files.insert(format!("{below}/{}", path.file_name().unwrap().to_string_lossy()), read(path));
+            files.insert(format!("{subfolder}/{}", path.file_name().unwrap().to_string_lossy()), read(path));
         }
     }
     files
@@ -54,9 +54,9 @@ fn tar(root: &str, files: &Files) -> Vec<u8> {
 
 /// Packs the files as a user would for an upload.
 pub fn tar_gz(files: &Files) -> Vec<u8> {
-    let mut packed = GzEncoder::new(Vec::new(), Compression::default());
-    packed.write_all(&tar("package", files)).unwrap();
-    packed.finish().unwrap()
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+    encoder.write_all(&tar("package", files)).unwrap();
+    encoder.finish().unwrap()
 }
 
 /// Publishes a package without validation, as OpenSaola's CLI does. Returns its name.
@@ -68,17 +68,17 @@ pub async fn publish_unchecked(version: &str, files: &Files) -> String {
         "metadata": {"name": name, "labels": labels, "annotations": {"middleware.cn/install": "true"}}, "immutable": true,
     }))
     .unwrap();
-    let packed = compress_to_vec(tar(&format!("ZooKeeper-{version}"), files).as_slice(), CompressionLevel::Fastest);
-    secret.data = Some(BTreeMap::from([("package".to_owned(), ByteString(packed))]));
-    Api::<Secret>::namespaced(members::kube().await, PACKAGES).create(&PostParams::default(), &secret).await.unwrap();
+    let archive = compress_to_vec(tar(&format!("ZooKeeper-{version}"), files).as_slice(), CompressionLevel::Fastest);
+    secret.data = Some(BTreeMap::from([("package".to_owned(), ByteString(archive))]));
+    Api::<Secret>::namespaced(members::kube_client().await, PACKAGE_NAMESPACE).create(&PostParams::default(), &secret).await.unwrap();
     name
 }
 
 /// Annotates a package's Secret directly. OpenSaola then reconciles it again, as it does at every start.
 pub async fn annotate(package: &str, annotation: &str) {
-    let change = json!({"metadata": {"annotations": {annotation: "true"}}});
-    let secrets = Api::<Secret>::namespaced(members::kube().await, PACKAGES);
-    secrets.patch(package, &PatchParams::default(), &Patch::Merge(change)).await.unwrap();
+    let patch = json!({"metadata": {"annotations": {annotation: "true"}}});
+    let secrets = Api::<Secret>::namespaced(members::kube_client().await, PACKAGE_NAMESPACE);
+    secrets.patch(package, &PatchParams::default(), &Patch::Merge(patch)).await.unwrap();
 }
 
 /// Encodes a file upload form as a browser does. Returns the content type and the body.
@@ -96,7 +96,7 @@ pub fn multipart(fields: &[(&str, &[u8])]) -> (String, Vec<u8>) {
 }
 
 /// Creates a `MiddlewareAction` for a nonexistent ensemble, and returns its name.
-pub async fn act(package: &str) -> String {
+pub async fn create_action(package: &str) -> String {
     let name = format!("restart-{:08x}", rand::random::<u32>());
     let version = package.trim_start_matches("zookeeper-");
     let labels =
@@ -111,11 +111,11 @@ pub async fn act(package: &str) -> String {
 }
 
 /// Deletes an action, as OpenSaola does ten minutes after it has finished.
-pub async fn collect(action: &str) {
+pub async fn delete_action(action: &str) {
     actions().await.delete(action, &DeleteParams::default()).await.unwrap();
 }
 
 async fn actions() -> Api<DynamicObject> {
     let resource = ApiResource::from_gvk(&GroupVersionKind::gvk("middleware.cn", "v1", "MiddlewareAction"));
-    Api::namespaced_with(members::kube().await, PACKAGES, &resource)
+    Api::namespaced_with(members::kube_client().await, PACKAGE_NAMESPACE, &resource)
 }

@@ -7,7 +7,7 @@ use tempfile::TempDir;
 
 use super::{
     environment::program_path,
-    process::{free, listens, unprivileged},
+    process::{free_address, unprivileged, wait_until_listening},
 };
 
 /// A running PgBouncer. It is killed when dropped.
@@ -22,7 +22,7 @@ impl Pooler {
     /// Starts PgBouncer for this database, in `session` or `transaction` mode.
     pub async fn start(url: &str, mode: &str) -> Self {
         let options = PgConnectOptions::from_str(url).unwrap();
-        let (folder, address) = (tempfile::tempdir().unwrap(), free());
+        let (folder, address) = (tempfile::tempdir().unwrap(), free_address());
         let (socket, database) = (options.get_socket().unwrap().display().to_string(), options.get_database().unwrap().to_owned());
         let file = folder.path().join("pgbouncer.ini");
         let text = format!(
@@ -35,7 +35,7 @@ impl Pooler {
         std::fs::set_permissions(folder.path(), Permissions::from_mode(0o755)).unwrap();
         let child = unprivileged(&program_path("pgbouncer").canonicalize().unwrap()).arg("--quiet").arg(&file).spawn().unwrap();
         let started = Self { child, address, database, _folder: folder };
-        listens(address).await;
+        wait_until_listening(address).await;
         started
     }
 

@@ -29,15 +29,15 @@ pub struct TestDatabase {
 impl TestDatabase {
     /// Creates an empty database with all migrations applied.
     pub async fn new() -> Self {
-        Self::copy_of(&migrated_template().await).await
+        Self::from_template(&migrated_template().await).await
     }
 
     /// Creates a database with no migrations applied.
     pub async fn without_schema() -> Self {
-        Self::copy_of("template1").await
+        Self::from_template("template1").await
     }
 
-    async fn copy_of(template: &str) -> Self {
+    async fn from_template(template: &str) -> Self {
         let server = environment::database_url().to_owned();
         let name = format!("menagerie_test_{}", uuid::Uuid::now_v7().simple());
         let mut admin = PgConnection::connect(&server).await.expect("Postgres is reachable");
@@ -47,7 +47,7 @@ impl TestDatabase {
             .expect("the database is created");
         let url = with_database(&server, &name);
         let store = Store::connect_lazy(&SecretString::from(url.clone())).unwrap();
-        let pool = PgPool::connect_lazy_with(PgConnectOptions::from_str(&by(SUPERUSER, &url)).unwrap());
+        let pool = PgPool::connect_lazy_with(PgConnectOptions::from_str(&with_role(SUPERUSER, &url)).unwrap());
         Self { name, server, store, pool }
     }
 
@@ -56,8 +56,8 @@ impl TestDatabase {
         with_database(&self.server, &self.name)
     }
 
-    pub fn url_of(&self, role: &str) -> String {
-        by(role, &self.url())
+    pub fn url_for_role(&self, role: &str) -> String {
+        with_role(role, &self.url())
     }
 }
 
@@ -65,14 +65,14 @@ impl Drop for TestDatabase {
     fn drop(&mut self) {
         let (server, name) = (self.server.clone(), self.name.clone());
         // Use a separate thread and runtime, because the test's runtime may be shutting down.
-        let dropped = std::thread::spawn(move || {
+        let thread = std::thread::spawn(move || {
             let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
             runtime.block_on(async {
-                let mut admin = PgConnection::connect(&by(SUPERUSER, &server)).await?;
+                let mut admin = PgConnection::connect(&with_role(SUPERUSER, &server)).await?;
                 admin.execute(sqlx::AssertSqlSafe(format!("drop database {name} with (force)"))).await
             })
         });
-        if !matches!(dropped.join(), Ok(Ok(_))) {
+        if !matches!(thread.join(), Ok(Ok(_))) {
             eprintln!("could not drop the test's database {}", self.name);
         }
     }
@@ -101,13 +101,13 @@ async fn migrated_template() -> String {
 }
 
 /// Replaces the role in a database URL.
-fn by(role: &str, url: &str) -> String {
+fn with_role(role: &str, url: &str) -> String {
     url.replace(&format!("user={OWNER}"), &format!("user={role}"))
 }
 
 /// Replaces the database name in a URL.
 fn with_database(server: &str, name: &str) -> String {
     let (head, query) = server.split_once('?').map_or((server, String::new()), |(head, query)| (head, format!("?{query}")));
-    let cut = head.rfind('/').expect("a database URL has a path");
-    format!("{}/{name}{query}", &head[..cut])
+    let slash = head.rfind('/').expect("a database URL has a path");
+    format!("{}/{name}{query}", &head[..slash])
 }

@@ -20,12 +20,12 @@ use tempfile::TempDir;
 use super::environment::{kubeconfig, repository};
 
 /// Returns a loopback address whose port was free a moment ago.
-pub fn free() -> SocketAddr {
+pub fn free_address() -> SocketAddr {
     TcpListener::bind(("127.0.0.1", 0)).unwrap().local_addr().unwrap()
 }
 
 /// Waits until the address accepts connections.
-pub async fn listens(address: SocketAddr) {
+pub async fn wait_until_listening(address: SocketAddr) {
     for _ in 0..300 {
         if tokio::net::TcpStream::connect(address).await.is_ok() {
             return;
@@ -46,33 +46,33 @@ pub fn unprivileged(program: &Path) -> Command {
 }
 
 /// A running `menagerie serve`; it is killed when dropped.
-pub struct PanelProcess {
+pub struct ServerProcess {
     child: Child,
     listen: SocketAddr,
     _folder: TempDir,
 }
 
-impl PanelProcess {
+impl ServerProcess {
     /// Starts a server for this database and cluster, with short leases and waits.
     pub fn start(database_url: &str, cluster: &ClusterConfig) -> Self {
-        Self::start_among(database_url, cluster, &[])
+        Self::start_with_env(database_url, cluster, &[])
     }
 
     /// Starts a server like [`Self::start`], with extra environment variables.
-    pub fn start_among(database_url: &str, cluster: &ClusterConfig, variables: &[(&str, String)]) -> Self {
+    pub fn start_with_env(database_url: &str, cluster: &ClusterConfig, variables: &[(&str, String)]) -> Self {
         let kubeconfig = cluster.kubeconfig.as_ref().unwrap().display();
         let namespace = cluster.namespace.as_ref().map(|name| format!("namespace = '{name}'\n")).unwrap_or_default();
-        let listen = free();
+        let listen = free_address();
         let text = format!(
             "listen = '{listen}'\ndatabase_url = '{database_url}'\n[[clusters]]\nname = '{}'\nkubeconfig = '{kubeconfig}'\n{namespace}\
              [operation]\nsteady_s = 4\nwatch_s = 2\nlease_s = 4\n[log]\nformat = 'text'\nfilter = 'warn,server::task::engine=info'\n",
             cluster.name
         );
-        Self::start_program(Path::new(env!("CARGO_BIN_EXE_menagerie")), listen, &text, variables)
+        Self::start_binary(Path::new(env!("CARGO_BIN_EXE_menagerie")), listen, &text, variables)
     }
 
     /// Starts any Menagerie binary. `config` must make it listen on `listen`.
-    pub fn start_program(program: &Path, listen: SocketAddr, config: &str, variables: &[(&str, String)]) -> Self {
+    pub fn start_binary(program: &Path, listen: SocketAddr, config: &str, variables: &[(&str, String)]) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("menagerie.toml");
         std::fs::write(&file, config).unwrap();
@@ -84,7 +84,7 @@ impl PanelProcess {
 
     /// Waits until the server is listening, and returns its address.
     pub async fn address(&self) -> SocketAddr {
-        listens(self.listen).await;
+        wait_until_listening(self.listen).await;
         self.listen
     }
 
@@ -94,7 +94,7 @@ impl PanelProcess {
     }
 
     /// Runs `work` and prints the peak growth of the process's memory. If that reaches `max_kb`, the test fails, which kills the process.
-    pub async fn adding_at_most<T>(&self, max_kb: u64, what: &str, work: impl Future<Output = T>) -> T {
+    pub async fn with_memory_limit<T>(&self, max_kb: u64, what: &str, work: impl Future<Output = T>) -> T {
         // Resets the peak to the current size.
         std::fs::write(format!("/proc/{}/clear_refs", self.child.id()), "5").unwrap();
         let before = self.resident_kb();
@@ -116,7 +116,7 @@ impl PanelProcess {
     }
 
     /// Sends SIGTERM and waits for the exit status.
-    pub fn ask_to_stop(&mut self) -> std::process::ExitStatus {
+    pub fn terminate(&mut self) -> std::process::ExitStatus {
         Command::new("kill").arg(self.child.id().to_string()).status().unwrap();
         self.child.wait().unwrap()
     }
@@ -127,7 +127,7 @@ impl PanelProcess {
     }
 }
 
-impl Drop for PanelProcess {
+impl Drop for ServerProcess {
     fn drop(&mut self) {
         drop(self.child.kill());
         drop(self.child.wait());
@@ -141,8 +141,8 @@ impl OlderApiServer {
     /// Starts the API server and waits until it is ready. It rejects all requests until it has loaded the roles.
     pub async fn start() -> Self {
         let started = Self::spawn();
-        let access = Config::from_custom_kubeconfig(over_port_6444(kubeconfig()), &KubeConfigOptions::default()).await.unwrap();
-        let client = Client::try_from(access).unwrap();
+        let config = Config::from_custom_kubeconfig(older_api_kubeconfig(kubeconfig()), &KubeConfigOptions::default()).await.unwrap();
+        let client = Client::try_from(config).unwrap();
         let ready = || Request::get("/readyz").body(Vec::new()).unwrap();
         for _ in 0..600 {
             if client.request_text(ready()).await.is_ok() {
@@ -161,11 +161,11 @@ impl OlderApiServer {
 }
 
 /// Reads a kubeconfig and points it at the second API server.
-pub fn over_port_6444(file: PathBuf) -> Kubeconfig {
-    let mut access = Kubeconfig::read_from(file).unwrap();
-    let cluster = access.clusters[0].cluster.as_mut().unwrap();
+pub fn older_api_kubeconfig(file: PathBuf) -> Kubeconfig {
+    let mut config = Kubeconfig::read_from(file).unwrap();
+    let cluster = config.clusters[0].cluster.as_mut().unwrap();
     cluster.server = cluster.server.as_ref().map(|server| server.replace(":6443", ":6444"));
-    access
+    config
 }
 
 impl Drop for OlderApiServer {

@@ -9,26 +9,26 @@ use std::{
 use reqwest::{Client, Response, redirect::Policy};
 use serde_json::json;
 
-use super::{environment::program, panel::patient, process::free};
+use super::{environment::program, process::free_address, test_server::client_builder};
 
 /// The OIDC client secret.
 pub const SECRET: &str = "what only the panel and the provider know";
 pub const MEI: &str = "mei@acme.example";
 pub const PASSWORD: &str = "password";
-const HASH: &str = "$2a$10$2b2cU8CPhOTaGrs1HRQuAueS7JTT5ZHsHSzYiFPm1leZck7Mc8T4W";
+const PASSWORD_HASH: &str = "$2a$10$2b2cU8CPhOTaGrs1HRQuAueS7JTT5ZHsHSzYiFPm1leZck7Mc8T4W";
 
 /// A dex process. A restart discards all its sessions and generates new keys.
 pub struct Provider {
     address: SocketAddr,
-    panel: String,
+    menagerie_url: String,
     child: Option<Child>,
 }
 
 impl Provider {
     /// Starts dex with a client for the Menagerie at this URL.
-    pub async fn start(panel: &str) -> Self {
-        let mut this = Self { address: free(), panel: panel.into(), child: None };
-        this.again().await;
+    pub async fn start(menagerie_url: &str) -> Self {
+        let mut this = Self { address: free_address(), menagerie_url: menagerie_url.into(), child: None };
+        this.restart().await;
         this
     }
 
@@ -44,17 +44,17 @@ impl Provider {
     }
 
     /// Restarts dex at the same address.
-    pub async fn again(&mut self) {
+    pub async fn restart(&mut self) {
         self.stop();
         let config = json!({
             "issuer": self.issuer(), "storage": {"type": "memory"}, "web": {"http": self.address.to_string()},
             "oauth2": {"skipApprovalScreen": true}, "sessions": {"absoluteLifetime": "24h", "validIfNotUsedFor": "1h"}, "enablePasswordDB": true,
             "staticClients": [{
-                "id": "menagerie", "name": "Menagerie", "secret": SECRET, "redirectURIs": [format!("{}/login/company/back", self.panel)],
-                "postLogoutRedirectURIs": [format!("{}/login", self.panel)],
+                "id": "menagerie", "name": "Menagerie", "secret": SECRET, "redirectURIs": [format!("{}/login/company/back", self.menagerie_url)],
+                "postLogoutRedirectURIs": [format!("{}/login", self.menagerie_url)],
             }],
             "staticPasswords": [{
-                "email": MEI, "hash": HASH, "username": "mei", "preferredUsername": "mei", "userID": "08a8684b", "groups": ["zk-operators", "staff"],
+                "email": MEI, "hash": PASSWORD_HASH, "username": "mei", "preferredUsername": "mei", "userID": "08a8684b", "groups": ["zk-operators", "staff"],
             }],
         });
         let file = tempfile::NamedTempFile::new().unwrap();
@@ -62,9 +62,9 @@ impl Provider {
         let mut command = program("dex");
         command.arg("serve").arg(file.path()).env("DEX_SESSIONS_ENABLED", "true").stdout(Stdio::null()).stderr(Stdio::null());
         self.child = Some(command.spawn().unwrap());
-        let known = format!("{}/.well-known/openid-configuration", self.issuer());
+        let discovery_url = format!("{}/.well-known/openid-configuration", self.issuer());
         for _ in 0..300 {
-            if reqwest::get(&known).await.is_ok_and(|answer| answer.status() == 200) {
+            if reqwest::get(&discovery_url).await.is_ok_and(|response| response.status() == 200) {
                 return;
             }
             tokio::time::sleep(Duration::from_millis(100)).await;
@@ -82,16 +82,16 @@ impl Drop for Provider {
 /// An HTTP client that keeps cookies like a user's browser.
 pub struct Browser {
     client: Client,
-    panel: String,
+    menagerie_url: String,
 }
 
 impl Browser {
-    pub fn new(panel: &str) -> Self {
-        Self { client: patient().cookie_store(true).redirect(Policy::none()).build().unwrap(), panel: panel.into() }
+    pub fn new(menagerie_url: &str) -> Self {
+        Self { client: client_builder().cookie_store(true).redirect(Policy::none()).build().unwrap(), menagerie_url: menagerie_url.into() }
     }
 
     pub async fn get(&self, path: &str) -> Response {
-        self.client.get(format!("{}{path}", self.panel)).send().await.unwrap()
+        self.client.get(format!("{}{path}", self.menagerie_url)).send().await.unwrap()
     }
 
     pub async fn post(&self, path: &str) -> Response {
@@ -99,28 +99,28 @@ impl Browser {
     }
 
     pub async fn post_form(&self, path: &str, form: &[(&str, &str)]) -> Response {
-        self.client.post(format!("{}{path}", self.panel)).header("sec-fetch-site", "same-origin").form(form).send().await.unwrap()
+        self.client.post(format!("{}{path}", self.menagerie_url)).header("sec-fetch-site", "same-origin").form(form).send().await.unwrap()
     }
 
     /// Follows redirects within the provider. Returns the Menagerie path that they lead back to, or else the URL and body of the last page.
-    async fn follow(&self, mut answer: Response) -> Result<String, (String, String)> {
+    async fn follow(&self, mut response: Response) -> Result<String, (String, String)> {
         loop {
-            let url = answer.url().clone();
-            let Some(next) = answer.headers().get("location").and_then(|to| to.to_str().ok()).map(|to| url.join(to).unwrap().to_string())
+            let url = response.url().clone();
+            let Some(next) = response.headers().get("location").and_then(|to| to.to_str().ok()).map(|to| url.join(to).unwrap().to_string())
             else {
-                return Err((url.to_string(), answer.text().await.unwrap()));
+                return Err((url.to_string(), response.text().await.unwrap()));
             };
-            if let Some(path) = next.strip_prefix(&self.panel) {
+            if let Some(path) = next.strip_prefix(&self.menagerie_url) {
                 return Ok(path.to_owned());
             }
-            answer = self.client.get(next).send().await.unwrap();
+            response = self.client.get(next).send().await.unwrap();
         }
     }
 
     /// Starts a sign-in, and enters the password if the provider asks for it. Returns the callback path without visiting it.
-    pub async fn way_back(&self, next: &str) -> String {
+    pub async fn authorize(&self, next: &str) -> String {
         let (url, page) = match self.follow(self.get(&format!("/login/company?next={next}")).await).await {
-            Ok(back) => return back,
+            Ok(callback) => return callback,
             Err(form) => form,
         };
         assert!(page.contains("name=\"password\""), "{url}: {page}");
@@ -131,13 +131,13 @@ impl Browser {
     /// Submits the form on a provider's page, and returns the Menagerie path that it redirects to.
     async fn submit(&self, url: &str, page: &str, fields: &[(&str, &str)]) -> String {
         let action = attribute_after(page, "action=\"").unwrap_or_else(|| panic!("{url} has no form: {page}"));
-        let to = reqwest::Url::parse(url).unwrap().join(&action).unwrap();
-        let response = self.client.post(to).form(fields).send().await.unwrap();
+        let target = reqwest::Url::parse(url).unwrap().join(&action).unwrap();
+        let response = self.client.post(target).form(fields).send().await.unwrap();
         self.follow(response).await.unwrap_or_else(|(url, page)| panic!("{url}: {page}"))
     }
 
     /// Returns whether the provider has no session for this browser.
-    pub async fn is_asked_for_password(&self) -> bool {
+    pub async fn needs_password(&self) -> bool {
         self.follow(self.get("/login/company").await).await.is_err_and(|(_, page)| page.contains("name=\"password\""))
     }
 
@@ -148,8 +148,8 @@ impl Browser {
 
     /// Completes a sign-in and returns the target of the final redirect.
     pub async fn sign_in(&self, next: &str) -> String {
-        let back = self.way_back(next).await;
-        super::panel::TestPanel::leads_to(&self.get(&back).await)
+        let callback = self.authorize(next).await;
+        super::test_server::TestServer::location(&self.get(&callback).await)
     }
 }
 

@@ -8,7 +8,7 @@ use menagerie_model::{
     error::AppError,
     znode::{ZnodeQuery, page::ZnodePage},
 };
-use server::Panel;
+use server::Server;
 use tokio::time::{Instant, sleep};
 use tokio_util::{
     sync::{CancellationToken, DropGuard},
@@ -18,11 +18,11 @@ use tokio_util::{
 use super::{
     actor,
     members::Members,
-    panel::{config, test_cluster},
+    test_server::{config, test_cluster},
 };
 
 pub struct Reader {
-    pub panel: Panel,
+    pub app: Server,
     _stop: DropGuard,
 }
 
@@ -31,23 +31,23 @@ impl Reader {
         let mut cluster = test_cluster();
         cluster.route = route;
         let stop = CancellationToken::new();
-        let panel = server::build(config("postgres:///nowhere?host=/nonexistent", vec![cluster]), &TaskTracker::new(), &stop).unwrap();
-        Self { panel, _stop: stop.drop_guard() }
+        let app = server::build(config("postgres:///nowhere?host=/nonexistent", vec![cluster]), &TaskTracker::new(), &stop).unwrap();
+        Self { app, _stop: stop.drop_guard() }
     }
 
     /// Waits until the ensemble's status meets the condition. Returns the status and the time taken.
-    pub async fn until(
+    pub async fn wait_for_status(
         &self,
         name: &EnsembleName,
         what: &str,
-        wanted: impl Fn(&EnsembleStatus) -> bool,
+        condition: impl Fn(&EnsembleStatus) -> bool,
     ) -> (Arc<EnsembleStatus>, Duration) {
-        let asked = Instant::now();
+        let started = Instant::now();
         let mut last = None;
-        while asked.elapsed() < Duration::from_secs(90) {
-            last = self.panel.services.present.board.find(name).map(|row| row.status);
-            if let Some(status) = last.as_ref().filter(|status| wanted(status)) {
-                return (status.clone(), asked.elapsed());
+        while started.elapsed() < Duration::from_secs(90) {
+            last = self.app.services.state.statuses.find(name).map(|row| row.status);
+            if let Some(status) = last.as_ref().filter(|status| condition(status)) {
+                return (status.clone(), started.elapsed());
             }
             sleep(Duration::from_millis(10)).await;
         }
@@ -59,15 +59,15 @@ impl Reader {
         change(&mut query);
         // A busy member may not respond in time, so retry as a user would.
         for _ in 0..60 {
-            match self.panel.services.get_znode(&actor::admin("ann"), name, &query).await.map_err(|error| error.kind) {
-                Err(AppError::EnsembleSilent { .. }) => sleep(Duration::from_millis(500)).await,
-                read => return read,
+            match self.app.services.get_znode(&actor::admin("ann"), name, &query).await.map_err(|error| error.kind) {
+                Err(AppError::EnsembleUnreachable { .. }) => sleep(Duration::from_millis(500)).await,
+                result => return result,
             }
         }
-        Err(AppError::EnsembleSilent { name: name.clone() })
+        Err(AppError::EnsembleUnreachable { name: name.clone() })
     }
 }
 
-pub fn name_of(members: &Members) -> EnsembleName {
+pub fn ensemble_name(members: &Members) -> EnsembleName {
     EnsembleName::new("test", members.namespace.as_str(), "zk")
 }

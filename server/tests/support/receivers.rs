@@ -19,7 +19,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 use tokio::{net::TcpListener, task::JoinHandle};
 
-use super::{environment::program, operations::until, process::free};
+use super::{environment::program, operations::wait_until, process::free_address};
 
 pub const SECRET: &str = "what only the receiver knows";
 
@@ -28,36 +28,36 @@ pub fn receiver(name: &str, kind: ReceiverKind, url: &str) -> ReceiverConfig {
 }
 
 /// A webhook that records its requests.
-pub struct Hook {
+pub struct Webhook {
     pub url: String,
     /// The HTTP status of its responses.
     pub status: Arc<AtomicU16>,
-    heard: Arc<Mutex<Vec<(HeaderMap, String)>>>,
-    serving: JoinHandle<()>,
+    requests: Arc<Mutex<Vec<(HeaderMap, String)>>>,
+    task: JoinHandle<()>,
 }
 
-impl Hook {
-    pub async fn answering(status: u16) -> Self {
-        let (status, heard) = (Arc::new(AtomicU16::new(status)), Arc::<Mutex<Vec<_>>>::default());
-        let (answer, kept) = (status.clone(), heard.clone());
-        let hear = async move |headers: HeaderMap, body: String| {
-            kept.lock().unwrap().push((headers, body));
-            StatusCode::from_u16(answer.load(Ordering::SeqCst)).unwrap()
+impl Webhook {
+    pub async fn start(status: u16) -> Self {
+        let (status, requests) = (Arc::new(AtomicU16::new(status)), Arc::<Mutex<Vec<_>>>::default());
+        let (shared_status, shared_requests) = (status.clone(), requests.clone());
+        let handler = async move |headers: HeaderMap, body: String| {
+            shared_requests.lock().unwrap().push((headers, body));
+            StatusCode::from_u16(shared_status.load(Ordering::SeqCst)).unwrap()
         };
         let listener = TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
         let url = format!("http://{}/hooks/hunter2", listener.local_addr().unwrap());
-        let serving = tokio::spawn(async { axum::serve(listener, Router::new().route("/hooks/hunter2", post(hear))).await.unwrap() });
-        Self { url, status, heard, serving }
+        let task = tokio::spawn(async { axum::serve(listener, Router::new().route("/hooks/hunter2", post(handler))).await.unwrap() });
+        Self { url, status, requests, task }
     }
 
     /// Returns the headers and body of every request so far.
-    pub fn heard(&self) -> Vec<(HeaderMap, String)> {
-        self.heard.lock().unwrap().clone()
+    pub fn requests(&self) -> Vec<(HeaderMap, String)> {
+        self.requests.lock().unwrap().clone()
     }
 
     /// Returns the alerts in all requests so far.
     pub fn alerts(&self) -> Vec<Value> {
-        self.heard()
+        self.requests()
             .iter()
             .flat_map(|(_, body)| serde_json::from_str::<Value>(body).unwrap()["alerts"].as_array().unwrap().clone())
             .collect()
@@ -69,9 +69,9 @@ impl Hook {
     }
 }
 
-impl Drop for Hook {
+impl Drop for Webhook {
     fn drop(&mut self) {
-        self.serving.abort();
+        self.task.abort();
     }
 }
 
@@ -79,50 +79,57 @@ impl Drop for Hook {
 pub struct Tool {
     pub url: String,
     child: Child,
-    _files: TempDir,
+    _folder: TempDir,
 }
 
 impl Tool {
     pub async fn alertmanager() -> Self {
-        let (files, at) = (tempfile::tempdir().unwrap(), free());
-        std::fs::write(files.path().join("alertmanager.yml"), "route: {receiver: nobody}\nreceivers: [{name: nobody}]\n").unwrap();
-        let flags =
-            ["--config.file=alertmanager.yml", "--storage.path=data", "--cluster.listen-address=", &format!("--web.listen-address={at}")];
-        Self::start("alertmanager", &flags, files, at, "/-/ready").await
+        let (folder, address) = (tempfile::tempdir().unwrap(), free_address());
+        std::fs::write(folder.path().join("alertmanager.yml"), "route: {receiver: nobody}\nreceivers: [{name: nobody}]\n").unwrap();
+        let flags = [
+            "--config.file=alertmanager.yml",
+            "--storage.path=data",
+            "--cluster.listen-address=",
+            &format!("--web.listen-address={address}"),
+        ];
+        Self::start("alertmanager", &flags, folder, address, "/-/ready").await
     }
 
     /// Starts Mailpit on this SMTP address. It accepts the user `menagerie`, whose password is `SECRET` with hyphens for spaces.
     pub async fn mailpit(smtp: SocketAddr) -> Self {
-        let (files, at) = (tempfile::tempdir().unwrap(), free());
-        std::fs::write(files.path().join("users"), format!("menagerie:{}\n", SECRET.replace(' ', "-"))).unwrap();
-        let (http, smtp) = (format!("--listen={at}"), format!("--smtp={smtp}"));
+        let (folder, address) = (tempfile::tempdir().unwrap(), free_address());
+        std::fs::write(folder.path().join("users"), format!("menagerie:{}\n", SECRET.replace(' ', "-"))).unwrap();
+        let (http, smtp) = (format!("--listen={address}"), format!("--smtp={smtp}"));
         let flags =
             [&http, &smtp, "--smtp-auth-file=users", "--smtp-auth-allow-insecure", "--smtp-disable-rdns", "--disable-version-check"];
-        Self::start("mailpit", &flags, files, at, "/readyz").await
+        Self::start("mailpit", &flags, folder, address, "/readyz").await
     }
 
     /// Starts Prometheus with the chart's rules, backfilled with these OpenMetrics samples.
     pub async fn prometheus(samples: &str) -> Self {
-        let (files, at) = (tempfile::tempdir().unwrap(), free());
+        let (folder, address) = (tempfile::tempdir().unwrap(), free_address());
         let rules = concat!(env!("CARGO_MANIFEST_DIR"), "/../deploy/chart/files/rules.yaml");
-        std::fs::write(files.path().join("prometheus.yml"), format!("rule_files: [{rules:?}]\n")).unwrap();
-        std::fs::write(files.path().join("past"), format!("{samples}# EOF\n")).unwrap();
-        let fill = ["tsdb", "create-blocks-from", "openmetrics", "--max-block-duration=720h", "past", "data"];
-        let filled = program("promtool").args(fill).current_dir(files.path()).output().unwrap();
-        assert!(filled.status.success(), "{filled:?}");
+        std::fs::write(folder.path().join("prometheus.yml"), format!("rule_files: [{rules:?}]\n")).unwrap();
+        std::fs::write(folder.path().join("past"), format!("{samples}# EOF\n")).unwrap();
+        let backfill = ["tsdb", "create-blocks-from", "openmetrics", "--max-block-duration=720h", "past", "data"];
+        let output = program("promtool").args(backfill).current_dir(folder.path()).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
         let flags = [
             "--config.file=prometheus.yml",
             "--storage.tsdb.path=data",
             "--query.lookback-delta=1h",
-            &format!("--web.listen-address={at}"),
+            &format!("--web.listen-address={address}"),
         ];
-        Self::start("prometheus", &flags, files, at, "/-/ready").await
+        Self::start("prometheus", &flags, folder, address, "/-/ready").await
     }
 
-    async fn start(name: &str, flags: &[&str], files: TempDir, at: SocketAddr, ready: &str) -> Self {
-        let child = program(name).args(flags).current_dir(files.path()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
-        let this = Self { url: format!("http://{at}"), child, _files: files };
-        until(name, 120, async || reqwest::get(format!("{}{ready}", this.url)).await.is_ok_and(|answer| answer.status() == 200)).await;
+    async fn start(name: &str, flags: &[&str], folder: TempDir, address: SocketAddr, ready_path: &str) -> Self {
+        let child = program(name).args(flags).current_dir(folder.path()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
+        let this = Self { url: format!("http://{address}"), child, _folder: folder };
+        wait_until(name, 120, async || {
+            reqwest::get(format!("{}{ready_path}", this.url)).await.is_ok_and(|response| response.status() == 200)
+        })
+        .await;
         this
     }
 

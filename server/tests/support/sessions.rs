@@ -4,24 +4,24 @@ use std::{net::SocketAddr, time::Duration};
 
 use menagerie_model::EnsembleName;
 use menagerie_zookeeper::{
-    Browsing,
-    session::{Host, Hosts, KnownAs, Opening, Session},
+    ZnodeCaches,
+    session::{CredentialIds, Host, Hosts, Session, SessionParams},
 };
 use tokio::time::{Instant, sleep};
 
 /// Returns the options to connect to these members, in this order.
-pub fn hosts(addresses: &[SocketAddr]) -> Opening {
-    let host = |address: &SocketAddr| Host { pod: address.to_string(), address: *address, by_tls: false, reads_many: true };
-    Opening { hosts: Hosts { hosts: addresses.iter().map(host).collect(), keep: Box::new(()) }, logins: Vec::new() }
+pub fn hosts(addresses: &[SocketAddr]) -> SessionParams {
+    let host = |address: &SocketAddr| Host { pod: address.to_string(), address: *address, uses_tls: false, supports_multi_read: true };
+    SessionParams { hosts: Hosts { hosts: addresses.iter().map(host).collect(), resources: Box::new(()) }, logins: Vec::new() }
 }
 
 /// Retries until the ensemble accepts a session. Creating one is a write, which other tests' writes can delay beyond Menagerie's timeout.
-pub async fn opened(browsing: &Browsing, name: &EnsembleName, opening: impl Fn() -> Opening) -> Session {
-    let end = Instant::now() + Duration::from_secs(60);
+pub async fn open_session(browsing: &ZnodeCaches, name: &EnsembleName, options: impl Fn() -> SessionParams) -> Session {
+    let deadline = Instant::now() + Duration::from_secs(60);
     loop {
-        match browsing.sessions.get(name, KnownAs::default(), async || opening()).await {
+        match browsing.sessions.get(name, CredentialIds::default(), async || options()).await {
             Ok(session) => return session,
-            Err(error) => assert!(Instant::now() < end, "{error:?}"),
+            Err(error) => assert!(Instant::now() < deadline, "{error:?}"),
         }
         sleep(Duration::from_millis(500)).await;
     }

@@ -12,8 +12,8 @@ use tokio::{
 };
 
 /// Timeouts for a command's next line and for its exit, sized for a busy machine. A command that hangs fails only its own test.
-const SILENCE: Duration = Duration::from_secs(180);
-const LONGEST: Duration = Duration::from_secs(600);
+const LINE_TIMEOUT: Duration = Duration::from_secs(180);
+const EXIT_TIMEOUT: Duration = Duration::from_secs(600);
 
 /// A user's shell environment.
 pub struct Shell {
@@ -33,45 +33,45 @@ impl Shell {
     }
 
     /// Runs the command. Returns the exit code with stdout on success, and with stderr otherwise.
-    pub async fn says(&self, arguments: &[&str]) -> (i32, String) {
+    pub async fn run(&self, arguments: &[&str]) -> (i32, String) {
         let mut command = self.command(env!("CARGO_BIN_EXE_menagerie"));
         let output = tokio::task::block_in_place(|| command.args(arguments).output().unwrap());
-        let told = if output.status.success() { output.stdout } else { output.stderr };
-        (output.status.code().unwrap(), String::from_utf8(told).unwrap())
+        let text = if output.status.success() { output.stdout } else { output.stderr };
+        (output.status.code().unwrap(), String::from_utf8(text).unwrap())
     }
 
     /// Pipes the command into `consumer`. Returns the exit code under `pipefail`, and the consumer's stdout.
-    pub async fn piped(&self, arguments: &[&str], into: &str) -> (i32, String) {
+    pub async fn run_piped(&self, arguments: &[&str], consumer: &str) -> (i32, String) {
         let mut command = self.command("bash");
-        let line = format!("set -o pipefail; '{}' {} | {into}", env!("CARGO_BIN_EXE_menagerie"), arguments.join(" "));
+        let line = format!("set -o pipefail; '{}' {} | {consumer}", env!("CARGO_BIN_EXE_menagerie"), arguments.join(" "));
         let output = tokio::task::block_in_place(|| command.args(["-c", &line]).output().unwrap());
         (output.status.code().unwrap(), String::from_utf8(output.stdout).unwrap())
     }
 
     /// Starts the command in the background.
-    pub fn follow(&self, arguments: &[&str]) -> Followed {
+    pub fn spawn(&self, arguments: &[&str]) -> RunningCommand {
         let mut command = tokio::process::Command::from(self.command(env!("CARGO_BIN_EXE_menagerie")));
         let mut child = command.args(arguments).stdout(Stdio::piped()).kill_on_drop(true).spawn().unwrap();
         let lines = BufReader::new(child.stdout.take().unwrap());
-        Followed { child, lines }
+        RunningCommand { child, lines }
     }
 }
 
 /// A background command. It is killed when dropped.
-pub struct Followed {
+pub struct RunningCommand {
     child: Child,
     lines: BufReader<ChildStdout>,
 }
 
-impl Followed {
-    pub async fn line(&mut self) -> String {
+impl RunningCommand {
+    pub async fn next_line(&mut self) -> String {
         let mut line = String::new();
-        timeout(SILENCE, self.lines.read_line(&mut line)).await.expect("the command prints a line").unwrap();
+        timeout(LINE_TIMEOUT, self.lines.read_line(&mut line)).await.expect("the command prints a line").unwrap();
         line
     }
 
     /// Waits for the command to exit, and returns its exit code.
-    pub async fn ended(mut self) -> i32 {
-        timeout(LONGEST, self.child.wait()).await.expect("the command exits").unwrap().code().unwrap()
+    pub async fn wait(mut self) -> i32 {
+        timeout(EXIT_TIMEOUT, self.child.wait()).await.expect("the command exits").unwrap().code().unwrap()
     }
 }

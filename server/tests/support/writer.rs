@@ -12,19 +12,19 @@ use tokio::{task::JoinHandle, time::timeout};
 use zookeeper_client::{Acls, Client, CreateMode};
 
 /// A write that takes longer counts as failed.
-const PATIENCE: Duration = Duration::from_secs(2);
+const WRITE_TIMEOUT: Duration = Duration::from_secs(2);
 /// The maximum that ZooKeeper grants by default.
-const SESSION: Duration = Duration::from_secs(40);
-const PAUSE: Duration = Duration::from_millis(50);
+const SESSION_TIMEOUT: Duration = Duration::from_secs(40);
+const WRITE_INTERVAL: Duration = Duration::from_millis(50);
 
 /// A client that writes until it is dropped.
 pub struct Writer {
-    figures: Arc<Figures>,
+    stats: Arc<Stats>,
     task: JoinHandle<()>,
 }
 
 #[derive(Default)]
-struct Figures {
+struct Stats {
     accepted: AtomicU64,
     sessions: AtomicU64,
     longest_stall_ms: AtomicU64,
@@ -33,11 +33,11 @@ struct Figures {
 impl Writer {
     /// Starts writing, and returns once the first write has succeeded.
     pub async fn start(address: &str) -> Self {
-        let figures = Arc::new(Figures::default());
-        let task = tokio::spawn(write(address.to_owned(), figures.clone()));
+        let stats = Arc::new(Stats::default());
+        let task = tokio::spawn(write_loop(address.to_owned(), stats.clone()));
         for _ in 0..300 {
-            if figures.accepted.load(Ordering::Relaxed) > 0 {
-                return Self { figures, task };
+            if stats.accepted.load(Ordering::Relaxed) > 0 {
+                return Self { stats, task };
             }
             tokio::time::sleep(Duration::from_millis(100)).await;
         }
@@ -46,22 +46,22 @@ impl Writer {
 
     /// Returns the number of successful writes.
     pub fn accepted(&self) -> u64 {
-        self.figures.accepted.load(Ordering::Relaxed)
+        self.stats.accepted.load(Ordering::Relaxed)
     }
 
     /// Returns the number of sessions opened: one, unless a session was lost.
     pub fn sessions(&self) -> u64 {
-        self.figures.sessions.load(Ordering::Relaxed)
+        self.stats.sessions.load(Ordering::Relaxed)
     }
 
     /// Asserts that no stall reached the session timeout. A tighter limit would depend on how fast the machine completes an election.
     pub fn assert_undisturbed(&self) {
-        assert!(self.longest_stall() < SESSION, "writes stalled for {:?}", self.longest_stall());
+        assert!(self.longest_stall() < SESSION_TIMEOUT, "writes stalled for {:?}", self.longest_stall());
     }
 
     /// Returns the longest gap between two successful writes.
     pub fn longest_stall(&self) -> Duration {
-        Duration::from_millis(self.figures.longest_stall_ms.load(Ordering::Relaxed))
+        Duration::from_millis(self.stats.longest_stall_ms.load(Ordering::Relaxed))
     }
 }
 
@@ -71,26 +71,26 @@ impl Drop for Writer {
     }
 }
 
-async fn write(address: String, figures: Arc<Figures>) {
+async fn write_loop(address: String, stats: Arc<Stats>) {
     let mut last: Option<Instant> = None;
     loop {
-        let connecting = Client::connector().with_session_timeout(SESSION).connect(&address);
-        let Ok(Ok(client)) = timeout(PATIENCE, connecting).await else {
-            tokio::time::sleep(PAUSE).await;
+        let connecting = Client::connector().with_session_timeout(SESSION_TIMEOUT).connect(&address);
+        let Ok(Ok(client)) = timeout(WRITE_TIMEOUT, connecting).await else {
+            tokio::time::sleep(WRITE_INTERVAL).await;
             continue;
         };
-        figures.sessions.fetch_add(1, Ordering::Relaxed);
-        let everybody = Acls::anyone_all();
-        drop(timeout(PATIENCE, client.create("/written", b"", &CreateMode::Persistent.with_acls(everybody))).await);
+        stats.sessions.fetch_add(1, Ordering::Relaxed);
+        let open_acl = Acls::anyone_all();
+        drop(timeout(WRITE_TIMEOUT, client.create("/written", b"", &CreateMode::Persistent.with_acls(open_acl))).await);
         while !client.state().is_terminated() {
-            if let Ok(Ok(_)) = timeout(PATIENCE, client.set_data("/written", b"x", None)).await {
+            if let Ok(Ok(_)) = timeout(WRITE_TIMEOUT, client.set_data("/written", b"x", None)).await {
                 let now = Instant::now();
                 let stall = last.map_or(Duration::ZERO, |last| now - last);
-                figures.longest_stall_ms.fetch_max(stall.as_millis() as u64, Ordering::Relaxed);
-                figures.accepted.fetch_add(1, Ordering::Relaxed);
+                stats.longest_stall_ms.fetch_max(stall.as_millis() as u64, Ordering::Relaxed);
+                stats.accepted.fetch_add(1, Ordering::Relaxed);
                 last = Some(now);
             }
-            tokio::time::sleep(PAUSE).await;
+            tokio::time::sleep(WRITE_INTERVAL).await;
         }
     }
 }

@@ -2,14 +2,14 @@
 //!
 //! The status code means nothing: it is 200 without a quorum, and `monitor` returns an HTML page with 500 if no server runs.
 
-mod answer;
 mod exchange;
 mod pairs;
+mod response;
 mod snapshot;
 
 use std::time::Duration;
 
-use menagerie_core::observed::{Answer, Conf};
+use menagerie_core::observed::{ProbeOutcome, RunningConfig};
 use menagerie_model::{MyId, Timestamp, ensemble::member::Mntr};
 use tokio::io::{AsyncRead, AsyncWrite};
 
@@ -19,7 +19,7 @@ use crate::clients::{Connection, Connections, Dump, PathsBySession, WatchSummary
 #[derive(Debug, thiserror::Error)]
 pub enum AdminError {
     #[error("no complete answer within {0:?}")]
-    Silent(Duration),
+    Timeout(Duration),
     #[error("could not exchange HTTP with the AdminServer")]
     Http(#[from] hyper::Error),
     /// The body is too large or incomplete.
@@ -27,61 +27,63 @@ pub enum AdminError {
     Body(String),
     /// The start of a response that can't be parsed.
     #[error("unexpected response from the AdminServer port: {0:?}")]
-    Foreign(String),
+    UnexpectedResponse(String),
     /// The AdminServer's own error message.
     #[error("the AdminServer said: {0}")]
-    Said(String),
+    Reported(String),
 }
 
 /// `voting_view` (3.6 on): the participants of the running configuration; `None` while the server does not serve.
-pub async fn voting_view(stream: impl Stream, limit: Duration) -> Result<Option<Vec<MyId>>, AdminError> {
-    answer::voting_view(&exchange::get(stream, "voting_view", limit).await?)
+pub async fn voting_view(stream: impl Stream, timeout: Duration) -> Result<Option<Vec<MyId>>, AdminError> {
+    response::voting_view(&exchange::get(stream, "voting_view", timeout).await?)
 }
 
 /// `monitor` (3.5 on): the keys of `mntr`; `None` while the server does not serve.
-pub async fn monitor(stream: impl Stream, limit: Duration) -> Result<Option<Mntr>, AdminError> {
-    answer::monitor(&exchange::get(stream, "monitor", limit).await?)
+pub async fn monitor(stream: impl Stream, timeout: Duration) -> Result<Option<Mntr>, AdminError> {
+    response::monitor(&exchange::get(stream, "monitor", timeout).await?)
 }
 
 /// `server_stats` (3.5 on): the figures of `srvr`, for servers that don't whitelist that command.
-pub async fn server_stats(stream: impl Stream, limit: Duration) -> Result<Answer, AdminError> {
-    answer::server_stats(&exchange::get(stream, "server_stats", limit).await?)
+pub async fn server_stats(stream: impl Stream, timeout: Duration) -> Result<ProbeOutcome, AdminError> {
+    response::server_stats(&exchange::get(stream, "server_stats", timeout).await?)
 }
 
 /// `configuration` (3.5 on): the running settings; `None` while the server does not serve.
-pub async fn conf(stream: impl Stream, limit: Duration) -> Result<Option<Conf>, AdminError> {
-    answer::conf(&exchange::get(stream, "configuration", limit).await?)
+pub async fn conf(stream: impl Stream, timeout: Duration) -> Result<Option<RunningConfig>, AdminError> {
+    response::conf(&exchange::get(stream, "configuration", timeout).await?)
 }
 
 /// `connections` (3.5 on): the connected clients.
-pub async fn connections(stream: impl Stream, limit: Duration) -> Result<Vec<Connection>, AdminError> {
-    Ok(answer::read::<Connections>(&exchange::get(stream, "connections", limit).await?)?.map(Connections::all).unwrap_or_default())
+pub async fn connections(stream: impl Stream, timeout: Duration) -> Result<Vec<Connection>, AdminError> {
+    Ok(response::parse::<Connections>(&exchange::get(stream, "connections", timeout).await?)?
+        .map(Connections::into_sessions)
+        .unwrap_or_default())
 }
 
 /// `dump` (3.5 on): the ephemeral znodes of each session.
-pub async fn ephemerals(stream: impl Stream, limit: Duration) -> Result<PathsBySession, AdminError> {
-    Ok(answer::read::<Dump>(&exchange::get(stream, "dump", limit).await?)?.map(Dump::all).unwrap_or_default())
+pub async fn ephemerals(stream: impl Stream, timeout: Duration) -> Result<PathsBySession, AdminError> {
+    Ok(response::parse::<Dump>(&exchange::get(stream, "dump", timeout).await?)?.map(Dump::into_paths).unwrap_or_default())
 }
 
 /// `watch_summary` (3.5 on): the number of data watches.
-pub async fn watch_count(stream: impl Stream, limit: Duration) -> Result<Option<u64>, AdminError> {
-    Ok(answer::read::<WatchSummary>(&exchange::get(stream, "watch_summary", limit).await?)?.map(|summary| summary.num_total_watches))
+pub async fn watch_count(stream: impl Stream, timeout: Duration) -> Result<Option<u64>, AdminError> {
+    Ok(response::parse::<WatchSummary>(&exchange::get(stream, "watch_summary", timeout).await?)?.map(|summary| summary.num_total_watches))
 }
 
 /// `watches` (3.5 on): the paths whose data each session watches.
-pub async fn watches(stream: impl Stream, limit: Duration) -> Result<Option<PathsBySession>, AdminError> {
-    Ok(answer::read::<Dump>(&exchange::get(stream, "watches", limit).await?)?.map(Dump::all))
+pub async fn watches(stream: impl Stream, timeout: Duration) -> Result<Option<PathsBySession>, AdminError> {
+    Ok(response::parse::<Dump>(&exchange::get(stream, "watches", timeout).await?)?.map(Dump::into_paths))
 }
 
 /// `configuration` (3.5 on): `maxClientCnxns`, the connection limit per address; 0 is unlimited.
-pub async fn most_per_address(stream: impl Stream, limit: Duration) -> Result<u32, AdminError> {
-    answer::most_per_address(&exchange::get(stream, "configuration", limit).await?)
+pub async fn max_client_connections(stream: impl Stream, timeout: Duration) -> Result<u32, AdminError> {
+    response::max_client_connections(&exchange::get(stream, "configuration", timeout).await?)
 }
 
 /// Returns `maxClientCnxns` and the time on the server's clock.
-pub async fn limit_and_time(stream: impl Stream, limit: Duration) -> Result<(u32, Option<Timestamp>), AdminError> {
-    let (body, at) = exchange::dated(stream, "configuration", limit).await?;
-    Ok((answer::most_per_address(&body)?, at))
+pub async fn max_client_connections_and_time(stream: impl Stream, timeout: Duration) -> Result<(u32, Option<Timestamp>), AdminError> {
+    let (body, at) = exchange::get_with_date(stream, "configuration", timeout).await?;
+    Ok((response::max_client_connections(&body)?, at))
 }
 
 /// A stream to the AdminServer's port.

@@ -1,10 +1,10 @@
 //! Parses pasted PEM text for TLS ensembles: trusted CAs, and optionally a client certificate with its key.
 
-mod trust;
+mod verifier;
 
 use std::sync::Arc;
 
-use menagerie_model::access::{PemFault, TlsFault};
+use menagerie_model::access::{PemError, TlsError};
 use rustls::{
     AlertDescription, CertificateError, ClientConfig, Error,
     crypto::{CryptoProvider, ring},
@@ -15,65 +15,71 @@ use rustls::{
     sign::{CertifiedKey, SingleCertAndKey},
 };
 
-use self::trust::Trust;
+use self::verifier::ServerVerifier;
 
 /// The TLS client settings for an ensemble.
 #[derive(Clone, Debug)]
 pub struct Certificates {
     pub config: Arc<ClientConfig>,
-    pub signs_in: bool,
+    pub has_client_certificate: bool,
 }
 
 impl Certificates {
     /// Parses PEM blocks in any order, ignoring the text between them.
-    pub fn read(text: &str) -> Result<Self, PemFault> {
+    pub fn parse(text: &str) -> Result<Self, PemError> {
         let provider = Arc::new(ring::default_provider());
-        let mut given: Vec<CertificateDer<'static>> = CertificateDer::pem_slice_iter(text.as_bytes()).filter_map(Result::ok).collect();
-        let own = match own_key(text)? {
-            Some(key) => Some(own(&provider, key, &mut given)?),
+        let mut certificates: Vec<CertificateDer<'static>> =
+            CertificateDer::pem_slice_iter(text.as_bytes()).filter_map(Result::ok).collect();
+        let identity = match parse_key(text)? {
+            Some(key) => Some(take_client_identity(&provider, key, &mut certificates)?),
             None => None,
         };
-        let trust = Trust::new(provider, given).ok_or(PemFault::NoAuthority)?;
+        let trust = ServerVerifier::new(provider, certificates).ok_or(PemError::NoAuthority)?;
         let config = ClientConfig::builder().dangerous().with_custom_certificate_verifier(Arc::new(trust));
-        let signs_in = own.is_some();
-        let config = match own {
-            Some(own) => config.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(own))),
+        let has_client_certificate = identity.is_some();
+        let config = match identity {
+            Some(identity) => config.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(identity))),
             None => config.with_no_client_auth(),
         };
-        Ok(Self { config: Arc::new(config), signs_in })
+        Ok(Self { config: Arc::new(config), has_client_certificate })
     }
 }
 
-fn own_key(text: &str) -> Result<Option<PrivateKeyDer<'static>>, PemFault> {
+fn parse_key(text: &str) -> Result<Option<PrivateKeyDer<'static>>, PemError> {
     match PrivateKeyDer::from_pem_slice(text.as_bytes()) {
-        Ok(_) if text.contains("Proc-Type: 4,ENCRYPTED") => Err(PemFault::EncryptedKey),
+        Ok(_) if text.contains("Proc-Type: 4,ENCRYPTED") => Err(PemError::EncryptedKey),
         Ok(key) => Ok(Some(key)),
-        Err(pem::Error::NoItemsFound) if text.contains("BEGIN ENCRYPTED PRIVATE KEY") => Err(PemFault::EncryptedKey),
+        Err(pem::Error::NoItemsFound) if text.contains("BEGIN ENCRYPTED PRIVATE KEY") => Err(PemError::EncryptedKey),
         Err(pem::Error::NoItemsFound) => Ok(None),
-        Err(_) => Err(PemFault::BadKey),
+        Err(_) => Err(PemError::BadKey),
     }
 }
 
 /// Removes the certificate that matches the key, so that it isn't trusted as a CA. The others are sent as its chain.
-fn own(provider: &CryptoProvider, key: PrivateKeyDer<'static>, given: &mut Vec<CertificateDer<'static>>) -> Result<CertifiedKey, PemFault> {
-    let key = provider.key_provider.load_private_key(key).map_err(|_| PemFault::BadKey)?;
-    let belongs = |one: &CertificateDer<'static>| CertifiedKey::new(vec![one.clone()], key.clone()).keys_match().is_ok();
-    let place = given.iter().position(belongs).ok_or(PemFault::OtherKey)?;
-    let mut chain = vec![given.remove(place)];
-    chain.extend(given.iter().cloned());
+fn take_client_identity(
+    provider: &CryptoProvider,
+    key: PrivateKeyDer<'static>,
+    certificates: &mut Vec<CertificateDer<'static>>,
+) -> Result<CertifiedKey, PemError> {
+    let key = provider.key_provider.load_private_key(key).map_err(|_| PemError::BadKey)?;
+    let matches_key =
+        |certificate: &CertificateDer<'static>| CertifiedKey::new(vec![certificate.clone()], key.clone()).keys_match().is_ok();
+    let index = certificates.iter().position(matches_key).ok_or(PemError::OtherKey)?;
+    let mut chain = vec![certificates.remove(index)];
+    chain.extend(certificates.iter().cloned());
     Ok(CertifiedKey::new(chain, key))
 }
 
 /// Classifies a handshake error that a user can fix.
-pub fn fault(error: &Error) -> Option<TlsFault> {
+pub fn classify_error(error: &Error) -> Option<TlsError> {
     match error {
         Error::InvalidCertificate(
             CertificateError::Expired
             | CertificateError::ExpiredContext { .. }
             | CertificateError::NotValidYet
             | CertificateError::NotValidYetContext { .. },
-        ) => Some(TlsFault::Expired),
-        Error::InvalidCertificate(_) => Some(TlsFault::Untrusted),
+        ) => Some(TlsError::Expired),
+        Error::InvalidCertificate(_) => Some(TlsError::Untrusted),
         Error::AlertReceived(
             AlertDescription::BadCertificate
             | AlertDescription::CertificateRequired
@@ -84,7 +90,7 @@ pub fn fault(error: &Error) -> Option<TlsFault> {
             | AlertDescription::UnknownCA
             | AlertDescription::AccessDenied
             | AlertDescription::HandshakeFailure,
-        ) => Some(TlsFault::Refused),
+        ) => Some(TlsError::Refused),
         _ => None,
     }
 }

@@ -36,7 +36,7 @@ pub struct Connections {
 }
 
 impl Connections {
-    pub fn all(self) -> Vec<Connection> {
+    pub fn into_sessions(self) -> Vec<Connection> {
         self.connections.into_iter().chain(self.secure_connections).filter(|connection| connection.session != 0).collect()
     }
 }
@@ -55,25 +55,25 @@ pub struct Dump {
 }
 
 impl Dump {
-    pub fn all(self) -> PathsBySession {
+    pub fn into_paths(self) -> PathsBySession {
         self.paths.into_iter().filter_map(|(id, paths)| Some((id.parse().ok()?, paths))).collect()
     }
 }
 
 /// Parses the output of `cons`. Skips connections without a session, such as those of four-letter commands.
-pub fn cons(text: &str) -> Vec<Connection> {
-    text.lines().filter_map(connection).collect()
+pub fn parse_cons(text: &str) -> Vec<Connection> {
+    text.lines().filter_map(parse_connection).collect()
 }
 
-fn connection(line: &str) -> Option<Connection> {
+fn parse_connection(line: &str) -> Option<Connection> {
     // An IPv6 address may have its own brackets.
-    let (from, told) = line.trim().strip_prefix('/')?.split_once('(')?;
+    let (from, fields) = line.trim().strip_prefix('/')?.split_once('(')?;
     let (address, _) = from.rsplit_once('[')?;
-    let told: HashMap<&str, &str> = told.trim_end_matches(')').split(',').filter_map(|pair| pair.split_once('=')).collect();
-    let number = |key: &str| told.get(key).and_then(|value| value.parse::<i64>().ok()).unwrap_or_default();
+    let fields: HashMap<&str, &str> = fields.trim_end_matches(')').split(',').filter_map(|pair| pair.split_once('=')).collect();
+    let number = |key: &str| fields.get(key).and_then(|value| value.parse::<i64>().ok()).unwrap_or_default();
     Some(Connection {
         address: address.to_owned(),
-        session: session(told.get("sid")?)?,
+        session: parse_session_id(fields.get("sid")?)?,
         timeout_ms: number("to") as u32,
         since_ms: number("est"),
         requests: number("recved").unsigned_abs(),
@@ -83,21 +83,21 @@ fn connection(line: &str) -> Option<Connection> {
 }
 
 /// Parses the ephemeral znodes in the output of `dump`.
-pub fn dump(text: &str) -> PathsBySession {
-    let (mut all, mut own) = (PathsBySession::new(), None);
+pub fn parse_dump(text: &str) -> PathsBySession {
+    let (mut paths, mut session_id) = (PathsBySession::new(), None);
     for line in text.lines().skip_while(|line| !line.starts_with("Sessions with Ephemerals")).skip(1) {
         match line.strip_prefix('\t') {
-            Some(path) => all.entry(own.unwrap_or_default()).or_default().push(path.to_owned()),
-            None => match line.trim_end_matches(':').strip_prefix("0x").and_then(|_| session(line.trim_end_matches(':'))) {
-                Some(id) => own = Some(id),
+            Some(path) => paths.entry(session_id.unwrap_or_default()).or_default().push(path.to_owned()),
+            None => match line.trim_end_matches(':').strip_prefix("0x").and_then(|_| parse_session_id(line.trim_end_matches(':'))) {
+                Some(id) => session_id = Some(id),
                 None => break,
             },
         }
     }
-    all
+    paths
 }
 
-fn session(text: &str) -> Option<i64> {
+fn parse_session_id(text: &str) -> Option<i64> {
     u64::from_str_radix(text.strip_prefix("0x")?, 16).ok().map(u64::cast_signed).filter(|id| *id != 0)
 }
 
@@ -108,23 +108,23 @@ mod tests {
     #[test]
     fn cons_matches_admin_server() {
         let admin: Connections = serde_json::from_str(include_str!("fixtures/3.8.0-follower.connections.json")).unwrap();
-        let (told, admin) = (cons(include_str!("fixtures/3.8.0-follower.cons.txt")), admin.all());
-        assert_eq!(told, admin);
+        let (parsed, admin) = (parse_cons(include_str!("fixtures/3.8.0-follower.cons.txt")), admin.into_sessions());
+        assert_eq!(parsed, admin);
         assert_eq!((admin[0].address.as_str(), admin[0].session, admin[0].timeout_ms), ("127.0.0.1:47776", 0x0100_002d_52c2_0001, 30_000));
     }
 
     #[test]
     fn dump_matches_admin_server() {
         let admin: Dump = serde_json::from_str(include_str!("fixtures/3.9.4-standalone.dump.json")).unwrap();
-        let (told, admin) = (dump(include_str!("fixtures/3.9.4-standalone.dump.txt")), admin.all());
-        assert_eq!(told, admin);
+        let (parsed, admin) = (parse_dump(include_str!("fixtures/3.9.4-standalone.dump.txt")), admin.into_paths());
+        assert_eq!(parsed, admin);
         assert_eq!(admin[&0x0100_0242_1002_0001], ["/app/brokers/ids/2", "/app/locks/lock-0000000000"]);
     }
 
     #[test]
     fn cons_parses_ipv6_and_skips_other_text() {
-        let address = |from: &str| cons(&format!(" /{from}[1](queued=0,recved=17,sent=17,sid=0x1,to=30000)"))[0].address.clone();
+        let address = |from: &str| parse_cons(&format!(" /{from}[1](queued=0,recved=17,sent=17,sid=0x1,to=30000)"))[0].address.clone();
         assert_eq!((address("[::1]:47776").as_str(), address("0:0:0:0:0:0:0:1:47776").as_str()), ("[::1]:47776", "0:0:0:0:0:0:0:1:47776"));
-        assert!(cons("cons is not executed because it is not in the whitelist.").is_empty() && dump("").is_empty());
+        assert!(parse_cons("cons is not executed because it is not in the whitelist.").is_empty() && parse_dump("").is_empty());
     }
 }

@@ -1,13 +1,13 @@
 //! Parses the directories and some settings from the output of the four-letter command `conf`.
 
-use menagerie_core::observed::{Conf, Directories};
-use menagerie_model::ensemble::survey::REPORTED_SETTINGS;
+use menagerie_core::observed::{Directories, RunningConfig};
+use menagerie_model::ensemble::diagnostics::REPORTED_SETTINGS;
 
 use super::refusal::{self, Refusal};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reply {
-    Told(Conf),
+    Serving(RunningConfig),
     NotServing,
     /// `conf` is not on the whitelist (the default from 3.5.3 on).
     NotWhitelisted,
@@ -16,24 +16,25 @@ pub enum Reply {
 /// The error for output that isn't ZooKeeper's.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("invalid response to conf: {0:?}")]
-pub struct NotConf(pub String);
+pub struct ParseConfError(pub String);
 
 /// Parses `key=value` lines.
-pub fn parse(text: &str) -> Result<Reply, NotConf> {
-    match refusal::read(text) {
+pub fn parse(text: &str) -> Result<Reply, ParseConfError> {
+    match refusal::parse(text) {
         Some(Refusal::NotServing) => return Ok(Reply::NotServing),
         Some(Refusal::NotWhitelisted) => return Ok(Reply::NotWhitelisted),
         None => {}
     }
-    let (data, log) = value(text, "dataDir").zip(value(text, "dataLogDir")).ok_or_else(|| NotConf(text.chars().take(80).collect()))?;
+    let (data, log) =
+        value(text, "dataDir").zip(value(text, "dataLogDir")).ok_or_else(|| ParseConfError(text.chars().take(80).collect()))?;
     let settings = REPORTED_SETTINGS.map(|key| value(text, key)?.parse().ok());
-    Ok(Reply::Told(Conf { directories: Directories::new(data, log), settings }))
+    Ok(Reply::Serving(RunningConfig { directories: Directories::new(data, log), settings }))
 }
 
 /// Returns whether reading can stop: the last needed setting or a refusal has arrived. A standalone server closes the stream earlier.
-pub fn complete(text: &str) -> bool {
-    let whole = text.rsplit_once('\n').map_or("", |(lines, _)| lines);
-    value(whole, "syncLimit").is_some() || refusal::complete(text)
+pub fn is_complete(text: &str) -> bool {
+    let full_lines = text.rsplit_once('\n').map_or("", |(lines, _)| lines);
+    value(full_lines, "syncLimit").is_some() || refusal::is_complete(text)
 }
 
 fn value<'a>(text: &'a str, key: &str) -> Option<&'a str> {
@@ -49,14 +50,14 @@ mod tests {
     #[test]
     fn directories_omit_version_folder() {
         let directories = Directories { data: "/var/lib/zookeeper/s2/data".into(), log: "/var/lib/zookeeper/s2/datalog".into() };
-        assert_eq!(parse(LEADER), Ok(Reply::Told(Conf { directories, settings: [2_000, 0, 4_000, 40_000, 10, 5].map(Some) })));
+        assert_eq!(parse(LEADER), Ok(Reply::Serving(RunningConfig { directories, settings: [2_000, 0, 4_000, 40_000, 10, 5].map(Some) })));
     }
 
     #[test]
     fn output_is_complete_after_last_setting() {
         let until = |end: &str| &LEADER[..LEADER.find(end).unwrap()];
-        assert!(complete(until("electionAlg")) && complete(LEADER));
-        assert!(!complete(until("\nelectionAlg")) && !complete(until("syncLimit")));
+        assert!(is_complete(until("electionAlg")) && is_complete(LEADER));
+        assert!(!is_complete(until("\nelectionAlg")) && !is_complete(until("syncLimit")));
     }
 
     #[test]

@@ -4,7 +4,7 @@ mod committed;
 
 use std::collections::BTreeMap;
 
-pub use committed::committed;
+pub use committed::read_committed;
 use menagerie_model::{MyId, Votes, ensemble::member::PeerType};
 
 /// The committed configuration (3.5 on). A standalone server has none.
@@ -54,9 +54,9 @@ impl ConfigServer {
 pub fn parse(text: &str) -> Option<EnsembleConfig> {
     let version = text.lines().find_map(|line| line.strip_prefix("version="))?;
     let version = ConfigVersion(i64::from_str_radix(version.trim(), 16).ok()?);
-    let mut servers = text.lines().filter_map(|line| line.strip_prefix("server.")).map(server).collect::<Option<Vec<_>>>()?;
+    let mut servers = text.lines().filter_map(|line| line.strip_prefix("server.")).map(parse_server).collect::<Option<Vec<_>>>()?;
     servers.sort_by_key(|server| server.myid);
-    let votes = votes(text, &servers)?;
+    let votes = parse_votes(text, &servers)?;
     Some(EnsembleConfig { servers, votes, version })
 }
 
@@ -65,7 +65,7 @@ fn voters(servers: &[ConfigServer]) -> impl Iterator<Item = MyId> {
 }
 
 /// Parses `1=host:2888:3888:participant;0.0.0.0:2181`. The role defaults to participant.
-fn server(line: &str) -> Option<ConfigServer> {
+fn parse_server(line: &str) -> Option<ConfigServer> {
     let (myid, address) = line.split_once('=')?;
     let roles = address.split(';').next()?;
     let peer_type = if roles.ends_with(":observer") { PeerType::Observer } else { PeerType::Participant };
@@ -75,22 +75,22 @@ fn server(line: &str) -> Option<ConfigServer> {
 /// Parses `group.1=1:2:3` and `weight.1=5`. Without groups all voters are equal; within groups the default weight is 1.
 ///
 /// Returns `None` unless each voter is in exactly one group, because ZooKeeper refuses to start otherwise.
-fn votes(text: &str, servers: &[ConfigServer]) -> Option<Votes> {
-    let keyed = |prefix: &'static str| text.lines().filter_map(move |line| line.strip_prefix(prefix)?.split_once('='));
+fn parse_votes(text: &str, servers: &[ConfigServer]) -> Option<Votes> {
+    let entries = |prefix: &'static str| text.lines().filter_map(move |line| line.strip_prefix(prefix)?.split_once('='));
     let groups: Vec<Vec<MyId>> =
-        keyed("group.").map(|(_, members)| members.split(':').map(|myid| myid.trim().parse().ok()).collect()).collect::<Option<_>>()?;
+        entries("group.").map(|(_, members)| members.split(':').map(|myid| myid.trim().parse().ok()).collect()).collect::<Option<_>>()?;
     if groups.is_empty() {
         return Some(Votes::equal(voters(servers)));
     }
     let weights: BTreeMap<MyId, u64> =
-        keyed("weight.").map(|(myid, weight)| Some((myid.trim().parse().ok()?, weight.trim().parse().ok()?))).collect::<Option<_>>()?;
-    let in_groups = |myid: MyId| groups.iter().flatten().filter(|member| **member == myid).count();
-    if voters(servers).any(|myid| in_groups(myid) != 1) {
+        entries("weight.").map(|(myid, weight)| Some((myid.trim().parse().ok()?, weight.trim().parse().ok()?))).collect::<Option<_>>()?;
+    let group_count = |myid: MyId| groups.iter().flatten().filter(|member| **member == myid).count();
+    if voters(servers).any(|myid| group_count(myid) != 1) {
         return None;
     }
     let weight = |myid: MyId| weights.get(&myid).copied().or_else(|| voters(servers).any(|voter| voter == myid).then_some(1));
-    let weighed = |group: Vec<MyId>| group.into_iter().map(|myid| Some((myid, weight(myid)?))).collect::<Option<Vec<_>>>();
-    groups.into_iter().map(weighed).collect::<Option<_>>().map(Votes::weighed)
+    let with_weights = |group: Vec<MyId>| group.into_iter().map(|myid| Some((myid, weight(myid)?))).collect::<Option<Vec<_>>>();
+    groups.into_iter().map(with_weights).collect::<Option<_>>().map(Votes::weighted)
 }
 
 #[cfg(test)]
@@ -121,12 +121,12 @@ mod tests {
     #[test]
     fn parses_weights_and_groups() {
         let weighted = parse(include_str!("fixtures/config-weighted.txt")).unwrap();
-        assert_eq!(weighted.votes, Votes::weighed(vec![vec![(1, 5), (2, 1), (3, 1)]]));
+        assert_eq!(weighted.votes, Votes::weighted(vec![vec![(1, 5), (2, 1), (3, 1)]]));
         assert_eq!(weighted.hosts(PeerType::Participant)[2], (3, "dune-2.dune-nodes".to_owned()));
         let grouped = parse(include_str!("fixtures/config-groups.txt")).unwrap();
-        assert_eq!(grouped.votes, Votes::weighed(vec![vec![(1, 1)], vec![(2, 1)], vec![(3, 1), (4, 1), (5, 1)]]));
-        let unsaid = parse("server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\nweight.2=3\nversion=0").unwrap();
-        assert_eq!(unsaid.votes, Votes::weighed(vec![vec![(1, 1), (2, 3)]]), "without a weight a voter weighs one");
+        assert_eq!(grouped.votes, Votes::weighted(vec![vec![(1, 1)], vec![(2, 1)], vec![(3, 1), (4, 1), (5, 1)]]));
+        let default_weight = parse("server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\nweight.2=3\nversion=0").unwrap();
+        assert_eq!(default_weight.votes, Votes::weighted(vec![vec![(1, 1), (2, 3)]]), "without a weight a voter weighs one");
     }
 
     #[test]

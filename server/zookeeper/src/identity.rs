@@ -16,7 +16,7 @@ pub struct Identity {
 }
 
 impl Identity {
-    pub(super) fn of<'a>(logins: impl Iterator<Item = &'a (Credential, SecretString)> + Clone) -> Self {
+    pub(super) fn from_logins<'a>(logins: impl Iterator<Item = &'a (Credential, SecretString)> + Clone) -> Self {
         let id = |(credential, password): &(Credential, SecretString)| {
             let user = &credential.user;
             match credential.scheme {
@@ -38,7 +38,7 @@ impl Identity {
         let matches = |entry: &Acl| match entry.scheme.as_str() {
             "world" => true,
             "auth" => !self.ids.is_empty(),
-            scheme => self.ids.iter().any(|(own_scheme, id)| *own_scheme == scheme && *id == entry.id),
+            scheme => self.ids.iter().any(|(id_scheme, id)| *id_scheme == scheme && *id == entry.id),
         };
         self.is_super_user || acl.iter().any(|entry| permission(entry) && matches(entry))
     }
@@ -63,7 +63,7 @@ mod tests {
     fn session_is_locked_out_without_read_and_admin() {
         let id = CredentialId(String::new());
         let credential = Credential { id, scope: Scope::Everything, scheme: Scheme::Digest, user: "super".into(), verb: Verb::Admin };
-        let signed_in = Identity::of([(credential, "test".into())].iter());
+        let authenticated = Identity::from_logins([(credential, "test".into())].iter());
         // The hash is that of `super:test` in ZooKeeper's own tests.
         for (acl, expected) in [
             ("world:anyone:ra", [false, false]),
@@ -74,7 +74,7 @@ mod tests {
             ("sasl:super:cdrwa", [true, true]),
         ] {
             let acl = parse_acl(acl).unwrap();
-            assert_eq!([Identity::default().is_locked_out(&acl), signed_in.is_locked_out(&acl)], expected, "{acl:?}");
+            assert_eq!([Identity::default().is_locked_out(&acl), authenticated.is_locked_out(&acl)], expected, "{acl:?}");
         }
     }
 }

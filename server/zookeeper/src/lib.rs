@@ -8,7 +8,7 @@ pub mod certificates;
 pub mod clients;
 pub mod conf;
 pub mod config;
-pub mod decoded;
+pub mod decode;
 pub mod four_letter;
 pub mod identity;
 pub mod log;
@@ -27,7 +27,7 @@ pub mod znodes;
 
 /// The sessions and child names that requests share.
 #[derive(Debug, Default)]
-pub struct Browsing {
+pub struct ZnodeCaches {
     /// At most one session per ensemble and credentials.
     pub sessions: session::Sessions,
     pub names: znodes::NamesCache,

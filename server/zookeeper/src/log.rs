@@ -8,13 +8,13 @@ mod json;
 mod known;
 mod secrets;
 
-use menagerie_core::observed::{LastWords, Unreached};
+use menagerie_core::observed::{CrashLog, UnreachablePeer};
 use menagerie_model::ServerFault;
 
 pub use self::{
-    entries::Entries,
-    known::{is_of_probe, known},
-    secrets::{MASK, masked},
+    entries::EntryParser,
+    known::{classify, is_from_probe},
+    secrets::{MASK, mask_secrets},
 };
 
 /// Messages that identify the root cause, wherever they appear in the log.
@@ -32,57 +32,57 @@ const CAUSES: [(&str, ServerFault); 11] = [
     ("CertificateExpiredException", ServerFault::CertificateExpired),
 ];
 /// Generic failure messages, used only if no root cause is found.
-const OUTCOMES: [(&str, ServerFault); 3] = [
+const SYMPTOMS: [(&str, ServerFault); 3] = [
     ("Unable to access datadir", ServerFault::DataForbidden),
     ("Unable to load database on disk", ServerFault::DataBroken),
     ("Invalid config, exiting abnormally", ServerFault::ConfigInvalid),
 ];
 /// The maximum length of a host name or address, including the port.
-const LONGEST_ADDRESS: usize = 300;
+const MAX_ADDRESS_LEN: usize = 300;
 
 /// Extracts the fault and the unreachable peers from the tail of a log. The newest line of each kind wins.
-pub fn read(log: &str) -> LastWords {
+pub fn diagnose(log: &str) -> CrashLog {
     let log = &json::flatten(log);
     let known = |table: &[(&str, ServerFault)]| {
-        let of = |line: &str| table.iter().find(|(words, _)| line.contains(words)).map(|(_, fault)| fault.clone());
-        log.lines().rev().find_map(of)
+        let match_line = |line: &str| table.iter().find(|(pattern, _)| line.contains(pattern)).map(|(_, fault)| fault.clone());
+        log.lines().rev().find_map(match_line)
     };
     let fault = log
         .lines()
         .rev()
-        .find_map(unlisted)
+        .find_map(parse_unlisted_id)
         .or_else(|| known(&CAUSES))
-        .or_else(|| log.lines().rev().find_map(too_large))
-        .or_else(|| cannot_listen(log))
-        .or_else(|| known(&OUTCOMES));
-    let mut unreached: Vec<Unreached> = Vec::new();
-    for tried in log.lines().rev().filter_map(tried) {
-        if !unreached.iter().any(|known| known.myid == tried.myid) {
-            unreached.push(tried);
+        .or_else(|| log.lines().rev().find_map(parse_too_large))
+        .or_else(|| find_bind_failure(log))
+        .or_else(|| known(&SYMPTOMS));
+    let mut unreached: Vec<UnreachablePeer> = Vec::new();
+    for peer in log.lines().rev().filter_map(parse_unreachable_peer) {
+        if !unreached.iter().any(|known| known.myid == peer.myid) {
+            unreached.push(peer);
         }
     }
-    unreached.sort_by_key(|tried| tried.myid);
-    LastWords { fault, unreached }
+    unreached.sort_by_key(|peer| peer.myid);
+    CrashLog { fault, unreachable: unreached }
 }
 
-fn unlisted(line: &str) -> Option<ServerFault> {
+fn parse_unlisted_id(line: &str) -> Option<ServerFault> {
     let (id, _) = line.split_once("My id ")?.1.split_once(" not in the peer list")?;
     Some(id).filter(|id| is_number(id)).map(|id| ServerFault::IdUnlisted { id: id.to_owned() })
 }
 
 /// Detects an oversized transaction. A client's oversized request is logged as "Len error" instead.
-fn too_large(line: &str) -> Option<ServerFault> {
+fn parse_too_large(line: &str) -> Option<ServerFault> {
     let bytes = line.split_once("Unreasonable length = ")?.1.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?;
     Some(ServerFault::TransactionTooLarge { bytes })
 }
 
 /// Detects a failure to bind. A server listens on the address that its server list gives for its ID, and that name might not resolve, or
 /// might resolve to another pod.
-fn cannot_listen(log: &str) -> Option<ServerFault> {
+fn find_bind_failure(log: &str) -> Option<ServerFault> {
     let lines: Vec<&str> = log.lines().collect();
     let is_failure = |line: &str| line.contains("Cannot assign requested address") || line.contains("SocketException: Unresolved address");
-    let told = lines.windows(2).rev().find(|two| is_failure(two[1]))?;
-    Some(match told[0].split_once("while listening to address ").and_then(|(_, address)| place(address)) {
+    let pair = lines.windows(2).rev().find(|window| is_failure(window[1]))?;
+    Some(match pair[0].split_once("while listening to address ").and_then(|(_, address)| parse_address(address)) {
         Some((host, None, _)) => ServerFault::HostsUnknown { hosts: vec![host] },
         Some((host, Some(ip), port)) => {
             ServerFault::CannotListen { address: Some(format!("{}:{port}", if host.is_empty() { ip } else { host })) }
@@ -92,22 +92,22 @@ fn cannot_listen(log: &str) -> Option<ServerFault> {
 }
 
 /// Parses a line such as `Cannot open channel to 2 at election address zk-1.zk/10.0.0.7:3888`.
-fn tried(line: &str) -> Option<Unreached> {
+fn parse_unreachable_peer(line: &str) -> Option<UnreachablePeer> {
     let (myid, address) = line.split_once("Cannot open ")?.1.split_once("channel to ")?.1.split_once(" at election address ")?;
-    let (host, address, _) = place(address)?;
+    let (host, address, _) = parse_address(address)?;
     let host = if host.is_empty() { address.clone()? } else { host };
-    Some(Unreached { myid: myid.parse().ok()?, host, address })
+    Some(UnreachablePeer { myid: myid.parse().ok()?, host, address })
 }
 
 /// Parses a Java socket address into host, IP address and port: `zk-1.zk/10.0.0.7:3888` or `/10.0.0.7:3888`. An unresolved name appears as
 /// `zk-1.zk/<unresolved>:3888`, or as `zk-1.zk:3888` in older versions.
-fn place(text: &str) -> Option<(String, Option<String>, String)> {
-    let whole = text.split_whitespace().next().filter(|word| word.len() <= LONGEST_ADDRESS)?;
-    let (place, port) = whole.rsplit_once(':').filter(|(_, port)| is_number(port))?;
-    let (host, address) = place.split_once('/').map_or((place, None), |(host, address)| (host, Some(address)));
+fn parse_address(text: &str) -> Option<(String, Option<String>, String)> {
+    let token = text.split_whitespace().next().filter(|word| word.len() <= MAX_ADDRESS_LEN)?;
+    let (host_and_ip, port) = token.rsplit_once(':').filter(|(_, port)| is_number(port))?;
+    let (host, address) = host_and_ip.split_once('/').map_or((host_and_ip, None), |(host, address)| (host, Some(address)));
     let address = address.map(|address| address.trim_matches(['[', ']'])).filter(|address| *address != "<unresolved>");
-    let is_written = |text: &str| text.chars().all(|char| char.is_ascii_alphanumeric() || "-._:%".contains(char));
-    (is_written(host) && address.is_none_or(is_written)).then(|| (host.to_owned(), address.map(str::to_owned), port.to_owned()))
+    let is_valid = |text: &str| text.chars().all(|char| char.is_ascii_alphanumeric() || "-._:%".contains(char));
+    (is_valid(host) && address.is_none_or(is_valid)).then(|| (host.to_owned(), address.map(str::to_owned), port.to_owned()))
 }
 
 fn is_number(text: &str) -> bool {
@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     /// Logs of ZooKeeper 3.9.4 servers, each with the named fault injected.
-    const SEEN: [(&str, &str); 17] = [
+    const SAMPLES: [(&str, &str); 17] = [
         ("admin-port-taken", include_str!("fixtures/log/admin-port-taken.txt")),
         ("certificate-expired", include_str!("fixtures/log/certificate-expired.txt")),
         ("config-invalid", include_str!("fixtures/log/config-invalid.txt")),
@@ -164,34 +164,35 @@ mod tests {
 
     #[test]
     fn diagnose_finds_fault_in_real_logs() {
-        for (name, log) in SEEN {
-            assert_eq!(read(log).fault, expected(name), "{name}");
+        for (name, log) in SAMPLES {
+            assert_eq!(diagnose(log).fault, expected(name), "{name}");
         }
     }
 
     #[test]
     fn unreachable_peers_include_attempted_address() {
-        let others = read(SEEN[14].1).unreached;
-        let at = |myid| Unreached { myid, host: "127.0.0.1".into(), address: Some("127.0.0.1".into()) };
-        assert_eq!(others, [at(2), at(3)]);
-        let one = |address: &str| read(&format!("WARN - Cannot open channel to 2 at election address {address}")).unreached.pop();
-        let told = |host: &str, address: Option<&str>| Some(Unreached { myid: 2, host: host.into(), address: address.map(str::to_owned) });
-        assert_eq!(one("zk-1.zk/10.0.0.7:3888"), told("zk-1.zk", Some("10.0.0.7")));
-        assert_eq!(one("zk-1.zk/[fd00:0:0:0:0:0:0:7]:3888"), told("zk-1.zk", Some("fd00:0:0:0:0:0:0:7")));
-        assert_eq!(one("zk-1.zk/<unresolved>:3888"), told("zk-1.zk", None));
-        assert_eq!(one("zk-1.zk:3888"), told("zk-1.zk", None));
-        assert_eq!(one("<b>zk</b>:3888"), None);
+        let peers = diagnose(SAMPLES[14].1).unreachable;
+        let local_peer = |myid| UnreachablePeer { myid, host: "127.0.0.1".into(), address: Some("127.0.0.1".into()) };
+        assert_eq!(peers, [local_peer(2), local_peer(3)]);
+        let parse = |address: &str| diagnose(&format!("WARN - Cannot open channel to 2 at election address {address}")).unreachable.pop();
+        let peer =
+            |host: &str, address: Option<&str>| Some(UnreachablePeer { myid: 2, host: host.into(), address: address.map(str::to_owned) });
+        assert_eq!(parse("zk-1.zk/10.0.0.7:3888"), peer("zk-1.zk", Some("10.0.0.7")));
+        assert_eq!(parse("zk-1.zk/[fd00:0:0:0:0:0:0:7]:3888"), peer("zk-1.zk", Some("fd00:0:0:0:0:0:0:7")));
+        assert_eq!(parse("zk-1.zk/<unresolved>:3888"), peer("zk-1.zk", None));
+        assert_eq!(parse("zk-1.zk:3888"), peer("zk-1.zk", None));
+        assert_eq!(parse("<b>zk</b>:3888"), None);
     }
 
     #[test]
     fn random_text_yields_only_valid_hosts() {
-        let mut random = StdRng::seed_from_u64(17);
-        let pieces =
+        let mut rng = StdRng::seed_from_u64(17);
+        let fragments =
             ["My id ", " not in the peer list", "Cannot open channel to ", " at election address ", "\n", "/", ":", "3888", "x", "é", "4"];
         for _ in 0..20_000 {
-            let text: String = (0..random.random_range(0..12)).map(|_| pieces[random.random_range(0..pieces.len())]).collect();
-            let words = read(&text);
-            assert!(words.unreached.iter().all(|tried| tried.host.is_ascii() && tried.host.len() <= LONGEST_ADDRESS), "{text:?}");
+            let text: String = (0..rng.random_range(0..12)).map(|_| fragments[rng.random_range(0..fragments.len())]).collect();
+            let crash_log = diagnose(&text);
+            assert!(crash_log.unreachable.iter().all(|peer| peer.host.is_ascii() && peer.host.len() <= MAX_ADDRESS_LEN), "{text:?}");
         }
     }
 }

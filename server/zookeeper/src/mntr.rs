@@ -19,44 +19,44 @@ pub enum Reply {
 /// The error for text that isn't a ZooKeeper response.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("invalid response to mntr: {0:?}")]
-pub struct NotMntr(pub String);
+pub struct ParseMntrError(pub String);
 
 /// Parses a response. Each line has a key and a value, separated by the first tab.
-pub fn parse(text: &str) -> Result<Reply, NotMntr> {
-    match refusal::read(text) {
+pub fn parse(text: &str) -> Result<Reply, ParseMntrError> {
+    match refusal::parse(text) {
         Some(Refusal::NotServing) => return Ok(Reply::NotServing),
         Some(Refusal::NotWhitelisted) => return Ok(Reply::NotWhitelisted),
         None => {}
     }
     if !text.starts_with("zk_") {
-        return Err(NotMntr(text.chars().take(80).collect()));
+        return Err(ParseMntrError(text.chars().take(80).collect()));
     }
     let pairs = text.lines().filter_map(|line| line.strip_prefix("zk_")?.split_once('\t'));
-    Ok(Reply::Mntr(collect(pairs).into()))
+    Ok(Reply::Mntr(from_pairs(pairs).into()))
 }
 
 /// Returns whether the text is a complete refusal. A normal response has no final key to wait for, so it ends when the stream goes idle.
-pub fn complete(text: &str) -> bool {
-    refusal::complete(text)
+pub fn is_complete(text: &str) -> bool {
+    refusal::is_complete(text)
 }
 
 /// Builds the metrics from key-value pairs. The keys must not have the `zk_` prefix.
-pub fn collect<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
+pub fn from_pairs<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
     let mut mntr = Mntr::default();
     let mut synced_followers = None;
     for (key, value) in pairs {
         match key {
             "peer_state" => mntr.peer_state = Some(value.to_owned()),
-            "quorum_size" => mntr.quorum_size = small(value),
-            "synced_followers" => synced_followers = small(value),
-            "synced_non_voting_followers" => mntr.synced_non_voting = small(value),
-            "digest_mismatches_count" => mntr.digest_mismatches = count(value),
-            "approximate_data_size" => mntr.data_size = count(value),
-            "watch_count" => mntr.watches = count(value),
-            "ephemerals_count" => mntr.ephemerals = count(value),
-            "open_file_descriptor_count" => mntr.open_fds = count(value),
-            "max_file_descriptor_count" => mntr.load.most_fds = count(value),
-            "pending_syncs" => mntr.load.pending_syncs = count(value),
+            "quorum_size" => mntr.quorum_size = parse_u16(value),
+            "synced_followers" => synced_followers = parse_u16(value),
+            "synced_non_voting_followers" => mntr.synced_non_voting = parse_u16(value),
+            "digest_mismatches_count" => mntr.digest_mismatches = parse_count(value),
+            "approximate_data_size" => mntr.data_size = parse_count(value),
+            "watch_count" => mntr.watches = parse_count(value),
+            "ephemerals_count" => mntr.ephemerals = parse_count(value),
+            "open_file_descriptor_count" => mntr.open_fds = parse_count(value),
+            "max_file_descriptor_count" => mntr.load.max_fds = parse_count(value),
+            "pending_syncs" => mntr.load.pending_syncs = parse_count(value),
             "cnt_readlatency" | "cnt_updatelatency" | "readlatency_count" | "updatelatency_count" => {
                 add(&mut mntr.load.requests.get_or_insert_default().count, value)
             }
@@ -65,37 +65,37 @@ pub fn collect<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
             }
             "cnt_fsynctime" | "fsynctime_count" => add(&mut mntr.load.fsyncs.get_or_insert_default().count, value),
             "sum_fsynctime" | "fsynctime_sum" => add(&mut mntr.load.fsyncs.get_or_insert_default().ms, value),
-            r#"jvm_memory_bytes_used{area="heap"}"# => mntr.load.heap = count(value),
+            r#"jvm_memory_bytes_used{area="heap"}"# => mntr.load.heap = parse_count(value),
             _ => {}
         }
     }
     // The leader's count of synced followers includes non-voting ones: joining servers, and those that a reconfig has removed.
-    mntr.synced_voters = synced_followers.map(|all| all.saturating_sub(mntr.synced_non_voting.unwrap_or(0)));
+    mntr.synced_voters = synced_followers.map(|total| total.saturating_sub(mntr.synced_non_voting.unwrap_or(0)));
     mntr
 }
 
 /// Parses a count. The default metrics provider writes integers. The Prometheus provider writes floats such as `2.24634122E8`, and `NaN`
 /// for no value.
-fn count(value: &str) -> Option<u64> {
+fn parse_count(value: &str) -> Option<u64> {
     let number: f64 = value.trim().parse().ok()?;
     (number.is_finite() && number >= 0.0).then_some(number as u64)
 }
 
 fn add(sum: &mut u64, value: &str) {
-    *sum = sum.saturating_add(count(value).unwrap_or(0));
+    *sum = sum.saturating_add(parse_count(value).unwrap_or(0));
 }
 
-fn small(value: &str) -> Option<u16> {
-    count(value).and_then(|n| u16::try_from(n).ok())
+fn parse_u16(value: &str) -> Option<u16> {
+    parse_count(value).and_then(|n| u16::try_from(n).ok())
 }
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::ensemble::member::{Load, Spent};
+    use menagerie_model::ensemble::member::{Load, Timing};
 
     use super::*;
 
-    fn read(text: &str) -> Mntr {
+    fn parse_metrics(text: &str) -> Mntr {
         match parse(text).unwrap() {
             Reply::Mntr(mntr) => *mntr,
             other => panic!("{other:?}"),
@@ -104,7 +104,7 @@ mod tests {
 
     #[test]
     fn default_provider_output_parses() {
-        let mntr = read(include_str!("fixtures/3.8.0-leader.mntr.txt"));
+        let mntr = parse_metrics(include_str!("fixtures/3.8.0-leader.mntr.txt"));
         let expected = Mntr {
             peer_state: Some("leading - broadcast".into()),
             quorum_size: Some(3),
@@ -116,9 +116,9 @@ mod tests {
             ephemerals: Some(6),
             open_fds: Some(50),
             load: Load {
-                requests: Some(Spent { count: 329, ms: 2_116 }),
-                fsyncs: Some(Spent { count: 492, ms: 825 }),
-                most_fds: Some(20_000),
+                requests: Some(Timing { count: 329, ms: 2_116 }),
+                fsyncs: Some(Timing { count: 492, ms: 825 }),
+                max_fds: Some(20_000),
                 pending_syncs: Some(0),
                 ..Load::default()
             },
@@ -128,36 +128,37 @@ mod tests {
 
     #[test]
     fn prometheus_floats_labels_and_nans_parse() {
-        let mntr = read(include_str!("fixtures/3.9.4-leader.mntr.txt"));
+        let mntr = parse_metrics(include_str!("fixtures/3.9.4-leader.mntr.txt"));
         assert_eq!((mntr.quorum_size, mntr.synced_voters, mntr.data_size), (Some(3), Some(2), Some(224_634_122)));
         assert_eq!((mntr.watches, mntr.open_fds), (Some(1), Some(72)));
-        assert_eq!((mntr.load.requests, mntr.load.heap), (Some(Spent { count: 200_017, ms: 14_771_504 }), Some(513_724_416)));
+        assert_eq!((mntr.load.requests, mntr.load.heap), (Some(Timing { count: 200_017, ms: 14_771_504 }), Some(513_724_416)));
         assert_eq!(mntr.digest_mismatches, Some(0));
-        assert_eq!(read("zk_watch_count\tNaN\nzk_quorum_size\t-1\n").watches, None);
+        assert_eq!(parse_metrics("zk_watch_count\tNaN\nzk_quorum_size\t-1\n").watches, None);
     }
 
     #[test]
     fn follower_reports_no_synced_voters() {
-        let mntr = read(include_str!("fixtures/3.8.0-follower.mntr.txt"));
+        let mntr = parse_metrics(include_str!("fixtures/3.8.0-follower.mntr.txt"));
         assert_eq!((mntr.peer_state.as_deref(), mntr.synced_voters), (Some("following - broadcast"), None));
     }
 
     #[test]
     fn joiner_counts_as_synced_non_voter() {
-        let mntr = read(include_str!("fixtures/joiner-before-reconfig.mntr.txt"));
+        let mntr = parse_metrics(include_str!("fixtures/joiner-before-reconfig.mntr.txt"));
         assert_eq!((mntr.quorum_size, mntr.synced_voters, mntr.synced_non_voting), (Some(1), Some(0), Some(1)));
     }
 
     #[test]
     fn observer_is_not_a_synced_follower() {
-        let mntr = read(include_str!("fixtures/leader-with-observer.mntr.txt"));
+        let mntr = parse_metrics(include_str!("fixtures/leader-with-observer.mntr.txt"));
         assert_eq!((mntr.quorum_size, mntr.synced_voters, mntr.synced_non_voting), (Some(3), Some(2), Some(0)));
     }
 
     #[test]
     fn zookeeper_3_4_output_parses() {
-        let mntr =
-            read("zk_version\t3.4.14-x, built on y\nzk_server_state\tleader\nzk_followers\t2\nzk_synced_followers\t2\nzk_watch_count\t7\n");
+        let mntr = parse_metrics(
+            "zk_version\t3.4.14-x, built on y\nzk_server_state\tleader\nzk_followers\t2\nzk_synced_followers\t2\nzk_watch_count\t7\n",
+        );
         assert_eq!((mntr.quorum_size, mntr.synced_voters, mntr.watches), (None, Some(2), Some(7)));
     }
 

@@ -47,7 +47,7 @@ impl Span {
         self.start as usize..self.end as usize
     }
 
-    fn of(self, bytes: &[u8]) -> &[u8] {
+    fn slice(self, bytes: &[u8]) -> &[u8] {
         &bytes[self.range()]
     }
 }
@@ -92,7 +92,7 @@ impl NameList {
 
     fn name(&self, span: Span) -> &str {
         // Spans hold whole strings, so this never fails.
-        str::from_utf8(span.of(&self.bytes)).unwrap_or_default()
+        str::from_utf8(span.slice(&self.bytes)).unwrap_or_default()
     }
 
     fn push(&mut self, name: &str) {
@@ -102,7 +102,7 @@ impl NameList {
     }
 
     fn sorted(mut self) -> Self {
-        self.spans.sort_unstable_by_key(|span| span.of(&self.bytes));
+        self.spans.sort_unstable_by_key(|span| span.slice(&self.bytes));
         self
     }
 }
@@ -124,7 +124,7 @@ pub trait NameSink: Send + 'static {
 pub struct Selection {
     range: NameRange,
     max_bytes: usize,
-    kept: NameList,
+    selected: NameList,
     /// The lowest name that didn't fit.
     first_dropped: Option<String>,
     highest: String,
@@ -132,27 +132,27 @@ pub struct Selection {
 
 impl Selection {
     pub fn new(range: NameRange, max_bytes: usize) -> Self {
-        Self { range, max_bytes, kept: NameList::default(), first_dropped: None, highest: String::new() }
+        Self { range, max_bytes, selected: NameList::default(), first_dropped: None, highest: String::new() }
     }
 
     pub fn finish(self) -> NameList {
-        let mut list = self.kept.sorted();
+        let mut list = self.selected.sorted();
         if list.bytes.len() < list.bytes.capacity() / 2 {
             list.bytes.shrink_to_fit();
         }
-        if let (Some(_), Some(last_kept)) = (self.first_dropped, list.spans.last()) {
-            list.rest = Some(NameRange { last: Some(self.highest), ..NameRange::after(list.name(*last_kept)) });
+        if let (Some(_), Some(last_selected)) = (self.first_dropped, list.spans.last()) {
+            list.rest = Some(NameRange { last: Some(self.highest), ..NameRange::after(list.name(*last_selected)) });
         }
         list
     }
 
     /// Drops the highest quarter of the names, in place. Dropping that many keeps the cost per name constant.
     fn shrink(&mut self) {
-        let kept_count = self.kept.len() * 3 / 4;
-        let NameList { bytes, spans, .. } = &mut self.kept;
-        let (_, first_dropped, _) = spans.select_nth_unstable_by_key(kept_count, |span| span.of(bytes));
-        self.first_dropped = Some(String::from_utf8_lossy(first_dropped.of(bytes)).into_owned());
-        spans.truncate(kept_count);
+        let retain_count = self.selected.len() * 3 / 4;
+        let NameList { bytes, spans, .. } = &mut self.selected;
+        let (_, first_dropped, _) = spans.select_nth_unstable_by_key(retain_count, |span| span.slice(bytes));
+        self.first_dropped = Some(String::from_utf8_lossy(first_dropped.slice(bytes)).into_owned());
+        spans.truncate(retain_count);
         spans.sort_unstable_by_key(|span| span.start);
         let mut start = 0;
         for span in spans {
@@ -175,12 +175,12 @@ impl NameSink for Selection {
         if self.first_dropped.as_deref().is_some_and(|dropped| name >= dropped) {
             return;
         }
-        let bytes = &mut self.kept.bytes;
+        let bytes = &mut self.selected.bytes;
         if bytes.len() >= GROW_AT_ONCE_BYTES && bytes.len() + name.len() > bytes.capacity() {
             bytes.reserve_exact((self.max_bytes + GROW_AT_ONCE_BYTES).saturating_sub(bytes.len()));
         }
-        self.kept.push(name);
-        while self.kept.memory_bytes() > self.max_bytes && self.kept.len() > 1 {
+        self.selected.push(name);
+        while self.selected.memory_bytes() > self.max_bytes && self.selected.len() > 1 {
             self.shrink();
         }
     }

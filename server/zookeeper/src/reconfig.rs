@@ -14,11 +14,11 @@ use zookeeper_client::{Acls, Client, CreateMode, EnsembleUpdate, Error};
 use super::config::{self, ConfigVersion, EnsembleConfig};
 
 /// The timeout for connecting, and for each request. A reconfig takes 0.03–0.2 s (3.7.2 to 3.9.4), and seconds on a slow disk.
-const LIMIT: Duration = Duration::from_secs(8);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(8);
 /// The client drops its connection after 40% of this time without a response. The session itself ends with the connection.
 const SESSION_TIMEOUT: Duration = Duration::from_secs(20);
 /// The message that `zookeeper-client` gives a `BadArguments` code from the server. Its own validation errors have other messages.
-const BY_THE_SERVER: &str = "server error";
+const SERVER_ERROR_MESSAGE: &str = "server error";
 
 /// The parent znode of the pravega operator's records.
 const OPERATOR_ROOT: &str = "/zookeeper-operator";
@@ -55,7 +55,7 @@ pub enum ReconfigError {
     NoConfig,
     /// The response was lost. Read the configuration again to see whether the change was applied.
     #[error("no response: read the configuration again")]
-    Lost(#[source] Option<Error>),
+    NoResponse(#[source] Option<Error>),
     /// Any other ZooKeeper error code.
     #[error("the server refused the reconfig")]
     Other(#[source] Error),
@@ -63,7 +63,7 @@ pub enum ReconfigError {
 
 impl ReconfigError {
     /// Returns ZooKeeper's name for the error, which an operation's page shows.
-    pub const fn word(&self) -> &'static str {
+    pub const fn code(&self) -> &'static str {
         match self {
             ReconfigError::BadVersion => "BadVersion",
             ReconfigError::NewConfigNoQuorum => "NewConfigNoQuorum",
@@ -73,19 +73,22 @@ impl ReconfigError {
             ReconfigError::Unimplemented => "Unimplemented",
             ReconfigError::BadArguments => "BadArguments",
             ReconfigError::NoConfig => "NoConfig",
-            ReconfigError::Lost(_) => "ConnectionLoss",
+            ReconfigError::NoResponse(_) => "ConnectionLoss",
             ReconfigError::Other(_) => "Error",
         }
     }
 
     /// Returns whether the request itself is valid, so that rereading the configuration and retrying may succeed.
-    pub const fn passes(&self) -> bool {
-        matches!(self, ReconfigError::BadVersion | ReconfigError::InProgress | ReconfigError::Lost(_) | ReconfigError::NewConfigNoQuorum)
+    pub const fn is_retryable(&self) -> bool {
+        matches!(
+            self,
+            ReconfigError::BadVersion | ReconfigError::InProgress | ReconfigError::NoResponse(_) | ReconfigError::NewConfigNoQuorum
+        )
     }
 
     /// Returns whether ZooKeeper responded. Otherwise it isn't known yet whether the change was applied.
-    pub const fn is_answer(&self) -> bool {
-        !matches!(self, ReconfigError::Lost(_))
+    pub const fn is_from_server(&self) -> bool {
+        !matches!(self, ReconfigError::NoResponse(_))
     }
 }
 
@@ -98,48 +101,48 @@ pub struct SuperUser {
 impl SuperUser {
     /// Connects through the first member that accepts the session. A wrong password is only detected by the first change, as
     /// [`ReconfigError::NoAuth`].
-    pub async fn sign_in(members: &[SocketAddr], password: &SecretString) -> Result<Self, ReconfigError> {
+    pub async fn connect(members: &[SocketAddr], password: &SecretString) -> Result<Self, ReconfigError> {
         Self::open(members, Some(password)).await
     }
 
     /// Connects without credentials. Members that check no ACLs (`skipACL=yes`) let any client change the configuration.
-    pub async fn anybody(members: &[SocketAddr]) -> Result<Self, ReconfigError> {
+    pub async fn connect_anonymously(members: &[SocketAddr]) -> Result<Self, ReconfigError> {
         Self::open(members, None).await
     }
 
     async fn open(members: &[SocketAddr], password: Option<&SecretString>) -> Result<Self, ReconfigError> {
         if members.is_empty() {
             // No member is serving during a leader handover.
-            return Err(ReconfigError::Lost(Some(Error::NoHosts)));
+            return Err(ReconfigError::NoResponse(Some(Error::NoHosts)));
         }
         let hosts = members.iter().map(SocketAddr::to_string).collect::<Vec<_>>().join(",");
         let mut connector = Client::connector().with_session_timeout(SESSION_TIMEOUT).with_fail_eagerly();
         if let Some(password) = password {
             connector = connector.with_auth("digest", format!("super:{}", password.expose_secret()).as_bytes());
         }
-        Ok(Self { client: answer(connector.connect(&hosts)).await? })
+        Ok(Self { client: with_timeout(connector.connect(&hosts)).await? })
     }
 
     /// Syncs with the leader and reads the configuration.
     pub async fn config(&self) -> Result<EnsembleConfig, ReconfigError> {
-        answer(self.client.sync("/zookeeper/config")).await?;
-        let (data, _) = answer(self.client.get_config()).await?;
-        read(&data)
+        with_timeout(self.client.sync("/zookeeper/config")).await?;
+        let (data, _) = with_timeout(self.client.get_config()).await?;
+        parse_config(&data)
     }
 
     /// Adds voters in a single commit. Each of `lines` is a full server line: `server.4=host:2888:3888:participant;2181`.
     ///
     /// Joining servers should already be non-voting followers, because ZooKeeper only requires a majority of the new configuration to be in
     /// sync.
-    pub async fn add_voters(&self, lines: &[String], from: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
-        self.change(lines, &[], from).await
+    pub async fn add_voters(&self, lines: &[String], version: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
+        self.reconfig(lines, &[], version).await
     }
 
     /// Removes voters in a single commit. They run as non-voting followers until they are stopped.
     ///
     /// If the leader is among them, it hands over first. That disconnects this session, and the response is lost.
-    pub async fn remove_voters(&self, myids: &[MyId], from: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
-        self.change(&[], &myids.iter().map(ToString::to_string).collect::<Vec<_>>(), from).await
+    pub async fn remove_voters(&self, myids: &[MyId], version: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
+        self.reconfig(&[], &myids.iter().map(ToString::to_string).collect::<Vec<_>>(), version).await
     }
 
     /// Sets the size that pravega's operator records for a `ZookeeperCluster`, and creates the record if it is missing.
@@ -149,47 +152,47 @@ impl SuperUser {
         let path = format!("{OPERATOR_ROOT}/{cluster}");
         let record = format!("CLUSTER_SIZE={members}");
         let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
-        answer(async {
+        with_timeout(async {
             match self.client.set_data(&path, record.as_bytes(), None).await {
                 Err(Error::NoNode) => {
                     self.client.mkdir(OPERATOR_ROOT, &options).await?;
                     self.client.create(&path, record.as_bytes(), &options).await.map(drop)
                 }
-                written => written.map(drop),
+                result => result.map(drop),
             }
         })
         .await
     }
 
-    async fn change(&self, joining: &[String], leaving: &[String], from: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
+    async fn reconfig(&self, joining: &[String], leaving: &[String], version: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
         let (joinings, leavings) = (joining.iter().map(String::as_str), leaving.iter().map(String::as_str));
         let update = EnsembleUpdate::Incremental { joinings, leavings };
-        let (data, _) = answer(self.client.update_ensemble(update, Some(from.0))).await?;
-        read(&data)
+        let (data, _) = with_timeout(self.client.update_ensemble(update, Some(version.0))).await?;
+        parse_config(&data)
     }
 }
 
-fn read(data: &[u8]) -> Result<EnsembleConfig, ReconfigError> {
+fn parse_config(data: &[u8]) -> Result<EnsembleConfig, ReconfigError> {
     str::from_utf8(data).ok().and_then(config::parse).ok_or(ReconfigError::NoConfig)
 }
 
-async fn answer<T>(asked: impl Future<Output = Result<T, Error>>) -> Result<T, ReconfigError> {
-    timeout(LIMIT, asked).await.map_err(|_| ReconfigError::Lost(None))?.map_err(meaning)
+async fn with_timeout<T>(request: impl Future<Output = Result<T, Error>>) -> Result<T, ReconfigError> {
+    timeout(REQUEST_TIMEOUT, request).await.map_err(|_| ReconfigError::NoResponse(None))?.map_err(map_error)
 }
 
 /// Maps a client error. Only ZooKeeper's own codes are refusals. After any other error (a lost or slow connection, no hosts, an invalid
 /// address, an error within the library) it is unknown whether the change was applied.
-fn meaning(error: Error) -> ReconfigError {
+fn map_error(error: Error) -> ReconfigError {
     match error {
         Error::BadVersion => ReconfigError::BadVersion,
         Error::NoAuth | Error::AuthFailed => ReconfigError::NoAuth,
         Error::ReconfigDisabled => ReconfigError::Disabled,
         Error::Unimplemented => ReconfigError::Unimplemented,
-        Error::BadArguments(said) if *said == BY_THE_SERVER => ReconfigError::BadArguments,
+        Error::BadArguments(message) if *message == SERVER_ERROR_MESSAGE => ReconfigError::BadArguments,
         Error::UnexpectedErrorCode(NEW_CONFIG_NO_QUORUM) => ReconfigError::NewConfigNoQuorum,
         Error::UnexpectedErrorCode(RECONFIG_IN_PROGRESS) => ReconfigError::InProgress,
         Error::UnexpectedErrorCode(_) | Error::MarshallingError | Error::NoNode => ReconfigError::Other(error),
-        lost => ReconfigError::Lost(Some(lost)),
+        other => ReconfigError::NoResponse(Some(other)),
     }
 }
 
@@ -199,31 +202,31 @@ mod tests {
 
     #[test]
     fn server_error_codes_are_refusals() {
-        let refused = [
+        let permanent = [
             (Error::NoAuth, "NoAuth"),
             (Error::ReconfigDisabled, "ReconfigDisabled"),
             (Error::Unimplemented, "Unimplemented"),
             (Error::BadArguments(&"server error"), "BadArguments"),
             (Error::UnexpectedErrorCode(-3), "Error"),
         ];
-        for (error, word) in refused {
-            let meaning = meaning(error);
-            assert_eq!((meaning.word(), meaning.is_answer(), meaning.passes()), (word, true, false));
+        for (error, code) in permanent {
+            let mapped = map_error(error);
+            assert_eq!((mapped.code(), mapped.is_from_server(), mapped.is_retryable()), (code, true, false));
         }
-        let later = [
+        let retryable = [
             (Error::BadVersion, "BadVersion"),
             (Error::UnexpectedErrorCode(-13), "NewConfigNoQuorum"),
             (Error::UnexpectedErrorCode(-14), "ReconfigInProgress"),
         ];
-        for (error, word) in later {
-            let meaning = meaning(error);
-            assert_eq!((meaning.word(), meaning.is_answer(), meaning.passes()), (word, true, true));
+        for (error, code) in retryable {
+            let mapped = map_error(error);
+            assert_eq!((mapped.code(), mapped.is_from_server(), mapped.is_retryable()), (code, true, true));
         }
     }
 
     #[test]
     fn client_errors_leave_outcome_unknown() {
-        let open = [
+        let errors = [
             Error::ConnectionLoss,
             Error::SessionExpired,
             Error::SessionMoved,
@@ -235,16 +238,16 @@ mod tests {
             Error::BadArguments(&"empty connect string"),
             Error::UnexpectedError("no response from connection in 2400ms".into()),
         ];
-        for error in open {
-            let said = error.to_string();
-            let meaning = meaning(error);
-            assert!(meaning.passes() && !meaning.is_answer(), "{said}: {meaning:?}");
+        for error in errors {
+            let message = error.to_string();
+            let mapped = map_error(error);
+            assert!(mapped.is_retryable() && !mapped.is_from_server(), "{message}: {mapped:?}");
         }
     }
 
     #[tokio::test]
     async fn empty_member_list_is_retryable() {
-        let nobody = SuperUser::anybody(&[]).await.unwrap_err();
-        assert!(nobody.passes() && !nobody.is_answer(), "{nobody:?}");
+        let error = SuperUser::connect_anonymously(&[]).await.unwrap_err();
+        assert!(error.is_retryable() && !error.is_from_server(), "{error:?}");
     }
 }

@@ -5,7 +5,7 @@ pub const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving 
 /// The end of the response to a word that isn't on the whitelist, since 3.4.10.
 const NOT_WHITELISTED: &str = "is not executed because it is not in the whitelist.";
 /// A refusal is one line. Longer text is a normal response, and isn't searched.
-const LONGEST: usize = 256;
+const MAX_REFUSAL_BYTES: usize = 256;
 
 /// The reason why a server refused a four-letter word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,8 +16,8 @@ pub enum Refusal {
 }
 
 /// Parses a refusal. Returns `None` for any other text.
-pub fn read(text: &str) -> Option<Refusal> {
-    if text.len() > LONGEST {
+pub fn parse(text: &str) -> Option<Refusal> {
+    if text.len() > MAX_REFUSAL_BYTES {
         None
     } else if text.contains(NOT_SERVING) {
         Some(Refusal::NotServing)
@@ -27,6 +27,6 @@ pub fn read(text: &str) -> Option<Refusal> {
 }
 
 /// Returns whether the text is a refusal, including its final newline.
-pub fn complete(text: &str) -> bool {
-    text.ends_with('\n') && read(text).is_some()
+pub fn is_complete(text: &str) -> bool {
+    text.ends_with('\n') && parse(text).is_some()
 }

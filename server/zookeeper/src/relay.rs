@@ -81,7 +81,7 @@ pub struct DataBudget {
 
 impl DataBudget {
     /// Takes data of this length from the budget, if it fits.
-    pub fn admits(&mut self, length: i32) -> bool {
+    pub fn try_take(&mut self, length: i32) -> bool {
         let bytes = usize::try_from(length).unwrap_or(0);
         let fits = bytes == 0 || self.used_bytes == 0 || self.used_bytes + bytes <= MAX_REPLY_DATA_BYTES;
         if fits {
@@ -95,7 +95,7 @@ impl DataBudget {
 pub struct Relay {
     pub address: SocketAddr,
     pub listings: Arc<Listings>,
-    _accepting: AbortOnDropHandle<()>,
+    _accept_task: AbortOnDropHandle<()>,
 }
 
 impl Relay {
@@ -104,13 +104,13 @@ impl Relay {
         let address = listener.local_addr()?;
         let listings = Arc::<Listings>::default();
         let shared = listings.clone();
-        let accepting = tokio::spawn(async move {
+        let accept_task = tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
                 // The client learns of a failure as it would without the relay: its connection closes.
                 tokio::spawn(relay(client, server, shared.clone()));
             }
         });
-        Ok(Self { address, listings, _accepting: AbortOnDropHandle::new(accepting) })
+        Ok(Self { address, listings, _accept_task: AbortOnDropHandle::new(accept_task) })
     }
 }
 
@@ -132,8 +132,8 @@ async fn relay(mut client: TcpStream, server: SocketAddr, listings: Arc<Listings
     let (from_server, to_server) = server.split();
     let pending = PendingReads::default();
     tokio::select! {
-        ended = forward_requests(BufReader::with_capacity(BUFFER_BYTES, from_client), to_server, &pending, &listings) => ended,
-        ended = forward_replies(BufReader::with_capacity(BUFFER_BYTES, from_server), to_client, &pending) => ended,
+        result = forward_requests(BufReader::with_capacity(BUFFER_BYTES, from_client), to_server, &pending, &listings) => result,
+        result = forward_replies(BufReader::with_capacity(BUFFER_BYTES, from_server), to_client, &pending) => result,
     }
 }
 
@@ -166,7 +166,7 @@ async fn forward_requests(
         let request = placeholder.replace_all(&request, NoExpand(&NULL.to_be_bytes()));
         to.write_u32(request.len() as u32).await?;
         to.write_all(&request).await?;
-        if !has_whole_frame(from.buffer()) {
+        if !has_complete_frame(from.buffer()) {
             to.flush().await?;
         }
     }
@@ -184,11 +184,11 @@ async fn forward_replies(
         let body = (&mut from).take(u64::from(length.saturating_sub(4)));
         let read = pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&xid);
         match read {
-            Some(PendingRead::Listing(on_name)) => listing::pass_reply(xid, body, &mut to, on_name).await?,
+            Some(PendingRead::Listing(on_name)) => listing::forward_reply(xid, body, &mut to, on_name).await?,
             Some(PendingRead::Limited(operation)) if operation != GET_DATA && length as usize > MAX_REPLY_DATA_BYTES => {
                 // The length comes first, and is known only at the end.
                 let mut shortened = xid.to_be_bytes().to_vec();
-                Frame { from: body, to: &mut shortened }.pass_limited(operation).await?;
+                Frame { from: body, to: &mut shortened }.forward_limited(operation).await?;
                 to.write_u32(shortened.len() as u32).await?;
                 to.write_all(&shortened).await?;
             }
@@ -197,12 +197,12 @@ async fn forward_replies(
                 to.write_i32(xid).await?;
                 let mut frame = Frame { from: body, to: &mut to };
                 match read {
-                    Some(PendingRead::Limited(operation)) => frame.pass_limited(operation).await?,
-                    _ => frame.pass(u64::MAX).await?,
+                    Some(PendingRead::Limited(operation)) => frame.forward_limited(operation).await?,
+                    _ => frame.forward(u64::MAX).await?,
                 }
             }
         }
-        if !has_whole_frame(from.buffer()) {
+        if !has_complete_frame(from.buffer()) {
             to.flush().await?;
         }
     }
@@ -213,7 +213,7 @@ fn int_at(bytes: &[u8], offset: usize) -> Option<i32> {
 }
 
 /// Returns whether the next frame is fully buffered, so that it can share a write with the current one.
-fn has_whole_frame(buffered: &[u8]) -> bool {
+fn has_complete_frame(buffered: &[u8]) -> bool {
     int_at(buffered, 0).is_some_and(|length| buffered.len() - 4 >= length.cast_unsigned() as usize)
 }
 
@@ -276,11 +276,11 @@ mod tests {
             let znode = |&(sent, length): &(i32, i32)| data(&[ints(&[sent]), vec![1; sent as usize]].concat(), length);
             frame(&[&ints(&[9, 0, 0, 0]), &znodes.iter().flat_map(znode).collect::<Vec<_>>(), &ints(&[ERROR]), &[1], &ints(&[-1])])
         };
-        for (lengths, kept) in [([600_000, 600_000, 5], [600_000, 0, 5]), ([0, 3_000_000, 5], [0, 3_000_000, 0])] {
+        for (lengths, forwarded) in [([600_000, 600_000, 5], [600_000, 0, 5]), ([0, 3_000_000, 5], [0, 3_000_000, 0])] {
             let sent = [reply(&lengths.map(|length| (length, length))), frame(&[&ints(&[10])])].concat();
             let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, PendingRead::Limited(MULTI_READ))])));
             forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending).await.unwrap_err();
-            let expected: Vec<_> = kept.into_iter().zip(lengths).collect();
+            let expected: Vec<_> = forwarded.into_iter().zip(lengths).collect();
             assert!(received == [reply(&expected), frame(&[&ints(&[10])])].concat(), "{lengths:?}");
         }
     }

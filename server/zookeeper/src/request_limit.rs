@@ -47,7 +47,7 @@ impl RequestLimit {
     pub async fn try_size(&self, spare: &Session, bytes: usize) -> Result<bool, ReadError> {
         let prefix = "/zookeeper/";
         let path = prefix.to_owned() + &"x".repeat(bytes.saturating_sub(EXISTS_BYTES + prefix.len()).max(1));
-        match timeout(TIMEOUT, spare.client.check_stat(&path)).await.map_err(|_| ReadError::Lost(None))? {
+        match timeout(TIMEOUT, spare.client.check_stat(&path)).await.map_err(|_| ReadError::NoResponse(None))? {
             Ok(_) | Err(Error::NoAuth) => {
                 self.accepted.fetch_max(bytes, Ordering::Relaxed);
                 Ok(true)
@@ -56,7 +56,7 @@ impl RequestLimit {
                 self.refused.fetch_min(bytes, Ordering::Relaxed);
                 Ok(false)
             }
-            Err(error) => Err(ReadError::Lost(Some(error))),
+            Err(error) => Err(ReadError::NoResponse(Some(error))),
         }
     }
 }

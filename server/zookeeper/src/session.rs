@@ -14,7 +14,7 @@ use std::{
 
 use menagerie_model::{
     EnsembleName,
-    access::{Credential, CredentialId, Scheme, TlsFault},
+    access::{Credential, CredentialId, Scheme, TlsError},
 };
 use secrecy::{ExposeSecret, SecretString};
 use tokio::{
@@ -26,14 +26,14 @@ use zookeeper_client::{Client, Connector, Error, SaslOptions, SessionState};
 use super::{identity::Identity, relay::Relay, request_limit::RequestLimit};
 
 /// A session that is unused for this long is closed.
-const IDLE: Duration = Duration::from_secs(60);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 /// The timeout for one member to accept a session. That is a quorum write, which usually takes 3.5 ms, and 18 ms at worst (3.8).
-const CONNECT: Duration = Duration::from_secs(2);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 /// The total timeout for finding routes to the members and trying each of them.
-const OPEN: Duration = Duration::from_secs(3);
+const OPEN_TIMEOUT: Duration = Duration::from_secs(3);
 /// Added to both timeouts for TLS. A server's first handshake takes seconds, and the plaintext port, which is tried next, can't
 /// authenticate by certificate.
-const HANDSHAKE: Duration = Duration::from_secs(6);
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(6);
 /// The time until the ensemble expires the session of a crashed replica. It must allow for a large transaction on a slow disk, which takes
 /// seconds: the connection counts as lost after 40% of this time without a response.
 const SESSION_TIMEOUT: Duration = Duration::from_secs(20);
@@ -44,9 +44,9 @@ pub struct Host {
     pub pod: String,
     /// The address at which this replica can reach the member.
     pub address: SocketAddr,
-    pub by_tls: bool,
+    pub uses_tls: bool,
     /// Multi-reads need ZooKeeper 3.6 or later.
-    pub reads_many: bool,
+    pub supports_multi_read: bool,
 }
 
 /// The members to try, and the resources that keep their addresses valid, such as a port-forward bridge.
@@ -54,11 +54,11 @@ pub struct Hosts {
     /// In order of preference.
     pub hosts: Vec<Host>,
     /// Dropped with the session.
-    pub keep: Box<dyn Any + Send + Sync>,
+    pub resources: Box<dyn Any + Send + Sync>,
 }
 
 /// The parameters of a new session.
-pub struct Opening {
+pub struct SessionParams {
     pub hosts: Hosts,
     /// The credentials to authenticate with, and their passwords.
     pub logins: Vec<(Credential, SecretString)>,
@@ -67,29 +67,29 @@ pub struct Opening {
 /// A failure to open a session with any member.
 #[derive(Debug, thiserror::Error)]
 #[error("no member accepted the session")]
-pub struct NoSession {
+pub struct SessionError {
     /// The error from the last member that was tried, if any.
     source: Option<Error>,
-    tls: Option<TlsFault>,
+    tls: Option<TlsError>,
 }
 
-impl NoSession {
-    const fn because(source: Option<Error>) -> Self {
+impl SessionError {
+    const fn new(source: Option<Error>) -> Self {
         Self { source, tls: None }
     }
 
     /// Attaches the error of the TLS connection, if any.
-    pub fn by_tls(self, tls: Option<TlsFault>) -> Self {
+    pub fn with_tls_error(self, tls: Option<TlsError>) -> Self {
         Self { tls, ..self }
     }
 
     /// Returns the TLS error that prevented the connection, if any.
-    pub const fn tls(&self) -> Option<TlsFault> {
+    pub const fn tls_error(&self) -> Option<TlsError> {
         self.tls
     }
 
     /// Returns whether the ensemble rejected the credentials.
-    pub const fn is_refusal(&self) -> bool {
+    pub const fn is_auth_failure(&self) -> bool {
         matches!(self.source, Some(Error::AuthFailed))
     }
 }
@@ -101,29 +101,29 @@ pub struct Session {
     pub(super) relay: Arc<Relay>,
     /// The pod that the session is connected to.
     pub pod: String,
-    pub(super) reads_many: bool,
-    pub known_as: KnownAs,
+    pub(super) supports_multi_read: bool,
+    pub credential_ids: CredentialIds,
     /// The user names that the session has authenticated as.
-    pub names: Arc<[String]>,
+    pub user_names: Arc<[String]>,
     pub identity: Arc<Identity>,
     pub request_limit: Arc<RequestLimit>,
 }
 
 /// The credentials of a session.
-pub type KnownAs = Arc<[CredentialId]>;
+pub type CredentialIds = Arc<[CredentialId]>;
 
 /// The sessions of all ensembles.
 #[derive(Default)]
 pub struct Sessions {
-    slots: RwLock<HashMap<(EnsembleName, KnownAs), Arc<Slot>>>,
+    slots: RwLock<HashMap<(EnsembleName, CredentialIds), Arc<Slot>>>,
 }
 
-type Slot = Mutex<Option<Open>>;
+type Slot = Mutex<Option<PooledSession>>;
 
-struct Open {
+struct PooledSession {
     session: Session,
     used_at: Instant,
-    _keep: Box<dyn Any + Send + Sync>,
+    _resources: Box<dyn Any + Send + Sync>,
 }
 
 impl fmt::Debug for Sessions {
@@ -135,75 +135,83 @@ impl fmt::Debug for Sessions {
 impl Sessions {
     /// Returns the ensemble's session for these credentials, and opens one if none is connected. Concurrent callers wait while it is being
     /// opened.
-    pub async fn get(&self, name: &EnsembleName, known_as: KnownAs, open: impl AsyncFnOnce() -> Opening) -> Result<Session, NoSession> {
-        let slot = self.slot((name.clone(), known_as.clone()));
-        let mut place = slot.lock().await;
-        if let Some(open) = place.as_mut().filter(|open| works(&open.session)) {
+    pub async fn get(
+        &self,
+        name: &EnsembleName,
+        credential_ids: CredentialIds,
+        open: impl AsyncFnOnce() -> SessionParams,
+    ) -> Result<Session, SessionError> {
+        let slot = self.slot((name.clone(), credential_ids.clone()));
+        let mut entry = slot.lock().await;
+        if let Some(open) = entry.as_mut().filter(|open| is_connected(&open.session)) {
             open.used_at = Instant::now();
             return Ok(open.session.clone());
         }
-        *place = None;
-        let until = Instant::now() + OPEN;
-        let Opening { hosts: Hosts { hosts, keep }, logins } = timeout_at(until, open()).await.map_err(|_| NoSession::because(None))?;
-        let until = if hosts.iter().any(|host| host.by_tls) { until + HANDSHAKE } else { until };
-        let session = timeout_at(until, connect(&hosts, &logins, known_as)).await.unwrap_or(Err(NoSession::because(None)))?;
-        *place = Some(Open { session: session.clone(), used_at: Instant::now(), _keep: keep });
-        drop(place);
+        *entry = None;
+        let deadline = Instant::now() + OPEN_TIMEOUT;
+        let SessionParams { hosts: Hosts { hosts, resources }, logins } =
+            timeout_at(deadline, open()).await.map_err(|_| SessionError::new(None))?;
+        let deadline = if hosts.iter().any(|host| host.uses_tls) { deadline + HANDSHAKE_TIMEOUT } else { deadline };
+        let session = timeout_at(deadline, connect(&hosts, &logins, credential_ids)).await.unwrap_or(Err(SessionError::new(None)))?;
+        *entry = Some(PooledSession { session: session.clone(), used_at: Instant::now(), _resources: resources });
+        drop(entry);
         tokio::spawn(close_when_idle(slot));
         Ok(session)
     }
 
     /// Closes an ensemble's sessions, because the ensemble was removed or a session stopped responding.
-    pub fn forget(&self, name: &EnsembleName) {
+    pub fn close(&self, name: &EnsembleName) {
         self.slots.write().unwrap_or_else(PoisonError::into_inner).retain(|(ensemble, _), _| ensemble != name);
     }
 
-    fn slot(&self, of: (EnsembleName, KnownAs)) -> Arc<Slot> {
-        if let Some(slot) = self.slots.read().unwrap_or_else(PoisonError::into_inner).get(&of) {
+    fn slot(&self, key: (EnsembleName, CredentialIds)) -> Arc<Slot> {
+        if let Some(slot) = self.slots.read().unwrap_or_else(PoisonError::into_inner).get(&key) {
             return slot.clone();
         }
-        self.slots.write().unwrap_or_else(PoisonError::into_inner).entry(of).or_default().clone()
+        self.slots.write().unwrap_or_else(PoisonError::into_inner).entry(key).or_default().clone()
     }
 }
 
 /// Returns whether the session is usable. A disconnected one would reconnect by itself, but its address may be stale.
-fn works(session: &Session) -> bool {
+fn is_connected(session: &Session) -> bool {
     matches!(session.client.state(), SessionState::SyncConnected | SessionState::ConnectedReadOnly)
 }
 
-async fn connect(hosts: &[Host], logins: &[(Credential, SecretString)], known_as: KnownAs) -> Result<Session, NoSession> {
-    let mut last = None;
+async fn connect(hosts: &[Host], logins: &[(Credential, SecretString)], credential_ids: CredentialIds) -> Result<Session, SessionError> {
+    let mut last_error = None;
     for host in hosts {
-        let told = logins.iter().map(|(credential, _)| credential).filter(|credential| host.by_tls || credential.scheme != Scheme::Tls);
-        let names = told.map(|credential| credential.user.clone()).collect();
+        let credentials =
+            logins.iter().map(|(credential, _)| credential).filter(|credential| host.uses_tls || credential.scheme != Scheme::Tls);
+        let user_names = credentials.map(|credential| credential.user.clone()).collect();
         let Ok(relay) = Relay::open(host.address).await.map(Arc::new) else { continue };
         let address = relay.address.to_string();
         let connector = Client::connector().with_session_timeout(SESSION_TIMEOUT).with_readonly(true).with_fail_eagerly();
-        let connector = logins.iter().fold(connector, signed_in);
+        let connector = logins.iter().fold(connector, add_auth);
         let connecting = connector.connect(&address);
-        match timeout(if host.by_tls { CONNECT + HANDSHAKE } else { CONNECT }, connecting).await {
+        match timeout(if host.uses_tls { CONNECT_TIMEOUT + HANDSHAKE_TIMEOUT } else { CONNECT_TIMEOUT }, connecting).await {
             Ok(Ok(client)) => {
-                let identity =
-                    Arc::new(Identity::of(logins.iter().filter(|(credential, _)| host.by_tls || credential.scheme != Scheme::Tls)));
+                let identity = Arc::new(Identity::from_logins(
+                    logins.iter().filter(|(credential, _)| host.uses_tls || credential.scheme != Scheme::Tls),
+                ));
                 return Ok(Session {
                     client,
                     relay,
                     pod: host.pod.clone(),
-                    reads_many: host.reads_many,
-                    known_as,
-                    names,
+                    supports_multi_read: host.supports_multi_read,
+                    credential_ids,
+                    user_names,
                     identity,
                     request_limit: Arc::default(),
                 });
             }
-            Ok(Err(error)) => last = Some(error),
-            Err(_) => last = Some(Error::Timeout),
+            Ok(Err(error)) => last_error = Some(error),
+            Err(_) => last_error = Some(Error::Timeout),
         }
     }
-    Err(NoSession::because(last))
+    Err(SessionError::new(last_error))
 }
 
-fn signed_in(connector: Connector, (credential, password): &(Credential, SecretString)) -> Connector {
+fn add_auth(connector: Connector, (credential, password): &(Credential, SecretString)) -> Connector {
     let (user, password) = (credential.user.clone(), password.expose_secret());
     match credential.scheme {
         Scheme::Sasl => connector.with_sasl(SaslOptions::digest_md5(user, password.to_owned())),
@@ -216,15 +224,15 @@ fn signed_in(connector: Connector, (credential, password): &(Credential, SecretS
 /// Closes the slot's session once it is idle, then exits. Each new session spawns its own task.
 async fn close_when_idle(slot: Arc<Slot>) {
     let slot = Arc::downgrade(&slot);
-    let mut look_at = Instant::now() + IDLE;
+    let mut check_at = Instant::now() + IDLE_TIMEOUT;
     loop {
-        sleep_until(look_at).await;
+        sleep_until(check_at).await;
         let Some(slot) = slot.upgrade() else { return };
-        let mut place = slot.lock().await;
-        match place.as_ref().map(|open| open.used_at + IDLE) {
-            Some(until) if until > Instant::now() => look_at = until,
+        let mut entry = slot.lock().await;
+        match entry.as_ref().map(|pooled| pooled.used_at + IDLE_TIMEOUT) {
+            Some(deadline) if deadline > Instant::now() => check_at = deadline,
             _ => {
-                *place = None;
+                *entry = None;
                 return;
             }
         }

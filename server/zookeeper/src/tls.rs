@@ -16,32 +16,32 @@ use tokio::{
 use tokio_rustls::{TlsConnector, client::TlsStream};
 
 /// The TLS record types for alert and handshake.
-const RECORDS: [u8; 2] = [21, 22];
+const RECORD_TYPES: [u8; 2] = [21, 22];
 
 /// Sends a `ClientHello`, and returns whether the server responds with TLS, or `None` on timeout. A closed connection counts as not TLS.
-pub async fn answers(mut stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) -> Option<bool> {
-    let greeting = greeting()?;
-    let asked = async {
-        stream.write_all(&greeting).await.ok()?;
+pub async fn detect(mut stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Option<bool> {
+    let hello = client_hello()?;
+    let exchange = async {
+        stream.write_all(&hello).await.ok()?;
         stream.flush().await.ok()?;
         stream.read_u8().await.ok()
     };
-    timeout(limit, asked).await.ok().map(|first| first.is_some_and(|first| RECORDS.contains(&first)))
+    timeout(time_limit, exchange).await.ok().map(|first| first.is_some_and(|first| RECORD_TYPES.contains(&first)))
 }
 
 /// Opens a TLS connection for four-letter words, using the stored certificates if there are any.
 ///
 /// Without them the server isn't verified, just as on a plaintext port. A poll sends no secrets.
 pub async fn connect<S: AsyncRead + AsyncWrite + Unpin>(stream: S, stored: Option<Arc<ClientConfig>>) -> io::Result<TlsStream<S>> {
-    let anonymous = || ClientConfig::builder().dangerous().with_custom_certificate_verifier(Arc::new(AnyServer)).with_no_client_auth();
+    let anonymous = || ClientConfig::builder().dangerous().with_custom_certificate_verifier(Arc::new(NoVerifier)).with_no_client_auth();
     let connector = TlsConnector::from(stored.unwrap_or_else(|| Arc::new(anonymous())));
     connector.connect(ServerName::IpAddress(Ipv4Addr::UNSPECIFIED.into()), stream).await
 }
 
 #[derive(Debug)]
-struct AnyServer;
+struct NoVerifier;
 
-impl ServerCertVerifier for AnyServer {
+impl ServerCertVerifier for NoVerifier {
     fn verify_server_cert(
         &self,
         _: &CertificateDer<'_>,
@@ -76,12 +76,12 @@ impl ServerCertVerifier for AnyServer {
     }
 }
 
-fn greeting() -> Option<Vec<u8>> {
+fn client_hello() -> Option<Vec<u8>> {
     let config = ClientConfig::builder().with_root_certificates(RootCertStore::empty()).with_no_client_auth();
     let mut connection = ClientConnection::new(Arc::new(config), "zookeeper".try_into().ok()?).ok()?;
-    let mut greeting = Vec::new();
-    connection.write_tls(&mut greeting).ok()?;
-    Some(greeting)
+    let mut hello = Vec::new();
+    connection.write_tls(&mut hello).ok()?;
+    Some(hello)
 }
 
 #[cfg(test)]
@@ -93,15 +93,15 @@ mod tests {
     #[tokio::test]
     async fn detect_requires_a_tls_record() {
         let _ = ring::default_provider().install_default();
-        for (answer, speaks) in [(&[21, 3, 3][..], true), (&[22, 3, 3], true), (b"This ZooKeeper", false), (&[], false)] {
-            let (ours, mut theirs) = duplex(4096);
+        for (response, is_tls) in [(&[21, 3, 3][..], true), (&[22, 3, 3], true), (b"This ZooKeeper", false), (&[], false)] {
+            let (client_end, mut server_end) = duplex(4096);
             let server = tokio::spawn(async move {
-                let mut greeting = [0; 5];
-                theirs.read_exact(&mut greeting).await.unwrap();
-                assert_eq!(greeting[..2], [22, 3], "expected a handshake record");
-                theirs.write_all(answer).await.unwrap();
+                let mut hello = [0; 5];
+                server_end.read_exact(&mut hello).await.unwrap();
+                assert_eq!(hello[..2], [22, 3], "expected a handshake record");
+                server_end.write_all(response).await.unwrap();
             });
-            assert_eq!(answers(ours, Duration::from_secs(5)).await, Some(speaks), "{answer:?}");
+            assert_eq!(detect(client_end, Duration::from_secs(5)).await, Some(is_tls), "{response:?}");
             server.await.unwrap();
         }
     }

@@ -5,7 +5,7 @@ use std::{
     time::Duration,
 };
 
-use menagerie_model::{Timestamp, ensemble::survey::Validity};
+use menagerie_model::{Timestamp, ensemble::diagnostics::Validity};
 use rustls::{
     CertificateError, ClientConfig, DigitallySignedStruct, Error, SignatureScheme,
     client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier},
@@ -20,32 +20,32 @@ use tokio_rustls::TlsConnector;
 use x509_cert::{Certificate, der::Decode, time::Time};
 
 /// Returns the validity period of the port's certificate, or `None` if it presents none in time.
-pub async fn shown(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) -> Option<Validity> {
-    let reader = Arc::new(Reader::default());
-    let config = ClientConfig::builder().dangerous().with_custom_certificate_verifier(reader.clone()).with_no_client_auth();
-    drop(timeout(limit, TlsConnector::from(Arc::new(config)).connect("zookeeper".try_into().ok()?, stream)).await);
-    reader.0.get().copied().flatten()
+pub async fn fetch(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Option<Validity> {
+    let verifier = Arc::new(RecordingVerifier::default());
+    let config = ClientConfig::builder().dangerous().with_custom_certificate_verifier(verifier.clone()).with_no_client_auth();
+    drop(timeout(time_limit, TlsConnector::from(Arc::new(config)).connect("zookeeper".try_into().ok()?, stream)).await);
+    verifier.0.get().copied().flatten()
 }
 
 /// A verifier that records a certificate's validity period, then rejects it.
 #[derive(Debug, Default)]
-struct Reader(OnceLock<Option<Validity>>);
+struct RecordingVerifier(OnceLock<Option<Validity>>);
 
 const REFUSED: Error = Error::InvalidCertificate(CertificateError::ApplicationVerificationFailure);
 
-impl ServerCertVerifier for Reader {
+impl ServerCertVerifier for RecordingVerifier {
     fn verify_server_cert(
         &self,
-        own: &CertificateDer<'_>,
+        end_entity: &CertificateDer<'_>,
         _: &[CertificateDer<'_>],
         _: &ServerName<'_>,
         _: &[u8],
         _: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        let moment = |time: Time| Some(Timestamp::from_ms(time.to_unix_duration().as_millis().try_into().ok()?));
+        let to_timestamp = |time: Time| Some(Timestamp::from_ms(time.to_unix_duration().as_millis().try_into().ok()?));
         self.0.get_or_init(|| {
-            let validity = Certificate::from_der(own).ok()?.tbs_certificate.validity;
-            Some(Validity { from: moment(validity.not_before)?, until: moment(validity.not_after)? })
+            let validity = Certificate::from_der(end_entity).ok()?.tbs_certificate.validity;
+            Some(Validity { from: to_timestamp(validity.not_before)?, until: to_timestamp(validity.not_after)? })
         });
         Err(REFUSED)
     }

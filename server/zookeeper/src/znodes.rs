@@ -3,10 +3,10 @@
 mod base64_text;
 mod cache;
 mod convert;
-mod many;
-mod pace;
+mod multi_read;
 pub mod quota;
 mod sequence;
+mod throttle;
 mod usage;
 mod walk;
 mod watch;
@@ -14,15 +14,15 @@ mod write;
 
 use std::time::Duration;
 
-pub use cache::{MAX_SHOWN_NAME_BYTES, NamesCache};
+pub use cache::{MAX_CHILD_LIST_BYTES, NamesCache};
 use futures::future::join_all;
-pub use many::Answer;
 use menagerie_model::znode::{Acl, Child, Stat, ZnodePath};
+pub use multi_read::ReadOutcome;
 pub use sequence::Counter;
 use tokio::time::timeout;
-pub use walk::{Found, Step, Walk};
+pub use walk::{Step, Walk, WalkEntry};
 pub use watch::Watches;
-pub use write::{Created, Missed, Write, WriteError};
+pub use write::{Created, SkippedDelete, Write, WriteError};
 use zookeeper_client::Error;
 
 use super::{
@@ -31,12 +31,12 @@ use super::{
     session::Session,
 };
 
-const LIMIT: Duration = Duration::from_secs(3);
+const READ_TIMEOUT: Duration = Duration::from_secs(3);
 /// The timeout for listing children, of which there can be millions.
 const LIST_TIMEOUT: Duration = Duration::from_secs(15);
 /// The memory limit for one parent's names during a walk. A longer list is requested again for each page of this size.
 const MAX_LIST_BYTES: usize = 8 << 20;
-const STATS_AT_ONCE: usize = 500;
+const STAT_BATCH_SIZE: usize = 500;
 
 /// A failure to read a znode.
 #[derive(Debug, thiserror::Error)]
@@ -47,34 +47,34 @@ pub enum ReadError {
     NoAuth,
     /// The session failed or the request timed out. A new session may succeed.
     #[error("no response")]
-    Lost(#[source] Option<Error>),
+    NoResponse(#[source] Option<Error>),
     #[error("could not read the znode")]
     Other(#[source] Error),
 }
 
 /// The result of requesting a znode's stat.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Told {
+pub enum StatResult {
     Stat(Stat),
     /// The ACL denies access.
     Denied,
-    Gone,
+    NotFound,
 }
 
 impl Session {
     /// Reads a znode's stat. ZooKeeper 3.9.4 requires READ permission for this; older servers require none.
     pub async fn stat(&self, path: &ZnodePath) -> Result<Stat, ReadError> {
-        answer(self.client.check_stat(path.as_str())).await?.map(|stat| convert::stat(&stat)).ok_or(ReadError::NoNode)
+        with_timeout(self.client.check_stat(path.as_str())).await?.map(|stat| convert::stat(&stat)).ok_or(ReadError::NoNode)
     }
 
     /// Reads the stats of several znodes with pipelined requests. Each has its own result, and only a session failure fails them all.
-    pub async fn stats(&self, paths: &[ZnodePath]) -> Result<Vec<Told>, ReadError> {
+    pub async fn stats(&self, paths: &[ZnodePath]) -> Result<Vec<StatResult>, ReadError> {
         let mut stats = Vec::with_capacity(paths.len());
-        for paths in paths.chunks(STATS_AT_ONCE) {
+        for paths in paths.chunks(STAT_BATCH_SIZE) {
             // Each request is sent when its future is created, so all are in flight before the first response is awaited.
-            let asked: Vec<_> = paths.iter().map(|path| self.client.check_stat(path.as_str())).collect();
-            for answer in timeout(LIMIT, join_all(asked)).await.map_err(|_| ReadError::Lost(None))? {
-                stats.push(told(answer)?);
+            let requests: Vec<_> = paths.iter().map(|path| self.client.check_stat(path.as_str())).collect();
+            for response in timeout(READ_TIMEOUT, join_all(requests)).await.map_err(|_| ReadError::NoResponse(None))? {
+                stats.push(to_stat_result(response)?);
             }
         }
         Ok(stats)
@@ -88,17 +88,17 @@ impl Session {
     /// Feeds the names of a znode's children to a sink, without holding them. Returns it with the znode's stat.
     async fn list_into<S: NameSink>(&self, path: &ZnodePath, sink: S) -> Result<(S, Stat), ReadError> {
         let ticket = self.relay.listings.register(path.as_str(), sink);
-        let listed = timeout(LIST_TIMEOUT, self.client.get_children(&ticket.path)).await;
-        let (_, stat) = listed.map_err(|_| ReadError::Lost(None))?.map_err(meaning)?;
-        Ok((ticket.into_sink().ok_or(ReadError::Lost(None))?, convert::stat(&stat)))
+        let response = timeout(LIST_TIMEOUT, self.client.get_children(&ticket.path)).await;
+        let (_, stat) = response.map_err(|_| ReadError::NoResponse(None))?.map_err(map_error)?;
+        Ok((ticket.into_sink().ok_or(ReadError::NoResponse(None))?, convert::stat(&stat)))
     }
 
     /// Returns the named children, each with its child count and ephemeral flag.
     pub async fn children(&self, parent: &ZnodePath, names: &[String]) -> Result<Vec<Child>, ReadError> {
         let paths: Vec<ZnodePath> = names.iter().map(|name| parent.child(name)).collect();
         let stats = self.stats(&paths).await?;
-        let child = |(name, told): (&String, Told)| {
-            let stat = if let Told::Stat(stat) = told { Some(stat) } else { None };
+        let child = |(name, result): (&String, StatResult)| {
+            let stat = if let StatResult::Stat(stat) = result { Some(stat) } else { None };
             let num_children = stat.as_ref().map(|stat| stat.num_children);
             Child { name: name.clone(), num_children, ephemeral: stat.is_some_and(|stat| stat.is_ephemeral()) }
         };
@@ -107,20 +107,20 @@ impl Session {
 
     /// Counts a znode and its descendants. Returns `None` if the server doesn't support this, or the request fails.
     pub async fn count(&self, path: &ZnodePath) -> Option<u64> {
-        if !self.reads_many {
+        if !self.supports_multi_read {
             return None;
         }
-        answer(self.client.count_descendants_number(path.as_str())).await.ok().map(|below| below as u64 + 1)
+        with_timeout(self.client.count_descendants_number(path.as_str())).await.ok().map(|descendants| descendants as u64 + 1)
     }
 
     /// Reads a znode's data. Null data is returned as empty.
     pub async fn data(&self, path: &ZnodePath) -> Result<Vec<u8>, ReadError> {
-        answer(self.client.get_data(path.as_str())).await.map(|(data, _)| data)
+        with_timeout(self.client.get_data(path.as_str())).await.map(|(data, _)| data)
     }
 
     /// Reads a znode's data (`None` if null) and the matching stat.
     pub async fn data_and_stat(&self, path: &ZnodePath) -> Result<(Option<Vec<u8>>, Stat), ReadError> {
-        answer(self.client.get_data(path.as_str())).await.map(|(data, stat)| (relay::from_wire(data, &stat), convert::stat(&stat)))
+        with_timeout(self.client.get_data(path.as_str())).await.map(|(data, stat)| (relay::from_wire(data, &stat), convert::stat(&stat)))
     }
 
     /// Reads a znode's ACL, including any digests that the server reveals. Never show the result to a user or log it.
@@ -130,34 +130,36 @@ impl Session {
 
     /// Reads a znode's ACL, like [`Self::acl`], and its stat.
     pub async fn acl_and_stat(&self, path: &ZnodePath) -> Result<(Vec<Acl>, Stat), ReadError> {
-        answer(self.client.get_acl(path.as_str())).await.map(|(acl, stat)| (acl.iter().map(convert::acl).collect(), convert::stat(&stat)))
+        with_timeout(self.client.get_acl(path.as_str()))
+            .await
+            .map(|(acl, stat)| (acl.iter().map(convert::acl).collect(), convert::stat(&stat)))
     }
 }
 
-fn told(answer: Result<Option<zookeeper_client::Stat>, Error>) -> Result<Told, ReadError> {
-    match answer.map_err(meaning) {
-        Ok(Some(stat)) => Ok(Told::Stat(convert::stat(&stat))),
-        Ok(None) | Err(ReadError::NoNode) => Ok(Told::Gone),
-        Err(ReadError::NoAuth) => Ok(Told::Denied),
+fn to_stat_result(response: Result<Option<zookeeper_client::Stat>, Error>) -> Result<StatResult, ReadError> {
+    match response.map_err(map_error) {
+        Ok(Some(stat)) => Ok(StatResult::Stat(convert::stat(&stat))),
+        Ok(None) | Err(ReadError::NoNode) => Ok(StatResult::NotFound),
+        Err(ReadError::NoAuth) => Ok(StatResult::Denied),
         Err(error) => Err(error),
     }
 }
 
-async fn answer<T>(asked: impl Future<Output = Result<T, Error>>) -> Result<T, ReadError> {
-    timeout(LIMIT, asked).await.map_err(|_| ReadError::Lost(None))?.map_err(meaning)
+async fn with_timeout<T>(request: impl Future<Output = Result<T, Error>>) -> Result<T, ReadError> {
+    timeout(READ_TIMEOUT, request).await.map_err(|_| ReadError::NoResponse(None))?.map_err(map_error)
 }
 
-fn meaning(error: Error) -> ReadError {
+fn map_error(error: Error) -> ReadError {
     match error {
         Error::NoNode => ReadError::NoNode,
         Error::NoAuth => ReadError::NoAuth,
         Error::ConnectionLoss | Error::SessionExpired | Error::SessionMoved | Error::ClientClosed | Error::NoHosts | Error::Timeout => {
-            ReadError::Lost(Some(error))
+            ReadError::NoResponse(Some(error))
         }
         // A busy server throttles requests, and a session that ends mid-response leaves the library with partial data (seen under load). A
         // new session may succeed in both cases.
         Error::Throttled | Error::RuntimeInconsistent | Error::UnexpectedError(_) | Error::UnmarshalError { .. } | Error::Custom(_) => {
-            ReadError::Lost(Some(error))
+            ReadError::NoResponse(Some(error))
         }
         other => ReadError::Other(other),
     }

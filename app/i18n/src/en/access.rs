@@ -1,115 +1,125 @@
-use menagerie_model::access::{AccountKind, Bearing, Scheme, Scope, Verb};
+use menagerie_model::access::{AccountKind, RoleMatch, Scheme, Scope, Verb};
 
 use super::{
-    super::access::{AccessWords, Company, Credentials, FreshWords, People, Rules, Tokens, WhyWords, You},
+    super::access::{
+        AccessMessages, CredentialMessages, OidcMessages, OneTimeSecretMessages, PermissionMessages, ProfileMessages, RoleTableMessages,
+        TokenMessages, UserMessages,
+    },
     count, list,
-    problem::verb_word,
+    problem::verb_label,
 };
 
-pub const ACCESS: AccessWords = AccessWords {
+pub const ACCESS: AccessMessages = AccessMessages {
     title: "Access",
     sections: "Sections",
-    people: "People and roles",
+    users: "People and roles",
     tokens: "API tokens",
-    company: "Company sign-in",
+    oidc: "Company sign-in",
     credentials: "ZooKeeper credentials",
-    you: "Your sessions",
+    profile: "Your sessions",
     kind: |kind| match kind {
-        AccountKind::Person => "person",
+        AccountKind::User => "person",
         AccountKind::Service => "program",
     },
-    scope: |binding| part(&binding.scope),
-    part,
-    verb: verb_word,
+    binding_scope: |binding| scope_text(&binding.scope),
+    scope: scope_text,
+    verb: verb_label,
     scope_hint: "*, cluster, cluster/namespace or cluster/namespace/ensemble. Add :/path to limit it to the znodes below.",
     never: "never",
-    people_page: PEOPLE,
+    users_page: USERS,
     token_page: TOKENS,
-    company_page: COMPANY,
+    oidc_page: OIDC,
     credential_page: CREDENTIALS,
-    you_page: YOU,
-    rules: Rules { title: "Roles", note: "all permissions, by role", caption: "Roles and verbs", role: "Role", yes: "yes", no: "no" },
-    why: WhyWords {
+    profile_page: PROFILE,
+    role_table: RoleTableMessages {
+        title: "Roles",
+        note: "all permissions, by role",
+        caption: "Roles and verbs",
+        role: "Role",
+        yes: "yes",
+        no: "no",
+    },
+    permissions: PermissionMessages {
         title: "Permissions",
         open: "Why?",
         verdict: |allowed, verb, scope| {
-            let on = if *scope == Scope::Everything { "Everywhere".into() } else { scope.to_string() };
-            let may = if allowed { "you have permission to" } else { "you don't have permission to" };
-            format!("{on}: {may} {}", verb_word(verb))
+            let target = if *scope == Scope::Everything { "Everywhere".into() } else { scope.to_string() };
+            let permission = if allowed { "you have permission to" } else { "you don't have permission to" };
+            format!("{target}: {permission} {}", verb_label(verb))
         },
-        needs: |roles| format!("This requires one of these roles: {}.", list(roles)),
-        ask: |names| match names {
+        required_roles: |roles| format!("This requires one of these roles: {}.", list(roles)),
+        assignable_by: |names| match names {
             [] => "No administrator can assign it there.".into(),
             names => format!("It can be assigned by {}.", list(names)),
         },
-        own: "Your roles",
-        bearing: |bearing| match bearing {
-            Bearing::Gives => "Includes it.",
-            Bearing::LacksVerb => "Applies there, but doesn't include this action.",
-            Bearing::Elsewhere => "Includes the action, but applies elsewhere.",
-            Bearing::Nothing => "Applies elsewhere.",
+        your_roles: "Your roles",
+        role_match: |role_match| match role_match {
+            RoleMatch::Grants => "Includes it.",
+            RoleMatch::MissingVerb => "Applies there, but doesn't include this action.",
+            RoleMatch::OtherScope => "Includes the action, but applies elsewhere.",
+            RoleMatch::Unrelated => "Applies elsewhere.",
         },
         no_role: "You have no role yet.",
     },
-    fresh: FreshWords {
+    one_time_secret: OneTimeSecretMessages {
         token: |name| format!("Token “{name}” created."),
-        token_how: "Copy it now; it is not shown again. Send it in the header Authorization: Bearer.",
+        token_hint: "Copy it now; it is not shown again. Send it in the header Authorization: Bearer.",
         password: |name| format!("New password for {name}."),
-        password_how: "Pass it on now; it is not shown again. They can change it under Access, Your sessions.",
+        password_hint: "Pass it on now; it is not shown again. They can change it under Access, Your sessions.",
     },
 };
 
-const PEOPLE: People = People {
+const USERS: UserMessages = UserMessages {
     count: |n| count(n, "account", "accounts"),
     caption: "Accounts and their roles",
     search: "Name",
     apply: "Find",
-    nothing: "No matching account",
-    nothing_why: "Try a shorter search, or add an account.",
-    person: "Account",
+    no_match: "No matching account",
+    no_match_detail: "Try a shorter search, or add an account.",
+    account: "Account",
     bindings: "Roles",
     no_binding: "none: sees an empty fleet",
-    holds: "Sessions, tokens",
-    holding: |sessions, tokens| format!("{sessions}, {tokens}"),
-    seen: "Last seen",
+    usage: "Sessions, tokens",
+    usage_counts: |sessions, tokens| format!("{sessions}, {tokens}"),
+    last_seen: "Last seen",
     disabled: "disabled",
     add: "Add an account",
-    add_why: "A person gets a password, shown once. A program gets none; create a token for it afterwards.",
+    add_detail: "A person gets a password, shown once. A program gets none; create a token for it afterwards.",
     name: "Name",
     name_hint: "Used to sign in and in the audit log.",
     kind: "Kind",
     kind_hint: "A person signs in; a program uses tokens.",
     role: "Role",
-    role_later: "none yet",
+    no_role: "none yet",
     scope: "On",
     submit: "Add",
     cancel: "Cancel",
     bind: "Bind",
     unbind: "Remove",
-    unbind_which: |binding| format!("Remove {binding}"),
+    unbind_label: |binding| format!("Remove {binding}"),
     by_group: |group| format!("by the group {group}"),
     partial: "Only roles within your own scope are shown.",
     reset: "Reset password",
-    reset_why: "The new password is shown once. All their sessions end.",
+    reset_detail: "The new password is shown once. All their sessions end.",
     disable: "Disable",
-    disable_why: "Sessions and tokens stop working immediately. The audit log keeps the name.",
+    disable_detail: "Sessions and tokens stop working immediately. The audit log keeps the name.",
     enable: "Enable",
     sessions: "Web sessions",
     end: "End",
     close: "Close",
 };
 
-const TOKENS: Tokens = Tokens {
+const TOKENS: TokenMessages = TokenMessages {
     note: "for programs; a token never has more permissions than its account",
     caption: "API tokens",
     empty: "No tokens",
-    empty_why: "A token gives a program access to the REST API, limited by role, scope and expiry date.",
+    empty_detail: "A token gives a program access to the REST API, limited by role, scope and expiry date.",
     name: "Name",
     name_hint: "What it is for, e.g. checkout-ci.",
-    may: "Maximum role",
-    used: "Last used",
-    ends: "Expires",
-    ends_in: |span| format!("in {span}"),
+    max_role: "Maximum role",
+    last_used: "Last used",
+    expires: "Expires",
+    expires_in: |span| format!("in {span}"),
     expired: "expired",
     revoked: "revoked",
     revoke: "Revoke",
@@ -120,54 +130,54 @@ const TOKENS: Tokens = Tokens {
     days: "Days",
     days_hint: "1 to 365; then it expires.",
     account: "For",
-    own: |name| format!("{name} (you)"),
+    your_account: |name| format!("{name} (you)"),
     submit: "Create token",
 };
 
-const COMPANY: Company = Company {
+const OIDC: OidcMessages = OidcMessages {
     title: "Company sign-in",
     none: "No company sign-in is set up",
-    none_why: "Menagerie works with any OpenID Connect provider. Configure it under `oidc`.",
-    well: |name, issuer, claim| format!("{name} signs people in at {issuer}. Groups are read from the claim {claim}."),
-    trouble: |name| format!("The last sign-in with {name} failed."),
+    none_detail: "Menagerie works with any OpenID Connect provider. Configure it under `oidc`.",
+    provider: |name, issuer, claim| format!("{name} signs people in at {issuer}. Groups are read from the claim {claim}."),
+    failure: |name| format!("The last sign-in with {name} failed."),
     rules: "Groups and roles",
     rules_note: "new rules are on trial until you enforce them",
     no_rules: "No rules yet. People who sign in see an empty fleet until a rule or an administrator gives them a role.",
     caption: "Groups and the roles of their members",
     group: "Group",
     group_hint: "As listed below. * means everybody.",
-    everybody: "* (everybody)",
+    all_users: "* (everybody)",
     state: "State",
-    in_force: "enforced",
-    tried: "trial",
+    enforced: "enforced",
+    trial: "trial",
     enforce: "Enforce",
     suspend: "Back to trial",
     add: "Add rule",
-    people: "People who signed in",
-    people_caption: "People, their groups and the resulting roles",
-    shown: |shown, all| if shown < all { format!("the last {shown} of {all}") } else { count(all, "person", "people") },
-    nobody: "No one has signed in this way yet.",
+    users: "People who signed in",
+    users_caption: "People, their groups and the resulting roles",
+    count: |listed, total| if listed < total { format!("the last {listed} of {total}") } else { count(total, "person", "people") },
+    no_users: "No one has signed in this way yet.",
     search: "Name or group",
     groups: "Groups received",
     no_groups: "none",
-    rule_for: "Add a rule for this group",
+    add_group_rule: "Add a rule for this group",
     claims: "All claims",
-    gives: "Roles by groups",
-    gives_nothing: "none",
+    granted_roles: "Roles by groups",
+    no_granted_roles: "none",
     would_add: |roles| format!("Rules on trial would add: {roles}"),
 };
 
-fn part(scope: &Scope) -> String {
+fn scope_text(scope: &Scope) -> String {
     if *scope == Scope::Everything { "everything".into() } else { scope.to_string() }
 }
 
-const CREDENTIALS: Credentials = Credentials {
+const CREDENTIALS: CredentialMessages = CredentialMessages {
     unconfirmed: |n| format!("Not used for {} yet. Confirm only those that you trust with it.", count(n, "new ensemble", "new ensembles")),
     confirm: "Confirm",
     note: "for ensembles whose ACLs restrict access",
     caption: "Credentials that Menagerie uses to read and write znodes",
     empty: "No credentials",
-    empty_why: "Without one, Menagerie reads and writes only what an ACL lets everybody do.",
+    empty_detail: "Without one, Menagerie reads and writes only what an ACL lets everybody do.",
     new: "New credential",
     kind: "Type",
     kind_hint: "The super-user needs no name or password here.",
@@ -187,7 +197,7 @@ const CREDENTIALS: Credentials = Credentials {
     scope_hint: "*, cluster, cluster/namespace or cluster/namespace/ensemble.",
     used_for: "Used for",
     used_for_hint: "Roles still apply.",
-    people: |verb| match verb {
+    users: |verb| match verb {
         Verb::ZnodeWrite => "people who may write znodes",
         Verb::Admin => "administrators",
         _ => "people who may read znodes",
@@ -201,18 +211,18 @@ const CREDENTIALS: Credentials = Credentials {
     ],
 };
 
-const YOU: You = You {
+const PROFILE: ProfileMessages = ProfileMessages {
     sessions: "Your web sessions",
     sessions_note: "browsers signed in as you",
     caption: "Web sessions, newest first",
     since: "Signed in",
     from: "From",
-    ends: "Expires if idle",
-    this: "this one",
+    expires: "Expires if idle",
+    current: "this one",
     end: "End",
     actions: "Actions",
     password: "Change password",
-    password_why: "Ends all your sessions, including this one.",
+    password_detail: "Ends all your sessions, including this one.",
     old: "Current password",
     new: "New password",
     new_hint: "At least 12 characters. Longer is stronger.",

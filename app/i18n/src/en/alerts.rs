@@ -1,34 +1,34 @@
 use menagerie_model::{
-    alert::{AlertEvent, DeliveryFault, Rule, Severity},
+    alert::{AlertEvent, DeliveryError, Rule, Severity},
     ensemble::gauge::Unit,
 };
 
 use super::{count, list};
-use crate::{alerts::AlertWords, number::thousands};
+use crate::{alerts::AlertMessages, number::thousands};
 
-pub const ALERTS: AlertWords = AlertWords {
+pub const ALERTS: AlertMessages = AlertMessages {
     title: "Alerts",
     sections: "Alert pages",
     firing: "Firing",
     rules: "Rules",
     receivers: "Receivers",
     show_all: "Show all",
-    off: ["Alerts are turned off.", "An administrator can set alerts.enabled."],
-    unheard: ["Alerts are not sent anywhere.", "An administrator can add a receiver under alerts.receivers in the configuration."],
+    disabled: ["Alerts are turned off.", "An administrator can set alerts.enabled."],
+    no_receivers: ["Alerts are not sent anywhere.", "An administrator can add a receiver under alerts.receivers in the configuration."],
     none: ["No alerts are firing", "Planned operations raise none."],
     more: |n| format!("{} more. Open an ensemble or narrow the scope to see them.", thousands(n)),
     rule,
     advice,
     amount,
     severity: |severity| if severity == Severity::Critical { "Critical" } else { "Warning" },
-    number: |pod, value, limit| format!("{pod} reached {value}; the limit is {limit}."),
-    resolved_word: "Resolved",
+    limit_reached: |pod, value, limit| format!("{pod} reached {value}; the limit is {limit}."),
+    resolved_label: "Resolved",
     since: "Since",
     lasted: |span| format!("lasted {span}"),
     sent_to: |names| format!("sent to {}", list(names)),
     sending_to: |names| format!("not yet delivered to {}", list(names)),
     acknowledged: |by| format!("acknowledged by {by}"),
-    muted_until: |until| format!("muted until {}", until.exact()),
+    muted_until: |until| format!("muted until {}", until.format_utc()),
     acknowledge: "Acknowledge",
     mute: "Mute",
     unmute: "Unmute",
@@ -59,17 +59,17 @@ pub const ALERTS: AlertWords = AlertWords {
     labels_hint: "Optional, such as tier=test.",
     limit_hint: "In the unit shown above; empty for the default.",
     seconds_hint: "How long it must hold; empty for the default.",
-    hears: |severity| if severity == Severity::Critical { "critical alerts" } else { "all alerts" },
-    quiet: |hours| format!("warnings wait {hours}"),
+    min_severity: |severity| if severity == Severity::Critical { "critical alerts" } else { "all alerts" },
+    quiet_hours: |hours| format!("warnings wait {hours}"),
     test: "Send a test",
     test_message: "Test message from Menagerie",
     deliveries: "Deliveries",
     no_deliveries: "Nothing has been sent yet.",
     delivered: "Delivered",
     failed: "Failed",
-    tries: |n| count(n, "attempt", "attempts"),
+    attempts: |n| count(n, "attempt", "attempts"),
     and_more: |n| format!("and {} more", thousands(n)),
-    fault,
+    delivery_error,
     event,
 };
 
@@ -131,28 +131,28 @@ fn amount(unit: Unit, value: u32) -> String {
     }
 }
 
-fn fault(fault: DeliveryFault) -> String {
-    match fault {
-        DeliveryFault::Unreachable => "connection failed".into(),
-        DeliveryFault::Timeout => "no response in time".into(),
-        DeliveryFault::Refused(status) => format!("refused with status {status}"),
-        DeliveryFault::Rejected(code) => format!("rejected with error code {code}"),
-        DeliveryFault::Certificate => "its TLS certificate is expired, untrusted or for another host".into(),
-        DeliveryFault::Nonsense => "unreadable response".into(),
-        DeliveryFault::Misconfigured => "its address or secret can't be read".into(),
+fn delivery_error(error: DeliveryError) -> String {
+    match error {
+        DeliveryError::Unreachable => "connection failed".into(),
+        DeliveryError::Timeout => "no response in time".into(),
+        DeliveryError::Refused(status) => format!("refused with status {status}"),
+        DeliveryError::Rejected(code) => format!("rejected with error code {code}"),
+        DeliveryError::Certificate => "its TLS certificate is expired, untrusted or for another host".into(),
+        DeliveryError::InvalidResponse => "unreadable response".into(),
+        DeliveryError::Misconfigured => "its address or secret can't be read".into(),
     }
 }
 
-fn event(of: Option<Rule>, what: &AlertEvent) -> String {
-    let alert = of.map_or_else(|| "All alerts".into(), |of| format!("Alert “{}”", rule(of)));
-    match what {
+fn event(alert_rule: Option<Rule>, event: &AlertEvent) -> String {
+    let alert = alert_rule.map_or_else(|| "All alerts".into(), |alert_rule| format!("Alert “{}”", rule(alert_rule)));
+    match event {
         AlertEvent::Fired => format!("{alert} fired"),
         AlertEvent::Resolved => format!("{alert} resolved"),
         AlertEvent::Sent { receiver, is_resolved: false } => format!("{alert} sent to {receiver}"),
         AlertEvent::Sent { receiver, is_resolved: true } => format!("{alert} reported as resolved to {receiver}"),
-        AlertEvent::NotSent { receiver, fault: why } => format!("{alert} not sent to {receiver}: {}; retrying", fault(*why)),
+        AlertEvent::NotSent { receiver, error } => format!("{alert} not sent to {receiver}: {}; retrying", delivery_error(*error)),
         AlertEvent::Acknowledged { by } => format!("{alert} acknowledged by {by}"),
-        AlertEvent::Muted { by, until, reason } => format!("{alert} muted by {by} until {}: {reason}", until.exact()),
+        AlertEvent::Muted { by, until, reason } => format!("{alert} muted by {by} until {}: {reason}", until.format_utc()),
         AlertEvent::Unmuted { by } => format!("{alert} unmuted by {by}"),
     }
 }

@@ -1,12 +1,12 @@
-use menagerie_model::audit::{AuditAction, AuditResult, Chain};
+use menagerie_model::audit::{AuditAction, AuditResult, ChainStatus};
 
 use super::{
-    super::audit::{Audit, Columns, Filter},
+    super::audit::{AuditColumnMessages, AuditFilterMessages, AuditMessages},
     count,
 };
 use crate::number::thousands;
 
-pub const AUDIT: Audit = Audit {
+pub const AUDIT: AuditMessages = AuditMessages {
     title: "Audit",
     token: "API token",
     events: "Events",
@@ -27,7 +27,7 @@ pub const AUDIT: Audit = Audit {
         AuditAction::Pause => "Pause",
         AuditAction::Continue => "Continue",
         AuditAction::Abort => "Abort",
-        AuditAction::Ask => "Ask",
+        AuditAction::AccessDenied => "Ask",
         AuditAction::AddAccount => "Add account",
         AuditAction::SetPassword => "Set password",
         AuditAction::DisableAccount => "Disable account",
@@ -85,8 +85,8 @@ pub const AUDIT: Audit = Audit {
         AuditResult::Failed => "Failed",
     },
     utc: "times in UTC",
-    filter: Filter {
-        person: "Person",
+    filter: AuditFilterMessages {
+        user: "Person",
         ensemble: "Ensemble",
         action: "What",
         result: "Result",
@@ -101,57 +101,66 @@ pub const AUDIT: Audit = Audit {
         yesterday: "Yesterday",
         week: "Last 7 days",
     },
-    column: Columns { number: "No.", time: "Time", who: "Who", what: "What", on: "On", result: "Result", reason: "Reason", from: "From" },
-    shown: |here, all| format!("{} of {}", thousands(here), count(all, "event", "events")),
+    column: AuditColumnMessages {
+        number: "No.",
+        time: "Time",
+        actor: "Who",
+        action: "What",
+        target: "On",
+        result: "Result",
+        reason: "Reason",
+        from: "From",
+    },
+    count: |listed, total| format!("{} of {}", thousands(listed), count(total, "event", "events")),
     older: "Older",
     newest: "Newest",
     empty: "Nothing recorded yet",
-    empty_why: "Sign-ins, refusals and all changes are recorded here, each before it happens.",
-    nothing: "No matching events",
-    nothing_why: "No event matches all filters.",
+    empty_detail: "Sign-ins, refusals and all changes are recorded here, each before it happens.",
+    no_match: "No matching events",
+    no_match_detail: "No event matches all filters.",
     before: "Before",
     after: "After",
     reason: "Reason",
     refusal: "Why not",
-    refusal_is,
+    refusal_text,
     request: "Request",
     intent: "Recorded",
     outcome: "Outcome",
     no_outcome: "not recorded yet",
     operation: "Operation",
     hash: "Hash",
-    nobody: "not signed in",
-    by_person: |name| format!("All by {name}"),
+    anonymous: "not signed in",
+    by_user: |name| format!("All by {name}"),
     on_ensemble: "All on this ensemble",
     close: "Close",
     open: |number| format!("Event {number}"),
-    bad_field: |field| format!("The filter “{field}” is invalid and was ignored."),
-    nothing_kept: "No details are recorded for this kind of event.",
-    numbers: "Outcomes have numbers of their own",
+    invalid_filter: |field| format!("The filter “{field}” is invalid and was ignored."),
+    no_details: "No details are recorded for this kind of event.",
+    numbering_note: "Outcomes have numbers of their own",
     export: "Export",
     csv: "CSV",
-    lines: "JSON lines",
-    check: "Verify",
+    json_lines: "JSON lines",
+    verify: "Verify",
     chain,
 };
 
-fn chain(found: &Chain) -> (String, String) {
-    match found {
-        Chain::Whole { records, last_hash } => {
+fn chain(result: &ChainStatus) -> (String, String) {
+    match result {
+        ChainStatus::Intact { records, last_hash } => {
             let records = count(records.unsigned_abs(), "record", "records");
             (format!("Verified: {records}, none missing or altered."), format!("Last hash: {last_hash}"))
         }
-        Chain::Broken { number } => (
+        ChainStatus::Broken { number } => (
             format!("Record {} is missing or was altered.", thousands(number.unsigned_abs())),
             "The records before it are intact. Compare with a backup of the database.".into(),
         ),
-        Chain::TooLong => {
+        ChainStatus::TooLong => {
             ("The audit is too long to verify here.".into(), "Run `menagerie audit verify` with the configuration of the server.".into())
         }
     }
 }
 
-fn refusal_is(kind: &str) -> String {
+fn refusal_text(kind: &str) -> String {
     match kind {
         "sign_in_refused" => "Wrong name or password.",
         "sign_in_slowed" => "Too many attempts.",

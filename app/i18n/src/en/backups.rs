@@ -1,17 +1,17 @@
-use menagerie_model::backup::{BackupObstacle, BackupState, Restore};
+use menagerie_model::backup::{BackupBlocker, BackupState, Restore};
 
-use super::{super::backups::BackupsWords, count};
+use super::{super::backups::BackupMessages, count};
 
-pub const BACKUPS: BackupsWords = BackupsWords {
+pub const BACKUPS: BackupMessages = BackupMessages {
     title: "Backups",
-    schedule: |hours, kept| format!("Backed up every {hours} h, keeping {}.", count(kept, "backup", "backups")),
+    schedule: |hours, retained| format!("Backed up every {hours} h, keeping {}.", count(retained, "backup", "backups")),
     back_up: "Back up now",
     snapshot: "Download a snapshot",
     refresh: "Refresh",
     none: "No backups",
     none_yet: "The first one starts soon after the ensemble is up.",
-    off: "To turn them on, set backup.folder or backup.s3 in Menagerie's configuration.",
-    kept: "Stored backups",
+    disabled: "To turn them on, set backup.folder or backup.s3 in Menagerie's configuration.",
+    stored: "Stored backups",
     state: |state| match state {
         BackupState::Running => "Running",
         BackupState::Done => "Done",
@@ -23,21 +23,24 @@ pub const BACKUPS: BackupsWords = BackupsWords {
     restore_title: "Restore",
     newest_is_empty: "The newest backup is nearly empty, so the last one with data is selected.",
     restore_hint: "A backup is restored only into an empty ensemble, so you can rehearse this at any time.",
-    which: "Backup",
-    into: "Into",
+    source: "Backup",
+    target: "Into",
     no_target: "There is no empty ensemble that you administer.",
     create: "Create an ensemble",
     restores: "Recent restores",
-    of: |at, actor| format!("Backup of {at}, restored by {actor}"),
+    restore_summary: |at, actor| format!("Backup of {at}, restored by {actor}"),
     result,
     denied: |n| format!("The backup lacks {} that ACLs kept back.", count(n, "branch", "branches")),
     substituted: |n| format!("{} got the substitute ACL.", count(n, "znode", "znodes")),
     no_counters: "This backup has no sequence counters, so numbers of sequential znodes may be used twice.",
-    ledgers: ["This backup holds BookKeeper's metadata.", "Bookies that switch to it delete all ledgers that are newer than the backup."],
+    bookkeeper_warning: [
+        "This backup holds BookKeeper's metadata.",
+        "Bookies that switch to it delete all ledgers that are newer than the backup.",
+    ],
     substitute: "Substitute ACL",
     substitute_hint: "Only where digests are hidden: these entries replace them. One per line, e.g. sasl:kafka:cdrwa.",
     compare: "Compare with the original",
-    switch: "Writes after the backup are lost. To switch, restart the clients with this address:",
+    switch_hint: "Writes after the backup are lost. To switch, restart the clients with this address:",
 };
 
 fn result(restore: &Restore) -> String {
@@ -49,45 +52,45 @@ fn result(restore: &Restore) -> String {
             format!("Restored {}, but not everything is as in the original.", znodes(restore.same))
         }
         BackupState::Done => format!("Different from the backup: {}. Identical: {}.", znodes(restore.different), znodes(restore.same)),
-        BackupState::Failed { why } => format!("Stopped after {}: {why}. Restore it again to continue.", znodes(restore.written)),
+        BackupState::Failed { reason } => format!("Stopped after {}: {reason}. Restore it again to continue.", znodes(restore.written)),
     }
 }
 
-pub fn obstacle(obstacle: BackupObstacle) -> (String, String) {
-    let (what, so) = match obstacle {
-        BackupObstacle::Off => (
+pub fn blocker(blocker: BackupBlocker) -> (String, String) {
+    let (message, advice) = match blocker {
+        BackupBlocker::Off => (
             "Backups are not set up for this ensemble.",
             "Set backup.folder or backup.s3 in Menagerie's configuration, and check backup.ensembles.",
         ),
-        BackupObstacle::Running => ("Another backup or restore is running.", "Wait until it has finished."),
-        BackupObstacle::NoBackup => {
+        BackupBlocker::Running => ("Another backup or restore is running.", "Wait until it has finished."),
+        BackupBlocker::NoBackup => {
             ("There is no such backup.", "Choose one from the list. For those of a deleted ensemble, ask an administrator of the cluster.")
         }
-        BackupObstacle::Unreadable => ("The backup's file can't be read.", "Run menagerie check to test the folder or bucket."),
-        BackupObstacle::NoTarget => {
+        BackupBlocker::Unreadable => ("The backup's file can't be read.", "Run menagerie check to test the folder or bucket."),
+        BackupBlocker::NoTarget => {
             ("The ensemble to restore into can't be read.", "Name it as cluster/namespace/name, and wait until it is healthy.")
         }
-        BackupObstacle::NeedsCredential => {
+        BackupBlocker::NeedsCredential => {
             ("The ensemble to restore into requires sign-in.", "Add or confirm a credential for it under Access, ZooKeeper credentials.")
         }
-        BackupObstacle::NotEmpty => {
+        BackupBlocker::NotEmpty => {
             ("The ensemble to restore into is not empty.", "Create a new ensemble, or download the backup and import it.")
         }
-        BackupObstacle::NewestIsEmpty => {
+        BackupBlocker::NewestIsEmpty => {
             ("The newest backup is nearly empty, unlike an earlier one.", "Name the backup to restore with --at (REST: at).")
         }
-        BackupObstacle::NeedsAcl => ("Digests are hidden in ACLs of this backup.", "Give a substitute ACL to replace them."),
-        BackupObstacle::NoSnapshots => {
+        BackupBlocker::NeedsAcl => ("Digests are hidden in ACLs of this backup.", "Give a substitute ACL to replace them."),
+        BackupBlocker::NoSnapshots => {
             ("No member provided a snapshot.", "Snapshots need ZooKeeper 3.9.4 or newer with a reachable AdminServer.")
         }
-        BackupObstacle::SnapshotsOff => {
+        BackupBlocker::SnapshotsOff => {
             ("Snapshots are turned off on this ensemble.", "Use a backup, or restrict the ACL of / and set admin.snapshot.enabled=true.")
         }
-        BackupObstacle::SnapshotDenied => (
+        BackupBlocker::SnapshotDenied => (
             "The ACL of / doesn't allow a snapshot.",
             "Add a digest credential with all permissions on / under Access, ZooKeeper credentials.",
         ),
-        BackupObstacle::SnapshotTooSoon => ("The member has just written a snapshot.", "Try again in a few minutes."),
+        BackupBlocker::SnapshotTooSoon => ("The member has just written a snapshot.", "Try again in a few minutes."),
     };
-    (what.into(), so.into())
+    (message.into(), advice.into())
 }

@@ -1,24 +1,24 @@
-use menagerie_model::action::setting::{PresentSetting, SettingEffect, SettingFault, SettingKey, SettingUnit};
+use menagerie_model::action::setting::{CurrentSetting, SettingEffect, SettingError, SettingKey, SettingUnit};
 
-use super::super::configure::Configure;
+use super::super::configure::ConfigureMessages;
 use crate::number::thousands;
 
-pub const CONFIGURE: Configure = Configure {
+pub const CONFIGURE: ConfigureMessages = ConfigureMessages {
     title: "Configure",
-    stands_in: |object| format!("Stored in {object}."),
+    stored_in: |object| format!("Stored in {object}."),
     time: "Time",
     time_note: "limits are counted in ticks",
     clients: "Connections",
     disk: "Snapshots and transaction log",
     hint,
-    when: "When to apply",
-    now: "Restart the members",
-    now_so: "One at a time, leader last. All members then use the new values.",
-    later: "Save only",
-    later_so: "No restart now. Each member uses the new values after its next restart.",
+    when_to_apply: "When to apply",
+    restart_now: "Restart the members",
+    restart_now_hint: "One at a time, leader last. All members then use the new values.",
+    save_only: "Save only",
+    save_only_hint: "No restart now. Each member uses the new values after its next restart.",
     facts: "What happens",
     facts_note: "nothing is changed yet",
-    emptied: "Leave a field empty for its default.",
+    empty_hint: "Leave a field empty for its default.",
     read_at_start: "Members read their settings when they start.",
     ignored: |n| match n {
         1 => "1 setting can't be changed: the operator ignores it.".into(),
@@ -26,18 +26,18 @@ pub const CONFIGURE: Configure = Configure {
     },
     review: "Review",
     review_next: "Next: every changed line. Nothing is written until you confirm.",
-    fault,
+    error,
 };
 
-fn hint(setting: &PresentSetting) -> String {
+fn hint(setting: &CurrentSetting) -> String {
     if setting.effect == SettingEffect::Ignored {
         return format!("{} Ignored by this ensemble's operator.", meaning(setting.key));
     }
     let default = setting.default.as_deref().map_or_else(|| "Must be set".to_owned(), |default| format!("Default {default}"));
     match setting.bounds {
-        Some((least, most)) => {
-            let (least, most) = (thousands(u64::from(least)), thousands(u64::from(most)));
-            format!("{} {}, {least} to {most}. {default}.", meaning(setting.key), unit(setting.key.setting().unit))
+        Some((min, max)) => {
+            let (min, max) = (thousands(u64::from(min)), thousands(u64::from(max)));
+            format!("{} {}, {min} to {max}. {default}.", meaning(setting.key), unit(setting.key.setting().unit))
         }
         None => format!("{} {}. {default}.", meaning(setting.key), unit(setting.key.setting().unit)),
     }
@@ -77,16 +77,16 @@ const fn unit(unit: SettingUnit) -> &'static str {
     }
 }
 
-fn fault(key: SettingKey, fault: &SettingFault) -> String {
-    match fault {
-        SettingFault::Needed => format!("Members can't start without {}.", key.key()),
-        SettingFault::NotANumber { value } => format!("“{value}” is not a whole number."),
-        SettingFault::OutOfBounds { least, most } => {
-            format!("Between {} and {}.", thousands(u64::from(*least)), thousands(u64::from(*most)))
+fn error(key: SettingKey, error: &SettingError) -> String {
+    match error {
+        SettingError::Required => format!("Members can't start without {}.", key.key()),
+        SettingError::NotANumber { value } => format!("“{value}” is not a whole number."),
+        SettingError::OutOfBounds { min, max } => {
+            format!("Between {} and {}.", thousands(u64::from(*min)), thousands(u64::from(*max)))
         }
-        SettingFault::NotACommand { value } => format!("“{value}” is not a four-letter command."),
-        SettingFault::NotOneOf { words } => format!("Use {}.", words.join(" or ")),
-        SettingFault::MustKeep { commands } => format!("Keep {}: Menagerie and the probes need them.", commands.join(", ")),
-        SettingFault::Ignored => "This ensemble's operator ignores it.".into(),
+        SettingError::NotACommand { value } => format!("“{value}” is not a four-letter command."),
+        SettingError::NotOneOf { choices } => format!("Use {}.", choices.join(" or ")),
+        SettingError::MustKeep { commands } => format!("Keep {}: Menagerie and the probes need them.", commands.join(", ")),
+        SettingError::Ignored => "This ensemble's operator ignores it.".into(),
     }
 }

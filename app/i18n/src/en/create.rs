@@ -1,16 +1,16 @@
 use menagerie_model::{
-    action::create::{Preset, Volumes, platform::PlatformLack},
+    action::create::{Preset, VolumePolicy, platform::MissingPrerequisite},
     ensemble::driver::DriverKind,
 };
 
-use super::{super::create::Create, count};
+use super::{super::create::CreateMessages, count};
 
-pub const CREATE: Create = Create {
+pub const CREATE: CreateMessages = CreateMessages {
     title: "Create an ensemble",
-    faults: |n| format!("{} to correct", count(n, "field", "fields")),
+    errors: |n| format!("{} to correct", count(n, "field", "fields")),
     driver: "Managed by",
     driver_note: "can't be changed later",
-    driver_can: |kind| match kind {
+    driver_description: |kind| match kind {
         DriverKind::OpenSaola => {
             "A Middleware, run by the operator of OpenSaola's package. Scales by reconfig; no ACLs; only the package's versions."
         }
@@ -18,7 +18,7 @@ pub const CREATE: Create = Create {
         DriverKind::Stackable => "The Stackable operator, with TLS. Experimental: not tested against the real operator.",
         _ => "Menagerie itself: scales by reconfig, upgrades, stops and starts. No operator needed.",
     },
-    driver_served: |clusters| format!("On {}", clusters.join(", ")),
+    driver_clusters: |clusters| format!("On {}", clusters.join(", ")),
     driver_install: |kind| match kind {
         DriverKind::OpenSaola => {
             "Not available on any cluster: install OpenSaola, publish its ZooKeeper package (saola install), then create a MiddlewareOperator."
@@ -31,18 +31,18 @@ pub const CREATE: Create = Create {
         }
         _ => "No reachable cluster.",
     },
-    platform_lacks: |cluster, lack| match lack {
-        PlatformLack::Platform => format!("{cluster}: OpenSaola is not installed."),
-        PlatformLack::Package => {
+    platform_missing: |cluster, missing| match missing {
+        MissingPrerequisite::Platform => format!("{cluster}: OpenSaola is not installed."),
+        MissingPrerequisite::Package => {
             format!(
                 "{cluster}: no ZooKeeper package is enabled. Publish one (saola install); if it stays disabled, see the error on its Secret."
             )
         }
-        PlatformLack::Operator => {
+        MissingPrerequisite::Operator => {
             format!("{cluster}: no MiddlewareOperator for ZooKeeper is ready. Create one with the baseline zookeeper-operator-standard.")
         }
     },
-    place: "Where",
+    location: "Where",
     topology: "Topology",
     topology_note: "more voters, more failures tolerated",
     presets: "Presets",
@@ -51,7 +51,7 @@ pub const CREATE: Create = Create {
         Preset::Development => "Development",
         Preset::Production => "Production",
     },
-    preset_means: |preset| match preset {
+    preset_hint: |preset| match preset {
         Preset::Development => "1 member, 1 CPU, 2 Gi memory, 20 Gi volume; survives no loss",
         Preset::Production => "3 members, each 2 CPU, 4 Gi memory, 50 Gi volume; survives the loss of 1",
     },
@@ -64,20 +64,20 @@ pub const CREATE: Create = Create {
     heap_hint: "MiB per member",
     storage_hint: "per member, data and log",
     default_class: "The cluster's default",
-    class: |class| if class.default { format!("{} (default)", class.name) } else { class.name.clone() },
-    volumes_are: |volumes| match volumes {
-        Volumes::Retain => "Keep volumes after deletion",
-        Volumes::Delete => "Delete volumes with the ensemble",
-        Volumes::Ephemeral => "No volumes (data is lost with the pods)",
+    storage_class: |class| if class.default { format!("{} (default)", class.name) } else { class.name.clone() },
+    volume_policy: |volumes| match volumes {
+        VolumePolicy::Retain => "Keep volumes after deletion",
+        VolumePolicy::Delete => "Delete volumes with the ensemble",
+        VolumePolicy::Ephemeral => "No volumes (data is lost with the pods)",
     },
     network: |is_closed| if is_closed { "Clients on port 2181 only" } else { "Every port from every pod" },
-    facts: "Requirements",
-    nothing_yet: "nothing is written yet",
-    survives: |n| match n {
+    requirements: "Requirements",
+    requirements_note: "nothing is written yet",
+    fault_tolerance: |n| match n {
         1 => "1 voter, survives no loss.".into(),
         n => format!("{n} voters, survives the loss of {}.", (n - 1) / 2),
     },
-    costs: |n| match n {
+    write_cost: |n| match n {
         1 => "A write waits for 1 disk.".into(),
         n => format!("A write waits for {} disks.", n / 2 + 1),
     },
@@ -85,8 +85,8 @@ pub const CREATE: Create = Create {
     memory: "Memory",
     volumes: "Volumes",
     times: |n, each| format!("{n} × {each}"),
-    made: "What will be created",
-    made_list: |kind| match kind {
+    objects: "What will be created",
+    object_list: |kind| match kind {
         DriverKind::OpenSaola => &[
             "Middleware; OpenSaola and its operator create everything below it",
             "A generated super-user password instead of the package's public one; the operator enforces neither",
@@ -110,5 +110,5 @@ pub const CREATE: Create = Create {
     review_next: "Next: every object that will be written. Nothing is written until you confirm.",
     summary: |form| format!("{}/{} on {}", form.namespace, form.name, form.cluster),
     no_cluster: "No cluster is reachable",
-    no_cluster_why: "You can create an ensemble as soon as an API server responds.",
+    no_cluster_detail: "You can create an ensemble as soon as an API server responds.",
 };

@@ -2,70 +2,70 @@ use menagerie_model::{
     EnsembleStatus, Health, Member,
     action::ActionKind,
     ensemble::{
-        driver::{Layer, Layout},
+        driver::{Layer, ScalingMethod},
         finding::Finding,
         member::{PodFacts, Source, SpareVolume, Volume},
-        storage::Place,
+        storage::StorageLocation,
     },
 };
 
 use super::{
-    super::ensemble::{Columns, Ensemble, SpareVolumes},
+    super::ensemble::{EnsembleMessages, MemberColumnMessages, SpareVolumeMessages},
     count, list,
     plan::PLAN,
 };
 use crate::number::{bytes, thousands};
 
-pub const ENSEMBLE: Ensemble = Ensemble {
+pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     sections: "Sections",
     overview: "Overview",
     members: "Members",
-    members_of: |name| format!("Members of {name}"),
+    members_caption: |name| format!("Members of {name}"),
     members_note: "polled every 2 s",
-    stalls: "Members in order of myid",
+    member_cards: "Members in order of myid",
     myid: "myid",
     behind: "behind",
     latency: "avg ms",
-    latency_means: "Average latency of requests since the member started, in milliseconds",
+    latency_hint: "Average latency of requests since the member started, in milliseconds",
     node: "node",
     pod: "pod",
     since: "since",
     lagging: |role| format!("{role}, lags"),
     phase,
     no_pod: "none",
-    volume_is,
-    kept_on,
+    volume_text,
+    storage_text,
     source,
-    learnt: |from, at| format!("From {}, {}", source(from), at.exact()),
+    source_note: |from, at| format!("From {}, {}", source(from), at.format_utc()),
     operations: "Operations",
     no_operations: "None so far.",
     all_operations: "All operations",
     events: "Events",
     events_note: "from Kubernetes, newest first",
     no_events: "Kubernetes has no recent events about its objects.",
-    event_times: |event| if event.count > 1 { format!("{} times", event.count) } else { String::new() },
+    event_count: |event| if event.count > 1 { format!("{} times", event.count) } else { String::new() },
     about: "About",
-    managed: "Managed by",
-    managed_by: |status| {
+    managed_by: "Managed by",
+    managed_by_text: |status| {
         // The lowest layer can have several workloads, which are listed as siblings.
         let lowest = status.chain.last().map_or("", |layer| &layer.kind);
         let layer = |layer: &Layer| format!("{} {}", layer.kind, layer.name);
-        let (beside, above): (Vec<&Layer>, Vec<&Layer>) = status.chain.iter().partition(|layer| layer.kind == lowest);
-        let beside = list(&beside.into_iter().map(layer).collect::<Vec<_>>());
-        std::iter::once(beside).chain(above.into_iter().rev().map(layer)).collect::<Vec<_>>().join(", under ")
+        let (workloads, owners): (Vec<&Layer>, Vec<&Layer>) = status.chain.iter().partition(|layer| layer.kind == lowest);
+        let workloads = list(&workloads.into_iter().map(layer).collect::<Vec<_>>());
+        std::iter::once(workloads).chain(owners.into_iter().rev().map(layer)).collect::<Vec<_>>().join(", under ")
     },
     endpoint: "Client address",
-    replaced: "Next restart",
-    replaced_for: "by Stackable, which restarts each member about once a day for new certificates",
+    next_restart: "Next restart",
+    next_restart_note: "by Stackable, which restarts each member about once a day for new certificates",
     data: "Data",
-    data_is: |znodes, size| match (znodes, size) {
+    data_text: |znodes, size| match (znodes, size) {
         (Some(n), Some(size)) => format!("{}, {}", count(n, "znode", "znodes"), bytes(size)),
         (Some(n), None) => count(n, "znode", "znodes"),
         (None, _) => "unknown".into(),
     },
     backup: "Last backup",
     no_backup: "none yet",
-    backup_is: |backup| {
+    backup_text: |backup| {
         let denied =
             if backup.denied == 0 { String::new() } else { format!("; ACLs kept back {}", count(backup.denied, "branch", "branches")) };
         let hidden = if backup.hidden_digests == 0 {
@@ -75,32 +75,32 @@ pub const ENSEMBLE: Ensemble = Ensemble {
         };
         format!("{}, {}{denied}{hidden}", count(backup.znodes, "znode", "znodes"), bytes(backup.bytes))
     },
-    backup_failed: |why| format!("The last attempt failed: {why}"),
+    backup_failed: |reason| format!("The last attempt failed: {reason}"),
     download: "Download",
     image: "Image",
-    layout: "Scaling",
-    layout_is: |layout| match layout {
-        Layout::Menagerie => "by reconfig",
-        Layout::Operator => "by its operator, one member at a time",
-        Layout::Other => "not supported for this StatefulSet",
+    scaling: "Scaling",
+    scaling_text: |method| match method {
+        ScalingMethod::Menagerie => "by reconfig",
+        ScalingMethod::Operator => "by its operator, one member at a time",
+        ScalingMethod::Other => "not supported for this StatefulSet",
     },
     polling: "Polling",
-    polling_is: |polling| {
+    polling_text: |polling| {
         let (requests, size) = (count(polling.used.requests, "request", "requests"), bytes(polling.used.bytes));
         let (connections, budget) = (count(polling.used.connections, "new connection", "new connections"), polling.budget);
-        let [at_rest, ever] = [budget.at_rest, budget.ever].map(|requests| thousands(requests.into()));
-        format!("{requests}, {connections} and {size} in the last minute. Budget: {at_rest} requests at rest, {ever} at most.")
+        let [at_rest, max] = [budget.at_rest, budget.max].map(|requests| thousands(requests.into()));
+        format!("{requests}, {connections} and {size} in the last minute. Budget: {at_rest} requests at rest, {max} at most.")
     },
-    seen: "Kubernetes data from",
+    observed_at: "Kubernetes data from",
     configuration: "Configuration",
-    configuration_is,
-    recognised: "Recognised by",
-    recognised_by: |evidence| evidence.iter().map(|e| e.fact.as_str()).collect::<Vec<_>>().join("; "),
-    blocked: |actions, fact| format!("{} {} blocked: {fact}", named(actions), if actions.len() == 1 { "is" } else { "are" }),
-    unsupported: |actions| format!("Not supported for this ensemble: {}.", named(actions)),
-    not_granted: |actions| format!("You don't have permission for: {}.", named(actions)),
+    configuration_text,
+    recognised_by: "Recognised by",
+    recognised_by_text: |evidence| evidence.iter().map(|e| e.fact.as_str()).collect::<Vec<_>>().join("; "),
+    blocked: |actions, fact| format!("{} {} blocked: {fact}", action_names(actions), if actions.len() == 1 { "is" } else { "are" }),
+    unsupported: |actions| format!("Not supported for this ensemble: {}.", action_names(actions)),
+    not_granted: |actions| format!("You don't have permission for: {}.", action_names(actions)),
     see_plan: "See the plan",
-    column: Columns {
+    column: MemberColumnMessages {
         role: "Role",
         pod: "Pod",
         zxid: "zxid",
@@ -111,28 +111,28 @@ pub const ENSEMBLE: Ensemble = Ensemble {
         node: "Node",
         volume: "Volume",
         restarts: "Restarts",
-        asked: "Polled",
+        polled: "Polled",
     },
-    spare_volumes: SpareVolumes {
+    spare_volumes: SpareVolumeMessages {
         title: "Volumes without a member",
         note: "left by earlier members",
         claim: "Claim",
         size: "Size",
         storage_class: "Storage class",
-        made: "Created",
-        of_earlier: "by an earlier ensemble of this name",
-        again: "Reused",
-        used_again,
+        created: "Created",
+        from_earlier_ensemble: "by an earlier ensemble of this name",
+        reuse: "Reused",
+        reuse_text,
         remove: "They are never deleted automatically. To delete them with their data:",
     },
     more: |n| format!("{n} older"),
 };
 
-fn used_again(spare: &SpareVolume, layout: Layout) -> String {
+fn reuse_text(spare: &SpareVolume, method: ScalingMethod) -> String {
     let pod = &spare.pod;
-    match (spare.members, layout) {
+    match (spare.members, method) {
         (None, _) => "never".into(),
-        (Some(members), Layout::Other) => format!("by {pod}, once the StatefulSet has {}", count(members, "replica", "replicas")),
+        (Some(members), ScalingMethod::Other) => format!("by {pod}, once the StatefulSet has {}", count(members, "replica", "replicas")),
         (Some(members), _) => format!(
             "by {pod}, if scaled to {} outside Menagerie. Menagerie deletes it before scaling, because a new member can't start with old data",
             count(members, "member", "members")
@@ -149,17 +149,17 @@ fn phase(facts: &PodFacts) -> String {
     }
 }
 
-fn volume_is(volume: &Volume) -> String {
+fn volume_text(volume: &Volume) -> String {
     let size = volume.size.as_deref().unwrap_or("size unknown");
     if volume.phase == "Bound" { size.into() } else { format!("{size}, {}", volume.phase) }
 }
 
-fn kept_on(member: &Member) -> Option<String> {
-    match member.storage.weakest() {
-        Place::Pod if member.facts.is_some() => Some("in the pod".into()),
-        Place::Node => Some("on its node".into()),
-        Place::Claim { claim, .. } if member.volume.is_none() => Some(claim.clone()),
-        _ => member.volume.as_ref().map(volume_is),
+fn storage_text(member: &Member) -> Option<String> {
+    match member.storage.least_durable() {
+        StorageLocation::Pod if member.facts.is_some() => Some("in the pod".into()),
+        StorageLocation::Node => Some("on its node".into()),
+        StorageLocation::Claim { claim, .. } if member.volume.is_none() => Some(claim.clone()),
+        _ => member.volume.as_ref().map(volume_text),
     }
 }
 
@@ -172,19 +172,19 @@ const fn source(source: Source) -> &'static str {
     }
 }
 
-fn named(actions: &[ActionKind]) -> String {
-    list(&actions.iter().map(|action| (PLAN.title_of)(*action).to_owned()).collect::<Vec<_>>())
+fn action_names(actions: &[ActionKind]) -> String {
+    list(&actions.iter().map(|action| (PLAN.action_title)(*action).to_owned()).collect::<Vec<_>>())
 }
 
 /// Describes how the running configuration differs from the declared one.
-fn configuration_is(status: &EnsembleStatus) -> String {
-    let behind = |n: u16, what: &str| format!("{} {what}.", count(n, "member uses", "members use"));
+fn configuration_text(status: &EnsembleStatus) -> String {
+    let outdated = |n: u16, subject: &str| format!("{} {subject}.", count(n, "member uses", "members use"));
     let differences = status.findings.iter().filter_map(|finding| match finding {
-        Finding::RestartNeeded { waiting } => Some(behind(*waiting, "the previous pod template")),
-        Finding::SettingsWait { waiting, .. } => Some(behind(*waiting, "previous settings")),
+        Finding::RestartNeeded { waiting } => Some(outdated(*waiting, "the previous pod template")),
+        Finding::SettingsPending { waiting, .. } => Some(outdated(*waiting, "previous settings")),
         Finding::MixedVersions { versions } => Some(format!("Versions: {}.", versions.join(", "))),
-        Finding::VotersUnwanted { voters, wanted, .. } => {
-            Some(format!("{} configured, {wanted} declared.", count(*voters, "voter", "voters")))
+        Finding::VotersScaledAway { voters, desired, .. } => {
+            Some(format!("{} configured, {desired} declared.", count(*voters, "voter", "voters")))
         }
         _ => None,
     });

@@ -4,7 +4,7 @@ use menagerie_model::{
 };
 
 use super::{
-    super::finding::{Findings, FleetFindings},
+    super::finding::{FindingMessages, FleetFindingMessages},
     count, list,
     owner::OWNER,
     release, risk, server_fault, stop,
@@ -12,7 +12,7 @@ use super::{
 };
 use crate::number::thousands;
 
-pub const FINDINGS: Findings = Findings {
+pub const FINDINGS: FindingMessages = FindingMessages {
     title: "Findings",
     open: |n| match n {
         0 => "none open".into(),
@@ -20,38 +20,38 @@ pub const FINDINGS: Findings = Findings {
         n => format!("{n} open, worst first"),
     },
     none: "No problems found.",
-    unseen: "Unknown while the members can't be reached.",
+    unknown: "Unknown while the members can't be reached.",
     fact,
-    between_facts: " ",
+    fact_separator: " ",
     advice,
-    doing: "Do:",
-    repair: "restore what the healthy members run; restarting them would spread the failed change.",
+    advice_label: "Do:",
+    repair_advice: "restore what the healthy members run; restarting them would spread the failed change.",
     accepted: |n| format!("{n} accepted"),
-    fleet: FleetFindings {
+    fleet: FleetFindingMessages {
         note: |n| format!("in {}", count(n, "ensemble", "ensembles")),
         count: |n| count(n, "ensemble", "ensembles"),
         kind,
-        rest: |n| format!("and {} more", thousands(n)),
+        and_more: |n| format!("and {} more", thousands(n)),
         accept: "Accept",
-        accept_why: "Accepted findings are hidden until the end date. Health and alerts don't change.",
-        which: "Ensembles",
+        accept_detail: "Accepted findings are hidden until the end date. Health and alerts don't change.",
+        ensembles: "Ensembles",
         reason: "Reason",
         days: "Days",
         accepted: "Accepted",
         accepted_note: "hidden until their end date",
-        accepted_is: |accepted| {
-            let until: String = accepted.until.rfc3339().chars().take(10).collect();
-            format!("until {until}, by {}: {}", accepted.by, accepted.reason)
+        acceptance: |acceptance| {
+            let until: String = acceptance.until.rfc3339().chars().take(10).collect();
+            format!("until {until}, by {}: {}", acceptance.by, acceptance.reason)
         },
         reopen: "Reopen",
         none: "No open findings",
-        none_why: "No problems were found in the ensembles you can see.",
+        none_detail: "No problems were found in the ensembles you can see.",
     },
 };
 
 /// Returns the title for a kind of finding.
-fn kind(word: &str) -> &'static str {
-    match word {
+fn kind(key: &str) -> &'static str {
+    match key {
         "member_down" => "Member down",
         "member_not_serving" => "Member not serving",
         "member_stays_out" => "Member can't rejoin",
@@ -102,64 +102,72 @@ fn kind(word: &str) -> &'static str {
 }
 
 fn fact(finding: &Finding, now: Timestamp) -> String {
-    let since = |at: &Option<Timestamp>| at.map_or(String::new(), |at| format!(" since {}", (TIME.moment)(at, now)));
-    let been = |what: &str, at: &Option<Timestamp>| format!("{} {what}{}", if at.is_some() { "has been" } else { "is" }, since(at));
+    let since = |at: &Option<Timestamp>| at.map_or(String::new(), |at| format!(" since {}", (TIME.timestamp)(at, now)));
+    let state_since =
+        |state: &str, at: &Option<Timestamp>| format!("{} {state}{}", if at.is_some() { "has been" } else { "is" }, since(at));
     match finding {
         Finding::MemberDown { myid, pod, votes, since: at, cause } => {
-            format!("{} {myid} {}: {}.", voter(*votes), been("down", at), down(cause, pod))
+            format!("{} {myid} {}: {}.", member_kind(*votes), state_since("down", at), down_cause(cause, pod))
         }
         Finding::MemberNotServing { myid, votes, since: at, .. } => {
-            format!("{} {myid} {} (electing or syncing).", voter(*votes), been("up but out of the quorum", at))
+            format!("{} {myid} {} (electing or syncing).", member_kind(*votes), state_since("up but out of the quorum", at))
         }
-        Finding::MemberStaysOut { myid, votes, since: at, ready, .. } => {
+        Finding::MemberCannotJoin { myid, votes, since: at, ready, .. } => {
             let kubernetes = if *ready { " Kubernetes still reports it Ready." } else { "" };
-            format!("{} {myid} {} and keeps failing to rejoin.{kubernetes}", voter(*votes), been("out of the quorum", at))
+            format!("{} {myid} {} and keeps failing to rejoin.{kubernetes}", member_kind(*votes), state_since("out of the quorum", at))
         }
-        Finding::ImageGone { members, image, why } => {
-            let why = why.as_ref().map_or(String::new(), |why| format!(" ({why})"));
-            format!("{}: image {image} can't be pulled{why}.", down_ones(members))
+        Finding::ImagePullFailed { members, image, reason } => {
+            let reason = reason.as_ref().map_or(String::new(), |reason| format!(" ({reason})"));
+            format!("{}: image {image} can't be pulled{reason}.", members_down(members))
         }
-        Finding::ObjectMissing { members, object } => format!("{}: {object} is missing in the namespace.", down_ones(members)),
+        Finding::ObjectMissing { members, object } => format!("{}: {object} is missing in the namespace.", members_down(members)),
         Finding::Faulty { members, fault } => server_fault::fact(members, fault),
-        Finding::NeverMeet { members, since: at } => {
-            format!("{} have found no leader{}: they can't reach each other.", ones(members), since(at))
+        Finding::MembersIsolated { members, since: at } => {
+            format!("{} have found no leader{}: they can't reach each other.", member_list(members), since(at))
         }
-        Finding::LooksForOthers { myid, object } => {
+        Finding::ServerListTooLong { myid, object } => {
             format!("Member {myid} is looking for other voters: its configuration lists more servers than {object} has replicas.")
         }
         Finding::TlsOnly { members } => {
-            let speak = if members.len() == 1 { "accepts" } else { "accept" };
-            format!("{} {speak} only TLS on the client port. Polling over TLS fails, and the AdminServer does not respond.", ones(members))
+            let verb = if members.len() == 1 { "accepts" } else { "accept" };
+            format!(
+                "{} {verb} only TLS on the client port. Polling over TLS fails, and the AdminServer does not respond.",
+                member_list(members)
+            )
         }
-        Finding::RunElsewhere { members, hosts, led } => {
+        Finding::ExternalMembers { members, hosts, in_sync } => {
             let hosts = if hosts.is_empty() { String::new() } else { format!(" ({})", list(hosts)) };
-            let led = if *led { "the leader reports them in sync" } else { "their state is unknown" };
-            format!("{}{hosts} {} outside this namespace; {led}.", ones(members), if members.len() == 1 { "runs" } else { "run" })
+            let in_sync = if *in_sync { "the leader reports them in sync" } else { "their state is unknown" };
+            format!(
+                "{}{hosts} {} outside this namespace; {in_sync}.",
+                member_list(members),
+                if members.len() == 1 { "runs" } else { "run" }
+            )
         }
         Finding::ListsDiffer { counts } => {
-            let said = |(count, members): &(u16, Vec<MyId>)| {
-                format!("{} {} {count}", ones(members).to_ascii_lowercase(), if members.len() == 1 { "counts" } else { "count" })
+            let describe = |(count, members): &(u16, Vec<MyId>)| {
+                format!("{} {} {count}", member_list(members).to_ascii_lowercase(), if members.len() == 1 { "counts" } else { "count" })
             };
-            format!("Members disagree on the number of voters: {}.", list(&counts.iter().map(said).collect::<Vec<_>>()))
+            format!("Members disagree on the number of voters: {}.", list(&counts.iter().map(describe).collect::<Vec<_>>()))
         }
-        Finding::ListOfAnother { ensemble } => format!("Its members use the server list of {ensemble}, which names none of them."),
-        Finding::MemberUnreachable { myid, pod, since: at } => format!("Member {myid} ({pod}) {}.", been("unreachable", at)),
+        Finding::ForeignServerList { ensemble } => format!("Its members use the server list of {ensemble}, which names none of them."),
+        Finding::MemberUnreachable { myid, pod, since: at } => format!("Member {myid} ({pod}) {}.", state_since("unreachable", at)),
         Finding::MemberLags { myid, behind } => {
             format!("Member {myid} is {} behind the leader.", count(*behind, "transaction", "transactions"))
         }
         Finding::NotInVotingView { myid, pod } => format!("Member {myid} ({pod}) is running, but has no vote."),
         Finding::NoLeader => "There is no leader.".into(),
-        Finding::LeaderUnseen => "Members follow a leader that Menagerie can't reach: it runs elsewhere or does not respond.".into(),
-        Finding::VotersUnwanted { voters, wanted, object } => {
-            format!("{} are configured, but {object} is scaled to {wanted}.", count(*voters, "voter", "voters"))
+        Finding::LeaderUnreachable => "Members follow a leader that Menagerie can't reach: it runs elsewhere or does not respond.".into(),
+        Finding::VotersScaledAway { voters, desired, object } => {
+            format!("{} are configured, but {object} is scaled to {desired}.", count(*voters, "voter", "voters"))
         }
         Finding::TwoLeaders { members } => {
             let ids: Vec<String> = members.iter().map(|id| id.to_string()).collect();
             format!("Members {} both claim to be the leader.", list(&ids))
         }
         Finding::ZnodeCountDiffers { myid, znodes, leader_znodes } => {
-            let (here, there) = (count(*znodes, "znode", "znodes"), thousands(*leader_znodes));
-            format!("Member {myid} has {here}, the leader {there}, at the same zxid: their data differs.")
+            let (member_count, leader_count) = (count(*znodes, "znode", "znodes"), thousands(*leader_znodes));
+            format!("Member {myid} has {member_count}, the leader {leader_count}, at the same zxid: their data differs.")
         }
         Finding::DigestDiffers { myid, transactions } => {
             let times = count(*transactions, "transaction", "transactions");
@@ -168,19 +176,19 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         Finding::SingleMember => "Single member: no redundancy.".into(),
         Finding::EvenVoters { voters } => format!("{voters} voters tolerate no more failures than {}.", voters.saturating_sub(1)),
         Finding::MixedVersions { versions } => format!("Members run different versions: {}.", versions.join(", ")),
-        Finding::ReleaseFlawed { version, .. } => release::flaw(version),
-        Finding::ReleaseEnded { version, .. } => release::ended(version),
+        Finding::ReleaseFlawed { version, .. } => release::known_issue(version),
+        Finding::ReleaseUnsupported { version, .. } => release::end_of_life(version),
         Finding::ReleaseVulnerable { version, .. } => release::vulnerable(version),
-        Finding::HeapCrowded { .. }
+        Finding::HeapPressure { .. }
         | Finding::HeapAboveLimit { .. }
         | Finding::OomKilled { .. }
-        | Finding::EpochEnds { .. }
+        | Finding::ZxidRollover { .. }
         | Finding::VolumeFills { .. }
         | Finding::ConnectionsNearLimit { .. }
-        | Finding::CertificateEnds { .. }
+        | Finding::CertificateExpiry { .. }
         | Finding::ClockDiffers { .. }
         | Finding::AclsSkipped { .. }
-        | Finding::CopiesOpen { .. } => risk::fact(finding),
+        | Finding::SnapshotsOpen { .. } => risk::fact(finding),
         Finding::Unprotected => {
             "Not protected against lost volumes yet: if most volumes were lost at once, a new, empty ensemble could take this one's place."
                 .into()
@@ -192,11 +200,11 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             let members = if *waiting == 1 { "member still runs" } else { "members still run" };
             format!("The pod template has changed; {waiting} {members} the old one.")
         }
-        Finding::SettingsWait { waiting, since } => {
+        Finding::SettingsPending { waiting, since } => {
             let members = if *waiting == 1 { "member still uses" } else { "members still use" };
-            format!("Settings changed at {}; {waiting} {members} the old ones.", (TIME.moment)(*since, now))
+            format!("Settings changed at {}; {waiting} {members} the old ones.", (TIME.timestamp)(*since, now))
         }
-        Finding::VolumeLeaves { myid, claim, .. } => {
+        Finding::VolumeDeleted { myid, claim, .. } => {
             format!("Volume {claim} of member {myid} is being deleted: when its pod stops, the data is gone.")
         }
         Finding::DataInPods { members, .. } => match members.as_slice() {
@@ -212,54 +220,54 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             )
         }
         Finding::Stopped { members, since: at, by } => stop::finding(*members, *at, by.as_deref(), now),
-        Finding::Owner { trouble, .. } => (OWNER.fact)(trouble),
-        Finding::KubernetesSilent { since: at } => {
-            format!("Kubernetes API unreachable since {}. The data shown is from then.", (TIME.moment)(*at, now))
+        Finding::Owner { problem, .. } => (OWNER.fact)(problem),
+        Finding::KubernetesUnreachable { since: at } => {
+            format!("Kubernetes API unreachable since {}. The data shown is from then.", (TIME.timestamp)(*at, now))
         }
     }
 }
 
 /// Formats member IDs: `Member 1`, `Members 1, 2 and 3`.
-pub fn ones(members: &[MyId]) -> String {
+pub fn member_list(members: &[MyId]) -> String {
     let ids: Vec<String> = members.iter().map(ToString::to_string).collect();
     format!("{} {}", if ids.len() == 1 { "Member" } else { "Members" }, list(&ids))
 }
 
-fn down_ones(members: &[MyId]) -> String {
-    format!("{} {} down", ones(members), if members.len() == 1 { "is" } else { "are" })
+fn members_down(members: &[MyId]) -> String {
+    format!("{} {} down", member_list(members), if members.len() == 1 { "is" } else { "are" })
 }
 
-fn voter(votes: bool) -> &'static str {
+fn member_kind(votes: bool) -> &'static str {
     if votes { "Voter" } else { "Observer" }
 }
 
 /// Describes why a member is down, as a clause. Kubernetes' message is quoted verbatim, without its final full stop.
-pub fn down(cause: &DownCause, pod: &str) -> String {
-    let said = |what: String, message: &Option<String>| match message.as_deref().map(|m| m.trim_end_matches('.')) {
-        Some(message) if !message.is_empty() => format!("{what}, “{message}”"),
-        _ => what,
+pub fn down_cause(cause: &DownCause, pod: &str) -> String {
+    let with_message = |state: String, message: &Option<String>| match message.as_deref().map(|m| m.trim_end_matches('.')) {
+        Some(message) if !message.is_empty() => format!("{state}, “{message}”"),
+        _ => state,
     };
     match cause {
         DownCause::PodMissing => format!("pod {pod} is missing"),
         DownCause::PodPending { reason, message } => {
-            said(format!("{pod} is Pending{}", reason.as_ref().map_or(String::new(), |r| format!(" ({r})"))), message)
+            with_message(format!("{pod} is Pending{}", reason.as_ref().map_or(String::new(), |r| format!(" ({r})"))), message)
         }
         DownCause::Crashing { reason, message, restarts } => {
-            said(format!("{pod} keeps crashing ({reason}, {})", count(*restarts, "restart", "restarts")), message)
+            with_message(format!("{pod} keeps crashing ({reason}, {})", count(*restarts, "restart", "restarts")), message)
         }
         DownCause::Terminating => format!("{pod} is being deleted"),
         DownCause::ConnectionRefused => format!("{pod} is running, but its client port is closed"),
         DownCause::PodFailed { reason, message } => {
-            said(format!("{pod} stopped{}", reason.as_ref().map_or(String::new(), |r| format!(" ({r})"))), message)
+            with_message(format!("{pod} stopped{}", reason.as_ref().map_or(String::new(), |r| format!(" ({r})"))), message)
         }
     }
 }
 
 /// Returns advice that names its object, for use without the finding's sentence before it.
-pub fn help(cause: &Finding) -> String {
+pub fn standalone_advice(cause: &Finding) -> String {
     match cause {
         Finding::ObjectMissing { object, .. } => format!("create {object}; the pods then start automatically."),
-        Finding::LooksForOthers { object, .. } => {
+        Finding::ServerListTooLong { object, .. } => {
             format!("set the replicas of {object} back to the number of servers in its configuration.")
         }
         cause => advice(cause).into(),
@@ -268,16 +276,16 @@ pub fn help(cause: &Finding) -> String {
 
 fn advice(finding: &Finding) -> &'static str {
     match finding {
-        Finding::ImageGone { .. } => "use an image that exists, or give the nodes access to its registry.",
+        Finding::ImagePullFailed { .. } => "use an image that exists, or give the nodes access to its registry.",
         Finding::ObjectMissing { .. } => "create it; the pods then start automatically.",
-        Finding::NeverMeet { .. } => {
+        Finding::MembersIsolated { .. } => {
             "check that each host in the members' list of servers resolves, and that ports 2888 and 3888 are open between them."
         }
-        Finding::LooksForOthers { .. } => "set its replicas back to the number of servers in the configuration.",
+        Finding::ServerListTooLong { .. } => "set its replicas back to the number of servers in the configuration.",
         Finding::Faulty { fault, .. } => server_fault::advice(fault),
-        Finding::RunElsewhere { .. } => "check them where they run.",
+        Finding::ExternalMembers { .. } => "check them where they run.",
         Finding::ListsDiffer { .. } => "give every member the same server list, then restart those with the old one.",
-        Finding::ListOfAnother { .. } => "correct the server list of these members.",
+        Finding::ForeignServerList { .. } => "correct the server list of these members.",
         Finding::TlsOnly { .. } => {
             "add a TLS credential with a client certificate and allow srvr, or open the AdminServer's port to Menagerie."
         }
@@ -285,47 +293,47 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::MemberDown { cause: DownCause::PodPending { .. }, .. } => "free up resources for the pod, or release its volume.",
         Finding::MemberDown { .. } => "bring the pod back with its volume.",
         Finding::MemberNotServing { .. } => "wait; it should rejoin within seconds.",
-        Finding::MemberStaysOut { .. } => "check the free space on its volume, then the pod's log; don't restart other voters.",
+        Finding::MemberCannotJoin { .. } => "check the free space on its volume, then the pod's log; don't restart other voters.",
         Finding::MemberUnreachable { .. } => "check whether its process hangs, then the network between Menagerie and the pod.",
         Finding::MemberLags { .. } => "check its node's disk and network.",
         Finding::NotInVotingView { .. } => "scale to the target size.",
-        Finding::LeaderUnseen => "check the other voters where they run; don't change anything here.",
-        Finding::VotersUnwanted { .. } => "set the replicas back to the configured number.",
+        Finding::LeaderUnreachable => "check the other voters where they run; don't change anything here.",
+        Finding::VotersScaledAway { .. } => "set the replicas back to the configured number.",
         Finding::NoLeader => "bring lost voters back. If all of them run and this lasts, read their logs.",
         Finding::TwoLeaders { .. } => "wait 20 s; if it persists, look for a network partition.",
         Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => "don't restart anything; escalate to a ZooKeeper expert.",
         Finding::SingleMember | Finding::EvenVoters { .. } => "scale to an odd number of voters, 3 or more.",
         Finding::MixedVersions { .. } => "finish the upgrade.",
-        Finding::HeapCrowded { .. }
+        Finding::HeapPressure { .. }
         | Finding::HeapAboveLimit { .. }
         | Finding::OomKilled { .. }
-        | Finding::EpochEnds { .. }
+        | Finding::ZxidRollover { .. }
         | Finding::VolumeFills { .. }
         | Finding::ConnectionsNearLimit { .. }
-        | Finding::CertificateEnds { .. }
+        | Finding::CertificateExpiry { .. }
         | Finding::ClockDiffers { .. }
         | Finding::AclsSkipped { .. }
-        | Finding::CopiesOpen { .. } => risk::advice(finding),
+        | Finding::SnapshotsOpen { .. } => risk::advice(finding),
         Finding::ReleaseFlawed { is_packaged: true, .. }
-        | Finding::ReleaseEnded { is_packaged: true, .. }
+        | Finding::ReleaseUnsupported { is_packaged: true, .. }
         | Finding::ReleaseVulnerable { is_packaged: true, .. } => {
             "the OpenSaola package determines the release. Ask its maintainers for a newer one, or restore a backup into a new ensemble without OpenSaola."
         }
-        Finding::ReleaseFlawed { .. } | Finding::ReleaseEnded { .. } | Finding::ReleaseVulnerable { .. } => {
+        Finding::ReleaseFlawed { .. } | Finding::ReleaseUnsupported { .. } | Finding::ReleaseVulnerable { .. } => {
             "upgrade to the release that the finding names."
         }
         Finding::Unprotected => {
             "check that Menagerie is allowed to patch ConfigMaps and StatefulSets in the namespace; it then adds the protection itself, without a restart."
         }
         Finding::RolloutRunning { .. } => "wait for it to finish.",
-        Finding::RestartNeeded { .. } | Finding::SettingsWait { .. } => "plan a restart; it does not happen automatically.",
-        Finding::VolumeLeaves { last: true, .. } => "don't restart the pod; add members that copy the data, or back it up.",
-        Finding::VolumeLeaves { .. } => "restart this member while the others are healthy: it gets a new volume and copies the data.",
+        Finding::RestartNeeded { .. } | Finding::SettingsPending { .. } => "plan a restart; it does not happen automatically.",
+        Finding::VolumeDeleted { last: true, .. } => "don't restart the pod; add members that copy the data, or back it up.",
+        Finding::VolumeDeleted { .. } => "restart this member while the others are healthy: it gets a new volume and copies the data.",
         Finding::DataInPods { last: true, .. } => "add members that copy the data, or back it up, before anything replaces the pod.",
         Finding::DataInPods { .. } => "mount volumes at dataDir and dataLogDir.",
         Finding::ServiceShared { .. } => "give each ensemble its own labels, and let the Service select only one.",
-        Finding::KubernetesSilent { .. } => "check the cluster's API server.",
+        Finding::KubernetesUnreachable { .. } => "check the cluster's API server.",
         Finding::Stopped { .. } => "start it when you need it again.",
-        Finding::Owner { trouble, .. } => (OWNER.advice)(trouble),
+        Finding::Owner { problem, .. } => (OWNER.advice)(problem),
     }
 }

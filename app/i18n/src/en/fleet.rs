@@ -6,15 +6,15 @@ use menagerie_model::{
 };
 
 use super::{
-    super::fleet::{Facet, Fleet, Views},
+    super::fleet::{FacetMessages, FleetMessages, SavedViewMessages},
     count,
     no_access::no_access,
     time::TIME,
 };
 use crate::number::thousands;
 
-pub const FLEET: Fleet = Fleet {
-    views: Views {
+pub const FLEET: FleetMessages = FleetMessages {
+    views: SavedViewMessages {
         title: "Saved views",
         save: "Save this view",
         name: "Name",
@@ -22,15 +22,15 @@ pub const FLEET: Fleet = Fleet {
         saved: "Saved",
         none: "None yet. Filter the fleet, then choose “Save this view”.",
         remove: "Remove",
-        for_all: "shared",
+        shared_badge: "shared",
     },
     title: "Fleet",
     headline,
-    reading: |clusters| match clusters.iter().filter(|cluster| cluster.silent_since.is_none()).count() {
+    reading: |clusters| match clusters.iter().filter(|cluster| cluster.unreachable_since.is_none()).count() {
         0 => String::new(),
         n => format!("Reading {}.", count(n as u64, "cluster", "clusters")),
     },
-    silent,
+    unreachable,
     all: "All",
     changing: "Changing",
     by_health: "Filter by health",
@@ -40,13 +40,13 @@ pub const FLEET: Fleet = Fleet {
     search_hint: "Filter: name, namespace, pod, node",
     apply: "Apply",
     clear: "Clear",
-    facet: Facet {
+    facet: FacetMessages {
         cluster: "Cluster",
         namespace: "Namespace",
         driver: "Driver",
         version: "Version",
         size: "Size",
-        chosen: |name, value| format!("{name}: {value}"),
+        selected: |name, value| format!("{name}: {value}"),
         any: "Any",
         voters: |n| if n == "1" { "1 voter".into() } else { format!("{n} voters") },
     },
@@ -61,57 +61,57 @@ pub const FLEET: Fleet = Fleet {
         Sort::Clients => "Clients",
         Sort::Since => "Since",
     },
-    column_means: |sort| match sort {
+    column_hint: |sort| match sort {
         Sort::Survives => Some("How many more voters it can lose"),
         Sort::Lag => Some("Transactions by which the slowest voter trails the leader"),
         Sort::Since => Some("Start of the current health"),
         _ => None,
     },
     quorum: "Quorum",
-    quorum_means: "Left of the divider: the required majority. Right: spare voters. Circles: observers.",
+    quorum_hint: "Left of the divider: the required majority. Right: spare voters. Circles: observers.",
     driver: "Driver",
     operation: "Operation",
     attention: |n| format!("Needs attention · {}", thousands(n)),
-    underway: |n| format!("Changes in progress · {}", thousands(n)),
+    maintenance: |n| format!("Changes in progress · {}", thousands(n)),
     serving: |n| format!("Healthy · {}", thousands(n)),
     stopped: |n| format!("Stopped · {}", thousands(n)),
     rows: |n| count(n, "ensemble", "ensembles"),
-    needs: |n| format!("{n} more needed"),
+    voters_needed: |n| format!("{n} more needed"),
     unknown_margin: "?",
     running,
     progress: |operation| format!("{} of {}", operation.done, operation.steps),
     operations_unknown: "Operations are unavailable: the database does not respond.",
-    shown: |from, to, all| format!("{}–{} of {}", thousands(from), thousands(to), thousands(all)),
-    keep_place: "Order is frozen while you read.",
-    sort_again: "Re-sort",
-    broke: "New problems",
-    broke_too: |n| format!("and {} more", thousands(n)),
+    range: |from, to, total| format!("{}–{} of {}", thousands(from), thousands(to), thousands(total)),
+    order_frozen: "Order is frozen while you read.",
+    re_sort: "Re-sort",
+    new_problems: "New problems",
+    more_problems: |n| format!("and {} more", thousands(n)),
     new_rows: |n| format!("{n} new"),
     gone: "No longer exists.",
     previous: "Previous page",
     next: "Next page",
-    a_page: |n| format!("{n} a page"),
+    per_page: |n| format!("{n} a page"),
     empty: "No ensembles yet",
-    empty_why: |clusters| {
+    empty_detail: |clusters| {
         let clusters = count(clusters, "cluster", "clusters");
         format!("No ZooKeeper found on {clusters}. To add one that is missing, label its StatefulSet menagerie.dev/zookeeper=true.")
     },
-    first: "Create your first ensemble",
-    first_means: "The first ensemble gets three small members with 1 GiB of storage each.",
-    first_reason: "First ensemble",
-    first_other: "Choose settings",
+    create_first: "Create your first ensemble",
+    create_first_hint: "The first ensemble gets three small members with 1 GiB of storage each.",
+    create_first_reason: "First ensemble",
+    create_custom: "Choose settings",
     no_role: "You have no role yet",
-    no_role_why: "Ask an administrator to give you a role under Access.",
+    no_role_detail: "Ask an administrator to give you a role under Access.",
     no_clusters: "No cluster connected",
-    no_clusters_why: "Add a cluster to Menagerie's configuration.",
-    unseen: "No data yet",
-    nothing: "No matching ensembles",
-    nothing_why: |all, q, more| {
-        let all = count(all, "ensemble", "ensembles");
-        match (q, more) {
-            ("", _) => format!("{all}, none with this filter."),
-            (q, false) => format!("{all}, none with “{q}”."),
-            (q, true) => format!("{all}, none with “{q}” and this filter."),
+    no_clusters_detail: "Add a cluster to Menagerie's configuration.",
+    no_data: "No data yet",
+    no_match: "No matching ensembles",
+    no_match_detail: |total, query, has_filters| {
+        let total = count(total, "ensemble", "ensembles");
+        match (query, has_filters) {
+            ("", _) => format!("{total}, none with this filter."),
+            (query, false) => format!("{total}, none with “{query}”."),
+            (query, true) => format!("{total}, none with “{query}” and this filter."),
         }
     },
     did_you_mean: |name| format!("Did you mean {}/{}?", name.namespace, name.name),
@@ -119,23 +119,23 @@ pub const FLEET: Fleet = Fleet {
 };
 
 fn headline(tally: &Tally) -> String {
-    let none = tally.of(Health::NoQuorum);
-    let risk = tally.of(Health::AtRisk);
-    let degraded = tally.of(Health::Degraded);
-    let unknown = tally.of(Health::Unknown);
-    let underway = tally.underway();
-    let stopped = tally.of(Health::Stopped);
+    let no_quorum = tally.count(Health::NoQuorum);
+    let at_risk = tally.count(Health::AtRisk);
+    let degraded = tally.count(Health::Degraded);
+    let unknown = tally.count(Health::Unknown);
+    let maintenance = tally.in_maintenance();
+    let stopped = tally.count(Health::Stopped);
     let others = if stopped > 0 { "the others are healthy or stopped" } else { "the others are healthy" };
     let ensembles = |n: u32| count(n, "ensemble", "ensembles");
-    match (none, risk) {
-        (0, 0) if degraded > 0 => format!("{} {} degraded; none is at risk", ensembles(degraded), is(degraded)),
+    match (no_quorum, at_risk) {
+        (0, 0) if degraded > 0 => format!("{} {} degraded; none is at risk", ensembles(degraded), is_or_are(degraded)),
         (0, 0) if unknown > 1 && unknown == tally.all => format!("All {} are unknown", ensembles(unknown)),
-        (0, 0) if unknown > 0 => format!("{} {} unknown; {others}", ensembles(unknown), is(unknown)),
+        (0, 0) if unknown > 0 => format!("{} {} unknown; {others}", ensembles(unknown), is_or_are(unknown)),
         (0, 0) if tally.all == 0 => "No ensembles known".into(),
-        (0, 0) if underway == tally.all => format!("{} {} being changed", ensembles(underway), is(underway)),
-        (0, 0) if underway > 0 => format!("{} {} being changed; {others}", ensembles(underway), is(underway)),
-        (0, 0) if stopped == tally.all => format!("{} {} stopped", ensembles(stopped), is(stopped)),
-        (0, 0) if stopped > 0 => format!("{} {} stopped; the others are healthy", ensembles(stopped), is(stopped)),
+        (0, 0) if maintenance == tally.all => format!("{} {} being changed", ensembles(maintenance), is_or_are(maintenance)),
+        (0, 0) if maintenance > 0 => format!("{} {} being changed; {others}", ensembles(maintenance), is_or_are(maintenance)),
+        (0, 0) if stopped == tally.all => format!("{} {} stopped", ensembles(stopped), is_or_are(stopped)),
+        (0, 0) if stopped > 0 => format!("{} {} stopped; the others are healthy", ensembles(stopped), is_or_are(stopped)),
         (0, 0) => {
             if tally.all == 1 {
                 "Your ensemble is healthy".into()
@@ -144,25 +144,25 @@ fn headline(tally: &Tally) -> String {
             }
         }
         (0, n) => format!("{} can't lose another voter", ensembles(n)),
-        (n, 0) => format!("{} {} no quorum", ensembles(n), has(n)),
-        (n, m) => format!("{} {} no quorum; {m} can't lose another voter", ensembles(n), has(n)),
+        (n, 0) => format!("{} {} no quorum", ensembles(n), has_or_have(n)),
+        (n, m) => format!("{} {} no quorum; {m} can't lose another voter", ensembles(n), has_or_have(n)),
     }
 }
 
-fn is(n: u32) -> &'static str {
+fn is_or_are(n: u32) -> &'static str {
     if n == 1 { "is" } else { "are" }
 }
 
-fn has(n: u32) -> &'static str {
+fn has_or_have(n: u32) -> &'static str {
     if n == 1 { "has" } else { "have" }
 }
 
-fn silent(cluster: &ClusterState, now: Timestamp) -> Option<String> {
-    let since = cluster.silent_since?;
-    let (name, since) = (&cluster.name, (TIME.moment)(since, now));
+fn unreachable(cluster: &ClusterState, now: Timestamp) -> Option<String> {
+    let since = cluster.unreachable_since?;
+    let (name, since) = (&cluster.name, (TIME.timestamp)(since, now));
     let unknown = match cluster.ensembles {
         0 => "what it holds is unknown".into(),
-        n => format!("{} {} unknown", count(n, "ensemble", "ensembles"), is(n)),
+        n => format!("{} {} unknown", count(n, "ensemble", "ensembles"), is_or_are(n)),
     };
     Some(match &cluster.no_access {
         Some(reason) => format!("No access to {name} since {since}: {}; {unknown}.", no_access(reason)),

@@ -1,35 +1,35 @@
 //! English messages of a plan's guards: the fact that was found, and a note on why it matters.
 
 use menagerie_model::{
-    action::{create::Volumes, size::SizeFault},
+    action::{create::VolumePolicy, size::SizeError},
     ensemble::driver::DriverKind,
     plan::GuardFact,
 };
 
 use super::{
-    before, copies, count,
-    finding::down,
+    count, data_at_risk,
+    finding::down_cause,
     list, node,
     owner::OWNER,
-    permissions, pod_template,
-    problem::{size_fault, verb_word},
+    permissions, pod_template, preflight,
+    problem::{size_error, verb_label},
     release, repair, replace, restart, scale, stop,
     upgrade::UPGRADE,
 };
 
-pub struct Guards {
+pub struct GuardMessages {
     pub fact: fn(&GuardFact) -> String,
     pub note: fn(&GuardFact) -> String,
 }
 
-pub const GUARDS: Guards = Guards { fact, note };
+pub const GUARDS: GuardMessages = GuardMessages { fact, note };
 
 fn fact(fact: &GuardFact) -> String {
     match fact {
         GuardFact::AllVotersServe { serving, voters } => format!("{serving} of {} up.", count(*voters, "voter", "voters")),
         GuardFact::VoterDown { myid, .. } => format!("Voter {myid} is down."),
         GuardFact::VoterRestartsFirst { myid } => format!("Voter {myid} is not serving."),
-        GuardFact::VoterPutRight { .. } | GuardFact::ListsStatic { .. } | GuardFact::StopsTooSoon { .. } => scale::guard(fact),
+        GuardFact::VoterFixedByScaling { .. } | GuardFact::ListsStatic { .. } | GuardFact::GracePeriodTooShort { .. } => scale::guard(fact),
         GuardFact::StateUnknown => "Member state unknown.".into(),
         GuardFact::ListsDiffer => "Members disagree on who belongs to the ensemble.".into(),
         GuardFact::OneLeader { leader: Some(myid) } => format!("One leader: member {myid}."),
@@ -46,8 +46,8 @@ fn fact(fact: &GuardFact) -> String {
             "Menagerie can't scale this StatefulSet: it doesn't know where the server list is configured.".into()
         }
         GuardFact::WritesPause { seconds } => format!("All clients are disconnected for about {seconds} s."),
-        GuardFact::SingleMemberAway => "Clients are disconnected while the only member restarts.".into(),
-        GuardFact::QuorumStops { pods } => format!("The ensemble stops while {} restarts.", either(pods)),
+        GuardFact::SingleMemberOutage => "Clients are disconnected while the only member restarts.".into(),
+        GuardFact::QuorumStops { pods } => format!("The ensemble stops while {} restarts.", join_or(pods)),
         GuardFact::RedundancyFalls { from, to: 0 } => {
             format!("It survives {} now, and none afterwards.", count(*from, "failure", "failures"))
         }
@@ -58,11 +58,11 @@ fn fact(fact: &GuardFact) -> String {
             format!("Deletes {}: {}.", count(claims.len() as u64, "volume", "volumes"), claims.join(", "))
         }
         GuardFact::FaultOutlivesRestart { members, fault } => super::server_fault::fact(members, fault),
-        GuardFact::TargetSize { to: 1, fault: None } => "1 voter: valid, but without redundancy.".into(),
-        GuardFact::TargetSize { to, fault: None } => format!("{}: recommended size.", count(*to, "voter", "voters")),
-        GuardFact::TargetSize { to, fault: Some(SizeFault::Same) } => format!("Already at {}.", count(*to, "voter", "voters")),
-        GuardFact::TargetSize { to, fault: Some(_) } => format!("{}: not a valid size.", count(*to, "voter", "voters")),
-        GuardFact::EvenOnTheWay { voters } => format!("Temporarily {voters} voters."),
+        GuardFact::TargetSize { to: 1, error: None } => "1 voter: valid, but without redundancy.".into(),
+        GuardFact::TargetSize { to, error: None } => format!("{}: recommended size.", count(*to, "voter", "voters")),
+        GuardFact::TargetSize { to, error: Some(SizeError::Same) } => format!("Already at {}.", count(*to, "voter", "voters")),
+        GuardFact::TargetSize { to, error: Some(_) } => format!("{}: not a valid size.", count(*to, "voter", "voters")),
+        GuardFact::TemporarilyEven { voters } => format!("Temporarily {voters} voters."),
         GuardFact::StaleVolumes { claims } => match claims.as_slice() {
             [one] => format!("A volume is left from an earlier member: {one}."),
             many => format!("{} are left from earlier members: {}.", count(many.len() as u64, "volume", "volumes"), many.join(", ")),
@@ -78,17 +78,17 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::NameFree { taken_by: Some(by) } => format!("{by} already has this name."),
         GuardFact::ImagePull { image } => format!("{image} may have to be pulled."),
         GuardFact::PortsOpen { .. } => "No NetworkPolicy: every pod that reaches its members can reach all of their ports.".into(),
-        GuardFact::DataGoes { volumes: Volumes::Ephemeral } => "The data will be stored in the pods.".into(),
-        GuardFact::DataGoes { .. } => "Its volumes will be deleted with the ensemble.".into(),
+        GuardFact::DataNotRetained { volumes: VolumePolicy::Ephemeral } => "The data will be stored in the pods.".into(),
+        GuardFact::DataNotRetained { .. } => "Its volumes will be deleted with the ensemble.".into(),
         GuardFact::NotWatched { namespace, watched } => {
             format!("No ready MiddlewareOperator watches {namespace}; the ready ones watch {}.", list(watched))
         }
-        GuardFact::NamespaceMade { namespace } => format!("Namespace {namespace} will be created."),
+        GuardFact::NamespaceCreated { namespace } => format!("Namespace {namespace} will be created."),
         GuardFact::DataDiffers { myid } => format!("The data of member {myid} differs from the leader's."),
-        GuardFact::NotGranted { verb } => format!("You don't have permission to {} here.", verb_word(*verb)),
-        GuardFact::OwnerTroubled { trouble } => (OWNER.fact)(trouble),
-        GuardFact::OwnerSizes { object, least, most, .. } => format!("{object} can have {least} to {most} members."),
-        GuardFact::PanelMayNot { cluster, namespace, missing } => {
+        GuardFact::NotGranted { verb } => format!("You don't have permission to {} here.", verb_label(*verb)),
+        GuardFact::OperatorProblem { problem } => (OWNER.fact)(problem),
+        GuardFact::OwnerSizes { object, min, max, .. } => format!("{object} can have {min} to {max} members."),
+        GuardFact::MissingPermissions { cluster, namespace, missing } => {
             format!("Menagerie lacks permission to {} in {namespace} on {cluster}.", permissions(missing))
         }
         GuardFact::ClientsConnected { clients: 0 } => "No clients connected.".into(),
@@ -97,10 +97,10 @@ fn fact(fact: &GuardFact) -> String {
         }
         GuardFact::VolumesDeleted { claims } => format!("{} will be deleted.", count(claims.len() as u64, "volume", "volumes")),
         GuardFact::ChrootsLost { objects } => format!("Znodes of other programs are lost: {}.", list(objects)),
-        GuardFact::VolumesKept { claims } => format!("{} will be kept.", count(claims.len() as u64, "volume", "volumes")),
-        GuardFact::VolumesNotKept { object } => format!("{object} takes its volumes with it."),
-        GuardFact::SettingsKept { object: Some(object), .. } => format!("Settings are stored in {object}."),
-        GuardFact::SettingsKept { object: None, .. } => "Menagerie can't change its settings.".into(),
+        GuardFact::VolumesRetained { claims } => format!("{} will be kept.", count(claims.len() as u64, "volume", "volumes")),
+        GuardFact::VolumesNotRetained { object } => format!("{object} takes its volumes with it."),
+        GuardFact::SettingsSource { object: Some(object), .. } => format!("Settings are stored in {object}."),
+        GuardFact::SettingsSource { object: None, .. } => "Menagerie can't change its settings.".into(),
         GuardFact::SettingsChanged { count: 0 } => "No changes.".into(),
         GuardFact::SettingsChanged { count: n } => {
             format!("{} will change.", count(*n, "setting", "settings"))
@@ -114,65 +114,65 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::VersionOffered { version, offered: false } => format!("“{version}” is not available for this ensemble."),
         GuardFact::TargetVersion { from: Some(from), to, change } => format!("From {from} to {to}: {}.", (UPGRADE.change)(*change)),
         GuardFact::TargetVersion { from: None, to, change } => format!("To {to}: {}.", (UPGRADE.change)(*change)),
-        GuardFact::PodTemplateKept { .. }
+        GuardFact::PodTemplateSource { .. }
         | GuardFact::PodTemplateChanged { .. }
-        | GuardFact::HeapCrowded { .. }
+        | GuardFact::HeapPressure { .. }
         | GuardFact::NodesNotSeen
-        | GuardFact::MembersApart { .. } => pod_template::guard(fact),
-        GuardFact::NodesFit { .. } | GuardFact::PlacesApart { .. } => node::guard(fact),
-        GuardFact::Copies(held) => copies::fact(held),
-        GuardFact::NoPlaceFor { .. }
+        | GuardFact::AntiAffinityNodes { .. } => pod_template::guard(fact),
+        GuardFact::NodesFit { .. } | GuardFact::AntiAffinityDomains { .. } => node::guard(fact),
+        GuardFact::DataAtRisk(data) => data_at_risk::fact(data),
+        GuardFact::PodUnschedulable { .. }
         | GuardFact::HeldElsewhere { .. }
         | GuardFact::ObjectsMissing { .. }
         | GuardFact::LowerPodUnready { .. }
-        | GuardFact::ImageNotThere { .. }
+        | GuardFact::ImagePullRequired { .. }
         | GuardFact::OtherTemplate { .. }
         | GuardFact::QuotaExceeded { .. }
         | GuardFact::NamespaceRestricted { .. }
         | GuardFact::VolumeExpanded { .. }
         | GuardFact::PodsResized { .. }
-        | GuardFact::PodSecurity { .. } => before::guard(fact),
-        GuardFact::ReleaseFlawed { version } => release::flaw(version),
+        | GuardFact::PodSecurity { .. } => preflight::guard(fact),
+        GuardFact::ReleaseFlawed { version } => release::known_issue(version),
         GuardFact::IsStopped { .. }
-        | GuardFact::StopElsewhere { .. }
-        | GuardFact::NobodyServes
+        | GuardFact::StopUnsupported { .. }
+        | GuardFact::OutageUntilStart
         | GuardFact::DataInPods { .. }
-        | GuardFact::VolumesGoWithMembers { .. }
+        | GuardFact::VolumesDeletedOnScale { .. }
         | GuardFact::MembersWithoutVote { .. }
-        | GuardFact::ComeBack { .. }
+        | GuardFact::MembersToStart { .. }
         | GuardFact::VolumesMissing { .. } => stop::guard(fact),
         GuardFact::NothingToRepair
         | GuardFact::ImageBefore { .. }
         | GuardFact::TemplateBefore { .. }
-        | GuardFact::NeverServed { .. }
-        | GuardFact::TemplateReturns
-        | GuardFact::TickFallsOut { .. }
+        | GuardFact::Unverified { .. }
+        | GuardFact::TemplateRolledBack
+        | GuardFact::TickTooShort { .. }
         | GuardFact::InitLimitShort { .. } => repair::guard(fact),
         GuardFact::NoSuchMember { .. }
         | GuardFact::MemberServes { .. }
         | GuardFact::MemberStarts { .. }
-        | GuardFact::MemberUnwanted { .. }
+        | GuardFact::MemberScaledAway { .. }
         | GuardFact::OthersServe { .. }
         | GuardFact::DataReplaced { .. }
         | GuardFact::OneDiffers { .. }
         | GuardFact::NodeLost { .. } => replace::guard(fact),
         GuardFact::SizeUnsettled { .. }
         | GuardFact::NoTrigger { .. }
-        | GuardFact::TriggerUnheard { .. }
+        | GuardFact::TriggerIgnored { .. }
         | GuardFact::LeaderNotLast { .. }
-        | GuardFact::NotHeldBack => restart::guard(fact),
-        GuardFact::ImageElsewhere { .. } => "Menagerie can't change the image of this ensemble.".into(),
+        | GuardFact::CannotPause => restart::guard(fact),
+        GuardFact::UpgradeUnsupported { .. } => "Menagerie can't change the image of this ensemble.".into(),
     }
 }
 
 fn note(fact: &GuardFact) -> String {
     match fact {
         GuardFact::VoterDown { cause: Some(cause), .. } => {
-            format!("{}. Losing another voter could cost the quorum.", capital(&down(cause, "its pod")))
+            format!("{}. Losing another voter could cost the quorum.", capitalise(&down_cause(cause, "its pod")))
         }
         GuardFact::VoterDown { cause: None, .. } => "Losing another voter could cost the quorum.".into(),
         GuardFact::VoterRestartsFirst { .. } => "It restarts first; the others follow once it is healthy.".into(),
-        GuardFact::VoterPutRight { .. } | GuardFact::ListsStatic { .. } | GuardFact::StopsTooSoon { .. } => scale::note(fact),
+        GuardFact::VoterFixedByScaling { .. } | GuardFact::ListsStatic { .. } | GuardFact::GracePeriodTooShort { .. } => scale::note(fact),
         GuardFact::StateUnknown => "Menagerie does not change what it can't check.".into(),
         GuardFact::VolumesTakenOver { known: true, .. } => "Sessions and ephemeral znodes of the old ensemble expire; all other data is restored.".into(),
         GuardFact::VolumesTakenOver { known: false, .. } => "Its servers would not find the data. Restore the ensemble the way it was created.".into(),
@@ -184,15 +184,15 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::PodsShared { .. } => "They stop with each member.".into(),
         GuardFact::ManagedByOther { .. } => "It would revert Menagerie's changes. Make the change there.".into(),
         GuardFact::LayoutUnderstood { understood: false } => "With more replicas alone, the new members would be in no server list.".into(),
-        GuardFact::WritesPause { .. } | GuardFact::SingleMemberAway => {
+        GuardFact::WritesPause { .. } | GuardFact::SingleMemberOutage => {
             "They reconnect and keep their sessions. Requests in progress fail, and some of their writes may have been applied.".into()
         }
         GuardFact::QuorumStops { .. } => {
             "Without it there is no quorum: reads and writes fail until it is back, and clients reconnect then.".into()
         }
-        GuardFact::TargetSize { fault: Some(SizeFault::Same), .. } => String::new(),
-        GuardFact::TargetSize { fault: Some(fault), .. } => size_fault(*fault).into(),
-        GuardFact::EvenOnTheWay { voters } => format!("An even number survives no more losses than {} would.", voters.saturating_sub(1)),
+        GuardFact::TargetSize { error: Some(SizeError::Same), .. } => String::new(),
+        GuardFact::TargetSize { error: Some(fault), .. } => size_error(*fault).into(),
+        GuardFact::TemporarilyEven { voters } => format!("An even number survives no more losses than {} would.", voters.saturating_sub(1)),
         GuardFact::RedundancyFalls { to: 0, .. } => "One restart then stops the ensemble, and one lost volume loses its data.".into(),
         GuardFact::RedundancyFalls { .. } => String::new(),
         GuardFact::MemberVolumesDeleted { .. } => "The remaining members keep all data.".into(),
@@ -203,7 +203,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::ReconfigPossible { possible: false } => {
             "It requires reconfigEnabled, the super-user's Secret, and servers that are not standalone.".into()
         }
-        GuardFact::DryRun { refused: Some(said) } => format!("“{said}”"),
+        GuardFact::DryRun { refused: Some(message) } => format!("“{message}”"),
         GuardFact::UpdateStrategy { .. } => "No effect here: Menagerie restarts the pods one at a time.".into(),
         GuardFact::PortsOpen { refused: true } => {
             "Menagerie lacks permission to create one. Apply the current role menagerie-act, or restrict ports 2888, 3888 and 8080 yourself.".into()
@@ -211,34 +211,34 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::PortsOpen { refused: false } => {
             "Members don't authenticate each other, so anyone who reaches ports 2888 and 3888 could join them. Restrict these ports yourself.".into()
         }
-        GuardFact::DataGoes { volumes: Volumes::Ephemeral } => {
+        GuardFact::DataNotRetained { volumes: VolumePolicy::Ephemeral } => {
             "If all pods stop at once, all data is lost. Use this only for data that can be recreated.".into()
         }
-        GuardFact::DataGoes { .. } => "You won't be able to delete the ensemble and keep its data.".into(),
+        GuardFact::DataNotRetained { .. } => "You won't be able to delete the ensemble and keep its data.".into(),
         GuardFact::NotWatched { .. } => "Without an operator there, no pods will be created.".into(),
         GuardFact::ImagePull { .. } => "The first start waits until it is pulled.".into(),
         GuardFact::DataDiffers { .. } => "Changes are blocked: either member may hold the only correct copy.".into(),
         GuardFact::NotGranted { .. } => "Ask an administrator for a role that allows it.".into(),
-        GuardFact::OwnerTroubled { trouble } => capital((OWNER.advice)(trouble)),
+        GuardFact::OperatorProblem { problem } => capitalise((OWNER.advice)(problem)),
         GuardFact::OwnerSizes { fits: false, .. } => "Its operator doesn't support other sizes.".into(),
-        GuardFact::PanelMayNot { missing, .. } if missing.iter().any(|permission| permission.resource == "middlewareactions") => {
+        GuardFact::MissingPermissions { missing, .. } if missing.iter().any(|permission| permission.resource == "middlewareactions") => {
             "Ask a cluster administrator to bind the role menagerie-platform-actions. Restarts by Menagerie don't need it.".into()
         }
-        GuardFact::PanelMayNot { .. } => {
+        GuardFact::MissingPermissions { .. } => {
             "Ask a cluster administrator to bind the roles menagerie-act and menagerie-secrets.".into()
         }
         GuardFact::ClientsConnected { clients: 1.. } => "Their sessions end and they cannot reconnect.".into(),
         GuardFact::VolumesDeleted { claims } => format!("All data is lost: {}.", claims.join(", ")),
-        GuardFact::VolumesKept { claims } if claims.len() == 1 => format!("It stays in the namespace: {}.", claims.join(", ")),
-        GuardFact::VolumesKept { claims } => format!("They stay in the namespace: {}.", claims.join(", ")),
-        GuardFact::VolumesNotKept { .. } => "Its policy says Delete. Set it to Retain first, or choose to delete the data.".into(),
-        GuardFact::SettingsKept { driver: DriverKind::Stackable, object: None } => {
+        GuardFact::VolumesRetained { claims } if claims.len() == 1 => format!("It stays in the namespace: {}.", claims.join(", ")),
+        GuardFact::VolumesRetained { claims } => format!("They stay in the namespace: {}.", claims.join(", ")),
+        GuardFact::VolumesNotRetained { .. } => "Its policy says Delete. Set it to Retain first, or choose to delete the data.".into(),
+        GuardFact::SettingsSource { driver: DriverKind::Stackable, object: None } => {
             "The Stackable operator restarts all members when settings change. Edit configOverrides in its ZookeeperCluster.".into()
         }
-        GuardFact::SettingsKept { driver: DriverKind::StatefulSet, object: None } => {
+        GuardFact::SettingsSource { driver: DriverKind::StatefulSet, object: None } => {
             "Menagerie didn't create this StatefulSet and doesn't know where its zoo.cfg comes from.".into()
         }
-        GuardFact::SettingsKept { object: None, .. } => "Its operator would overwrite the changes.".into(),
+        GuardFact::SettingsSource { object: None, .. } => "Its operator would overwrite the changes.".into(),
         GuardFact::SettingOverridden { .. } => "Only the operator that comes with OpenSaola's package can change it.".into(),
         GuardFact::SessionLimitsStay => {
             "The operator set minSessionTimeout and maxSessionTimeout when the ensemble was created. initLimit and syncLimit count ticks.".into()
@@ -248,50 +248,50 @@ fn note(fact: &GuardFact) -> String {
         }
         GuardFact::OldUntilRestart => String::new(),
         GuardFact::FieldOwned { .. } => "It would overwrite the change.".into(),
-        GuardFact::VersionOffered { offered: false, .. } => UPGRADE.none_why.into(),
+        GuardFact::VersionOffered { offered: false, .. } => UPGRADE.none_detail.into(),
         GuardFact::TargetVersion { change, .. } => (UPGRADE.change_note)(*change).into(),
-        GuardFact::ImageElsewhere { driver } => (UPGRADE.elsewhere)(*driver).into(),
-        GuardFact::Copies(held) => copies::note(held),
+        GuardFact::UpgradeUnsupported { driver } => (UPGRADE.managed_elsewhere)(*driver).into(),
+        GuardFact::DataAtRisk(data) => data_at_risk::note(data),
         GuardFact::NothingToRepair
         | GuardFact::ImageBefore { .. }
         | GuardFact::TemplateBefore { .. }
-        | GuardFact::NeverServed { .. }
-        | GuardFact::TemplateReturns
-        | GuardFact::TickFallsOut { .. }
+        | GuardFact::Unverified { .. }
+        | GuardFact::TemplateRolledBack
+        | GuardFact::TickTooShort { .. }
         | GuardFact::InitLimitShort { .. } => repair::note(fact),
         GuardFact::NoSuchMember { .. }
         | GuardFact::MemberServes { .. }
         | GuardFact::MemberStarts { .. }
-        | GuardFact::MemberUnwanted { .. }
+        | GuardFact::MemberScaledAway { .. }
         | GuardFact::OthersServe { .. }
         | GuardFact::DataReplaced { .. }
         | GuardFact::OneDiffers { .. }
         | GuardFact::NodeLost { .. } => replace::note(fact).into(),
         GuardFact::SizeUnsettled { .. }
         | GuardFact::NoTrigger { .. }
-        | GuardFact::TriggerUnheard { .. }
+        | GuardFact::TriggerIgnored { .. }
         | GuardFact::LeaderNotLast { .. }
-        | GuardFact::NotHeldBack => restart::note(fact),
-        GuardFact::PodTemplateKept { .. } | GuardFact::HeapCrowded { .. } | GuardFact::NodesNotSeen | GuardFact::MembersApart { .. } => pod_template::note(fact),
-        GuardFact::NodesFit { .. } | GuardFact::PlacesApart { .. } => node::note(fact),
-        GuardFact::NoPlaceFor { .. }
+        | GuardFact::CannotPause => restart::note(fact),
+        GuardFact::PodTemplateSource { .. } | GuardFact::HeapPressure { .. } | GuardFact::NodesNotSeen | GuardFact::AntiAffinityNodes { .. } => pod_template::note(fact),
+        GuardFact::NodesFit { .. } | GuardFact::AntiAffinityDomains { .. } => node::note(fact),
+        GuardFact::PodUnschedulable { .. }
         | GuardFact::HeldElsewhere { .. }
         | GuardFact::ObjectsMissing { .. }
         | GuardFact::LowerPodUnready { .. }
-        | GuardFact::ImageNotThere { .. }
+        | GuardFact::ImagePullRequired { .. }
         | GuardFact::OtherTemplate { .. }
         | GuardFact::QuotaExceeded { .. }
         | GuardFact::NamespaceRestricted { .. }
         | GuardFact::VolumeExpanded { .. }
         | GuardFact::PodsResized { .. }
-        | GuardFact::PodSecurity { .. } => before::note(fact),
+        | GuardFact::PodSecurity { .. } => preflight::note(fact),
         GuardFact::ReleaseFlawed { .. } => String::new(),
         fact => stop::note(fact),
     }
 }
 
 /// Joins alternatives: `a`, `a or b`, `a, b or c`.
-fn either(pods: &[String]) -> String {
+fn join_or(pods: &[String]) -> String {
     match pods.split_last() {
         Some((last, [])) => last.clone(),
         Some((last, others)) => format!("{} or {last}", others.join(", ")),
@@ -299,7 +299,7 @@ fn either(pods: &[String]) -> String {
     }
 }
 
-fn capital(text: &str) -> String {
+fn capitalise(text: &str) -> String {
     let mut chars = text.chars();
     chars.next().map_or(String::new(), |first| first.to_uppercase().chain(chars).collect())
 }

@@ -1,29 +1,29 @@
-use menagerie_model::{Health, MemberState, Underway, ensemble::driver::DriverKind};
+use menagerie_model::{Health, Maintenance, MemberState, ensemble::driver::DriverKind};
 
-use super::super::health::HealthWords;
+use super::super::health::HealthMessages;
 
-pub const HEALTH: HealthWords = HealthWords {
-    word: |health| match health {
+pub const HEALTH: HealthMessages = HealthMessages {
+    label: |health| match health {
         Health::NoQuorum => "No quorum",
         Health::AtRisk => "At risk",
         Health::Degraded => "Degraded",
         Health::Unknown => "Unknown",
-        Health::Serves => "Healthy",
+        Health::Healthy => "Healthy",
         Health::Stopped => "Stopped",
     },
-    underway: |what| match what {
-        Underway::Creating => "Creating",
-        Underway::Starting => "Starting",
-        Underway::Stopping => "Stopping",
-        Underway::Deleting => "Deleting",
-        Underway::Restarting => "Restarting",
-        Underway::Upgrading => "Upgrading",
-        Underway::Scaling => "Scaling",
-        Underway::Repairing => "Repairing",
-        Underway::Changing => "Changing",
+    maintenance: |maintenance| match maintenance {
+        Maintenance::Creating => "Creating",
+        Maintenance::Starting => "Starting",
+        Maintenance::Stopping => "Stopping",
+        Maintenance::Deleting => "Deleting",
+        Maintenance::Restarting => "Restarting",
+        Maintenance::Upgrading => "Upgrading",
+        Maintenance::Scaling => "Scaling",
+        Maintenance::Repairing => "Repairing",
+        Maintenance::Changing => "Changing",
     },
-    safe: "Next:",
-    not_safe: "Avoid:",
+    advice: "Next:",
+    avoid: "Avoid:",
     member: |state| match state {
         MemberState::Leader => "Leader",
         MemberState::Follower => "Follower",

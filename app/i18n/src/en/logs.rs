@@ -1,14 +1,14 @@
 use menagerie_model::{MyId, ensemble::log::KnownLine};
 
-use super::{super::logs::LogsWords, server_fault};
+use super::{super::logs::LogMessages, server_fault};
 
-pub const LOGS: LogsWords = LogsWords {
+pub const LOGS: LogMessages = LogMessages {
     title: "Logs",
     member: "Member",
     all_members: "All members",
     level: "Level",
     levels: ["All levels", "Info and above", "Warnings and errors", "Errors"],
-    text: "Search the logs",
+    search: "Search the logs",
     probes: "Include health checks",
     submit: "Filter",
     follow: "Follow",
@@ -19,15 +19,15 @@ pub const LOGS: LogsWords = LogsWords {
     previous: "before restart",
     stalled: "New entries can't be loaded. Retrying.",
     none: "No matching entries",
-    none_why: "Kubernetes keeps only the recent logs of pods that still exist.",
-    unread: |pod| format!("The log of {pod} can't be read."),
+    none_detail: "Kubernetes keeps only the recent logs of pods that still exist.",
+    unreadable: |pod| format!("The log of {pod} can't be read."),
     last_lines: |pod| format!("Last lines of {pod}"),
     show: "Show log",
-    explained,
+    explain,
 };
 
-fn explained(myid: MyId, line: &KnownLine) -> String {
-    let said = match line {
+fn explain(myid: MyId, line: &KnownLine) -> String {
+    let explanation = match line {
         KnownLine::Fault(fault) => return format!("{} Do: {}", server_fault::fact(&[myid], fault), server_fault::advice(fault)),
         KnownLine::TooManyConnections => {
             "One address has reached maxClientCnxns. Look for a connection leak under Clients, or raise the limit."
@@ -47,5 +47,5 @@ fn explained(myid: MyId, line: &KnownLine) -> String {
         }
         KnownLine::MajorityLost => "The leader stepped down because too few followers answered. Read their logs at this time.",
     };
-    said.into()
+    explanation.into()
 }

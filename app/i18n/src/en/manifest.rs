@@ -1,10 +1,10 @@
-use super::super::manifest::ManifestWords;
+use super::super::manifest::ManifestMessages;
 
-pub const MANIFEST: ManifestWords = ManifestWords {
+pub const MANIFEST: ManifestMessages = ManifestMessages {
     objects: "Objects",
     yaml: "YAML",
     open: "YAML",
-    open_of: |kind, name| format!("YAML of {kind} {name}"),
-    read: |at, version| format!("read at {}, resource version {version}", at.clock()),
-    concealed: "Passwords and values of environment variables read “(set)”; managed fields are left out.",
+    open_label: |kind, name| format!("YAML of {kind} {name}"),
+    read_at: |at, version| format!("read at {}, resource version {version}", at.format_time()),
+    redaction_note: "Passwords and values of environment variables read “(set)”; managed fields are left out.",
 };

@@ -1,59 +1,59 @@
 //! English messages about scheduling: which nodes could run a pod, and why the others could not.
 
 use menagerie_model::{
-    kubernetes::node::{Misfit, NodeFit},
+    kubernetes::node::{NodeFit, Unschedulable},
     plan::GuardFact,
 };
 
 use super::count;
 
 /// Further reasons are only counted.
-const TOLD: usize = 4;
+const MAX_REASONS: usize = 4;
 
 /// Summarises which nodes fit a pod.
 ///
 /// For example `None of 3 nodes could take a pod: 2 lack the label disk=ssd, 1 has the taint dedicated=db:NoSchedule.`
 pub fn fit(fit: &NodeFit) -> String {
     let nodes = count(fit.nodes, "node", "nodes");
-    let could = match (fit.nodes, fit.fit) {
+    let summary = match (fit.nodes, fit.fit) {
         (0, _) => return "The cluster has no nodes.".into(),
         (1, 0) => "The one node could not take a pod".into(),
         (1, _) => "The one node could take a pod".into(),
         (_, 0) => format!("None of {nodes} could take a pod"),
-        (all, fit) if all == fit => format!("All {nodes} could take a pod"),
+        (total, fit) if total == fit => format!("All {nodes} could take a pod"),
         (_, fit) => format!("{fit} of {nodes} could take a pod"),
     };
-    let mut reasons: Vec<String> = fit.misfits.iter().take(TOLD).map(|(why, nodes)| misfit(why, *nodes)).collect();
-    let others: u16 = fit.misfits.iter().skip(TOLD).map(|(_, nodes)| *nodes).sum();
+    let mut reasons: Vec<String> = fit.reasons.iter().take(MAX_REASONS).map(|(reason, nodes)| unschedulable(reason, *nodes)).collect();
+    let others: u16 = fit.reasons.iter().skip(MAX_REASONS).map(|(_, nodes)| *nodes).sum();
     if others > 0 {
         reasons.push(format!("{others} cannot for other reasons"));
     }
-    if reasons.is_empty() { format!("{could}.") } else { format!("{could}: {}.", reasons.join(", ")) }
+    if reasons.is_empty() { format!("{summary}.") } else { format!("{summary}: {}.", reasons.join(", ")) }
 }
 
-fn misfit(why: &Misfit, nodes: u16) -> String {
+fn unschedulable(reason: &Unschedulable, nodes: u16) -> String {
     let (has, lacks, is) = if nodes == 1 { ("has", "lacks", "is") } else { ("have", "lack", "are") };
-    match why {
-        Misfit::Label { pair } => format!("{nodes} {lacks} the label {pair}"),
-        Misfit::Taint { taint } => format!("{nodes} {has} the taint {taint}"),
-        Misfit::Cpu { asked } => format!("{nodes} {has} less CPU for pods than {asked}"),
-        Misfit::Memory { asked } => format!("{nodes} {has} less memory for pods than {asked}"),
-        Misfit::Volume => format!("{nodes} can't reach its volume"),
-        Misfit::Affinity => format!("{nodes} {is} outside the template's node affinity"),
-        Misfit::Taken => format!("{nodes} {has} another member that it must be apart from"),
-        Misfit::Cordoned => format!("{nodes} {is} cordoned"),
-        Misfit::NotReady => format!("{nodes} {is} not ready"),
+    match reason {
+        Unschedulable::Label { pair } => format!("{nodes} {lacks} the label {pair}"),
+        Unschedulable::Taint { taint } => format!("{nodes} {has} the taint {taint}"),
+        Unschedulable::Cpu { requested } => format!("{nodes} {has} less CPU for pods than {requested}"),
+        Unschedulable::Memory { requested } => format!("{nodes} {has} less memory for pods than {requested}"),
+        Unschedulable::Volume => format!("{nodes} can't reach its volume"),
+        Unschedulable::Affinity => format!("{nodes} {is} outside the template's node affinity"),
+        Unschedulable::AntiAffinity => format!("{nodes} {has} another member that it must be apart from"),
+        Unschedulable::Cordoned => format!("{nodes} {is} cordoned"),
+        Unschedulable::NotReady => format!("{nodes} {is} not ready"),
     }
 }
 
 /// Compares a required anti-affinity with the available nodes or zones.
 ///
 /// For example `3 members must run on different nodes, and 2 could take one.`
-pub fn places(members: u16, places: Option<u16>, zones: bool) -> String {
+pub fn anti_affinity(members: u16, available: Option<u16>, zones: bool) -> String {
     let members = count(members, "member", "members");
-    match (places, zones) {
-        (Some(places), false) => format!("{members} must run on different nodes, and {places} could take one."),
-        (Some(places), true) => format!("{members} must run in different zones, and nodes of {places} could take one."),
+    match (available, zones) {
+        (Some(available), false) => format!("{members} must run on different nodes, and {available} could take one."),
+        (Some(available), true) => format!("{members} must run in different zones, and nodes of {available} could take one."),
         (None, _) => format!("{members} must run in different zones, and some nodes have no zone label."),
     }
 }
@@ -61,7 +61,7 @@ pub fn places(members: u16, places: Option<u16>, zones: bool) -> String {
 pub fn guard(fact: &GuardFact) -> String {
     match fact {
         GuardFact::NodesFit { fit: found } => fit(found),
-        GuardFact::PlacesApart { members, places: found, zones } => places(*members, *found, *zones),
+        GuardFact::AntiAffinityDomains { members, places: found, zones } => anti_affinity(*members, *found, *zones),
         _ => String::new(),
     }
 }
@@ -75,8 +75,10 @@ pub fn note(fact: &GuardFact) -> String {
             "A new pod would stay Pending. Requests are compared with each node's allocatable resources.".into()
         }
         GuardFact::NodesFit { .. } => "Based on labels, taints and allocatable resources, not on current usage or volume location.".into(),
-        GuardFact::PlacesApart { members, places: Some(places), .. } if places < members => "The remaining members stay Pending.".into(),
-        GuardFact::PlacesApart { places: None, .. } => {
+        GuardFact::AntiAffinityDomains { members, places: Some(available), .. } if available < members => {
+            "The remaining members stay Pending.".into()
+        }
+        GuardFact::AntiAffinityDomains { places: None, .. } => {
             "If there are too few zones, a member stays Pending and the others are not touched.".into()
         }
         _ => String::new(),

@@ -1,12 +1,12 @@
 use menagerie_model::{
     EnsembleStatus, Timestamp,
-    operation::{Condition, Operation, OperationState, OperationWish, StepRecord, StepState, Trouble},
+    operation::{Condition, ControlRequest, FailureReason, Operation, OperationState, StepRecord, StepState},
     plan::Step,
 };
 
 use super::{
-    super::operation::{Columns, OperationWords},
-    copies, count,
+    super::operation::{OperationColumnMessages, OperationMessages},
+    count, data_at_risk,
     fleet::FLEET,
     guard::GUARDS,
     owner,
@@ -17,25 +17,25 @@ use super::{
 };
 use crate::number::thousands;
 
-pub const OPERATION: OperationWords = OperationWords {
+pub const OPERATION: OperationMessages = OperationMessages {
     title: "Operations",
     note: "newest first",
     caption: "Operations, newest first",
     state,
-    deed: FLEET.running,
-    idle: owner::idle,
+    action: FLEET.running,
+    operator_idle: owner::fact_with_advice,
     headline,
-    meaning,
-    trouble,
+    detail,
+    failure,
     quorum: "Quorum:",
-    quorum_is,
+    quorum_text,
     progress: "Steps done",
     steps: "Steps",
-    steps_done: |done, of| format!("{done} of {of} done"),
+    steps_done: |done, total| format!("{done} of {total} done"),
     condition,
-    held: |n| format!("All {} met", count(n, "condition", "conditions")),
-    who: "Who and why",
-    asked_by: "Asked by",
+    conditions_met: |n| format!("All {} met", count(n, "condition", "conditions")),
+    request_title: "Who and why",
+    requested_by: "Asked by",
     reason: "Reason",
     plan: "Plan",
     request: "Request",
@@ -43,47 +43,47 @@ pub const OPERATION: OperationWords = OperationWords {
     ensemble: "Ensemble",
     started: "Started",
     ended: "Ended",
-    felt: "Impact on clients",
+    client_impact: "Impact on clients",
     leaderless: "Longest time without a leader",
     elections: "Elections",
     none: "none",
-    wish: |wish, paused| match (wish, paused) {
-        (OperationWish::Pause, _) => "Pause after this step",
-        (OperationWish::Continue, true) => "Continue",
-        (OperationWish::Continue, false) => "Don't pause",
-        (OperationWish::Abort, _) => "Abort",
+    control_label: |request, paused| match (request, paused) {
+        (ControlRequest::Pause, _) => "Pause after this step",
+        (ControlRequest::Continue, true) => "Continue",
+        (ControlRequest::Continue, false) => "Don't pause",
+        (ControlRequest::Abort, _) => "Abort",
     },
-    wished: |wish| match wish {
-        OperationWish::Pause => "It will pause after this step.",
-        OperationWish::Continue => "It will continue.",
-        OperationWish::Abort => "It will abort as soon as that is safe.",
+    control_pending: |request| match request {
+        ControlRequest::Pause => "It will pause after this step.",
+        ControlRequest::Continue => "It will continue.",
+        ControlRequest::Abort => "It will abort as soon as that is safe.",
     },
     audit: "Audit record",
     filter: "Filter by state",
     all: "All",
     open: "Open",
     empty: "No operations yet",
-    empty_why: "Restarts, scaling, upgrades and other changes appear here with their steps.",
-    nothing: "None",
-    nothing_why: "No operation matches this filter.",
-    column: Columns {
+    empty_detail: "Restarts, scaling, upgrades and other changes appear here with their steps.",
+    no_match: "None",
+    no_match_detail: "No operation matches this filter.",
+    column: OperationColumnMessages {
         state: "State",
-        what: "What",
+        action: "What",
         ensemble: "Ensemble",
         cluster: "Cluster",
         steps: "Steps",
-        by: "By",
-        asked: "Asked",
-        took: "Took",
+        requested_by: "By",
+        requested_at: "Asked",
+        duration: "Took",
     },
-    shown: |from, to, all| format!("{}–{} of {}", thousands(from), thousands(to), thousands(all)),
-    fresh: |n| format!("Show {}", count(n, "change", "changes")),
-    ensemble_is: "The ensemble now",
+    range: |from, to, total| format!("{}–{} of {}", thousands(from), thousands(to), thousands(total)),
+    show_changes: |n| format!("Show {}", count(n, "change", "changes")),
+    ensemble_status: "The ensemble now",
     to_ensemble: "To the ensemble",
-    not_there: "The ensemble no longer exists.",
-    refreshes: "This page reloads every 5 seconds while the operation is open.",
+    ensemble_gone: "The ensemble no longer exists.",
+    refresh_note: "This page reloads every 5 seconds while the operation is open.",
     skipped: "not needed",
-    record_state: |record| match record.state {
+    step_state: |record| match record.state {
         StepState::Waiting => "waiting",
         StepState::Running => "running",
         StepState::Done => "done",
@@ -92,13 +92,13 @@ pub const OPERATION: OperationWords = OperationWords {
     },
 };
 
-fn quorum_is(status: &EnsembleStatus, open: bool) -> String {
+fn quorum_text(status: &EnsembleStatus, is_open: bool) -> String {
     let q = status.quorum;
-    let pauses = if open { " If too few are left, the operation pauses." } else { "" };
-    match status.survives() {
-        Some(_) if q.voters == 1 => format!("single voter, no redundancy.{pauses}"),
-        Some(0) => format!("{} of {} voters up; can't lose another.{pauses}", q.serving, q.voters),
-        Some(n) => format!("{} of {} voters up; survives the loss of {n} more.{pauses}", q.serving, q.voters),
+    let pause_note = if is_open { " If too few are left, the operation pauses." } else { "" };
+    match status.fault_tolerance() {
+        Some(_) if q.voters == 1 => format!("single voter, no redundancy.{pause_note}"),
+        Some(0) => format!("{} of {} voters up; can't lose another.{pause_note}", q.serving, q.voters),
+        Some(n) => format!("{} of {} voters up; survives the loss of {n} more.{pause_note}", q.serving, q.voters),
         None => format!("{} of {} voters up; {} needed.", q.serving, q.voters, q.needed()),
     }
 }
@@ -119,10 +119,10 @@ const fn condition(condition: Condition) -> &'static str {
         Condition::GuardsPass => "Checks passed",
         Condition::BudgetAllows => "Disruption budget allows it",
         Condition::NewPodReady => "New pod, Ready",
-        Condition::AnswersSrvr => "Answers srvr as leader or follower",
+        Condition::RespondsToSrvr => "Answers srvr as leader or follower",
         Condition::SyncedWithLeader => "Synced with the leader",
         Condition::ZxidReached => "Caught up with the leader",
-        Condition::DataKept => "No less data than before",
+        Condition::DataRetained => "No less data than before",
         Condition::OneLeader => "One leader, same voters",
         Condition::ZnodeCountEqual => "Same znode count",
         Condition::Steady => "Steady",
@@ -132,16 +132,16 @@ const fn condition(condition: Condition) -> &'static str {
         Condition::VotingView => "Expected voters",
         Condition::PodGone => "Pod gone",
         Condition::VolumeGone => "Volume gone",
-        Condition::NumberWritten => "Replicas set",
+        Condition::SizeWritten => "Replicas set",
         Condition::OwnerCaughtUp => "The operator has caught up",
         Condition::ObjectGone => "Object gone",
         Condition::PodsGone => "All pods gone",
         Condition::ImageWritten => "Image set in the template",
-        Condition::PodsRenewed => "Pods run the new image",
-        Condition::VersionAnswered => "Reports the new version",
+        Condition::PodsUpgraded => "Pods run the new image",
+        Condition::VersionReported => "Reports the new version",
         Condition::OwnerActs => "Operator reacts",
-        Condition::OrderWritten => "Object updated",
-        Condition::VolumesStay => "All volumes kept",
+        Condition::RunStateWritten => "Object updated",
+        Condition::VolumesRetained => "All volumes kept",
         Condition::TemplateWritten => "Template updated",
         Condition::PodAsWritten => "The pod has the new values",
         Condition::SettingsWritten => "Settings written",
@@ -150,24 +150,24 @@ const fn condition(condition: Condition) -> &'static str {
         Condition::TriggerWritten => "Restart requested",
         Condition::RestartBegun => "Restart has begun",
         Condition::PodsReplaced => "Pods replaced and healthy",
-        Condition::TriggerTakenBack => "Trigger removed",
+        Condition::TriggerRemoved => "Trigger removed",
     }
 }
 
 fn headline(operation: &Operation) -> String {
-    let at = |wanted| operation.steps.iter().position(|s| s.state == wanted);
+    let position_of = |step_state| operation.steps.iter().position(|s| s.state == step_state);
     match operation.row.state {
         OperationState::Queued => "Queued".into(),
-        OperationState::Running => match at(StepState::Running) {
-            Some(i) => running(&operation.steps[i]),
+        OperationState::Running => match position_of(StepState::Running) {
+            Some(i) => running_step(&operation.steps[i]),
             None => "Preparing the next step".into(),
         },
-        OperationState::Paused if operation.trouble.is_some() => "Paused automatically; no further changes".into(),
+        OperationState::Paused if operation.failure.is_some() => "Paused automatically; no further changes".into(),
         OperationState::Paused => "Paused; no further changes".into(),
         OperationState::Succeeded => {
             format!("Done: {}, {}", count(u64::from(operation.row.done), "step", "steps"), elections(operation.elections))
         }
-        OperationState::Failed => match at(StepState::Failed) {
+        OperationState::Failed => match position_of(StepState::Failed) {
             Some(i) => format!("Failed at step {}: {}", i + 1, (PLAN.step)(&operation.steps[i].step)),
             None => "Failed".into(),
         },
@@ -179,31 +179,31 @@ fn elections(n: u16) -> String {
     if n == 0 { "no election".into() } else { count(n, "election", "elections") }
 }
 
-fn running(record: &StepRecord) -> String {
-    let waits = record.checks.iter().find(|check| !check.met).map(|check| check.condition);
+fn running_step(record: &StepRecord) -> String {
+    let pending = record.checks.iter().find(|check| !check.met).map(|check| check.condition);
     let member = match &record.step {
         Step::RestartMember { myid, .. } | Step::StartMember { myid, .. } => Some(format!("member {myid}")),
         _ => None,
     };
-    match (member, waits) {
+    match (member, pending) {
         (Some(member), Some(Condition::BudgetAllows)) => format!("Waiting until the disruption budget allows {member} to stop"),
         (Some(member), Some(Condition::NewPodReady)) => format!("Waiting for the new pod of {member}"),
-        (Some(member), Some(Condition::AnswersSrvr)) => format!("Waiting for {member} to rejoin"),
+        (Some(member), Some(Condition::RespondsToSrvr)) => format!("Waiting for {member} to rejoin"),
         (Some(member), Some(Condition::Steady)) => format!("Watching whether {member} stays healthy"),
         (Some(member), Some(_)) => format!("Waiting for {member} to catch up"),
         _ => (PLAN.step)(&record.step),
     }
 }
 
-fn meaning(operation: &Operation, now: Timestamp) -> String {
+fn detail(operation: &Operation, now: Timestamp) -> String {
     let row = &operation.row;
-    let trouble = operation.trouble.as_ref().map(trouble);
-    let from = operation.started_at.unwrap_or(row.asked_at);
+    let failure = operation.failure.as_ref().map(failure);
+    let from = operation.started_at.unwrap_or(row.requested_at);
     let ms = (row.ended_at.unwrap_or(now).ms() - from.ms()).max(0) as u64;
-    let time = if row.state.open() { (TIME.so_far)(ms) } else { format!("took {}", (TIME.took)(ms)) };
+    let time = if row.state.is_open() { (TIME.so_far)(ms) } else { format!("took {}", (TIME.duration)(ms)) };
     let done = format!("Step {} of {}", (row.done + 1).min(row.steps), row.steps);
-    match (trouble, row.state) {
-        (Some(trouble), _) => format!("{trouble} Completed steps are kept. Duration: {}.", (TIME.took)(ms)),
+    match (failure, row.state) {
+        (Some(failure), _) => format!("{failure} Completed steps are kept. Duration: {}.", (TIME.duration)(ms)),
         (None, OperationState::Queued) => "Starting…".into(),
         (None, OperationState::Running) => format!("{done}; {time}."),
         (None, OperationState::Paused) => format!("{done} is next. Continue when you are ready."),
@@ -212,31 +212,31 @@ fn meaning(operation: &Operation, now: Timestamp) -> String {
     }
 }
 
-fn trouble(trouble: &Trouble) -> String {
-    match trouble {
-        Trouble::KubernetesRefused { message } => format!("Kubernetes rejected the request: “{}”.", message.trim_end_matches('.')),
-        Trouble::Conflict { object } => format!("{object} was changed after the plan was made. Refresh the plan."),
-        Trouble::ReconfigRefused { error } => format!("ZooKeeper rejected the reconfig: {error}."),
-        Trouble::TimedOut { condition: c, after_s } => {
-            format!("Timed out: “{}” was not met within {}.", condition(*c), (TIME.took)(u64::from(*after_s) * 1000))
+fn failure(failure: &FailureReason) -> String {
+    match failure {
+        FailureReason::KubernetesRefused { message } => format!("Kubernetes rejected the request: “{}”.", message.trim_end_matches('.')),
+        FailureReason::Conflict { object } => format!("{object} was changed after the plan was made. Refresh the plan."),
+        FailureReason::ReconfigRefused { error } => format!("ZooKeeper rejected the reconfig: {error}."),
+        FailureReason::TimedOut { condition: c, after_s } => {
+            format!("Timed out: “{}” was not met within {}.", condition(*c), (TIME.duration)(u64::from(*after_s) * 1000))
         }
-        Trouble::GuardFailed { fact } => format!("A check failed: {}", (GUARDS.fact)(fact)),
-        Trouble::OwnerIdle { trouble } => owner::idle(trouble),
-        Trouble::DataLost { .. } => copies::lost(trouble),
-        Trouble::EnsembleGone => "The ensemble no longer exists.".into(),
-        Trouble::DeletionHangs { object, finalizers } => {
+        FailureReason::GuardFailed { fact } => format!("A check failed: {}", (GUARDS.fact)(fact)),
+        FailureReason::OwnerIdle { problem: failure } => owner::fact_with_advice(failure),
+        FailureReason::DataLost { .. } => data_at_risk::data_lost(failure),
+        FailureReason::EnsembleGone => "The ensemble no longer exists.".into(),
+        FailureReason::DeletionHangs { object, finalizers } => {
             format!("{object} is waiting for its finalizer {} to be removed. Is its operator running?", finalizers.join(", "))
         }
-        Trouble::TriggerUnheard { .. } => restart::unheard(trouble),
-        Trouble::PodNotPlaced { pod, message } => {
+        FailureReason::TriggerIgnored { .. } => restart::trigger_ignored(failure),
+        FailureReason::PodUnschedulable { pod, message } => {
             format!(
                 "{pod} can't be scheduled: “{}”. The other members were not touched. Revert the pod template.",
                 message.trim_end_matches('.')
             )
         }
-        Trouble::PodNotAsWritten { pod, has } => format!("{pod} has unexpected values: {has}."),
-        Trouble::ImageNotPulled { pod, image, reason, .. } => {
-            format!("{pod} can't pull the image {image}: {reason}. {}", (UPGRADE.repair)(trouble))
+        FailureReason::PodNotAsWritten { pod, actual } => format!("{pod} has unexpected values: {actual}."),
+        FailureReason::ImageNotPulled { pod, image, reason, .. } => {
+            format!("{pod} can't pull the image {image}: {reason}. {}", (UPGRADE.pull_advice)(failure))
         }
     }
 }

@@ -1,23 +1,23 @@
 use menagerie_model::package::PackageState;
 
-use super::super::package::PackageWords;
+use super::super::package::PackageMessages;
 
-pub const PACKAGE: PackageWords = PackageWords {
+pub const PACKAGE: PackageMessages = PackageMessages {
     title: "OpenSaola packages",
     note: "templates for ZooKeeper Middlewares",
     caption: |cluster| format!("Packages on {cluster}"),
     package: "Package",
     version: "Version",
     state: "State",
-    users: "Used by",
-    state_of: |state| match state {
+    used_by: "Used by",
+    state_label: |state| match state {
         PackageState::Enabled => "enabled",
         PackageState::Disabled => "not enabled",
         PackageState::Installing => "installing",
         PackageState::Failed => "not installed",
         PackageState::Gone => "missing",
     },
-    means: |state| match state {
+    state_detail: |state| match state {
         PackageState::Enabled => "",
         PackageState::Disabled => "Not used for new ensembles; those that use it can still be changed.",
         PackageState::Installing => "OpenSaola has not finished installing it. If this persists, check that OpenSaola is running.",
@@ -26,8 +26,8 @@ pub const PACKAGE: PackageWords = PackageWords {
         }
         PackageState::Gone => "After the next restart of OpenSaola, ensembles that use it can't be changed or deleted. Publish it again.",
     },
-    threatens: |good| format!("At its next restart, OpenSaola installs it again and disables {good}. Heal it before then."),
-    no_users: "no ensemble",
+    reinstall_warning: |enabled| format!("At its next restart, OpenSaola installs it again and disables {enabled}. Heal it before then."),
+    unused: "no ensemble",
     operators: "Operators",
     operators_note: "MiddlewareOperators, which run the ensembles",
     no_operators: "No MiddlewareOperator for ZooKeeper. Without one, new ensembles are not started.",
@@ -41,14 +41,14 @@ pub const PACKAGE: PackageWords = PackageWords {
     collected: "deleted since",
     all_actions: "All actions",
     ensemble: "Ensemble",
-    at: "Requested",
-    said: "Message, which reports the command's exit and not its result",
-    unlooked: "pending",
+    requested_at: "Requested",
+    message: "Message, which reports the command's exit and not its result",
+    pending: "pending",
     operator: |name| format!("MiddlewareOperator {name}"),
-    unread: |namespace| format!("Menagerie lacks permission to read Secrets in {namespace}."),
-    unread_so: "Package states are inferred from baselines, and installation errors are unknown. See deploy/kubernetes/packages.yaml.",
+    unreadable: |namespace| format!("Menagerie lacks permission to read Secrets in {namespace}."),
+    unreadable_detail: "Package states are inferred from baselines, and installation errors are unknown. See deploy/kubernetes/packages.yaml.",
     none: "No ZooKeeper package is published.",
     none_enabled: "Enable one. If an installation failed, heal that package.",
     no_platform: "OpenSaola is not installed",
-    no_platform_why: "Its packages appear here once it is installed on a cluster. Other ensembles don't need it.",
+    no_platform_detail: "Its packages appear here once it is installed on a cluster. Other ensembles don't need it.",
 };

@@ -1,16 +1,16 @@
-use super::super::publish::UpdateWords;
+use super::super::publish::PackageUpdateMessages;
 
-pub const UPDATE: UpdateWords = UpdateWords {
-    crumb: "Package",
+pub const UPDATE: PackageUpdateMessages = PackageUpdateMessages {
+    breadcrumb: "Package",
     title: |name| format!("Package of {name}"),
     link: "Another package",
     from: "Current",
     to: "Enabled",
-    asked: "Requested",
-    said: "OpenSaola says",
-    means: "OpenSaola recreates its objects from the enabled package. If that changes the pod template, the ZooKeeper operator restarts the members in its own order, without checking quorum.",
-    back_means: "Until the request is reverted, OpenSaola ignores all other changes to this ensemble. Its members keep running.",
+    requested: "Requested",
+    platform_message: "OpenSaola says",
+    detail: "OpenSaola recreates its objects from the enabled package. If that changes the pod template, the ZooKeeper operator restarts the members in its own order, without checking quorum.",
+    revert_detail: "Until the request is reverted, OpenSaola ignores all other changes to this ensemble. Its members keep running.",
     submit: "Update to the enabled package",
-    back: "Revert",
+    revert: "Revert",
     leave: "Back to the ensemble",
 };

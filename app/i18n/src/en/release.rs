@@ -1,23 +1,23 @@
 //! English messages about known issues in ZooKeeper releases.
 
-use menagerie_model::ensemble::release::{Known, ReleaseFlaw, vulnerabilities};
+use menagerie_model::ensemble::release::{KnownIssue, ReleaseFlaw, vulnerabilities};
 
 /// Describes a release's known issue in one sentence. Returns an empty string if there is none.
-pub fn flaw(version: &str) -> String {
-    let Some(known) = Known::against(version) else { return String::new() };
-    let (since, fixed) = (known.since, known.fixed);
-    match known.flaw {
+pub fn known_issue(version: &str) -> String {
+    let Some(issue) = KnownIssue::for_version(version) else { return String::new() };
+    let (since, fixed) = (issue.reference, issue.fixed_in);
+    match issue.flaw {
         ReleaseFlaw::LosesWrites => format!("ZooKeeper {version} can lose writes when members restart ({since}); {fixed} does not."),
         ReleaseFlaw::MayNotStart => {
             format!("A member of ZooKeeper {version} may fail to load its data after a restart ({since}); {fixed} does not.")
         }
-        ReleaseFlaw::Ended => ended(version),
+        ReleaseFlaw::EndOfLife => end_of_life(version),
     }
 }
 
 /// States that a release's branch no longer gets fixes. Returns an empty string if it is still supported.
-pub fn ended(version: &str) -> String {
-    Known::ended(version).map_or_else(String::new, |Known { since, fixed, .. }| {
+pub fn end_of_life(version: &str) -> String {
+    KnownIssue::end_of_life(version).map_or_else(String::new, |KnownIssue { reference: since, fixed_in: fixed, .. }| {
         format!("ZooKeeper {version} is out of support: no fixes since {since}. {fixed} is supported.")
     })
 }

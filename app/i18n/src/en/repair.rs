@@ -1,6 +1,6 @@
 //! English messages about the guards and steps of a repair, and about unverified configuration.
 
-use menagerie_model::plan::{GuardFact, Step, Untried};
+use menagerie_model::plan::{GuardFact, Step, Unverified};
 
 use super::{count, list};
 
@@ -11,10 +11,10 @@ pub fn guard(fact: &GuardFact) -> String {
         GuardFact::ImageBefore { image: None } => "The previous image is not known.".into(),
         GuardFact::TemplateBefore { revision: Some(revision) } => format!("The previous pod template is kept as {revision}."),
         GuardFact::TemplateBefore { revision: None } => "Kubernetes no longer keeps the previous pod template.".into(),
-        GuardFact::NeverServed { what: Untried::Template } => "No member has served with the newest pod template yet.".into(),
-        GuardFact::NeverServed { what: Untried::Settings } => "No member has served with the newest settings yet.".into(),
-        GuardFact::TemplateReturns => "The pod template was changed while the ensemble was stopped.".into(),
-        GuardFact::TickFallsOut { from, to, .. } => format!("tickTime cannot go from {from} to {to} in one step."),
+        GuardFact::Unverified { what: Unverified::Template } => "No member has served with the newest pod template yet.".into(),
+        GuardFact::Unverified { what: Unverified::Settings } => "No member has served with the newest settings yet.".into(),
+        GuardFact::TemplateRolledBack => "The pod template was changed while the ensemble was stopped.".into(),
+        GuardFact::TickTooShort { from, to, .. } => format!("tickTime cannot go from {from} to {to} in one step."),
         GuardFact::InitLimitShort { given_s, needed_s } => {
             format!("A restarted member gets {given_s} s to load its data, which can take {needed_s} s.")
         }
@@ -31,14 +31,14 @@ pub fn note(fact: &GuardFact) -> String {
                 .into()
         }
         GuardFact::TemplateBefore { revision: None } => "Correct the image or the pod template of the StatefulSet with kubectl.".into(),
-        GuardFact::NeverServed { .. } => {
+        GuardFact::Unverified { .. } => {
             "After this, every member would start with it. Repair the ensemble to go back, or restart it: one member tries it first.".into()
         }
-        GuardFact::TemplateReturns => {
+        GuardFact::TemplateRolledBack => {
             "The previous one is restored first. Once the ensemble is healthy, make the change again: one member tries it first.".into()
         }
-        GuardFact::TickFallsOut { least, .. } => {
-            format!("Restarted members would drop out of the quorum between two pings of the leader. Go to {least} or more first.")
+        GuardFact::TickTooShort { min, .. } => {
+            format!("Restarted members would drop out of the quorum between two pings of the leader. Go to {min} or more first.")
         }
         GuardFact::InitLimitShort { .. } => "If it takes longer, the member stays out of the quorum. Raise initLimit.".into(),
         _ => String::new(),
@@ -47,10 +47,10 @@ pub fn note(fact: &GuardFact) -> String {
 
 pub fn step(step: &Step) -> String {
     match step {
-        Step::PutImageBack { image, .. } => format!("Set the image to {image}"),
+        Step::RestoreImage { image, .. } => format!("Set the image to {image}"),
         Step::ClearUpgrade { object, .. } => format!("Clear the failed upgrade in the status of {object}"),
-        Step::PutTemplateBack { revision, .. } => format!("Restore the pod template {revision}"),
-        Step::PutSettingsBack { changes, .. } => {
+        Step::RestoreTemplate { revision, .. } => format!("Restore the pod template {revision}"),
+        Step::RestoreSettings { changes, .. } => {
             let keys: Vec<String> = changes.iter().map(|change| change.key.key().to_owned()).collect();
             format!("Restore {}", list(&keys))
         }
@@ -64,9 +64,9 @@ pub fn step(step: &Step) -> String {
 
 pub const fn step_note(step: &Step) -> &'static str {
     match step {
-        Step::PutImageBack { .. } => "In spec.image. The operator ignores this until its status is cleared.",
-        Step::PutTemplateBack { .. } => "As kubectl rollout undo does. Kubernetes restarts no pod because of it.",
-        Step::PutSettingsBack { .. } => "Only the changed lines. Members read them when they start.",
+        Step::RestoreImage { .. } => "In spec.image. The operator ignores this until its status is cleared.",
+        Step::RestoreTemplate { .. } => "As kubectl rollout undo does. Kubernetes restarts no pod because of it.",
+        Step::RestoreSettings { .. } => "Only the changed lines. Members read them when they start.",
         Step::ReplacePods { .. } => "Only pods that do not serve. Healthy members are not touched.",
         _ => {
             "Error and Upgrading become False and targetVersion is removed, which the operator never does itself. Within 30 s it sets the image \

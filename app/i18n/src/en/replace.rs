@@ -5,14 +5,14 @@ use menagerie_model::{
     plan::{GuardFact, LostMember},
 };
 
-use super::{super::replace::Replace, ensemble::ENSEMBLE, health::HEALTH};
+use super::{super::replace::ReplaceMessages, ensemble::ENSEMBLE, health::HEALTH};
 
-pub const REPLACE: Replace = Replace {
+pub const REPLACE: ReplaceMessages = ReplaceMessages {
     choose: "Which member",
     choose_note: "one that is down, or whose data differs",
     member,
-    typed_hint: "The name of the member's pod.",
-    offer: "Lost for good? Replace it",
+    confirm_name_hint: "The name of the member's pod.",
+    link: "Lost for good? Replace it",
 };
 
 fn member(member: &Member) -> String {
@@ -27,7 +27,7 @@ pub fn guard(fact: &GuardFact) -> String {
         GuardFact::NoSuchMember { myid } => format!("There is no member {myid}."),
         GuardFact::MemberServes { myid } => format!("Member {myid} is healthy."),
         GuardFact::MemberStarts { myid } => format!("Member {myid} is starting."),
-        GuardFact::MemberUnwanted { myid, replicas } => format!("Member {myid} has a vote, but replicas is {replicas}."),
+        GuardFact::MemberScaledAway { myid, replicas } => format!("Member {myid} has a vote, but replicas is {replicas}."),
         GuardFact::OthersServe { serving, needed } => format!("Without it, {serving} voters are up; {needed} needed."),
         GuardFact::DataReplaced { myid, claim: Some(claim) } => format!("Deletes the data of member {myid}: {claim}."),
         GuardFact::DataReplaced { myid, claim: None } => format!("Deletes the pod of member {myid}."),
@@ -42,7 +42,7 @@ pub const fn note(fact: &GuardFact) -> &'static str {
         GuardFact::NoSuchMember { .. } => "Choose one of the ensemble's members.",
         GuardFact::MemberServes { .. } => "Only members that are down can be replaced. To restart healthy members, use Restart.",
         GuardFact::MemberStarts { .. } => "Wait a minute: it may rejoin.",
-        GuardFact::MemberUnwanted { .. } => {
+        GuardFact::MemberScaledAway { .. } => {
             "It has no pod because the number of replicas was reduced. To bring it back or remove its vote, use Scale."
         }
         GuardFact::OthersServe { .. } => "The others hold all committed data and copy it to the new member.",

@@ -1,26 +1,26 @@
 //! English messages about restart methods, and about restarts that the ensemble's owner performs.
 
 use menagerie_model::{
-    ensemble::driver::{DriverKind, RolloutHold},
-    operation::Trouble,
-    plan::{GuardFact, NoTrigger, RestartTrigger},
+    ensemble::driver::{DriverKind, RolloutBlocker},
+    operation::FailureReason,
+    plan::{GuardFact, RestartTrigger, TriggerBlocker},
 };
 
-use super::{super::restart::Restart, count, time::TIME};
+use super::{super::restart::RestartMessages, count, time::TIME};
 
-pub const RESTART: Restart = Restart {
-    by: "Restart method",
-    by_note: "Menagerie's own is the safest",
-    panel: "Menagerie, leader last",
-    panel_so: "One pod at a time, each only when all voters are synced. At most one election. Can be paused.",
+pub const RESTART: RestartMessages = RestartMessages {
+    method: "Restart method",
+    method_note: "Menagerie's own is the safest",
+    server: "Menagerie, leader last",
+    server_hint: "One pod at a time, each only when all voters are synced. At most one election. Can be paused.",
     owner,
-    owner_so,
+    owner_hint,
     annotation: "Pod annotation",
-    annotation_so: "Set in the Middleware's parameters. Kubernetes replaces the pods, highest number first.",
-    why_not,
+    annotation_hint: "Set in the Middleware's parameters. Kubernetes replaces the pods, highest number first.",
+    unavailable,
 };
 
-pub const WAITS: &str = "Checks that every pod is new, all members are up and one leads. Operator status is ignored.";
+pub const AWAIT_NOTE: &str = "Checks that every pod is new, all members are up and one leads. Operator status is ignored.";
 
 const fn owner(driver: DriverKind) -> &'static str {
     match driver {
@@ -30,7 +30,7 @@ const fn owner(driver: DriverKind) -> &'static str {
     }
 }
 
-const fn owner_so(driver: DriverKind) -> &'static str {
+const fn owner_hint(driver: DriverKind) -> &'static str {
     match driver {
         DriverKind::Pravega => "Sets triggerRollingRestart. Highest number first, regardless of the leader; can't be paused.",
         DriverKind::OpenSaola => {
@@ -42,20 +42,20 @@ const fn owner_so(driver: DriverKind) -> &'static str {
     }
 }
 
-fn why_not(why: &NoTrigger) -> String {
-    match why {
-        NoTrigger::NotHere => "Not supported for this ensemble.".into(),
-        NoTrigger::NoStatefulSet => "There is no StatefulSet, so nothing would be restarted.".into(),
-        NoTrigger::NoCluster => "There is no ZookeeperCluster below the Middleware, so nothing would be restarted.".into(),
-        NoTrigger::Name { name } => format!("The name “{name}” is not safe: OpenSaola passes it to a shell."),
-        NoTrigger::Held(RolloutHold::OnDelete) => "The StatefulSet's update strategy is OnDelete: nothing would happen.".into(),
-        NoTrigger::Held(RolloutHold::Partition { from }) => {
+fn unavailable(reason: &TriggerBlocker) -> String {
+    match reason {
+        TriggerBlocker::Unsupported => "Not supported for this ensemble.".into(),
+        TriggerBlocker::NoStatefulSet => "There is no StatefulSet, so nothing would be restarted.".into(),
+        TriggerBlocker::NoCluster => "There is no ZookeeperCluster below the Middleware, so nothing would be restarted.".into(),
+        TriggerBlocker::Name { name } => format!("The name “{name}” is not safe: OpenSaola passes it to a shell."),
+        TriggerBlocker::Rollout(RolloutBlocker::OnDelete) => "The StatefulSet's update strategy is OnDelete: nothing would happen.".into(),
+        TriggerBlocker::Rollout(RolloutBlocker::Partition { from }) => {
             format!("The StatefulSet's update strategy has partition {from}: members below that number would not restart.")
         }
-        NoTrigger::Held(RolloutHold::Several { at_once }) => {
+        TriggerBlocker::Rollout(RolloutBlocker::Parallel { at_once }) => {
             format!("The StatefulSet's update strategy has maxUnavailable {at_once}: several members would be down at once.")
         }
-        NoTrigger::Held(RolloutHold::NotAwaited) => {
+        TriggerBlocker::Rollout(RolloutBlocker::NoReadinessProbe) => {
             "The StatefulSet has no readiness probe: Kubernetes would replace all pods within seconds, and the ensemble would go down."
                 .into()
         }
@@ -64,16 +64,16 @@ fn why_not(why: &NoTrigger) -> String {
 
 pub fn guard(fact: &GuardFact) -> String {
     match fact {
-        GuardFact::SizeUnsettled { object, declared, wanted, voters } => {
+        GuardFact::SizeUnsettled { object, declared, replicas, voters } => {
             let voters = count(*voters, "member has", "members have");
-            format!("{object} is between two sizes: it declares {declared}, its StatefulSet wants {wanted}, and {voters} a vote.")
+            format!("{object} is between two sizes: it declares {declared}, its StatefulSet wants {replicas}, and {voters} a vote.")
         }
-        GuardFact::NoTrigger { why } => why_not(why),
-        GuardFact::TriggerUnheard { object } => format!("It may have no effect: it only sets an annotation on {object}."),
+        GuardFact::NoTrigger { why: reason } => unavailable(reason),
+        GuardFact::TriggerIgnored { object } => format!("It may have no effect: it only sets an annotation on {object}."),
         GuardFact::LeaderNotLast { elections } => {
             format!("The leader may not restart last: up to {}.", count(*elections, "election", "elections"))
         }
-        GuardFact::NotHeldBack => "It can't be paused once started.".into(),
+        GuardFact::CannotPause => "It can't be paused once started.".into(),
         _ => String::new(),
     }
 }
@@ -82,7 +82,7 @@ pub fn note(fact: &GuardFact) -> String {
     match fact {
         GuardFact::SizeUnsettled { .. } => "Its operator is still scaling it. Wait until that has finished.".into(),
         GuardFact::NoTrigger { .. } => "Let Menagerie restart the members instead.".into(),
-        GuardFact::TriggerUnheard { .. } => {
+        GuardFact::TriggerIgnored { .. } => {
             "The public pravega operator ignores it. If no pod changes within a minute, the step fails and the annotation is removed."
                 .into()
         }
@@ -90,7 +90,7 @@ pub fn note(fact: &GuardFact) -> String {
             "Highest number first; the next pod follows as soon as the last one is Ready, which may be before it has rejoined the quorum."
                 .into()
         }
-        GuardFact::NotHeldBack => "It continues even if a voter is lost.".into(),
+        GuardFact::CannotPause => "It continues even if a voter is lost.".into(),
         _ => String::new(),
     }
 }
@@ -115,9 +115,9 @@ pub const fn step_note(trigger: &RestartTrigger) -> &'static str {
 }
 
 /// Describes a restart trigger that no operator reacted to.
-pub fn unheard(trouble: &Trouble) -> String {
-    let Trouble::TriggerUnheard { object, after_s, removed } = trouble else { return String::new() };
-    let time = (TIME.took)(u64::from(*after_s) * 1000);
-    let cleaned = if removed.is_empty() { "No cleanup was needed.".to_owned() } else { format!("Cleaned up: {}.", removed.join(", ")) };
-    format!("No operator reacted to the restart of {object} within {time}. {cleaned} Let Menagerie restart it.")
+pub fn trigger_ignored(failure: &FailureReason) -> String {
+    let FailureReason::TriggerIgnored { object, after_s, removed } = failure else { return String::new() };
+    let time = (TIME.duration)(u64::from(*after_s) * 1000);
+    let cleanup = if removed.is_empty() { "No cleanup was needed.".to_owned() } else { format!("Cleaned up: {}.", removed.join(", ")) };
+    format!("No operator reacted to the restart of {object} within {time}. {cleanup} Let Menagerie restart it.")
 }

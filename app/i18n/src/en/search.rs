@@ -1,22 +1,22 @@
-use menagerie_model::fleet::search::Found;
+use menagerie_model::fleet::search::SearchHit;
 
-use super::{super::search::SearchWords, count, health::HEALTH, operation::OPERATION};
+use super::{super::search::SearchMessages, count, health::HEALTH, operation::OPERATION};
 
-pub const SEARCH: SearchWords = SearchWords {
+pub const SEARCH: SearchMessages = SearchMessages {
     title: "Search",
     hint: "Ensemble, pod, node, person or action",
     recent: "Recent",
     examples: "For example: orders, zk-orders-2, restart orders.",
-    nothing: "No matches",
-    nothing_why: "Try part of a name.",
-    about: |found| match found {
-        Found::Action { .. } => "Action".into(),
-        Found::Ensemble { health, .. } => format!("Ensemble, {}", (HEALTH.word)(*health)),
-        Found::Member { myid, node: Some(node), .. } => format!("Member {myid}, on {node}"),
-        Found::Member { myid, node: None, .. } => format!("Member {myid}"),
-        Found::Node { cluster, members, .. } => format!("Node on {cluster}, {}", count(*members, "member", "members")),
-        Found::Operation { row } => format!("Operation, {}", (OPERATION.state)(row.state)),
-        Found::Person { .. } => "Account".into(),
+    no_match: "No matches",
+    no_match_detail: "Try part of a name.",
+    describe: |hit| match hit {
+        SearchHit::Action { .. } => "Action".into(),
+        SearchHit::Ensemble { health, .. } => format!("Ensemble, {}", (HEALTH.label)(*health)),
+        SearchHit::Member { myid, node: Some(node), .. } => format!("Member {myid}, on {node}"),
+        SearchHit::Member { myid, node: None, .. } => format!("Member {myid}"),
+        SearchHit::Node { cluster, members, .. } => format!("Node on {cluster}, {}", count(*members, "member", "members")),
+        SearchHit::Operation { row } => format!("Operation, {}", (OPERATION.state)(row.state)),
+        SearchHit::User { .. } => "Account".into(),
     },
     page: "Page",
 };

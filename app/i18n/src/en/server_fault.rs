@@ -2,43 +2,45 @@
 
 use menagerie_model::{MyId, ServerFault};
 
-use super::{finding::ones, list};
+use super::{finding::member_list, list};
 use crate::number::thousands;
 
 /// Describes the fault in a full sentence.
 pub fn fact(members: &[MyId], fault: &ServerFault) -> String {
-    let (who, many) = (ones(members), members.len() != 1);
-    let (has, is) = if many { ("have", "are") } else { ("has", "is") };
+    let (subject, is_plural) = (member_list(members), members.len() != 1);
+    let (has, is) = if is_plural { ("have", "are") } else { ("has", "is") };
     match fault {
-        ServerFault::DiskFull { volumes } if volumes.is_empty() => format!("{who} {has} no disk space left."),
+        ServerFault::DiskFull { volumes } if volumes.is_empty() => format!("{subject} {has} no disk space left."),
         ServerFault::DiskFull { volumes } => {
-            format!("{who} {has} no space left on volume{} {}.", if volumes.len() == 1 { "" } else { "s" }, list(volumes))
+            format!("{subject} {has} no space left on volume{} {}.", if volumes.len() == 1 { "" } else { "s" }, list(volumes))
         }
-        ServerFault::DataForbidden => format!("{who} can't write to the data directory: permission denied."),
-        ServerFault::DataBroken => format!("{who} can't load the snapshots and transaction logs on disk."),
-        ServerFault::EpochOutdated => format!("{who} can't load the data on disk: its epoch file is older than its last transaction."),
-        ServerFault::EpochAhead => format!("{who} can't follow the leader: the data on disk is from a later epoch."),
-        ServerFault::HeapExhausted => format!("{who} ran out of heap while loading the data."),
-        ServerFault::IdMissing => format!("{who} {has} no valid myid file."),
-        ServerFault::IdUnlisted { id } => format!("{who} can't start: ID {id} is not in the server list."),
-        ServerFault::IdTaken => format!("{who} {is} refused by another server that has the same ID."),
-        ServerFault::IdOfAnother { address: Some(address) } => {
-            format!("{who} can't listen on {address}: in the server list, that ID belongs to another server.")
+        ServerFault::DataForbidden => format!("{subject} can't write to the data directory: permission denied."),
+        ServerFault::DataBroken => format!("{subject} can't load the snapshots and transaction logs on disk."),
+        ServerFault::EpochOutdated => format!("{subject} can't load the data on disk: its epoch file is older than its last transaction."),
+        ServerFault::EpochAhead => format!("{subject} can't follow the leader: the data on disk is from a later epoch."),
+        ServerFault::HeapExhausted => format!("{subject} ran out of heap while loading the data."),
+        ServerFault::IdMissing => format!("{subject} {has} no valid myid file."),
+        ServerFault::IdUnlisted { id } => format!("{subject} can't start: ID {id} is not in the server list."),
+        ServerFault::IdTaken => format!("{subject} {is} refused by another server that has the same ID."),
+        ServerFault::IdAddressMismatch { address: Some(address) } => {
+            format!("{subject} can't listen on {address}: in the server list, that ID belongs to another server.")
         }
-        ServerFault::IdOfAnother { address: None } => format!(
-            "{who} can't listen: in the server list, {} to other servers.",
-            if many { "their IDs belong" } else { "the ID belongs" }
+        ServerFault::IdAddressMismatch { address: None } => format!(
+            "{subject} can't listen: in the server list, {} to other servers.",
+            if is_plural { "their IDs belong" } else { "the ID belongs" }
         ),
-        ServerFault::CannotListen { address } => format!("{who} can't listen on {}.", address.as_deref().unwrap_or("the election port")),
-        ServerFault::TransactionTooLarge { bytes } => {
-            format!("{who} can't read a transaction of {} bytes: it exceeds jute.maxbuffer.", thousands((*bytes).into()))
+        ServerFault::CannotListen { address } => {
+            format!("{subject} can't listen on {}.", address.as_deref().unwrap_or("the election port"))
         }
-        ServerFault::ConfigInvalid => format!("{who} can't start: the configuration is invalid."),
-        ServerFault::AdminPortTaken => format!("{who} can't start: the AdminServer's port is in use."),
-        ServerFault::CertificateExpired => format!("{who} can't connect to the other members: a certificate has expired."),
-        ServerFault::HostsUnknown { hosts } => format!("{who} can't resolve {}.", list(hosts)),
+        ServerFault::TransactionTooLarge { bytes } => {
+            format!("{subject} can't read a transaction of {} bytes: it exceeds jute.maxbuffer.", thousands((*bytes).into()))
+        }
+        ServerFault::ConfigInvalid => format!("{subject} can't start: the configuration is invalid."),
+        ServerFault::AdminPortTaken => format!("{subject} can't start: the AdminServer's port is in use."),
+        ServerFault::CertificateExpired => format!("{subject} can't connect to the other members: a certificate has expired."),
+        ServerFault::HostsUnknown { hosts } => format!("{subject} can't resolve {}.", list(hosts)),
         ServerFault::AddressOutdated { myid, host, address } => {
-            format!("{who} can't reach member {myid}: {host} resolves to {address}, which is no longer its address.")
+            format!("{subject} can't reach member {myid}: {host} resolves to {address}, which is no longer its address.")
         }
     }
 }
@@ -57,7 +59,7 @@ pub const fn advice(fault: &ServerFault) -> &'static str {
             "correct the myid file, or add the ID to the server list; a volume of an earlier member may have brought it."
         }
         ServerFault::IdTaken => "give each server its own ID in its myid file.",
-        ServerFault::IdOfAnother { .. } => "compare the myid files with the server list; two may be swapped.",
+        ServerFault::IdAddressMismatch { .. } => "compare the myid files with the server list; two may be swapped.",
         ServerFault::CannotListen { .. } => "check that its name in the server list resolves to its pod, and that the port is free.",
         ServerFault::TransactionTooLarge { .. } => {
             "raise -Djute.maxbuffer above that size on all members. Keep the volumes: the data is intact."

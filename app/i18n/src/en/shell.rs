@@ -2,24 +2,25 @@ use menagerie_model::{Permission, access::Role};
 use menagerie_routes::PageKind;
 
 use super::{
-    super::shell::Shell, access::ACCESS, alerts::ALERTS, finding::FINDINGS, no_access::no_access, objects::OBJECTS, permissions, time::TIME,
+    super::shell::ShellMessages, access::ACCESS, alerts::ALERTS, finding::FINDINGS, no_access::no_access, objects::OBJECTS, permissions,
+    time::TIME,
 };
 use crate::time::Span;
 
-pub const SHELL: Shell = Shell {
+pub const SHELL: ShellMessages = ShellMessages {
     product: "Menagerie",
     title: |page| format!("{page} · Menagerie"),
     skip: "Skip to content",
     main: "Main",
     clusters: "Clusters",
-    you: "You",
+    profile: "You",
     menu: "Menu",
-    crumbs: "Breadcrumb",
+    breadcrumbs: "Breadcrumb",
     fleet: "Fleet",
     findings: FINDINGS.title,
     alerts: ALERTS.title,
     objects: OBJECTS.open,
-    password: ACCESS.you_page.password,
+    password: ACCESS.profile_page.password,
     operations: "Operations",
     packages: "Packages",
     audit: "Audit",
@@ -42,21 +43,21 @@ pub const SHELL: Shell = Shell {
     },
     no_role: "no role",
     more_roles: |n| format!("+{n}"),
-    cluster: |cluster, now| match (cluster.silent_since, cluster.ready) {
+    cluster: |cluster, now| match (cluster.unreachable_since, cluster.ready) {
         (Some(since), _) => match &cluster.no_access {
-            Some(reason) => format!("no access since {}: {}", (TIME.moment)(since, now), no_access(reason)),
-            None => format!("has not answered since {}", (TIME.moment)(since, now)),
+            Some(reason) => format!("no access since {}: {}", (TIME.timestamp)(since, now), no_access(reason)),
+            None => format!("has not answered since {}", (TIME.timestamp)(since, now)),
         },
         (None, false) => "loading".into(),
         (None, true) if !cluster.forbidden.is_empty() => format!("missing permissions: {}", permissions(&cluster.forbidden)),
         (None, true) => String::new(),
     },
     forbidden: |cluster, missing| format!("Menagerie lacks permission to {} on {cluster}.", permissions(missing)),
-    forbidden_why: |missing| missing.iter().map(lost).collect::<Vec<_>>().join(" "),
+    forbidden_detail: |missing| missing.iter().map(permission_impact).collect::<Vec<_>>().join(" "),
     read_only: "Read-only.",
-    read_only_why: "The database does not respond. Actions are disabled, because they can't be recorded.",
+    read_only_detail: "The database does not respond. Actions are disabled, because they can't be recorded.",
     unreadable_rows: "Some stored rows can't be read.",
-    unreadable_rows_why: |tables| {
+    unreadable_rows_detail: |tables| {
         format!(
             "Unreadable rows by table: {tables}. A newer version wrote them, or they are damaged. Lists may be incomplete; the log names each row."
         )
@@ -72,18 +73,18 @@ pub const SHELL: Shell = Shell {
         Span::Seconds(0..=2) => "now".into(),
         other => format!("{} ago", (TIME.span)(other)),
     },
-    live_at: |at| format!("Last update {}", at.exact()),
+    live_at: |at| format!("Last update {}", at.format_utc()),
     reconnecting: "Reconnecting",
-    stale: |since, now| format!("No live updates since {}.", (TIME.moment)(since, now)),
-    stale_why: "The health shown may be outdated. Reconnecting…",
+    stale: |since, now| format!("No live updates since {}.", (TIME.timestamp)(since, now)),
+    stale_detail: "The health shown may be outdated. Reconnecting…",
     gone: "This item no longer exists. You see its last state.",
     reload: "Reload",
-    keys: "Keys",
-    all_keys: "all keys",
-    keys_off: "Turn off single-key shortcuts",
+    shortcuts: "Keys",
+    all_shortcuts: "all keys",
+    disable_shortcuts: "Turn off single-key shortcuts",
     close: "Close",
     more: "More",
-    key_list: &[
+    shortcut_list: &[
         (&["j"], "next row"),
         (&["k"], "previous row"),
         (&["Enter"], "open the row"),
@@ -106,7 +107,7 @@ pub const SHELL: Shell = Shell {
         (&["?"], "this list"),
         (&["Esc"], "leave a menu, field or plan without changes"),
     ],
-    key_line: |kind| match kind {
+    footer_shortcuts: |kind| match kind {
         PageKind::List => {
             &[(&["j", "k"], "move"), (&["Enter"], "open"), (&["/"], "search"), (&["g", "f"], "fleet"), (&["g", "o"], "operations")]
         }
@@ -118,17 +119,17 @@ pub const SHELL: Shell = Shell {
     },
     copy: "Copy",
     copied: "Copied",
-    not_known: "unknown",
+    unknown: "unknown",
     not_found: "Page not found",
-    not_found_why: "Check the address; the item may have been deleted.",
+    not_found_detail: "Check the address; the item may have been deleted.",
     not_loaded: "This page couldn't be loaded.",
-    not_loaded_so: "Menagerie does not respond, or it was upgraded after you opened this page.",
-    again: "Try again",
+    not_loaded_detail: "Menagerie does not respond, or it was upgraded after you opened this page.",
+    retry: "Try again",
     to_fleet: "To the fleet",
 };
 
 /// Describes what is unavailable without a permission. Everything else keeps working.
-fn lost(missing: &Permission) -> &'static str {
+fn permission_impact(missing: &Permission) -> &'static str {
     match missing.resource.rsplit('/').next().unwrap_or_default() {
         "statefulsets" => "Ensembles there can't be found.",
         "pods" => "Pods and their addresses are unknown.",

@@ -1,17 +1,17 @@
 use menagerie_model::Timestamp;
 
-use super::super::time::{Span, Time};
+use super::super::time::{Span, TimeMessages};
 
-pub const TIME: Time = Time {
+pub const TIME: TimeMessages = TimeMessages {
     span,
-    ago: |span_| match span_ {
+    ago: |elapsed| match elapsed {
         Span::Seconds(0) => "now".into(),
         other => format!("{} ago", span(other)),
     },
-    took,
-    about: |ms| format!("about {}", took(ms)),
-    so_far: |ms| format!("{} so far", took(ms / 1000 * 1000)),
-    moment,
+    duration,
+    about: |ms| format!("about {}", duration(ms)),
+    so_far: |ms| format!("{} so far", duration(ms / 1000 * 1000)),
+    timestamp,
 };
 
 fn span(span: Span) -> String {
@@ -23,7 +23,7 @@ fn span(span: Span) -> String {
     }
 }
 
-fn took(ms: u64) -> String {
+fn duration(ms: u64) -> String {
     match (ms / 60_000, ms / 1000) {
         (0, 0..10) if !ms.is_multiple_of(1000) => format!("{:.1} s", ms as f64 / 1000.0),
         (0, s) => format!("{s} s"),
@@ -35,6 +35,6 @@ fn took(ms: u64) -> String {
     }
 }
 
-fn moment(at: Timestamp, now: Timestamp) -> String {
-    if at.seconds_until(now) < 86_400 { at.clock() } else { at.exact() }
+fn timestamp(at: Timestamp, now: Timestamp) -> String {
+    if at.seconds_until(now) < 86_400 { at.format_time() } else { at.format_utc() }
 }

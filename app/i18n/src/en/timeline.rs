@@ -4,16 +4,16 @@ use menagerie_model::{
 };
 
 use crate::{
-    Words,
-    timeline::{TimelineWords, quantity},
+    Messages,
+    timeline::{TimelineMessages, quantity},
 };
 
-pub const TIMELINE: TimelineWords = TimelineWords {
+pub const TIMELINE: TimelineMessages = TimelineMessages {
     title: "Timeline",
     range: "Range",
     ranges: ["1 h", "6 h", "24 h", "7 d", "30 d", "1 y"],
     time: "Time (UTC)",
-    go: "Show",
+    submit: "Show",
     now: "Back to now",
     earlier: "1 min earlier",
     later: "1 min later",
@@ -27,45 +27,45 @@ pub const TIMELINE: TimelineWords = TimelineWords {
     yesterday: "a day earlier",
     peaks: |step| format!("Each point is the peak of {step}. Times in UTC."),
     needs_mntr: "Latency needs mntr or the AdminServer, and ZooKeeper 3.6 or newer.",
-    lacks_prometheus: "Prometheus did not respond, so its older data is missing.",
-    no_numbers: "No measurements in this range",
-    no_numbers_why: "Menagerie records while it runs. New measurements appear within two minutes.",
-    off: "Recording is turned off.",
-    off_so: "An administrator can set history.enabled.",
+    prometheus_unreachable: "Prometheus did not respond, so its older data is missing.",
+    no_samples: "No measurements in this range",
+    no_samples_detail: "Menagerie records while it runs. New measurements appear within two minutes.",
+    disabled: "Recording is turned off.",
+    disabled_advice: "An administrator can set history.enabled.",
     unrecorded: "Nothing was recorded at this time.",
-    suspects: "What changed?",
-    suspects_note: "the hour before, likely causes first",
+    likely_causes: "What changed?",
+    likely_causes_note: "the hour before, likely causes first",
     entries: "What happened",
     no_entries: "No changes were recorded.",
     older: "Older entries",
     event,
 };
 
-fn event(w: &Words, event: &Event, at: Timestamp) -> String {
+fn event(text: &Messages, event: &Event, at: Timestamp) -> String {
     match event {
         Event::Recording { resumed: false } => "Recording began".into(),
         Event::Recording { resumed: true } => "Recording resumed; changes listed at this time may have happened earlier".into(),
-        Event::Health { health, underway } => format!("Health: {}", w.health.of(*health, *underway)),
-        Event::Member { pod, what } => of_member(w, pod, what),
+        Event::Health { health, maintenance } => format!("Health: {}", text.health.status_label(*health, *maintenance)),
+        Event::Member { pod, event: change } => member_event(text, pod, change),
         Event::Size { from, to } => format!("Size changed from {from} to {to}"),
         Event::Template { image: Some(image) } => format!("Image changed to {image}"),
         Event::Template { image: None } => "Pod template changed".into(),
         Event::Unreadable => "Unreadable record: a newer version wrote it, or it is damaged".into(),
         Event::Settings => "Settings changed".into(),
-        Event::Found(finding) => (w.finding.fact)(finding, at),
-        Event::Resolved(kind) => format!("Resolved: {}", (w.finding.fleet.kind)(kind)),
+        Event::Found(finding) => (text.finding.fact)(finding, at),
+        Event::Resolved(kind) => format!("Resolved: {}", (text.finding.fleet.kind)(kind)),
         Event::Kubernetes(event) => format!("{}, {}: {}", event.object, event.reason, event.message),
-        Event::Operation(row) => format!("{}, requested by {}", (w.operation.deed)(row), row.asked_by),
-        Event::Alert { rule, what } => (w.alerts.event)(*rule, what),
+        Event::Operation(row) => format!("{}, requested by {}", (text.operation.action)(row), row.requested_by),
+        Event::Alert { rule, event: change } => (text.alerts.event)(*rule, change),
         Event::Spike { myid, metric, from, to } => {
-            let (name, from, to) = (w.timeline.metric(*metric), quantity(*metric, *from), quantity(*metric, *to));
+            let (name, from, to) = (text.timeline.metric(*metric), quantity(*metric, *from), quantity(*metric, *to));
             format!("{name} of member {myid} rose from {from} to {to}")
         }
     }
 }
 
-fn of_member(w: &Words, pod: &str, what: &MemberEvent) -> String {
-    match what {
+fn member_event(text: &Messages, pod: &str, change: &MemberEvent) -> String {
+    match change {
         MemberEvent::Added => format!("{pod} was added"),
         MemberEvent::Removed => format!("{pod} was removed"),
         MemberEvent::Votes(true) => format!("{pod} became a voter"),
@@ -75,7 +75,7 @@ fn of_member(w: &Words, pod: &str, what: &MemberEvent) -> String {
         MemberEvent::PodCreated(None) => format!("Pod {pod} was created"),
         MemberEvent::Restarted(Some(code)) => format!("{pod} restarted after exit code {code}"),
         MemberEvent::Restarted(None) => format!("{pod} restarted"),
-        MemberEvent::Role(from, to) => format!("{pod}: {} → {}", (w.health.member)(*from), (w.health.member)(*to)),
+        MemberEvent::Role(from, to) => format!("{pod}: {} → {}", (text.health.member)(*from), (text.health.member)(*to)),
         MemberEvent::Version(from, to) => format!("{pod}: version {from} → {to}"),
         MemberEvent::Setting { key, from, to } => format!("{pod}: {key} {from} → {to}"),
     }

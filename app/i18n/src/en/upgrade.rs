@@ -1,20 +1,20 @@
-use menagerie_model::{ensemble::driver::DriverKind, operation::Trouble, plan::upgrade::VersionChange};
+use menagerie_model::{ensemble::driver::DriverKind, operation::FailureReason, plan::upgrade::VersionChange};
 
-use super::super::upgrade::UpgradeWords;
+use super::super::upgrade::UpgradeMessages;
 
-pub const UPGRADE: UpgradeWords = UpgradeWords {
+pub const UPGRADE: UpgradeMessages = UpgradeMessages {
     choose: "Version",
     choose_note: "versions enabled in the configuration",
     change,
     change_note,
-    now: |version| match version {
+    current: |version| match version {
         Some(version) => format!("Current version: {version}."),
         None => "Current version unknown.".into(),
     },
     none: "No versions available",
-    none_why: "Add one under [[versions]] in the configuration, with its image and driver.",
-    elsewhere,
-    repair,
+    none_detail: "Add one under [[versions]] in the configuration, with its image and driver.",
+    managed_elsewhere,
+    pull_advice,
 };
 
 const fn change(change: VersionChange) -> &'static str {
@@ -26,8 +26,8 @@ const fn change(change: VersionChange) -> &'static str {
         VersionChange::Skips => "skips a minor release",
         VersionChange::Major => "another major release",
         VersionChange::TooOld => "not possible from before 3.4.6",
-        VersionChange::PatchBack => "older patch",
-        VersionChange::Back => "downgrade",
+        VersionChange::PatchDowngrade => "older patch",
+        VersionChange::Downgrade => "downgrade",
         VersionChange::Unknown => "not comparable",
     }
 }
@@ -40,13 +40,13 @@ const fn change_note(change: VersionChange) -> &'static str {
         VersionChange::Skips => "ZooKeeper documents upgrades from one minor release to the next only.",
         VersionChange::Major => "Read the upgrade guide first: members of both releases may be incompatible.",
         VersionChange::TooOld => "Upgrade to the latest 3.4 first: older servers can't elect a leader with newer ones.",
-        VersionChange::PatchBack => "ZooKeeper doesn't guarantee that an older version can read newer data.",
-        VersionChange::Back => "ZooKeeper doesn't guarantee that an older release can read newer data: it could be lost.",
+        VersionChange::PatchDowngrade => "ZooKeeper doesn't guarantee that an older version can read newer data.",
+        VersionChange::Downgrade => "ZooKeeper doesn't guarantee that an older release can read newer data: it could be lost.",
         VersionChange::Unknown => "The versions can't be compared.",
     }
 }
 
-const fn elsewhere(driver: DriverKind) -> &'static str {
+const fn managed_elsewhere(driver: DriverKind) -> &'static str {
     match driver {
         DriverKind::OpenSaola => "The image comes from OpenSaola's package. Change the version in the Middleware.",
         DriverKind::Stackable => "The image comes from the Stackable operator. Change spec.image.productVersion in its ZookeeperCluster.",
@@ -56,12 +56,12 @@ const fn elsewhere(driver: DriverKind) -> &'static str {
     }
 }
 
-const fn repair(trouble: &Trouble) -> &'static str {
-    match trouble {
-        Trouble::ImageNotPulled { driver: DriverKind::Pravega | DriverKind::StatefulSet, .. } => {
+const fn pull_advice(failure: &FailureReason) -> &'static str {
+    match failure {
+        FailureReason::ImageNotPulled { driver: DriverKind::Pravega | DriverKind::StatefulSet, .. } => {
             "The other members were not touched. Repair the ensemble to go back to the previous image."
         }
-        Trouble::ImageNotPulled { .. } => "The other members were not touched. Correct the image where it is defined.",
+        FailureReason::ImageNotPulled { .. } => "The other members were not touched. Correct the image where it is defined.",
         _ => "",
     }
 }

@@ -1,24 +1,24 @@
-use super::{super::znode_compare::ZnodeCompareWords, count};
+use super::{super::znode_compare::ZnodeCompareMessages, count};
 
-pub const ZNODE_COMPARE: ZnodeCompareWords = ZnodeCompareWords {
+pub const ZNODE_COMPARE: ZnodeCompareMessages = ZnodeCompareMessages {
     open: "Compare",
     open_with: "Compare with",
     title: |path| format!("Compare {path}"),
-    with: "Ensemble",
-    other: "Path there",
+    other_ensemble: "Ensemble",
+    other_path: "Path there",
     submit: "Compare",
     hint: "Choose another ensemble, or another path. Data is compared; ACLs and ephemeral znodes are not.",
-    found: |found, read, all| {
-        let more = if all { "" } else { ", not finished" };
-        format!("{} in {}{more}", count(found, "difference", "differences"), count(read, "znode", "znodes"))
+    summary: |differences, compared, is_complete| {
+        let suffix = if is_complete { "" } else { ", not finished" };
+        format!("{} in {}{suffix}", count(differences, "difference", "differences"), count(compared, "znode", "znodes"))
     },
-    same: "No differences",
-    same_why: "Both contain the same znodes with the same data.",
+    identical: "No differences",
+    identical_detail: "Both contain the same znodes with the same data.",
     denied: |n| format!("ACLs hide {}: not compared.", count(n, "branch", "branches")),
     caption: "Znodes that differ",
     path: "Path",
     missing: "missing",
-    choose: |path| format!("Select {path}"),
-    carry: "Copy selected to",
-    go_on: "Continue",
+    select: |path| format!("Select {path}"),
+    copy_to: "Copy selected to",
+    resume: "Continue",
 };

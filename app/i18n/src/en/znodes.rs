@@ -1,35 +1,35 @@
-use menagerie_model::znode::{DataForm, DataFormat, page::QueueKind};
+use menagerie_model::znode::{DataFormat, DisplayMode, page::QueueKind};
 
-use super::{super::znodes::Znodes, count, list};
+use super::{super::znodes::ZnodeMessages, count, list};
 use crate::number::{bytes, thousands};
 
-pub const ZNODES: Znodes = Znodes {
+pub const ZNODES: ZnodeMessages = ZnodeMessages {
     title: "Znodes",
     path: "Znode path",
     open_path: "Open a path, or search",
-    go: "Open",
+    submit: "Open",
     tree: "Tree",
     children: |n| count(n, "child", "children"),
-    range: |from, to, all| format!("{}–{} of {}", thousands(from), thousands(to), thousands(all)),
+    range: |from, to, total| format!("{}–{} of {}", thousands(from), thousands(to), thousands(total)),
     next: |n| format!("Next {}", thousands(n)),
     previous: |n| format!("Previous {}", thousands(n)),
     prefix: "Names that start with",
-    read_through: |member, names| match names {
+    read_via: |member, names| match names {
         [] => format!("via {member}"),
         names => format!("via {member}, as {}", list(names)),
     },
-    read: "Read",
+    read_at: "Read",
     persistent: "persistent",
     ephemeral: "ephemeral",
     version: |n| format!("version {n}"),
     data: "Data",
     show_as: "Show data as",
     form: |form| match form {
-        DataForm::Decoded => "Decoded",
-        DataForm::Json => "JSON",
-        DataForm::Text => "Text",
-        DataForm::Hex => "Hex",
-        DataForm::Raw => "Stored bytes",
+        DisplayMode::Decoded => "Decoded",
+        DisplayMode::Json => "JSON",
+        DisplayMode::Text => "Text",
+        DisplayMode::Hex => "Hex",
+        DisplayMode::Raw => "Stored bytes",
     },
     format: |format| match format {
         DataFormat::Hbase => "HBase",
@@ -54,7 +54,7 @@ pub const ZNODES: Znodes = Znodes {
         DataFormat::Number => "Number",
     },
     bytes,
-    cut: |shown, all| format!("The first {} of {}", bytes(shown), bytes(all)),
+    truncated: |visible, total| format!("The first {} of {}", bytes(visible), bytes(total)),
     download: "Download",
     no_data: "No data: 0 bytes.",
     null_data: "No data: null.",
@@ -62,29 +62,29 @@ pub const ZNODES: Znodes = Znodes {
     holder: "Who holds it",
     holder_note: "deleted when the session ends",
     session: "Session",
-    session_by: |server| format!("created through member {server}"),
+    session_origin: |server| format!("created through member {server}"),
     queue: |kind| match kind {
         QueueKind::Lock => ["Lock", "Holder"],
         QueueKind::Election => ["Leader election", "Leader"],
     },
-    waits: "Waiting",
+    waiting: "Waiting",
     joined: "joined",
-    wait_too: |n| format!("{} more waiting", thousands(n)),
+    more_waiting: |n| format!("{} more waiting", thousands(n)),
     quota: "Quota",
-    quota_of: |path| format!("of {path}"),
+    quota_path: |path| format!("of {path}"),
     quota_znodes: "znodes",
     quota_bytes: "bytes",
-    quota_used: |used, warns, rejects| {
-        let limit = |limit: Option<String>, what: &str| limit.map(|limit| format!("{what} above {limit}"));
-        let limits: Vec<String> = [limit(warns, "warns"), limit(rejects, "rejects writes")].into_iter().flatten().collect();
+    quota_used: |used, soft_limit, hard_limit| {
+        let limit = |limit: Option<String>, effect: &str| limit.map(|limit| format!("{effect} above {limit}"));
+        let limits: Vec<String> = [limit(soft_limit, "warns"), limit(hard_limit, "rejects writes")].into_iter().flatten().collect();
         if limits.is_empty() { used } else { format!("{used}, {}", limits.join(", ")) }
     },
-    newer: "This znode has changed.",
-    gone: "This znode was deleted.",
-    show_newer: "Reload",
+    outdated: "This znode has changed.",
+    deleted: "This znode was deleted.",
+    reload: "Reload",
     marked: "Marked znodes have changed.",
     changed_mark: "changed",
-    gone_mark: "deleted",
+    deleted_mark: "deleted",
     bookmarks: "Bookmarks",
     bookmark: "Bookmark this znode",
     unbookmark: |path| format!("Remove bookmark {path}"),
@@ -93,13 +93,13 @@ pub const ZNODES: Znodes = Znodes {
     changed: "changed",
     never: "never",
     size: "size",
-    count: "children",
+    child_count: "children",
     was_changed: |stat| stat.version > 0,
     acl: "ACL",
     acl_caption: |version| format!("Access control list, version {version}"),
     acl_denied: "Can't be read without READ or ADMIN permission.",
     acl_skipped: ["Not enforced.", "This ensemble skips ACL checks (skipACL=yes): every client can read, change and delete this znode."],
-    who: "Who",
+    identity: "Who",
     permissions: [("R", "read"), ("W", "write"), ("C", "create"), ("D", "delete"), ("A", "admin")],
     yes: "yes",
     no: "no",

@@ -5,7 +5,7 @@
 use std::{fs, path::Path};
 
 /// Proper names and technical terms that are the same in every language.
-const NAMES: &[&str] = &[
+const UNTRANSLATED_TERMS: &[&str] = &[
     "SASL",
     "Pod",
     "ACL",
@@ -45,10 +45,10 @@ const NAMES: &[&str] = &[
 fn literals(language: &str) -> Vec<(String, String)> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(language);
     let files = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
-    files.flat_map(|path| read(&fs::read_to_string(&path).unwrap(), path.file_name().unwrap().to_str().unwrap())).collect()
+    files.flat_map(|path| extract_literals(&fs::read_to_string(&path).unwrap(), path.file_name().unwrap().to_str().unwrap())).collect()
 }
 
-fn read(source: &str, file: &str) -> Vec<(String, String)> {
+fn extract_literals(source: &str, file: &str) -> Vec<(String, String)> {
     let lines = source.lines().filter(|line| !line.trim_start().starts_with("//"));
     lines.flat_map(|line| line.split('"').skip(1).step_by(2).map(|text| (file.to_owned(), text.to_owned())).collect::<Vec<_>>()).collect()
 }
@@ -57,7 +57,7 @@ fn is_chinese(c: char) -> bool {
     ('\u{4e00}'..='\u{9fff}').contains(&c)
 }
 
-fn said(text: &str) -> String {
+fn strip_placeholders(text: &str) -> String {
     let mut depth = 0;
     text.chars()
         .filter(|c| {
@@ -72,25 +72,25 @@ fn chinese_catalogue_has_no_english_text() {
     let literals = literals("zh");
     assert!(literals.len() > 400, "too few string literals found");
     let is_key = |text: &str| text.chars().all(|c| c.is_ascii_lowercase() || c == '_');
-    let left: Vec<_> = literals
+    let untranslated: Vec<_> = literals
         .iter()
         .filter(|(_, text)| {
-            let said = said(text);
-            let name = said.trim_matches(|c: char| !c.is_alphanumeric());
-            !NAMES.contains(&name) && !is_key(text)
+            let stripped = strip_placeholders(text);
+            let name = stripped.trim_matches(|c: char| !c.is_alphanumeric());
+            !UNTRANSLATED_TERMS.contains(&name) && !is_key(text)
         })
         .filter(|(_, text)| {
-            let said = said(text);
-            said.chars().filter(char::is_ascii_alphabetic).count() > 1 && !said.chars().any(is_chinese)
+            let stripped = strip_placeholders(text);
+            stripped.chars().filter(char::is_ascii_alphabetic).count() > 1 && !stripped.chars().any(is_chinese)
         })
         .collect();
-    assert!(left.is_empty(), "{left:#?}");
+    assert!(untranslated.is_empty(), "{untranslated:#?}");
 }
 
 #[test]
 fn english_catalogue_has_no_chinese_text() {
-    let left: Vec<_> = literals("en").into_iter().filter(|(_, text)| text.chars().any(is_chinese)).collect();
-    assert!(left.is_empty(), "{left:#?}");
+    let untranslated: Vec<_> = literals("en").into_iter().filter(|(_, text)| text.chars().any(is_chinese)).collect();
+    assert!(untranslated.is_empty(), "{untranslated:#?}");
 }
 
 #[test]
@@ -105,7 +105,7 @@ fn both_catalogues_have_the_same_files() {
 }
 
 /// Phrases that read like a poor translation. The rules are in docs/wording.md.
-const SLIPS: [&str; 16] = [
+const BANNED_PHRASES: [&str; 16] = [
     "this panel",
     "the panel",
     "somebody",
@@ -126,12 +126,12 @@ const SLIPS: [&str; 16] = [
 
 #[test]
 fn english_catalogue_follows_wording_rules() {
-    let says = |text: &str, slip: &str| {
-        text.match_indices(slip).any(|(at, _)| !text[at + slip.len()..].starts_with(|c: char| c.is_alphanumeric() || c == '_'))
+    let contains_phrase = |text: &str, phrase: &str| {
+        text.match_indices(phrase).any(|(at, _)| !text[at + phrase.len()..].starts_with(|c: char| c.is_alphanumeric() || c == '_'))
     };
-    let slips = |text: &str| SLIPS.into_iter().find(|slip| says(&text.to_lowercase(), slip));
-    let all = literals("en");
-    assert!(all.len() > 400, "too few string literals found");
-    let found: Vec<_> = all.into_iter().filter_map(|(file, text)| Some((file, slips(&text)?, text))).collect();
-    assert!(found.is_empty(), "{found:#?}");
+    let find_banned = |text: &str| BANNED_PHRASES.into_iter().find(|phrase| contains_phrase(&text.to_lowercase(), phrase));
+    let english = literals("en");
+    assert!(english.len() > 400, "too few string literals found");
+    let violations: Vec<_> = english.into_iter().filter_map(|(file, text)| Some((file, find_banned(&text)?, text))).collect();
+    assert!(violations.is_empty(), "{violations:#?}");
 }

@@ -1,117 +1,125 @@
-use menagerie_model::access::{AccountKind, Bearing, Scheme, Scope, Verb};
+use menagerie_model::access::{AccountKind, RoleMatch, Scheme, Scope, Verb};
 
 use super::{
-    super::access::{AccessWords, Company, Credentials, FreshWords, People, Rules, Tokens, WhyWords, You},
+    super::access::{
+        AccessMessages, CredentialMessages, OidcMessages, OneTimeSecretMessages, PermissionMessages, ProfileMessages, RoleTableMessages,
+        TokenMessages, UserMessages,
+    },
     count,
-    problem::verb_word,
+    problem::verb_label,
 };
 
-pub const ACCESS: AccessWords = AccessWords {
+pub const ACCESS: AccessMessages = AccessMessages {
     title: "访问权限",
     sections: "栏目",
-    people: "人员与角色",
+    users: "人员与角色",
     tokens: "API 令牌",
-    company: "公司登录",
+    oidc: "公司登录",
     credentials: "ZooKeeper 凭据",
-    you: "你的会话",
+    profile: "你的会话",
     kind: |kind| match kind {
-        AccountKind::Person => "人员",
+        AccountKind::User => "人员",
         AccountKind::Service => "程序",
     },
-    scope: |binding| part(&binding.scope),
-    part,
-    verb: verb_word,
+    binding_scope: |binding| scope_text(&binding.scope),
+    scope: scope_text,
+    verb: verb_label,
     scope_hint: "*、cluster、cluster/namespace 或 cluster/namespace/ensemble；末尾加 :/路径 则只限其下的 znode。",
     never: "从未",
-    people_page: PEOPLE,
+    users_page: USERS,
     token_page: TOKENS,
-    company_page: COMPANY,
+    oidc_page: OIDC,
     credential_page: CREDENTIALS,
-    you_page: YOU,
-    rules: Rules {
-        title: "角色", note: "全部规则；除此之外没有任何授权", caption: "角色与权限", role: "角色", yes: "有", no: "无"
+    profile_page: PROFILE,
+    role_table: RoleTableMessages {
+        title: "角色",
+        note: "全部规则；除此之外没有任何授权",
+        caption: "角色与权限",
+        role: "角色",
+        yes: "有",
+        no: "无",
     },
-    why: WhyWords {
+    permissions: PermissionMessages {
         title: "权限",
         open: "为什么？",
         verdict: |allowed, verb, scope| {
-            let on = if *scope == Scope::Everything { "全部范围".into() } else { scope.to_string() };
-            let may = if allowed { "你有权限" } else { "你没有权限" };
-            format!("{on}：{may}{}", verb_word(verb))
+            let target = if *scope == Scope::Everything { "全部范围".into() } else { scope.to_string() };
+            let permission = if allowed { "你有权限" } else { "你没有权限" };
+            format!("{target}：{permission}{}", verb_label(verb))
         },
-        needs: |roles| format!("需要以下角色之一：{}。", roles.join("、")),
-        ask: |names| match names {
+        required_roles: |roles| format!("需要以下角色之一：{}。", roles.join("、")),
+        assignable_by: |names| match names {
             [] => "没有管理员可以在那里分配角色。".into(),
             names => format!("可以由以下人员分配：{}。", names.join("、")),
         },
-        own: "你的角色",
-        bearing: |bearing| match bearing {
-            Bearing::Gives => "包含此权限。",
-            Bearing::LacksVerb => "适用于该范围，但不包含此操作。",
-            Bearing::Elsewhere => "包含此操作，但适用于其他范围。",
-            Bearing::Nothing => "适用于其他范围。",
+        your_roles: "你的角色",
+        role_match: |role_match| match role_match {
+            RoleMatch::Grants => "包含此权限。",
+            RoleMatch::MissingVerb => "适用于该范围，但不包含此操作。",
+            RoleMatch::OtherScope => "包含此操作，但适用于其他范围。",
+            RoleMatch::Unrelated => "适用于其他范围。",
         },
         no_role: "你还没有角色。",
     },
-    fresh: FreshWords {
+    one_time_secret: OneTimeSecretMessages {
         token: |name| format!("令牌“{name}”已创建。"),
-        token_how: "请现在复制；不会再次显示。作为 Authorization: Bearer 头发送。",
+        token_hint: "请现在复制；不会再次显示。作为 Authorization: Bearer 头发送。",
         password: |name| format!("{name} 的密码如下。"),
-        password_how: "请现在转交；不会再次显示。对方可在“访问权限、你的会话”中修改。",
+        password_hint: "请现在转交；不会再次显示。对方可在“访问权限、你的会话”中修改。",
     },
 };
 
-const PEOPLE: People = People {
+const USERS: UserMessages = UserMessages {
     count: |n| count(n, "个账号"),
     caption: "人员与程序，以及绑定的角色",
     search: "名称",
     apply: "查找",
-    nothing: "没有这样的名称",
-    nothing_why: "少输入一些，或添加账号。",
-    person: "账号",
+    no_match: "没有这样的名称",
+    no_match_detail: "少输入一些，或添加账号。",
+    account: "账号",
     bindings: "角色与范围",
     no_binding: "无：看到的是空的总览",
-    holds: "会话、令牌",
-    holding: |sessions, tokens| format!("{sessions}、{tokens}"),
-    seen: "最近出现",
+    usage: "会话、令牌",
+    usage_counts: |sessions, tokens| format!("{sessions}、{tokens}"),
+    last_seen: "最近出现",
     disabled: "已停用",
     add: "添加账号",
-    add_why: "人员会得到一个只显示一次的密码。程序没有密码；之后为它创建令牌。",
+    add_detail: "人员会得到一个只显示一次的密码。程序没有密码；之后为它创建令牌。",
     name: "名称",
     name_hint: "登录时使用，审计中也用此名。",
     kind: "类型",
     kind_hint: "人员登录；程序使用令牌。",
     role: "角色",
-    role_later: "暂无",
+    no_role: "暂无",
     scope: "范围",
     submit: "添加",
     cancel: "取消",
     bind: "绑定",
     unbind: "移除",
-    unbind_which: |binding| format!("移除 {binding}"),
+    unbind_label: |binding| format!("移除 {binding}"),
     by_group: |group| format!("来自组 {group}"),
     partial: "你只看到你所管理范围内的绑定。",
     reset: "生成新密码",
-    reset_why: "只显示一次。对方的所有会话都会结束。",
+    reset_detail: "只显示一次。对方的所有会话都会结束。",
     disable: "停用",
-    disable_why: "会话和令牌立即失效。审计仍保留其名称。",
+    disable_detail: "会话和令牌立即失效。审计仍保留其名称。",
     enable: "启用",
     sessions: "网页会话",
     end: "结束",
     close: "关闭",
 };
 
-const TOKENS: Tokens = Tokens {
+const TOKENS: TokenMessages = TokenMessages {
     note: "供程序使用；令牌的权限不会超过其账号",
     caption: "API 令牌",
     empty: "没有令牌",
-    empty_why: "令牌让程序以某个角色、在某个范围内、在你选定的日期之前使用 REST 接口。",
+    empty_detail: "令牌让程序以某个角色、在某个范围内、在你选定的日期之前使用 REST 接口。",
     name: "名称",
     name_hint: "用途，例如 checkout-ci。",
-    may: "最多可以",
-    used: "最近使用",
-    ends: "到期",
-    ends_in: |span| format!("{span}后"),
+    max_role: "最多可以",
+    last_used: "最近使用",
+    expires: "到期",
+    expires_in: |span| format!("{span}后"),
     expired: "已到期",
     revoked: "已吊销",
     revoke: "吊销",
@@ -122,54 +130,54 @@ const TOKENS: Tokens = Tokens {
     days: "天数",
     days_hint: "1 到 365；之后到期。",
     account: "属于",
-    own: |name| format!("{name}（你自己）"),
+    your_account: |name| format!("{name}（你自己）"),
     submit: "创建令牌",
 };
 
-const COMPANY: Company = Company {
+const OIDC: OidcMessages = OidcMessages {
     title: "公司登录",
     none: "尚未配置公司登录",
-    none_why: "Menagerie 支持任何 OpenID Connect 提供方。请在配置中设置 `oidc` 下的各项。",
-    well: |name, issuer, claim| format!("通过 {name} 登录：{issuer}。组取自声明 {claim}。"),
-    trouble: |name| format!("上一次使用 {name} 登录失败。"),
+    none_detail: "Menagerie 支持任何 OpenID Connect 提供方。请在配置中设置 `oidc` 下的各项。",
+    provider: |name, issuer, claim| format!("通过 {name} 登录：{issuer}。组取自声明 {claim}。"),
+    failure: |name| format!("上一次使用 {name} 登录失败。"),
     rules: "组与角色",
     rules_note: "新规则在启用之前不授予任何权限",
     no_rules: "还没有规则。在规则或管理员授予角色之前，登录者看到的是空的总览。",
     caption: "组及其成员获得的角色",
     group: "组",
     group_hint: "与下方收到的写法一致。* 表示所有人。",
-    everybody: "*（所有人）",
+    all_users: "*（所有人）",
     state: "状态",
-    in_force: "已启用",
-    tried: "试用",
+    enforced: "已启用",
+    trial: "试用",
     enforce: "启用",
     suspend: "改回试用",
     add: "添加规则",
-    people: "登录过的人员",
-    people_caption: "人员、收到的组以及由此得到的角色",
-    shown: |shown, all| if shown < all { format!("共 {all} 人，显示最近 {shown} 人") } else { format!("{all} 人") },
-    nobody: "暂无以这种方式登录的人。",
+    users: "登录过的人员",
+    users_caption: "人员、收到的组以及由此得到的角色",
+    count: |listed, total| if listed < total { format!("共 {total} 人，显示最近 {listed} 人") } else { format!("{total} 人") },
+    no_users: "暂无以这种方式登录的人。",
     search: "名称或组",
     groups: "收到的组",
     no_groups: "无",
-    rule_for: "为此组添加规则",
+    add_group_rule: "为此组添加规则",
     claims: "全部声明",
-    gives: "由组得到的角色",
-    gives_nothing: "无",
+    granted_roles: "由组得到的角色",
+    no_granted_roles: "无",
     would_add: |roles| format!("试用中的规则会增加：{roles}"),
 };
 
-fn part(scope: &Scope) -> String {
+fn scope_text(scope: &Scope) -> String {
     if *scope == Scope::Everything { "全部".into() } else { scope.to_string() }
 }
 
-const CREDENTIALS: Credentials = Credentials {
+const CREDENTIALS: CredentialMessages = CredentialMessages {
     unconfirmed: |n| format!("尚未用于 {n} 个新集群。请只确认可信的集群。"),
     confirm: "确认",
     note: "用于 ACL 限制访问的集群",
     caption: "Menagerie 读写 znode 时使用的凭据",
     empty: "没有凭据",
-    empty_why: "没有凭据时，Menagerie 只能读写 ACL 对所有人开放的内容。",
+    empty_detail: "没有凭据时，Menagerie 只能读写 ACL 对所有人开放的内容。",
     new: "新建凭据",
     kind: "类型",
     kind_hint: "超级用户无需在此填写名称和密码。",
@@ -189,7 +197,7 @@ const CREDENTIALS: Credentials = Credentials {
     scope_hint: "*、cluster、cluster/namespace 或 cluster/namespace/ensemble。",
     used_for: "用于",
     used_for_hint: "角色的限制仍然有效。",
-    people: |verb| match verb {
+    users: |verb| match verb {
         Verb::ZnodeWrite => "可以写入 znode 的人",
         Verb::Admin => "管理员",
         _ => "可以读取 znode 的人",
@@ -200,18 +208,18 @@ const CREDENTIALS: Credentials = Credentials {
     no_key: ["目前无法保存密码。", "Menagerie 没有用于加密的密钥。请在配置中设置 `encryption_key_file`。超级用户不受影响。"],
 };
 
-const YOU: You = You {
+const PROFILE: ProfileMessages = ProfileMessages {
     sessions: "你的网页会话",
     sessions_note: "每个以你的身份登录的浏览器",
     caption: "网页会话，最新的在前",
     since: "登录于",
     from: "来自",
-    ends: "闲置到期",
-    this: "当前会话",
+    expires: "闲置到期",
+    current: "当前会话",
     end: "结束",
     actions: "操作",
     password: "修改密码",
-    password_why: "你的所有会话都会结束，包括当前会话。请用新密码登录。",
+    password_detail: "你的所有会话都会结束，包括当前会话。请用新密码登录。",
     old: "当前密码",
     new: "新密码",
     new_hint: "至少 12 个字符。长度最重要。",

@@ -1,34 +1,34 @@
 use menagerie_model::{
-    alert::{AlertEvent, DeliveryFault, Rule, Severity},
+    alert::{AlertEvent, DeliveryError, Rule, Severity},
     ensemble::gauge::Unit,
 };
 
 use super::{count, list};
-use crate::{alerts::AlertWords, number::thousands};
+use crate::{alerts::AlertMessages, number::thousands};
 
-pub const ALERTS: AlertWords = AlertWords {
+pub const ALERTS: AlertMessages = AlertMessages {
     title: "告警",
     sections: "告警页面",
     firing: "正在告警",
     rules: "规则",
     receivers: "接收方",
     show_all: "显示全部",
-    off: ["告警已关闭。", "管理员可以设置 alerts.enabled。"],
-    unheard: ["告警不会发送给任何人。", "管理员可以在配置的 alerts.receivers 中添加接收方。"],
+    disabled: ["告警已关闭。", "管理员可以设置 alerts.enabled。"],
+    no_receivers: ["告警不会发送给任何人。", "管理员可以在配置的 alerts.receivers 中添加接收方。"],
     none: ["当前没有告警", "按计划进行的操作不会触发告警。"],
     more: |n| format!("另有 {} 条。打开某个集群或缩小范围即可查看。", thousands(n)),
     rule,
     advice,
     amount,
     severity: |severity| if severity == Severity::Critical { "严重" } else { "警告" },
-    number: |pod, value, limit| format!("{pod} 曾达到 {value}，阈值为 {limit}。"),
-    resolved_word: "已恢复",
+    limit_reached: |pod, value, limit| format!("{pod} 曾达到 {value}，阈值为 {limit}。"),
+    resolved_label: "已恢复",
     since: "开始于",
     lasted: |span| format!("持续 {span}"),
     sent_to: |names| format!("已发送给 {}", list(names)),
     sending_to: |names| format!("尚未送达 {}", list(names)),
     acknowledged: |by| format!("{by} 已认领"),
-    muted_until: |until| format!("静默至 {}", until.exact()),
+    muted_until: |until| format!("静默至 {}", until.format_utc()),
     acknowledge: "认领",
     mute: "静默",
     unmute: "取消静默",
@@ -59,17 +59,17 @@ pub const ALERTS: AlertWords = AlertWords {
     labels_hint: "可选，例如 tier=test。",
     limit_hint: "单位同上表；留空则使用默认值。",
     seconds_hint: "需要持续多久；留空则使用默认值。",
-    hears: |severity| if severity == Severity::Critical { "仅严重告警" } else { "所有告警" },
-    quiet: |hours| format!("警告在 {hours} 期间暂缓"),
+    min_severity: |severity| if severity == Severity::Critical { "仅严重告警" } else { "所有告警" },
+    quiet_hours: |hours| format!("警告在 {hours} 期间暂缓"),
     test: "发送测试",
     test_message: "来自 Menagerie 的测试消息",
     deliveries: "发送记录",
     no_deliveries: "还没有发送过消息。",
     delivered: "已送达",
     failed: "失败",
-    tries: |n| format!("尝试 {n} 次"),
+    attempts: |n| format!("尝试 {n} 次"),
     and_more: |n| format!("及另外 {} 条", thousands(n)),
-    fault,
+    delivery_error,
     event,
 };
 
@@ -129,28 +129,28 @@ fn amount(unit: Unit, value: u32) -> String {
     }
 }
 
-fn fault(fault: DeliveryFault) -> String {
-    match fault {
-        DeliveryFault::Unreachable => "连接失败".into(),
-        DeliveryFault::Timeout => "响应超时".into(),
-        DeliveryFault::Refused(status) => format!("被拒绝，状态码 {status}"),
-        DeliveryFault::Rejected(code) => format!("被拒绝，错误码 {code}"),
-        DeliveryFault::Certificate => "其 TLS 证书已过期、不受信任或属于其他主机".into(),
-        DeliveryFault::Nonsense => "响应无法解析".into(),
-        DeliveryFault::Misconfigured => "无法读取其地址或密钥".into(),
+fn delivery_error(error: DeliveryError) -> String {
+    match error {
+        DeliveryError::Unreachable => "连接失败".into(),
+        DeliveryError::Timeout => "响应超时".into(),
+        DeliveryError::Refused(status) => format!("被拒绝，状态码 {status}"),
+        DeliveryError::Rejected(code) => format!("被拒绝，错误码 {code}"),
+        DeliveryError::Certificate => "其 TLS 证书已过期、不受信任或属于其他主机".into(),
+        DeliveryError::InvalidResponse => "响应无法解析".into(),
+        DeliveryError::Misconfigured => "无法读取其地址或密钥".into(),
     }
 }
 
-fn event(of: Option<Rule>, what: &AlertEvent) -> String {
-    let alert = of.map_or_else(|| "所有告警".into(), |of| format!("告警“{}”", rule(of)));
-    match what {
+fn event(alert_rule: Option<Rule>, event: &AlertEvent) -> String {
+    let alert = alert_rule.map_or_else(|| "所有告警".into(), |alert_rule| format!("告警“{}”", rule(alert_rule)));
+    match event {
         AlertEvent::Fired => format!("{alert}触发"),
         AlertEvent::Resolved => format!("{alert}已恢复"),
         AlertEvent::Sent { receiver, is_resolved: false } => format!("{alert}已发送给 {receiver}"),
         AlertEvent::Sent { receiver, is_resolved: true } => format!("{alert}的恢复通知已发送给 {receiver}"),
-        AlertEvent::NotSent { receiver, fault: why } => format!("{alert}未能发送给 {receiver}：{}；正在重试", fault(*why)),
+        AlertEvent::NotSent { receiver, error } => format!("{alert}未能发送给 {receiver}：{}；正在重试", delivery_error(*error)),
         AlertEvent::Acknowledged { by } => format!("{by} 认领了{alert}"),
-        AlertEvent::Muted { by, until, reason } => format!("{by} 将{alert}静默至 {}：{reason}", until.exact()),
+        AlertEvent::Muted { by, until, reason } => format!("{by} 将{alert}静默至 {}：{reason}", until.format_utc()),
         AlertEvent::Unmuted { by } => format!("{by} 取消了{alert}的静默"),
     }
 }

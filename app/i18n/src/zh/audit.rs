@@ -1,12 +1,12 @@
-use menagerie_model::audit::{AuditAction, AuditResult, Chain};
+use menagerie_model::audit::{AuditAction, AuditResult, ChainStatus};
 
 use super::{
-    super::audit::{Audit, Columns, Filter},
+    super::audit::{AuditColumnMessages, AuditFilterMessages, AuditMessages},
     count,
 };
 use crate::number::thousands;
 
-pub const AUDIT: Audit = Audit {
+pub const AUDIT: AuditMessages = AuditMessages {
     title: "审计",
     token: "API 令牌",
     events: "事件",
@@ -27,7 +27,7 @@ pub const AUDIT: Audit = Audit {
         AuditAction::Pause => "暂停",
         AuditAction::Continue => "继续",
         AuditAction::Abort => "中止",
-        AuditAction::Ask => "访问",
+        AuditAction::AccessDenied => "访问",
         AuditAction::AddAccount => "添加账号",
         AuditAction::SetPassword => "设置密码",
         AuditAction::DisableAccount => "停用账号",
@@ -85,8 +85,8 @@ pub const AUDIT: Audit = Audit {
         AuditResult::Failed => "失败",
     },
     utc: "时间为 UTC",
-    filter: Filter {
-        person: "人员",
+    filter: AuditFilterMessages {
+        user: "人员",
         ensemble: "集群",
         action: "动作",
         result: "结果",
@@ -101,56 +101,63 @@ pub const AUDIT: Audit = Audit {
         yesterday: "昨天",
         week: "最近 7 天",
     },
-    column: Columns {
-        number: "编号", time: "时间", who: "谁", what: "动作", on: "对象", result: "结果", reason: "原因", from: "来自"
+    column: AuditColumnMessages {
+        number: "编号",
+        time: "时间",
+        actor: "谁",
+        action: "动作",
+        target: "对象",
+        result: "结果",
+        reason: "原因",
+        from: "来自",
     },
-    shown: |here, all| format!("{}，共 {}", thousands(here), count(all, "个事件")),
+    count: |listed, total| format!("{}，共 {}", thousands(listed), count(total, "个事件")),
     older: "更早",
     newest: "最新",
     empty: "还没有记录",
-    empty_why: "登录、拒绝和每次变更都会在执行之前记录在这里。",
-    nothing: "没有匹配项",
-    nothing_why: "没有事件符合所有条件。",
+    empty_detail: "登录、拒绝和每次变更都会在执行之前记录在这里。",
+    no_match: "没有匹配项",
+    no_match_detail: "没有事件符合所有条件。",
     before: "之前",
     after: "之后",
     reason: "原因",
     refusal: "拒绝原因",
-    refusal_is,
+    refusal_text,
     request: "请求",
     intent: "记录于",
     outcome: "结果记录于",
     no_outcome: "尚未记录",
     operation: "操作",
     hash: "哈希",
-    nobody: "无人登录",
-    by_person: |name| format!("{name} 的全部记录"),
+    anonymous: "无人登录",
+    by_user: |name| format!("{name} 的全部记录"),
     on_ensemble: "此集群的全部记录",
     close: "关闭",
     open: |number| format!("事件 {number}"),
-    bad_field: |field| format!("无法理解“{field}”，筛选时已忽略它。"),
-    nothing_kept: "此类事件不保存内容。",
-    numbers: "操作与其结果各占一个编号",
+    invalid_filter: |field| format!("无法理解“{field}”，筛选时已忽略它。"),
+    no_details: "此类事件不保存内容。",
+    numbering_note: "操作与其结果各占一个编号",
     export: "导出",
     csv: "CSV",
-    lines: "JSON Lines",
-    check: "校验",
+    json_lines: "JSON Lines",
+    verify: "校验",
     chain,
 };
 
-fn chain(found: &Chain) -> (String, String) {
-    match found {
-        Chain::Whole { records, last_hash } => {
+fn chain(result: &ChainStatus) -> (String, String) {
+    match result {
+        ChainStatus::Intact { records, last_hash } => {
             let records = count(records.unsigned_abs(), "条记录");
             (format!("校验通过：{records}，无缺失，无篡改。"), format!("最后一条的哈希：{last_hash}"))
         }
-        Chain::Broken { number } => {
+        ChainStatus::Broken { number } => {
             (format!("第 {} 条记录缺失或被篡改。", thousands(number.unsigned_abs())), "此前的记录完好。请与数据库备份对照。".into())
         }
-        Chain::TooLong => ("审计记录过多，无法在页面上校验。".into(), "请使用服务器的配置运行 `menagerie audit verify`。".into()),
+        ChainStatus::TooLong => ("审计记录过多，无法在页面上校验。".into(), "请使用服务器的配置运行 `menagerie audit verify`。".into()),
     }
 }
 
-fn refusal_is(kind: &str) -> String {
+fn refusal_text(kind: &str) -> String {
     match kind {
         "sign_in_refused" => "用户名与密码不符。",
         "sign_in_slowed" => "尝试次数过多，须等待。",

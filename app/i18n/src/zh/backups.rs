@@ -1,17 +1,17 @@
-use menagerie_model::backup::{BackupObstacle, BackupState, Restore};
+use menagerie_model::backup::{BackupBlocker, BackupState, Restore};
 
-use super::{super::backups::BackupsWords, count};
+use super::{super::backups::BackupMessages, count};
 
-pub const BACKUPS: BackupsWords = BackupsWords {
+pub const BACKUPS: BackupMessages = BackupMessages {
     title: "备份",
-    schedule: |hours, kept| format!("每 {hours} 小时备份一次，保留 {}。", count(kept, "个备份")),
+    schedule: |hours, retained| format!("每 {hours} 小时备份一次，保留 {}。", count(retained, "个备份")),
     back_up: "立即备份",
     snapshot: "下载快照",
     refresh: "刷新",
     none: "没有备份",
     none_yet: "集群就绪后不久将开始第一次备份。",
-    off: "如需启用，请在 Menagerie 的配置中设置 backup.folder 或 backup.s3。",
-    kept: "已保存的备份",
+    disabled: "如需启用，请在 Menagerie 的配置中设置 backup.folder 或 backup.s3。",
+    stored: "已保存的备份",
     state: |state| match state {
         BackupState::Running => "进行中",
         BackupState::Done => "已完成",
@@ -23,21 +23,21 @@ pub const BACKUPS: BackupsWords = BackupsWords {
     restore_title: "恢复",
     newest_is_empty: "最新的备份几乎为空，因此选中了最近一个有数据的备份。",
     restore_hint: "备份只会恢复到空集群，因此可以随时演练。",
-    which: "备份",
-    into: "恢复到",
+    source: "备份",
+    target: "恢复到",
     no_target: "没有由你管理的空集群。",
     create: "创建集群",
     restores: "最近的恢复",
-    of: |at, actor| format!("{at} 的备份，由 {actor} 恢复"),
+    restore_summary: |at, actor| format!("{at} 的备份，由 {actor} 恢复"),
     result,
     denied: |n| format!("备份缺少被 ACL 阻止读取的 {}。", count(n, "个分支")),
     substituted: |n| format!("{} 使用了替代 ACL。", count(n, "个 znode")),
     no_counters: "此备份没有顺序计数器，顺序节点的编号可能被重复使用。",
-    ledgers: ["此备份包含 BookKeeper 的元数据。", "切换到它的 bookie 会删除所有比备份新的 ledger。"],
+    bookkeeper_warning: ["此备份包含 BookKeeper 的元数据。", "切换到它的 bookie 会删除所有比备份新的 ledger。"],
     substitute: "替代 ACL",
     substitute_hint: "仅在摘要被隐藏时需要：这些条目将取代它们。每行一条，例如 sasl:kafka:cdrwa。",
     compare: "与原集群比较",
-    switch: "备份之后的写入不会恢复。如需切换，请使用此地址重启客户端：",
+    switch_hint: "备份之后的写入不会恢复。如需切换，请使用此地址重启客户端：",
 };
 
 fn result(restore: &Restore) -> String {
@@ -47,25 +47,25 @@ fn result(restore: &Restore) -> String {
         BackupState::Done if restore.is_identical() => format!("与备份一致：{}。", znodes(restore.same)),
         BackupState::Done if restore.different == 0 => format!("已恢复 {}，但与原集群不完全相同。", znodes(restore.same)),
         BackupState::Done => format!("{} 与备份不同，{} 一致。", znodes(restore.different), znodes(restore.same)),
-        BackupState::Failed { why } => format!("写入 {} 后中断：{why}。再次恢复即可继续。", znodes(restore.written)),
+        BackupState::Failed { reason } => format!("写入 {} 后中断：{reason}。再次恢复即可继续。", znodes(restore.written)),
     }
 }
 
-pub fn obstacle(obstacle: BackupObstacle) -> (String, String) {
-    let (what, so) = match obstacle {
-        BackupObstacle::Off => ("此集群未配置备份。", "请在 Menagerie 的配置中设置 backup.folder 或 backup.s3，并检查 backup.ensembles。"),
-        BackupObstacle::Running => ("另一个备份或恢复正在进行。", "请等待其完成。"),
-        BackupObstacle::NoBackup => ("没有这个备份。", "请从列表中选择。已删除集群的备份请联系 Kubernetes 集群的管理员。"),
-        BackupObstacle::Unreadable => ("无法读取备份文件。", "请运行 menagerie check 检查目录或存储桶。"),
-        BackupObstacle::NoTarget => ("无法读取要恢复到的集群。", "请以 cluster/namespace/name 的形式指定，并等待其恢复健康。"),
-        BackupObstacle::NeedsCredential => ("要恢复到的集群要求登录。", "请在“访问权限、ZooKeeper 凭据”中为它添加或确认凭据。"),
-        BackupObstacle::NotEmpty => ("要恢复到的集群不是空的。", "请新建一个集群，或下载备份后导入。"),
-        BackupObstacle::NewestIsEmpty => ("最新的备份几乎为空，而更早的备份不是。", "请用 --at（REST：at）指定要恢复的备份。"),
-        BackupObstacle::NeedsAcl => ("此备份的 ACL 中有摘要被隐藏。", "请提供替代 ACL 来取代它们。"),
-        BackupObstacle::NoSnapshots => ("没有成员提供快照。", "快照需要 ZooKeeper 3.9.4 或更高版本，且 AdminServer 可访问。"),
-        BackupObstacle::SnapshotsOff => ("此集群已关闭快照。", "请改用备份，或先收紧 / 的 ACL，再设置 admin.snapshot.enabled=true。"),
-        BackupObstacle::SnapshotDenied => ("/ 的 ACL 不允许获取快照。", "请添加对 / 拥有全部权限的 digest 凭据。"),
-        BackupObstacle::SnapshotTooSoon => ("该成员刚刚写过快照。", "请几分钟后重试。"),
+pub fn blocker(blocker: BackupBlocker) -> (String, String) {
+    let (message, advice) = match blocker {
+        BackupBlocker::Off => ("此集群未配置备份。", "请在 Menagerie 的配置中设置 backup.folder 或 backup.s3，并检查 backup.ensembles。"),
+        BackupBlocker::Running => ("另一个备份或恢复正在进行。", "请等待其完成。"),
+        BackupBlocker::NoBackup => ("没有这个备份。", "请从列表中选择。已删除集群的备份请联系 Kubernetes 集群的管理员。"),
+        BackupBlocker::Unreadable => ("无法读取备份文件。", "请运行 menagerie check 检查目录或存储桶。"),
+        BackupBlocker::NoTarget => ("无法读取要恢复到的集群。", "请以 cluster/namespace/name 的形式指定，并等待其恢复健康。"),
+        BackupBlocker::NeedsCredential => ("要恢复到的集群要求登录。", "请在“访问权限、ZooKeeper 凭据”中为它添加或确认凭据。"),
+        BackupBlocker::NotEmpty => ("要恢复到的集群不是空的。", "请新建一个集群，或下载备份后导入。"),
+        BackupBlocker::NewestIsEmpty => ("最新的备份几乎为空，而更早的备份不是。", "请用 --at（REST：at）指定要恢复的备份。"),
+        BackupBlocker::NeedsAcl => ("此备份的 ACL 中有摘要被隐藏。", "请提供替代 ACL 来取代它们。"),
+        BackupBlocker::NoSnapshots => ("没有成员提供快照。", "快照需要 ZooKeeper 3.9.4 或更高版本，且 AdminServer 可访问。"),
+        BackupBlocker::SnapshotsOff => ("此集群已关闭快照。", "请改用备份，或先收紧 / 的 ACL，再设置 admin.snapshot.enabled=true。"),
+        BackupBlocker::SnapshotDenied => ("/ 的 ACL 不允许获取快照。", "请添加对 / 拥有全部权限的 digest 凭据。"),
+        BackupBlocker::SnapshotTooSoon => ("该成员刚刚写过快照。", "请几分钟后重试。"),
     };
-    (what.into(), so.into())
+    (message.into(), advice.into())
 }

@@ -1,17 +1,17 @@
-use super::super::{clients::ClientsWords, number::thousands};
+use super::super::{clients::ClientMessages, number::thousands};
 
-pub const CLIENTS: ClientsWords = ClientsWords {
+pub const CLIENTS: ClientMessages = ClientMessages {
     title: "客户端",
     caption: "已连接的客户端，请求最多的在前",
     count: |clients, sessions| format!("{} 个客户端，{} 个会话", thousands(clients), thousands(sessions)),
-    silent: |members| {
+    unlisted: |members| {
         format!("{} 未列出其客户端。请启用 AdminServer，或允许命令 cons 和 dump（4lw.commands.whitelist）。", members.join("、"))
     },
     none: "没有客户端",
-    none_why: "目前没有任何连接。",
+    none_detail: "目前没有任何连接。",
     columns: ["客户端", "工作负载", "连接数", "数据监听", "请求数", "等待", "延迟", "临时 znode"],
-    of: |connections, most| match most {
-        Some(most) if most > 0 => format!("{} / {}", thousands(connections), thousands(most.into())),
+    connections: |connections, max| match max {
+        Some(max) if max > 0 => format!("{} / {}", thousands(connections), thousands(max.into())),
         _ => thousands(connections),
     },
     latency: |ms| if ms < 1.0 { "不足 1 毫秒".into() } else { format!("{ms:.0} 毫秒") },
@@ -19,9 +19,9 @@ pub const CLIENTS: ClientsWords = ClientsWords {
     client: "客户端",
     pod: "Pod",
     workload: "工作负载",
-    via: |member| format!("连接到 {member}"),
+    connected_to: |member| format!("连接到 {member}"),
     on_node: |node| format!("位于 {node}"),
-    lasts: |ms| format!("超时 {} 秒", ms / 1000),
-    gone: "没有客户端使用此会话。会话过期后该 znode 将被删除。",
-    vanish: |znodes, ms| format!("此客户端停止后，{} 个 znode 将在 {} 秒后被删除。", thousands(znodes), ms / 1000),
+    session_timeout: |ms| format!("超时 {} 秒", ms / 1000),
+    disconnected: "没有客户端使用此会话。会话过期后该 znode 将被删除。",
+    expiry_note: |znodes, ms| format!("此客户端停止后，{} 个 znode 将在 {} 秒后被删除。", thousands(znodes), ms / 1000),
 };

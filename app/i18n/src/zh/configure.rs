@@ -1,40 +1,40 @@
-use menagerie_model::action::setting::{PresentSetting, SettingEffect, SettingFault, SettingKey, SettingUnit};
+use menagerie_model::action::setting::{CurrentSetting, SettingEffect, SettingError, SettingKey, SettingUnit};
 
-use super::super::configure::Configure;
+use super::super::configure::ConfigureMessages;
 use crate::number::thousands;
 
-pub const CONFIGURE: Configure = Configure {
+pub const CONFIGURE: ConfigureMessages = ConfigureMessages {
     title: "配置",
-    stands_in: |object| format!("它们保存在 {object} 中。"),
+    stored_in: |object| format!("它们保存在 {object} 中。"),
     time: "时间",
     time_note: "各项限制以 tick 计",
     clients: "连接",
     disk: "快照与事务日志",
     hint,
-    when: "何时生效",
-    now: "重启成员",
-    now_so: "逐个重启，Leader 最后。之后每个成员都使用新值。",
-    later: "仅写入",
-    later_so: "不重启任何成员。成员因其他原因重启后才使用新值。",
+    when_to_apply: "何时生效",
+    restart_now: "重启成员",
+    restart_now_hint: "逐个重启，Leader 最后。之后每个成员都使用新值。",
+    save_only: "仅写入",
+    save_only_hint: "不重启任何成员。成员因其他原因重启后才使用新值。",
     facts: "将会发生什么",
     facts_note: "尚未写入",
-    emptied: "留空表示使用默认值。",
+    empty_hint: "留空表示使用默认值。",
     read_at_start: "成员在启动时读取配置。",
     ignored: |n| format!("有 {n} 项不能在这里修改：其 Operator 不会传递它们。"),
     review: "检查",
     review_next: "下一页显示每一行改动。在那里确认之前不会写入任何内容。",
-    fault,
+    error,
 };
 
-fn hint(setting: &PresentSetting) -> String {
+fn hint(setting: &CurrentSetting) -> String {
     if setting.effect == SettingEffect::Ignored {
         return format!("{}此集群的管理者不会传递它。", meaning(setting.key));
     }
     let default = setting.default.as_deref().map_or_else(|| "必须设置".to_owned(), |default| format!("默认 {default}"));
     match setting.bounds {
-        Some((least, most)) => {
-            let (least, most) = (thousands(u64::from(least)), thousands(u64::from(most)));
-            format!("{}{}，{least} 到 {most}。{default}。", meaning(setting.key), unit(setting.key.setting().unit))
+        Some((min, max)) => {
+            let (min, max) = (thousands(u64::from(min)), thousands(u64::from(max)));
+            format!("{}{}，{min} 到 {max}。{default}。", meaning(setting.key), unit(setting.key.setting().unit))
         }
         None => format!("{}{}。{default}。", meaning(setting.key), unit(setting.key.setting().unit)),
     }
@@ -74,16 +74,16 @@ const fn unit(unit: SettingUnit) -> &'static str {
     }
 }
 
-fn fault(key: SettingKey, fault: &SettingFault) -> String {
-    match fault {
-        SettingFault::Needed => format!("没有 {} 成员无法启动。", key.key()),
-        SettingFault::NotANumber { value } => format!("“{value}”不是整数。"),
-        SettingFault::OutOfBounds { least, most } => {
-            format!("应在 {} 与 {} 之间。", thousands(u64::from(*least)), thousands(u64::from(*most)))
+fn error(key: SettingKey, error: &SettingError) -> String {
+    match error {
+        SettingError::Required => format!("没有 {} 成员无法启动。", key.key()),
+        SettingError::NotANumber { value } => format!("“{value}”不是整数。"),
+        SettingError::OutOfBounds { min, max } => {
+            format!("应在 {} 与 {} 之间。", thousands(u64::from(*min)), thousands(u64::from(*max)))
         }
-        SettingFault::NotACommand { value } => format!("“{value}”不是四字命令。"),
-        SettingFault::NotOneOf { words } => format!("请使用 {}。", words.join(" 或 ")),
-        SettingFault::MustKeep { commands } => format!("请保留 {}：Menagerie 和探针要用。", commands.join("、")),
-        SettingFault::Ignored => "此集群的管理者不会传递它。".into(),
+        SettingError::NotACommand { value } => format!("“{value}”不是四字命令。"),
+        SettingError::NotOneOf { choices } => format!("请使用 {}。", choices.join(" 或 ")),
+        SettingError::MustKeep { commands } => format!("请保留 {}：Menagerie 和探针要用。", commands.join("、")),
+        SettingError::Ignored => "此集群的管理者不会传递它。".into(),
     }
 }

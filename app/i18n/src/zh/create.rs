@@ -1,22 +1,22 @@
 use menagerie_model::{
-    action::create::{Preset, Volumes, platform::PlatformLack},
+    action::create::{Preset, VolumePolicy, platform::MissingPrerequisite},
     ensemble::driver::DriverKind,
 };
 
-use super::super::create::Create;
+use super::super::create::CreateMessages;
 
-pub const CREATE: Create = Create {
+pub const CREATE: CreateMessages = CreateMessages {
     title: "创建集群",
-    faults: |n| format!("有 {n} 处需要更正，才能生成计划"),
+    errors: |n| format!("有 {n} 处需要更正，才能生成计划"),
     driver: "由谁运行",
     driver_note: "以后不能更改",
-    driver_can: |kind| match kind {
+    driver_description: |kind| match kind {
         DriverKind::OpenSaola => "平台的 Middleware，由 pravega 的 Operator 运行：通过 reconfig 扩缩容，没有 ACL，只有其软件包的版本。",
         DriverKind::Pravega => "其 Operator 通过 reconfig 扩缩容并升级。它关闭 ACL，其状态可能滞后半分钟。",
         DriverKind::Stackable => "其 Operator 以 TLS 运行它，调整一个角色组，并可按要求停止。仅按其文档中的模式：这里没有人试过。",
         _ => "由 Menagerie 自己通过 reconfig 扩缩容，拥有自己的超级用户。无需安装其他东西。",
     },
-    driver_served: |clusters| format!("可用于 {}", clusters.join("、")),
+    driver_clusters: |clusters| format!("可用于 {}", clusters.join("、")),
     driver_install: |kind| match kind {
         DriverKind::OpenSaola => {
             "没有 Kubernetes 集群可用：请先安装 OpenSaola，发布其 ZooKeeper 软件包（saola install），再为它创建 MiddlewareOperator。"
@@ -29,16 +29,16 @@ pub const CREATE: Create = Create {
         }
         _ => "没有应答的 Kubernetes 集群。",
     },
-    platform_lacks: |cluster, lack| match lack {
-        PlatformLack::Platform => format!("{cluster}：未安装 OpenSaola。"),
-        PlatformLack::Package => {
+    platform_missing: |cluster, missing| match missing {
+        MissingPrerequisite::Platform => format!("{cluster}：未安装 OpenSaola。"),
+        MissingPrerequisite::Package => {
             format!("{cluster}：没有启用的 ZooKeeper 软件包。请发布一个（saola install）；若仍如此，请看其 Secret 上的错误。")
         }
-        PlatformLack::Operator => {
+        MissingPrerequisite::Operator => {
             format!("{cluster}：没有就绪的 ZooKeeper MiddlewareOperator。请用基线 zookeeper-operator-standard 创建一个。")
         }
     },
-    place: "位置",
+    location: "位置",
     topology: "拓扑",
     topology_note: "按可承受的故障数选择",
     presets: "规格用于",
@@ -47,7 +47,7 @@ pub const CREATE: Create = Create {
         Preset::Development => "开发",
         Preset::Production => "生产",
     },
-    preset_means: |preset| match preset {
+    preset_hint: |preset| match preset {
         Preset::Development => "1 个成员，1 CPU，2 Gi 内存，20 Gi 卷；不能失去任何成员",
         Preset::Production => "3 个成员，每个 2 CPU、4 Gi 内存、50 Gi 卷；可失去 1 个",
     },
@@ -60,20 +60,20 @@ pub const CREATE: Create = Create {
     heap_hint: "每个成员，MiB",
     storage_hint: "每个成员，数据与日志",
     default_class: "Kubernetes 集群的默认值",
-    class: |class| if class.default { format!("{}（默认）", class.name) } else { class.name.clone() },
-    volumes_are: |volumes| match volumes {
-        Volumes::Retain => "卷，删除集群后保留",
-        Volumes::Delete => "卷，随集群一起删除",
-        Volumes::Ephemeral => "Pod，随 Pod 消失",
+    storage_class: |class| if class.default { format!("{}（默认）", class.name) } else { class.name.clone() },
+    volume_policy: |volumes| match volumes {
+        VolumePolicy::Retain => "卷，删除集群后保留",
+        VolumePolicy::Delete => "卷，随集群一起删除",
+        VolumePolicy::Ephemeral => "Pod，随 Pod 消失",
     },
     network: |is_closed| if is_closed { "客户端只能访问端口 2181" } else { "所有 Pod 可访问所有端口" },
-    facts: "所需资源",
-    nothing_yet: "尚未写入任何内容",
-    survives: |n| match n {
+    requirements: "所需资源",
+    requirements_note: "尚未写入任何内容",
+    fault_tolerance: |n| match n {
         1 => "1 个投票成员，承受不了任何故障。".into(),
         n => format!("{n} 个投票成员，可承受失去 {} 个。", (n - 1) / 2),
     },
-    costs: |n| match n {
+    write_cost: |n| match n {
         1 => "每次写入等待 1 块磁盘。".into(),
         n => format!("每次写入等待 {} 块磁盘。", n / 2 + 1),
     },
@@ -81,8 +81,8 @@ pub const CREATE: Create = Create {
     memory: "内存",
     volumes: "卷",
     times: |n, each| format!("{n} × {each}"),
-    made: "将创建",
-    made_list: |kind| match kind {
+    objects: "将创建",
+    object_list: |kind| match kind {
         DriverKind::OpenSaola => &[
             "Middleware；平台由它生成 ZookeeperCluster，其 Operator 创建下面的一切",
             "自动生成的超级用户，取代软件包的公开默认值；Operator 对两者都不强制",
@@ -106,5 +106,5 @@ pub const CREATE: Create = Create {
     review_next: "下一步：将写入的每个对象。在那里确认。",
     summary: |form| format!("{} 上的 {}/{}", form.cluster, form.namespace, form.name),
     no_cluster: "没有 Kubernetes 集群应答",
-    no_cluster_why: "只要有一个 API server 应答，就可以创建集群。",
+    no_cluster_detail: "只要有一个 API server 应答，就可以创建集群。",
 };

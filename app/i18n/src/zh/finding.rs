@@ -4,7 +4,7 @@ use menagerie_model::{
 };
 
 use super::{
-    super::finding::{Findings, FleetFindings},
+    super::finding::{FindingMessages, FleetFindingMessages},
     count, list,
     owner::OWNER,
     release, risk, server_fault, stop,
@@ -12,7 +12,7 @@ use super::{
 };
 use crate::number::thousands;
 
-pub const FINDINGS: Findings = Findings {
+pub const FINDINGS: FindingMessages = FindingMessages {
     title: "问题",
     open: |n| match n {
         0 => "没有未解决的问题".into(),
@@ -20,38 +20,38 @@ pub const FINDINGS: Findings = Findings {
         n => format!("{n} 个未解决，最严重的在前"),
     },
     none: "一切正常。",
-    unseen: "在无法联系成员期间未知。",
+    unknown: "在无法联系成员期间未知。",
     fact,
-    between_facts: "",
+    fact_separator: "",
     advice,
-    doing: "处理：",
-    repair: "恢复正常成员所运行的内容；重启它们会让失败的变更扩散。",
+    advice_label: "处理：",
+    repair_advice: "恢复正常成员所运行的内容；重启它们会让失败的变更扩散。",
     accepted: |n| format!("已接受 {n} 个"),
-    fleet: FleetFindings {
+    fleet: FleetFindingMessages {
         note: |n| format!("共 {}", count(n, "个集群")),
         count: |n| count(n, "个集群"),
         kind,
-        rest: |n| format!("另有 {} 个", thousands(n)),
+        and_more: |n| format!("另有 {} 个", thousands(n)),
         accept: "接受",
-        accept_why: "被接受的问题在到期前不再列出；健康状态与告警不受影响。",
-        which: "集群",
+        accept_detail: "被接受的问题在到期前不再列出；健康状态与告警不受影响。",
+        ensembles: "集群",
         reason: "原因",
         days: "天数",
         accepted: "已接受",
         accepted_note: "到期前不再列出",
-        accepted_is: |accepted| {
-            let until: String = accepted.until.rfc3339().chars().take(10).collect();
-            format!("{} 接受，有效至 {until}：{}", accepted.by, accepted.reason)
+        acceptance: |acceptance| {
+            let until: String = acceptance.until.rfc3339().chars().take(10).collect();
+            format!("{} 接受，有效至 {until}：{}", acceptance.by, acceptance.reason)
         },
         reopen: "重新打开",
         none: "没有未解决的问题",
-        none_why: "在你可见的集群中没有发现问题。",
+        none_detail: "在你可见的集群中没有发现问题。",
     },
 };
 
 /// Returns the title for a kind of finding.
-fn kind(word: &str) -> &'static str {
-    match word {
+fn kind(key: &str) -> &'static str {
+    match key {
         "member_down" => "成员宕机",
         "member_not_serving" => "成员未提供服务",
         "member_stays_out" => "成员无法重新加入",
@@ -102,56 +102,58 @@ fn kind(word: &str) -> &'static str {
 }
 
 fn fact(finding: &Finding, now: Timestamp) -> String {
-    let since = |at: &Option<Timestamp>| at.map_or(String::new(), |at| format!("自 {} 起", (TIME.moment)(at, now)));
+    let since = |at: &Option<Timestamp>| at.map_or(String::new(), |at| format!("自 {} 起", (TIME.timestamp)(at, now)));
     match finding {
         Finding::MemberDown { myid, pod, votes, since: at, cause } => {
-            format!("{} {myid} {}宕机：{}。", voter(*votes), since(at), down(cause, pod))
+            format!("{} {myid} {}宕机：{}。", member_kind(*votes), since(at), down_cause(cause, pod))
         }
         Finding::MemberNotServing { myid, votes, since: at, .. } => {
-            format!("{} {myid} 有应答，但{}没有服务：正在选举或追赶。", voter(*votes), since(at))
+            format!("{} {myid} 有应答，但{}没有服务：正在选举或追赶。", member_kind(*votes), since(at))
         }
-        Finding::MemberStaysOut { myid, votes, since: at, ready, .. } => {
+        Finding::MemberCannotJoin { myid, votes, since: at, ready, .. } => {
             let kubernetes = if *ready { "Kubernetes 却仍认为它就绪。" } else { "" };
-            format!("{} {myid} {}没有服务：它一再尝试加入法定人数。{kubernetes}", voter(*votes), since(at))
+            format!("{} {myid} {}没有服务：它一再尝试加入法定人数。{kubernetes}", member_kind(*votes), since(at))
         }
-        Finding::ImageGone { members, image, why } => {
-            let why = why.as_ref().map_or(String::new(), |why| format!("（{why}）"));
-            format!("{}未运行：无法拉取镜像 {image}{why}。", ones(members))
+        Finding::ImagePullFailed { members, image, reason } => {
+            let reason = reason.as_ref().map_or(String::new(), |reason| format!("（{reason}）"));
+            format!("{}未运行：无法拉取镜像 {image}{reason}。", member_list(members))
         }
-        Finding::ObjectMissing { members, object } => format!("{}未运行：命名空间中缺少 {object}。", ones(members)),
+        Finding::ObjectMissing { members, object } => format!("{}未运行：命名空间中缺少 {object}。", member_list(members)),
         Finding::Faulty { members, fault } => server_fault::fact(members, fault),
-        Finding::NeverMeet { members, since: at } => {
-            format!("{}在运行，但{}一直没有选出 Leader：它们互相连不上。", ones(members), since(at))
+        Finding::MembersIsolated { members, since: at } => {
+            format!("{}在运行，但{}一直没有选出 Leader：它们互相连不上。", member_list(members), since(at))
         }
-        Finding::LooksForOthers { myid, object } => {
+        Finding::ServerListTooLong { myid, object } => {
             format!("成员 {myid} 在运行并寻找其他投票成员：它的配置中的服务器多于 {object} 的副本数。")
         }
-        Finding::TlsOnly { members } => format!("{}的客户端端口只接受 TLS；通过 TLS 轮询失败，AdminServer 也没有应答。", ones(members)),
-        Finding::RunElsewhere { members, hosts, led } => {
+        Finding::TlsOnly { members } => {
+            format!("{}的客户端端口只接受 TLS；通过 TLS 轮询失败，AdminServer 也没有应答。", member_list(members))
+        }
+        Finding::ExternalMembers { members, hosts, in_sync } => {
             let hosts = if hosts.is_empty() { String::new() } else { format!("（{}）", list(hosts)) };
-            let led = if *led { "Leader 报告它们已同步" } else { "状态未知" };
-            format!("{}{hosts}运行在此命名空间之外；{led}。", ones(members))
+            let in_sync = if *in_sync { "Leader 报告它们已同步" } else { "状态未知" };
+            format!("{}{hosts}运行在此命名空间之外；{in_sync}。", member_list(members))
         }
         Finding::ListsDiffer { counts } => {
-            let said = |(count, members): &(u16, Vec<MyId>)| format!("{}认为有 {count} 个", ones(members));
-            format!("成员对投票成员的数量说法不一：{}。", counts.iter().map(said).collect::<Vec<_>>().join("，"))
+            let describe = |(count, members): &(u16, Vec<MyId>)| format!("{}认为有 {count} 个", member_list(members));
+            format!("成员对投票成员的数量说法不一：{}。", counts.iter().map(describe).collect::<Vec<_>>().join("，"))
         }
-        Finding::ListOfAnother { ensemble } => format!("它的成员使用的是 {ensemble} 的服务器列表，其中没有它们自己。"),
+        Finding::ForeignServerList { ensemble } => format!("它的成员使用的是 {ensemble} 的服务器列表，其中没有它们自己。"),
         Finding::MemberUnreachable { myid, pod, since: at } => format!("成员 {myid}（{pod}）{}无法联系。", since(at)),
         Finding::MemberLags { myid, behind } => format!("成员 {myid} 落后 Leader {}。", count(*behind, "个事务")),
         Finding::NotInVotingView { myid, pod } => format!("成员 {myid}（{pod}）在运行，但不在投票视图中。"),
         Finding::NoLeader => "没有成员是 Leader。".into(),
-        Finding::LeaderUnseen => "成员正在跟随一个 Menagerie 看不到的 Leader：它运行在别处，或者没有应答。".into(),
-        Finding::VotersUnwanted { voters, wanted, object } => {
-            format!("配置中有 {}，但 {object} 的副本数是 {wanted}。", count(*voters, "个投票成员"))
+        Finding::LeaderUnreachable => "成员正在跟随一个 Menagerie 看不到的 Leader：它运行在别处，或者没有应答。".into(),
+        Finding::VotersScaledAway { voters, desired, object } => {
+            format!("配置中有 {}，但 {object} 的副本数是 {desired}。", count(*voters, "个投票成员"))
         }
         Finding::TwoLeaders { members } => {
             let ids: Vec<String> = members.iter().map(|id| id.to_string()).collect();
             format!("成员 {} 都声称自己是 Leader。", list(&ids))
         }
         Finding::ZnodeCountDiffers { myid, znodes, leader_znodes } => {
-            let (here, there) = (count(*znodes, "个 znode"), thousands(*leader_znodes));
-            format!("在同一 zxid 上，成员 {myid} 有 {here}，Leader 有 {there} 个：它们的数据不一致。")
+            let (member_count, leader_count) = (count(*znodes, "个 znode"), thousands(*leader_znodes));
+            format!("在同一 zxid 上，成员 {myid} 有 {member_count}，Leader 有 {leader_count} 个：它们的数据不一致。")
         }
         Finding::DigestDiffers { myid, transactions } => {
             format!("成员 {myid} 的数据与 Leader 不一致：ZooKeeper 自身的摘要校验有 {} 不匹配。", count(*transactions, "个事务"))
@@ -159,28 +161,28 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         Finding::SingleMember => "只有一个成员：承受不了任何故障。".into(),
         Finding::EvenVoters { voters } => format!("{voters} 个投票成员能承受的故障并不比 {} 个多。", voters.saturating_sub(1)),
         Finding::MixedVersions { versions } => format!("成员运行着不同的版本：{}。", versions.join("、")),
-        Finding::ReleaseFlawed { version, .. } => release::flaw(version),
-        Finding::ReleaseEnded { version, .. } => release::ended(version),
+        Finding::ReleaseFlawed { version, .. } => release::known_issue(version),
+        Finding::ReleaseUnsupported { version, .. } => release::end_of_life(version),
         Finding::ReleaseVulnerable { version, .. } => release::vulnerable(version),
-        Finding::HeapCrowded { .. }
+        Finding::HeapPressure { .. }
         | Finding::HeapAboveLimit { .. }
         | Finding::OomKilled { .. }
-        | Finding::EpochEnds { .. }
+        | Finding::ZxidRollover { .. }
         | Finding::VolumeFills { .. }
         | Finding::ConnectionsNearLimit { .. }
-        | Finding::CertificateEnds { .. }
+        | Finding::CertificateExpiry { .. }
         | Finding::ClockDiffers { .. }
         | Finding::AclsSkipped { .. }
-        | Finding::CopiesOpen { .. } => risk::fact(finding),
+        | Finding::SnapshotsOpen { .. } => risk::fact(finding),
         Finding::Unprotected => "尚未防范卷丢失：若大多数卷同时丢失，一个新的空集群可能取而代之。".into(),
         Finding::RolloutRunning { updated, replicas } => {
             format!("Kubernetes 正在滚动发布新版本：{replicas} 个 Pod 中已更新 {updated} 个。")
         }
-        Finding::SettingsWait { waiting, since } => {
-            format!("设置已于 {} 变更，还有 {} 使用旧值；重启后才会生效。", (TIME.moment)(*since, now), count(*waiting, "个成员"))
+        Finding::SettingsPending { waiting, since } => {
+            format!("设置已于 {} 变更，还有 {} 使用旧值；重启后才会生效。", (TIME.timestamp)(*since, now), count(*waiting, "个成员"))
         }
         Finding::RestartNeeded { waiting } => format!("模板已变更，还有 {} 运行旧模板；重启后才会生效。", count(*waiting, "个成员")),
-        Finding::VolumeLeaves { myid, claim, .. } => format!("成员 {myid} 的卷 {claim} 正在删除：其 Pod 一停止，卷和数据就会消失。"),
+        Finding::VolumeDeleted { myid, claim, .. } => format!("成员 {myid} 的卷 {claim} 正在删除：其 Pod 一停止，卷和数据就会消失。"),
         Finding::DataInPods { members, .. } => match members.as_slice() {
             [one] => format!("成员 {one} 的数据会随其 Pod 一起消失。"),
             many => {
@@ -192,100 +194,104 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             format!("Service {service} 也选中了 StatefulSet {with} 的 Pod：客户端可能连到任一集群，看到不同的数据。")
         }
         Finding::Stopped { members, since: at, by } => stop::finding(*members, *at, by.as_deref(), now),
-        Finding::Owner { trouble, .. } => (OWNER.fact)(trouble),
-        Finding::KubernetesSilent { since: at } => {
-            format!("Kubernetes 集群的 API 自 {} 起没有应答；所显示的是那时的状态。", (TIME.moment)(*at, now))
+        Finding::Owner { problem, .. } => (OWNER.fact)(problem),
+        Finding::KubernetesUnreachable { since: at } => {
+            format!("Kubernetes 集群的 API 自 {} 起没有应答；所显示的是那时的状态。", (TIME.timestamp)(*at, now))
         }
     }
 }
 
-pub fn ones(members: &[MyId]) -> String {
+pub fn member_list(members: &[MyId]) -> String {
     let ids: Vec<String> = members.iter().map(ToString::to_string).collect();
     format!("成员 {} ", list(&ids))
 }
 
-fn voter(votes: bool) -> &'static str {
+fn member_kind(votes: bool) -> &'static str {
     if votes { "投票成员" } else { "观察者" }
 }
 
 /// Describes why a member is down, as a clause. Kubernetes' message is quoted verbatim, without its final full stop.
-pub fn down(cause: &DownCause, pod: &str) -> String {
-    let said = |what: String, message: &Option<String>| match message.as_deref().map(|m| m.trim_end_matches('.')) {
-        Some(message) if !message.is_empty() => format!("{what}，“{message}”"),
-        _ => what,
+pub fn down_cause(cause: &DownCause, pod: &str) -> String {
+    let with_message = |state: String, message: &Option<String>| match message.as_deref().map(|m| m.trim_end_matches('.')) {
+        Some(message) if !message.is_empty() => format!("{state}，“{message}”"),
+        _ => state,
     };
     let reason = |reason: &Option<String>| reason.as_ref().map_or(String::new(), |r| format!("（{r}）"));
     match cause {
         DownCause::PodMissing => format!("没有 Pod {pod}"),
-        DownCause::PodPending { reason: why, message } => said(format!("{pod} 处于 Pending{}", reason(why)), message),
-        DownCause::Crashing { reason, message, restarts } => said(format!("{pod} 反复退出（{reason}，重启 {restarts} 次）"), message),
+        DownCause::PodPending { reason: code, message } => with_message(format!("{pod} 处于 Pending{}", reason(code)), message),
+        DownCause::Crashing { reason, message, restarts } => {
+            with_message(format!("{pod} 反复退出（{reason}，重启 {restarts} 次）"), message)
+        }
         DownCause::Terminating => format!("{pod} 正在被删除"),
         DownCause::ConnectionRefused => format!("{pod} 在运行，但客户端端口没有监听"),
-        DownCause::PodFailed { reason: why, message } => said(format!("{pod} 已退出{}", reason(why)), message),
+        DownCause::PodFailed { reason: code, message } => with_message(format!("{pod} 已退出{}", reason(code)), message),
     }
 }
 
 /// Returns advice that names its object, for use without the finding's sentence before it.
-pub fn help(cause: &Finding) -> String {
+pub fn standalone_advice(cause: &Finding) -> String {
     match cause {
         Finding::ObjectMissing { object, .. } => format!("创建 {object}；之后 Pod 会自行启动。"),
-        Finding::LooksForOthers { object, .. } => format!("把 {object} 的副本数改回其配置中的服务器数量。"),
+        Finding::ServerListTooLong { object, .. } => format!("把 {object} 的副本数改回其配置中的服务器数量。"),
         cause => advice(cause).into(),
     }
 }
 
 fn advice(finding: &Finding) -> &'static str {
     match finding {
-        Finding::ImageGone { .. } => "换用镜像仓库中存在的镜像，或让节点能访问该仓库。",
+        Finding::ImagePullFailed { .. } => "换用镜像仓库中存在的镜像，或让节点能访问该仓库。",
         Finding::ObjectMissing { .. } => "创建它；之后 Pod 会自行启动。",
-        Finding::NeverMeet { .. } => "检查成员服务器列表中的每个主机名能否解析，以及成员之间的 2888 和 3888 端口是否开放。",
-        Finding::LooksForOthers { .. } => "把副本数改回配置中的服务器数量。",
+        Finding::MembersIsolated { .. } => "检查成员服务器列表中的每个主机名能否解析，以及成员之间的 2888 和 3888 端口是否开放。",
+        Finding::ServerListTooLong { .. } => "把副本数改回配置中的服务器数量。",
         Finding::Faulty { fault, .. } => server_fault::advice(fault),
-        Finding::RunElsewhere { .. } => "请在它们的运行环境中检查。",
+        Finding::ExternalMembers { .. } => "请在它们的运行环境中检查。",
         Finding::ListsDiffer { .. } => "让所有成员使用同一份服务器列表，再重启使用旧列表的成员。",
-        Finding::ListOfAnother { .. } => "修正这些成员的服务器列表。",
+        Finding::ForeignServerList { .. } => "修正这些成员的服务器列表。",
         Finding::TlsOnly { .. } => "添加带客户端证书的 TLS 凭据并允许 srvr，或让 Menagerie 能访问 AdminServer 的端口。",
         Finding::MemberDown { cause: DownCause::Crashing { .. }, .. } => "查看该 Pod 的日志；不要动其他投票成员。",
         Finding::MemberDown { cause: DownCause::PodPending { .. }, .. } => "为该 Pod 腾出资源，或释放它的卷。",
         Finding::MemberDown { .. } => "让该 Pod 带着自己的卷恢复。",
         Finding::MemberNotServing { .. } => "等待；几秒内应恢复服务。",
-        Finding::MemberStaysOut { .. } => "检查它的卷是否已满，再看该 Pod 的日志；不要动其他投票成员。",
+        Finding::MemberCannotJoin { .. } => "检查它的卷是否已满，再看该 Pod 的日志；不要动其他投票成员。",
         Finding::MemberUnreachable { .. } => "先检查其进程是否卡住，再检查 Menagerie 与该 Pod 之间的网络。",
         Finding::MemberLags { .. } => "检查它所在节点的磁盘和网络。",
         Finding::NotInVotingView { .. } => "计划一次扩缩容，指定所需的成员数。",
-        Finding::LeaderUnseen => "查看其他投票成员在哪里运行；不要从这里做任何更改。",
-        Finding::VotersUnwanted { .. } => "把副本数改回配置中的投票成员数。",
+        Finding::LeaderUnreachable => "查看其他投票成员在哪里运行；不要从这里做任何更改。",
+        Finding::VotersScaledAway { .. } => "把副本数改回配置中的投票成员数。",
         Finding::NoLeader => "恢复失去的投票成员。若它们都在运行而问题持续，请查看日志。",
         Finding::TwoLeaders { .. } => "等待十秒；若仍如此，检查网络是否分裂。",
         Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => "不要做任何更改；请 ZooKeeper 专家处理。",
         Finding::SingleMember | Finding::EvenVoters { .. } => "调整为奇数个投票成员，至少 3 个。",
         Finding::MixedVersions { .. } => "完成升级。",
-        Finding::HeapCrowded { .. }
+        Finding::HeapPressure { .. }
         | Finding::HeapAboveLimit { .. }
         | Finding::OomKilled { .. }
-        | Finding::EpochEnds { .. }
+        | Finding::ZxidRollover { .. }
         | Finding::VolumeFills { .. }
         | Finding::ConnectionsNearLimit { .. }
-        | Finding::CertificateEnds { .. }
+        | Finding::CertificateExpiry { .. }
         | Finding::ClockDiffers { .. }
         | Finding::AclsSkipped { .. }
-        | Finding::CopiesOpen { .. } => risk::advice(finding),
+        | Finding::SnapshotsOpen { .. } => risk::advice(finding),
         Finding::ReleaseFlawed { is_packaged: true, .. }
-        | Finding::ReleaseEnded { is_packaged: true, .. }
+        | Finding::ReleaseUnsupported { is_packaged: true, .. }
         | Finding::ReleaseVulnerable { is_packaged: true, .. } => {
             "版本由 OpenSaola 软件包决定。请向其维护者索取更新的版本，或把备份恢复到不使用 OpenSaola 的新集群。"
         }
-        Finding::ReleaseFlawed { .. } | Finding::ReleaseEnded { .. } | Finding::ReleaseVulnerable { .. } => "升级到问题描述中指出的版本。",
+        Finding::ReleaseFlawed { .. } | Finding::ReleaseUnsupported { .. } | Finding::ReleaseVulnerable { .. } => {
+            "升级到问题描述中指出的版本。"
+        }
         Finding::Unprotected => "检查 Menagerie 是否有权修改该命名空间中的 ConfigMap 和 StatefulSet；之后它会自行加上保护，无需重启。",
         Finding::RolloutRunning { .. } => "等待发布结束。",
-        Finding::RestartNeeded { .. } | Finding::SettingsWait { .. } => "计划一次重启；成员不会自动重启。",
+        Finding::RestartNeeded { .. } | Finding::SettingsPending { .. } => "计划一次重启；成员不会自动重启。",
         Finding::Stopped { .. } => "需要时再启动它。",
-        Finding::Owner { trouble, .. } => (OWNER.advice)(trouble),
-        Finding::VolumeLeaves { last: true, .. } => "不要动该 Pod；增加成员来复制数据，或先备份。",
-        Finding::VolumeLeaves { .. } => "在其他成员正常服务时重启该成员：它会得到新卷并复制数据。",
+        Finding::Owner { problem, .. } => (OWNER.advice)(problem),
+        Finding::VolumeDeleted { last: true, .. } => "不要动该 Pod；增加成员来复制数据，或先备份。",
+        Finding::VolumeDeleted { .. } => "在其他成员正常服务时重启该成员：它会得到新卷并复制数据。",
         Finding::DataInPods { last: true, .. } => "在替换该 Pod 之前，先增加成员来复制数据，或先备份。",
         Finding::DataInPods { .. } => "在 dataDir 和 dataLogDir 上挂载卷。",
         Finding::ServiceShared { .. } => "为每个集群使用各自的标签，并让 Service 的选择器只选中一个。",
-        Finding::KubernetesSilent { .. } => "检查该 Kubernetes 集群的 API server。",
+        Finding::KubernetesUnreachable { .. } => "检查该 Kubernetes 集群的 API server。",
     }
 }

@@ -6,15 +6,15 @@ use menagerie_model::{
 };
 
 use super::{
-    super::fleet::{Facet, Fleet, Views},
+    super::fleet::{FacetMessages, FleetMessages, SavedViewMessages},
     count,
     no_access::no_access,
     time::TIME,
 };
 use crate::number::thousands;
 
-pub const FLEET: Fleet = Fleet {
-    views: Views {
+pub const FLEET: FleetMessages = FleetMessages {
+    views: SavedViewMessages {
         title: "已保存的视图",
         save: "保存此视图",
         name: "名称",
@@ -22,15 +22,15 @@ pub const FLEET: Fleet = Fleet {
         saved: "已保存",
         none: "还没有。先筛选集群，再选择“保存此视图”。",
         remove: "移除",
-        for_all: "共享",
+        shared_badge: "共享",
     },
     title: "集群总览",
     headline,
-    reading: |clusters| match clusters.iter().filter(|cluster| cluster.silent_since.is_none()).count() {
+    reading: |clusters| match clusters.iter().filter(|cluster| cluster.unreachable_since.is_none()).count() {
         0 => String::new(),
         n => format!("正在读取 {}。", count(n as u64, "个 Kubernetes 集群")),
     },
-    silent,
+    unreachable,
     all: "全部",
     changing: "变更中",
     by_health: "按健康状态筛选",
@@ -40,13 +40,13 @@ pub const FLEET: Fleet = Fleet {
     search_hint: "筛选：名称、命名空间、Pod、节点",
     apply: "应用",
     clear: "清除",
-    facet: Facet {
+    facet: FacetMessages {
         cluster: "Kubernetes 集群",
         namespace: "命名空间",
         driver: "驱动",
         version: "版本",
         size: "规模",
-        chosen: |name, value| format!("{name}：{value}"),
+        selected: |name, value| format!("{name}：{value}"),
         any: "全部",
         voters: |n| format!("{n} 个投票成员"),
     },
@@ -61,57 +61,57 @@ pub const FLEET: Fleet = Fleet {
         Sort::Clients => "客户端",
         Sort::Since => "持续",
     },
-    column_means: |sort| match sort {
+    column_hint: |sort| match sort {
         Sort::Survives => Some("还能再失去几个投票成员而不停止写入"),
         Sort::Lag => Some("最慢的在服务投票成员落后 Leader 的事务数"),
         Sort::Since => Some("当前健康状态持续的时间"),
         _ => None,
     },
     quorum: "法定人数",
-    quorum_means: "竖线左边：必须在服务的多数。右边：富余的投票成员。圆点：观察者。",
+    quorum_hint: "竖线左边：必须在服务的多数。右边：富余的投票成员。圆点：观察者。",
     driver: "驱动",
     operation: "操作",
     attention: |n| format!("需要关注 · {}", thousands(n)),
-    underway: |n| format!("按计划变更中 · {}", thousands(n)),
+    maintenance: |n| format!("按计划变更中 · {}", thousands(n)),
     serving: |n| format!("正常服务 · {}", thousands(n)),
     stopped: |n| format!("已停止 · {}", thousands(n)),
     rows: |n| count(n, "个集群"),
-    needs: |n| format!("需要 {n}"),
+    voters_needed: |n| format!("需要 {n}"),
     unknown_margin: "?",
     running,
     progress: |operation| format!("{}/{} 步", operation.done, operation.steps),
     operations_unknown: "操作未知：数据库没有应答。",
-    shown: |from, to, all| format!("{}–{}，共 {}", thousands(from), thousands(to), thousands(all)),
-    keep_place: "查看期间各行位置不变。",
-    sort_again: "重新排序",
-    broke: "新出现的问题",
-    broke_too: |n| format!("另有 {} 个", thousands(n)),
+    range: |from, to, total| format!("{}–{}，共 {}", thousands(from), thousands(to), thousands(total)),
+    order_frozen: "查看期间各行位置不变。",
+    re_sort: "重新排序",
+    new_problems: "新出现的问题",
+    more_problems: |n| format!("另有 {} 个", thousands(n)),
     new_rows: |n| format!("新增 {n} 个"),
     gone: "已不存在。",
     previous: "上一页",
     next: "下一页",
-    a_page: |n| format!("每页 {n} 个"),
+    per_page: |n| format!("每页 {n} 个"),
     empty: "还没有集群",
-    empty_why: |clusters| {
+    empty_detail: |clusters| {
         let clusters = count(clusters, "个 Kubernetes 集群");
         format!("Menagerie 读取了 {clusters}，没有找到 ZooKeeper。如有遗漏，请为其 StatefulSet 加上标签 menagerie.dev/zookeeper=true。")
     },
-    first: "创建第一个集群",
-    first_means: "第一个集群有三个小规格成员，各用 1 GiB 存储。",
-    first_reason: "第一个集群",
-    first_other: "自定义设置",
+    create_first: "创建第一个集群",
+    create_first_hint: "第一个集群有三个小规格成员，各用 1 GiB 存储。",
+    create_first_reason: "第一个集群",
+    create_custom: "自定义设置",
     no_role: "你还没有角色",
-    no_role_why: "你已登录，但没有角色就看不到任何内容。管理员可在“访问权限”中为你绑定角色。",
+    no_role_detail: "你已登录，但没有角色就看不到任何内容。管理员可在“访问权限”中为你绑定角色。",
     no_clusters: "没有接入 Kubernetes 集群",
-    no_clusters_why: "请在 Menagerie 的配置中添加 Kubernetes 集群。",
-    unseen: "状态未知",
-    nothing: "没有匹配项",
-    nothing_why: |all, q, more| {
-        let all = count(all, "个集群");
-        match (q, more) {
-            ("", _) => format!("共 {all}，没有符合此筛选的。"),
-            (q, false) => format!("共 {all}，没有包含“{q}”的。"),
-            (q, true) => format!("共 {all}，没有包含“{q}”且符合此筛选的。"),
+    no_clusters_detail: "请在 Menagerie 的配置中添加 Kubernetes 集群。",
+    no_data: "状态未知",
+    no_match: "没有匹配项",
+    no_match_detail: |total, query, has_filters| {
+        let total = count(total, "个集群");
+        match (query, has_filters) {
+            ("", _) => format!("共 {total}，没有符合此筛选的。"),
+            (query, false) => format!("共 {total}，没有包含“{query}”的。"),
+            (query, true) => format!("共 {total}，没有包含“{query}”且符合此筛选的。"),
         }
     },
     did_you_mean: |name| format!("是否要找 {}/{}？", name.namespace, name.name),
@@ -119,21 +119,21 @@ pub const FLEET: Fleet = Fleet {
 };
 
 fn headline(tally: &Tally) -> String {
-    let none = tally.of(Health::NoQuorum);
-    let risk = tally.of(Health::AtRisk);
-    let degraded = tally.of(Health::Degraded);
-    let unknown = tally.of(Health::Unknown);
-    let underway = tally.underway();
-    let stopped = tally.of(Health::Stopped);
+    let no_quorum = tally.count(Health::NoQuorum);
+    let at_risk = tally.count(Health::AtRisk);
+    let degraded = tally.count(Health::Degraded);
+    let unknown = tally.count(Health::Unknown);
+    let maintenance = tally.in_maintenance();
+    let stopped = tally.count(Health::Stopped);
     let others = if stopped > 0 { "其余正常服务或已停止" } else { "其余正常服务" };
     let ensembles = |n: u32| count(n, "个集群");
-    match (none, risk) {
+    match (no_quorum, at_risk) {
         (0, 0) if degraded > 0 => format!("{}降级；再有一次故障也不会停止服务", ensembles(degraded)),
         (0, 0) if unknown > 1 && unknown == tally.all => format!("全部 {}状态未知", ensembles(unknown)),
         (0, 0) if unknown > 0 => format!("{}状态未知；{others}", ensembles(unknown)),
         (0, 0) if tally.all == 0 => "没有已知的集群".into(),
-        (0, 0) if underway == tally.all => format!("{}按计划变更中", ensembles(underway)),
-        (0, 0) if underway > 0 => format!("{}按计划变更中，{others}", ensembles(underway)),
+        (0, 0) if maintenance == tally.all => format!("{}按计划变更中", ensembles(maintenance)),
+        (0, 0) if maintenance > 0 => format!("{}按计划变更中，{others}", ensembles(maintenance)),
         (0, 0) if stopped == tally.all => format!("{}已停止", ensembles(stopped)),
         (0, 0) if stopped > 0 => format!("{}已停止；其余正常服务", ensembles(stopped)),
         (0, 0) if tally.all == 1 => "唯一的集群正常服务".into(),
@@ -144,9 +144,9 @@ fn headline(tally: &Tally) -> String {
     }
 }
 
-fn silent(cluster: &ClusterState, now: Timestamp) -> Option<String> {
-    let since = cluster.silent_since?;
-    let (name, since) = (&cluster.name, (TIME.moment)(since, now));
+fn unreachable(cluster: &ClusterState, now: Timestamp) -> Option<String> {
+    let since = cluster.unreachable_since?;
+    let (name, since) = (&cluster.name, (TIME.timestamp)(since, now));
     let unknown = match cluster.ensembles {
         0 => "其内容未知".into(),
         n => format!("{}状态未知", count(n, "个集群")),

@@ -1,29 +1,29 @@
-use menagerie_model::{Health, MemberState, Underway, ensemble::driver::DriverKind};
+use menagerie_model::{Health, Maintenance, MemberState, ensemble::driver::DriverKind};
 
-use super::super::health::HealthWords;
+use super::super::health::HealthMessages;
 
-pub const HEALTH: HealthWords = HealthWords {
-    word: |health| match health {
+pub const HEALTH: HealthMessages = HealthMessages {
+    label: |health| match health {
         Health::NoQuorum => "无法定人数",
         Health::AtRisk => "有风险",
         Health::Degraded => "降级",
         Health::Unknown => "未知",
-        Health::Serves => "正常服务",
+        Health::Healthy => "正常服务",
         Health::Stopped => "已停止",
     },
-    underway: |what| match what {
-        Underway::Creating => "创建中",
-        Underway::Starting => "启动中",
-        Underway::Stopping => "停止中",
-        Underway::Deleting => "删除中",
-        Underway::Restarting => "重启中",
-        Underway::Upgrading => "升级中",
-        Underway::Scaling => "扩缩容中",
-        Underway::Repairing => "修复中",
-        Underway::Changing => "变更中",
+    maintenance: |maintenance| match maintenance {
+        Maintenance::Creating => "创建中",
+        Maintenance::Starting => "启动中",
+        Maintenance::Stopping => "停止中",
+        Maintenance::Deleting => "删除中",
+        Maintenance::Restarting => "重启中",
+        Maintenance::Upgrading => "升级中",
+        Maintenance::Scaling => "扩缩容中",
+        Maintenance::Repairing => "修复中",
+        Maintenance::Changing => "变更中",
     },
-    safe: "现在可以：",
-    not_safe: "不要：",
+    advice: "现在可以：",
+    avoid: "不要：",
     member: |state| match state {
         MemberState::Leader => "Leader",
         MemberState::Follower => "Follower",

@@ -1,14 +1,14 @@
 use menagerie_model::{MyId, ensemble::log::KnownLine};
 
-use super::{super::logs::LogsWords, server_fault};
+use super::{super::logs::LogMessages, server_fault};
 
-pub const LOGS: LogsWords = LogsWords {
+pub const LOGS: LogMessages = LogMessages {
     title: "日志",
     member: "成员",
     all_members: "全部成员",
     level: "级别",
     levels: ["全部级别", "信息及以上", "警告和错误", "仅错误"],
-    text: "搜索日志",
+    search: "搜索日志",
     probes: "包含健康检查",
     submit: "筛选",
     follow: "实时跟踪",
@@ -19,15 +19,15 @@ pub const LOGS: LogsWords = LogsWords {
     previous: "重启前",
     stalled: "无法加载新日志，正在重试。",
     none: "没有匹配的日志",
-    none_why: "Kubernetes 只保留现存 Pod 的近期日志。",
-    unread: |pod| format!("无法读取 {pod} 的日志。"),
+    none_detail: "Kubernetes 只保留现存 Pod 的近期日志。",
+    unreadable: |pod| format!("无法读取 {pod} 的日志。"),
     last_lines: |pod| format!("{pod} 的最后几行日志"),
     show: "查看日志",
-    explained,
+    explain,
 };
 
-fn explained(myid: MyId, line: &KnownLine) -> String {
-    let said = match line {
+fn explain(myid: MyId, line: &KnownLine) -> String {
+    let explanation = match line {
         KnownLine::Fault(fault) => return format!("{}处理：{}", server_fault::fact(&[myid], fault), server_fault::advice(fault)),
         KnownLine::TooManyConnections => "某个地址的连接数已达 maxClientCnxns。请在“客户端”页排查连接泄漏，或调高上限。",
         KnownLine::SlowFsync => "磁盘过慢，写入在等待落盘。请为事务日志单独配置更快的存储卷。",
@@ -37,5 +37,5 @@ fn explained(myid: MyId, line: &KnownLine) -> String {
         KnownLine::ClientAhead => "客户端见过的数据比此成员的更新。若刚做过恢复或重建，请重启该客户端。",
         KnownLine::MajorityLost => "响应的 Follower 不足，Leader 已退位。请查看它们同一时间的日志。",
     };
-    said.into()
+    explanation.into()
 }

@@ -1,12 +1,12 @@
 use menagerie_model::{
     EnsembleStatus, Timestamp,
-    operation::{Condition, Operation, OperationState, OperationWish, StepRecord, StepState, Trouble},
+    operation::{Condition, ControlRequest, FailureReason, Operation, OperationState, StepRecord, StepState},
     plan::Step,
 };
 
 use super::{
-    super::operation::{Columns, OperationWords},
-    copies, count,
+    super::operation::{OperationColumnMessages, OperationMessages},
+    count, data_at_risk,
     fleet::FLEET,
     guard::GUARDS,
     owner,
@@ -17,25 +17,25 @@ use super::{
 };
 use crate::number::thousands;
 
-pub const OPERATION: OperationWords = OperationWords {
+pub const OPERATION: OperationMessages = OperationMessages {
     title: "操作",
     note: "最新的在前",
     caption: "操作，最新的在前",
     state,
-    deed: FLEET.running,
-    idle: owner::idle,
+    action: FLEET.running,
+    operator_idle: owner::fact_with_advice,
     headline,
-    meaning,
-    trouble,
+    detail,
+    failure,
     quorum: "法定人数：",
-    quorum_is,
+    quorum_text,
     progress: "已完成步骤",
     steps: "步骤",
-    steps_done: |done, of| format!("已完成 {done}/{of}"),
+    steps_done: |done, total| format!("已完成 {done}/{total}"),
     condition,
-    held: |n| format!("{n} 个条件全部满足"),
-    who: "请求人与原因",
-    asked_by: "请求人",
+    conditions_met: |n| format!("{n} 个条件全部满足"),
+    request_title: "请求人与原因",
+    requested_by: "请求人",
     reason: "原因",
     plan: "计划",
     request: "请求",
@@ -43,47 +43,47 @@ pub const OPERATION: OperationWords = OperationWords {
     ensemble: "集群",
     started: "开始",
     ended: "结束",
-    felt: "对客户端的影响",
+    client_impact: "对客户端的影响",
     leaderless: "最长无 Leader 时间",
     elections: "选举次数",
     none: "无",
-    wish: |wish, paused| match (wish, paused) {
-        (OperationWish::Pause, _) => "本步骤后暂停",
-        (OperationWish::Continue, true) => "继续",
-        (OperationWish::Continue, false) => "不要暂停",
-        (OperationWish::Abort, _) => "中止",
+    control_label: |request, paused| match (request, paused) {
+        (ControlRequest::Pause, _) => "本步骤后暂停",
+        (ControlRequest::Continue, true) => "继续",
+        (ControlRequest::Continue, false) => "不要暂停",
+        (ControlRequest::Abort, _) => "中止",
     },
-    wished: |wish| match wish {
-        OperationWish::Pause => "本步骤后将暂停。",
-        OperationWish::Continue => "将继续进行。",
-        OperationWish::Abort => "一旦安全即中止。",
+    control_pending: |request| match request {
+        ControlRequest::Pause => "本步骤后将暂停。",
+        ControlRequest::Continue => "将继续进行。",
+        ControlRequest::Abort => "一旦安全即中止。",
     },
     audit: "审计记录",
     filter: "按状态筛选",
     all: "全部",
     open: "进行中",
     empty: "还没有操作",
-    empty_why: "重启、扩缩容、升级和创建会显示在这里，包括其步骤和证据。",
-    nothing: "没有",
-    nothing_why: "没有操作符合此筛选。",
-    column: Columns {
+    empty_detail: "重启、扩缩容、升级和创建会显示在这里，包括其步骤和证据。",
+    no_match: "没有",
+    no_match_detail: "没有操作符合此筛选。",
+    column: OperationColumnMessages {
         state: "状态",
-        what: "动作",
+        action: "动作",
         ensemble: "集群",
         cluster: "Kubernetes 集群",
         steps: "步骤",
-        by: "请求人",
-        asked: "请求于",
-        took: "用时",
+        requested_by: "请求人",
+        requested_at: "请求于",
+        duration: "用时",
     },
-    shown: |from, to, all| format!("{}–{}，共 {}", thousands(from), thousands(to), thousands(all)),
-    fresh: |n| format!("显示 {}", count(n, "处变化")),
-    ensemble_is: "集群现在",
+    range: |from, to, total| format!("{}–{}，共 {}", thousands(from), thousands(to), thousands(total)),
+    show_changes: |n| format!("显示 {}", count(n, "处变化")),
+    ensemble_status: "集群现在",
     to_ensemble: "前往集群",
-    not_there: "集群不存在。",
-    refreshes: "操作进行期间，此页每 5 秒重新加载。",
+    ensemble_gone: "集群不存在。",
+    refresh_note: "操作进行期间，此页每 5 秒重新加载。",
     skipped: "无需执行",
-    record_state: |record| match record.state {
+    step_state: |record| match record.state {
         StepState::Waiting => "等待",
         StepState::Running => "进行中",
         StepState::Done => "完成",
@@ -92,13 +92,13 @@ pub const OPERATION: OperationWords = OperationWords {
     },
 };
 
-fn quorum_is(status: &EnsembleStatus, open: bool) -> String {
+fn quorum_text(status: &EnsembleStatus, is_open: bool) -> String {
     let q = status.quorum;
-    let pauses = if open { "如果剩余太少，会自动暂停。" } else { "" };
-    match status.survives() {
-        Some(_) if q.voters == 1 => format!("唯一的投票成员在服务；按设计没有余量。{pauses}"),
-        Some(0) => format!("{} 个中有 {} 个在服务；再失去一个就停止写入。{pauses}", q.voters, q.serving),
-        Some(n) => format!("{} 个中有 {} 个在服务；还能再失去 {n} 个。{pauses}", q.voters, q.serving),
+    let pause_note = if is_open { "如果剩余太少，会自动暂停。" } else { "" };
+    match status.fault_tolerance() {
+        Some(_) if q.voters == 1 => format!("唯一的投票成员在服务；按设计没有余量。{pause_note}"),
+        Some(0) => format!("{} 个中有 {} 个在服务；再失去一个就停止写入。{pause_note}", q.voters, q.serving),
+        Some(n) => format!("{} 个中有 {} 个在服务；还能再失去 {n} 个。{pause_note}", q.voters, q.serving),
         None => format!("{} 个中有 {} 个在服务；需要 {} 个。", q.voters, q.serving, q.needed()),
     }
 }
@@ -119,10 +119,10 @@ const fn condition(condition: Condition) -> &'static str {
         Condition::GuardsPass => "检查通过",
         Condition::BudgetAllows => "中断预算（PodDisruptionBudget）允许",
         Condition::NewPodReady => "新 Pod 就绪",
-        Condition::AnswersSrvr => "以 Leader 或 Follower 应答 srvr",
+        Condition::RespondsToSrvr => "以 Leader 或 Follower 应答 srvr",
         Condition::SyncedWithLeader => "与 Leader 同步",
         Condition::ZxidReached => "zxid 已达到 Leader 的",
-        Condition::DataKept => "数据不少于之前",
+        Condition::DataRetained => "数据不少于之前",
         Condition::OneLeader => "一个 Leader，投票成员不变",
         Condition::ZnodeCountEqual => "znode 数相等",
         Condition::Steady => "稳定",
@@ -132,16 +132,16 @@ const fn condition(condition: Condition) -> &'static str {
         Condition::VotingView => "投票视图符合要求",
         Condition::PodGone => "Pod 已消失",
         Condition::VolumeGone => "卷已消失",
-        Condition::NumberWritten => "数量已写入",
+        Condition::SizeWritten => "数量已写入",
         Condition::OwnerCaughtUp => "Operator 已跟上",
         Condition::ObjectGone => "对象已消失",
         Condition::PodsGone => "所有 Pod 已消失",
         Condition::ImageWritten => "模板已有该镜像",
-        Condition::PodsRenewed => "Pod 已运行新镜像",
-        Condition::VersionAnswered => "应答新版本",
+        Condition::PodsUpgraded => "Pod 已运行新镜像",
+        Condition::VersionReported => "应答新版本",
         Condition::OwnerActs => "其 Operator 在处理",
-        Condition::OrderWritten => "对象已写明",
-        Condition::VolumesStay => "每个卷都还在",
+        Condition::RunStateWritten => "对象已写明",
+        Condition::VolumesRetained => "每个卷都还在",
         Condition::TemplateWritten => "模板已有新值",
         Condition::PodAsWritten => "Pod 已有新值",
         Condition::SettingsWritten => "配置已写入成员读取之处",
@@ -150,23 +150,23 @@ const fn condition(condition: Condition) -> &'static str {
         Condition::TriggerWritten => "已请求重启",
         Condition::RestartBegun => "Pod 或修订版本已变化",
         Condition::PodsReplaced => "Pod 已更换并在服务",
-        Condition::TriggerTakenBack => "已移除",
+        Condition::TriggerRemoved => "已移除",
     }
 }
 
 fn headline(operation: &Operation) -> String {
-    let at = |wanted| operation.steps.iter().position(|s| s.state == wanted);
+    let position_of = |step_state| operation.steps.iter().position(|s| s.state == step_state);
     let done = count(operation.row.done, "个步骤");
     match operation.row.state {
         OperationState::Queued => "等待开始".into(),
-        OperationState::Running => match at(StepState::Running) {
-            Some(i) => running(&operation.steps[i]),
+        OperationState::Running => match position_of(StepState::Running) {
+            Some(i) => running_step(&operation.steps[i]),
             None => "正在查找下一步".into(),
         },
-        OperationState::Paused if operation.trouble.is_some() => "已自动暂停；不再继续执行".into(),
+        OperationState::Paused if operation.failure.is_some() => "已自动暂停；不再继续执行".into(),
         OperationState::Paused => "已暂停；不再继续执行".into(),
         OperationState::Succeeded => format!("完成：{done}，{}", elections(operation.elections)),
-        OperationState::Failed => match at(StepState::Failed) {
+        OperationState::Failed => match position_of(StepState::Failed) {
             Some(i) => format!("在第 {} 步失败：{}", i + 1, (PLAN.step)(&operation.steps[i].step)),
             None => "失败".into(),
         },
@@ -178,31 +178,31 @@ fn elections(n: u16) -> String {
     if n == 0 { "没有选举".into() } else { format!("{n} 次选举") }
 }
 
-fn running(record: &StepRecord) -> String {
-    let waits = record.checks.iter().find(|check| !check.met).map(|check| check.condition);
+fn running_step(record: &StepRecord) -> String {
+    let pending = record.checks.iter().find(|check| !check.met).map(|check| check.condition);
     let member = match &record.step {
         Step::RestartMember { myid, .. } | Step::StartMember { myid, .. } => Some(format!("成员 {myid}")),
         _ => None,
     };
-    match (member, waits) {
+    match (member, pending) {
         (Some(member), Some(Condition::BudgetAllows)) => format!("等待中断预算允许{member} 离开"),
         (Some(member), Some(Condition::NewPodReady)) => format!("等待{member} 的新 Pod"),
-        (Some(member), Some(Condition::AnswersSrvr)) => format!("等待{member} 开始服务"),
+        (Some(member), Some(Condition::RespondsToSrvr)) => format!("等待{member} 开始服务"),
         (Some(member), Some(Condition::Steady)) => format!("观察{member} 是否稳定"),
         (Some(member), Some(_)) => format!("等待{member} 追上"),
         _ => (PLAN.step)(&record.step),
     }
 }
 
-fn meaning(operation: &Operation, now: Timestamp) -> String {
+fn detail(operation: &Operation, now: Timestamp) -> String {
     let row = &operation.row;
-    let trouble = operation.trouble.as_ref().map(trouble);
-    let from = operation.started_at.unwrap_or(row.asked_at);
+    let failure = operation.failure.as_ref().map(failure);
+    let from = operation.started_at.unwrap_or(row.requested_at);
     let ms = (row.ended_at.unwrap_or(now).ms() - from.ms()).max(0) as u64;
-    let time = if row.state.open() { (TIME.so_far)(ms) } else { format!("用时 {}", (TIME.took)(ms)) };
+    let time = if row.state.is_open() { (TIME.so_far)(ms) } else { format!("用时 {}", (TIME.duration)(ms)) };
     let done = format!("第 {} 步，共 {} 步", (row.done + 1).min(row.steps), row.steps);
-    match (trouble, row.state) {
-        (Some(trouble), _) => format!("{trouble}已完成的保持不变；{}。", (TIME.took)(ms)),
+    match (failure, row.state) {
+        (Some(failure), _) => format!("{failure}已完成的保持不变；{}。", (TIME.duration)(ms)),
         (None, OperationState::Queued) => "引擎会在几秒内接手。".into(),
         (None, OperationState::Running) => format!("{done}；{time}。"),
         (None, OperationState::Paused) => format!("接下来是{done}。由你决定何时继续。"),
@@ -211,28 +211,28 @@ fn meaning(operation: &Operation, now: Timestamp) -> String {
     }
 }
 
-fn trouble(trouble: &Trouble) -> String {
-    match trouble {
-        Trouble::KubernetesRefused { message } => format!("Kubernetes 拒绝了：“{}”。", message.trim_end_matches('.')),
-        Trouble::Conflict { object } => format!("计划之后 {object} 被别人修改了。请重新计划。"),
-        Trouble::ReconfigRefused { error } => format!("ZooKeeper 拒绝了 reconfig：{error}。"),
-        Trouble::TimedOut { condition: c, after_s } => {
-            format!("“{}”没有在 {} 内满足。", condition(*c), (TIME.took)(u64::from(*after_s) * 1000))
+fn failure(failure: &FailureReason) -> String {
+    match failure {
+        FailureReason::KubernetesRefused { message } => format!("Kubernetes 拒绝了：“{}”。", message.trim_end_matches('.')),
+        FailureReason::Conflict { object } => format!("计划之后 {object} 被别人修改了。请重新计划。"),
+        FailureReason::ReconfigRefused { error } => format!("ZooKeeper 拒绝了 reconfig：{error}。"),
+        FailureReason::TimedOut { condition: c, after_s } => {
+            format!("“{}”没有在 {} 内满足。", condition(*c), (TIME.duration)(u64::from(*after_s) * 1000))
         }
-        Trouble::GuardFailed { fact } => format!("有一项检查不再通过：{}", (GUARDS.fact)(fact)),
-        Trouble::OwnerIdle { trouble } => owner::idle(trouble),
-        Trouble::DataLost { .. } => copies::lost(trouble),
-        Trouble::EnsembleGone => "集群已消失。".into(),
-        Trouble::DeletionHangs { object, finalizers } => {
+        FailureReason::GuardFailed { fact } => format!("有一项检查不再通过：{}", (GUARDS.fact)(fact)),
+        FailureReason::OwnerIdle { problem: failure } => owner::fact_with_advice(failure),
+        FailureReason::DataLost { .. } => data_at_risk::data_lost(failure),
+        FailureReason::EnsembleGone => "集群已消失。".into(),
+        FailureReason::DeletionHangs { object, finalizers } => {
             format!("{object} 已标记删除，正在等待 {}。负责者没有响应；它的 Operator 在运行吗？", finalizers.join("、"))
         }
-        Trouble::TriggerUnheard { .. } => restart::unheard(trouble),
-        Trouble::PodNotPlaced { pod, message } => {
+        FailureReason::TriggerIgnored { .. } => restart::trigger_ignored(failure),
+        FailureReason::PodUnschedulable { pod, message } => {
             format!("没有节点接纳 {pod}：“{}”。其他成员未受影响。请把 Pod 模板改回去。", message.trim_end_matches('.'))
         }
-        Trouble::PodNotAsWritten { pod, has } => format!("{pod} 的值与写入的不同：{has}。"),
-        Trouble::ImageNotPulled { pod, image, reason, .. } => {
-            format!("{pod} 无法获得镜像 {image}：{reason}。{}", (UPGRADE.repair)(trouble))
+        FailureReason::PodNotAsWritten { pod, actual } => format!("{pod} 的值与写入的不同：{actual}。"),
+        FailureReason::ImageNotPulled { pod, image, reason, .. } => {
+            format!("{pod} 无法获得镜像 {image}：{reason}。{}", (UPGRADE.pull_advice)(failure))
         }
     }
 }

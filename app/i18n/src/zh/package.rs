@@ -1,31 +1,31 @@
 use menagerie_model::package::PackageState;
 
-use super::super::package::PackageWords;
+use super::super::package::PackageMessages;
 
-pub const PACKAGE: PackageWords = PackageWords {
+pub const PACKAGE: PackageMessages = PackageMessages {
     title: "OpenSaola 的软件包",
     note: "ZooKeeper 的 Middleware 由它们生成",
     caption: |cluster| format!("{cluster} 上的软件包"),
     package: "软件包",
     version: "版本",
     state: "状态",
-    users: "使用者",
-    state_of: |state| match state {
+    used_by: "使用者",
+    state_label: |state| match state {
         PackageState::Enabled => "已启用",
         PackageState::Disabled => "未启用",
         PackageState::Installing => "正在安装",
         PackageState::Failed => "无法安装",
         PackageState::Gone => "已不存在",
     },
-    means: |state| match state {
+    state_detail: |state| match state {
         PackageState::Enabled => "",
         PackageState::Disabled => "不会再用它创建新集群；使用它的集群仍可更改。",
         PackageState::Installing => "已请求 OpenSaola 安装，尚未应答。若一直如此，说明 OpenSaola 没有运行。",
         PackageState::Failed => "无法创建新集群：安装它时移除了之前使用的软件包。“修复”会启用之前的软件包。",
         PackageState::Gone => "OpenSaola 重新启动后，其使用者既不能更改也不能删除。请重新发布它。",
     },
-    threatens: |good| format!("OpenSaola 下次启动时会重新安装它，并因此停用 {good}。请在此之前修复它。"),
-    no_users: "没有集群",
+    reinstall_warning: |enabled| format!("OpenSaola 下次启动时会重新安装它，并因此停用 {enabled}。请在此之前修复它。"),
+    unused: "没有集群",
     operators: "平台运行的 Operator",
     operators_note: "MiddlewareOperator：运行由软件包生成的集群",
     no_operators: "这里没有 ZooKeeper 的 MiddlewareOperator；没有它，创建的对象不会运行。",
@@ -39,14 +39,14 @@ pub const PACKAGE: PackageWords = PackageWords {
     collected: "此后已被清理",
     all_actions: "全部动作",
     ensemble: "集群",
-    at: "请求时间",
-    said: "它自己的说法：只说明命令已结束，不说明结果",
-    unlooked: "尚未处理",
+    requested_at: "请求时间",
+    message: "它自己的说法：只说明命令已结束，不说明结果",
+    pending: "尚未处理",
     operator: |name| format!("由 MiddlewareOperator {name} 使用"),
-    unread: |namespace| format!("Menagerie 不能读取 {namespace} 中的 Secret。"),
-    unread_so: "状态根据基线推测，安装失败的原因未知。所缺的权限在 deploy/kubernetes/packages.yaml 中。",
+    unreadable: |namespace| format!("Menagerie 不能读取 {namespace} 中的 Secret。"),
+    unreadable_detail: "状态根据基线推测，安装失败的原因未知。所缺的权限在 deploy/kubernetes/packages.yaml 中。",
     none: "这里没有发布 ZooKeeper 软件包。",
     none_enabled: "请启用一个。若有软件包无法安装，请修复它：安装它时移除了之前使用的软件包。",
     no_platform: "没有 Kubernetes 集群安装 OpenSaola",
-    no_platform_why: "一旦有 Kubernetes 集群提供其类型，其软件包就显示在这里。其他种类的集群不需要它。",
+    no_platform_detail: "一旦有 Kubernetes 集群提供其类型，其软件包就显示在这里。其他种类的集群不需要它。",
 };

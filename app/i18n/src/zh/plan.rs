@@ -1,12 +1,12 @@
 use menagerie_model::{
     Timestamp,
-    action::{ActionKind, pod_template::PodHome, setting::SettingsHome},
-    plan::{Guard, GuardFact, GuardOutcome, Intent, LastTime, Plan, PlanVerdict, RestartBy, Step},
+    action::{ActionKind, pod_template::PodTemplateSource, setting::SettingsSource},
+    plan::{Guard, GuardFact, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
 };
 
-use super::{super::plan::PlanWords, count, guard::GUARDS, repair, replace, restart, scale, strip::STRIP, time::TIME};
+use super::{super::plan::PlanMessages, count, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
 
-pub const PLAN: PlanWords = PlanWords {
+pub const PLAN: PlanMessages = PlanMessages {
     title: |plan| match &plan.intent {
         Intent::Restart { .. } => ("重启".into(), String::new()),
         Intent::Upgrade { version, .. } => ("升级".into(), format!("到 {version}")),
@@ -23,11 +23,11 @@ pub const PLAN: PlanWords = PlanWords {
         Intent::Start => ("启动".into(), String::new()),
         Intent::Create(spec) => ("创建".into(), format!("，{}", count(spec.members, "个投票成员"))),
     },
-    title_of: deed,
+    action_title: action_noun,
     verdict,
-    meaning,
+    detail,
     planned: "计划于",
-    again: "重新计划",
+    refresh: "重新计划",
     now: "现在",
     after: "之后",
     during: "期间",
@@ -39,19 +39,19 @@ pub const PLAN: PlanWords = PlanWords {
     writes_note: "只有当对象仍与这里所见一致时才写入。冲突会停止操作；不会盲目重试。",
     writes_count: |n| count(n, "个对象"),
     lines: |n| count(n, "行"),
-    in_step: |object, step, of| format!("{object}，第 {step} 步，共 {of} 步"),
+    in_step: |object, step, total| format!("{object}，第 {step} 步，共 {total} 步"),
     secrets: "密钥由 Menagerie 生成，从不显示。",
     guards: "检查",
     guards_note,
     guard: GUARDS.fact,
     guard_note: GUARDS.note,
-    ask: "确认执行",
+    confirm: "确认执行",
     reason: "原因，将保存在审计中",
     reason_hint: "最多 500 个字符。",
     submit: |intent| match intent {
         Intent::Create(spec) => format!("创建 {}", count(spec.members, "个成员")),
         Intent::Scale { to } => format!("调整到 {}", count(*to, "个投票成员")),
-        Intent::Restart { by: RestartBy::Panel } => "重启所有成员".into(),
+        Intent::Restart { by: RestartBy::Menagerie } => "重启所有成员".into(),
         Intent::Restart { .. } => "让其重启所有成员".into(),
         Intent::Delete { volumes: false } => "删除集群".into(),
         Intent::Delete { volumes: true } => "删除集群及其数据".into(),
@@ -72,7 +72,7 @@ pub const PLAN: PlanWords = PlanWords {
         Intent::Create(_) | Intent::Configure { .. } | Intent::PodTemplate { .. } => "修改表单",
         _ => "取消",
     },
-    blocked: |action, name| format!("被阻止：{} {}/{}", deed(action), name.namespace, name.name),
+    blocked: |action, name| format!("被阻止：{} {}/{}", action_noun(action), name.namespace, name.name),
     blocked_note: "检查未通过，暂时无法执行。此页仅显示计划内容。",
     blocked_empty: "检查未通过，暂时无法执行。",
     changed: "计划之后集群已变化",
@@ -87,8 +87,8 @@ pub const PLAN: PlanWords = PlanWords {
         _ => "返回集群",
     },
     running: "查看正在进行的操作",
-    choose: "需要几个投票成员",
-    choose_note: "按可承受的故障数选择",
+    choose_size: "需要几个投票成员",
+    choose_size_note: "按可承受的故障数选择",
     voters: |n| count(n, "个投票成员"),
     size_note: |size, now| match size {
         n if n == now => "与现在相同",
@@ -98,11 +98,11 @@ pub const PLAN: PlanWords = PlanWords {
         7 => "可失去 3 个。每次写入要等 4 个确认",
         _ => "可失去 4 个。每次写入要等 5 个确认",
     },
-    plan_it: "生成计划",
-    survives: STRIP.survives,
+    review: "生成计划",
+    survives: QUORUM_BAR.survives,
 };
 
-const fn deed(action: ActionKind) -> &'static str {
+const fn action_noun(action: ActionKind) -> &'static str {
     match action {
         ActionKind::Create => "创建",
         ActionKind::Scale => "扩缩容",
@@ -126,7 +126,7 @@ fn verdict(plan: &Plan) -> String {
             format!("允许，有 {}", count(warnings, "条警告"))
         }
         PlanVerdict::Blocked => {
-            let fact = plan.obstacle().map(GUARDS.fact).unwrap_or_default();
+            let fact = plan.blocker().map(GUARDS.fact).unwrap_or_default();
             format!("被阻止：{}", fact.trim_end_matches('。'))
         }
     }
@@ -135,20 +135,20 @@ fn verdict(plan: &Plan) -> String {
 /// On a lost connection, requests fail with ConnectionLoss, which does not say whether they were applied.
 const IN_PROGRESS: &str = "进行中的请求可能已执行，也可能没有执行。";
 
-fn last_time(last: &LastTime, now: Timestamp) -> String {
-    let leaderless = last.longest_leaderless_ms.filter(|ms| *ms > 0).map(|ms| format!("，其中 {}没有 Leader", (TIME.took)(ms)));
-    let took = (TIME.took)(u64::from(last.took_s) * 1000);
-    format!("上次（{}）用时 {took}{}。", (TIME.moment)(last.ended_at, now), leaderless.unwrap_or_default())
+fn last_run(last: &LastRun, now: Timestamp) -> String {
+    let leaderless = last.longest_leaderless_ms.filter(|ms| *ms > 0).map(|ms| format!("，其中 {}没有 Leader", (TIME.duration)(ms)));
+    let took = (TIME.duration)(u64::from(last.took_s) * 1000);
+    format!("上次（{}）用时 {took}{}。", (TIME.timestamp)(last.ended_at, now), leaderless.unwrap_or_default())
 }
 
-fn meaning(plan: &Plan) -> String {
-    let seconds: u64 = plan.steps.iter().map(|s| u64::from(s.about_s)).sum();
-    let pause = plan.guards.iter().find_map(|g| match g.fact {
+fn detail(plan: &Plan) -> String {
+    let seconds: u64 = plan.steps.iter().map(|s| u64::from(s.estimate_s)).sum();
+    let outage = plan.guards.iter().find_map(|g| match g.fact {
         GuardFact::WritesPause { seconds } => Some(format!("所有客户端将断开约 {seconds} 秒。{IN_PROGRESS}")),
-        GuardFact::SingleMemberAway => Some(format!("唯一的成员恢复之前，所有客户端断开。{IN_PROGRESS}")),
+        GuardFact::SingleMemberOutage => Some(format!("唯一的成员恢复之前，所有客户端断开。{IN_PROGRESS}")),
         _ => None,
     });
-    let felt = match (&plan.intent, pause) {
+    let impact = match (&plan.intent, outage) {
         (Intent::Create(_), _) => "不影响现有对象。".to_owned(),
         (Intent::Delete { .. }, _) => "成员将结束，客户端将永久失去它。".to_owned(),
         (Intent::Stop, _) => "所有成员结束，启动之前没有任何服务。不会丢失数据。".to_owned(),
@@ -156,18 +156,18 @@ fn meaning(plan: &Plan) -> String {
         (Intent::Replace { .. }, _) => "正常的成员不受影响，它们会把数据复制给新成员。".to_owned(),
         (Intent::Start, _) => "选出 Leader 后客户端恢复服务。".to_owned(),
         (Intent::Configure { later: true, .. }, _) => "不影响任何成员。".to_owned(),
-        (_, Some(pause)) => pause,
+        (_, Some(outage)) => outage,
         (_, None) => "写入不中断。重启成员上的客户端会切换到其他成员，会话保持。".to_owned(),
     };
     if plan.steps.is_empty() {
         return "不写入任何内容。".into();
     }
-    let stop = match plan.intent {
+    let pause_note = match plan.intent {
         Intent::Create(_) | Intent::Restart { by: RestartBy::Owner | RestartBy::Annotation } => "",
         _ => "步骤之间可以暂停。",
     };
-    let last = plan.last.as_ref().map(|last| last_time(last, plan.planned_at)).unwrap_or_default();
-    format!("{felt}{}。{last}{stop}", (TIME.about)(seconds * 1000))
+    let last = plan.last.as_ref().map(|last| last_run(last, plan.planned_at)).unwrap_or_default();
+    format!("{impact}{}。{last}{pause_note}", (TIME.about)(seconds * 1000))
 }
 
 fn guards_note(guards: &[Guard]) -> String {
@@ -177,7 +177,7 @@ fn guards_note(guards: &[Guard]) -> String {
 
 fn step(step: &Step) -> String {
     match step {
-        Step::CheckAgain => "开始前再检查一次".into(),
+        Step::Recheck => "开始前再检查一次".into(),
         Step::RestartMember { myid, pod, leads: false, .. } => format!("成员 {myid} · {pod}"),
         Step::RestartMember { myid, pod, leads: true, .. } => format!("成员 {myid} · {pod}，Leader，最后"),
         Step::StartMember { myid, pod } => format!("启动成员 {myid} · {pod}，暂无投票权"),
@@ -188,8 +188,8 @@ fn step(step: &Step) -> String {
         Step::DeleteVolume { claim } => format!("删除卷 {claim}"),
         Step::DeleteObject { object, .. } => format!("删除 {} {}", object.kind, object.name),
         Step::RemoveFinalizer { finalizer, .. } => format!("移除 finalizer {finalizer}"),
-        Step::DeleteBeside { secret: false } => "删除其 ConfigMap、Service 和 PodDisruptionBudget".into(),
-        Step::DeleteBeside { secret: true } => "删除其 ConfigMap、Service、PodDisruptionBudget 和 Secret".into(),
+        Step::DeleteAuxiliary { secret: false } => "删除其 ConfigMap、Service 和 PodDisruptionBudget".into(),
+        Step::DeleteAuxiliary { secret: true } => "删除其 ConfigMap、Service、PodDisruptionBudget 和 Secret".into(),
         Step::WriteObjects { count: n } => format!("写入 {}", count(*n, "个对象")),
         Step::AwaitServing { voters: 1 } => "等待它开始服务".into(),
         Step::AwaitServing { voters } => format!("等待 {}在一个 Leader 下服务", count(*voters, "个投票成员")),
@@ -201,10 +201,10 @@ fn step(step: &Step) -> String {
         Step::Watch { seconds } => format!("观察 {seconds} 秒"),
         Step::WriteImage { image, .. } => format!("写入镜像 {image}"),
         Step::AwaitRollout { version, .. } => format!("等待每个成员运行 {version}"),
-        Step::PutImageBack { .. }
+        Step::RestoreImage { .. }
         | Step::ClearUpgrade { .. }
-        | Step::PutTemplateBack { .. }
-        | Step::PutSettingsBack { .. }
+        | Step::RestoreTemplate { .. }
+        | Step::RestoreSettings { .. }
         | Step::ReplacePods { .. } => repair::step(step),
         Step::ReplaceMember { lost } => replace::step(lost),
         Step::TriggerRestart { trigger, .. } => restart::step(trigger),
@@ -214,7 +214,7 @@ fn step(step: &Step) -> String {
 
 fn step_note(step: &Step) -> String {
     match step {
-        Step::CheckAgain => "再次执行相同的检查。".into(),
+        Step::Recheck => "再次执行相同的检查。".into(),
         Step::RestartMember { leads: false, .. } => "删除它的 Pod；等它恢复服务并同步后才进行下一步。".into(),
         Step::RestartMember { leads: true, .. } => "预计有一次选举：写入暂停，直到另一个成员成为 Leader。".into(),
         Step::StartMember { .. } => "spec.replicas 加一。它复制数据，还没有投票权。".into(),
@@ -227,15 +227,15 @@ fn step_note(step: &Step) -> String {
         Step::DeleteVolume { .. } => "没有成员使用它。其上的数据也会消失。".into(),
         Step::DeleteObject { .. } => "按计划时的 uid 删除；等到该对象和所有 Pod 都消失。".into(),
         Step::RemoveFinalizer { .. } => "Operator 在卷将随之删除时设置了它，改为保留后不再理会：删除会一直等待。".into(),
-        Step::DeleteBeside { secret: false } => "仅限 Menagerie 创建的对象。超级用户的 Secret 随数据保留。".into(),
-        Step::DeleteBeside { secret: true } => "仅限 Menagerie 创建的对象。".into(),
+        Step::DeleteAuxiliary { secret: false } => "仅限 Menagerie 创建的对象。超级用户的 Secret 随数据保留。".into(),
+        Step::DeleteAuxiliary { secret: true } => "仅限 Menagerie 创建的对象。".into(),
         Step::WriteObjects { .. } => "通过 server-side apply，不强制覆盖。".into(),
         Step::AwaitServing { .. } => "Kubernetes 的就绪还不够：会直接询问成员。".into(),
-        Step::WriteSettings { object } if object.home == SettingsHome::ConfigMap => {
+        Step::WriteSettings { object } if object.source == SettingsSource::ConfigMap => {
             "只改 zoo.cfg 中变化的行，且仅当它仍是所见的版本。".into()
         }
         Step::WriteSettings { object } => format!("等到其 Operator 把它们写入 ConfigMap {}。", object.config_map),
-        Step::WritePodTemplate { object } if object.home == PodHome::StatefulSet => {
+        Step::WritePodTemplate { object } if object.source == PodTemplateSource::StatefulSet => {
             "只改变化的字段，且仅当它们仍如所见。Kubernetes 不会自行重启任何成员：由后面的步骤重启。".into()
         }
         Step::WritePodTemplate { .. } => "只改变化的字段，且仅当它们仍如所见。".into(),
@@ -255,14 +255,14 @@ fn step_note(step: &Step) -> String {
             "Kubernetes 不会自行重启任何成员：由后面的步骤重启。".into()
         }
         Step::WriteImage { object, .. } => format!("把标签写入 {object}。"),
-        Step::PutImageBack { .. }
+        Step::RestoreImage { .. }
         | Step::ClearUpgrade { .. }
-        | Step::PutTemplateBack { .. }
-        | Step::PutSettingsBack { .. }
+        | Step::RestoreTemplate { .. }
+        | Step::RestoreSettings { .. }
         | Step::ReplacePods { .. } => repair::step_note(step).into(),
         Step::ReplaceMember { .. } => replace::STEP_NOTE.into(),
         Step::TriggerRestart { trigger, .. } => restart::step_note(trigger).into(),
-        Step::AwaitRestart { .. } => restart::WAITS.into(),
+        Step::AwaitRestart { .. } => restart::AWAIT_NOTE.into(),
         Step::AwaitRollout { .. } => "其 Operator 一次替换一个 Pod，从编号最大的开始，不考虑谁是 Leader。Menagerie 观察 Pod 和成员。".into(),
     }
 }

@@ -1,38 +1,38 @@
 use menagerie_model::{
-    access::{PemFault, TlsFault, Verb},
+    access::{PemError, TlsError, Verb},
     action::{
-        create::{Field, FieldFault, platform::PlatformLack},
+        create::{Field, FieldError, platform::MissingPrerequisite},
         pod_template::PodKey,
-        setting::SettingFault,
-        size::SizeFault,
+        setting::SettingError,
+        size::SizeError,
     },
     error::AppError,
-    name::LabelFault,
-    znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathFault},
+    name::LabelError,
+    znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError},
 };
-use menagerie_routes::Returned;
+use menagerie_routes::FormError;
 
 use super::{
-    super::problem::{Problems, Said},
+    super::problem::{ProblemMessages, ProblemText},
     backups,
     configure::CONFIGURE,
     guard::GUARDS,
-    node, operator, package_fault,
+    node, operator, package_error,
     pod_template::POD_TEMPLATE,
     publish,
     znode_change::{self, ZNODE_CHANGE},
 };
 use crate::time::Span;
 
-pub const PROBLEMS: Problems = Problems {
-    of,
-    returned,
+pub const PROBLEMS: ProblemMessages = ProblemMessages {
+    describe,
+    form_error,
     sign_in: "登录",
     try_again: "重试",
     see_operation: "查看正在进行的操作",
     open_parent: "打开父节点",
     request: "请求",
-    fault,
+    field_error,
     field: |field| match field {
         Field::Driver => "驱动",
         Field::Cluster => "Kubernetes 集群",
@@ -81,73 +81,73 @@ pub const PROBLEMS: Problems = Problems {
     },
 };
 
-fn of(error: &AppError) -> Said {
-    let (what, so) = said(error);
-    Said { what, so }
+fn describe(error: &AppError) -> ProblemText {
+    let (message, advice) = message_and_advice(error);
+    ProblemText { message, advice }
 }
 
 /// Describes a rejected form from the error kind in the URL. Further details are on the page that the user was redirected to.
-fn returned(returned: &Returned) -> Option<Said> {
+fn form_error(form: &FormError) -> Option<ProblemText> {
     let number = |text: &str| text.parse().unwrap_or(0);
-    let both = |what: &str, so: &str| Some(Said { what: what.into(), so: so.into() });
-    let error = match returned.problem.as_str() {
+    let pair = |message: &str, advice: &str| Some(ProblemText { message: message.into(), advice: advice.into() });
+    let error = match form.problem.as_str() {
         "" => return None,
-        "sign_in_refused" => AppError::SignInRefused { tries_left: number(&returned.tries).try_into().unwrap_or(0) },
-        "sign_in_slowed" => AppError::SignInSlowed { wait_s: number(&returned.wait) },
+        "sign_in_refused" => AppError::SignInRefused { tries_left: number(&form.tries).try_into().unwrap_or(0) },
+        "sign_in_slowed" => AppError::SignInThrottled { wait_s: number(&form.wait) },
         "sign_in_insecure" => AppError::SignInInsecure,
-        "nobody_yet" => AppError::NobodyYet,
-        "company_fails" => AppError::CompanyFails,
-        "company_refused" => AppError::CompanyRefused { said: returned.said.clone() },
-        "sign_in_forgotten" => AppError::SignInForgotten,
+        "nobody_yet" => AppError::SetupRequired,
+        "company_fails" => AppError::OidcUnavailable,
+        "company_refused" => AppError::OidcRefused { message: form.message.clone() },
+        "sign_in_forgotten" => AppError::SignInExpired,
         "account_disabled" => AppError::AccountDisabled,
         "token_refused" => AppError::TokenRefused,
         "plan_outdated" => AppError::PlanOutdated,
         "busy" => {
-            return both("没有写入：另一个操作正占用此集群。", "等它结束；同一时间只执行一个操作，以保证法定人数。");
+            return pair("没有写入：另一个操作正占用此集群。", "等它结束；同一时间只执行一个操作，以保证法定人数。");
         }
-        "not_now" => AppError::NotNow,
+        "not_now" => AppError::InvalidState,
         "cannot_record" => AppError::CannotRecord,
-        "internal" => AppError::Internal { request_id: returned.request.clone() },
+        "internal" => AppError::Internal { request_id: form.request.clone() },
         "signed_out" => AppError::SignedOut,
-        "blocked" => return both("没有写入：检查未通过。", "下面的检查说明是哪一项。"),
+        "blocked" => return pair("没有写入：检查未通过。", "下面的检查说明是哪一项。"),
         "invalid" => {
-            if let Some((field, fault)) = returned.invalid() {
-                return Some(of(&AppError::Invalid { field, fault }));
+            if let Some((field, cause)) = form.invalid_field() {
+                return Some(describe(&AppError::Invalid { field, error: cause }));
             }
-            return both("没有写入：表单不完整。", "请填写不超过 500 个字符的原因，并更正标出的内容。");
+            return pair("没有写入：表单不完整。", "请填写不超过 500 个字符的原因，并更正标出的内容。");
         }
-        "forbidden" => return both("没有写入：你的角色不允许。", "管理员可以绑定允许的角色。"),
+        "forbidden" => return pair("没有写入：你的角色不允许。", "管理员可以绑定允许的角色。"),
         "last_admin" => AppError::LastAdmin,
         "wrong_password" => AppError::WrongPassword,
-        "platform_refused" => AppError::PlatformRefused { said: returned.said.clone() },
-        "kubernetes_refused" => AppError::KubernetesRefused { said: returned.said.clone() },
+        "platform_refused" => AppError::PlatformRefused { message: form.message.clone() },
+        "kubernetes_refused" => AppError::KubernetesRefused { message: form.message.clone() },
         "operator_blocked" | "no_operator" => {
-            return both("没有写入：现在不能对此 Operator 这样做。", "它的状态已经改变。请再看一次。");
+            return pair("没有写入：现在不能对此 Operator 这样做。", "它的状态已经改变。请再看一次。");
         }
         "package_blocked" | "package_faults" | "no_package" | "no_cluster" => {
-            return both("没有写入：现在不能对该软件包这样做。", "它的状态已变化。请重新查看。");
+            return pair("没有写入：现在不能对该软件包这样做。", "它的状态已变化。请重新查看。");
         }
         "too_large" => AppError::TooLarge,
-        "backup_blocked" => returned.backup().map_or(AppError::BadRequest, |obstacle| AppError::BackupBlocked { obstacle }),
-        "znode_blocked" => match returned.znode() {
-            Some((path, obstacle)) => AppError::ZnodeBlocked { path, obstacle },
+        "backup_blocked" => form.backup_blocker().map_or(AppError::BadRequest, |blocker| AppError::BackupBlocked { blocker }),
+        "znode_blocked" => match form.znode_blocker() {
+            Some((path, blocker)) => AppError::ZnodeBlocked { path, blocker },
             None => AppError::BadRequest,
         },
         "no_account" => AppError::NoAccount,
         "no_such_grant" => AppError::NoSuchGrant,
         "cluster_silent" => {
-            return both("没有写入：Kubernetes 集群没有应答。", "无法连接其 API server。其他 Kubernetes 集群不受影响。");
+            return pair("没有写入：Kubernetes 集群没有应答。", "无法连接其 API server。其他 Kubernetes 集群不受影响。");
         }
-        "no_ensemble" => return both("没有写入：集群已消失。", "计划之后它被删除了。"),
+        "no_ensemble" => return pair("没有写入：集群已消失。", "计划之后它被删除了。"),
         _ => AppError::BadRequest,
     };
-    Some(of(&error))
+    Some(describe(&error))
 }
 
-fn said(error: &AppError) -> (String, String) {
-    let both = |what: &str, so: &str| (what.to_owned(), so.to_owned());
+fn message_and_advice(error: &AppError) -> (String, String) {
+    let pair = |summary: &str, advice: &str| (summary.to_owned(), advice.to_owned());
     match error {
-        AppError::SignedOut => both("你没有登录。", "会话已结束。登录后可从原处继续。"),
+        AppError::SignedOut => pair("你没有登录。", "会话已结束。登录后可从原处继续。"),
         AppError::SignInRefused { tries_left } => (
             "不匹配。".into(),
             match tries_left {
@@ -156,27 +156,27 @@ fn said(error: &AppError) -> (String, String) {
                 n => format!("还可尝试 {n} 次，之后须等待。"),
             },
         ),
-        AppError::SignInSlowed { wait_s } => {
-            ("尝试次数过多。".into(), format!("请等待 {}再试。", (super::time::TIME.span)(Span::of(i64::from(*wait_s)))))
+        AppError::SignInThrottled { wait_s } => {
+            ("尝试次数过多。".into(), format!("请等待 {}再试。", (super::time::TIME.span)(Span::from_secs(i64::from(*wait_s)))))
         }
-        AppError::Forbidden { verb } => (format!("你的角色没有“{}”权限。", verb_word(*verb)), "管理员可以绑定允许的角色。".into()),
-        AppError::SignInInsecure => both(
+        AppError::Forbidden { verb } => (format!("你的角色没有“{}”权限。", verb_label(*verb)), "管理员可以绑定允许的角色。".into()),
+        AppError::SignInInsecure => pair(
             "登录需要 HTTPS。",
             "浏览器不会通过明文 HTTP 保存会话。请用 https:// 打开 Menagerie，或通过 `kubectl port-forward` 在 localhost 上打开。若只是试用且没有 TLS，请设置 session.secure_cookie = false。",
         ),
-        AppError::CompanyFails => both("该登录方式目前不可用。", "原因见 Menagerie 的日志。仍可用密码登录。"),
-        AppError::CompanyRefused { said } => ("登录被拒绝。".into(), said.clone()),
-        AppError::SignInForgotten => both("等待过久，或登录是在另一个浏览器中开始的。", "请重新登录。"),
-        AppError::AccountDisabled => both("此账号已停用。", "管理员可以重新启用。"),
-        AppError::NobodyYet => {
-            both("还没有任何账号。", "Menagerie 的日志中有一个创建首位管理员的链接，有效期一天；重新启动会写入新的链接。")
+        AppError::OidcUnavailable => pair("该登录方式目前不可用。", "原因见 Menagerie 的日志。仍可用密码登录。"),
+        AppError::OidcRefused { message } => ("登录被拒绝。".into(), message.clone()),
+        AppError::SignInExpired => pair("等待过久，或登录是在另一个浏览器中开始的。", "请重新登录。"),
+        AppError::AccountDisabled => pair("此账号已停用。", "管理员可以重新启用。"),
+        AppError::SetupRequired => {
+            pair("还没有任何账号。", "Menagerie 的日志中有一个创建首位管理员的链接，有效期一天；重新启动会写入新的链接。")
         }
-        AppError::Starting => both("Menagerie 仍在启动。", "它还不知道谁可以使用。请几秒后重试；如果一直如此，说明数据库没有应答。"),
-        AppError::TokenRefused => both("令牌无效。", "它不存在、已到期或已被吊销。"),
-        AppError::NoAccount => both("没有这个账号。", "地址输入有误。"),
-        AppError::NoSuchGrant => both("它已不存在。", "已有人把它移除了。"),
-        AppError::LastAdmin => both("没有执行：否则将没有人拥有全部权限。", "请先让另一个人成为全局管理员。"),
-        AppError::WrongPassword => both("这不是你的密码。", "请输入你登录时用的密码。"),
+        AppError::Starting => pair("Menagerie 仍在启动。", "它还不知道谁可以使用。请几秒后重试；如果一直如此，说明数据库没有应答。"),
+        AppError::TokenRefused => pair("令牌无效。", "它不存在、已到期或已被吊销。"),
+        AppError::NoAccount => pair("没有这个账号。", "地址输入有误。"),
+        AppError::NoSuchGrant => pair("它已不存在。", "已有人把它移除了。"),
+        AppError::LastAdmin => pair("没有执行：否则将没有人拥有全部权限。", "请先让另一个人成为全局管理员。"),
+        AppError::WrongPassword => pair("这不是你的密码。", "请输入你登录时用的密码。"),
         AppError::NoEnsemble { name } => {
             (format!("{} 上没有集群 {}/{}。", name.cluster, name.namespace, name.name), "它已被删除，或地址输入有误。".into())
         }
@@ -184,72 +184,72 @@ fn said(error: &AppError) -> (String, String) {
         AppError::NoCluster { cluster } => (format!("这里没有 Kubernetes 集群 {cluster}。"), "地址输入有误。".into()),
         AppError::NoPackage { package } => (format!("没有软件包 {package}。"), "它已被移除，或地址输入有误。".into()),
         AppError::NoOperator { operator } => (format!("没有 MiddlewareOperator {operator}。"), "它已被移除，或地址输入有误。".into()),
-        AppError::PackageFaults { faults } => (
-            format!("没有发布：发现 {}。", super::count(faults.len() as u64, "处错误")),
-            faults.iter().map(|fault| format!("{}：{}", fault.file, package_fault::wrong(&fault.wrong))).collect(),
+        AppError::InvalidPackage { errors } => (
+            format!("没有发布：发现 {}。", super::count(errors.len() as u64, "处错误")),
+            errors.iter().map(|cause| format!("{}：{}", cause.file, package_error::describe(&cause.kind))).collect(),
         ),
-        AppError::ZnodeBlocked { path, obstacle } => znode_change::obstacle(path, *obstacle),
-        AppError::BackupBlocked { obstacle } => backups::obstacle(*obstacle),
-        AppError::PackageBlocked { obstacle } => ("没有写入：现在不能对该软件包这样做。".into(), publish::obstacle(obstacle)),
-        AppError::OperatorBlocked { obstacle } => ("没有写入：现在不能对此 Operator 这样做。".into(), operator::obstacle(obstacle)),
-        AppError::PlatformRefused { said } => ("OpenSaola 没有执行。".into(), said.clone()),
-        AppError::KubernetesRefused { said } => (
+        AppError::ZnodeBlocked { path, blocker } => znode_change::blocker(path, *blocker),
+        AppError::BackupBlocked { blocker } => backups::blocker(*blocker),
+        AppError::PackageBlocked { blocker } => ("没有写入：现在不能对该软件包这样做。".into(), publish::blocker(blocker)),
+        AppError::OperatorBlocked { blocker } => ("没有写入：现在不能对此 Operator 这样做。".into(), operator::blocker(blocker)),
+        AppError::PlatformRefused { message } => ("OpenSaola 没有执行。".into(), message.clone()),
+        AppError::KubernetesRefused { message } => (
             "Kubernetes 拒绝了。".into(),
-            format!("{said}。Menagerie 所需的权限在 deploy/kubernetes 中：软件包见 packages.yaml，Operator 见 operators.yaml。"),
+            format!("{message}。Menagerie 所需的权限在 deploy/kubernetes 中：软件包见 packages.yaml，Operator 见 operators.yaml。"),
         ),
-        AppError::NoPage => both("没有这个页面。", "地址可能输入有误，或所指的内容已消失。"),
+        AppError::NoPage => pair("没有这个页面。", "地址可能输入有误，或所指的内容已消失。"),
         AppError::NoZnode { path } => (format!("没有 znode {path}。"), "它已被删除，或从未创建。".into()),
         AppError::NoObject { object } => (format!("此集群没有 {object}。"), "它已被删除或重新创建，或者地址有误。".into()),
-        AppError::PanelForbidden { permission } => (
+        AppError::ServerForbidden { permission } => (
             "Kubernetes 不允许 Menagerie 读取它。".into(),
             format!("Menagerie 的 ServiceAccount 缺少 {permission}；deploy/kubernetes/read.yaml 中有此权限。"),
         ),
-        AppError::BadPath { path, fault } => (format!("{path} 不是 znode 路径。"), path_fault(*fault)),
+        AppError::BadPath { path, error: cause } => (format!("{path} 不是 znode 路径。"), path_error(*cause)),
         AppError::ZnodeDenied { path } => {
             (format!("{path} 的 ACL 不允许 Menagerie 读取。"), "管理员可以在“访问权限、ZooKeeper 凭据”中添加有权限的凭据。".into())
         }
-        AppError::Invalid { field, fault: wrong } => (format!("{}：{}", (PROBLEMS.field)(*field), fault(*field, wrong)), String::new()),
-        AppError::PlanOutdated => both("没有写入：计划之后情况已变化。", "这是新的计划。请阅读后重新请求。"),
-        AppError::Busy { .. } => both("没有写入：另一个操作正占用此集群。", "等它结束；同一时间只执行一个操作，以保证法定人数。"),
+        AppError::Invalid { field, error: invalid } => (format!("{}：{}", (PROBLEMS.field)(*field), field_error(*field, invalid)), String::new()),
+        AppError::PlanOutdated => pair("没有写入：计划之后情况已变化。", "这是新的计划。请阅读后重新请求。"),
+        AppError::Busy { .. } => pair("没有写入：另一个操作正占用此集群。", "等它结束；同一时间只执行一个操作，以保证法定人数。"),
         AppError::Blocked { fact } => ("没有写入：检查未通过。".into(), (GUARDS.fact)(fact)),
-        AppError::NotNow => both("太晚了：操作已进入下一阶段。", "它的页面显示当前进度。"),
-        AppError::CannotRecord => both("数据库没有应答。", "无法记录，因此没有做任何更改。仍可查看集群。"),
-        AppError::ClusterSilent { cluster } => {
+        AppError::InvalidState => pair("太晚了：操作已进入下一阶段。", "它的页面显示当前进度。"),
+        AppError::CannotRecord => pair("数据库没有应答。", "无法记录，因此没有做任何更改。仍可查看集群。"),
+        AppError::ClusterUnreachable { cluster } => {
             (format!("{cluster} 没有应答。"), "无法连接其 API server。其他 Kubernetes 集群不受影响。".into())
         }
-        AppError::EnsembleSilent { name } => {
+        AppError::EnsembleUnreachable { name } => {
             (format!("{}/{} 没有成员应答。", name.namespace, name.name), "在有成员应答之前无法读取它的 znode。".into())
         }
         AppError::EnsembleRefuses { name } => (
             format!("{}/{} 要求登录，而 Menagerie 没有它接受的凭据。", name.namespace, name.name),
             "管理员可以在“访问权限、ZooKeeper 凭据”中添加、更正或确认凭据。SASL 使用 DIGEST-MD5，3.9.5 之后的版本仅在 fips-mode=false 时才接受它。".into(),
         ),
-        AppError::EnsembleTls { name, fault } => {
+        AppError::EnsembleTls { name, error: cause } => {
             let name = format!("{}/{}", name.namespace, name.name);
-            let what = match fault {
-                TlsFault::NoCertificates => format!("{name} 只接受 TLS 连接。"),
-                TlsFault::Untrusted => format!("{name} 的证书不是由 Menagerie 信任的 CA 签发的。"),
-                TlsFault::Expired => format!("{name} 的证书已过期或尚未生效。"),
-                TlsFault::Refused => format!("{name} 拒绝了 Menagerie 的客户端证书，或要求提供证书。"),
+            let summary = match cause {
+                TlsError::NoCertificates => format!("{name} 只接受 TLS 连接。"),
+                TlsError::Untrusted => format!("{name} 的证书不是由 Menagerie 信任的 CA 签发的。"),
+                TlsError::Expired => format!("{name} 的证书已过期或尚未生效。"),
+                TlsError::Refused => format!("{name} 拒绝了 Menagerie 的客户端证书，或要求提供证书。"),
             };
-            let so = match fault {
-                TlsFault::Expired => "其成员需要新证书。",
+            let advice = match cause {
+                TlsError::Expired => "其成员需要新证书。",
                 _ => "管理员可以在“访问权限、ZooKeeper 凭据”中添加 TLS 证书。",
             };
-            (what, so.into())
+            (summary, advice.into())
         }
-        AppError::Unreachable => both("Menagerie 没有应答。", "你看到的是之前的内容。请稍后重试。"),
-        AppError::BadParameter { name, why } => (format!("`{name}` 不正确。"), why.clone()),
-        AppError::BadCursor => both("这个游标不属于此列表。", "请用相同的筛选条件、不带游标重新开始。"),
-        AppError::KeyReused => both("这个 Idempotency-Key 已用于另一个请求。", "一个键在 24 小时内只属于一个请求。"),
-        AppError::Changed => both("它已发生变化。", "请重新读取后再决定。"),
-        AppError::TooFast { wait_s } => ("请求过多。".into(), format!("请等待 {wait_s} 秒。")),
-        AppError::TooManyStreams { most } => (format!("此账号已有 {most} 个事件流。"), "先关闭其中一个或一个页面，再试。".into()),
-        AppError::NoMethod => both("这里没有这个方法。", "Allow 头列出了可用的方法。"),
-        AppError::NoJson => both("请求体必须是 JSON。", "请带上 Content-Type: application/json 头。"),
-        AppError::TooLarge => both("请求体过长。", "软件包最大 4 MiB，znode 最大 3 MB，其他请求最大 64 KiB。"),
-        AppError::NoArchive => both("请求体必须是归档。", "请带上 Content-Type: application/octet-stream 头。"),
-        AppError::BadRequest => both("Menagerie 无法理解这个请求。", "它不是由 Menagerie 的表单发出的。"),
+        AppError::Unreachable => pair("Menagerie 没有应答。", "你看到的是之前的内容。请稍后重试。"),
+        AppError::BadParameter { name, reason } => (format!("`{name}` 不正确。"), reason.clone()),
+        AppError::BadCursor => pair("这个游标不属于此列表。", "请用相同的筛选条件、不带游标重新开始。"),
+        AppError::KeyReused => pair("这个 Idempotency-Key 已用于另一个请求。", "一个键在 24 小时内只属于一个请求。"),
+        AppError::Changed => pair("它已发生变化。", "请重新读取后再决定。"),
+        AppError::RateLimited { wait_s } => ("请求过多。".into(), format!("请等待 {wait_s} 秒。")),
+        AppError::TooManyStreams { max } => (format!("此账号已有 {max} 个事件流。"), "先关闭其中一个或一个页面，再试。".into()),
+        AppError::NoMethod => pair("这里没有这个方法。", "Allow 头列出了可用的方法。"),
+        AppError::NoJson => pair("请求体必须是 JSON。", "请带上 Content-Type: application/json 头。"),
+        AppError::TooLarge => pair("请求体过长。", "软件包最大 4 MiB，znode 最大 3 MB，其他请求最大 64 KiB。"),
+        AppError::NoArchive => pair("请求体必须是归档。", "请带上 Content-Type: application/octet-stream 头。"),
+        AppError::BadRequest => pair("Menagerie 无法理解这个请求。", "它不是由 Menagerie 的表单发出的。"),
         AppError::Internal { request_id } => (
             "内部错误。".into(),
             if request_id.is_empty() {
@@ -261,7 +261,7 @@ fn said(error: &AppError) -> (String, String) {
     }
 }
 
-pub const fn verb_word(verb: Verb) -> &'static str {
+pub const fn verb_label(verb: Verb) -> &'static str {
     match verb {
         Verb::View => "查看",
         Verb::ZnodeRead => "读取 znode",
@@ -282,104 +282,108 @@ pub const fn verb_word(verb: Verb) -> &'static str {
     }
 }
 
-pub fn path_fault(fault: PathFault) -> String {
-    match fault {
-        PathFault::NotAbsolute => "必须以“/”开头。".into(),
-        PathFault::TrailingSlash => "不能以“/”结尾。".into(),
-        PathFault::EmptyOrRelativePart => "任何一段都不能为空、“.”或“..”。".into(),
-        PathFault::TooLong => format!("最多 {MAX_PATH_DEPTH} 层、{MAX_PATH_BYTES} 字节。"),
-        PathFault::Character(c) => format!("ZooKeeper 不接受字符 U+{:04X}。", u32::from(c)),
+pub fn path_error(error: PathError) -> String {
+    match error {
+        PathError::NotAbsolute => "必须以“/”开头。".into(),
+        PathError::TrailingSlash => "不能以“/”结尾。".into(),
+        PathError::EmptyOrRelativePart => "任何一段都不能为空、“.”或“..”。".into(),
+        PathError::TooLong => format!("最多 {MAX_PATH_DEPTH} 层、{MAX_PATH_BYTES} 字节。"),
+        PathError::Character(c) => format!("ZooKeeper 不接受字符 U+{:04X}。", u32::from(c)),
     }
 }
 
-fn fault(field: Field, fault: &FieldFault) -> String {
-    match fault {
-        FieldFault::Setting(wrong) => setting_fault(field, wrong),
-        FieldFault::TooMany { limit } => format!("已达到 {limit} 个的上限。请先删除一个。"),
-        FieldFault::Znode(wrong) => znode_change::fault(wrong),
-        FieldFault::Pod(wrong) => (POD_TEMPLATE.fault)(wrong),
-        FieldFault::Missing if field == Field::Reason => "请说明原因；审计会保存。".into(),
-        FieldFault::Missing => "请填写。".into(),
-        FieldFault::Label(LabelFault::Empty) => "请填写。".into(),
-        FieldFault::Label(LabelFault::TooLong { limit }) => format!("最多 {limit} 个字符。"),
-        FieldFault::Label(LabelFault::Character(c)) => format!("不允许“{c}”；请使用 a–z、0–9 和“-”。"),
-        FieldFault::Label(LabelFault::LetterFirst) => "请以字母开头。".into(),
-        FieldFault::Label(LabelFault::Edge) => "请以字母或数字开头和结尾。".into(),
-        FieldFault::NoOperator { .. } => "该 Kubernetes 集群没有安装其 Operator。".into(),
-        FieldFault::Platform { lacks: PlatformLack::Platform } => "该 Kubernetes 集群没有安装 OpenSaola。".into(),
-        FieldFault::Platform { lacks: PlatformLack::Package } => "该 Kubernetes 集群没有启用的 ZooKeeper 软件包。请先发布一个。".into(),
-        FieldFault::Platform { lacks: PlatformLack::Operator } => {
+fn field_error(field: Field, error: &FieldError) -> String {
+    match error {
+        FieldError::Setting(cause) => setting_error(field, cause),
+        FieldError::TooMany { limit } => format!("已达到 {limit} 个的上限。请先删除一个。"),
+        FieldError::Znode(cause) => znode_change::describe_error(cause),
+        FieldError::Pod(cause) => (POD_TEMPLATE.error)(cause),
+        FieldError::Missing if field == Field::Reason => "请说明原因；审计会保存。".into(),
+        FieldError::Missing => "请填写。".into(),
+        FieldError::Label(LabelError::Empty) => "请填写。".into(),
+        FieldError::Label(LabelError::TooLong { limit }) => format!("最多 {limit} 个字符。"),
+        FieldError::Label(LabelError::Character(c)) => format!("不允许“{c}”；请使用 a–z、0–9 和“-”。"),
+        FieldError::Label(LabelError::LetterFirst) => "请以字母开头。".into(),
+        FieldError::Label(LabelError::Edge) => "请以字母或数字开头和结尾。".into(),
+        FieldError::NoOperator { .. } => "该 Kubernetes 集群没有安装其 Operator。".into(),
+        FieldError::Platform { missing: MissingPrerequisite::Platform } => "该 Kubernetes 集群没有安装 OpenSaola。".into(),
+        FieldError::Platform { missing: MissingPrerequisite::Package } => {
+            "该 Kubernetes 集群没有启用的 ZooKeeper 软件包。请先发布一个。".into()
+        }
+        FieldError::Platform { missing: MissingPrerequisite::Operator } => {
             "该 Kubernetes 集群没有就绪的 ZooKeeper MiddlewareOperator。请先创建一个。".into()
         }
-        FieldFault::NotText { value } => {
+        FieldError::NotText { value } => {
             format!("OpenSaola 会把“{value}”读成数字或真假值。请以字母开头，且不要用“true”或“no”这样的词。")
         }
-        FieldFault::NotAnImagePart { value } if field == Field::Repository => {
+        FieldError::NotAnImagePart { value } if field == Field::Repository => {
             format!("“{value}”不是镜像仓库；请写主机名，可带端口，例如 registry.example:443。")
         }
-        FieldFault::NotAnImagePart { value } => format!("“{value}”不是项目；请使用 a–z、0–9、“.”、“_”和“-”，各部分之间用“/”。"),
-        FieldFault::NotOffered { value } if value.is_empty() => "请选择一个。".into(),
-        FieldFault::NotOffered { value } => format!("没有“{value}”这个选项。"),
-        FieldFault::Members(size) => size_fault(*size).into(),
-        FieldFault::NotAQuantity { value } => format!("“{value}”不是数量；请按 Kubernetes 的写法，例如 {}。", example(field)),
-        FieldFault::TooSmall { least } => format!("一个成员至少需要 {least}。"),
-        FieldFault::HeapTooLarge { most_mb } => format!("JVM 在堆之外还需要空间。最多 {most_mb} MiB。"),
-        FieldFault::NotANumber { value } => format!("“{value}”不是整数。"),
-        FieldFault::NotAScope { value } => {
+        FieldError::NotAnImagePart { value } => format!("“{value}”不是项目；请使用 a–z、0–9、“.”、“_”和“-”，各部分之间用“/”。"),
+        FieldError::NotOffered { value } if value.is_empty() => "请选择一个。".into(),
+        FieldError::NotOffered { value } => format!("没有“{value}”这个选项。"),
+        FieldError::Members(size) => size_error(*size).into(),
+        FieldError::NotAQuantity { value } => format!("“{value}”不是数量；请按 Kubernetes 的写法，例如 {}。", example(field)),
+        FieldError::TooSmall { min } => format!("一个成员至少需要 {min}。"),
+        FieldError::HeapTooLarge { max_mb } => format!("JVM 在堆之外还需要空间。最多 {max_mb} MiB。"),
+        FieldError::NotANumber { value } => format!("“{value}”不是整数。"),
+        FieldError::NotAScope { value } => {
             format!("“{value}”不是范围；请写 *、cluster、cluster/namespace 或 cluster/namespace/ensemble。")
         }
-        FieldFault::NoSuchCluster { value, near: Some(near) } => format!("没有名为“{value}”的 Kubernetes 集群。是否指 {near}？"),
-        FieldFault::NoSuchCluster { value, near: None } => format!("没有名为“{value}”的 Kubernetes 集群。"),
-        FieldFault::OutOfBounds { least, most } => format!("应在 {least} 与 {most} 之间。"),
-        FieldFault::TooShort { least } => format!("至少 {least} 个字符。"),
-        FieldFault::NotASelector => "请按 team=orders,tier!=test 的格式填写标签。".into(),
-        FieldFault::NoLimit => "该规则没有数值，阈值请留空。".into(),
-        FieldFault::RuleIsWider => "该规则针对整个 Kubernetes 集群或 Menagerie 自身。请扩大范围，且不要填写标签。".into(),
-        FieldFault::NoColon => "名称中不能有“:”。".into(),
-        FieldFault::WholeEnsembles => "凭据适用于整个集群。请去掉路径。".into(),
-        FieldFault::NoEncryptionKey => "Menagerie 没有用于加密的密钥。请在配置中设置 `encryption_key_file`。".into(),
-        FieldFault::Pem(wrong) => match wrong {
-            PemFault::NoAuthority => "缺少 CA 证书。请以 PEM 格式粘贴，包括 BEGIN 和 END 行。",
-            PemFault::EncryptedKey => "私钥带有密码。请先移除，例如使用 `openssl pkey`。",
-            PemFault::BadKey => "无法读取私钥。必须是 RSA、EC 或 Ed25519 类型的 PEM 私钥。",
-            PemFault::OtherKey => "缺少与此私钥对应的客户端证书。",
+        FieldError::NoSuchCluster { value, suggestion: Some(suggestion) } => {
+            format!("没有名为“{value}”的 Kubernetes 集群。是否指 {suggestion}？")
+        }
+        FieldError::NoSuchCluster { value, suggestion: None } => format!("没有名为“{value}”的 Kubernetes 集群。"),
+        FieldError::OutOfBounds { min, max } => format!("应在 {min} 与 {max} 之间。"),
+        FieldError::TooShort { min } => format!("至少 {min} 个字符。"),
+        FieldError::NotASelector => "请按 team=orders,tier!=test 的格式填写标签。".into(),
+        FieldError::NoLimit => "该规则没有数值，阈值请留空。".into(),
+        FieldError::ScopeTooNarrow => "该规则针对整个 Kubernetes 集群或 Menagerie 自身。请扩大范围，且不要填写标签。".into(),
+        FieldError::NoColon => "名称中不能有“:”。".into(),
+        FieldError::PathNotAllowed => "凭据适用于整个集群。请去掉路径。".into(),
+        FieldError::NoEncryptionKey => "Menagerie 没有用于加密的密钥。请在配置中设置 `encryption_key_file`。".into(),
+        FieldError::Pem(cause) => match cause {
+            PemError::NoAuthority => "缺少 CA 证书。请以 PEM 格式粘贴，包括 BEGIN 和 END 行。",
+            PemError::EncryptedKey => "私钥带有密码。请先移除，例如使用 `openssl pkey`。",
+            PemError::BadKey => "无法读取私钥。必须是 RSA、EC 或 Ed25519 类型的 PEM 私钥。",
+            PemError::OtherKey => "缺少与此私钥对应的客户端证书。",
         }
         .into(),
-        FieldFault::TooLong { limit } => format!("最多 {limit} 个字符。"),
-        FieldFault::NotTheName { name } => format!("请输入其名称“{name}”，以免误操作。"),
-        FieldFault::NotGranted => "你的角色不覆盖那里。".into(),
-        FieldFault::OtherNamespace { only } => format!("Menagerie 在该 Kubernetes 集群中只管理命名空间 `{only}`。"),
-        FieldFault::NoNode { fit } => node::fit(fit),
-        FieldFault::TooFewPlaces { members, places, zones } => node::places(*members, Some(*places), *zones),
-        FieldFault::LeftBehind { namespace, objects } => format!(
+        FieldError::TooLong { limit } => format!("最多 {limit} 个字符。"),
+        FieldError::NameMismatch { name } => format!("请输入其名称“{name}”，以免误操作。"),
+        FieldError::NotGranted => "你的角色不覆盖那里。".into(),
+        FieldError::OtherNamespace { only } => format!("Menagerie 在该 Kubernetes 集群中只管理命名空间 `{only}`。"),
+        FieldError::NoNode { fit } => node::fit(fit),
+        FieldError::TooFewPlaces { members, places, zones } => node::anti_affinity(*members, Some(*places), *zones),
+        FieldError::LeftBehind { namespace, objects } => format!(
             "同名的旧集群留下了 {}。请另选名称，或连同其数据一起删除：kubectl delete --ignore-not-found -n {namespace} {}",
             super::count(objects.len() as u64, "个对象"),
             objects.join(" ")
         ),
-        FieldFault::VolumesKept { volumes } => {
+        FieldError::VolumesRetained { volumes } => {
             format!("已删除的同名集群留下了 {}。请另选名称，或在“其他对象”页面重用或删除它们。", super::count(*volumes, "个卷"))
         }
-        FieldFault::KeptMembers { members: Some(members) } => format!("保留的卷需要 {}。", super::count(*members, "个成员")),
-        FieldFault::KeptMembers { members: None } => "保留的卷不完整，无法重用。".into(),
-        FieldFault::KeptByOthers => "保留的卷由以其他方式运行的服务器写入。".into(),
-        FieldFault::Taken { by } => format!("{by} 已占用该名称。请另选一个。"),
+        FieldError::RetainedSizeMismatch { members: Some(members) } => format!("保留的卷需要 {}。", super::count(*members, "个成员")),
+        FieldError::RetainedSizeMismatch { members: None } => "保留的卷不完整，无法重用。".into(),
+        FieldError::RetainedDriverMismatch => "保留的卷由以其他方式运行的服务器写入。".into(),
+        FieldError::Taken { by } => format!("{by} 已占用该名称。请另选一个。"),
     }
 }
 
-fn setting_fault(field: Field, wrong: &SettingFault) -> String {
+fn setting_error(field: Field, cause: &SettingError) -> String {
     match field {
-        Field::Setting(key) => (CONFIGURE.fault)(key, wrong),
+        Field::Setting(key) => (CONFIGURE.error)(key, cause),
         _ => String::new(),
     }
 }
 
-pub const fn size_fault(fault: SizeFault) -> &'static str {
-    match fault {
-        SizeFault::NotANumber => "这不是投票成员数。请选择 1、3、5、7 或 9。",
-        SizeFault::TooFew => "集群至少有 1 个投票成员。请选择 1、3、5、7 或 9。",
-        SizeFault::TooMany => "超过 9 个投票成员只会使写入变慢，并不更安全。请选择 1、3、5、7 或 9。",
-        SizeFault::Even => "偶数个投票成员能承受的故障并不比少一个时多。请选择 1、3、5、7 或 9。",
-        SizeFault::Same => "现在就是这个数目。",
+pub const fn size_error(error: SizeError) -> &'static str {
+    match error {
+        SizeError::NotANumber => "这不是投票成员数。请选择 1、3、5、7 或 9。",
+        SizeError::TooFew => "集群至少有 1 个投票成员。请选择 1、3、5、7 或 9。",
+        SizeError::TooMany => "超过 9 个投票成员只会使写入变慢，并不更安全。请选择 1、3、5、7 或 9。",
+        SizeError::Even => "偶数个投票成员能承受的故障并不比少一个时多。请选择 1、3、5、7 或 9。",
+        SizeError::Same => "现在就是这个数目。",
     }
 }
 

@@ -1,21 +1,21 @@
 //! Chinese messages about known issues in ZooKeeper releases.
 
-use menagerie_model::ensemble::release::{Known, ReleaseFlaw, vulnerabilities};
+use menagerie_model::ensemble::release::{KnownIssue, ReleaseFlaw, vulnerabilities};
 
 /// Describes a release's known issue in one sentence. Returns an empty string if there is none.
-pub fn flaw(version: &str) -> String {
-    let Some(known) = Known::against(version) else { return String::new() };
-    let (since, fixed) = (known.since, known.fixed);
-    match known.flaw {
+pub fn known_issue(version: &str) -> String {
+    let Some(issue) = KnownIssue::for_version(version) else { return String::new() };
+    let (since, fixed) = (issue.reference, issue.fixed_in);
+    match issue.flaw {
         ReleaseFlaw::LosesWrites => format!("ZooKeeper {version} 在成员重启时可能丢失写入（{since}）；{fixed} 没有此问题。"),
         ReleaseFlaw::MayNotStart => format!("ZooKeeper {version} 的成员重启后可能无法加载自己的数据（{since}）；{fixed} 没有此问题。"),
-        ReleaseFlaw::Ended => ended(version),
+        ReleaseFlaw::EndOfLife => end_of_life(version),
     }
 }
 
 /// States that a release's branch no longer gets fixes. Returns an empty string if it is still supported.
-pub fn ended(version: &str) -> String {
-    Known::ended(version).map_or_else(String::new, |Known { since, fixed, .. }| {
+pub fn end_of_life(version: &str) -> String {
+    KnownIssue::end_of_life(version).map_or_else(String::new, |KnownIssue { reference: since, fixed_in: fixed, .. }| {
         format!("ZooKeeper {version} 已停止维护：自 {since} 起不再修复问题。{fixed} 仍受支持。")
     })
 }

@@ -5,14 +5,14 @@ use menagerie_model::{
     plan::{GuardFact, LostMember},
 };
 
-use super::{super::replace::Replace, ensemble::ENSEMBLE, health::HEALTH};
+use super::{super::replace::ReplaceMessages, ensemble::ENSEMBLE, health::HEALTH};
 
-pub const REPLACE: Replace = Replace {
+pub const REPLACE: ReplaceMessages = ReplaceMessages {
     choose: "替换哪个成员",
     choose_note: "没有服务或数据不同的成员",
     member,
-    typed_hint: "该成员的 Pod 名称。",
-    offer: "无法恢复？替换它",
+    confirm_name_hint: "该成员的 Pod 名称。",
+    link: "无法恢复？替换它",
 };
 
 fn member(member: &Member) -> String {
@@ -27,7 +27,7 @@ pub fn guard(fact: &GuardFact) -> String {
         GuardFact::NoSuchMember { myid } => format!("没有成员 {myid}。"),
         GuardFact::MemberServes { myid } => format!("成员 {myid} 正常。"),
         GuardFact::MemberStarts { myid } => format!("成员 {myid} 正在启动。"),
-        GuardFact::MemberUnwanted { myid, replicas } => format!("成员 {myid} 有投票权，但 replicas 为 {replicas}。"),
+        GuardFact::MemberScaledAway { myid, replicas } => format!("成员 {myid} 有投票权，但 replicas 为 {replicas}。"),
         GuardFact::OthersServe { serving, needed } => format!("除它之外有 {serving} 个投票成员在服务，需要 {needed} 个。"),
         GuardFact::DataReplaced { myid, claim: Some(claim) } => format!("将删除成员 {myid} 的数据：{claim}。"),
         GuardFact::DataReplaced { myid, claim: None } => format!("将删除成员 {myid} 的 Pod。"),
@@ -42,7 +42,7 @@ pub const fn note(fact: &GuardFact) -> &'static str {
         GuardFact::NoSuchMember { .. } => "请选择集群中的一个成员。",
         GuardFact::MemberServes { .. } => "只能替换没有服务的成员。要重启正常的成员，请使用“重启”。",
         GuardFact::MemberStarts { .. } => "请稍等一分钟：它可能会自行加入。",
-        GuardFact::MemberUnwanted { .. } => "有人更改了副本数，因此它没有 Pod。如需恢复该成员或移除其投票权，请使用“扩缩容”。",
+        GuardFact::MemberScaledAway { .. } => "有人更改了副本数，因此它没有 Pod。如需恢复该成员或移除其投票权，请使用“扩缩容”。",
         GuardFact::OthersServe { .. } => "其他成员保存着所有已提交的数据，并会复制给新成员。",
         GuardFact::DataReplaced { .. } => "新成员从空数据启动，并从其他成员复制全部数据。",
         GuardFact::OneDiffers { .. } => "请先对比：只有该成员保存的内容会随之删除。",

@@ -1,26 +1,26 @@
 //! Chinese messages about restart methods, and about restarts that the ensemble's owner performs.
 
 use menagerie_model::{
-    ensemble::driver::{DriverKind, RolloutHold},
-    operation::Trouble,
-    plan::{GuardFact, NoTrigger, RestartTrigger},
+    ensemble::driver::{DriverKind, RolloutBlocker},
+    operation::FailureReason,
+    plan::{GuardFact, RestartTrigger, TriggerBlocker},
 };
 
-use super::{super::restart::Restart, count, time::TIME};
+use super::{super::restart::RestartMessages, count, time::TIME};
 
-pub const RESTART: Restart = Restart {
-    by: "由谁重启成员",
-    by_note: "Menagerie 的方式最安全",
-    panel: "Menagerie，Leader 最后",
-    panel_so: "一次一个 Pod，所有投票成员同步后才进行下一个。最多一次选举。可以暂停。",
+pub const RESTART: RestartMessages = RestartMessages {
+    method: "由谁重启成员",
+    method_note: "Menagerie 的方式最安全",
+    server: "Menagerie，Leader 最后",
+    server_hint: "一次一个 Pod，所有投票成员同步后才进行下一个。最多一次选举。可以暂停。",
     owner,
-    owner_so,
+    owner_hint,
     annotation: "Pod 的注解",
-    annotation_so: "写入 Middleware 的参数；Kubernetes 替换 Pod，从编号最大的开始。",
-    why_not,
+    annotation_hint: "写入 Middleware 的参数；Kubernetes 替换 Pod，从编号最大的开始。",
+    unavailable,
 };
 
-pub const WAITS: &str = "依据 Pod 和成员的应答：每个 Pod 都已更换，全部在服务，并有一个 Leader。不看 Operator 的说法。";
+pub const AWAIT_NOTE: &str = "依据 Pod 和成员的应答：每个 Pod 都已更换，全部在服务，并有一个 Leader。不看 Operator 的说法。";
 
 const fn owner(driver: DriverKind) -> &'static str {
     match driver {
@@ -30,7 +30,7 @@ const fn owner(driver: DriverKind) -> &'static str {
     }
 }
 
-const fn owner_so(driver: DriverKind) -> &'static str {
+const fn owner_hint(driver: DriverKind) -> &'static str {
     match driver {
         DriverKind::Pravega => "写入 triggerRollingRestart。从编号最大的开始，不考虑谁是 Leader；不能暂停。",
         DriverKind::OpenSaola => "只有谐云自己的 Operator 会处理。一分钟内无人处理时，该步骤失败并清理。",
@@ -40,20 +40,20 @@ const fn owner_so(driver: DriverKind) -> &'static str {
     }
 }
 
-fn why_not(why: &NoTrigger) -> String {
-    match why {
-        NoTrigger::NotHere => "运行此集群的一方没有这种方式。".into(),
-        NoTrigger::NoStatefulSet => "没有 StatefulSet，因此不会重启任何东西。".into(),
-        NoTrigger::NoCluster => "Middleware 之下没有 ZookeeperCluster，因此不会重启任何东西。".into(),
-        NoTrigger::Name { name } => format!("“{name}”不是可以传递的名称：OpenSaola 会把它交给 shell。"),
-        NoTrigger::Held(RolloutHold::OnDelete) => "StatefulSet 的更新策略是 OnDelete：什么都不会发生。".into(),
-        NoTrigger::Held(RolloutHold::Partition { from }) => {
+fn unavailable(reason: &TriggerBlocker) -> String {
+    match reason {
+        TriggerBlocker::Unsupported => "运行此集群的一方没有这种方式。".into(),
+        TriggerBlocker::NoStatefulSet => "没有 StatefulSet，因此不会重启任何东西。".into(),
+        TriggerBlocker::NoCluster => "Middleware 之下没有 ZookeeperCluster，因此不会重启任何东西。".into(),
+        TriggerBlocker::Name { name } => format!("“{name}”不是可以传递的名称：OpenSaola 会把它交给 shell。"),
+        TriggerBlocker::Rollout(RolloutBlocker::OnDelete) => "StatefulSet 的更新策略是 OnDelete：什么都不会发生。".into(),
+        TriggerBlocker::Rollout(RolloutBlocker::Partition { from }) => {
             format!("StatefulSet 的更新策略有 partition {from}：编号更小的成员不会重启。")
         }
-        NoTrigger::Held(RolloutHold::Several { at_once }) => {
+        TriggerBlocker::Rollout(RolloutBlocker::Parallel { at_once }) => {
             format!("StatefulSet 的更新策略有 maxUnavailable {at_once}：会同时有多个成员离开。")
         }
-        NoTrigger::Held(RolloutHold::NotAwaited) => {
+        TriggerBlocker::Rollout(RolloutBlocker::NoReadinessProbe) => {
             "StatefulSet 没有 readinessProbe：Kubernetes 会在几秒内替换所有 Pod，期间没有成员提供服务。".into()
         }
     }
@@ -61,14 +61,14 @@ fn why_not(why: &NoTrigger) -> String {
 
 pub fn guard(fact: &GuardFact) -> String {
     match fact {
-        GuardFact::SizeUnsettled { object, declared, wanted, voters } => {
+        GuardFact::SizeUnsettled { object, declared, replicas, voters } => {
             let voters = count(*voters, "个成员");
-            format!("{object} 处于两个规模之间：声明 {declared} 个，其 StatefulSet 需要 {wanted} 个，{voters}有投票权。")
+            format!("{object} 处于两个规模之间：声明 {declared} 个，其 StatefulSet 需要 {replicas} 个，{voters}有投票权。")
         }
-        GuardFact::NoTrigger { why } => why_not(why),
-        GuardFact::TriggerUnheard { object } => format!("可能无人处理：它只在 {object} 上做标记。"),
+        GuardFact::NoTrigger { why: reason } => unavailable(reason),
+        GuardFact::TriggerIgnored { object } => format!("可能无人处理：它只在 {object} 上做标记。"),
         GuardFact::LeaderNotLast { elections } => format!("Leader 不是最后：最多 {elections} 次选举。"),
-        GuardFact::NotHeldBack => "一旦开始就不能暂停。".into(),
+        GuardFact::CannotPause => "一旦开始就不能暂停。".into(),
         _ => String::new(),
     }
 }
@@ -77,11 +77,11 @@ pub fn note(fact: &GuardFact) -> String {
     match fact {
         GuardFact::SizeUnsettled { .. } => "其 Operator 仍在增加或移除成员。请等它结束。".into(),
         GuardFact::NoTrigger { .. } => "请让 Menagerie 重启成员：它一次删除一个 Pod。".into(),
-        GuardFact::TriggerUnheard { .. } => {
+        GuardFact::TriggerIgnored { .. } => {
             "pravega 的公开 Operator 不认识该标记。一分钟内没有 Pod 变化时，该步骤失败，标记被移除。".into()
         }
         GuardFact::LeaderNotLast { .. } => "从编号最大的开始；Kubernetes 认为它就绪后立即轮到下一个，此时它可能尚未加入法定人数。".into(),
-        GuardFact::NotHeldBack => "运行此集群的一方会自行继续，即使期间失去一个投票成员。".into(),
+        GuardFact::CannotPause => "运行此集群的一方会自行继续，即使期间失去一个投票成员。".into(),
         _ => String::new(),
     }
 }
@@ -104,10 +104,10 @@ pub const fn step_note(trigger: &RestartTrigger) -> &'static str {
 }
 
 /// Describes a restart trigger that no operator reacted to.
-pub fn unheard(trouble: &Trouble) -> String {
-    let Trouble::TriggerUnheard { object, after_s, removed } = trouble else { return String::new() };
-    let time = (TIME.took)(u64::from(*after_s) * 1000);
-    let cleaned =
+pub fn trigger_ignored(failure: &FailureReason) -> String {
+    let FailureReason::TriggerIgnored { object, after_s, removed } = failure else { return String::new() };
+    let time = (TIME.duration)(u64::from(*after_s) * 1000);
+    let cleanup =
         if removed.is_empty() { "没有需要移除的内容。".to_owned() } else { format!("已移除：{}。", removed.join("、")) };
-    format!("无人处理 {object} 的重启：{time} 内没有 Pod 或修订版本变化。{cleaned}请让 Menagerie 重启它。")
+    format!("无人处理 {object} 的重启：{time} 内没有 Pod 或修订版本变化。{cleanup}请让 Menagerie 重启它。")
 }

@@ -7,29 +7,29 @@ use crate::number::bytes;
 /// Describes a risk in a full sentence. Returns an empty string for other findings.
 pub fn fact(finding: &Finding) -> String {
     match finding {
-        Finding::HeapCrowded { data_mb, heap_mb } => {
+        Finding::HeapPressure { data_mb, heap_mb } => {
             format!("每个成员的堆内存为 {heap_mb} MiB，数据连同每个 znode 的开销约占 {data_mb} MiB。")
         }
         Finding::HeapAboveLimit { heap_mb, limit_mb } => {
             format!("堆内存可增长到 {heap_mb} MiB，而容器的限制为 {limit_mb} MiB，成员用满后会被内核终止。")
         }
-        Finding::OomKilled { pod, at } => format!("{pod} 于 {} 因超过内存限制而被终止（OOMKilled）。", at.exact()),
-        Finding::EpochEnds { percent } => {
+        Finding::OomKilled { pod, at } => format!("{pod} 于 {} 因超过内存限制而被终止（OOMKilled）。", at.format_utc()),
+        Finding::ZxidRollover { percent } => {
             format!("当前 epoch 的事务 ID 已用 {percent}%。用尽时 Leader 会主动退出并触发重新选举，期间客户端会断开。")
         }
         Finding::VolumeFills { pod, free_mb, per_day_mb, days } => {
-            let (grown, free) = (bytes(per_day_mb * 1_000_000), bytes(free_mb * 1_000_000));
-            format!("{pod} 的存储卷将在 {days} 天内写满：最近一天增长 {grown}，剩余 {free}。")
+            let (growth, free) = (bytes(per_day_mb * 1_000_000), bytes(free_mb * 1_000_000));
+            format!("{pod} 的存储卷将在 {days} 天内写满：最近一天增长 {growth}，剩余 {free}。")
         }
         Finding::ConnectionsNearLimit { pod, connections, limit } => {
             format!("同一地址到 {pod} 的连接已有 {connections} 个，超过 {limit} 个（maxClientCnxns）会被拒绝。")
         }
-        Finding::CertificateEnds { pod, at } => format!("{pod} 的 TLS 证书有效期仅到 {}。", at.exact()),
+        Finding::CertificateExpiry { pod, at } => format!("{pod} 的 TLS 证书有效期仅到 {}。", at.format_utc()),
         Finding::ClockDiffers { pod, seconds } => {
             format!("{pod} 的时钟比 Menagerie {} {} 秒。", if *seconds > 0 { "快" } else { "慢" }, seconds.abs())
         }
         Finding::AclsSkipped { .. } => "ACL 未生效（skipACL=yes）：能连上成员的客户端都可以读取、修改和删除所有 znode。".into(),
-        Finding::CopiesOpen { port } => format!(
+        Finding::SnapshotsOpen { port } => format!(
             "AdminServer（端口 {port}）开放了 snapshot 和 restore 命令：除非收紧 / 的 ACL，能访问该端口的客户端都可以复制或替换全部数据。"
         ),
         _ => String::new(),
@@ -38,18 +38,20 @@ pub fn fact(finding: &Finding) -> String {
 
 pub const fn advice(finding: &Finding) -> &'static str {
     match finding {
-        Finding::HeapCrowded { .. } => "把堆内存调到数据量的三倍以上。所有成员的数据相同，内存会同时耗尽。",
+        Finding::HeapPressure { .. } => "把堆内存调到数据量的三倍以上。所有成员的数据相同，内存会同时耗尽。",
         Finding::HeapAboveLimit { .. } | Finding::OomKilled { .. } => "调高内存限制，或把堆内存降到限制的四分之三。",
-        Finding::EpochEnds { .. } => "在业务低峰期重启 Leader；选举后会进入新的 epoch。",
+        Finding::ZxidRollover { .. } => "在业务低峰期重启 Leader；选举后会进入新的 epoch。",
         Finding::VolumeFills { .. } => "扩容存储卷，或开启 autopurge 清理旧的快照和日志。",
         Finding::ConnectionsNearLimit { .. } => "在“客户端”页找到该地址；修复泄漏连接的客户端，或调大 maxClientCnxns。",
-        Finding::CertificateEnds { .. } => "续签证书；若成员不会自动重新加载，请随后重启。",
+        Finding::CertificateExpiry { .. } => "续签证书；若成员不会自动重新加载，请随后重启。",
         Finding::ClockDiffers { .. } => "检查两边节点的时间同步；TTL znode、证书和日志顺序都依赖时钟。",
         Finding::AclsSkipped { by: SkippedBy::Operator } => {
             "限制对客户端端口的访问，例如使用 NetworkPolicy；该 Operator 总是设置 skipACL。"
         }
         Finding::AclsSkipped { by: SkippedBy::Settings } => "去掉 skipACL 并重启成员，或限制对客户端端口的访问。",
-        Finding::CopiesOpen { .. } => "设置 admin.snapshot.enabled=false 和 admin.restore.enabled=false 并重启成员，或限制对该端口的访问。",
+        Finding::SnapshotsOpen { .. } => {
+            "设置 admin.snapshot.enabled=false 和 admin.restore.enabled=false 并重启成员，或限制对该端口的访问。"
+        }
         _ => "",
     }
 }

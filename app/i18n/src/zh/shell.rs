@@ -2,24 +2,25 @@ use menagerie_model::{Permission, access::Role};
 use menagerie_routes::PageKind;
 
 use super::{
-    super::shell::Shell, access::ACCESS, alerts::ALERTS, finding::FINDINGS, no_access::no_access, objects::OBJECTS, permissions, time::TIME,
+    super::shell::ShellMessages, access::ACCESS, alerts::ALERTS, finding::FINDINGS, no_access::no_access, objects::OBJECTS, permissions,
+    time::TIME,
 };
 use crate::time::Span;
 
-pub const SHELL: Shell = Shell {
+pub const SHELL: ShellMessages = ShellMessages {
     product: "Menagerie",
     title: |page| format!("{page} · Menagerie"),
     skip: "跳到正文",
     main: "主导航",
     clusters: "Kubernetes 集群",
-    you: "你",
+    profile: "你",
     menu: "菜单",
-    crumbs: "当前位置",
+    breadcrumbs: "当前位置",
     fleet: "集群总览",
     findings: FINDINGS.title,
     alerts: ALERTS.title,
     objects: OBJECTS.open,
-    password: ACCESS.you_page.password,
+    password: ACCESS.profile_page.password,
     operations: "操作",
     packages: "软件包",
     audit: "审计",
@@ -42,21 +43,21 @@ pub const SHELL: Shell = Shell {
     },
     no_role: "没有角色",
     more_roles: |n| format!("+{n}"),
-    cluster: |cluster, now| match (cluster.silent_since, cluster.ready) {
+    cluster: |cluster, now| match (cluster.unreachable_since, cluster.ready) {
         (Some(since), _) => match &cluster.no_access {
-            Some(reason) => format!("自 {} 起无法访问：{}", (TIME.moment)(since, now), no_access(reason)),
-            None => format!("自 {} 起没有应答", (TIME.moment)(since, now)),
+            Some(reason) => format!("自 {} 起无法访问：{}", (TIME.timestamp)(since, now), no_access(reason)),
+            None => format!("自 {} 起没有应答", (TIME.timestamp)(since, now)),
         },
         (None, false) => "正在首次读取".into(),
         (None, true) if !cluster.forbidden.is_empty() => format!("无法完整读取，没有权限：{}", permissions(&cluster.forbidden)),
         (None, true) => String::new(),
     },
     forbidden: |cluster, missing| format!("Menagerie 在 {cluster} 上没有权限：{}。", permissions(missing)),
-    forbidden_why: |missing| missing.iter().map(lost).collect(),
+    forbidden_detail: |missing| missing.iter().map(permission_impact).collect(),
     read_only: "仅可读取。",
-    read_only_why: "数据库没有应答。由于无法记录，操作已关闭。读取不受影响。",
+    read_only_detail: "数据库没有应答。由于无法记录，操作已关闭。读取不受影响。",
     unreadable_rows: "部分已存储的记录无法读取。",
-    unreadable_rows_why: |tables| {
+    unreadable_rows_detail: |tables| {
         format!("各表中无法读取的行数：{tables}。它们由更新的版本写入，或已损坏。列表可能不完整；日志中列出了每一行。")
     },
     language: "语言",
@@ -70,18 +71,18 @@ pub const SHELL: Shell = Shell {
         Span::Seconds(0..=2) => "刚刚".into(),
         other => format!("{}前", (TIME.span)(other)),
     },
-    live_at: |at| format!("最近消息 {}", at.exact()),
+    live_at: |at| format!("最近消息 {}", at.format_utc()),
     reconnecting: "正在重连",
-    stale: |since, now| format!("自 {} 起没有实时更新。", (TIME.moment)(since, now)),
-    stale_why: "在 Menagerie 恢复应答之前，此页的所有健康状态都是未知的。它会不断重试。",
+    stale: |since, now| format!("自 {} 起没有实时更新。", (TIME.timestamp)(since, now)),
+    stale_detail: "在 Menagerie 恢复应答之前，此页的所有健康状态都是未知的。它会不断重试。",
     gone: "此页所示的内容已不存在。你看到的是它最后的状态。",
     reload: "重新加载",
-    keys: "快捷键",
-    all_keys: "全部快捷键",
-    keys_off: "单键不起作用",
+    shortcuts: "快捷键",
+    all_shortcuts: "全部快捷键",
+    disable_shortcuts: "单键不起作用",
     close: "关闭",
     more: "更多",
-    key_list: &[
+    shortcut_list: &[
         (&["j"], "下一行"),
         (&["k"], "上一行"),
         (&["Enter"], "打开该行"),
@@ -104,7 +105,7 @@ pub const SHELL: Shell = Shell {
         (&["?"], "本列表"),
         (&["Esc"], "离开菜单、输入框或计划；不写入任何内容"),
     ],
-    key_line: |kind| match kind {
+    footer_shortcuts: |kind| match kind {
         PageKind::List => &[(&["j", "k"], "移动"), (&["Enter"], "打开"), (&["/"], "搜索"), (&["g", "f"], "总览"), (&["g", "o"], "操作")],
         PageKind::Ensemble => &[(&["r"], "重启"), (&["s"], "扩缩容"), (&["u"], "升级"), (&["b"], "浏览 znode"), (&["g", "f"], "总览")],
         PageKind::Operation => &[(&["e"], "集群"), (&["p"], "暂停"), (&["c"], "继续"), (&["g", "o"], "操作")],
@@ -114,17 +115,17 @@ pub const SHELL: Shell = Shell {
     },
     copy: "复制",
     copied: "已复制",
-    not_known: "未知",
+    unknown: "未知",
     not_found: "没有这个页面",
-    not_found_why: "地址可能输入有误，或所指的内容已消失。",
+    not_found_detail: "地址可能输入有误，或所指的内容已消失。",
     not_loaded: "无法加载此页面。",
-    not_loaded_so: "Menagerie 没有应答，或者在你打开页面之后已经升级。",
-    again: "重试",
+    not_loaded_detail: "Menagerie 没有应答，或者在你打开页面之后已经升级。",
+    retry: "重试",
     to_fleet: "前往集群总览",
 };
 
 /// Describes what is unavailable without a permission. Everything else keeps working.
-fn lost(missing: &Permission) -> &'static str {
+fn permission_impact(missing: &Permission) -> &'static str {
     match missing.resource.rsplit('/').next().unwrap_or_default() {
         "statefulsets" => "在那里找不到任何集群。",
         "pods" => "成员的 Pod 和地址未知。",

@@ -4,16 +4,16 @@ use menagerie_model::{
 };
 
 use crate::{
-    Words,
-    timeline::{TimelineWords, quantity},
+    Messages,
+    timeline::{TimelineMessages, quantity},
 };
 
-pub const TIMELINE: TimelineWords = TimelineWords {
+pub const TIMELINE: TimelineMessages = TimelineMessages {
     title: "时间线",
     range: "时间范围",
     ranges: ["1 小时", "6 小时", "24 小时", "7 天", "30 天", "1 年"],
     time: "时间（UTC）",
-    go: "查看",
+    submit: "查看",
     now: "回到现在",
     earlier: "前 1 分钟",
     later: "后 1 分钟",
@@ -27,45 +27,45 @@ pub const TIMELINE: TimelineWords = TimelineWords {
     yesterday: "前一天",
     peaks: |step| format!("每个点为 {step}内的峰值，时间为 UTC。"),
     needs_mntr: "延迟数据需要 mntr 或 AdminServer，且 ZooKeeper 版本不低于 3.6。",
-    lacks_prometheus: "Prometheus 没有响应，因此缺少其中更早的数据。",
-    no_numbers: "此时间范围内没有数据",
-    no_numbers_why: "Menagerie 仅在运行期间记录，新数据会在两分钟内出现。",
-    off: "记录已关闭。",
-    off_so: "管理员可通过 history.enabled 开启。",
+    prometheus_unreachable: "Prometheus 没有响应，因此缺少其中更早的数据。",
+    no_samples: "此时间范围内没有数据",
+    no_samples_detail: "Menagerie 仅在运行期间记录，新数据会在两分钟内出现。",
+    disabled: "记录已关闭。",
+    disabled_advice: "管理员可通过 history.enabled 开启。",
     unrecorded: "此时刻没有记录。",
-    suspects: "有什么变化？",
-    suspects_note: "此前一小时，可能的原因在前",
+    likely_causes: "有什么变化？",
+    likely_causes_note: "此前一小时，可能的原因在前",
     entries: "发生的事件",
     no_entries: "没有记录到变化。",
     older: "更早的事件",
     event,
 };
 
-fn event(w: &Words, event: &Event, at: Timestamp) -> String {
+fn event(text: &Messages, event: &Event, at: Timestamp) -> String {
     match event {
         Event::Recording { resumed: false } => "开始记录".into(),
         Event::Recording { resumed: true } => "恢复记录；此时刻列出的变化可能发生得更早".into(),
-        Event::Health { health, underway } => format!("健康状态：{}", w.health.of(*health, *underway)),
-        Event::Member { pod, what } => of_member(w, pod, what),
+        Event::Health { health, maintenance } => format!("健康状态：{}", text.health.status_label(*health, *maintenance)),
+        Event::Member { pod, event: change } => member_event(text, pod, change),
         Event::Size { from, to } => format!("成员数从 {from} 改为 {to}"),
         Event::Template { image: Some(image) } => format!("镜像改为 {image}"),
         Event::Template { image: None } => "Pod 模板已变更".into(),
         Event::Unreadable => "无法读取的记录：由更新的版本写入，或已损坏".into(),
         Event::Settings => "配置已变更".into(),
-        Event::Found(finding) => (w.finding.fact)(finding, at),
-        Event::Resolved(kind) => format!("已解决：{}", (w.finding.fleet.kind)(kind)),
+        Event::Found(finding) => (text.finding.fact)(finding, at),
+        Event::Resolved(kind) => format!("已解决：{}", (text.finding.fleet.kind)(kind)),
         Event::Kubernetes(event) => format!("{}，{}：{}", event.object, event.reason, event.message),
-        Event::Operation(row) => format!("{}，由 {} 发起", (w.operation.deed)(row), row.asked_by),
-        Event::Alert { rule, what } => (w.alerts.event)(*rule, what),
+        Event::Operation(row) => format!("{}，由 {} 发起", (text.operation.action)(row), row.requested_by),
+        Event::Alert { rule, event: change } => (text.alerts.event)(*rule, change),
         Event::Spike { myid, metric, from, to } => {
-            let (name, from, to) = (w.timeline.metric(*metric), quantity(*metric, *from), quantity(*metric, *to));
+            let (name, from, to) = (text.timeline.metric(*metric), quantity(*metric, *from), quantity(*metric, *to));
             format!("成员 {myid} 的{name}从 {from} 升至 {to}")
         }
     }
 }
 
-fn of_member(w: &Words, pod: &str, what: &MemberEvent) -> String {
-    match what {
+fn member_event(text: &Messages, pod: &str, change: &MemberEvent) -> String {
+    match change {
         MemberEvent::Added => format!("{pod} 已加入"),
         MemberEvent::Removed => format!("{pod} 已移除"),
         MemberEvent::Votes(true) => format!("{pod} 成为投票成员"),
@@ -75,7 +75,7 @@ fn of_member(w: &Words, pod: &str, what: &MemberEvent) -> String {
         MemberEvent::PodCreated(None) => format!("Pod {pod} 已创建"),
         MemberEvent::Restarted(Some(code)) => format!("{pod} 已重启，退出码 {code}"),
         MemberEvent::Restarted(None) => format!("{pod} 已重启"),
-        MemberEvent::Role(from, to) => format!("{pod}：{} → {}", (w.health.member)(*from), (w.health.member)(*to)),
+        MemberEvent::Role(from, to) => format!("{pod}：{} → {}", (text.health.member)(*from), (text.health.member)(*to)),
         MemberEvent::Version(from, to) => format!("{pod}：版本 {from} → {to}"),
         MemberEvent::Setting { key, from, to } => format!("{pod}：配置 {key} {from} → {to}"),
     }

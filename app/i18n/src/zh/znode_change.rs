@@ -2,55 +2,55 @@ use menagerie_model::{
     audit::{AuditAction, AuditResult},
     znode::{
         ZnodePath,
-        change::{Keeper, MAX_ZNODES, NoUndo, QuotaLimit, Written, ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle},
+        change::{InputFormat, MAX_ZNODES, NoUndo, QuotaLimit, ZnodeAction, ZnodeBlocker, ZnodeInputError, ZnodeMode, ZnodeOwner},
     },
 };
 
 use super::{
-    super::{number::thousands, znode_change::ZnodeChangeWords},
-    problem::path_fault,
+    super::{number::thousands, znode_change::ZnodeChangeMessages},
+    problem::path_error,
     znodes::bytes,
 };
 
-pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
-    open: |deed| match deed {
-        ZnodeDeed::Create => "新建子节点",
-        ZnodeDeed::Write => "编辑",
-        ZnodeDeed::Acl => "编辑 ACL",
-        ZnodeDeed::Quota => "编辑配额",
-        ZnodeDeed::Copy => "复制",
-        ZnodeDeed::Move => "移动或重命名",
-        ZnodeDeed::Clear => "删除子节点",
-        ZnodeDeed::Delete => "删除",
+pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
+    open: |action| match action {
+        ZnodeAction::Create => "新建子节点",
+        ZnodeAction::Write => "编辑",
+        ZnodeAction::Acl => "编辑 ACL",
+        ZnodeAction::Quota => "编辑配额",
+        ZnodeAction::Copy => "复制",
+        ZnodeAction::Move => "移动或重命名",
+        ZnodeAction::Clear => "删除子节点",
+        ZnodeAction::Delete => "删除",
     },
     export: "连同其下内容导出",
     more: "更多操作",
-    title: |deed, path| match deed {
-        ZnodeDeed::Create => format!("在 {path} 下新建子节点"),
-        ZnodeDeed::Write => format!("编辑 {path}"),
-        ZnodeDeed::Acl => format!("编辑 {path} 的 ACL"),
-        ZnodeDeed::Quota => format!("编辑 {path} 的配额"),
-        ZnodeDeed::Copy => format!("复制 {path}"),
-        ZnodeDeed::Move => format!("移动 {path}"),
-        ZnodeDeed::Clear => format!("删除 {path} 的子节点"),
-        ZnodeDeed::Delete => format!("删除 {path}"),
+    title: |action, path| match action {
+        ZnodeAction::Create => format!("在 {path} 下新建子节点"),
+        ZnodeAction::Write => format!("编辑 {path}"),
+        ZnodeAction::Acl => format!("编辑 {path} 的 ACL"),
+        ZnodeAction::Quota => format!("编辑 {path} 的配额"),
+        ZnodeAction::Copy => format!("复制 {path}"),
+        ZnodeAction::Move => format!("移动 {path}"),
+        ZnodeAction::Clear => format!("删除 {path} 的子节点"),
+        ZnodeAction::Delete => format!("删除 {path}"),
     },
-    submit: |deed| match deed {
-        ZnodeDeed::Create => "新建",
-        ZnodeDeed::Write => "保存",
-        ZnodeDeed::Acl => "保存 ACL",
-        ZnodeDeed::Quota => "保存配额",
-        ZnodeDeed::Copy => "复制",
-        ZnodeDeed::Move => "移动",
-        ZnodeDeed::Clear => "删除这一批",
-        ZnodeDeed::Delete => "删除",
+    submit: |action| match action {
+        ZnodeAction::Create => "新建",
+        ZnodeAction::Write => "保存",
+        ZnodeAction::Acl => "保存 ACL",
+        ZnodeAction::Quota => "保存配额",
+        ZnodeAction::Copy => "复制",
+        ZnodeAction::Move => "移动",
+        ZnodeAction::Clear => "删除这一批",
+        ZnodeAction::Delete => "删除",
     },
     cancel: "取消",
     name: "名称",
     name_hint: |parent| format!("位于 {parent} 之下。"),
     options: "类型、存活时间、ACL",
     mode: "类型",
-    mode_of: |mode| match mode {
+    mode_label: |mode| match mode {
         ZnodeMode::Persistent => "持久：一直保留到被删除",
         ZnodeMode::Sequential => "顺序：ZooKeeper 在名称后追加递增编号",
         ZnodeMode::Container => "容器：最后一个子节点删除后由 ZooKeeper 清理",
@@ -58,23 +58,23 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
     ttl: "存活时间（秒）",
     ttl_hint: "留空表示不限。否则在此时间内没有修改且没有子节点时，ZooKeeper 会将其删除。",
     data: "数据",
-    written: "格式",
-    written_as: |written| match written {
-        Written::Text => "文本",
-        Written::Json => "JSON，保存前校验",
-        Written::Null => "文本，留空则为 null",
-        Written::Hex => "十六进制",
+    format: "格式",
+    format_label: |format| match format {
+        InputFormat::Text => "文本",
+        InputFormat::Json => "JSON，保存前校验",
+        InputFormat::Null => "文本，留空则为 null",
+        InputFormat::Hex => "十六进制",
     },
-    most: |most| format!("受集群的 jute.maxbuffer 限制，默认 1 MB。最多 {}。", bytes(most)),
+    size_limit: |max| format!("受集群的 jute.maxbuffer 限制，默认 1 MB。最多 {}。", bytes(max)),
     file: "或上传文件",
     file_hint: "将取代上面的文本。",
-    file_only: |all| format!("数据为 {}，无法在此编辑。请上传文件替换。", bytes(all)),
+    file_only: |total| format!("数据为 {}，无法在此编辑。请上传文件替换。", bytes(total)),
     acl: "ACL",
     acl_hint: "每行一条：scheme:id:权限，例如 sasl:kafka:cdrwa 或 world:anyone:r。",
-    acl_of_parent: "留空则与父节点相同。",
+    inherit_acl_hint: "留空则与父节点相同。",
     accept_lockout: "即使 Menagerie 因此无法访问，也保存此 ACL",
-    to: "新路径",
-    to_hint: "其父节点必须存在。",
+    destination: "新路径",
+    destination_hint: "其父节点必须存在。",
     limit: |limit| match limit {
         QuotaLimit::Znodes => "znode 数超过此值时告警",
         QuotaLimit::Bytes => "字节数超过此值时告警",
@@ -87,29 +87,29 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
         QuotaLimit::HardBytes | QuotaLimit::HardZnodes => "需要 ZooKeeper 3.7 或更高版本，并设置 enforceQuota=true。",
     },
     no_limits: "全部留空即可移除配额。",
-    to_clear: |n| format!("还剩 {} 个子节点。", thousands(n)),
+    children_left: |n| format!("还剩 {} 个子节点。", thousands(n)),
     batch: "每批数量",
     batch_hint: "子节点按名称顺序连同其下内容一起删除。临时节点和此后新建的子节点会保留。",
-    below: "Znode",
-    below_is: |below| {
-        let ephemeral = if below.ephemeral == 0 { String::new() } else { format!("，其中 {} 个为临时节点", below.ephemeral) };
-        format!("{} 个 znode，共 {}{ephemeral}", thousands(below.count), bytes(below.bytes))
+    subtree: "Znode",
+    subtree_summary: |subtree| {
+        let ephemeral = if subtree.ephemeral == 0 { String::new() } else { format!("，其中 {} 个为临时节点", subtree.ephemeral) };
+        format!("{} 个 znode，共 {}{ephemeral}", thousands(subtree.count), bytes(subtree.bytes))
     },
-    below_more: |more| format!("另有 {} 个", thousands(more)),
-    with_below: |deed, all| match deed {
-        ZnodeDeed::Acl => format!("同时应用到其下全部 {} 个 znode", thousands(all)),
-        _ => format!("删除全部 {} 个 znode", thousands(all)),
+    subtree_more: |more| format!("另有 {} 个", thousands(more)),
+    recursive: |action, total| match action {
+        ZnodeAction::Acl => format!("同时应用到其下全部 {} 个 znode", thousands(total)),
+        _ => format!("删除全部 {} 个 znode", thousands(total)),
     },
     skips_ephemeral: |n| format!("将跳过 {} 个临时节点：副本没有对应的会话。", thousands(n)),
-    kept: |keeper| match keeper {
-        Keeper::Session => ["有客户端持有此 znode。", "它是临时节点，客户端在会话结束前一直依赖它。"],
-        Keeper::Operator => ["此 znode 由 operator 维护。", "operator 依靠它管理集群。"],
+    owner_warning: |owner| match owner {
+        ZnodeOwner::Session => ["有客户端持有此 znode。", "它是临时节点，客户端在会话结束前一直依赖它。"],
+        ZnodeOwner::Operator => ["此 znode 由 operator 维护。", "operator 依靠它管理集群。"],
     },
-    kept_below: |n| [format!("其中 {n} 个 znode 由客户端持有。"), "它们是临时节点，客户端依赖它们，撤销也无法恢复。".into()],
-    typed: |name| format!("输入“{name}”以确认"),
+    ephemeral_warning: |n| [format!("其中 {n} 个 znode 由客户端持有。"), "它们是临时节点，客户端依赖它们，撤销也无法恢复。".into()],
+    confirm_name: |name| format!("输入“{name}”以确认"),
     undoable: "只要之后没有其他写入，即可撤销。",
     no_undo: |reason| ["此修改将无法撤销。", no_undo(reason)],
-    counters_behind: |parents, more| {
+    counters_reset: |parents, more| {
         let more = if more == 0 { String::new() } else { format!("（另有 {more} 个）") };
         [
             format!("以下节点的顺序计数器将重新开始：{parents}{more}。"),
@@ -117,15 +117,15 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
         ]
     },
     conflict: |version| [format!("未保存：编辑期间已写入版本 {version}。"), "你的文本保留在下方。请对比后选择要保存的内容。".into()],
-    theirs: "期间的修改",
-    own: "你的修改与当前版本的差异",
-    unknown_before: "开始编辑时的版本已不可知。",
+    their_change: "期间的修改",
+    your_change: "你的修改与当前版本的差异",
+    base_unknown: "开始编辑时的版本已不可知。",
     merge: "保存双方修改",
     discard: "放弃我的修改",
     changes: "修改记录",
     changes_note: "通过 Menagerie 对此处及其下所做的修改",
-    changed: |action, result| {
-        let done = match action {
+    change_label: |action, result| {
+        let label = match action {
             AuditAction::CreateZnode => "新建",
             AuditAction::WriteZnode => "编辑",
             AuditAction::SetZnodeAcl => "修改 ACL",
@@ -137,9 +137,9 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
             _ => "撤销",
         };
         match result {
-            AuditResult::Done => done.into(),
-            AuditResult::Started => format!("{done}：进行中，或结果未知"),
-            AuditResult::Refused | AuditResult::Failed => format!("{done}：失败"),
+            AuditResult::Done => label.into(),
+            AuditResult::Started => format!("{label}：进行中，或结果未知"),
+            AuditResult::Refused | AuditResult::Failed => format!("{label}：失败"),
         }
     },
     undo: "撤销",
@@ -157,84 +157,88 @@ const fn no_undo(reason: NoUndo) -> &'static str {
     }
 }
 
-pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
-    let so = |what: String, so: &str| (what, so.to_owned());
-    match obstacle {
-        ZnodeObstacle::Changed { version } => so(format!("{path} 现在的版本为 {version}。"), "请重新加载后再次修改。"),
-        ZnodeObstacle::Recreated => so(format!("{path} 在读取之后已被删除并重新创建。"), "请重新打开并查看。"),
-        ZnodeObstacle::Exists => so(format!("{path} 已存在。"), "请换一个名称。"),
-        ZnodeObstacle::NoParent => so(format!("{path} 没有父节点。"), "请先创建父节点。"),
-        ZnodeObstacle::EphemeralParent => so(format!("无法创建 {path}。"), "其父节点是临时节点，不能有子节点。"),
-        ZnodeObstacle::NotEmpty { children } => {
-            so(format!("{path} 有 {} 个子节点。", thousands(children)), "请连同其下内容一起删除，或不删除。")
+pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
+    let advice = |message: String, advice: &str| (message, advice.to_owned());
+    match blocker {
+        ZnodeBlocker::Changed { version } => advice(format!("{path} 现在的版本为 {version}。"), "请重新加载后再次修改。"),
+        ZnodeBlocker::Recreated => advice(format!("{path} 在读取之后已被删除并重新创建。"), "请重新打开并查看。"),
+        ZnodeBlocker::Exists => advice(format!("{path} 已存在。"), "请换一个名称。"),
+        ZnodeBlocker::NoParent => advice(format!("{path} 没有父节点。"), "请先创建父节点。"),
+        ZnodeBlocker::EphemeralParent => advice(format!("无法创建 {path}。"), "其父节点是临时节点，不能有子节点。"),
+        ZnodeBlocker::NotEmpty { children } => {
+            advice(format!("{path} 有 {} 个子节点。", thousands(children)), "请连同其下内容一起删除，或不删除。")
         }
-        ZnodeObstacle::Others { count } => so(format!("未做任何修改：{path} 现有 {} 个 znode。", thousands(count)), "请查看后再次确认。"),
-        ZnodeObstacle::TooMany { most } => so(
-            format!("{path} 超过 {} 个 znode。", thousands(most)),
+        ZnodeBlocker::CountChanged { count } => {
+            advice(format!("未做任何修改：{path} 现有 {} 个 znode。", thousands(count)), "请查看后再次确认。")
+        }
+        ZnodeBlocker::TooMany { max } => advice(
+            format!("{path} 超过 {} 个 znode。", thousands(max)),
             "请分批修改。如要删除，请先使用“删除子节点”或 menagerie znodes clear。",
         ),
-        ZnodeObstacle::TooManyBytes { most } => so(format!("{path} 的内容超过 {}。", bytes(most)), "请分批修改，或先导出再导入。"),
-        ZnodeObstacle::Reserved => so(format!("{path} 为保留路径。"), "/zookeeper 之下是 ZooKeeper 自己的记录。"),
-        ZnodeObstacle::Within => so(format!("{path} 位于该 znode 之内。"), "请选择其外部的路径。"),
-        ZnodeObstacle::Kept { by: Keeper::Session } => so(format!("有客户端持有 {path}。"), "请输入其名称以确认。"),
-        ZnodeObstacle::Kept { by: Keeper::Operator } => so(format!("{path} 由 operator 维护。"), "请输入其名称以确认。"),
-        ZnodeObstacle::Unconfirmed => so(format!("这将删除 {path} 的子节点。"), "请输入其名称以确认。"),
-        ZnodeObstacle::NothingToClear { skipped: 0 } => so(format!("{path} 没有子节点。"), "未删除任何内容。"),
-        ZnodeObstacle::NothingToClear { skipped } => so(
+        ZnodeBlocker::TooManyBytes { max } => advice(format!("{path} 的内容超过 {}。", bytes(max)), "请分批修改，或先导出再导入。"),
+        ZnodeBlocker::Reserved => advice(format!("{path} 为保留路径。"), "/zookeeper 之下是 ZooKeeper 自己的记录。"),
+        ZnodeBlocker::IntoOwnSubtree => advice(format!("{path} 位于该 znode 之内。"), "请选择其外部的路径。"),
+        ZnodeBlocker::Owned { by: ZnodeOwner::Session } => advice(format!("有客户端持有 {path}。"), "请输入其名称以确认。"),
+        ZnodeBlocker::Owned { by: ZnodeOwner::Operator } => advice(format!("{path} 由 operator 维护。"), "请输入其名称以确认。"),
+        ZnodeBlocker::Unconfirmed => advice(format!("这将删除 {path} 的子节点。"), "请输入其名称以确认。"),
+        ZnodeBlocker::NothingToClear { skipped: 0 } => advice(format!("{path} 没有子节点。"), "未删除任何内容。"),
+        ZnodeBlocker::NothingToClear { skipped } => advice(
             format!("{path} 的 {} 个子节点无法这样删除。", thousands(skipped)),
             "它们是新建的，或包含临时、不可读或过多的 znode。请逐个处理。",
         ),
-        ZnodeObstacle::BadAcl => so(format!("ZooKeeper 拒绝了 {path} 的 ACL。"), "请检查服务器是否支持其中的 scheme。"),
-        ZnodeObstacle::HiddenAcl => so(
+        ZnodeBlocker::BadAcl => advice(format!("ZooKeeper 拒绝了 {path} 的 ACL。"), "请检查服务器是否支持其中的 scheme。"),
+        ZnodeBlocker::HiddenAcl => advice(
             format!("无法完整读取 {path} 的 ACL。"),
             "Menagerie 在该处没有 ADMIN 权限，摘要被隐藏。如要导入，请提供替代 ACL（--substitute-acl）。",
         ),
-        ZnodeObstacle::LocksOut => so(
+        ZnodeBlocker::LocksOut => advice(
             format!("此 ACL 可能使 Menagerie 无法再访问 {path}。"),
             "没有 READ 和 ADMIN 权限就无法撤销。请为其凭据添加条目，或在下方确认。",
         ),
-        ZnodeObstacle::Quota => so(format!("配额不允许修改 {path}。"), "请提高配额，或先删除部分内容。"),
-        ZnodeObstacle::HasQuota => so(format!("{path} 已有配额。"), "ZooKeeper 在同一分支上只允许一个配额。请修改或移除它。"),
-        ZnodeObstacle::NoQuota => so(format!("{path} 没有配额。"), "请填写限额以设置配额。"),
-        ZnodeObstacle::ReadOnly => so("集群没有法定人数。".into(), "恢复之前无法写入。"),
-        ZnodeObstacle::NotOffered => {
-            so(format!("集群无法以这种方式创建 {path}。"), "容器节点需要 ZooKeeper 3.5，存活时间需要 extendedTypesEnabled=true。")
+        ZnodeBlocker::Quota => advice(format!("配额不允许修改 {path}。"), "请提高配额，或先删除部分内容。"),
+        ZnodeBlocker::HasQuota => advice(format!("{path} 已有配额。"), "ZooKeeper 在同一分支上只允许一个配额。请修改或移除它。"),
+        ZnodeBlocker::NoQuota => advice(format!("{path} 没有配额。"), "请填写限额以设置配额。"),
+        ZnodeBlocker::ReadOnly => advice("集群没有法定人数。".into(), "恢复之前无法写入。"),
+        ZnodeBlocker::NotOffered => {
+            advice(format!("集群无法以这种方式创建 {path}。"), "容器节点需要 ZooKeeper 3.5，存活时间需要 extendedTypesEnabled=true。")
         }
-        ZnodeObstacle::NotKept => so("此修改无法撤销。".into(), "之前的数据过大、被配置为机密、已超过 30 天，或无法读取。"),
-        ZnodeObstacle::NoUndo(reason) => so(format!("未做任何修改：无法保存撤销所需的数据。{}", no_undo(reason)), "如要继续，请再次确认。"),
-        ZnodeObstacle::NotCompleted => so("此修改无法撤销。".into(), "它已失败，或结果未知。"),
-        ZnodeObstacle::Superseded => so(format!("{path} 之后又被修改过。"), "请直接编辑。"),
-        ZnodeObstacle::Partly { done, all } => so(
-            format!("已停止：{} 个 znode 中已修改 {} 个。", thousands(all), thousands(done)),
+        ZnodeBlocker::NoUndoData => advice("此修改无法撤销。".into(), "之前的数据过大、被配置为机密、已超过 30 天，或无法读取。"),
+        ZnodeBlocker::NoUndo(reason) => {
+            advice(format!("未做任何修改：无法保存撤销所需的数据。{}", no_undo(reason)), "如要继续，请再次确认。")
+        }
+        ZnodeBlocker::NotCompleted => advice("此修改无法撤销。".into(), "它已失败，或结果未知。"),
+        ZnodeBlocker::Superseded => advice(format!("{path} 之后又被修改过。"), "请直接编辑。"),
+        ZnodeBlocker::Partial { done, all: total } => advice(
+            format!("已停止：{} 个 znode 中已修改 {} 个。", thousands(total), thousands(done)),
             "下一个已被他人修改，或被其 ACL 拒绝。可以撤销已完成的部分。",
         ),
-        ZnodeObstacle::CountersBehind { more } => {
-            let [what, so] = (ZNODE_CHANGE.counters_behind)(path.as_str(), more);
-            (format!("修改已完成。{what}"), so)
+        ZnodeBlocker::CountersBehind { more } => {
+            let [message, advice] = (ZNODE_CHANGE.counters_reset)(path.as_str(), more);
+            (format!("修改已完成。{message}"), advice)
         }
-        ZnodeObstacle::Unknown => so(format!("修改 {path} 时连接中断。"), "请在半分钟后重新加载以确认修改是否生效。"),
+        ZnodeBlocker::Unknown => advice(format!("修改 {path} 时连接中断。"), "请在半分钟后重新加载以确认修改是否生效。"),
     }
 }
 
-pub fn fault(wrong: &ZnodeFault) -> String {
-    match wrong {
-        ZnodeFault::Path(fault) => path_fault(*fault),
-        ZnodeFault::Json { line, column } => format!("第 {line} 行第 {column} 列不是有效的 JSON。"),
-        ZnodeFault::Hex => "请输入成对的十六进制数字。".into(),
-        ZnodeFault::BatchSize => format!("请输入 1 到 {MAX_ZNODES} 之间的数字。"),
-        ZnodeFault::Base64 => "不是有效的 base64。".into(),
-        ZnodeFault::Acl { entry } => format!("“{entry}”不是 ACL 条目。请写 scheme:id:权限，例如 world:anyone:cdrwa。"),
-        ZnodeFault::NotADigest => {
+pub fn describe_error(error: &ZnodeInputError) -> String {
+    match error {
+        ZnodeInputError::Path(path) => path_error(*path),
+        ZnodeInputError::Json { line, column } => format!("第 {line} 行第 {column} 列不是有效的 JSON。"),
+        ZnodeInputError::Hex => "请输入成对的十六进制数字。".into(),
+        ZnodeInputError::BatchSize => format!("请输入 1 到 {MAX_ZNODES} 之间的数字。"),
+        ZnodeInputError::Base64 => "不是有效的 base64。".into(),
+        ZnodeInputError::Acl { entry } => format!("“{entry}”不是 ACL 条目。请写 scheme:id:权限，例如 world:anyone:cdrwa。"),
+        ZnodeInputError::NotADigest => {
             "digest 条目需要哈希值而不是密码：digest:USER:HASH:cdrwa。计算方法：printf %s USER:PASSWORD | openssl sha1 -binary | base64"
                 .into()
         }
-        ZnodeFault::Line { line, fault: None } => format!("第 {line} 行不是导出的 znode。"),
-        ZnodeFault::Line { line, fault: Some(why) } => format!("第 {line} 行：{}", fault(why)),
-        ZnodeFault::Entry { number, fault: why } => format!("第 {number} 项：{}", fault(why)),
-        ZnodeFault::File(why) => super::znode_import::file_fault(why),
-        ZnodeFault::AboveMaxBuffer { path, bytes: all } => {
-            format!("{path} 有 {}，超过了集群的 jute.maxbuffer。请在所有成员和客户端上调高该值。", bytes(*all))
+        ZnodeInputError::Line { line, error: None } => format!("第 {line} 行不是导出的 znode。"),
+        ZnodeInputError::Line { line, error: Some(cause) } => format!("第 {line} 行：{}", describe_error(cause)),
+        ZnodeInputError::Entry { number, error: cause } => format!("第 {number} 项：{}", describe_error(cause)),
+        ZnodeInputError::File(cause) => super::znode_import::file_error(cause),
+        ZnodeInputError::AboveMaxBuffer { path, bytes: total } => {
+            format!("{path} 有 {}，超过了集群的 jute.maxbuffer。请在所有成员和客户端上调高该值。", bytes(*total))
         }
-        ZnodeFault::TooLong { bytes: all, most } => format!("{} 过大。上限为 {}。", bytes(*all), bytes(*most)),
+        ZnodeInputError::TooLong { bytes: total, max } => format!("{} 过大。上限为 {}。", bytes(*total), bytes(*max)),
     }
 }

@@ -1,11 +1,11 @@
 use menagerie_model::znode::usage::Measure;
 
-use super::{super::znode_usage::ZnodeUsageWords, count};
+use super::{super::znode_usage::ZnodeUsageMessages, count};
 
-pub const ZNODE_USAGE: ZnodeUsageWords = ZnodeUsageWords {
+pub const ZNODE_USAGE: ZnodeUsageMessages = ZnodeUsageMessages {
     open: "用量",
     title: |path| format!("{path} 的用量"),
-    by: "衡量方式",
+    size_by: "衡量方式",
     measure: |measure| match measure {
         Measure::Bytes => "字节",
         Measure::Znodes => "znode 数",
@@ -16,15 +16,15 @@ pub const ZNODE_USAGE: ZnodeUsageWords = ZnodeUsageWords {
     branches: "分支",
     name: "名称",
     total: "合计",
-    rest: "其他",
+    others: "其他",
     change: "变化",
     new: "新增",
     since: |at| format!("变化以 {at} 为基准。"),
-    no_earlier: "明天起将显示变化。",
-    sampled: |read| format!("≈ 表示根据 {} 的样本估算。", count(read, "个 znode")),
-    bytes_are: "字节数包含路径和数据。",
+    no_baseline: "明天起将显示变化。",
+    sampled: |sample_size| format!("≈ 表示根据 {} 的样本估算。", count(sample_size, "个 znode")),
+    bytes_note: "字节数包含路径和数据。",
     partial: "这些数字是下限。",
-    partial_so: "部分 znode 被 ACL 隐藏，或测量耗时过长。",
-    wide: |path, children, percent| format!("{path} 有 {}，其列表已占默认数据包上限的 {percent}%。", count(children, "个子节点")),
-    wide_so: "超过上限后，列出子节点的 Java 客户端会断开连接。请删除子节点，或调大客户端的 jute.maxbuffer。",
+    partial_detail: "部分 znode 被 ACL 隐藏，或测量耗时过长。",
+    many_children: |path, children, percent| format!("{path} 有 {}，其列表已占默认数据包上限的 {percent}%。", count(children, "个子节点")),
+    many_children_advice: "超过上限后，列出子节点的 Java 客户端会断开连接。请删除子节点，或调大客户端的 jute.maxbuffer。",
 };

@@ -1,35 +1,35 @@
-use menagerie_model::znode::{DataForm, DataFormat, page::QueueKind};
+use menagerie_model::znode::{DataFormat, DisplayMode, page::QueueKind};
 
-use super::{super::znodes::Znodes, count};
+use super::{super::znodes::ZnodeMessages, count};
 use crate::{number, number::thousands};
 
-pub const ZNODES: Znodes = Znodes {
+pub const ZNODES: ZnodeMessages = ZnodeMessages {
     title: "Znode 浏览",
     path: "Znode 路径",
     open_path: "打开路径或搜索",
-    go: "打开",
+    submit: "打开",
     tree: "目录树",
     children: |n| count(n, "个子节点"),
-    range: |from, to, all| format!("{}–{}，共 {}", thousands(from), thousands(to), thousands(all)),
+    range: |from, to, total| format!("{}–{}，共 {}", thousands(from), thousands(to), thousands(total)),
     next: |n| format!("后 {} 个", thousands(n)),
     previous: |n| format!("前 {} 个", thousands(n)),
     prefix: "名称前缀",
-    read_through: |member, names| match names {
+    read_via: |member, names| match names {
         [] => format!("经 {member} 读取"),
         names => format!("以 {} 的身份经 {member} 读取", names.join("、")),
     },
-    read: "读取于",
+    read_at: "读取于",
     persistent: "持久节点",
     ephemeral: "临时节点",
     version: |n| format!("版本 {n}"),
     data: "数据",
     show_as: "数据显示方式",
     form: |form| match form {
-        DataForm::Decoded => "解码",
-        DataForm::Json => "JSON",
-        DataForm::Text => "文本",
-        DataForm::Hex => "十六进制",
-        DataForm::Raw => "原始字节",
+        DisplayMode::Decoded => "解码",
+        DisplayMode::Json => "JSON",
+        DisplayMode::Text => "文本",
+        DisplayMode::Hex => "十六进制",
+        DisplayMode::Raw => "原始字节",
     },
     format: |format| match format {
         DataFormat::Hbase => "HBase",
@@ -54,7 +54,7 @@ pub const ZNODES: Znodes = Znodes {
         DataFormat::Number => "数字",
     },
     bytes,
-    cut: |shown, all| format!("{} 中的前 {}", bytes(all), bytes(shown)),
+    truncated: |visible, total| format!("{} 中的前 {}", bytes(total), bytes(visible)),
     download: "下载",
     no_data: "没有数据：0 字节。",
     null_data: "没有数据：null。",
@@ -62,29 +62,29 @@ pub const ZNODES: Znodes = Znodes {
     holder: "持有者",
     holder_note: "会话结束时消失",
     session: "会话",
-    session_by: |server| format!("由成员 {server} 建立"),
+    session_origin: |server| format!("由成员 {server} 建立"),
     queue: |kind| match kind {
         QueueKind::Lock => ["锁", "持有者"],
         QueueKind::Election => ["Leader 选举", "Leader"],
     },
-    waits: "等待中",
+    waiting: "等待中",
     joined: "加入于",
-    wait_too: |n| format!("另有 {} 个在等待", thousands(n)),
+    more_waiting: |n| format!("另有 {} 个在等待", thousands(n)),
     quota: "配额",
-    quota_of: |path| format!("属于 {path}"),
+    quota_path: |path| format!("属于 {path}"),
     quota_znodes: "znode 数",
     quota_bytes: "字节数",
-    quota_used: |used, warns, rejects| {
-        let limit = |limit: Option<String>, what: &str| limit.map(|limit| format!("超过 {limit} 时{what}"));
-        let limits: Vec<String> = [limit(warns, "告警"), limit(rejects, "拒绝写入")].into_iter().flatten().collect();
+    quota_used: |used, soft_limit, hard_limit| {
+        let limit = |limit: Option<String>, effect: &str| limit.map(|limit| format!("超过 {limit} 时{effect}"));
+        let limits: Vec<String> = [limit(soft_limit, "告警"), limit(hard_limit, "拒绝写入")].into_iter().flatten().collect();
         if limits.is_empty() { used } else { format!("{used}，{}", limits.join("，")) }
     },
-    newer: "此 znode 已发生变化。",
-    gone: "此 znode 已被删除。",
-    show_newer: "重新加载",
+    outdated: "此 znode 已发生变化。",
+    deleted: "此 znode 已被删除。",
+    reload: "重新加载",
     marked: "带标记的 znode 已发生变化。",
     changed_mark: "已变化",
-    gone_mark: "已删除",
+    deleted_mark: "已删除",
     bookmarks: "书签",
     bookmark: "为此 znode 添加书签",
     unbookmark: |path| format!("移除书签 {path}"),
@@ -93,13 +93,13 @@ pub const ZNODES: Znodes = Znodes {
     changed: "修改",
     never: "从未",
     size: "大小",
-    count: "子节点",
+    child_count: "子节点",
     was_changed: |stat| stat.version > 0,
     acl: "权限 ACL",
     acl_caption: |version| format!("访问控制列表，版本 {version}"),
     acl_denied: "无法读取：没有 READ 或 ADMIN 权限。",
     acl_skipped: ["未生效。", "此集群不检查 ACL（skipACL=yes）：任何客户端都可以读取、修改和删除此 znode。"],
-    who: "谁",
+    identity: "谁",
     permissions: [("R", "读"), ("W", "写"), ("C", "创建"), ("D", "删除"), ("A", "管理")],
     yes: "有",
     no: "无",

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Binding, Fresh};
+use super::{Binding, OneTimeSecret};
 use crate::Timestamp;
 
 /// An account's UUID.
@@ -18,18 +18,19 @@ pub struct BindingId(pub String);
 #[serde(rename_all = "snake_case")]
 pub enum AccountKind {
     /// A user who signs in.
-    Person,
+    #[serde(rename = "person")]
+    User,
     /// A service account, which has tokens and no password.
     Service,
 }
 
 impl AccountKind {
-    pub const ALL: [AccountKind; 2] = [AccountKind::Person, AccountKind::Service];
+    pub const ALL: [AccountKind; 2] = [AccountKind::User, AccountKind::Service];
 
     /// Returns the key used in the database, forms and responses.
     pub const fn key(self) -> &'static str {
         match self {
-            AccountKind::Person => "person",
+            AccountKind::User => "person",
             AccountKind::Service => "service",
         }
     }
@@ -86,7 +87,7 @@ pub struct AccountForm {
 /// The query parameters of the users page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
-pub struct PeopleQuery {
+pub struct UsersQuery {
     /// A substring of the name. Empty matches all accounts.
     pub q: String,
     /// The page number, starting at 1.
@@ -97,7 +98,7 @@ pub struct PeopleQuery {
 
 /// One page of accounts, sorted by name.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct PeoplePage {
+pub struct UsersPage {
     /// At most 50.
     pub rows: Vec<AccountRow>,
     /// The account that [`UsersQuery::open`] selects.
@@ -109,7 +110,8 @@ pub struct PeoplePage {
     /// The page number, starting at 1.
     pub page: u32,
     /// The password that was just generated.
-    pub fresh: Option<Fresh>,
+    #[serde(rename = "fresh")]
+    pub new_secret: Option<OneTimeSecret>,
     /// The scopes that the form offers.
     pub scopes: Vec<String>,
     /// Whether the viewer is a global administrator, who may add, disable and enable accounts and end their sessions.

@@ -41,7 +41,7 @@ impl Scheme {
     }
 
     /// Returns whether the user must enter a name and a secret for this scheme.
-    pub const fn is_typed(self) -> bool {
+    pub const fn needs_secret(self) -> bool {
         !matches!(self, Scheme::Super)
     }
 }
@@ -49,7 +49,7 @@ impl Scheme {
 /// An error in the PEM certificates that a user entered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum PemFault {
+pub enum PemError {
     /// There is no CA certificate to verify servers with.
     NoAuthority,
     /// The key is protected by a password.
@@ -63,7 +63,7 @@ pub enum PemFault {
 /// The reason that a TLS connection to an ensemble failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum TlsFault {
+pub enum TlsError {
     /// The ensemble accepts only TLS, and Menagerie has no certificates for it.
     NoCertificates,
     /// The server's certificate is not signed by a CA that Menagerie trusts.
@@ -92,7 +92,7 @@ impl Credential {
     pub const VERBS: [Verb; 3] = [Verb::ZnodeRead, Verb::ZnodeWrite, Verb::Admin];
 
     /// Returns whether the credential is used for a user with these permissions, at and below `path`.
-    pub fn is_for(&self, rights: &Rights, ensemble: &EnsembleName, path: &ZnodePath) -> bool {
+    pub fn applies_to(&self, rights: &Rights, ensemble: &EnsembleName, path: &ZnodePath) -> bool {
         self.scope.covers(ensemble) && rights.may_at(self.verb, ensemble, path)
     }
 }
@@ -127,7 +127,8 @@ pub struct CredentialsPage {
     /// The scopes that the form offers.
     pub scopes: Vec<String>,
     /// Whether an encryption key is configured, without which passwords cannot be stored.
-    pub keeps_passwords: bool,
+    #[serde(rename = "keeps_passwords")]
+    pub can_store_passwords: bool,
     /// The server's time when the page was built.
     pub now: Timestamp,
 }
@@ -148,13 +149,13 @@ mod tests {
         let editor = Binding { role: Role::Editor, scope: "alpha/orders:/config".parse().unwrap() };
         let rights = Rights::new(vec![editor]);
         let path = ZnodePath::parse("/config/a").unwrap();
-        assert!(!credential("*", Verb::ZnodeWrite).is_for(&rights, &orders, &ZnodePath::root()), "outside the editor's path");
-        assert!(credential("alpha/orders", Verb::ZnodeRead).is_for(&rights, &orders, &path));
-        assert!(credential("*", Verb::ZnodeWrite).is_for(&rights, &orders, &path));
-        assert!(!credential("*", Verb::Admin).is_for(&rights, &orders, &path), "an editor is not an administrator");
-        assert!(!credential("alpha/search", Verb::ZnodeRead).is_for(&rights, &orders, &path), "outside the credential's scope");
-        let token = rights.within(Some(Binding { role: Role::Viewer, scope: Scope::Everything }));
-        assert!(!credential("*", Verb::ZnodeWrite).is_for(&token, &orders, &path), "beyond the token's limit");
+        assert!(!credential("*", Verb::ZnodeWrite).applies_to(&rights, &orders, &ZnodePath::root()), "outside the editor's path");
+        assert!(credential("alpha/orders", Verb::ZnodeRead).applies_to(&rights, &orders, &path));
+        assert!(credential("*", Verb::ZnodeWrite).applies_to(&rights, &orders, &path));
+        assert!(!credential("*", Verb::Admin).applies_to(&rights, &orders, &path), "an editor is not an administrator");
+        assert!(!credential("alpha/search", Verb::ZnodeRead).applies_to(&rights, &orders, &path), "outside the credential's scope");
+        let token = rights.with_limit(Some(Binding { role: Role::Viewer, scope: Scope::Everything }));
+        assert!(!credential("*", Verb::ZnodeWrite).applies_to(&token, &orders, &path), "beyond the token's limit");
     }
 
     #[test]

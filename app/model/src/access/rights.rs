@@ -14,14 +14,14 @@ pub struct Binding {
 
 impl Binding {
     /// Returns the scope in which this binding grants `verb`, if any.
-    pub fn gives(&self, verb: Verb) -> Option<Scope> {
-        self.role.may(verb).then(|| self.scope.of(verb)).flatten()
+    pub fn scope_for(&self, verb: Verb) -> Option<Scope> {
+        self.role.may(verb).then(|| self.scope.for_verb(verb)).flatten()
     }
 }
 
 /// Returns the least privileged role that is still useful for a token of an account with these bindings.
-pub fn least_of(own: &[Binding]) -> Role {
-    if own.iter().any(|binding| binding.role.may(Verb::ZnodeRead)) { Role::Viewer } else { Role::Auditor }
+pub fn minimal_role(bindings: &[Binding]) -> Role {
+    if bindings.iter().any(|binding| binding.role.may(Verb::ZnodeRead)) { Role::Viewer } else { Role::Auditor }
 }
 
 /// An account's bindings, optionally limited by a token. Without a binding, nothing is allowed.
@@ -38,29 +38,31 @@ impl Rights {
 
     /// Restricts the permissions to those that `limit` also grants, so a token never exceeds its account.
     #[must_use]
-    pub fn within(mut self, limit: Option<Binding>) -> Self {
+    pub fn with_limit(mut self, limit: Option<Binding>) -> Self {
         self.limit = limit;
         self
     }
 
     /// Returns the scopes in which `verb` is allowed. All other checks are derived from this.
     pub fn scopes(&self, verb: Verb) -> Vec<Scope> {
-        let given = self.bindings.iter().filter_map(|binding| binding.gives(verb));
+        let granted = self.bindings.iter().filter_map(|binding| binding.scope_for(verb));
         match &self.limit {
-            None => given.collect(),
-            Some(limit) => limit.gives(verb).map_or_else(Vec::new, |limit| given.filter_map(|scope| scope.meet(&limit)).collect()),
+            None => granted.collect(),
+            Some(limit) => {
+                limit.scope_for(verb).map_or_else(Vec::new, |limit| granted.filter_map(|scope| scope.intersect(&limit)).collect())
+            }
         }
     }
 
     /// Returns the roots of the subtrees in which `verb` is allowed: `/` for the whole ensemble, and none if it is denied.
     pub fn paths(&self, verb: Verb, name: &EnsembleName) -> Vec<ZnodePath> {
-        let given = self.scopes(verb).into_iter().filter(|scope| scope.covers(name));
-        let mut given: Vec<ZnodePath> = given.map(|scope| scope.path().cloned().unwrap_or_else(ZnodePath::root)).collect();
+        let granted = self.scopes(verb).into_iter().filter(|scope| scope.covers(name));
+        let mut granted: Vec<ZnodePath> = granted.map(|scope| scope.path().cloned().unwrap_or_else(ZnodePath::root)).collect();
         // Sorting puts every ancestor before its descendants.
-        given.sort();
+        granted.sort();
         let mut widest: Vec<ZnodePath> = Vec::new();
-        for path in given {
-            if !widest.iter().any(|wider| wider.holds(&path)) {
+        for path in granted {
+            if !widest.iter().any(|wider| wider.contains(&path)) {
                 widest.push(path);
             }
         }
@@ -69,7 +71,7 @@ impl Rights {
 
     /// Returns whether `verb` is allowed on a znode.
     pub fn may_at(&self, verb: Verb, name: &EnsembleName, path: &ZnodePath) -> bool {
-        self.paths(verb, name).iter().any(|own| own.holds(path))
+        self.paths(verb, name).iter().any(|granted| granted.contains(path))
     }
 
     /// Returns whether `verb` is allowed on an ensemble.
@@ -89,12 +91,12 @@ impl Rights {
 
     /// Returns whether `verb` is allowed throughout `scope`.
     pub fn may_within(&self, verb: Verb, scope: &Scope) -> bool {
-        self.scopes(verb).iter().any(|own| own.contains(scope))
+        self.scopes(verb).iter().any(|granted| granted.contains(scope))
     }
 
     /// Returns whether these permissions include everything that `binding` grants.
-    pub fn reaches(&self, wanted: &Binding) -> bool {
-        Verb::ALL.into_iter().all(|verb| wanted.gives(verb).is_none_or(|scope| self.may_within(verb, &scope)))
+    pub fn includes(&self, binding: &Binding) -> bool {
+        Verb::ALL.into_iter().all(|verb| binding.scope_for(verb).is_none_or(|scope| self.may_within(verb, &scope)))
     }
 
     /// Returns the bindings, for display.
@@ -135,21 +137,21 @@ mod tests {
 
     #[test]
     fn token_never_exceeds_its_account() {
-        let person = Rights::new(vec![binding(Role::Operator, "alpha/orders")]);
-        let token = person.clone().within(Some(binding(Role::Admin, "*")));
+        let user = Rights::new(vec![binding(Role::Operator, "alpha/orders")]);
+        let token = user.clone().with_limit(Some(binding(Role::Admin, "*")));
         assert!(token.may(Verb::Restart, &orders()));
         assert!(!token.may_somewhere(Verb::Admin) && !token.may_everywhere(Verb::View));
-        let narrow = person.clone().within(Some(binding(Role::Viewer, "alpha")));
+        let narrow = user.clone().with_limit(Some(binding(Role::Viewer, "alpha")));
         assert!(narrow.may(Verb::View, &orders()) && !narrow.may_somewhere(Verb::Restart));
-        assert!(!person.within(Some(binding(Role::Admin, "beta"))).may_somewhere(Verb::View));
+        assert!(!user.with_limit(Some(binding(Role::Admin, "beta"))).may_somewhere(Verb::View));
     }
 
     #[test]
     fn includes_requires_every_verb_of_binding() {
         let rights = Rights::new(vec![binding(Role::Operator, "alpha"), binding(Role::Auditor, "*")]);
-        assert!(rights.reaches(&binding(Role::Viewer, "alpha/orders")) && rights.reaches(&binding(Role::Auditor, "beta")));
-        assert!(!rights.reaches(&binding(Role::Operator, "*")) && !rights.reaches(&binding(Role::Admin, "alpha/orders")));
-        assert!(!Rights::default().reaches(&binding(Role::Viewer, "alpha")));
+        assert!(rights.includes(&binding(Role::Viewer, "alpha/orders")) && rights.includes(&binding(Role::Auditor, "beta")));
+        assert!(!rights.includes(&binding(Role::Operator, "*")) && !rights.includes(&binding(Role::Admin, "alpha/orders")));
+        assert!(!Rights::default().includes(&binding(Role::Viewer, "alpha")));
     }
 
     #[test]
@@ -171,7 +173,7 @@ mod tests {
         assert_eq!(rights.paths(Verb::ZnodeWrite, &orders()), [path("/config")]);
         assert_eq!(rights.paths(Verb::ZnodeRead, &orders()), [path("/app"), path("/config")]);
         assert!(rights.may_at(Verb::ZnodeDelete, &orders(), &path("/config/b")) && !rights.may_at(Verb::ZnodeRead, &orders(), &path("/")));
-        let token = rights.within(Some(binding(Role::Editor, "*:/config/b")));
+        let token = rights.with_limit(Some(binding(Role::Editor, "*:/config/b")));
         assert_eq!(token.paths(Verb::ZnodeWrite, &orders()), [path("/config/b")]);
     }
 

@@ -84,7 +84,7 @@ impl Verb {
     }
 
     /// Returns whether the verb applies to znodes, and so can be limited to a path.
-    pub const fn is_of_znodes(self) -> bool {
+    pub const fn is_znode_verb(self) -> bool {
         matches!(self, Verb::ZnodeRead | Verb::ZnodeWrite | Verb::ZnodeDelete)
     }
 
@@ -122,7 +122,7 @@ impl Role {
                 changes || matches!(verb, Verb::View | Verb::ZnodeRead | Verb::LogRead | Verb::Create | Verb::Delete)
             }
             Role::Auditor => matches!(verb, Verb::View | Verb::AuditRead),
-            Role::Editor => verb.is_of_znodes() || matches!(verb, Verb::View),
+            Role::Editor => verb.is_znode_verb() || matches!(verb, Verb::View),
             // The data's owner decides who may change it. Administrators who need to can bind the editor role to themselves.
             Role::Admin => !matches!(verb, Verb::ZnodeWrite | Verb::ZnodeDelete),
         }
@@ -145,7 +145,7 @@ impl Role {
 }
 
 /// Returns every role with the verbs that it grants, for display and selection.
-pub fn rule_book() -> [(Role, [(Verb, bool); 16]); 5] {
+pub fn role_table() -> [(Role, [(Verb, bool); 16]); 5] {
     Role::ALL.map(|role| (role, Verb::ALL.map(|verb| (verb, role.may(verb)))))
 }
 
@@ -155,15 +155,15 @@ mod tests {
 
     #[test]
     fn roles_grant_exactly_the_listed_verbs() {
-        let book: Vec<String> = Role::ALL
+        let table: Vec<String> = Role::ALL
             .iter()
             .map(|role| {
-                let given = Verb::ALL.iter().filter(|verb| role.may(**verb)).map(|verb| verb.key());
-                format!("{}: {}", role.key(), given.collect::<Vec<_>>().join(" "))
+                let granted = Verb::ALL.iter().filter(|verb| role.may(**verb)).map(|verb| verb.key());
+                format!("{}: {}", role.key(), granted.collect::<Vec<_>>().join(" "))
             })
             .collect();
         assert_eq!(
-            book,
+            table,
             [
                 "viewer: view znode_read",
                 "editor: view znode_read znode_write znode_delete",

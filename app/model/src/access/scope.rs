@@ -11,7 +11,7 @@ use super::Verb;
 use crate::{EnsembleName, znode::ZnodePath};
 
 /// Maximum length of a Kubernetes name.
-const LONGEST: usize = 253;
+const MAX_NAME_LEN: usize = 253;
 
 /// A part of the fleet. Ignoring znode paths, two scopes are either nested or disjoint.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -35,7 +35,7 @@ pub enum Scope {
 #[error(
     "a scope is `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`, optionally followed by `:/path` to limit it to znodes"
 )]
-pub struct ScopeFault;
+pub struct ScopeError;
 
 impl Scope {
     /// Returns whether the ensemble is in this scope.
@@ -44,36 +44,36 @@ impl Scope {
             Scope::Everything => true,
             Scope::Cluster(cluster) => *cluster == name.cluster,
             Scope::Namespace(cluster, namespace) => *cluster == name.cluster && *namespace == name.namespace,
-            Scope::Ensemble(own) => own == name,
-            Scope::Znodes(within, _) => within.covers(name),
+            Scope::Ensemble(ensemble) => ensemble == name,
+            Scope::Znodes(parent, _) => parent.covers(name),
         }
     }
 
     /// Returns whether `other` lies entirely within this scope.
     pub fn contains(&self, other: &Scope) -> bool {
-        let ensembles = self.parts().iter().zip(other.parts()).all(|(own, other)| own.is_none() || *own == other);
-        let znodes = self.path().is_none_or(|own| other.path().is_some_and(|other| own.holds(other)));
+        let ensembles = self.parts().iter().zip(other.parts()).all(|(this, other)| this.is_none() || *this == other);
+        let znodes = self.path().is_none_or(|this| other.path().is_some_and(|other| this.contains(other)));
         ensembles && znodes
     }
 
     /// Returns the intersection, or `None` if the scopes are disjoint.
-    pub fn meet(&self, other: &Scope) -> Option<Scope> {
-        let (own, others) = (self.ensembles(), other.ensembles());
-        let ensembles = narrower(own, others, Scope::contains)?;
+    pub fn intersect(&self, other: &Scope) -> Option<Scope> {
+        let (this, that) = (self.ensembles(), other.ensembles());
+        let ensembles = narrower(this, that, Scope::contains)?;
         let path = match (self.path(), other.path()) {
-            (Some(own), Some(other)) => Some(narrower(own, other, ZnodePath::holds)?),
-            (own, other) => own.or(other),
+            (Some(this), Some(other)) => Some(narrower(this, other, ZnodePath::contains)?),
+            (this, other) => this.or(other),
         };
-        Some(ensembles.clone().below(path.cloned()))
+        Some(ensembles.clone().with_path(path.cloned()))
     }
 
     /// Returns the scope in which a role bound here grants `verb`.
     ///
     /// A scope with a path grants only the znode verbs, plus `View` on the enclosing ensembles.
-    pub fn of(&self, verb: Verb) -> Option<Scope> {
+    pub fn for_verb(&self, verb: Verb) -> Option<Scope> {
         match (self, verb) {
-            (Scope::Znodes(within, _), Verb::View) => Some((**within).clone()),
-            (Scope::Znodes(..), verb) if !verb.is_of_znodes() => None,
+            (Scope::Znodes(parent, _), Verb::View) => Some((**parent).clone()),
+            (Scope::Znodes(..), verb) if !verb.is_znode_verb() => None,
             _ => Some(self.clone()),
         }
     }
@@ -85,12 +85,12 @@ impl Scope {
 
     /// Returns this scope without its znode path.
     pub fn ensembles(&self) -> &Scope {
-        if let Scope::Znodes(within, _) = self { within } else { self }
+        if let Scope::Znodes(parent, _) = self { parent } else { self }
     }
 
     /// Limits this scope to the subtree at `path`. The root path leaves it unchanged.
     #[must_use]
-    pub fn below(self, path: Option<ZnodePath>) -> Scope {
+    pub fn with_path(self, path: Option<ZnodePath>) -> Scope {
         match path.filter(|path| *path != ZnodePath::root()) {
             Some(path) => Scope::Znodes(Box::new(self), path),
             None => self,
@@ -104,62 +104,62 @@ impl Scope {
             Scope::Cluster(cluster) => [Some(cluster), None, None],
             Scope::Namespace(cluster, namespace) => [Some(cluster), Some(namespace), None],
             Scope::Ensemble(name) => [Some(&name.cluster), Some(&name.namespace), Some(&name.name)],
-            Scope::Znodes(within, _) => within.parts(),
+            Scope::Znodes(parent, _) => parent.parts(),
         }
     }
 
     /// Builds a scope from its parts. Fails if a part is given without the preceding one.
-    pub fn from_parts(cluster: Option<String>, namespace: Option<String>, ensemble: Option<String>) -> Result<Self, ScopeFault> {
+    pub fn from_parts(cluster: Option<String>, namespace: Option<String>, ensemble: Option<String>) -> Result<Self, ScopeError> {
         match (cluster, namespace, ensemble) {
             (None, None, None) => Ok(Scope::Everything),
             (Some(cluster), None, None) => Ok(Scope::Cluster(cluster)),
             (Some(cluster), Some(namespace), None) => Ok(Scope::Namespace(cluster, namespace)),
             (Some(cluster), Some(namespace), Some(name)) => Ok(Scope::Ensemble(EnsembleName::new(cluster, namespace, name))),
-            _ => Err(ScopeFault),
+            _ => Err(ScopeError),
         }
     }
 }
 
 impl fmt::Display for Scope {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let named: Vec<&str> = self.parts().into_iter().flatten().collect();
-        if named.is_empty() { f.write_str("*") } else { f.write_str(&named.join("/")) }?;
+        let parts: Vec<&str> = self.parts().into_iter().flatten().collect();
+        if parts.is_empty() { f.write_str("*") } else { f.write_str(&parts.join("/")) }?;
         self.path().map_or(Ok(()), |path| write!(f, ":{path}"))
     }
 }
 
 impl FromStr for Scope {
-    type Err = ScopeFault;
+    type Err = ScopeError;
 
-    fn from_str(text: &str) -> Result<Self, ScopeFault> {
+    fn from_str(text: &str) -> Result<Self, ScopeError> {
         let text = text.trim();
-        if let Some((within, path)) = text.split_once(':') {
-            return Ok(within.parse::<Scope>()?.below(Some(ZnodePath::parse(path).map_err(|_| ScopeFault)?)));
+        if let Some((parent, path)) = text.split_once(':') {
+            return Ok(parent.parse::<Scope>()?.with_path(Some(ZnodePath::parse(path).map_err(|_| ScopeError)?)));
         }
         if text == "*" {
             return Ok(Scope::Everything);
         }
-        let mut parts = text.split('/').map(|part| is_name(part).then(|| part.to_owned()).ok_or(ScopeFault));
+        let mut parts = text.split('/').map(|part| is_valid_name(part).then(|| part.to_owned()).ok_or(ScopeError));
         let (cluster, namespace, ensemble) = (parts.next().transpose()?, parts.next().transpose()?, parts.next().transpose()?);
         match parts.next() {
             None => Scope::from_parts(cluster, namespace, ensemble),
-            Some(_) => Err(ScopeFault),
+            Some(_) => Err(ScopeError),
         }
     }
 }
 
-fn narrower<'a, T>(one: &'a T, other: &'a T, holds: impl Fn(&T, &T) -> bool) -> Option<&'a T> {
-    if holds(one, other) { Some(other) } else { holds(other, one).then_some(one) }
+fn narrower<'a, T>(one: &'a T, other: &'a T, contains: impl Fn(&T, &T) -> bool) -> Option<&'a T> {
+    if contains(one, other) { Some(other) } else { contains(other, one).then_some(one) }
 }
 
-fn is_name(part: &str) -> bool {
-    (1..=LONGEST).contains(&part.len()) && part.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c))
+fn is_valid_name(part: &str) -> bool {
+    (1..=MAX_NAME_LEN).contains(&part.len()) && part.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c))
 }
 
 impl TryFrom<String> for Scope {
-    type Error = ScopeFault;
+    type Error = ScopeError;
 
-    fn try_from(text: String) -> Result<Self, ScopeFault> {
+    fn try_from(text: String) -> Result<Self, ScopeError> {
         text.parse()
     }
 }
@@ -187,7 +187,7 @@ mod tests {
         for text in
             ["", "/", "alpha/", "a/b/c/d", "*/orders", "alpha/or ders", "alpha//zk", "alpha:config", "alpha:", ":/config", "alpha:/a/"]
         {
-            assert_eq!(text.parse::<Scope>(), Err(ScopeFault), "{text}");
+            assert_eq!(text.parse::<Scope>(), Err(ScopeError), "{text}");
         }
     }
 
@@ -200,10 +200,10 @@ mod tests {
 
     #[test]
     fn intersection_is_narrower_scope_or_none() {
-        assert_eq!(scope("*").meet(&scope("alpha/orders")), Some(scope("alpha/orders")));
-        assert_eq!(scope("alpha/orders/zk").meet(&scope("alpha")), Some(scope("alpha/orders/zk")));
-        assert_eq!(scope("alpha/orders").meet(&scope("alpha/search")), None);
-        assert_eq!(scope("alpha").meet(&scope("beta/orders")), None);
+        assert_eq!(scope("*").intersect(&scope("alpha/orders")), Some(scope("alpha/orders")));
+        assert_eq!(scope("alpha/orders/zk").intersect(&scope("alpha")), Some(scope("alpha/orders/zk")));
+        assert_eq!(scope("alpha/orders").intersect(&scope("alpha/search")), None);
+        assert_eq!(scope("alpha").intersect(&scope("beta/orders")), None);
     }
     #[test]
     fn path_narrows_scope() {
@@ -213,16 +213,18 @@ mod tests {
         assert!(
             !scope("alpha:/config").contains(&scope("alpha/orders")) && !scope("alpha:/config").contains(&scope("alpha:/configuration"))
         );
-        assert_eq!(scope("alpha:/config").meet(&scope("alpha/orders")), Some(scope("alpha/orders:/config")));
-        assert_eq!(scope("alpha:/config").meet(&scope("alpha/orders:/config/a")), Some(scope("alpha/orders:/config/a")));
-        assert_eq!(scope("alpha:/config").meet(&scope("alpha:/brokers")), None);
+        assert_eq!(scope("alpha:/config").intersect(&scope("alpha/orders")), Some(scope("alpha/orders:/config")));
+        assert_eq!(scope("alpha:/config").intersect(&scope("alpha/orders:/config/a")), Some(scope("alpha/orders:/config/a")));
+        assert_eq!(scope("alpha:/config").intersect(&scope("alpha:/brokers")), None);
     }
 
     #[test]
     fn path_scope_grants_only_view_and_znode_verbs() {
-        let below = scope("alpha/orders:/config");
-        assert_eq!(below.of(Verb::View), Some(scope("alpha/orders")));
-        assert_eq!(below.of(Verb::ZnodeWrite), Some(below.clone()));
-        assert!(Verb::ALL.into_iter().filter(|verb| *verb != Verb::View && !verb.is_of_znodes()).all(|verb| below.of(verb).is_none()));
+        let subtree = scope("alpha/orders:/config");
+        assert_eq!(subtree.for_verb(Verb::View), Some(scope("alpha/orders")));
+        assert_eq!(subtree.for_verb(Verb::ZnodeWrite), Some(subtree.clone()));
+        assert!(
+            Verb::ALL.into_iter().filter(|verb| *verb != Verb::View && !verb.is_znode_verb()).all(|verb| subtree.for_verb(verb).is_none())
+        );
     }
 }

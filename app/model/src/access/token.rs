@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{AccountId, Binding, Fresh};
+use super::{AccountId, Binding, OneTimeSecret};
 use crate::Timestamp;
 
 /// A token's id: a UUID.
@@ -56,11 +56,13 @@ pub struct TokensPage {
     /// Whether the viewer can open the users page.
     pub can_admin: bool,
     /// The viewer's bindings, which a token cannot exceed.
-    pub own: Vec<Binding>,
+    #[serde(rename = "own")]
+    pub bindings: Vec<Binding>,
     /// The scopes to choose from.
     pub scopes: Vec<String>,
     /// The token that was just created.
-    pub fresh: Option<Fresh>,
+    #[serde(rename = "fresh")]
+    pub new_secret: Option<OneTimeSecret>,
     /// Server time when the page was built.
     pub now: Timestamp,
 }

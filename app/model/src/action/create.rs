@@ -1,27 +1,27 @@
 //! The form that creates an ensemble, and the validated spec built from it.
 
 mod check;
-mod fault;
-mod kept;
+mod error;
 pub mod platform;
 mod preset;
+mod retained;
 pub mod stackable;
 mod volumes;
 
 pub use check::check;
-pub(super) use check::{LEAST_CPU, LEAST_HEAP_MB, LEAST_MEMORY, heap_fits};
-pub use fault::{CreateFault, Field, FieldFault};
-pub use kept::KeptVolumes;
-pub(super) use platform::plain_amount;
+pub(super) use check::{MIN_CPU, MIN_HEAP_MB, MIN_MEMORY, check_heap_share};
+pub use error::{Field, FieldError, InvalidField};
+pub(super) use platform::normalize_quantity;
 pub use preset::Preset;
+pub use retained::RetainedVolumes;
 use serde::{Deserialize, Serialize};
-pub use volumes::Volumes;
+pub use volumes::VolumePolicy;
 
 use self::platform::is_watched;
 use crate::{
-    action::pod_template::{PodChange, PodForm, PodKey, TypedPod},
+    action::pod_template::{PodChange, PodFieldInput, PodForm, PodKey},
     ensemble::driver::DriverKind,
-    kubernetes::node::PodAsks,
+    kubernetes::node::PodRequirements,
 };
 
 /// The value of `network_policy` for an explicit request. The form's default, `yes`, applies only if the driver supports it.
@@ -71,7 +71,8 @@ pub struct CreateForm {
     /// Pod annotations, one `key=value` per line.
     pub annotations: String,
     /// `yes` to reuse the volumes left by an earlier ensemble of the same name.
-    pub kept: String,
+    #[serde(rename = "kept")]
+    pub reuse_volumes: String,
     /// The key of a preset that fills in the sizes.
     pub preset: String,
     /// `yes` to see the review page.
@@ -93,14 +94,14 @@ impl Default for CreateForm {
             heap_mb: text("256"),
             storage: text("1Gi"),
             storage_class: text(""),
-            volumes: text(Volumes::default().key()),
+            volumes: text(VolumePolicy::default().key()),
             network_policy: text("yes"),
             node_selector: text(""),
             tolerations: text(""),
             anti_affinity: text(""),
             labels: text(""),
             annotations: text(""),
-            kept: text(""),
+            reuse_volumes: text(""),
             preset: text(""),
             review: text(""),
         }
@@ -109,12 +110,12 @@ impl Default for CreateForm {
 
 impl CreateForm {
     /// Returns whether to reuse the volumes left by an earlier ensemble of the same name.
-    pub fn takes_over(&self) -> bool {
-        self.kept == "yes"
+    pub fn reuses_volumes(&self) -> bool {
+        self.reuse_volumes == "yes"
     }
 
     /// Returns the pod template fields other than resources.
-    pub fn pods(&self) -> PodForm {
+    pub fn pod_form(&self) -> PodForm {
         let fields = [
             (PodKey::NodeSelector, &self.node_selector),
             (PodKey::Tolerations, &self.tolerations),
@@ -122,8 +123,8 @@ impl CreateForm {
             (PodKey::Labels, &self.labels),
             (PodKey::Annotations, &self.annotations),
         ];
-        let typed = fields.into_iter().map(|(key, value)| TypedPod { key, value: value.clone() }).collect();
-        PodForm { typed, review: String::new() }
+        let inputs = fields.into_iter().map(|(key, value)| PodFieldInput { key, value: value.clone() }).collect();
+        PodForm { inputs, review: String::new() }
     }
 }
 
@@ -149,7 +150,7 @@ pub struct CreateSpec {
     /// StorageClass; `None` for the cluster's default.
     pub storage_class: Option<String>,
     #[serde(default)]
-    pub volumes: Volumes,
+    pub volumes: VolumePolicy,
     /// Additional pod template fields.
     #[serde(default)]
     pub pods: Vec<PodChange>,
@@ -161,13 +162,15 @@ pub struct CreateSpec {
     pub network_policy: bool,
     /// Whether to reuse the volumes left by an earlier ensemble of the same name.
     #[serde(default)]
-    pub takes_over: bool,
+    #[serde(rename = "takes_over")]
+    pub reuses_volumes: bool,
 }
 
 impl CreateSpec {
     /// Returns what each pod requires of a node.
-    pub fn asks(&self) -> PodAsks {
-        PodAsks { cpu: Some(self.cpu.clone()), memory: Some(self.memory.clone()), ..PodAsks::default() }.with(&self.pods)
+    pub fn pod_requirements(&self) -> PodRequirements {
+        PodRequirements { cpu: Some(self.cpu.clone()), memory: Some(self.memory.clone()), ..PodRequirements::default() }
+            .with_changes(&self.pods)
     }
 }
 
@@ -183,18 +186,19 @@ pub struct ClusterOffer {
     /// The ready OpenSaola operators, sorted by name.
     pub operators: Vec<platform::ReadyOperator>,
     /// The OpenSaola package, or the missing prerequisite.
-    pub package: Result<platform::Package, platform::PlatformLack>,
+    pub package: Result<platform::Package, platform::MissingPrerequisite>,
     /// The StorageClasses, default first.
     pub storage_classes: Vec<StorageClass>,
     /// Whether Menagerie has permission to see all StorageClasses.
-    pub sees_classes: bool,
+    #[serde(rename = "sees_classes")]
+    pub can_list_classes: bool,
 }
 
 impl ClusterOffer {
     /// Returns the namespaces that the ready operators watch, or `None` if one of them watches `namespace`.
     pub fn watched_elsewhere(&self, namespace: &str) -> Option<Vec<String>> {
-        let acts = self.operators.iter().any(|operator| is_watched(&operator.watches, namespace));
-        (!acts).then(|| self.operators.iter().flat_map(|operator| operator.watches.clone()).collect())
+        let is_covered = self.operators.iter().any(|operator| is_watched(&operator.watches, namespace));
+        (!is_covered).then(|| self.operators.iter().flat_map(|operator| operator.watches.clone()).collect())
     }
 }
 

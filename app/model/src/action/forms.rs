@@ -7,12 +7,12 @@ use serde::{Deserialize, Serialize};
 use crate::{
     EnsembleName, Timestamp,
     action::{
-        create::{CreateFault, CreateForm, CreateOffer},
-        pod_template::{PodForm, PodObject, PresentPod, PresentVolume},
-        setting::{ConfigureForm, PresentSetting},
+        create::{CreateForm, CreateOffer, InvalidField},
+        pod_template::{CurrentPodField, CurrentVolume, PodForm, PodObject},
+        setting::{ConfigureForm, CurrentSetting},
     },
     ensemble::driver::DriverKind,
-    plan::{GuardFact, Plan, restart::RestartWay, upgrade::UpgradeChoice},
+    plan::{GuardFact, Plan, restart::RestartMethod, upgrade::UpgradeChoice},
 };
 
 /// The page that creates an ensemble.
@@ -22,7 +22,8 @@ pub struct CreatePage {
     pub offer: CreateOffer,
     pub form: CreateForm,
     /// Empty on the first visit.
-    pub faults: Vec<CreateFault>,
+    #[serde(rename = "faults")]
+    pub errors: Vec<InvalidField>,
     /// The plan to review.
     pub plan: Option<Plan>,
 }
@@ -34,10 +35,11 @@ pub struct ConfigurePage {
     /// The object that stores the settings, for display: `ConfigMap orders-start`. `None` if Menagerie can't change them.
     pub object: Option<String>,
     /// The current values.
-    pub settings: Vec<PresentSetting>,
+    pub settings: Vec<CurrentSetting>,
     pub form: ConfigureForm,
     /// Empty on the first visit.
-    pub faults: Vec<CreateFault>,
+    #[serde(rename = "faults")]
+    pub errors: Vec<InvalidField>,
     /// The plan to review, or a plan that explains why no change is possible.
     pub plan: Option<Plan>,
     /// When the settings were read.
@@ -51,12 +53,13 @@ pub struct PodTemplatePage {
     /// The object that stores the template. `None` if Menagerie can't change it.
     pub object: Option<PodObject>,
     /// The current values.
-    pub fields: Vec<PresentPod>,
+    pub fields: Vec<CurrentPodField>,
     /// The volumes, which this page doesn't change.
-    pub volume: PresentVolume,
+    pub volume: CurrentVolume,
     pub form: PodForm,
     /// Empty on the first visit.
-    pub faults: Vec<CreateFault>,
+    #[serde(rename = "faults")]
+    pub errors: Vec<InvalidField>,
     /// The plan to review, or a plan that explains why no change is possible.
     pub plan: Option<Plan>,
     /// When the template was read.
@@ -69,7 +72,8 @@ pub struct RestartPage {
     pub driver: DriverKind,
     pub plan: Plan,
     /// All restart methods, Menagerie's own first.
-    pub ways: Vec<RestartWay>,
+    #[serde(rename = "ways")]
+    pub methods: Vec<RestartMethod>,
 }
 
 /// The page for choosing the target version of an upgrade.

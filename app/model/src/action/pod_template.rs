@@ -2,23 +2,23 @@
 //!
 //! Defines where each driver stores them, and turns form input into validated changes.
 
-mod asks;
-mod fault;
+mod error;
 mod form;
-mod home;
 mod pairs;
+mod requirements;
+mod source;
 mod taints;
 mod value;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-pub use fault::PodFault;
-pub use form::{PodForm, TypedPod};
-pub use home::{PodHome, PodObject, Refusal};
+pub use error::PodFieldError;
+pub use form::{PodFieldInput, PodForm};
 pub use pairs::{is_reserved, pairs};
 use serde::{Deserialize, Serialize};
+pub use source::{PodObject, PodTemplateSource, ReadOnlyReason};
 
-pub use crate::kubernetes::pod::{AntiAffinity, LOG_LEVELS, PodKey, PodShape, Toleration, TolerationEffect};
+pub use crate::kubernetes::pod::{AntiAffinity, LOG_LEVELS, PodKey, PodValueFormat, Toleration, TolerationEffect};
 
 /// The current values, normalised. Unset fields are absent.
 pub type PodValues = BTreeMap<PodKey, String>;
@@ -35,25 +35,25 @@ pub struct PodChange {
 
 impl PodChange {
     /// Returns the removed lines and the added lines. A single-line value yields one of each.
-    pub fn lines(&self) -> (Vec<&str>, Vec<&str>) {
+    pub fn line_diff(&self) -> (Vec<&str>, Vec<&str>) {
         let before: Vec<&str> = self.before.iter().flat_map(|text| text.lines()).collect();
         let after: Vec<&str> = self.after.iter().flat_map(|text| text.lines()).collect();
-        let gone = before.iter().copied().filter(|line| !after.contains(line)).collect();
-        let come = after.iter().copied().filter(|line| !before.contains(line)).collect();
-        (gone, come)
+        let removed = before.iter().copied().filter(|line| !after.contains(line)).collect();
+        let added = after.iter().copied().filter(|line| !before.contains(line)).collect();
+        (removed, added)
     }
 
     /// Returns whether `values` already reflect this change.
     ///
     /// Only the changed lines of a multi-line field count, because Kubernetes adds its own tolerations to each pod.
-    pub fn is_in(&self, values: &PodValues) -> bool {
-        let now = values.get(&self.key).map(String::as_str).unwrap_or_default();
-        if !self.key.has_lines() {
-            return self.key.same(now, self.after.as_deref().unwrap_or_default());
+    pub fn is_applied(&self, values: &PodValues) -> bool {
+        let current = values.get(&self.key).map(String::as_str).unwrap_or_default();
+        if !self.key.is_multiline() {
+            return self.key.is_equivalent(current, self.after.as_deref().unwrap_or_default());
         }
-        let (gone, come) = self.lines();
-        let there: BTreeSet<&str> = now.lines().collect();
-        come.iter().all(|line| there.contains(line)) && !gone.iter().any(|line| there.contains(line))
+        let (removed, added) = self.line_diff();
+        let current_lines: BTreeSet<&str> = current.lines().collect();
+        added.iter().all(|line| current_lines.contains(line)) && !removed.iter().any(|line| current_lines.contains(line))
     }
 
     /// Returns whether the value is the same as when the change was planned.
@@ -64,31 +64,31 @@ impl PodChange {
 
 /// A pod template field and its current value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PresentPod {
+pub struct CurrentPodField {
     pub key: PodKey,
     /// `None` if unset.
     pub value: Option<String>,
     /// The reason that the field is read-only, if it is.
-    pub refused: Option<Refusal>,
+    pub refused: Option<ReadOnlyReason>,
 }
 
 /// The volume properties, which can't be changed once the volumes exist.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PresentVolume {
+pub struct CurrentVolume {
     /// The size of each volume if all are equal, such as `10Gi`.
     pub size: Option<String>,
     pub storage_class: Option<String>,
 }
 
-impl PresentPod {
+impl CurrentPodField {
     /// Returns all fields in form order. `refused` lists the fields that are read-only for this particular ensemble.
-    pub fn all(home: PodHome, values: &PodValues, refused: &[(PodKey, Refusal)]) -> Vec<PresentPod> {
-        let present = |key: PodKey| PresentPod {
+    pub fn all(source: PodTemplateSource, values: &PodValues, refused: &[(PodKey, ReadOnlyReason)]) -> Vec<CurrentPodField> {
+        let field = |key: PodKey| CurrentPodField {
             key,
             value: values.get(&key).cloned(),
-            refused: home.path(key).err().or_else(|| refused.iter().find(|(refused, _)| *refused == key).map(|(_, why)| *why)),
+            refused: source.path(key).err().or_else(|| refused.iter().find(|(refused, _)| *refused == key).map(|(_, reason)| *reason)),
         };
-        PodKey::ALL.into_iter().map(present).collect()
+        PodKey::ALL.into_iter().map(field).collect()
     }
 }
 

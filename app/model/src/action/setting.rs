@@ -2,23 +2,23 @@
 //!
 //! Defines each setting and where each driver stores it, and turns form input into validated changes.
 
-mod fault;
+mod error;
 mod form;
-mod home;
+mod source;
 mod table;
 mod value;
 pub mod zoo_cfg;
 
 use std::collections::BTreeMap;
 
-pub use fault::SettingFault;
-pub use form::{ConfigureForm, TypedSetting};
-pub use home::{SettingsHome, SettingsObject};
+pub use error::SettingError;
+pub use form::{ConfigureForm, SettingInput};
 use serde::{Deserialize, Serialize};
+pub use source::{SettingsObject, SettingsSource};
 pub use table::{Setting, SettingKey, SettingUnit};
 
 /// The current values. Unset settings are absent.
-pub type Values = BTreeMap<SettingKey, String>;
+pub type SettingValues = BTreeMap<SettingKey, String>;
 
 /// A change to one setting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,28 +32,28 @@ pub struct SettingChange {
 
 impl SettingChange {
     /// Returns whether `values` already reflect this change.
-    pub fn is_in(&self, values: &Values, home: SettingsHome) -> bool {
-        let wanted = self.wanted(home).map(|value| self.key.tidy(value));
-        values.get(&self.key).map(|value| self.key.tidy(value)) == wanted
+    pub fn is_applied(&self, values: &SettingValues, source: SettingsSource) -> bool {
+        let desired = self.desired_value(source).map(|value| self.key.normalize(value));
+        values.get(&self.key).map(|value| self.key.normalize(value)) == desired
     }
 
     /// Returns whether the value is the same as when the change was planned.
-    pub fn is_untouched(&self, values: &Values) -> bool {
+    pub fn is_untouched(&self, values: &SettingValues) -> bool {
         values.get(&self.key) == self.before.as_ref()
     }
 
     /// Returns the value to write, or `None` to remove the line.
     ///
     /// Operators get the default explicitly, because they keep the old value if a field is removed.
-    pub fn wanted(&self, home: SettingsHome) -> Option<&str> {
-        let default = if home == SettingsHome::ConfigMap { None } else { home.default(self.key) };
+    pub fn desired_value(&self, source: SettingsSource) -> Option<&str> {
+        let default = if source == SettingsSource::ConfigMap { None } else { source.default(self.key) };
         self.after.as_deref().or(default)
     }
 }
 
 /// A setting and its current value in an ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PresentSetting {
+pub struct CurrentSetting {
     pub key: SettingKey,
     /// `None` if unset.
     pub value: Option<String>,
@@ -74,17 +74,17 @@ pub enum SettingEffect {
     Ignored,
 }
 
-impl PresentSetting {
+impl CurrentSetting {
     /// Returns all settings that apply to `source`, in table order.
-    pub fn all(home: SettingsHome, values: &Values) -> Vec<PresentSetting> {
-        let present = |key: SettingKey| PresentSetting {
+    pub fn all(source: SettingsSource, values: &SettingValues) -> Vec<CurrentSetting> {
+        let current = |key: SettingKey| CurrentSetting {
             key,
             value: values.get(&key).cloned(),
-            default: home.default(key).map(str::to_owned),
-            bounds: home.bounds(key),
-            effect: if home.field(key).is_some() { SettingEffect::Restart } else { SettingEffect::Ignored },
+            default: source.default(key).map(str::to_owned),
+            bounds: source.bounds(key),
+            effect: if source.field(key).is_some() { SettingEffect::Restart } else { SettingEffect::Ignored },
         };
-        SettingKey::ALL.into_iter().filter(|key| home.has(*key)).map(present).collect()
+        SettingKey::ALL.into_iter().filter(|key| source.supports(*key)).map(current).collect()
     }
 }
 

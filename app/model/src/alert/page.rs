@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     Timestamp,
     access::Scope,
-    alert::{Alert, Delivery, InForce, Mute, Rule, Severity, Threshold},
+    alert::{Alert, Delivery, Mute, Rule, RuleSettings, Severity, Threshold},
     kubernetes::selector::Selector,
 };
 
@@ -61,11 +61,13 @@ pub struct RulesPage {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RuleRow {
     pub rule: Rule,
-    pub in_force: InForce,
+    #[serde(rename = "in_force")]
+    pub effective: RuleSettings,
     /// The worst member's current value.
     pub value: Option<u32>,
     /// Whether the rule's metric needs Prometheus and none is configured.
-    pub lacks_source: bool,
+    #[serde(rename = "lacks_source")]
+    pub is_source_missing: bool,
     /// Number of firing alerts for this rule.
     pub firing: u32,
 }

@@ -116,7 +116,7 @@ impl Rule {
 
     /// Returns the name in Prometheus and Alertmanager, such as `ZooKeeperNoQuorum`.
     pub fn alert_name(self) -> String {
-        format!("{}{self:?}", if self.is_of_ensemble() { "ZooKeeper" } else { "Menagerie" })
+        format!("{}{self:?}", if self.is_ensemble_rule() { "ZooKeeper" } else { "Menagerie" })
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
@@ -143,12 +143,12 @@ impl Rule {
     }
 
     /// Returns whether the rule concerns the health verdict.
-    pub fn is_of_health(self) -> bool {
+    pub fn is_health_rule(self) -> bool {
         self <= Self::Unreachable
     }
 
     /// Returns whether the rule concerns one ensemble, rather than a cluster or Menagerie itself.
-    pub fn is_of_ensemble(self) -> bool {
+    pub fn is_ensemble_rule(self) -> bool {
         self < Self::ClusterSilent
     }
 }

@@ -10,7 +10,7 @@ use crate::{
 
 /// The parameters that a rule is evaluated with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct InForce {
+pub struct RuleSettings {
     /// `None` if the rule has no metric.
     pub limit: Option<u32>,
     /// Seconds that the condition must hold.
@@ -24,21 +24,26 @@ pub struct InForce {
 pub struct Threshold {
     /// IDs sort by creation time.
     pub id: String,
-    pub on: Scope,
+    #[serde(rename = "on")]
+    pub scope: Scope,
     /// For ensembles with these labels.
     pub labels: Selector,
     pub rule: Rule,
-    pub set: InForce,
+    #[serde(rename = "set")]
+    pub settings: RuleSettings,
     /// The user who set the threshold.
     pub by: String,
 }
 
 impl Rule {
     /// Returns the settings that apply in `scope`. The narrowest scope wins, then a threshold with labels, then the newest.
-    pub fn in_force(self, thresholds: &[Threshold], on: &Scope, labels: &Labels) -> InForce {
-        let meant = thresholds.iter().filter(|one| one.rule == self && one.on.contains(on) && one.labels.selects(labels));
-        let narrowest = meant.max_by_key(|one| (one.on.parts().iter().flatten().count(), !one.labels.is_empty(), &one.id));
-        narrowest.map_or(InForce { limit: self.limit(), for_s: self.for_s(), is_off: false }, |one| one.set)
+    pub fn effective_settings(self, thresholds: &[Threshold], scope: &Scope, labels: &Labels) -> RuleSettings {
+        let matching = thresholds
+            .iter()
+            .filter(|threshold| threshold.rule == self && threshold.scope.contains(scope) && threshold.labels.selects(labels));
+        let narrowest = matching
+            .max_by_key(|threshold| (threshold.scope.parts().iter().flatten().count(), !threshold.labels.is_empty(), &threshold.id));
+        narrowest.map_or(RuleSettings { limit: self.limit(), for_s: self.for_s(), is_off: false }, |threshold| threshold.settings)
     }
 }
 

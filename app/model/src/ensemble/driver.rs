@@ -24,7 +24,7 @@ pub enum DriverKind {
 
 impl DriverKind {
     /// The drivers that can create ensembles, Menagerie's own first.
-    pub const MADE: [DriverKind; 4] = [DriverKind::StatefulSet, DriverKind::OpenSaola, DriverKind::Pravega, DriverKind::Stackable];
+    pub const CREATABLE: [DriverKind; 4] = [DriverKind::StatefulSet, DriverKind::OpenSaola, DriverKind::Pravega, DriverKind::Stackable];
 
     /// All drivers, topmost layer first. If two objects share a name, the one with the earlier driver keeps the unqualified name.
     pub const ALL: [DriverKind; 5] =
@@ -43,18 +43,18 @@ impl DriverKind {
 
     /// Returns whether a member opens a session to make itself a voter before its pod is Ready, as the start script of the pravega images
     /// does.
-    pub const fn members_take_their_vote(self) -> bool {
+    pub const fn members_promote_themselves(self) -> bool {
         matches!(self, DriverKind::Pravega | DriverKind::OpenSaola)
     }
 
     /// Returns the ensemble name for an object that shares its name with one of an earlier driver. Kubernetes names can't contain `~`.
-    pub fn set_apart(self, name: &str) -> String {
+    pub fn qualified_name(self, name: &str) -> String {
         format!("{name}~{}", self.key())
     }
 
     /// Returns every ensemble name that an object called `name` could have.
-    pub fn names_from(name: &str) -> impl Iterator<Item = String> {
-        std::iter::once(name.to_owned()).chain(Self::ALL.into_iter().map(move |kind| kind.set_apart(name)))
+    pub fn candidate_names(name: &str) -> impl Iterator<Item = String> {
+        std::iter::once(name.to_owned()).chain(Self::ALL.into_iter().map(move |kind| kind.qualified_name(name)))
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
@@ -65,7 +65,7 @@ impl DriverKind {
 /// How the size of an ensemble is changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Layout {
+pub enum ScalingMethod {
     /// Created by Menagerie: members join as observers and `reconfig` changes the voters.
     Menagerie,
     /// Menagerie sets the owner's replica count, and the operator adds or removes members.
@@ -80,7 +80,7 @@ pub struct Membership {
     /// The termination grace period in the pod template, in seconds.
     pub grace_s: Option<u32>,
     /// Whether pods are restarted when their server list changes, as Stackable's restarter does.
-    pub lists_are_read: bool,
+    pub restarts_on_list_change: bool,
 }
 
 /// The member count that an owner object declares, and the field that stores it.
@@ -96,23 +96,27 @@ pub struct OwnerSize {
     /// `None` if the object leaves the count to a default or an autoscaler.
     pub declared: Option<u16>,
     /// The smallest count that Menagerie writes.
-    pub least: u16,
+    #[serde(rename = "least")]
+    pub min: u16,
     /// The largest count that Menagerie writes.
-    pub most: u16,
+    #[serde(rename = "most")]
+    pub max: u16,
 }
 
 /// The reason that a template change wouldn't make Kubernetes replace all of a StatefulSet's pods one at a time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum RolloutHold {
+pub enum RolloutBlocker {
     /// `updateStrategy: OnDelete` replaces no pods.
     OnDelete,
     /// A `partition` excludes the pods below this ordinal.
     Partition { from: u16 },
     /// `maxUnavailable` allows several pods to be down at once.
-    Several { at_once: String },
+    #[serde(rename = "several")]
+    Parallel { at_once: String },
     /// Each pod is removed as soon as the previous one runs, so all are replaced within seconds.
-    NotAwaited,
+    #[serde(rename = "not_awaited")]
+    NoReadinessProbe,
 }
 
 /// An object in the owner chain that ends at the StatefulSets. Its self-reported status is evidence, never the verdict.
@@ -122,9 +126,11 @@ pub struct Layer {
     pub api_version: String,
     pub name: String,
     /// Whether Menagerie reads the object. If not, only the owner reference is known.
-    pub known: bool,
+    #[serde(rename = "known")]
+    pub is_watched: bool,
     /// The object's own status in brief: `Available`, `3 of 3 ready`.
-    pub says: Option<String>,
+    #[serde(rename = "says")]
+    pub summary: Option<String>,
     /// The declared member count.
     pub replicas: Option<u16>,
     /// Whether the status shows that the controller hasn't observed the latest generation.
@@ -146,13 +152,13 @@ pub struct LayerCondition {
 
 impl Layer {
     /// Creates a layer for an owner that is known only from a reference.
-    pub fn named(kind: &str, api_version: &str, name: &str) -> Self {
+    pub fn unwatched(kind: &str, api_version: &str, name: &str) -> Self {
         Self {
             kind: kind.to_owned(),
             api_version: api_version.to_owned(),
             name: name.to_owned(),
-            known: false,
-            says: None,
+            is_watched: false,
+            summary: None,
             replicas: None,
             behind: false,
             deleting_since: None,

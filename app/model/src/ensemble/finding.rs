@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     Health, MyId, ServerFault, Timestamp,
-    ensemble::{heap, owner_trouble::OwnerTrouble},
+    ensemble::{heap, operator_problem::OperatorProblem},
 };
 
 /// A problem detected in an ensemble.
@@ -29,7 +29,8 @@ pub enum Finding {
     },
     /// The ensemble has a leader, but a running member keeps retrying to join for longer than that normally takes. `ready` is the pod's
     /// readiness.
-    MemberStaysOut {
+    #[serde(rename = "MemberStaysOut")]
+    MemberCannotJoin {
         myid: MyId,
         pod: String,
         votes: bool,
@@ -37,10 +38,12 @@ pub enum Finding {
         ready: bool,
     },
     /// The image of these members can't be pulled. `reason` is the last pull error.
-    ImageGone {
+    #[serde(rename = "ImageGone")]
+    ImagePullFailed {
         members: Vec<MyId>,
         image: String,
-        why: Option<String>,
+        #[serde(rename = "why")]
+        reason: Option<String>,
     },
     /// The pods of these members are waiting for an object that doesn't exist.
     ObjectMissing {
@@ -53,12 +56,14 @@ pub enum Finding {
         fault: ServerFault,
     },
     /// Running voters have been looking for a leader for longer than an election takes, so they can't reach each other.
-    NeverMeet {
+    #[serde(rename = "NeverMeet")]
+    MembersIsolated {
         members: Vec<MyId>,
         since: Option<Timestamp>,
     },
     /// The only member is looking for peers, so its server list is longer than `object` declares.
-    LooksForOthers {
+    #[serde(rename = "LooksForOthers")]
+    ServerListTooLong {
         myid: MyId,
         object: String,
     },
@@ -68,17 +73,20 @@ pub enum Finding {
     },
     /// Some voters run where Menagerie can't see them: in another namespace or cluster, or outside Kubernetes. `in_sync` means that the
     /// leader reports them as synced.
-    RunElsewhere {
+    #[serde(rename = "RunElsewhere")]
+    ExternalMembers {
         members: Vec<MyId>,
         hosts: Vec<String>,
-        led: bool,
+        #[serde(rename = "led")]
+        in_sync: bool,
     },
     /// Members have disagreed on the number of voters for longer than a change takes.
     ListsDiffer {
         counts: Vec<(u16, Vec<MyId>)>,
     },
     /// The committed configuration lists only the servers of another ensemble.
-    ListOfAnother {
+    #[serde(rename = "ListOfAnother")]
+    ForeignServerList {
         ensemble: String,
     },
     /// A member can't be polled, but Kubernetes doesn't report it as down.
@@ -99,11 +107,14 @@ pub enum Finding {
     },
     NoLeader,
     /// Members follow a leader that runs elsewhere or can't be polled.
-    LeaderUnseen,
+    #[serde(rename = "LeaderUnseen")]
+    LeaderUnreachable,
     /// Configured voters are gone because `object` was scaled down outside Menagerie.
-    VotersUnwanted {
+    #[serde(rename = "VotersUnwanted")]
+    VotersScaledAway {
         voters: u16,
-        wanted: u16,
+        #[serde(rename = "wanted")]
+        desired: u16,
         object: String,
     },
     /// Several members report being the leader: a stale response, or a split that ends within `syncLimit` ticks.
@@ -142,12 +153,14 @@ pub enum Finding {
         waiting: u16,
     },
     /// Menagerie changed settings after `waiting` members started. They use the old values until they restart.
-    SettingsWait {
+    #[serde(rename = "SettingsWait")]
+    SettingsPending {
         waiting: u16,
         since: Timestamp,
     },
     /// A member's data volume is being deleted and disappears when its pod terminates. `last` means that no other voter has a copy.
-    VolumeLeaves {
+    #[serde(rename = "VolumeLeaves")]
+    VolumeDeleted {
         myid: MyId,
         pod: String,
         claim: String,
@@ -167,7 +180,8 @@ pub enum Finding {
         is_packaged: bool,
     },
     /// The branch of the running release no longer gets fixes.
-    ReleaseEnded {
+    #[serde(rename = "ReleaseEnded")]
+    ReleaseUnsupported {
         version: String,
         /// Whether an OpenSaola package determines the release, so that no upgrade is possible.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -181,7 +195,8 @@ pub enum Finding {
         is_packaged: bool,
     },
     /// The data uses more than a third of the heap (both in MiB). All members hold the same data, so they would fail together.
-    HeapCrowded {
+    #[serde(rename = "HeapCrowded")]
+    HeapPressure {
         data_mb: u32,
         heap_mb: u32,
     },
@@ -196,7 +211,8 @@ pub enum Finding {
         at: Timestamp,
     },
     /// This percentage of the epoch's transaction counter is used. The leader resigns when it runs out.
-    EpochEnds {
+    #[serde(rename = "EpochEnds")]
+    ZxidRollover {
         percent: u8,
     },
     /// At the last day's growth rate, a member's volume will be full within `days`. Sizes are in MB.
@@ -213,7 +229,8 @@ pub enum Finding {
         limit: u32,
     },
     /// The certificate that a member presents to clients has expired or will soon.
-    CertificateEnds {
+    #[serde(rename = "CertificateEnds")]
+    CertificateExpiry {
         pod: String,
         at: Timestamp,
     },
@@ -227,7 +244,8 @@ pub enum Finding {
         by: SkippedBy,
     },
     /// The AdminServer on this port lets anyone allowed by the root's ACL download or replace the entire database (since 3.9.0).
-    CopiesOpen {
+    #[serde(rename = "CopiesOpen")]
+    SnapshotsOpen {
         port: u16,
     },
     /// Menagerie created the ensemble, but its members don't know yet that it has served. If most volumes were lost, an empty ensemble
@@ -239,7 +257,8 @@ pub enum Finding {
         with: String,
     },
     /// The cluster's Kubernetes API is unreachable. The displayed data dates from `since`.
-    KubernetesSilent {
+    #[serde(rename = "KubernetesSilent")]
+    KubernetesUnreachable {
         since: Timestamp,
     },
     /// The ensemble was stopped on purpose and will have `members` members when started. `since` and `by` are set if they were recorded.
@@ -250,7 +269,8 @@ pub enum Finding {
     },
     /// The operator's objects are stuck in a known state, or their spec isn't honoured.
     Owner {
-        trouble: OwnerTrouble,
+        #[serde(rename = "trouble")]
+        problem: OperatorProblem,
         since: Timestamp,
     },
 }
@@ -284,7 +304,7 @@ pub enum DownCause {
 
 impl Finding {
     /// Returns the members of a `Faulty` finding, plus the peer whose address they have wrong, if any.
-    pub fn faulty(&self) -> Vec<MyId> {
+    pub fn faulty_members(&self) -> Vec<MyId> {
         match self {
             Finding::Faulty { members, fault: ServerFault::AddressOutdated { myid, .. } } => [members.as_slice(), &[*myid]].concat(),
             Finding::Faulty { members, .. } => members.clone(),
@@ -293,22 +313,22 @@ impl Finding {
     }
 
     /// Returns whether the finding explains why members aren't serving. If so, its advice is the one to show.
-    pub const fn is_cause(&self) -> bool {
+    pub const fn is_root_cause(&self) -> bool {
         matches!(
             self,
-            Finding::ImageGone { .. }
+            Finding::ImagePullFailed { .. }
                 | Finding::ObjectMissing { .. }
                 | Finding::Faulty { .. }
-                | Finding::NeverMeet { .. }
-                | Finding::LooksForOthers { .. }
+                | Finding::MembersIsolated { .. }
+                | Finding::ServerListTooLong { .. }
         )
     }
 
     /// Returns why Kubernetes isn't running `member`, if this finding explains it.
-    pub fn keeps_down(&self, member: MyId) -> Option<DownCause> {
+    pub fn down_cause(&self, member: MyId) -> Option<DownCause> {
         match self {
             Finding::MemberDown { myid, cause, .. } if *myid == member => Some(cause.clone()),
-            Finding::ImageGone { members, image, .. } if members.contains(&member) => {
+            Finding::ImagePullFailed { members, image, .. } if members.contains(&member) => {
                 Some(DownCause::PodPending { reason: Some("ImagePullBackOff".into()), message: Some(image.clone()) })
             }
             Finding::ObjectMissing { members, object } if members.contains(&member) => {
@@ -319,7 +339,7 @@ impl Finding {
     }
 
     /// Returns the member whose data differs from the leader's, if any. Nothing may then be automated until a user has investigated.
-    pub const fn data_differs(&self) -> Option<MyId> {
+    pub const fn diverged_member(&self) -> Option<MyId> {
         match self {
             Finding::ZnodeCountDiffers { myid, .. } | Finding::DigestDiffers { myid, .. } => Some(*myid),
             _ => None,
@@ -327,9 +347,11 @@ impl Finding {
     }
 
     /// Returns whether two members differ from the leader in the same way, as far as is known.
-    pub const fn is_same_difference(&self, other: &Finding) -> bool {
+    pub const fn is_same_divergence(&self, other: &Finding) -> bool {
         match (self, other) {
-            (Finding::ZnodeCountDiffers { znodes, .. }, Finding::ZnodeCountDiffers { znodes: others, .. }) => *znodes == *others,
+            (Finding::ZnodeCountDiffers { znodes, .. }, Finding::ZnodeCountDiffers { znodes: other_znodes, .. }) => {
+                *znodes == *other_znodes
+            }
             (Finding::DigestDiffers { .. }, Finding::DigestDiffers { .. }) => true,
             _ => false,
         }
@@ -341,36 +363,36 @@ impl Finding {
             Finding::NoLeader | Finding::TwoLeaders { .. } | Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => {
                 Health::NoQuorum
             }
-            Finding::LeaderUnseen
+            Finding::LeaderUnreachable
             | Finding::MemberUnreachable { .. }
             | Finding::TlsOnly { .. }
-            | Finding::RunElsewhere { led: false, .. }
-            | Finding::KubernetesSilent { .. } => Health::Unknown,
-            Finding::HeapCrowded { data_mb, heap_mb } if heap::is_half_full(*data_mb, *heap_mb) => Health::Degraded,
+            | Finding::ExternalMembers { in_sync: false, .. }
+            | Finding::KubernetesUnreachable { .. } => Health::Unknown,
+            Finding::HeapPressure { data_mb, heap_mb } if heap::is_half_full(*data_mb, *heap_mb) => Health::Degraded,
             Finding::SingleMember
             | Finding::EvenVoters { .. }
             | Finding::MixedVersions { .. }
             | Finding::RolloutRunning { .. }
             | Finding::RestartNeeded { .. }
-            | Finding::SettingsWait { .. }
+            | Finding::SettingsPending { .. }
             | Finding::DataInPods { .. }
             | Finding::ReleaseFlawed { .. }
-            | Finding::ReleaseEnded { .. }
+            | Finding::ReleaseUnsupported { .. }
             | Finding::ReleaseVulnerable { .. }
-            | Finding::HeapCrowded { .. }
+            | Finding::HeapPressure { .. }
             | Finding::HeapAboveLimit { .. }
             | Finding::OomKilled { .. }
-            | Finding::EpochEnds { .. }
+            | Finding::ZxidRollover { .. }
             | Finding::VolumeFills { .. }
             | Finding::ConnectionsNearLimit { .. }
-            | Finding::CertificateEnds { .. }
+            | Finding::CertificateExpiry { .. }
             | Finding::ClockDiffers { .. }
             | Finding::AclsSkipped { .. }
-            | Finding::CopiesOpen { .. }
-            | Finding::RunElsewhere { led: true, .. }
-            | Finding::Unprotected => Health::Serves,
+            | Finding::SnapshotsOpen { .. }
+            | Finding::ExternalMembers { in_sync: true, .. }
+            | Finding::Unprotected => Health::Healthy,
             Finding::Stopped { .. } => Health::Stopped,
-            Finding::Owner { trouble, .. } => trouble.severity(),
+            Finding::Owner { problem, .. } => problem.severity(),
             _ => Health::Degraded,
         }
     }

@@ -6,7 +6,7 @@ use crate::{Member, MemberState, Timestamp, ensemble::heap, timestamp::DAY};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Gauge {
     Serving,
-    AnswerAge,
+    ResponseAge,
     Latency,
     Outstanding,
     PendingSyncs,
@@ -36,7 +36,7 @@ pub enum Unit {
 
 impl Unit {
     /// Converts a value to its Prometheus base unit: seconds or a ratio.
-    pub fn in_base(self, value: f64) -> f64 {
+    pub fn to_base_unit(self, value: f64) -> f64 {
         match self {
             Self::Count | Self::Seconds => value,
             Self::Percent => value / 100.0,
@@ -49,7 +49,7 @@ impl Unit {
 impl Gauge {
     pub const ALL: [Self; 17] = [
         Self::Serving,
-        Self::AnswerAge,
+        Self::ResponseAge,
         Self::Latency,
         Self::Outstanding,
         Self::PendingSyncs,
@@ -74,12 +74,12 @@ impl Gauge {
                 Unit::Percent
             }
             Self::Latency => Unit::Milliseconds,
-            Self::AnswerAge | Self::ClockOffset => Unit::Seconds,
+            Self::ResponseAge | Self::ClockOffset => Unit::Seconds,
             Self::VolumeLeft | Self::CertificateLeft => Unit::Days,
         }
     }
 
-    pub const fn runs_out(self) -> bool {
+    pub const fn is_lower_worse(self) -> bool {
         matches!(self, Self::VolumeLeft | Self::CertificateLeft)
     }
 
@@ -90,44 +90,48 @@ impl Gauge {
 
     /// Returns the member's current value, if known.
     pub fn read(self, member: &Member, now: Timestamp) -> Option<f64> {
-        let (srvr, survey) = (member.fresh().map(|seen| &seen.value), &member.survey);
-        let mntr = srvr.and(member.mntr.as_ref()).map(|seen| &seen.value);
-        let percent = |part: u64, whole: u64| (whole > 0).then(|| part as f64 * 100.0 / whole as f64);
+        let (srvr, diagnostics) = (member.current_srvr().map(|observed| &observed.value), &member.diagnostics);
+        let mntr = srvr.and(member.mntr.as_ref()).map(|observed| &observed.value);
+        let percent = |part: u64, total: u64| (total > 0).then(|| part as f64 * 100.0 / total as f64);
         Some(match self {
             Self::Serving if matches!(member.state, MemberState::Unknown | MemberState::Stopped) => return None,
-            Self::Serving => u8::from(member.state.serves()).into(),
-            Self::AnswerAge => member.srvr.as_ref()?.at.seconds_until(now) as f64,
+            Self::Serving => u8::from(member.state.is_serving()).into(),
+            Self::ResponseAge => member.srvr.as_ref()?.at.seconds_until(now) as f64,
             Self::Latency => mntr?.load.latency? as f64 / 10.0,
             Self::Outstanding => srvr?.outstanding as f64,
             Self::PendingSyncs => mntr?.load.pending_syncs? as f64,
             Self::Lag => srvr.and(member.behind)?.into(),
             Self::Connections => member.clients()?.into(),
-            Self::ConnectionLimit => percent(survey.crowd?.busiest.min(member.clients()?).into(), survey.crowd?.limit.into())?,
-            Self::FileDescriptors => percent(mntr?.open_fds?, mntr?.load.most_fds?)?,
-            Self::Heap => percent(heap::tree_size(mntr?.data_size?, srvr?.znodes), u64::from(survey.heap_mb?) << 20)?,
+            Self::ConnectionLimit => {
+                percent(diagnostics.connections?.busiest.min(member.clients()?).into(), diagnostics.connections?.limit.into())?
+            }
+            Self::FileDescriptors => percent(mntr?.open_fds?, mntr?.load.max_fds?)?,
+            Self::Heap => percent(heap::tree_size(mntr?.data_size?, srvr?.znodes), u64::from(diagnostics.heap_mb?) << 20)?,
             Self::Epoch => srvr.filter(|_| member.state == MemberState::Leader)?.zxid.used_percent().into(),
-            Self::Volume => survey.usage.volume? * 100.0,
-            Self::Cpu => survey.usage.cpu? * 100.0,
-            Self::Memory => survey.usage.memory? * 100.0,
-            Self::VolumeLeft => survey.usage.filling?.days(),
-            Self::CertificateLeft => (survey.certificate.filter(|one| one.is_overdue(now))?.until.ms() - now.ms()) as f64 / DAY as f64,
-            Self::ClockOffset => survey.clock_offset_s?.unsigned_abs().into(),
+            Self::Volume => diagnostics.usage.volume? * 100.0,
+            Self::Cpu => diagnostics.usage.cpu? * 100.0,
+            Self::Memory => diagnostics.usage.memory? * 100.0,
+            Self::VolumeLeft => diagnostics.usage.growth?.days_until_full(),
+            Self::CertificateLeft => {
+                (diagnostics.certificate.filter(|certificate| certificate.is_overdue(now))?.until.ms() - now.ms()) as f64 / DAY as f64
+            }
+            Self::ClockOffset => diagnostics.clock_offset_s?.unsigned_abs().into(),
         })
     }
 
     /// Returns the member with the worst value, and that value.
     pub fn worst<'a>(self, members: impl IntoIterator<Item = &'a Member>, now: Timestamp) -> Option<(&'a Member, f64)> {
         let values = members.into_iter().filter_map(|member| Some((member, self.read(member, now)?)));
-        values.reduce(|worst, next| if self.is_beyond(next.1, worst.1) { next } else { worst })
+        values.reduce(|worst, next| if self.is_worse(next.1, worst.1) { next } else { worst })
     }
 
     /// Rounds a value for display. Rounds towards worse, so that a value past its limit never appears equal to it.
-    pub fn whole(self, value: f64) -> u32 {
-        (if self.runs_out() { value.floor() } else { value.ceil() }) as u32
+    pub fn round(self, value: f64) -> u32 {
+        (if self.is_lower_worse() { value.floor() } else { value.ceil() }) as u32
     }
 
     /// Returns whether `value` is worse than `limit`.
-    pub fn is_beyond(self, value: f64, limit: f64) -> bool {
-        if self.runs_out() { value < limit } else { value > limit }
+    pub fn is_worse(self, value: f64, limit: f64) -> bool {
+        if self.is_lower_worse() { value < limit } else { value > limit }
     }
 }

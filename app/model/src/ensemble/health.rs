@@ -15,14 +15,15 @@ pub enum Health {
     /// The members couldn't be polled.
     Unknown,
     /// Every voter is serving.
-    Serves,
+    #[serde(rename = "serves")]
+    Healthy,
     /// Scaled to zero on purpose.
     Stopped,
 }
 
 impl Health {
     /// All levels, worst first.
-    pub const ALL: [Health; 6] = [Health::NoQuorum, Health::AtRisk, Health::Degraded, Health::Unknown, Health::Serves, Health::Stopped];
+    pub const ALL: [Health; 6] = [Health::NoQuorum, Health::AtRisk, Health::Degraded, Health::Unknown, Health::Healthy, Health::Stopped];
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
@@ -31,7 +32,7 @@ impl Health {
             Health::AtRisk => "at_risk",
             Health::Degraded => "degraded",
             Health::Unknown => "unknown",
-            Health::Serves => "serves",
+            Health::Healthy => "serves",
             Health::Stopped => "stopped",
         }
     }

@@ -82,9 +82,13 @@ impl LogEntry {
 
     /// Returns the text without the prefix of ZooKeeper's usual log layouts: time, level and thread.
     pub fn message(&self) -> &str {
-        let head = self.text.lines().next().unwrap_or_default();
+        let first_line = self.text.lines().next().unwrap_or_default();
         // The last field is `Class@line`.
-        let ends_head = |at: &usize| head[..*at].trim_end_matches(|c: char| c.is_ascii_digit()).ends_with('@');
-        head.match_indices("] - ").map(|(at, _)| at).find(ends_head).map_or(&self.text, |at| &self.text[at + "] - ".len()..])
+        let ends_prefix = |index: &usize| first_line[..*index].trim_end_matches(|c: char| c.is_ascii_digit()).ends_with('@');
+        first_line
+            .match_indices("] - ")
+            .map(|(index, _)| index)
+            .find(ends_prefix)
+            .map_or(&self.text, |index| &self.text[index + "] - ".len()..])
     }
 }

@@ -52,7 +52,7 @@ impl LogPage {
     }
 
     /// Merges a newer page into this one. If any log was unreadable, `read_at` doesn't advance, so that its entries are requested again.
-    pub fn join(&mut self, newer: Self) {
+    pub fn merge(&mut self, newer: Self) {
         self.add(newer.entries);
         self.has_older |= newer.has_older;
         self.unread = newer.unread;
@@ -62,7 +62,7 @@ impl LogPage {
     }
 
     /// Returns the `before` parameter for the next page.
-    pub fn older(&self) -> Option<String> {
+    pub fn next_cursor(&self) -> Option<String> {
         let last = self.entries.last().filter(|_| self.has_older)?;
         Some(format!("{}.{:09}Z", last.at().rfc3339().trim_end_matches('Z'), last.at_ns % 1_000_000_000))
     }

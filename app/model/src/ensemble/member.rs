@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    Cell, Timestamp, Zxid,
-    ensemble::{storage::Storage, survey::Survey},
+    Timestamp, VoterState, Zxid,
+    ensemble::{diagnostics::Diagnostics, storage::Storage},
 };
 
 /// A server's id within its ensemble (`myid`, 1 to 255).
@@ -12,7 +12,7 @@ pub type MyId = u8;
 
 /// A value with the time and source of its observation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Seen<T> {
+pub struct Observation<T> {
     pub value: T,
     /// When the response was complete.
     pub at: Timestamp,
@@ -71,7 +71,7 @@ pub enum MemberState {
 
 impl MemberState {
     /// Returns whether the member takes part in serving client writes.
-    pub const fn serves(self) -> bool {
+    pub const fn is_serving(self) -> bool {
         matches!(self, MemberState::Leader | MemberState::Follower | MemberState::Observer | MemberState::Standalone)
     }
 }
@@ -125,15 +125,15 @@ pub struct Mntr {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Load {
     /// The sum of `readlatency` and `updatelatency` since the server started (3.6+).
-    pub requests: Option<Spent>,
+    pub requests: Option<Timing>,
     /// `fsynctime`.
-    pub fsyncs: Option<Spent>,
+    pub fsyncs: Option<Timing>,
     /// Bytes of heap in use, if the Prometheus provider reports them.
     pub heap: Option<u64>,
     /// `zk_pending_syncs`, leader only.
     pub pending_syncs: Option<u64>,
     /// `zk_max_file_descriptor_count`.
-    pub most_fds: Option<u64>,
+    pub max_fds: Option<u64>,
     /// Mean request latency since the previous response, in tenths of a millisecond.
     pub latency: Option<u64>,
     /// Mean fsync time since the previous response, in tenths of a millisecond.
@@ -143,20 +143,20 @@ pub struct Load {
 impl Load {
     /// Fills in the means since `earlier`, because totals since startup don't reflect the current load.
     #[must_use]
-    pub fn after(self, earlier: Self) -> Self {
+    pub fn with_means_since(self, earlier: Self) -> Self {
         Self { latency: mean(earlier.requests, self.requests), fsync: mean(earlier.fsyncs, self.fsyncs), ..self }
     }
 }
 
 /// Returns the mean between two samples in tenths of a millisecond, or `None` if the counters were reset.
-fn mean(before: Option<Spent>, after: Option<Spent>) -> Option<u64> {
+fn mean(before: Option<Timing>, after: Option<Timing>) -> Option<u64> {
     let (count, ms) = (after?.count.checked_sub(before?.count)?, after?.ms.checked_sub(before?.ms)?);
     Some(ms.saturating_mul(10).div_ceil(count.max(1)))
 }
 
 /// A cumulative event count and duration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Spent {
+pub struct Timing {
     pub count: u64,
     /// The total duration.
     pub ms: u64,
@@ -224,9 +224,11 @@ pub struct SpareVolume {
     /// The smallest ensemble size that includes that pod. `None` if no size does.
     pub members: Option<u16>,
     /// Creation time of the claim.
-    pub made: Option<Timestamp>,
+    #[serde(rename = "made")]
+    pub created_at: Option<Timestamp>,
     /// Whether the volume is older than the StatefulSet, meaning that an earlier one of the same name left it.
-    pub of_earlier: bool,
+    #[serde(rename = "of_earlier")]
+    pub is_inherited: bool,
 }
 
 /// One server of an ensemble.
@@ -241,13 +243,13 @@ pub struct Member {
     /// When the member entered `state`, as observed by this replica.
     pub since: Option<Timestamp>,
     /// The member's appearance in the quorum bar.
-    pub cell: Cell,
+    pub cell: VoterState,
     /// Transactions behind the leader, within one epoch.
     pub behind: Option<u32>,
     /// The last complete `srvr` response. Retained, with its time, if the member stops responding.
-    pub srvr: Option<Seen<Srvr>>,
+    pub srvr: Option<Observation<Srvr>>,
     /// The last complete `mntr` or `monitor` response.
-    pub mntr: Option<Seen<Mntr>>,
+    pub mntr: Option<Observation<Mntr>>,
     /// The pod's status, if the pod exists.
     pub facts: Option<PodFacts>,
     /// The data volume, if any.
@@ -257,7 +259,7 @@ pub struct Member {
     pub storage: Storage,
     /// Only used for forecasts and alerts, so it isn't sent to pages.
     #[serde(skip)]
-    pub survey: Survey,
+    pub diagnostics: Diagnostics,
 }
 
 impl Member {
@@ -268,20 +270,20 @@ impl Member {
 
     /// Returns whether the member is serving and its pod isn't terminating. A terminating member still responds for a while, but counts as
     /// lost.
-    pub fn serves_on(&self) -> bool {
-        self.state.serves() && !self.facts.as_ref().is_some_and(|facts| facts.terminating)
+    pub fn keeps_serving(&self) -> bool {
+        self.state.is_serving() && !self.facts.as_ref().is_some_and(|facts| facts.terminating)
     }
 
     /// Returns the `srvr` response if the member is serving or read-only.
-    pub fn fresh(&self) -> Option<&Seen<Srvr>> {
-        self.srvr.as_ref().filter(|_| self.state.serves() || self.state == MemberState::ReadOnly)
+    pub fn current_srvr(&self) -> Option<&Observation<Srvr>> {
+        self.srvr.as_ref().filter(|_| self.state.is_serving() || self.state == MemberState::ReadOnly)
     }
 
     /// Returns the number of clients if the member is serving or read-only.
     ///
     /// Subtracts the probe's own connection, which a four-letter command counts but the AdminServer doesn't.
     pub fn clients(&self) -> Option<u32> {
-        let srvr = self.fresh()?;
+        let srvr = self.current_srvr()?;
         Some(srvr.value.connections.saturating_sub(u32::from(srvr.from == Source::Srvr)))
     }
 }

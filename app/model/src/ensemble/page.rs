@@ -3,19 +3,19 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    EnsembleStatus, Permission, Timestamp, action::ActionKind, backup::Backups, ensemble::polling::Polling, fleet::findings::Acceptance,
-    operation::OperationRow, package::ActionRow, plan::GuardFact,
+    EnsembleStatus, Permission, Timestamp, action::ActionKind, backup::BackupSummary, ensemble::polling::Polling,
+    fleet::findings::Acceptance, operation::OperationRow, package::ActionRow, plan::GuardFact,
 };
 
 /// Whether an action is currently possible on an ensemble, and why not.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Ability {
+pub struct ActionAvailability {
     pub action: ActionKind,
     /// The first guard that blocks the action. `None` if it can be planned.
     pub blocked_by: Option<GuardFact>,
 }
 
-impl Ability {
+impl ActionAvailability {
     /// Returns whether to list the action at all. A running ensemble can't be started, and a stopped one can only be started or deleted.
     pub const fn is_offered(&self) -> bool {
         !matches!(self.blocked_by, Some(GuardFact::IsStopped { .. }))
@@ -24,7 +24,7 @@ impl Ability {
 
 /// The reason that an action is unavailable.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Obstacle {
+pub enum Blocker {
     /// Never possible for such an ensemble. The change must be made where the ensemble is defined.
     Unsupported,
     /// The viewer lacks permission.
@@ -33,16 +33,16 @@ pub enum Obstacle {
     Blocked(GuardFact),
 }
 
-impl From<&GuardFact> for Obstacle {
+impl From<&GuardFact> for Blocker {
     fn from(fact: &GuardFact) -> Self {
         match fact {
             GuardFact::NotGranted { .. } => Self::NotGranted,
             GuardFact::ManagedByOther { .. }
             | GuardFact::LayoutUnderstood { .. }
-            | GuardFact::ImageElsewhere { .. }
-            | GuardFact::SettingsKept { .. }
-            | GuardFact::PodTemplateKept { .. }
-            | GuardFact::StopElsewhere { .. }
+            | GuardFact::UpgradeUnsupported { .. }
+            | GuardFact::SettingsSource { .. }
+            | GuardFact::PodTemplateSource { .. }
+            | GuardFact::StopUnsupported { .. }
             | GuardFact::SeveralObjects { .. }
             | GuardFact::ListsStatic { .. } => Self::Unsupported,
             fact => Self::Blocked(fact.clone()),
@@ -54,7 +54,7 @@ impl From<&GuardFact> for Obstacle {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct EnsemblePage {
     pub status: EnsembleStatus,
-    pub abilities: Vec<Ability>,
+    pub abilities: Vec<ActionAvailability>,
     pub can_read_znodes: bool,
     pub can_read_logs: bool,
     pub can_read_audit: bool,
@@ -73,7 +73,7 @@ pub struct EnsemblePage {
     /// The OpenSaola actions, newest first, including those that it has since garbage-collected.
     pub actions: Vec<ActionRow>,
     /// `None` if backups aren't enabled.
-    pub backups: Option<Backups>,
+    pub backups: Option<BackupSummary>,
     /// The read permissions that Menagerie needs but lacks in the ensemble's cluster.
     pub forbidden: Vec<Permission>,
     /// Server time when the page was built.
@@ -82,16 +82,16 @@ pub struct EnsemblePage {
 
 impl EnsemblePage {
     /// Groups the unavailable actions by reason.
-    pub fn obstacles(&self) -> Vec<(Obstacle, Vec<ActionKind>)> {
-        let mut found: Vec<(Obstacle, Vec<ActionKind>)> = Vec::new();
+    pub fn blockers(&self) -> Vec<(Blocker, Vec<ActionKind>)> {
+        let mut groups: Vec<(Blocker, Vec<ActionKind>)> = Vec::new();
         for ability in self.abilities.iter().filter(|ability| ability.is_offered()) {
-            let Some(obstacle) = ability.blocked_by.as_ref().map(Obstacle::from) else { continue };
-            match found.iter_mut().find(|(known, _)| *known == obstacle) {
+            let Some(blocker) = ability.blocked_by.as_ref().map(Blocker::from) else { continue };
+            match groups.iter_mut().find(|(existing, _)| *existing == blocker) {
                 Some((_, actions)) => actions.push(ability.action),
-                None => found.push((obstacle, vec![ability.action])),
+                None => groups.push((blocker, vec![ability.action])),
             }
         }
-        found
+        groups
     }
 
     /// Marks the status as unknown, because no update has arrived since `since`. The objects stay as they were.

@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    Cell, Health, MemberState, MyId, Strip, Timestamp, Underway,
-    ensemble::{finding::Finding, survey::RunningSettings},
+    Health, Maintenance, MemberState, MyId, QuorumBar, Timestamp, VoterState,
+    ensemble::{diagnostics::RunningSettings, finding::Finding},
 };
 
 /// An ensemble's state at a point in time, without its counters.
@@ -15,8 +15,10 @@ pub struct PastState {
     /// Whether recording had just started, in which case the state might be older than `at`.
     pub is_first: bool,
     pub health: Health,
-    pub underway: Option<Underway>,
-    pub strip: Strip,
+    #[serde(rename = "underway")]
+    pub maintenance: Option<Maintenance>,
+    #[serde(rename = "strip")]
+    pub quorum_bar: QuorumBar,
     /// The desired number of members.
     pub replicas: u16,
     /// The image in the pod template.
@@ -40,7 +42,7 @@ pub struct PastMember {
     pub votes: bool,
     pub state: MemberState,
     /// The member's appearance in the quorum bar.
-    pub cell: Cell,
+    pub cell: VoterState,
     /// The pod's UID. `None` once the pod was deleted.
     pub uid: Option<String>,
     pub node: Option<String>,

@@ -18,7 +18,8 @@ pub struct Budget {
     /// The limit while all members are serving and no operation is running.
     pub at_rest: u32,
     /// The limit in any state.
-    pub ever: u32,
+    #[serde(rename = "ever")]
+    pub max: u32,
 }
 
 /// One replica's polling traffic per minute, and its budget.

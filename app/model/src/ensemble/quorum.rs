@@ -25,7 +25,7 @@ impl Quorum {
     }
 
     /// Returns how many more voters can fail without stopping writes, or `None` without a quorum.
-    pub const fn survives(self) -> Option<u16> {
+    pub const fn fault_tolerance(self) -> Option<u16> {
         if self.holds() { Some(self.serving - self.needed()) } else { None }
     }
 
@@ -37,7 +37,7 @@ impl Quorum {
 
 /// The state of one cell in the quorum bar. Variants are in display order, left to right.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum Cell {
+pub enum VoterState {
     Leader,
     /// An up-to-date follower, or a serving observer.
     Follower,
@@ -56,76 +56,76 @@ pub enum Cell {
     Planned,
 }
 
-impl Cell {
-    pub const fn serves(self) -> bool {
-        matches!(self, Cell::Leader | Cell::Follower | Cell::Lagging)
+impl VoterState {
+    pub const fn is_serving(self) -> bool {
+        matches!(self, VoterState::Leader | VoterState::Follower | VoterState::Lagging)
     }
 }
 
 /// The quorum bar: the voters (leader, followers, then those not serving), the majority marker, and the observers separately.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Strip {
+pub struct QuorumBar {
     /// The number of cells to the left of the majority marker.
     pub needed: u16,
     /// In display order.
-    pub voters: Vec<Cell>,
+    pub voters: Vec<VoterState>,
     /// In display order.
-    pub observers: Vec<Cell>,
+    pub observers: Vec<VoterState>,
     /// Set if the voters have unequal weights.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub by_weight: Option<ByWeight>,
+    pub by_weight: Option<WeightedQuorum>,
 }
 
 /// The quorum state of voters with unequal weights.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ByWeight {
+pub struct WeightedQuorum {
     /// How many more voters can fail in the worst case. `None` without a quorum.
     pub survives: Option<u16>,
 }
 
-impl Strip {
+impl QuorumBar {
     /// Sorts the cells so that all healthy bars of one size look the same.
-    pub fn new(mut voters: Vec<Cell>, mut observers: Vec<Cell>) -> Self {
+    pub fn new(mut voters: Vec<VoterState>, mut observers: Vec<VoterState>) -> Self {
         voters.sort_unstable();
         observers.sort_unstable();
         let needed = Quorum { voters: voters.len() as u16, serving: 0 }.needed();
         Self { needed, voters, observers, by_weight: None }
     }
 
-    pub fn of<'a>(members: impl Iterator<Item = &'a Member> + Clone, weights: Option<&Votes>) -> Self {
-        Self::counted(members.map(|member| (member.myid, member.votes(), member.cell)), weights)
+    pub fn from_members<'a>(members: impl Iterator<Item = &'a Member> + Clone, weights: Option<&Votes>) -> Self {
+        Self::from_states(members.map(|member| (member.myid, member.votes(), member.cell)), weights)
     }
 
     /// Builds the bar from `(myid, is_voter, state)` tuples. If `weights` are given, they determine the quorum.
-    pub fn counted(members: impl Iterator<Item = (MyId, bool, Cell)> + Clone, weights: Option<&Votes>) -> Self {
+    pub fn from_states(members: impl Iterator<Item = (MyId, bool, VoterState)> + Clone, weights: Option<&Votes>) -> Self {
         let cells = |votes: bool| members.clone().filter(|member| member.1 == votes).map(|member| member.2).collect();
         let by_weight = weights.map(|weights| {
-            let there: Vec<MyId> = members.clone().filter(|member| member.1 && member.2.serves()).map(|member| member.0).collect();
-            ByWeight { survives: weights.survive(&there) }
+            let serving: Vec<MyId> = members.clone().filter(|member| member.1 && member.2.is_serving()).map(|member| member.0).collect();
+            WeightedQuorum { survives: weights.fault_tolerance(&serving) }
         });
         Self { by_weight, ..Self::new(cells(true), cells(false)) }
     }
 
     /// Marks every cell as unknown, except stopped and planned ones.
-    pub fn unknown(self) -> Self {
-        let doubt = |cell| if matches!(cell, Cell::Stopped | Cell::Planned) { cell } else { Cell::Unknown };
-        let all = |cells: Vec<Cell>| cells.into_iter().map(doubt).collect();
-        Self { needed: self.needed, voters: all(self.voters), observers: all(self.observers), by_weight: self.by_weight }
+    pub fn into_unknown(self) -> Self {
+        let to_unknown = |cell| if matches!(cell, VoterState::Stopped | VoterState::Planned) { cell } else { VoterState::Unknown };
+        let all_unknown = |cells: Vec<VoterState>| cells.into_iter().map(to_unknown).collect();
+        Self { needed: self.needed, voters: all_unknown(self.voters), observers: all_unknown(self.observers), by_weight: self.by_weight }
     }
 
     /// Counts the voters, ignoring weights.
     pub fn quorum(&self) -> Quorum {
-        Quorum { voters: self.voters.len() as u16, serving: self.voters.iter().filter(|c| c.serves()).count() as u16 }
+        Quorum { voters: self.voters.len() as u16, serving: self.voters.iter().filter(|c| c.is_serving()).count() as u16 }
     }
 
     /// Returns how many more voters can fail in the worst case, or `None` without a quorum.
-    pub fn survives(&self) -> Option<u16> {
-        self.by_weight.map_or_else(|| self.quorum().survives(), |counted| counted.survives)
+    pub fn fault_tolerance(&self) -> Option<u16> {
+        self.by_weight.map_or_else(|| self.quorum().fault_tolerance(), |weighted| weighted.survives)
     }
 
     /// Returns whether the serving voters form a quorum.
-    pub fn holds(&self) -> bool {
-        self.survives().is_some()
+    pub fn has_quorum(&self) -> bool {
+        self.fault_tolerance().is_some()
     }
 }
 
@@ -135,21 +135,21 @@ mod tests {
 
     #[test]
     fn even_size_adds_no_fault_tolerance() {
-        let all = |n| Quorum { voters: n, serving: n }.survives();
-        assert_eq!([1, 2, 3, 4, 5, 6, 7].map(all), [0, 0, 1, 1, 2, 2, 3].map(Some));
+        let tolerance = |n| Quorum { voters: n, serving: n }.fault_tolerance();
+        assert_eq!([1, 2, 3, 4, 5, 6, 7].map(tolerance), [0, 0, 1, 1, 2, 2, 3].map(Some));
     }
 
     #[test]
     fn fault_tolerance_is_none_without_majority() {
-        assert_eq!(Quorum { voters: 3, serving: 1 }.survives(), None);
-        assert_eq!(Quorum { voters: 0, serving: 0 }.survives(), None);
+        assert_eq!(Quorum { voters: 3, serving: 1 }.fault_tolerance(), None);
+        assert_eq!(Quorum { voters: 0, serving: 0 }.fault_tolerance(), None);
     }
 
     #[test]
     fn bar_sorts_leader_first_and_down_last() {
-        let strip = Strip::new(vec![Cell::Down, Cell::Follower, Cell::Leader], vec![]);
-        assert_eq!(strip.voters, [Cell::Leader, Cell::Follower, Cell::Down]);
-        assert_eq!(strip.needed, 2);
-        assert_eq!(strip.quorum().survives(), Some(0));
+        let bar = QuorumBar::new(vec![VoterState::Down, VoterState::Follower, VoterState::Leader], vec![]);
+        assert_eq!(bar.voters, [VoterState::Leader, VoterState::Follower, VoterState::Down]);
+        assert_eq!(bar.needed, 2);
+        assert_eq!(bar.quorum().fault_tolerance(), Some(0));
     }
 }

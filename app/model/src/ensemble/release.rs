@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 /// Major, minor, patch.
-pub type Number = (u32, u32, u32);
+pub type VersionNumber = (u32, u32, u32);
 
 /// A reason not to run a release, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -16,57 +16,58 @@ pub enum ReleaseFlaw {
     /// A member might fail to read its own data when it restarts.
     MayNotStart,
     /// The branch no longer gets fixes.
-    Ended,
+    #[serde(rename = "ended")]
+    EndOfLife,
 }
 
 /// A flaw in an inclusive range of releases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Known {
+pub struct KnownIssue {
     pub flaw: ReleaseFlaw,
-    from: Number,
-    to: Number,
+    from: VersionNumber,
+    to: VersionNumber,
     /// The ID in ZooKeeper's issue tracker, or the branch's end-of-life date.
-    pub since: &'static str,
+    pub reference: &'static str,
     /// The nearest release without the flaw.
-    pub fixed: &'static str,
+    pub fixed_in: &'static str,
 }
 
-const fn known(flaw: ReleaseFlaw, from: Number, to: Number, since: &'static str, fixed: &'static str) -> Known {
-    Known { flaw, from, to, since, fixed }
+const fn row(flaw: ReleaseFlaw, from: VersionNumber, to: VersionNumber, reference: &'static str, fixed_in: &'static str) -> KnownIssue {
+    KnownIssue { flaw, from, to, reference, fixed_in }
 }
 
 use ReleaseFlaw as F;
 
-const LAST: u32 = u32::MAX;
+const ANY_PATCH: u32 = u32::MAX;
 
 /// The first row that matches a release is the one reported.
-const TABLE: [Known; 10] = [
-    known(F::LosesWrites, (3, 9, 3), (3, 9, 3), "ZOOKEEPER-4925", "3.9.5"),
-    known(F::LosesWrites, (3, 9, 0), (3, 9, 1), "ZOOKEEPER-4785", "3.9.5"),
-    known(F::LosesWrites, (3, 8, 0), (3, 8, 4), "ZOOKEEPER-4785", "3.8.6"),
-    known(F::LosesWrites, (3, 7, 0), (3, 7, 2), "ZOOKEEPER-4785", "3.8.6"),
-    known(F::LosesWrites, (3, 6, 4), (3, 6, 4), "ZOOKEEPER-4785", "3.8.6"),
-    known(F::MayNotStart, (3, 9, 2), (3, 9, 2), "ZOOKEEPER-4846", "3.9.5"),
-    known(F::Ended, (3, 7, 0), (3, 7, LAST), "2024-02-02", "3.8.6"),
-    known(F::Ended, (3, 6, 0), (3, 6, LAST), "2022-12-30", "3.8.6"),
-    known(F::Ended, (3, 5, 0), (3, 5, LAST), "2022-06-01", "3.8.6"),
-    known(F::Ended, (0, 0, 0), (3, 4, LAST), "2020-06-01", "3.8.6"),
+const TABLE: [KnownIssue; 10] = [
+    row(F::LosesWrites, (3, 9, 3), (3, 9, 3), "ZOOKEEPER-4925", "3.9.5"),
+    row(F::LosesWrites, (3, 9, 0), (3, 9, 1), "ZOOKEEPER-4785", "3.9.5"),
+    row(F::LosesWrites, (3, 8, 0), (3, 8, 4), "ZOOKEEPER-4785", "3.8.6"),
+    row(F::LosesWrites, (3, 7, 0), (3, 7, 2), "ZOOKEEPER-4785", "3.8.6"),
+    row(F::LosesWrites, (3, 6, 4), (3, 6, 4), "ZOOKEEPER-4785", "3.8.6"),
+    row(F::MayNotStart, (3, 9, 2), (3, 9, 2), "ZOOKEEPER-4846", "3.9.5"),
+    row(F::EndOfLife, (3, 7, 0), (3, 7, ANY_PATCH), "2024-02-02", "3.8.6"),
+    row(F::EndOfLife, (3, 6, 0), (3, 6, ANY_PATCH), "2022-12-30", "3.8.6"),
+    row(F::EndOfLife, (3, 5, 0), (3, 5, ANY_PATCH), "2022-06-01", "3.8.6"),
+    row(F::EndOfLife, (0, 0, 0), (3, 4, ANY_PATCH), "2020-06-01", "3.8.6"),
 ];
 
-impl Known {
+impl KnownIssue {
     /// Returns the worst known issue of a release. `None` if there is none or the version can't be parsed.
-    pub fn against(version: &str) -> Option<&'static Self> {
+    pub fn for_version(version: &str) -> Option<&'static Self> {
         Self::all(version).next()
     }
 
     /// Returns the end-of-life entry for the release's branch, regardless of other issues.
-    pub fn ended(version: &str) -> Option<&'static Self> {
-        Self::all(version).find(|known| known.flaw == ReleaseFlaw::Ended)
+    pub fn end_of_life(version: &str) -> Option<&'static Self> {
+        Self::all(version).find(|issue| issue.flaw == ReleaseFlaw::EndOfLife)
     }
 
     fn all(version: &str) -> impl Iterator<Item = &'static Self> {
-        let number = number(version);
-        TABLE.iter().filter(move |known| number.is_some_and(|number| (known.from..=known.to).contains(&number)))
+        let number = parse_version(version);
+        TABLE.iter().filter(move |issue| number.is_some_and(|number| (issue.from..=issue.to).contains(&number)))
     }
 }
 
@@ -84,19 +85,19 @@ const ADVISORIES: [(&str, u32, u32); 6] = [
 ///
 /// Older branches aren't listed, because they are reported as out of support.
 pub fn vulnerabilities(version: &str) -> Option<(Vec<&'static str>, &'static str)> {
-    let (3, minor @ (8 | 9), patch) = number(version)? else { return None };
+    let (3, minor @ (8 | 9), patch) = parse_version(version)? else { return None };
     let affecting = ADVISORIES.iter().filter(|(_, last_3_8, last_3_9)| patch <= if minor == 8 { *last_3_8 } else { *last_3_9 });
     let ids: Vec<_> = affecting.map(|(id, ..)| *id).collect();
     (!ids.is_empty()).then_some((ids, if minor == 8 { "3.8.8" } else { "3.9.7" }))
 }
 
 /// Returns whether the release's AdminServer can snapshot and restore the entire database.
-pub fn has_copies(version: &str) -> bool {
-    number(version).is_some_and(|number| number >= (3, 9, 0))
+pub fn has_snapshot_commands(version: &str) -> bool {
+    parse_version(version).is_some_and(|number| number >= (3, 9, 0))
 }
 
 /// Parses a version and ignores any suffix: `3.9.4-jre-17` is 3.9.4. A missing patch counts as 0.
-pub fn number(version: &str) -> Option<Number> {
+pub fn parse_version(version: &str) -> Option<VersionNumber> {
     let digits = |part: &str| -> Option<u32> { part.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok() };
     let mut parts = version.trim().split('.');
     let (major, minor) = (digits(parts.next()?)?, digits(parts.next()?)?);
@@ -113,7 +114,7 @@ mod tests {
 
     #[test]
     fn flawed_and_end_of_life_releases_are_listed() {
-        let flaw = |version: &str| Known::against(version).map(|known| known.flaw);
+        let flaw = |version: &str| KnownIssue::for_version(version).map(|issue| issue.flaw);
         for (version, expected) in [
             ("3.9.5", None),
             ("3.9.4", None),
@@ -125,8 +126,8 @@ mod tests {
             ("3.7.2", Some(F::LosesWrites)),
             ("3.7.0", Some(F::LosesWrites)),
             ("3.6.4", Some(F::LosesWrites)),
-            ("3.6.3", Some(F::Ended)),
-            ("3.4.14", Some(F::Ended)),
+            ("3.6.3", Some(F::EndOfLife)),
+            ("3.4.14", Some(F::EndOfLife)),
             ("latest", None),
         ] {
             assert_eq!(flaw(version), expected, "{version}");
@@ -145,13 +146,13 @@ mod tests {
             ("3.7.2", None),
             ("latest", None),
         ] {
-            assert_eq!(vulnerabilities(version).map(|(ids, fixed)| (ids.len(), fixed)), expected, "{version}");
+            assert_eq!(vulnerabilities(version).map(|(ids, fixed_in)| (ids.len(), fixed_in)), expected, "{version}");
         }
     }
 
     #[test]
     fn end_of_life_branches_have_dates() {
-        let ended = |version: &str| Known::ended(version).map(|known| known.since);
+        let end_of_life = |version: &str| KnownIssue::end_of_life(version).map(|issue| issue.reference);
         for (version, day) in [
             ("3.9.3", None),
             ("3.8.4", None),
@@ -160,12 +161,12 @@ mod tests {
             ("3.5.10", Some("2022-06-01")),
             ("3.4.14", Some("2020-06-01")),
         ] {
-            assert_eq!(ended(version), day, "{version}");
+            assert_eq!(end_of_life(version), day, "{version}");
         }
     }
 
     #[test]
     fn recommended_releases_have_no_known_issue() {
-        assert!(TABLE.iter().all(|known| Known::against(known.fixed).is_none()));
+        assert!(TABLE.iter().all(|issue| KnownIssue::for_version(issue.fixed_in).is_none()));
     }
 }

@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Cell, MyId, Timestamp};
+use crate::{MyId, Timestamp, VoterState};
 
 /// A recorded metric. The discriminants are stored and must not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -33,8 +33,16 @@ pub enum Metric {
 
 /// The values of [`Metric::Role`]. If two occur in one interval, the later entry wins. The indexes are stored, so the order must not
 /// change.
-pub const ROLES: [Cell; 8] =
-    [Cell::Stopped, Cell::Follower, Cell::Leader, Cell::Unknown, Cell::Lagging, Cell::Syncing, Cell::Electing, Cell::Down];
+pub const ROLES: [VoterState; 8] = [
+    VoterState::Stopped,
+    VoterState::Follower,
+    VoterState::Leader,
+    VoterState::Unknown,
+    VoterState::Lagging,
+    VoterState::Syncing,
+    VoterState::Electing,
+    VoterState::Down,
+];
 
 impl Metric {
     /// All metrics, in discriminant order.
@@ -108,20 +116,20 @@ impl Series {
 
     /// Returns the index of the interval that contains `at`.
     pub fn point(&self, at: Timestamp) -> Option<usize> {
-        self.touched(at, 1).next()
+        self.overlapping(at, 1).next()
     }
 
-    pub fn of(&self, metric: Metric) -> impl Iterator<Item = &Line> {
+    pub fn lines_for(&self, metric: Metric) -> impl Iterator<Item = &Line> {
         self.lines.iter().filter(move |line| line.metric == metric)
     }
 
     /// Returns the highest value of any member in each interval.
     pub fn peaks(&self, metric: Metric) -> Vec<Option<u32>> {
-        (0..self.points).map(|point| self.of(metric).filter_map(|line| line.values[point]).max()).collect()
+        (0..self.points).map(|point| self.lines_for(metric).filter_map(|line| line.values[point]).max()).collect()
     }
 
     /// Records a measurement. Ignores it if it is outside the series' time range.
-    pub fn note(&mut self, metric: Metric, myid: MyId, at: Timestamp, value: u32) {
+    pub fn record(&mut self, metric: Metric, myid: MyId, at: Timestamp, value: u32) {
         if let Some(point) = self.point(at) {
             let peak = &mut self.values(metric, myid)[point];
             *peak = Some(value).max(*peak);
@@ -132,11 +140,11 @@ impl Series {
     pub fn merge(&mut self, other: &Self) {
         let runs = self.runs(other);
         for line in &other.lines {
-            let peak_of = |theirs: &Range<usize>| line.values.get(theirs.clone())?.iter().flatten().copied().max();
-            let mut taken = runs.iter().filter_map(|(theirs, own)| Some((peak_of(theirs)?, own.clone()))).peekable();
-            if taken.peek().is_some() {
+            let peak_of = |source: &Range<usize>| line.values.get(source.clone())?.iter().flatten().copied().max();
+            let mut updates = runs.iter().filter_map(|(source, target)| Some((peak_of(source)?, target.clone()))).peekable();
+            if updates.peek().is_some() {
                 let peaks = self.values(line.metric, line.myid);
-                taken.for_each(|(value, own)| peaks[own].iter_mut().for_each(|peak| *peak = Some(value).max(*peak)));
+                updates.for_each(|(value, target)| peaks[target].iter_mut().for_each(|peak| *peak = Some(value).max(*peak)));
             }
         }
     }
@@ -145,24 +153,24 @@ impl Series {
     fn runs(&self, other: &Self) -> Vec<(Range<usize>, Range<usize>)> {
         let mut runs: Vec<(Range<usize>, Range<usize>)> = Vec::new();
         for point in 0..other.points {
-            let own = self.touched(other.at(point), other.step_ms);
+            let target = self.overlapping(other.at(point), other.step_ms);
             match runs.last_mut() {
-                Some((theirs, same)) if *same == own => theirs.end += 1,
-                _ if own.is_empty() => {}
-                _ => runs.push((point..point + 1, own)),
+                Some((source, last_target)) if *last_target == target => source.end += 1,
+                _ if target.is_empty() => {}
+                _ => runs.push((point..point + 1, target)),
             }
         }
         runs
     }
 
     /// Fills missing values from a series with the same intervals.
-    pub fn fill(&mut self, other: &Self) {
+    pub fn fill_gaps(&mut self, other: &Self) {
         for line in &other.lines {
-            self.values(line.metric, line.myid).iter_mut().zip(&line.values).for_each(|(own, theirs)| *own = own.or(*theirs));
+            self.values(line.metric, line.myid).iter_mut().zip(&line.values).for_each(|(target, source)| *target = target.or(*source));
         }
     }
 
-    fn touched(&self, from: Timestamp, ms: i64) -> Range<usize> {
+    fn overlapping(&self, from: Timestamp, ms: i64) -> Range<usize> {
         let point = |ms: i64| (ms - self.from.ms()).div_euclid(self.step_ms).clamp(0, self.points as i64) as usize;
         point(from.ms())..point(from.ms() + ms + self.step_ms - 1)
     }
@@ -185,15 +193,15 @@ mod tests {
         let at = Timestamp::from_ms;
         let mut fine = Series::new(at(100), 90, 10);
         for (ms, value) in [(99, 500), (100, 1), (121, 80), (129, 2), (189, 0), (190, 500)] {
-            fine.note(Metric::Lag, 1, at(ms), value);
+            fine.record(Metric::Lag, 1, at(ms), value);
         }
-        let (mut coarse, mut again, mut beside) =
+        let (mut coarse, mut upsampled, mut gap) =
             (Series::new(at(100), 90, 30), Series::new(at(110), 30, 10), Series::new(at(130), 30, 30));
         coarse.merge(&fine);
         assert_eq!(coarse.peaks(Metric::Lag), [Some(80), None, Some(0)]);
-        again.merge(&coarse);
-        assert_eq!(again.peaks(Metric::Lag), [Some(80), Some(80), None]);
-        beside.merge(&fine);
-        assert_eq!(beside.lines, []);
+        upsampled.merge(&coarse);
+        assert_eq!(upsampled.peaks(Metric::Lag), [Some(80), Some(80), None]);
+        gap.merge(&fine);
+        assert_eq!(gap.lines, []);
     }
 }

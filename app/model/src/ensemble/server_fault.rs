@@ -27,7 +27,8 @@ pub enum ServerFault {
     /// Another server claims the same ID.
     IdTaken,
     /// The server list maps this server's ID to another server's address.
-    IdOfAnother { address: Option<String> },
+    #[serde(rename = "id_of_another")]
+    IdAddressMismatch { address: Option<String> },
     /// The server can't bind its election port, and the address isn't known to be another server's.
     CannotListen { address: Option<String> },
     /// A transaction exceeds `jute.maxbuffer`.
@@ -46,20 +47,24 @@ pub enum ServerFault {
 
 impl ServerFault {
     /// Returns whether the fault might resolve itself, because DNS records lag pods by some seconds.
-    pub const fn may_pass(&self) -> bool {
+    pub const fn may_be_transient(&self) -> bool {
         matches!(
             self,
-            Self::HostsUnknown { .. } | Self::AddressOutdated { .. } | Self::IdOfAnother { .. } | Self::CannotListen { .. } | Self::IdTaken
+            Self::HostsUnknown { .. }
+                | Self::AddressOutdated { .. }
+                | Self::IdAddressMismatch { .. }
+                | Self::CannotListen { .. }
+                | Self::IdTaken
         )
     }
 
     /// Returns whether a new, empty volume fixes the fault.
-    pub const fn is_cured_by_replacing(&self) -> bool {
-        self.is_of_data() || matches!(self, Self::DiskFull { .. })
+    pub const fn is_fixed_by_replacing(&self) -> bool {
+        self.is_data_fault() || matches!(self, Self::DiskFull { .. })
     }
 
     /// Returns whether the member's copy of the data is at fault, which it can resynchronise from the others.
-    pub const fn is_of_data(&self) -> bool {
+    pub const fn is_data_fault(&self) -> bool {
         matches!(self, Self::DataBroken | Self::EpochOutdated)
     }
 }

@@ -6,9 +6,9 @@ mod members;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    Cell, EnsembleName, Health, Member, MemberState, Quorum, Strip, Timestamp, Underway, Votes,
+    EnsembleName, Health, Maintenance, Member, MemberState, Quorum, QuorumBar, Timestamp, VoterState, Votes,
     ensemble::{
-        driver::{DriverKind, Layer, Layout},
+        driver::{DriverKind, Layer, ScalingMethod},
         finding::Finding,
         member::SpareVolume,
     },
@@ -32,7 +32,8 @@ pub struct EnsembleStatus {
     /// The observed resource version of that object. It lets Kubernetes reject a planned change if the object was modified since.
     pub resource_version: String,
     pub driver: DriverKind,
-    pub layout: Layout,
+    #[serde(rename = "layout")]
+    pub scaling: ScalingMethod,
     /// The objects that own the pods, from the one that a user declares down to the StatefulSets.
     pub chain: Vec<Layer>,
     /// The reasons that it was identified as ZooKeeper.
@@ -42,7 +43,8 @@ pub struct EnsembleStatus {
     pub since: Timestamp,
     /// The intended change that explains the reduced health, if any.
     #[serde(default)]
-    pub underway: Option<Underway>,
+    #[serde(rename = "underway")]
+    pub maintenance: Option<Maintenance>,
     /// Worst first.
     pub findings: Vec<Finding>,
     /// Majority arithmetic over the voting view.
@@ -50,7 +52,8 @@ pub struct EnsembleStatus {
     /// The voters' weights and groups in the committed configuration. `None` if all voters are equal.
     #[serde(default)]
     pub weights: Option<Votes>,
-    pub strip: Strip,
+    #[serde(rename = "strip")]
+    pub quorum_bar: QuorumBar,
     /// The leader's index in `members`.
     pub leader: Option<u16>,
     /// Members in order of myid.
@@ -99,34 +102,34 @@ pub struct KubeEvent {
 
 impl KubeEvent {
     /// Returns the key that identifies the event in the history. A repeating event counts once per quarter of an hour.
-    pub fn occurrence(&self) -> (&str, &str, &str, Timestamp) {
+    pub fn dedup_key(&self) -> (&str, &str, &str, Timestamp) {
         (&self.object, &self.reason, &self.message, self.at.floor(15 * MINUTE))
     }
 }
 
 impl EnsembleStatus {
     /// Returns the owner above the objects that Menagerie reads, if any. It is known only by name and can overwrite those objects.
-    pub fn above(&self) -> Option<&Layer> {
+    pub fn unwatched_owner(&self) -> Option<&Layer> {
         let (first, others) = self.chain.split_first()?;
-        let is_above = self.driver != DriverKind::Foreign && !first.known && others.iter().any(|layer| layer.known);
-        is_above.then_some(first)
+        let is_unwatched_owner = self.driver != DriverKind::Foreign && !first.is_watched && others.iter().any(|layer| layer.is_watched);
+        is_unwatched_owner.then_some(first)
     }
 
     /// Returns whether the finding is an expected effect of ongoing maintenance. Lists of findings hide it meanwhile.
-    pub fn explains(&self, finding: &Finding) -> bool {
-        self.underway.is_some() && finding.severity().needs_attention()
+    pub fn is_expected(&self, finding: &Finding) -> bool {
+        self.maintenance.is_some() && finding.severity().needs_attention()
     }
 
     /// Marks the status as unknown, because no update has arrived since `since`.
     pub fn unknown_since(self, since: Timestamp) -> Self {
         let unknown =
-            |member: Member| Member { state: MemberState::Unknown, cell: Cell::Unknown, behind: None, since: Some(since), ..member };
+            |member: Member| Member { state: MemberState::Unknown, cell: VoterState::Unknown, behind: None, since: Some(since), ..member };
         Self {
             health: Health::Unknown,
             since,
-            underway: None,
+            maintenance: None,
             findings: Vec::new(),
-            strip: self.strip.unknown(),
+            quorum_bar: self.quorum_bar.into_unknown(),
             leader: None,
             members: self.members.into_iter().map(unknown).collect(),
             lag: None,

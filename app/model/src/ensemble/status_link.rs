@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{EnsembleName, Timestamp, access::Fresh};
+use crate::{EnsembleName, Timestamp, access::OneTimeSecret};
 
 /// A link, without its secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,7 +33,8 @@ pub struct StatusLinksPage {
     /// The newest first.
     pub links: Vec<StatusLink>,
     /// The URL of the link that this request created, if any.
-    pub fresh: Option<Fresh>,
+    #[serde(rename = "fresh")]
+    pub new_secret: Option<OneTimeSecret>,
 }
 
 /// An ensemble's availability as its clients experience it.
@@ -44,7 +45,7 @@ pub enum Availability {
     /// No quorum.
     Unavailable,
     /// Intentionally stopped, starting or stopping.
-    Maintenance,
+    InMaintenance,
     /// Polling failed, or nothing was recorded.
     Unknown,
 }

@@ -8,7 +8,7 @@ pub struct Stopped {
     /// The number of members that a start restores.
     pub members: u16,
     /// Whether `members` was declared or recorded, rather than inferred from the existing volumes.
-    pub noted: bool,
+    pub is_recorded: bool,
     /// The time of the stop, if Menagerie recorded it.
     pub since: Option<Timestamp>,
     /// The user who stopped the ensemble, if Menagerie recorded it.

@@ -5,11 +5,12 @@ use serde::{Deserialize, Serialize};
 /// The storage behind a directory that a server writes to.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Place {
+pub enum StorageLocation {
     /// A PersistentVolumeClaim. If it is being deleted, it disappears as soon as no pod uses it.
     Claim { claim: String, deleting: bool },
     /// A persistent volume without a claim, which every pod of the member can reach.
-    Outside,
+    #[serde(rename = "outside")]
+    External,
     /// A directory on the node, which a pod on another node can't reach.
     Node,
     /// Storage that is deleted with the pod.
@@ -19,14 +20,14 @@ pub enum Place {
     Unknown,
 }
 
-impl Place {
+impl StorageLocation {
     /// Returns whether the data survives a pod replacement, or `None` if unknown.
-    pub const fn lasts(&self) -> Option<bool> {
+    pub const fn is_durable(&self) -> Option<bool> {
         match self {
-            Place::Claim { deleting, .. } => Some(!*deleting),
-            Place::Outside => Some(true),
-            Place::Node | Place::Pod => Some(false),
-            Place::Unknown => None,
+            StorageLocation::Claim { deleting, .. } => Some(!*deleting),
+            StorageLocation::External => Some(true),
+            StorageLocation::Node | StorageLocation::Pod => Some(false),
+            StorageLocation::Unknown => None,
         }
     }
 }
@@ -35,17 +36,18 @@ impl Place {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Storage {
     /// The snapshots (`dataDir`).
-    pub data: Place,
+    pub data: StorageLocation,
     /// The transaction log (`dataLogDir`). Without it, everything since the last snapshot is lost.
-    pub log: Place,
+    pub log: StorageLocation,
     /// The member's claims other than the data claim.
-    pub beside: Vec<String>,
+    #[serde(rename = "beside")]
+    pub other_claims: Vec<String>,
 }
 
 impl Storage {
     /// Returns whether both snapshots and log survive a pod replacement, or `None` if unknown.
-    pub const fn lasts(&self) -> Option<bool> {
-        match (self.data.lasts(), self.log.lasts()) {
+    pub const fn is_durable(&self) -> Option<bool> {
+        match (self.data.is_durable(), self.log.is_durable()) {
             (Some(false), _) | (_, Some(false)) => Some(false),
             (Some(true), Some(true)) => Some(true),
             _ => None,
@@ -53,8 +55,8 @@ impl Storage {
     }
 
     /// Returns the less durable location. Volatile ranks below unknown.
-    pub fn weakest(&self) -> &Place {
-        let rank = |place: &Place| match place.lasts() {
+    pub fn least_durable(&self) -> &StorageLocation {
+        let rank = |location: &StorageLocation| match location.is_durable() {
             Some(false) => 0,
             None => 1,
             Some(true) => 2,
@@ -63,18 +65,18 @@ impl Storage {
     }
 
     /// Returns the data and log claims that aren't being deleted.
-    pub fn staying(&self) -> impl Iterator<Item = &String> {
+    pub fn active_claims(&self) -> impl Iterator<Item = &String> {
         self.claims(false)
     }
 
     /// Returns the data and log claims that are being deleted.
-    pub fn leaving(&self) -> impl Iterator<Item = &String> {
+    pub fn deleting_claims(&self) -> impl Iterator<Item = &String> {
         self.claims(true)
     }
 
-    fn claims(&self, leave: bool) -> impl Iterator<Item = &String> {
-        [&self.data, &self.log].into_iter().filter_map(move |place| match place {
-            Place::Claim { claim, deleting } if *deleting == leave => Some(claim),
+    fn claims(&self, is_deleting: bool) -> impl Iterator<Item = &String> {
+        [&self.data, &self.log].into_iter().filter_map(move |location| match location {
+            StorageLocation::Claim { claim, deleting } if *deleting == is_deleting => Some(claim),
             _ => None,
         })
     }
@@ -86,11 +88,20 @@ mod tests {
 
     #[test]
     fn storage_is_durable_only_if_data_and_log_are() {
-        let claim = |deleting| Place::Claim { claim: "data-zk-0".into(), deleting };
-        let of = |data: Place, log: Place| Storage { data, log, beside: vec![] };
-        assert_eq!(of(claim(false), claim(false)).lasts(), Some(true));
-        assert_eq!((of(claim(false), Place::Pod).lasts(), of(claim(false), Place::Pod).weakest()), (Some(false), &Place::Pod));
-        assert_eq!(of(claim(true), claim(true)).lasts(), Some(false), "a claim that is being deleted isn't durable");
-        assert_eq!((of(Place::Unknown, claim(false)).lasts(), of(Place::Unknown, Place::Node).lasts()), (None, Some(false)));
+        let claim = |deleting| StorageLocation::Claim { claim: "data-zk-0".into(), deleting };
+        let storage = |data: StorageLocation, log: StorageLocation| Storage { data, log, other_claims: vec![] };
+        assert_eq!(storage(claim(false), claim(false)).is_durable(), Some(true));
+        assert_eq!(
+            (storage(claim(false), StorageLocation::Pod).is_durable(), storage(claim(false), StorageLocation::Pod).least_durable()),
+            (Some(false), &StorageLocation::Pod)
+        );
+        assert_eq!(storage(claim(true), claim(true)).is_durable(), Some(false), "a claim that is being deleted isn't durable");
+        assert_eq!(
+            (
+                storage(StorageLocation::Unknown, claim(false)).is_durable(),
+                storage(StorageLocation::Unknown, StorageLocation::Node).is_durable()
+            ),
+            (None, Some(false))
+        );
     }
 }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    EnsembleName, Health, MemberState, MyId, Timestamp, Underway,
+    EnsembleName, Health, Maintenance, MemberState, MyId, Timestamp,
     alert::{AlertEvent, Rule},
     ensemble::{
         finding::Finding,
@@ -41,11 +41,13 @@ pub enum Event {
     /// The verdict changed.
     Health {
         health: Health,
-        underway: Option<Underway>,
+        #[serde(rename = "underway")]
+        maintenance: Option<Maintenance>,
     },
     Member {
         pod: String,
-        what: MemberEvent,
+        #[serde(rename = "what")]
+        event: MemberEvent,
     },
     /// The desired number of members changed.
     Size {
@@ -68,7 +70,8 @@ pub enum Event {
     /// An alert event. `rule` is `None` for a mute of all rules.
     Alert {
         rule: Option<Rule>,
-        what: AlertEvent,
+        #[serde(rename = "what")]
+        event: AlertEvent,
     },
     /// A metric rose far above its previous level.
     Spike {
@@ -84,9 +87,9 @@ pub enum Event {
 impl Event {
     /// Returns the sort order within one second, the resolution of stored entries. An alert follows its cause, and a notification follows
     /// its alert.
-    pub fn place_in_second(&self) -> u8 {
-        let Self::Alert { what, .. } = self else { return 0 };
-        match what {
+    pub fn order_in_second(&self) -> u8 {
+        let Self::Alert { event, .. } = self else { return 0 };
+        match event {
             AlertEvent::Fired => 1,
             AlertEvent::Sent { is_resolved: false, .. } => 2,
             AlertEvent::Acknowledged { .. } | AlertEvent::Muted { .. } => 3,
@@ -136,12 +139,13 @@ pub struct Entries {
 
 /// The ensemble at a selected time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Then {
+pub struct PointInTime {
     pub at: Timestamp,
     /// `None` if nothing was recorded for that time.
     pub state: Option<PastState>,
     /// The peaks of that minute, as one point.
-    pub numbers: Series,
+    #[serde(rename = "numbers")]
+    pub metrics: Series,
     /// The changes in the preceding hour, likeliest cause first.
     pub suspects: Vec<Entry>,
 }
@@ -155,13 +159,15 @@ pub struct TimelinePage {
     pub can_read_logs: bool,
     pub series: Series,
     /// Whether querying the configured Prometheus to fill gaps in `series` failed.
-    pub lacks_prometheus: bool,
+    #[serde(rename = "lacks_prometheus")]
+    pub prometheus_failed: bool,
     /// The peaks of all members a day earlier, in ranges of up to a day.
     pub yesterday: Vec<(Metric, Vec<Option<u32>>)>,
     /// The events in the range.
     pub entries: Entries,
     /// Set if the user selected a time.
-    pub then: Option<Then>,
+    #[serde(rename = "then")]
+    pub selected: Option<PointInTime>,
     /// Server time when the page was built.
     pub now: Timestamp,
 }

@@ -27,21 +27,22 @@ impl Acceptance {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FindingGroup {
     /// The affected ensembles, sorted by name. At most [`MAX_ROWS_PER_KIND`].
-    pub found: Vec<Found>,
+    #[serde(rename = "found")]
+    pub rows: Vec<FindingRow>,
     /// Total number of affected ensembles.
     pub ensembles: u32,
 }
 
 /// One ensemble's finding.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Found {
+pub struct FindingRow {
     pub ensemble: EnsembleName,
     pub finding: Finding,
     /// Whether the viewer can accept the finding.
     pub can_accept: bool,
 }
 
-pub const LISTED: usize = 100;
+pub const MAX_ROWS_PER_KIND: usize = 100;
 
 /// The content of the findings page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

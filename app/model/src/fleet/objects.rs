@@ -2,12 +2,13 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{EnsembleName, Timestamp, action::create::KeptVolumes, fleet::object_deed::ObjectDeed};
+use crate::{EnsembleName, Timestamp, action::create::RetainedVolumes, fleet::object_action::ObjectAction};
 
 /// The volumes left by deleted ensembles, and the hidden StatefulSets.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ObjectsPage {
-    pub kept: Vec<KeptRow>,
+    #[serde(rename = "kept")]
+    pub retained: Vec<RetainedRow>,
     pub hidden: Vec<HiddenRow>,
     /// Server time when the page was built.
     pub now: Timestamp,
@@ -15,8 +16,9 @@ pub struct ObjectsPage {
 
 /// The volumes of a deleted ensemble.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct KeptRow {
-    pub kept: KeptVolumes,
+pub struct RetainedRow {
+    #[serde(rename = "kept")]
+    pub retained: RetainedVolumes,
     /// Whether the viewer can create an ensemble that reuses the volumes.
     pub can_reuse: bool,
     pub can_remove: bool,
@@ -39,14 +41,16 @@ pub struct ObjectQuery {
     pub cluster: String,
     pub namespace: String,
     pub name: String,
-    pub deed: String,
+    #[serde(rename = "deed")]
+    pub action: String,
 }
 
 /// The preview of an action.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ObjectPlan {
     pub ensemble: EnsembleName,
-    pub deed: ObjectDeed,
+    #[serde(rename = "deed")]
+    pub action: ObjectAction,
     /// The names of the objects that will be changed or deleted.
     pub objects: Vec<String>,
 }

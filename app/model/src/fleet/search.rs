@@ -13,7 +13,7 @@ pub struct SearchQuery {
 
 /// One search result.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum Found {
+pub enum SearchHit {
     /// The query named both an action and an ensemble.
     Action {
         ensemble: EnsembleName,
@@ -38,7 +38,8 @@ pub enum Found {
     Operation {
         row: OperationRow,
     },
-    Person {
+    #[serde(rename = "Person")]
+    User {
         name: String,
     },
 }

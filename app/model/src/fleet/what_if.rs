@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{EnsembleName, Strip};
+use crate::{EnsembleName, QuorumBar};
 
 /// The failures to simulate. Names are separated by commas or spaces.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -34,18 +34,18 @@ pub enum Loss {
 
 /// An ensemble that would lose members.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Affected {
+pub struct AffectedEnsemble {
     pub ensemble: EnsembleName,
     pub loss: Loss,
     /// The pods that would be lost.
     pub pods: Vec<String>,
     /// The members' states after the failure.
-    pub after: Strip,
+    pub after: QuorumBar,
 }
 
 /// A node or a zone that hosts members.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Domain {
+pub struct FailureDomain {
     pub cluster: String,
     pub name: String,
     pub is_zone: bool,
@@ -61,9 +61,9 @@ pub struct Domain {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhatIfPage {
     /// Worst first. `None` until a failure is selected.
-    pub affected: Option<Vec<Affected>>,
+    pub affected: Option<Vec<AffectedEnsemble>>,
     /// The requested names that match no member visible to the viewer.
     pub unmatched: Vec<String>,
     /// The domains to choose from, worst first.
-    pub domains: Vec<Domain>,
+    pub domains: Vec<FailureDomain>,
 }

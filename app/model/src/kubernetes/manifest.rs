@@ -38,19 +38,19 @@ pub struct ObjectRef {
 impl ObjectRef {
     /// Returns the ensemble's objects that Menagerie reads, top first. No other object in the namespace can be requested.
     pub fn all(status: &EnsembleStatus) -> Vec<Self> {
-        let layers = status.chain.iter().filter(|layer| layer.known).map(|layer| Self {
+        let layers = status.chain.iter().filter(|layer| layer.is_watched).map(|layer| Self {
             api_version: layer.api_version.clone(),
             kind: layer.kind.clone(),
             name: layer.name.clone(),
         });
-        let there = status.members.iter().filter(|member| member.facts.is_some());
-        let pods = there.map(|member| Self { api_version: "v1".into(), kind: "Pod".into(), name: member.pod.clone() });
+        let with_pods = status.members.iter().filter(|member| member.facts.is_some());
+        let pods = with_pods.map(|member| Self { api_version: "v1".into(), kind: "Pod".into(), name: member.pod.clone() });
         layers.chain(pods).collect()
     }
 
     /// Returns the object that a user declares: the first in the owner chain that Menagerie reads.
     pub fn top(status: &EnsembleStatus) -> Option<Self> {
-        let top = status.chain.iter().find(|layer| layer.known)?;
+        let top = status.chain.iter().find(|layer| layer.is_watched)?;
         Some(Self { api_version: top.api_version.clone(), kind: top.kind.clone(), name: top.name.clone() })
     }
 

@@ -16,18 +16,20 @@ pub enum NoAccess {
     #[error("the cluster credentials are unusable: {0}")]
     Unusable(String),
     /// The exec credential plugin failed.
-    #[error("the sign-in program {program} {end}")]
-    Program {
+    #[error("the sign-in program {program} {failure}")]
+    #[serde(rename = "program")]
+    ExecPlugin {
         /// The command, as written in the kubeconfig.
         program: String,
-        end: ProgramEnd,
+        #[serde(rename = "end")]
+        failure: ExecFailure,
     },
 }
 
 /// How an exec credential plugin failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
-pub enum ProgramEnd {
+pub enum ExecFailure {
     #[error("is not installed")]
     Missing,
     /// The plugin exited with this code, or was killed (`None`).
@@ -38,7 +40,8 @@ pub enum ProgramEnd {
     Hangs,
     /// The plugin succeeded but printed no credentials.
     #[error("gave no credentials")]
-    Mute,
+    #[serde(rename = "mute")]
+    NoCredentials,
 }
 
 impl NoAccess {
@@ -48,7 +51,7 @@ impl NoAccess {
             NoAccess::Refused => "credentials_refused",
             NoAccess::File(_) => "file_unreadable",
             NoAccess::Unusable(_) => "access_unusable",
-            NoAccess::Program { .. } => "sign_in_program",
+            NoAccess::ExecPlugin { .. } => "sign_in_program",
         }
     }
 }

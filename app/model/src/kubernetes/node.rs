@@ -11,7 +11,7 @@ use std::{
     fmt,
 };
 
-pub use fit::{Misfit, NodeFit};
+pub use fit::{NodeFit, Unschedulable};
 pub use terms::{NodeTerms, Requirement};
 
 use crate::kubernetes::pod::{AntiAffinity, Toleration, TolerationEffect, ZONE};
@@ -65,15 +65,15 @@ impl fmt::Display for Taint {
 
 /// The scheduling requirements of an ensemble's pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct PodAsks {
+pub struct PodRequirements {
     /// Labels that the node must have.
     pub selector: BTreeMap<String, String>,
     /// The template's required node affinity. All entries must match.
-    pub within: Vec<NodeTerms>,
+    pub affinity: Vec<NodeTerms>,
     /// The node affinity of the pod's volumes. All entries must match.
     pub volumes: Vec<NodeTerms>,
     /// The names of the nodes ruled out by anti-affinity to other members.
-    pub taken: BTreeSet<String>,
+    pub occupied: BTreeSet<String>,
     pub tolerations: Vec<Toleration>,
     /// The server's CPU request, as a Kubernetes quantity.
     pub cpu: Option<String>,

@@ -15,7 +15,7 @@ pub struct Permission {
 }
 
 impl Permission {
-    pub const fn of(verb: &'static str, group: &'static str, resource: &'static str) -> Self {
+    pub const fn new(verb: &'static str, group: &'static str, resource: &'static str) -> Self {
         Self { verb: Cow::Borrowed(verb), group: Cow::Borrowed(group), resource: Cow::Borrowed(resource) }
     }
 }

@@ -6,6 +6,6 @@ mod label;
 mod toleration;
 
 pub use anti_affinity::{AntiAffinity, ZONE};
-pub use key::{LOG_LEVELS, PodKey, PodShape};
-pub use label::{is_key, is_label_value};
+pub use key::{LOG_LEVELS, PodKey, PodValueFormat};
+pub use label::{is_label_value, is_qualified_name};
 pub use toleration::{Toleration, TolerationEffect};

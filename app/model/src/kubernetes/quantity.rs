@@ -14,16 +14,16 @@ impl fmt::Display for Quantity {
 }
 
 impl Quantity {
-    pub const fn of(units: u64) -> Self {
+    pub const fn from_units(units: u64) -> Self {
         Self(units as u128 * 1000)
     }
 
-    pub const fn of_milli(thousandths: u64) -> Self {
+    pub const fn from_milli(thousandths: u64) -> Self {
         Self(thousandths as u128)
     }
 
-    pub const fn of_mib(mib: u64) -> Self {
-        Self::of(mib << 20)
+    pub const fn from_mib(mib: u64) -> Self {
+        Self::from_units(mib << 20)
     }
 
     /// Returns whole units, rounded up.
@@ -41,11 +41,11 @@ impl Quantity {
     pub fn parse(text: &str) -> Option<Self> {
         let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
         let (number, suffix) = text.split_at(end);
-        let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
-        if whole.len() + fraction.len() == 0 || fraction.contains('.') || number.len() > 18 {
+        let (integer, fraction) = number.split_once('.').unwrap_or((number, ""));
+        if integer.len() + fraction.len() == 0 || fraction.contains('.') || number.len() > 18 {
             return None;
         }
-        let digits: u128 = format!("{whole}{fraction}").parse().ok()?;
+        let digits: u128 = format!("{integer}{fraction}").parse().ok()?;
         let scale = 10_u128.pow(fraction.len() as u32);
         // Like Kubernetes, round up anything finer than a thousandth.
         Some(Self((digits.checked_mul(factor(suffix)?)?).div_ceil(scale)))

@@ -23,10 +23,10 @@ struct Term {
 /// The error for a string that isn't a valid selector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("expected labels like `team=orders,tier!=test`")]
-pub struct SelectorFault;
+pub struct SelectorError;
 
 /// Maximum length of a selector, in bytes.
-const LONGEST: usize = 1_000;
+const MAX_LEN: usize = 1_000;
 
 impl Selector {
     pub const fn is_empty(&self) -> bool {
@@ -35,24 +35,25 @@ impl Selector {
 
     /// Returns whether an object with these labels matches.
     pub fn selects(&self, labels: &Labels) -> bool {
-        let is_there = |term: &Term| labels.get(&term.key).is_some_and(|value| term.value.as_ref().is_none_or(|wanted| wanted == value));
-        self.0.iter().all(|term| is_there(term) != term.is_negated)
+        let is_match =
+            |term: &Term| labels.get(&term.key).is_some_and(|value| term.value.as_ref().is_none_or(|expected| expected == value));
+        self.0.iter().all(|term| is_match(term) != term.is_negated)
     }
 }
 
 impl FromStr for Selector {
-    type Err = SelectorFault;
+    type Err = SelectorError;
 
-    fn from_str(text: &str) -> Result<Self, SelectorFault> {
-        let terms = text.split(',').map(str::trim).filter(|term| !term.is_empty()).map(term);
-        let mut terms: Vec<Term> = (text.len() <= LONGEST).then(|| terms.collect::<Option<_>>()).flatten().ok_or(SelectorFault)?;
+    fn from_str(text: &str) -> Result<Self, SelectorError> {
+        let terms = text.split(',').map(str::trim).filter(|term| !term.is_empty()).map(parse_term);
+        let mut terms: Vec<Term> = (text.len() <= MAX_LEN).then(|| terms.collect::<Option<_>>()).flatten().ok_or(SelectorError)?;
         terms.sort();
         terms.dedup();
         Ok(Self(terms))
     }
 }
 
-fn term(text: &str) -> Option<Term> {
+fn parse_term(text: &str) -> Option<Term> {
     let (key, value, is_negated) = match text.split_once('=') {
         Some((key, value)) => match key.strip_suffix('!') {
             Some(key) => (key, Some(value), true),
@@ -61,8 +62,8 @@ fn term(text: &str) -> Option<Term> {
         None => text.strip_prefix('!').map_or((text, None, false), |key| (key, None, true)),
     };
     let (key, value) = (key.trim(), value.map(str::trim));
-    let is_plain = |text: &str| text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c));
-    (!key.is_empty() && is_plain(key) && value.is_none_or(is_plain)).then(|| Term {
+    let is_valid = |text: &str| text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c));
+    (!key.is_empty() && is_valid(key) && value.is_none_or(is_valid)).then(|| Term {
         key: key.into(),
         value: value.map(Into::into),
         is_negated,
@@ -83,9 +84,9 @@ impl fmt::Display for Selector {
 }
 
 impl TryFrom<String> for Selector {
-    type Error = SelectorFault;
+    type Error = SelectorError;
 
-    fn try_from(text: String) -> Result<Self, SelectorFault> {
+    fn try_from(text: String) -> Result<Self, SelectorError> {
         text.parse()
     }
 }
@@ -111,7 +112,7 @@ mod tests {
             assert_eq!(selects(text), Ok(false), "{text}");
         }
         for text in ["team: orders", "team in (a,b)", "=a", "!", "team=a b", "团队=a"] {
-            assert_eq!(selects(text), Err(SelectorFault), "{text}");
+            assert_eq!(selects(text), Err(SelectorError), "{text}");
         }
     }
 
@@ -119,8 +120,8 @@ mod tests {
     fn all_short_selectors_round_trip() {
         const LETTERS: [char; 6] = ['a', 'b', '=', '!', ',', ' '];
         let text = |number: usize| (0..6).map(|place| LETTERS[number / 6_usize.pow(place) % 6]).collect::<String>();
-        let read: Vec<Selector> = (0..6_usize.pow(6)).filter_map(|number| text(number).parse().ok()).collect();
-        assert!(read.len() > 1_000);
-        assert!(read.iter().all(|selector| selector.to_string().parse().as_ref() == Ok(selector)));
+        let parsed: Vec<Selector> = (0..6_usize.pow(6)).filter_map(|number| text(number).parse().ok()).collect();
+        assert!(parsed.len() > 1_000);
+        assert!(parsed.iter().all(|selector| selector.to_string().parse().as_ref() == Ok(selector)));
     }
 }

@@ -26,11 +26,13 @@ pub enum Condition {
     /// The pod has been replaced and is Ready.
     NewPodReady,
     /// `srvr` reports leader, follower or observer.
-    AnswersSrvr,
+    #[serde(rename = "answers_srvr")]
+    RespondsToSrvr,
     /// The leader counts every other voter as synced.
     SyncedWithLeader,
     /// The member has at least the data that existed before its pod was removed.
-    DataKept,
+    #[serde(rename = "data_kept")]
+    DataRetained,
     /// The member has reached the zxid that the leader had when the member started.
     ZxidReached,
     /// Exactly one leader, and the same voters as before.
@@ -49,7 +51,8 @@ pub enum Condition {
     PodGone,
     VolumeGone,
     /// The operator's object declares the desired number of members.
-    NumberWritten,
+    #[serde(rename = "number_written")]
+    SizeWritten,
     /// The operator's status agrees with the members. The next size must not be written before then.
     OwnerCaughtUp,
     ObjectGone,
@@ -58,9 +61,11 @@ pub enum Condition {
     /// The template has the desired image, and its controller has observed it.
     ImageWritten,
     /// Every pod runs the desired image.
-    PodsRenewed,
+    #[serde(rename = "pods_renewed")]
+    PodsUpgraded,
     /// `srvr` reports the desired version.
-    VersionAnswered,
+    #[serde(rename = "version_answered")]
+    VersionReported,
     /// The ConfigMap that members read has the new values.
     SettingsWritten,
     /// The pod template has the new values, and its controller has seen them.
@@ -68,9 +73,11 @@ pub enum Condition {
     /// The pod itself has the new values.
     PodAsWritten,
     /// The object declares the ensemble stopped or running, as planned.
-    OrderWritten,
+    #[serde(rename = "order_written")]
+    RunStateWritten,
     /// Every claim still exists.
-    VolumesStay,
+    #[serde(rename = "volumes_stay")]
+    VolumesRetained,
     /// The operator's status shows no running or failed upgrade.
     StatusCleared,
     FinalizerRemoved,
@@ -81,7 +88,8 @@ pub enum Condition {
     /// The expected number of pods have been replaced and are serving.
     PodsReplaced,
     /// A trigger that had no effect has been removed.
-    TriggerTakenBack,
+    #[serde(rename = "trigger_taken_back")]
+    TriggerRemoved,
     /// The operator is acting on the change. Only listed while unmet.
     OwnerActs,
 }

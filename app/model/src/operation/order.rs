@@ -4,7 +4,7 @@ use super::{StepRecord, StepState};
 use crate::{MyId, plan::Step};
 
 /// Moves the current leader's restart after all other pending restarts, in case the leader has changed since planning.
-pub fn leader_last(steps: &mut [StepRecord], leader: MyId) {
+pub fn move_leader_last(steps: &mut [StepRecord], leader: MyId) {
     let mut waiting: Vec<usize> = Vec::new();
     for (index, record) in steps.iter_mut().enumerate() {
         if let Step::RestartMember { myid, leads, .. } = &mut record.step

@@ -37,7 +37,8 @@ pub struct OperationPage {
     pub status: Option<EnsembleStatus>,
     /// The action that recovers from an unsuccessful operation, if there is one.
     #[serde(default)]
-    pub way_out: Option<ActionKind>,
+    #[serde(rename = "way_out")]
+    pub recovery: Option<ActionKind>,
     /// Server time when the page was built.
     pub now: Timestamp,
 }

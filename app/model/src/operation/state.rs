@@ -47,7 +47,7 @@ impl OperationState {
     }
 
     /// Returns whether the operation still locks its ensemble against other operations.
-    pub const fn open(self) -> bool {
+    pub const fn is_open(self) -> bool {
         matches!(self, OperationState::Queued | OperationState::Running | OperationState::Paused)
     }
 }
@@ -55,7 +55,7 @@ impl OperationState {
 /// A user's request to an open operation. It takes effect between two steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum OperationWish {
+pub enum ControlRequest {
     /// Pause after the current step.
     Pause,
     /// Resume.
@@ -64,19 +64,19 @@ pub enum OperationWish {
     Abort,
 }
 
-impl OperationWish {
-    pub const ALL: [OperationWish; 3] = [OperationWish::Pause, OperationWish::Continue, OperationWish::Abort];
+impl ControlRequest {
+    pub const ALL: [ControlRequest; 3] = [ControlRequest::Pause, ControlRequest::Continue, ControlRequest::Abort];
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
         match self {
-            OperationWish::Pause => "pause",
-            OperationWish::Continue => "continue",
-            OperationWish::Abort => "abort",
+            ControlRequest::Pause => "pause",
+            ControlRequest::Continue => "continue",
+            ControlRequest::Abort => "abort",
         }
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|w| w.key() == key)
+        Self::ALL.into_iter().find(|request| request.key() == key)
     }
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::PackageFault;
+use super::PackageError;
 use crate::EnsembleName;
 
 /// A package's contents, the package that it would replace, and all of its errors.
@@ -24,23 +24,26 @@ pub struct PackageCheck {
     /// SHA-256 of those bytes, as hex.
     pub sha256: String,
     /// The kind and name of each object in the package.
-    pub brings: Vec<String>,
+    #[serde(rename = "brings")]
+    pub objects: Vec<String>,
     /// The names of the definitions that the platform would overwrite unconditionally.
     pub definitions: Vec<String>,
     /// The enabled package, which the platform uninstalls first.
-    pub replaces: Option<Replaced>,
+    pub replaces: Option<PreviousPackage>,
     /// Must be empty for the package to be published.
-    pub faults: Vec<PackageFault>,
+    #[serde(rename = "faults")]
+    pub errors: Vec<PackageError>,
 }
 
 /// The package that would be replaced.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Replaced {
+pub struct PreviousPackage {
     pub name: String,
     /// The ensembles that use this package. They are still updated through it afterwards.
     pub users: Vec<EnsembleName>,
     /// The baselines that the new package lacks. No new ensemble could be created from them.
-    pub lacks: Vec<String>,
+    #[serde(rename = "lacks")]
+    pub missing_baselines: Vec<String>,
 }
 
 /// The page that publishes a package.
@@ -50,14 +53,16 @@ pub struct PublishPage {
     /// The namespace of the Secrets.
     pub namespace: String,
     /// The maximum upload size.
-    pub most: usize,
+    #[serde(rename = "most")]
+    pub max_bytes: usize,
     /// The archive that was just uploaded.
-    pub reviewed: Option<Reviewed>,
+    #[serde(rename = "reviewed")]
+    pub upload: Option<CheckedUpload>,
 }
 
 /// An uploaded archive and the result of checking it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Reviewed {
+pub struct CheckedUpload {
     pub check: PackageCheck,
     /// The Secret's bytes encoded as text, so that any replica can publish them. Empty if the package can't be published.
     pub archive: String,

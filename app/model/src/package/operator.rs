@@ -3,20 +3,20 @@
 //! Creating one overwrites the cluster's CRD with the package's and creates RBAC bindings under the operator's name. Each change is
 //! therefore planned from the current state, confirmed, and audited before and after.
 
-mod beside;
 mod check;
 mod facts;
+mod overlap;
 mod plan;
 mod topology;
 
-pub use beside::ActsToo;
 pub use check::{OperatorForm, OperatorSpec, check};
-pub use facts::{Definition, Enabled, OperatorFacts, OperatorObstacle};
-pub use plan::{OperatorPlan, OperatorWrite, OwnField};
+pub use facts::{EnabledPackage, InstalledCrd, OperatorBlocker, OperatorFacts};
+pub use overlap::OperatorOverlap;
+pub use plan::{FieldOverride, OperatorPlan, OperatorWrite};
 use serde::{Deserialize, Serialize};
 pub use topology::Topology;
 
-use crate::action::create::{CreateFault, platform::is_watched};
+use crate::action::create::{InvalidField, platform::is_watched};
 
 /// An operator that OpenSaola runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -34,7 +34,8 @@ pub struct OperatorRow {
     pub waits_for: Option<String>,
     /// Whether OpenSaola has reconciled the current spec. Until then the pods may be the old ones.
     pub is_current: bool,
-    pub is_leaving: bool,
+    #[serde(rename = "is_leaving")]
+    pub is_deleting: bool,
     /// Whether an upgrade dropped its overrides and they haven't been restored yet.
     pub is_unfinished: bool,
     /// Available and total pods, such as `1/1`.
@@ -42,11 +43,14 @@ pub struct OperatorRow {
     /// OpenSaola's diagnosis of the pods, verbatim.
     pub runtime: String,
     /// OpenSaola's reason for failing to apply the spec, verbatim. Empty on success.
-    pub trouble: String,
+    #[serde(rename = "trouble")]
+    pub failure: String,
     /// A requested version that OpenSaola hasn't applied.
-    pub asked: Option<String>,
+    #[serde(rename = "asked")]
+    pub pending_version: Option<String>,
     /// The actions currently available to the viewer.
-    pub deeds: Vec<OperatorDeed>,
+    #[serde(rename = "deeds")]
+    pub actions: Vec<OperatorAction>,
 }
 
 impl OperatorRow {
@@ -56,7 +60,7 @@ impl OperatorRow {
     }
 
     /// Returns `namespace/name`.
-    pub fn full(&self) -> String {
+    pub fn qualified_name(&self) -> String {
         format!("{}/{}", self.namespace, self.name)
     }
 }
@@ -64,15 +68,15 @@ impl OperatorRow {
 /// Parses a comma-separated `WATCH_NAMESPACE` value. An empty result means all namespaces.
 ///
 /// Operators treat any empty entry as all namespaces, so this does too.
-pub fn watched(told: &str) -> Vec<String> {
-    let named: Vec<String> = told.split(',').map(|namespace| namespace.trim().to_owned()).collect();
-    if named.iter().any(String::is_empty) { Vec::new() } else { named }
+pub fn parse_watch_namespaces(value: &str) -> Vec<String> {
+    let namespaces: Vec<String> = value.split(',').map(|namespace| namespace.trim().to_owned()).collect();
+    if namespaces.iter().any(String::is_empty) { Vec::new() } else { namespaces }
 }
 
 /// A change to an operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum OperatorDeed {
+pub enum OperatorAction {
     Create,
     /// Moves it to the enabled package, then restores the overrides that this drops.
     Upgrade,
@@ -81,33 +85,33 @@ pub enum OperatorDeed {
     Remove,
 }
 
-impl OperatorDeed {
+impl OperatorAction {
     /// The actions for an existing operator.
-    pub const OF_ONE: [OperatorDeed; 3] = [OperatorDeed::Restore, OperatorDeed::Upgrade, OperatorDeed::Remove];
+    pub const FOR_EXISTING: [OperatorAction; 3] = [OperatorAction::Restore, OperatorAction::Upgrade, OperatorAction::Remove];
 
     /// Returns the value used in URLs and the REST API.
     pub const fn key(self) -> &'static str {
         match self {
-            OperatorDeed::Create => "create",
-            OperatorDeed::Upgrade => "upgrade",
-            OperatorDeed::Restore => "restore",
-            OperatorDeed::Remove => "remove",
+            OperatorAction::Create => "create",
+            OperatorAction::Upgrade => "upgrade",
+            OperatorAction::Restore => "restore",
+            OperatorAction::Remove => "remove",
         }
     }
 
     /// Parses the key of an action for an existing operator.
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::OF_ONE.into_iter().find(|deed| deed.key() == key)
+        Self::FOR_EXISTING.into_iter().find(|action| action.key() == key)
     }
 
     /// Returns whether the action applies to the operator, given the name of the enabled package.
-    pub fn suits(self, row: &OperatorRow, enabled: Option<&str>) -> bool {
+    pub fn applies_to(self, row: &OperatorRow, enabled: Option<&str>) -> bool {
         let is_older = enabled.is_some_and(|enabled| enabled != row.package);
         match self {
-            OperatorDeed::Create => false,
-            OperatorDeed::Upgrade => is_older && !row.is_unfinished && row.asked.is_none() && !row.is_leaving,
-            OperatorDeed::Restore => (row.is_unfinished || row.asked.is_some()) && !row.is_leaving,
-            OperatorDeed::Remove => !row.is_leaving,
+            OperatorAction::Create => false,
+            OperatorAction::Upgrade => is_older && !row.is_unfinished && row.pending_version.is_none() && !row.is_deleting,
+            OperatorAction::Restore => (row.is_unfinished || row.pending_version.is_some()) && !row.is_deleting,
+            OperatorAction::Remove => !row.is_deleting,
         }
     }
 }
@@ -120,7 +124,8 @@ pub struct OperatorQuery {
     pub namespace: String,
     pub name: String,
     /// The action's key.
-    pub deed: String,
+    #[serde(rename = "deed")]
+    pub action: String,
 }
 
 /// The page for creating an operator.
@@ -130,7 +135,8 @@ pub struct OperatorPage {
     pub namespaces: Vec<String>,
     pub form: OperatorForm,
     /// Validation errors. Empty on the first visit.
-    pub faults: Vec<CreateFault>,
+    #[serde(rename = "faults")]
+    pub errors: Vec<InvalidField>,
     /// The plan, once the form is valid and a review was requested.
     pub plan: Option<OperatorPlan>,
 }

@@ -19,7 +19,8 @@ pub struct ActionRow {
     /// The state that OpenSaola reports. Empty until it has reconciled the object.
     pub state: String,
     /// The results of the steps, as OpenSaola reports them.
-    pub said: Vec<String>,
+    #[serde(rename = "said")]
+    pub messages: Vec<String>,
     /// Whether the object has been garbage-collected, which makes this row final.
     pub is_collected: bool,
 }

@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::PackageObstacle;
+use super::PackageBlocker;
 use crate::EnsembleName;
 
 /// The plan for requesting a package update, or for cancelling one.
@@ -19,32 +19,36 @@ pub struct PackageUpdate {
     /// The version of the enabled package.
     pub version: String,
     /// A requested version that OpenSaola hasn't applied.
-    pub asked: Option<String>,
+    #[serde(rename = "asked")]
+    pub pending_version: Option<String>,
     /// OpenSaola's message about that request, verbatim.
-    pub said: Option<String>,
-    pub obstacle: Option<PackageObstacle>,
+    #[serde(rename = "said")]
+    pub message: Option<String>,
+    #[serde(rename = "obstacle")]
+    pub blocker: Option<PackageBlocker>,
     /// The version of the object on which the plan is based.
-    pub seen: String,
+    #[serde(rename = "seen")]
+    pub observed_version: String,
 }
 
 impl PackageUpdate {
     /// Returns whether a request is pending. It must be cancelled before anything else can be done.
-    pub const fn takes_back(&self) -> bool {
-        self.asked.is_some()
+    pub const fn is_pending(&self) -> bool {
+        self.pending_version.is_some()
     }
 
     /// Sets the blocker for a cancellation if `cancel` is true, and for an update otherwise.
     #[must_use]
-    pub fn wishing(self, takes_back: bool) -> Self {
-        let obstacle = match &self.asked {
-            _ if self.from.is_empty() => Some(PackageObstacle::NotOfThePlatform),
-            Some(version) if !takes_back => Some(PackageObstacle::Pending { version: version.clone() }),
-            None if takes_back => Some(PackageObstacle::NothingAsked),
-            None if self.to.is_empty() => Some(PackageObstacle::NothingEnabled),
-            None if self.to == self.from => Some(PackageObstacle::SamePackage),
+    pub fn with_blocker(self, cancel: bool) -> Self {
+        let blocker = match &self.pending_version {
+            _ if self.from.is_empty() => Some(PackageBlocker::NotOpenSaola),
+            Some(version) if !cancel => Some(PackageBlocker::Pending { version: version.clone() }),
+            None if cancel => Some(PackageBlocker::NothingPending),
+            None if self.to.is_empty() => Some(PackageBlocker::NothingEnabled),
+            None if self.to == self.from => Some(PackageBlocker::SamePackage),
             _ => None,
         };
-        Self { obstacle, ..self }
+        Self { blocker, ..self }
     }
 }
 
@@ -52,29 +56,29 @@ impl PackageUpdate {
 mod tests {
     use super::*;
 
-    fn update(to: &str, asked: Option<&str>) -> PackageUpdate {
+    fn update(to: &str, pending_version: Option<&str>) -> PackageUpdate {
         PackageUpdate {
             ensemble: EnsembleName::new("alpha", "orders", "zk"),
             from: "zookeeper-1".into(),
             to: to.into(),
             version: "2".into(),
-            asked: asked.map(str::to_owned),
-            said: None,
-            obstacle: None,
-            seen: "7".into(),
+            pending_version: pending_version.map(str::to_owned),
+            message: None,
+            blocker: None,
+            observed_version: "7".into(),
         }
     }
 
     #[test]
     fn update_and_cancel_report_their_blockers() {
-        let obstacle = |to, asked, takes_back| update(to, asked).wishing(takes_back).obstacle;
-        assert_eq!(obstacle("zookeeper-2", None, false), None);
-        assert_eq!(obstacle("zookeeper-1", None, false), Some(PackageObstacle::SamePackage));
-        assert_eq!(obstacle("", None, false), Some(PackageObstacle::NothingEnabled));
-        assert_eq!(obstacle("zookeeper-2", Some("9"), false), Some(PackageObstacle::Pending { version: "9".into() }));
-        assert_eq!(obstacle("zookeeper-2", None, true), Some(PackageObstacle::NothingAsked));
-        assert_eq!(obstacle("", Some("9"), true), None, "a pending request can always be cancelled");
+        let blocker = |to, pending_version, cancel| update(to, pending_version).with_blocker(cancel).blocker;
+        assert_eq!(blocker("zookeeper-2", None, false), None);
+        assert_eq!(blocker("zookeeper-1", None, false), Some(PackageBlocker::SamePackage));
+        assert_eq!(blocker("", None, false), Some(PackageBlocker::NothingEnabled));
+        assert_eq!(blocker("zookeeper-2", Some("9"), false), Some(PackageBlocker::Pending { version: "9".into() }));
+        assert_eq!(blocker("zookeeper-2", None, true), Some(PackageBlocker::NothingPending));
+        assert_eq!(blocker("", Some("9"), true), None, "a pending request can always be cancelled");
         let plain = PackageUpdate { from: String::new(), ..update("zookeeper-2", None) };
-        assert_eq!(plain.wishing(false).obstacle, Some(PackageObstacle::NotOfThePlatform));
+        assert_eq!(plain.with_blocker(false).blocker, Some(PackageBlocker::NotOpenSaola));
     }
 }

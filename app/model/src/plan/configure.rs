@@ -5,71 +5,70 @@
 
 mod timing;
 
-pub use timing::timing;
+pub use timing::check_timing;
 
 use super::{
-    DiffLine, Guard, GuardFact, Intent, Plan, Situation, Step,
-    copies::{self, Ending},
-    guards,
-    rehearsal::Rehearsal,
-    restart, way_back,
+    DiffLine, Guard, GuardFact, Intent, Plan, PlanContext, Step,
+    data_loss::{self, Termination},
+    guards, restart, rollback,
+    simulation::QuorumSimulation,
 };
 use crate::{
-    action::setting::{SettingChange, SettingKey, SettingsHome, SettingsObject},
-    ensemble::{driver::DriverKind, owner_trouble::OwnerTrouble},
+    action::setting::{SettingChange, SettingKey, SettingsObject, SettingsSource},
+    ensemble::{driver::DriverKind, operator_problem::OperatorProblem},
 };
 
 /// A ConfigMap is written immediately. An operator updates its own within one reconcile (measured: under a second, and 30 s at most).
-const WRITTEN_S: u16 = 2;
-const PASSED_ON_S: u16 = 10;
+const CONFIG_MAP_WRITE_S: u16 = 2;
+const OPERATOR_WRITE_S: u16 = 10;
 
 /// Plans a settings change. With `later`, no member is restarted.
-pub fn plan(s: &Situation<'_>, changes: &[SettingChange], later: bool) -> Plan {
-    let mut guards = conditions(s);
-    guards.extend(touched(s, changes));
-    guards.extend(overridden(s, changes));
+pub fn plan(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool) -> Plan {
+    let mut guards = preconditions(cx);
+    guards.extend(check_changes(cx, changes));
+    guards.extend(check_overridden(cx, changes));
     if later {
         guards.push(Guard::warns(GuardFact::OldUntilRestart));
     } else {
-        guards.extend(copies::guards(s, Ending::InTurn));
-        guards.extend(restart::writes_pause(s));
+        guards.extend(data_loss::guards(cx, Termination::Rolling));
+        guards.extend(restart::writes_pause(cx));
     }
-    let rehearsed = rehearse(s, changes, later).end();
-    Plan::new(s, Intent::Configure { changes: changes.to_vec(), later }, guards, rehearsed)
+    let simulated = simulate(cx, changes, later).finish();
+    Plan::new(cx, Intent::Configure { changes: changes.to_vec(), later }, guards, simulated)
 }
 
 /// Returns the reason why no settings can be changed, if there is one.
-pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
-    Guard::obstacle(conditions(s))
+pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
+    Guard::first_blocker(preconditions(cx))
 }
 
-fn conditions(s: &Situation<'_>) -> Vec<Guard> {
-    let spared = way_back::spared(s);
-    let mut guards = vec![kept(s)];
-    guards.extend(way_back::common(s, &spared));
-    guards.extend(guards::owners_well(s, OwnerTrouble::blocks_settings));
-    guards.extend(guards::voters_serve(s, &spared));
+fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
+    let tolerated = rollback::tolerated_voters(cx);
+    let mut guards = vec![check_settings_source(cx)];
+    guards.extend(rollback::common_guards(cx, &tolerated));
+    guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_settings));
+    guards.extend(guards::voters_serve(cx, &tolerated));
     guards
 }
 
 /// Blocks if the settings are managed elsewhere, where Menagerie's values would be reverted or ignored.
-fn kept(s: &Situation<'_>) -> Guard {
-    let object = SettingsObject::of(s.status, s.stateful_set).map(|object| object.title());
+fn check_settings_source(cx: &PlanContext<'_>) -> Guard {
+    let object = SettingsObject::for_ensemble(cx.status, cx.stateful_set).map(|object| object.title());
     match object {
-        Some(_) => Guard::passes(GuardFact::SettingsKept { driver: s.status.driver, object }),
-        None => Guard::blocks(GuardFact::SettingsKept { driver: s.status.driver, object }),
+        Some(_) => Guard::passes(GuardFact::SettingsSource { driver: cx.status.driver, object }),
+        None => Guard::blocks(GuardFact::SettingsSource { driver: cx.status.driver, object }),
     }
 }
 
-fn touched(s: &Situation<'_>, changes: &[SettingChange]) -> Vec<Guard> {
+fn check_changes(cx: &PlanContext<'_>, changes: &[SettingChange]) -> Vec<Guard> {
     if changes.is_empty() {
         return vec![Guard::blocks(GuardFact::SettingsChanged { count: 0 })];
     }
     let mut guards = vec![Guard::passes(GuardFact::SettingsChanged { count: changes.len() as u16 })];
     if changes.iter().any(|change| change.key == SettingKey::TickTime) {
         // The pravega operator writes minSessionTimeout and maxSessionTimeout only when the object is created, also under OpenSaola.
-        let is_ours = s.status.driver == DriverKind::StatefulSet;
-        guards.push(Guard::warns(if is_ours { GuardFact::TickTimeChanges } else { GuardFact::SessionLimitsStay }));
+        let is_stateful_set = cx.status.driver == DriverKind::StatefulSet;
+        guards.push(Guard::warns(if is_stateful_set { GuardFact::TickTimeChanges } else { GuardFact::SessionLimitsStay }));
     }
     guards
 }
@@ -77,33 +76,34 @@ fn touched(s: &Situation<'_>, changes: &[SettingChange]) -> Vec<Guard> {
 /// Blocks enabling ACL checks under the upstream pravega operator, which always sets `skipACL`.
 ///
 /// The operator in OpenSaola's package honours the setting. Its objects have no `PodsReady` condition.
-fn overridden(s: &Situation<'_>, changes: &[SettingChange]) -> Option<Guard> {
-    let below = s.status.chain.iter().find(|layer| layer.kind == SettingsHome::Pravega.kind())?;
-    let is_pravegas = below.conditions.iter().any(|condition| condition.kind == "PodsReady");
-    let change =
-        changes.iter().find(|change| change.key == SettingKey::SkipAcl && change.wanted(SettingsHome::OpenSaola) != Some("yes"))?;
-    let object = format!("{} {}", below.kind, below.name);
-    is_pravegas.then(|| Guard::blocks(GuardFact::SettingOverridden { object, key: change.key }))
+fn check_overridden(cx: &PlanContext<'_>, changes: &[SettingChange]) -> Option<Guard> {
+    let cluster = cx.status.chain.iter().find(|layer| layer.kind == SettingsSource::Pravega.kind())?;
+    let is_upstream = cluster.conditions.iter().any(|condition| condition.kind == "PodsReady");
+    let change = changes
+        .iter()
+        .find(|change| change.key == SettingKey::SkipAcl && change.desired_value(SettingsSource::OpenSaola) != Some("yes"))?;
+    let object = format!("{} {}", cluster.kind, cluster.name);
+    is_upstream.then(|| Guard::blocks(GuardFact::SettingOverridden { object, key: change.key }))
 }
 
-fn rehearse(s: &Situation<'_>, changes: &[SettingChange], later: bool) -> Rehearsal {
-    let mut thought = Rehearsal::of(s);
-    let Some(object) = SettingsObject::of(s.status, s.stateful_set).filter(|_| !changes.is_empty()) else { return thought };
-    thought.quiet(Step::CheckAgain, 1);
-    let (home, title) = (object.home, format!("{} {}/{}", object.home.kind(), s.status.name.namespace, object.name));
-    thought.quiet(Step::WriteSettings { object }, if home == SettingsHome::ConfigMap { WRITTEN_S } else { PASSED_ON_S });
-    thought.writes(title, changes.iter().flat_map(|change| lines(home, change)).collect());
+fn simulate(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool) -> QuorumSimulation {
+    let mut sim = QuorumSimulation::new(cx);
+    let Some(object) = SettingsObject::for_ensemble(cx.status, cx.stateful_set).filter(|_| !changes.is_empty()) else { return sim };
+    sim.push(Step::Recheck, 1);
+    let (source, title) = (object.source, format!("{} {}/{}", object.source.kind(), cx.status.name.namespace, object.name));
+    sim.push(Step::WriteSettings { object }, if source == SettingsSource::ConfigMap { CONFIG_MAP_WRITE_S } else { OPERATOR_WRITE_S });
+    sim.record_write(title, changes.iter().flat_map(|change| diff_lines(source, change)).collect());
     if !later {
-        restart::each(&mut thought, s);
-        thought.quiet(Step::Watch { seconds: s.pace.watch_s }, s.pace.watch_s);
+        restart::simulate_all(&mut sim, cx);
+        sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
     }
-    thought
+    sim
 }
 
 /// Returns the diff that a change makes in the settings object.
-pub(super) fn lines(home: SettingsHome, change: &SettingChange) -> Vec<DiffLine> {
-    let before = change.before.as_deref().map(|value| DiffLine::Removed(home.line(change.key, value)));
-    let after = change.wanted(home).map(|value| DiffLine::Added(home.line(change.key, value)));
+pub(super) fn diff_lines(source: SettingsSource, change: &SettingChange) -> Vec<DiffLine> {
+    let before = change.before.as_deref().map(|value| DiffLine::Removed(source.line(change.key, value)));
+    let after = change.desired_value(source).map(|value| DiffLine::Added(source.line(change.key, value)));
     before.into_iter().chain(after).collect()
 }
 

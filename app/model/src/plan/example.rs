@@ -1,28 +1,28 @@
 //! A builder of example ensembles for plan tests.
 
+mod labels;
+mod last_good;
 mod members;
 mod owner;
 mod plans;
-mod served;
-mod words;
 
-pub use words::words;
+pub use labels::step_labels;
 
-use super::{Pace, Served, Situation};
+use super::{LastKnownGood, Pace, PlanContext};
 use crate::{
-    Cell, EnsembleName, EnsembleStatus, Health, Member, MemberState, MyId, OperationId, Permission, Quorum, Strip, Timestamp,
+    EnsembleName, EnsembleStatus, Health, Member, MemberState, MyId, OperationId, Permission, Quorum, QuorumBar, Timestamp, VoterState,
     ensemble::{
-        driver::{DriverKind, Layer, Layout, Membership, OwnerSize, RolloutHold},
+        driver::{DriverKind, Layer, Membership, OwnerSize, RolloutBlocker, ScalingMethod},
         finding::Finding,
         member::{PeerType, PodFacts, Volume},
-        owner_trouble::OwnerTrouble,
+        operator_problem::OperatorProblem,
         stopped::Stopped,
-        storage::{Place, Storage},
+        storage::{Storage, StorageLocation},
     },
-    kubernetes::node::{Node, PodAsks},
+    kubernetes::node::{Node, PodRequirements},
 };
 
-const AT: Timestamp = Timestamp::from_ms(1_795_442_537_000);
+const NOW: Timestamp = Timestamp::from_ms(1_795_442_537_000);
 
 /// Builds an ensemble created by Menagerie, in which member 1 leads and all members serve.
 pub fn ensemble(voters: MyId) -> Example {
@@ -33,16 +33,16 @@ pub fn ensemble(voters: MyId) -> Example {
             uid: "set".into(),
             resource_version: "7".into(),
             driver: DriverKind::StatefulSet,
-            layout: Layout::Menagerie,
-            chain: vec![Layer::named("StatefulSet", "apps/v1", "orders")],
+            scaling: ScalingMethod::Menagerie,
+            chain: vec![Layer::unwatched("StatefulSet", "apps/v1", "orders")],
             evidence: vec![],
-            health: Health::Serves,
-            since: AT,
-            underway: None,
+            health: Health::Healthy,
+            since: NOW,
+            maintenance: None,
             findings: vec![],
             quorum: Quorum { voters: u16::from(voters), serving: u16::from(voters) },
             weights: None,
-            strip: Strip::new(vec![], vec![]),
+            quorum_bar: QuorumBar::new(vec![], vec![]),
             leader: None,
             spare_volumes: vec![],
             replicas: u16::from(voters),
@@ -54,22 +54,22 @@ pub fn ensemble(voters: MyId) -> Example {
             data_size: None,
             lag: None,
             client_endpoint: None,
-            changed_at: AT,
-            seen_at: AT,
+            changed_at: NOW,
+            seen_at: NOW,
             events: vec![],
         },
-        asks: PodAsks::default(),
+        requirements: PodRequirements::default(),
         nodes: None,
         size: None,
-        troubles: vec![],
-        volumes_go_by: None,
-        volumes_go_with_members: None,
-        idle_finalizer: None,
+        problems: vec![],
+        deletes_volumes_on_delete: None,
+        deletes_volumes_on_scale: None,
+        orphaned_finalizer: None,
         stopped: None,
-        served: Served::default(),
+        last_good: LastKnownGood::default(),
         update_strategy: "RollingUpdate",
-        rollout_hold: None,
-        membership: Membership { grace_s: Some(90), lists_are_read: true },
+        rollout_blocker: None,
+        membership: Membership { grace_s: Some(90), restarts_on_list_change: true },
         can_reconfig: true,
         running: None,
         missing: vec![],
@@ -84,7 +84,7 @@ fn member(myid: MyId) -> Member {
         peer_type: PeerType::Participant,
         state: MemberState::Follower,
         since: None,
-        cell: Cell::Follower,
+        cell: VoterState::Follower,
         behind: Some(0),
         srvr: None,
         mntr: None,
@@ -96,29 +96,29 @@ fn member(myid: MyId) -> Member {
             storage_class: None,
             deleting: false,
         }),
-        storage: kept_on(&format!("data-orders-{}", myid - 1)),
-        survey: Default::default(),
+        storage: storage_on(&format!("data-orders-{}", myid - 1)),
+        diagnostics: Default::default(),
     }
 }
 
-fn kept_on(claim: &str) -> Storage {
-    let place = Place::Claim { claim: claim.into(), deleting: false };
-    Storage { data: place.clone(), log: place, beside: vec![] }
+fn storage_on(claim: &str) -> Storage {
+    let location = StorageLocation::Claim { claim: claim.into(), deleting: false };
+    Storage { data: location.clone(), log: location, other_claims: vec![] }
 }
 
 pub struct Example {
     pub status: EnsembleStatus,
-    asks: PodAsks,
+    requirements: PodRequirements,
     nodes: Option<Vec<Node>>,
     size: Option<OwnerSize>,
-    troubles: Vec<(OwnerTrouble, Timestamp)>,
-    volumes_go_by: Option<&'static str>,
-    volumes_go_with_members: Option<&'static str>,
-    idle_finalizer: Option<&'static str>,
+    problems: Vec<(OperatorProblem, Timestamp)>,
+    deletes_volumes_on_delete: Option<&'static str>,
+    deletes_volumes_on_scale: Option<&'static str>,
+    orphaned_finalizer: Option<&'static str>,
     stopped: Option<Stopped>,
-    served: Served,
+    last_good: LastKnownGood,
     update_strategy: &'static str,
-    rollout_hold: Option<RolloutHold>,
+    rollout_blocker: Option<RolloutBlocker>,
     membership: Membership,
     can_reconfig: bool,
     running: Option<OperationId>,
@@ -126,7 +126,7 @@ pub struct Example {
 }
 
 impl Example {
-    pub fn finding(mut self, finding: Finding) -> Self {
+    pub fn with_finding(mut self, finding: Finding) -> Self {
         self.status.findings.push(finding);
         self
     }
@@ -146,54 +146,54 @@ impl Example {
         self
     }
 
-    pub fn without(mut self, permission: Permission) -> Self {
+    pub fn without_permission(mut self, permission: Permission) -> Self {
         self.missing.push(permission);
         self
     }
 
-    pub fn among(mut self, nodes: Vec<Node>) -> Self {
+    pub fn with_nodes(mut self, nodes: Vec<Node>) -> Self {
         self.nodes = Some(nodes);
         self
     }
 
-    pub fn asking(mut self, asks: PodAsks) -> Self {
-        self.asks = asks;
+    pub fn with_requirements(mut self, requirements: PodRequirements) -> Self {
+        self.requirements = requirements;
         self
     }
 
-    pub fn situation(&self) -> Situation<'_> {
-        Situation {
+    pub fn context(&self) -> PlanContext<'_> {
+        PlanContext {
             status: &self.status,
             stateful_set: &self.status.name.name,
-            asks: &self.asks,
-            beside: &[],
+            requirements: &self.requirements,
+            colocated: &[],
             size: self.size.as_ref(),
-            troubles: &self.troubles,
-            volumes_go_by: self.volumes_go_by,
-            volumes_go_with_members: self.volumes_go_with_members,
-            idle_finalizer: self.idle_finalizer,
+            problems: &self.problems,
+            deletes_volumes_on_delete: self.deletes_volumes_on_delete,
+            deletes_volumes_on_scale: self.deletes_volumes_on_scale,
+            orphaned_finalizer: self.orphaned_finalizer,
             stopped: self.stopped.as_ref(),
-            served: &self.served,
+            last_good: &self.last_good,
             update_strategy: self.update_strategy,
-            rollout_hold: self.rollout_hold.as_ref(),
+            rollout_blocker: self.rollout_blocker.as_ref(),
             membership: self.membership,
             can_reconfig: self.can_reconfig,
             running: self.running.as_ref(),
             missing: &self.missing,
             pace: Pace { steady_s: 10, watch_s: 30 },
-            now: AT,
+            now: NOW,
         }
     }
 
-    pub fn each(mut self, which: impl Fn(&Member) -> bool, change: impl Fn(&mut Member)) -> Self {
-        self.status.members.iter_mut().filter(|m| which(m)).for_each(change);
+    pub fn update_members(mut self, filter: impl Fn(&Member) -> bool, change: impl Fn(&mut Member)) -> Self {
+        self.status.members.iter_mut().filter(|m| filter(m)).for_each(change);
         self
     }
 
-    fn settled(mut self) -> Self {
+    fn recompute(mut self) -> Self {
         let members = &self.status.members;
-        self.status.strip = Strip::of(members.iter(), self.status.weights.as_ref());
-        self.status.quorum = self.status.strip.quorum();
+        self.status.quorum_bar = QuorumBar::from_members(members.iter(), self.status.weights.as_ref());
+        self.status.quorum = self.status.quorum_bar.quorum();
         self.status.leader = members.iter().position(|m| m.state == MemberState::Leader).map(|index| index as u16);
         self
     }

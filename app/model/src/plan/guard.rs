@@ -2,12 +2,12 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{NoTrigger, Untried, copies::Copies, scale::StaticList, upgrade::VersionChange};
+use super::{TriggerBlocker, Unverified, data_loss::DataAtRisk, scale::StaticListRisk, upgrade::VersionChange};
 use crate::{
     MyId, OperationId, Permission, ServerFault,
     access::Verb,
-    action::{create::Volumes, setting::SettingKey, size::SizeFault},
-    ensemble::{driver::DriverKind, finding::DownCause, owner_trouble::OwnerTrouble},
+    action::{create::VolumePolicy, setting::SettingKey, size::SizeError},
+    ensemble::{driver::DriverKind, finding::DownCause, operator_problem::OperatorProblem},
     kubernetes::node::NodeFit,
 };
 
@@ -45,7 +45,8 @@ pub enum GuardFact {
         myid: MyId,
     },
     /// A non-serving voter that the scaling itself brings back (`stays`) or removes.
-    VoterPutRight {
+    #[serde(rename = "VoterPutRight")]
+    VoterFixedByScaling {
         myid: MyId,
         stays: bool,
     },
@@ -83,8 +84,10 @@ pub enum GuardFact {
         programs: Vec<String>,
     },
     /// The state of the operator's objects forbids the action.
-    OwnerTroubled {
-        trouble: OwnerTrouble,
+    #[serde(rename = "OwnerTroubled")]
+    OperatorProblem {
+        #[serde(rename = "trouble")]
+        problem: OperatorProblem,
     },
     /// Whether Menagerie knows how the members' server lists are generated.
     LayoutUnderstood {
@@ -99,33 +102,39 @@ pub enum GuardFact {
         pods: Vec<String>,
     },
     /// The ensemble has one member, so it is unavailable during a restart.
-    SingleMemberAway,
+    #[serde(rename = "SingleMemberAway")]
+    SingleMemberOutage,
     /// The requested number of voters.
     TargetSize {
         to: u16,
-        fault: Option<SizeFault>,
+        #[serde(rename = "fault")]
+        error: Option<SizeError>,
     },
     /// The sizes that the operator supports. No other size is ever written to its object.
     OwnerSizes {
         object: String,
-        least: u16,
-        most: u16,
+        #[serde(rename = "least")]
+        min: u16,
+        #[serde(rename = "most")]
+        max: u16,
         fits: bool,
     },
     /// The members have static server lists, so scaling would lose the data or the quorum.
     ListsStatic {
         object: String,
         stateful_set: String,
-        why: StaticList,
+        why: StaticListRisk,
     },
     /// Clients are connected, so a removed member is killed before it gives up its vote. `field` is the setting that gives it more time.
-    StopsTooSoon {
+    #[serde(rename = "StopsTooSoon")]
+    GracePeriodTooShort {
         object: String,
         field: String,
         seconds: u32,
     },
     /// The ensemble briefly has an even number of voters.
-    EvenOnTheWay {
+    #[serde(rename = "EvenOnTheWay")]
+    TemporarilyEven {
         voters: u16,
     },
     /// The new ensemble adopts the data of an earlier one. `known` says whether it can read that data.
@@ -168,8 +177,9 @@ pub enum GuardFact {
         taken_by: Option<String>,
     },
     /// The new ensemble's data will be deleted with the ensemble or with its pods.
-    DataGoes {
-        volumes: Volumes,
+    #[serde(rename = "DataGoes")]
+    DataNotRetained {
+        volumes: VolumePolicy,
     },
     /// The image may have to be pulled.
     ImagePull {
@@ -184,7 +194,8 @@ pub enum GuardFact {
         version: String,
     },
     /// The namespace will be created too.
-    NamespaceMade {
+    #[serde(rename = "NamespaceMade")]
+    NamespaceCreated {
         namespace: String,
     },
     /// No ready OpenSaola operator watches the namespace; `watched` lists those that are watched. An operator that Menagerie can't see may
@@ -206,7 +217,8 @@ pub enum GuardFact {
         verb: Verb,
     },
     /// Menagerie itself lacks required Kubernetes permissions in the namespace.
-    PanelMayNot {
+    #[serde(rename = "PanelMayNot")]
+    MissingPermissions {
         cluster: String,
         namespace: String,
         missing: Vec<Permission>,
@@ -223,11 +235,13 @@ pub enum GuardFact {
     ChrootsLost {
         objects: Vec<String>,
     },
-    VolumesKept {
+    #[serde(rename = "VolumesKept")]
+    VolumesRetained {
         claims: Vec<String>,
     },
     /// The data should be retained, but deleting this object deletes the volumes.
-    VolumesNotKept {
+    #[serde(rename = "VolumesNotKept")]
+    VolumesNotRetained {
         object: String,
     },
     /// Another manager owns a field that would be written.
@@ -247,11 +261,13 @@ pub enum GuardFact {
         change: VersionChange,
     },
     /// With this driver the owner chooses the image, so Menagerie doesn't change it.
-    ImageElsewhere {
+    #[serde(rename = "ImageElsewhere")]
+    UpgradeUnsupported {
         driver: DriverKind,
     },
     /// The object that holds the settings, or `None` if Menagerie can't change them for this kind of ensemble.
-    SettingsKept {
+    #[serde(rename = "SettingsKept")]
+    SettingsSource {
         driver: DriverKind,
         object: Option<String>,
     },
@@ -269,7 +285,8 @@ pub enum GuardFact {
     /// Like `TickTimeChanges`, but the operator has written fixed session timeout limits, which don't follow `tickTime`.
     SessionLimitsStay,
     /// The object that holds the pod template, or `None` if Menagerie can't change it for this kind of ensemble.
-    PodTemplateKept {
+    #[serde(rename = "PodTemplateKept")]
+    PodTemplateSource {
         driver: DriverKind,
         object: Option<String>,
     },
@@ -278,7 +295,8 @@ pub enum GuardFact {
         count: u16,
     },
     /// The data would take more than a third of the lowered heap, both in MiB.
-    HeapCrowded {
+    #[serde(rename = "HeapCrowded")]
+    HeapPressure {
         data_mb: u32,
         heap_mb: u32,
     },
@@ -289,13 +307,15 @@ pub enum GuardFact {
         fit: NodeFit,
     },
     /// Anti-affinity requires a separate node or zone for each member. `places` is the number available, if known.
-    PlacesApart {
+    #[serde(rename = "PlacesApart")]
+    AntiAffinityDomains {
         members: u16,
         places: Option<u16>,
         zones: bool,
     },
     /// No node could run this pod's replacement.
-    NoPlaceFor {
+    #[serde(rename = "NoPlaceFor")]
+    PodUnschedulable {
         pod: String,
         fit: NodeFit,
     },
@@ -309,7 +329,8 @@ pub enum GuardFact {
         lower: String,
     },
     /// The image must be pulled, because no node is known to have it or because the pull policy is `Always`.
-    ImageNotThere {
+    #[serde(rename = "ImageNotThere")]
+    ImagePullRequired {
         image: String,
         always: bool,
     },
@@ -319,7 +340,8 @@ pub enum GuardFact {
         pods: Vec<String>,
         image: Option<(String, String)>,
         volumes: bool,
-        ours: bool,
+        #[serde(rename = "ours")]
+        owns_template: bool,
     },
     /// A quota is already exceeded, so a new pod would be refused.
     QuotaExceeded {
@@ -348,7 +370,8 @@ pub enum GuardFact {
         pods: Vec<String>,
     },
     /// Like `AntiAffinityDomains` when nodes can't be read. `nodes` counts the nodes on which members run now.
-    MembersApart {
+    #[serde(rename = "MembersApart")]
+    AntiAffinityNodes {
         members: u16,
         nodes: u16,
         zones: bool,
@@ -360,19 +383,23 @@ pub enum GuardFact {
         stopped: bool,
     },
     /// The driver can't stop the ensemble and keep its data.
-    StopElsewhere {
+    #[serde(rename = "StopElsewhere")]
+    StopUnsupported {
         driver: DriverKind,
     },
     /// The ensemble is unavailable until it is started again.
-    NobodyServes,
+    #[serde(rename = "NobodyServes")]
+    OutageUntilStart,
     /// Members whose data does not outlive their pods, and whether others hold it meanwhile.
-    Copies(Copies),
+    #[serde(rename = "Copies")]
+    DataAtRisk(DataAtRisk),
     /// The data of these members is in their pods and would be lost. Only occurs in operations stored by an earlier release.
     DataInPods {
         pods: Vec<String>,
     },
     /// This object deletes the volumes when its members are scaled away.
-    VolumesGoWithMembers {
+    #[serde(rename = "VolumesGoWithMembers")]
+    VolumesDeletedOnScale {
         object: String,
     },
     /// These members have no vote, so a scaling hasn't finished.
@@ -380,9 +407,11 @@ pub enum GuardFact {
         members: Vec<MyId>,
     },
     /// The number of members to start, and whether it was recorded at the stop or inferred from the existing volumes.
-    ComeBack {
+    #[serde(rename = "ComeBack")]
+    MembersToStart {
         members: u16,
-        noted: bool,
+        #[serde(rename = "noted")]
+        recorded: bool,
     },
     /// These members start without their volume.
     VolumesMissing {
@@ -392,7 +421,8 @@ pub enum GuardFact {
     SizeUnsettled {
         object: String,
         declared: u16,
-        wanted: u16,
+        #[serde(rename = "wanted")]
+        replicas: u16,
         voters: u16,
     },
     /// No change has failed.
@@ -406,16 +436,20 @@ pub enum GuardFact {
         revision: Option<String>,
     },
     /// No member has served with this configuration yet, and after a stop all would start with it.
-    NeverServed {
-        what: Untried,
+    #[serde(rename = "NeverServed")]
+    Unverified {
+        what: Unverified,
     },
     /// The template changed while the ensemble was stopped. The last known good one is restored first.
-    TemplateReturns,
+    #[serde(rename = "TemplateReturns")]
+    TemplateRolledBack,
     /// Followers with the new tick would time out between two pings of a leader with the old one. `min` is the smallest safe tick.
-    TickFallsOut {
+    #[serde(rename = "TickFallsOut")]
+    TickTooShort {
         from: u32,
         to: u32,
-        least: u32,
+        #[serde(rename = "least")]
+        min: u32,
     },
     /// A starting member has less time to sync than it needs on a slow disk.
     InitLimitShort {
@@ -434,7 +468,8 @@ pub enum GuardFact {
         myid: MyId,
     },
     /// The member has a vote but is beyond the StatefulSet's replicas, so no new pod would be created.
-    MemberUnwanted {
+    #[serde(rename = "MemberUnwanted")]
+    MemberScaledAway {
         myid: MyId,
         replicas: u16,
     },
@@ -454,10 +489,11 @@ pub enum GuardFact {
     },
     /// Triggering a restart by the owner would have no effect.
     NoTrigger {
-        why: NoTrigger,
+        why: TriggerBlocker,
     },
     /// The trigger marks this object, but the upstream operator ignores the mark.
-    TriggerUnheard {
+    #[serde(rename = "TriggerUnheard")]
+    TriggerIgnored {
         object: String,
     },
     /// Members restart by ordinal regardless of the leader, which causes up to this many elections.
@@ -465,7 +501,8 @@ pub enum GuardFact {
         elections: u16,
     },
     /// The owner continues on its own once it has started.
-    NotHeldBack,
+    #[serde(rename = "NotHeldBack")]
+    CannotPause,
 }
 
 impl Guard {
@@ -482,7 +519,7 @@ impl Guard {
     }
 
     /// Returns the first blocking guard's fact.
-    pub fn obstacle(guards: impl IntoIterator<Item = Self>) -> Option<GuardFact> {
+    pub fn first_blocker(guards: impl IntoIterator<Item = Self>) -> Option<GuardFact> {
         guards.into_iter().find(|guard| guard.outcome == GuardOutcome::Blocks).map(|guard| guard.fact)
     }
 }

@@ -54,7 +54,7 @@ pub enum Intent {
 
 impl Intent {
     /// A restart performed by Menagerie.
-    pub const RESTART: Intent = Intent::Restart { by: RestartBy::Panel };
+    pub const RESTART: Intent = Intent::Restart { by: RestartBy::Menagerie };
 
     pub const fn action(&self) -> ActionKind {
         match self {

@@ -4,18 +4,18 @@
 //! regardless of the leader.
 
 use super::{
-    DiffLine, Guard, GuardFact, Intent, Plan, Situation, Step,
-    copies::{self, Ending},
-    guards, placing,
-    rehearsal::Rehearsal,
-    restart::{self, back_s},
+    DiffLine, Guard, GuardFact, Intent, Plan, PlanContext, Step,
+    data_loss::{self, Termination},
+    guards,
+    restart::{self, rejoin_s},
+    rollback, scheduling,
+    simulation::QuorumSimulation,
     upgrade::operator_pause,
-    way_back,
 };
 use crate::{
     Member, MyId,
-    action::pod_template::{PodChange, PodHome, PodKey, PodObject},
-    ensemble::{heap, owner_trouble::OwnerTrouble},
+    action::pod_template::{PodChange, PodKey, PodObject, PodTemplateSource},
+    ensemble::{heap, operator_problem::OperatorProblem},
     kubernetes::node::Node,
 };
 
@@ -25,52 +25,53 @@ const WRITE_S: u16 = 2;
 const OPERATOR_S: u16 = 30;
 
 /// Plans a pod template change. `nodes` are the cluster's nodes, if they can be read.
-pub fn plan(s: &Situation<'_>, changes: &[PodChange], nodes: Option<&[Node]>) -> Plan {
-    let mut guards = conditions(s);
+pub fn plan(cx: &PlanContext<'_>, changes: &[PodChange], nodes: Option<&[Node]>) -> Plan {
+    let mut guards = preconditions(cx);
     let count = changes.len() as u16;
     let changed = GuardFact::PodTemplateChanged { count };
     guards.push(if count == 0 { Guard::blocks(changed) } else { Guard::passes(changed) });
-    guards.extend(heap_holds(s, changes));
-    guards.extend(placing::of_template(s, changes, nodes));
-    let rehearsed = rehearse(s, changes).end();
-    Plan::new(s, Intent::PodTemplate { changes: changes.to_vec() }, guards, rehearsed)
+    guards.extend(check_heap(cx, changes));
+    guards.extend(scheduling::check_template(cx, changes, nodes));
+    let simulated = simulate(cx, changes).finish();
+    Plan::new(cx, Intent::PodTemplate { changes: changes.to_vec() }, guards, simulated)
 }
 
 /// Returns the reason why the pod template can't be changed, if there is one.
-pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
-    Guard::obstacle(conditions(s))
+pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
+    Guard::first_blocker(preconditions(cx))
 }
 
-fn conditions(s: &Situation<'_>) -> Vec<Guard> {
-    let object = object(s);
-    let by_itself = object.as_ref().is_some_and(|object| object.home.rolls_by_itself());
-    let spared = template_heals(s, object.as_ref());
-    let mut guards = vec![kept(s, object.as_ref())];
-    guards.extend(way_back::common(s, &spared));
-    guards.extend(guards::owners_well(s, if by_itself { OwnerTrouble::blocks_upgrade } else { OwnerTrouble::blocks_restart }));
-    guards.extend(guards::voters_serve(s, &spared));
-    let watched = !by_itself || s.status.driver.members_take_their_vote();
-    guards.extend(copies::guards(s, if watched { Ending::InTurn } else { Ending::Unwatched }));
-    guards.extend(if by_itself { operator_pause(s) } else { restart::writes_pause(s) });
+fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
+    let object = template_object(cx);
+    let owner_rolls = object.as_ref().is_some_and(|object| object.source.rolls_automatically());
+    let tolerated = tolerated_voters(cx, object.as_ref());
+    let mut guards = vec![check_template_source(cx, object.as_ref())];
+    guards.extend(rollback::common_guards(cx, &tolerated));
+    guards
+        .extend(guards::operator_problems(cx, if owner_rolls { OperatorProblem::blocks_upgrade } else { OperatorProblem::blocks_restart }));
+    guards.extend(guards::voters_serve(cx, &tolerated));
+    let waits_for_sync = !owner_rolls || cx.status.driver.members_promote_themselves();
+    guards.extend(data_loss::guards(cx, if waits_for_sync { Termination::Rolling } else { Termination::RollingOnReady }));
+    guards.extend(if owner_rolls { operator_pause(cx) } else { restart::writes_pause(cx) });
     guards
 }
 
 /// Checks that a lowered heap still fits the data, and blocks if the data alone would fill it. Raising the heap is always safe.
-fn heap_holds(s: &Situation<'_>, changes: &[PodChange]) -> Option<Guard> {
-    let number = |value: &Option<String>| value.as_ref().and_then(|value| value.parse::<u32>().ok());
+fn check_heap(cx: &PlanContext<'_>, changes: &[PodChange]) -> Option<Guard> {
+    let parse = |value: &Option<String>| value.as_ref().and_then(|value| value.parse::<u32>().ok());
     let change = changes.iter().find(|change| change.key == PodKey::HeapMb)?;
-    let heap_mb = number(&change.after).filter(|after| number(&change.before).is_none_or(|before| *after < before))?;
-    let data_mb = heap::crowds(heap::tree_size(s.status.data_size?, s.status.znodes.unwrap_or_default()), heap_mb)?;
-    let fact = GuardFact::HeapCrowded { data_mb, heap_mb };
+    let heap_mb = parse(&change.after).filter(|after| parse(&change.before).is_none_or(|before| *after < before))?;
+    let data_mb = heap::pressure(heap::tree_size(cx.status.data_size?, cx.status.znodes.unwrap_or_default()), heap_mb)?;
+    let fact = GuardFact::HeapPressure { data_mb, heap_mb };
     Some(if data_mb >= heap_mb { Guard::blocks(fact) } else { Guard::warns(fact) })
 }
 
-fn object(s: &Situation<'_>) -> Option<PodObject> {
-    PodObject::of(s.status, s.stateful_set, s.size)
+fn template_object(cx: &PlanContext<'_>) -> Option<PodObject> {
+    PodObject::for_ensemble(cx.status, cx.stateful_set, cx.size)
 }
 
-fn kept(s: &Situation<'_>, object: Option<&PodObject>) -> Guard {
-    let fact = GuardFact::PodTemplateKept { driver: s.status.driver, object: object.map(PodObject::title) };
+fn check_template_source(cx: &PlanContext<'_>, object: Option<&PodObject>) -> Guard {
+    let fact = GuardFact::PodTemplateSource { driver: cx.status.driver, object: object.map(PodObject::title) };
     if object.is_some() { Guard::passes(fact) } else { Guard::blocks(fact) }
 }
 
@@ -79,65 +80,65 @@ fn kept(s: &Situation<'_>, object: Option<&PodObject>) -> Guard {
 /// If Menagerie replaces the pods, only a sole down voter qualifies: deleting it costs nothing, and the others aren't touched until it
 /// serves. If the owner replaces them, all down voters qualify as long as the quorum is safe. With ordered pod management, Kubernetes
 /// deletes no pod while any is down.
-fn template_heals(s: &Situation<'_>, object: Option<&PodObject>) -> Vec<MyId> {
-    let lost: Vec<&Member> = s.voters().filter(|voter| !voter.state.serves()).collect();
+fn tolerated_voters(cx: &PlanContext<'_>, object: Option<&PodObject>) -> Vec<MyId> {
+    let down: Vec<&Member> = cx.voters().filter(|voter| !voter.state.is_serving()).collect();
     let has_pod = |voter: &&Member| voter.facts.is_some();
-    let is_wanted = |voter: &&Member| u16::from(voter.myid) <= s.status.replicas;
-    let are_spared = match object.map(|object| object.home) {
+    let is_within_replicas = |voter: &&Member| u16::from(voter.myid) <= cx.status.replicas;
+    let are_tolerated = match object.map(|object| object.source) {
         // Kubernetes doesn't wait for a member that was scaled away, and no template brings it back.
-        Some(PodHome::Pravega | PodHome::OpenSaola) if s.leader().is_some() => {
-            let is_awaited = lost.iter().filter(|voter| is_wanted(voter)).any(has_pod);
-            is_awaited || !lost.iter().any(is_wanted) && survives(s, |voter| voter.state.serves())
+        Some(PodTemplateSource::Pravega | PodTemplateSource::OpenSaola) if cx.leader().is_some() => {
+            let is_awaited = down.iter().filter(|voter| is_within_replicas(voter)).any(has_pod);
+            is_awaited || !down.iter().any(is_within_replicas) && survives_one_loss(cx, |voter| voter.state.is_serving())
         }
-        Some(PodHome::Stackable) if s.leader().is_some() => lost.iter().all(has_pod) && bears_the_next(s),
-        _ => way_back::only_lost(s).is_some(),
+        Some(PodTemplateSource::Stackable) if cx.leader().is_some() => down.iter().all(has_pod) && survives_parallel_rollout(cx),
+        _ => rollback::sole_down_voter(cx).is_some(),
     };
-    lost.iter().filter(|_| are_spared).map(|voter| voter.myid).collect()
+    down.iter().filter(|_| are_tolerated).map(|voter| voter.myid).collect()
 }
 
 /// Returns whether the voters that `up` selects keep a quorum after losing one more.
-fn survives(s: &Situation<'_>, there: impl Fn(&Member) -> bool) -> bool {
-    let there: Vec<MyId> = s.voters().filter(|voter| there(voter)).map(|voter| voter.myid).collect();
-    s.status.votes().survive(&there) > Some(0)
+fn survives_one_loss(cx: &PlanContext<'_>, up: impl Fn(&Member) -> bool) -> bool {
+    let up: Vec<MyId> = cx.voters().filter(|voter| up(voter)).map(|voter| voter.myid).collect();
+    cx.status.votes().fault_tolerance(&up) > Some(0)
 }
 
 /// Returns whether the quorum survives a rollout with parallel pod management, which Stackable uses.
 ///
 /// Kubernetes starts with the highest ordinal and then deletes the next pod, even if others are down.
-fn bears_the_next(s: &Situation<'_>) -> bool {
-    let highest = s.status.members.iter().map(|member| member.myid).max();
-    survives(s, |voter| voter.state.serves() || Some(voter.myid) == highest)
+fn survives_parallel_rollout(cx: &PlanContext<'_>) -> bool {
+    let highest = cx.status.members.iter().map(|member| member.myid).max();
+    survives_one_loss(cx, |voter| voter.state.is_serving() || Some(voter.myid) == highest)
 }
 
-fn rehearse(s: &Situation<'_>, changes: &[PodChange]) -> Rehearsal {
-    let mut thought = Rehearsal::of(s);
-    let Some(object) = object(s).filter(|_| !changes.is_empty()) else { return thought };
-    thought.quiet(Step::CheckAgain, 1);
-    thought.quiet(Step::WritePodTemplate { object: object.clone() }, WRITE_S);
-    thought.writes(format!("{} {}/{}", object.home.kind(), s.status.name.namespace, object.name), lines(s, &object, changes));
-    if object.home.rolls_by_itself() {
+fn simulate(cx: &PlanContext<'_>, changes: &[PodChange]) -> QuorumSimulation {
+    let mut sim = QuorumSimulation::new(cx);
+    let Some(object) = template_object(cx).filter(|_| !changes.is_empty()) else { return sim };
+    sim.push(Step::Recheck, 1);
+    sim.push(Step::WritePodTemplate { object: object.clone() }, WRITE_S);
+    sim.record_write(format!("{} {}/{}", object.source.kind(), cx.status.name.namespace, object.name), diff_lines(cx, &object, changes));
+    if object.source.rolls_automatically() {
         // Show the highest ordinal as restarting, because the operator starts there. The others follow within the same step.
-        let first = s.status.members.iter().map(|member| member.myid).max().unwrap_or(1);
-        let about_s = OPERATOR_S.saturating_add((s.status.members.len() as u16).saturating_mul(back_s(s)));
-        thought.restart(Step::AwaitPods { object }, first, about_s);
+        let first = cx.status.members.iter().map(|member| member.myid).max().unwrap_or(1);
+        let about_s = OPERATOR_S.saturating_add((cx.status.members.len() as u16).saturating_mul(rejoin_s(cx)));
+        sim.restart(Step::AwaitPods { object }, first, about_s);
     } else {
-        restart::each(&mut thought, s);
+        restart::simulate_all(&mut sim, cx);
     }
-    thought.quiet(Step::Watch { seconds: s.pace.watch_s }, s.pace.watch_s);
-    thought
+    sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
+    sim
 }
 
-fn lines(s: &Situation<'_>, object: &PodObject, changes: &[PodChange]) -> Vec<DiffLine> {
+fn diff_lines(cx: &PlanContext<'_>, object: &PodObject, changes: &[PodChange]) -> Vec<DiffLine> {
     let mut lines = Vec::new();
-    if !object.home.rolls_by_itself() && s.update_strategy != "OnDelete" {
-        lines.push(DiffLine::Removed(format!("updateStrategy.type: {}", s.update_strategy)));
+    if !object.source.rolls_automatically() && cx.update_strategy != "OnDelete" {
+        lines.push(DiffLine::Removed(format!("updateStrategy.type: {}", cx.update_strategy)));
         lines.push(DiffLine::Added("updateStrategy.type: OnDelete".into()));
     }
     for change in changes {
-        let path = object.home.path(change.key).unwrap_or_default();
-        let (gone, come) = change.lines();
-        lines.extend(gone.into_iter().map(|line| DiffLine::Removed(format!("{path}: {line}"))));
-        lines.extend(come.into_iter().map(|line| DiffLine::Added(format!("{path}: {line}"))));
+        let path = object.source.path(change.key).unwrap_or_default();
+        let (removed, added) = change.line_diff();
+        lines.extend(removed.into_iter().map(|line| DiffLine::Removed(format!("{path}: {line}"))));
+        lines.extend(added.into_iter().map(|line| DiffLine::Added(format!("{path}: {line}"))));
     }
     lines
 }

@@ -5,19 +5,19 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    DiffLine, Guard, GuardFact, Intent, Plan, Situation, Step, Untried, guards,
-    rehearsal::Rehearsal,
-    restart::{BACK_S, back_s},
+    DiffLine, Guard, GuardFact, Intent, Plan, PlanContext, Step, Unverified, guards,
+    restart::{REJOIN_S, rejoin_s},
+    simulation::QuorumSimulation,
 };
 use crate::{
     MemberState, MyId, Quorum,
-    ensemble::{driver::Layout, finding::Finding, member::Member, storage::Place},
+    ensemble::{driver::ScalingMethod, finding::Finding, member::Member, storage::StorageLocation},
 };
 
 /// The phase of a claim whose volume no longer exists.
-const LOST: &str = "Lost";
+const PHASE_LOST: &str = "Lost";
 /// The prefixes that Helm charts use for transaction log claims.
-const LOG_TEMPLATES: [&str; 5] = ["datalog-", "datalogdir-", "data-log-", "txnlog-", "txn-log-"];
+const LOG_CLAIM_PREFIXES: [&str; 5] = ["datalog-", "datalogdir-", "data-log-", "txnlog-", "txn-log-"];
 
 /// The member to replace, as it was at planning time. Objects created later aren't touched.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -47,10 +47,11 @@ impl LostMember {
 /// Falls back to conventional names if the locations are unknown, as they may be for a member that never ran.
 pub fn log_claim(member: &Member) -> Option<&String> {
     let storage = &member.storage;
-    let is_unknown = [&storage.data, &storage.log].contains(&&Place::Unknown);
-    let is_named_so = |claim: &&String| claim.strip_suffix(member.pod.as_str()).is_some_and(|template| LOG_TEMPLATES.contains(&template));
-    let is_in_use = |claim: &&String| storage.staying().chain(storage.leaving()).any(|used| used == *claim);
-    storage.beside.iter().find(is_in_use).or_else(|| storage.beside.iter().find(is_named_so).filter(|_| is_unknown))
+    let is_unknown = [&storage.data, &storage.log].contains(&&StorageLocation::Unknown);
+    let has_log_name =
+        |claim: &&String| claim.strip_suffix(member.pod.as_str()).is_some_and(|template| LOG_CLAIM_PREFIXES.contains(&template));
+    let is_in_use = |claim: &&String| storage.active_claims().chain(storage.deleting_claims()).any(|used| used == *claim);
+    storage.other_claims.iter().find(is_in_use).or_else(|| storage.other_claims.iter().find(has_log_name).filter(|_| is_unknown))
 }
 
 /// A claim to delete, as it was at planning time.
@@ -62,7 +63,7 @@ pub struct PlannedClaim {
 
 /// Facts about the member's claims and node that aren't cached, and are read at planning time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Remains {
+pub struct MemberResources {
     pub claim_uid: Option<String>,
     /// The claim that `log_claim` names.
     pub log_claim: Option<PlannedClaim>,
@@ -71,71 +72,72 @@ pub struct Remains {
 }
 
 /// Plans the replacement of a member.
-pub fn plan(s: &Situation<'_>, myid: MyId, remains: &Remains) -> Plan {
-    let mut guards = conditions(s, myid);
-    let mut thought = Rehearsal::of(s);
-    if let Some(member) = find(s, myid) {
-        let claim = member.volume.as_ref().zip(remains.claim_uid.clone());
+pub fn plan(cx: &PlanContext<'_>, myid: MyId, resources: &MemberResources) -> Plan {
+    let mut guards = preconditions(cx, myid);
+    let mut sim = QuorumSimulation::new(cx);
+    if let Some(member) = find_member(cx, myid) {
+        let claim = member.volume.as_ref().zip(resources.claim_uid.clone());
         let lost = LostMember {
             myid,
             pod: member.pod.clone(),
             uid: member.facts.as_ref().map(|facts| facts.uid.clone()),
             claim: claim.map(|(volume, uid)| PlannedClaim { name: volume.claim.clone(), uid }),
-            log_claim: remains.log_claim.clone(),
-            node: member.facts.as_ref().and_then(|facts| facts.node.clone()).filter(|_| remains.node_is_lost),
+            log_claim: resources.log_claim.clone(),
+            node: member.facts.as_ref().and_then(|facts| facts.node.clone()).filter(|_| resources.node_is_lost),
         };
         guards.extend(lost.node.clone().map(|node| Guard::warns(GuardFact::NodeLost { node })));
         let claims = lost.claims().map(|claim| claim.name.clone()).reduce(|all, next| format!("{all}, {next}"));
         guards.push(Guard::warns(GuardFact::DataReplaced { myid, claim: claims }));
-        rehearse(&mut thought, s, lost);
+        simulate(&mut sim, cx, lost);
     }
-    Plan::new(s, Intent::Replace { myid }, guards, thought.end())
+    Plan::new(cx, Intent::Replace { myid }, guards, sim.finish())
 }
 
 /// Returns the reason why the member can't be replaced, if there is one.
-pub fn obstacle(s: &Situation<'_>, myid: MyId) -> Option<GuardFact> {
-    Guard::obstacle(conditions(s, myid))
+pub fn blocker(cx: &PlanContext<'_>, myid: MyId) -> Option<GuardFact> {
+    Guard::first_blocker(preconditions(cx, myid))
 }
 
 /// Returns the member to suggest for replacement: the first with a problem that won't resolve itself. `None` for a healthy ensemble.
-pub fn candidate(s: &Situation<'_>) -> Option<MyId> {
-    let tried = |member: &Member| s.served.is_by_untried_template(&s.status.members, member);
-    let odd = s.status.odd_one();
+pub fn candidate(cx: &PlanContext<'_>) -> Option<MyId> {
+    let is_unverified = |member: &Member| cx.last_good.has_unverified_template(&cx.status.members, member);
+    let diverged = cx.status.sole_diverged_voter();
     let has_bad_volume = |member: &Member| {
-        let is_cured = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if fault.is_cured_by_replacing() && members.contains(&member.myid));
-        has_lost_volume(member) || s.status.findings.iter().any(is_cured)
+        let is_cured = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if fault.is_fixed_by_replacing() && members.contains(&member.myid));
+        has_lost_volume(member) || cx.status.findings.iter().any(is_cured)
     };
-    let is_lost =
-        |member: &&Member| member.state == MemberState::Down && !tried(member) || has_bad_volume(member) || odd == Some(member.myid);
-    s.status
+    let is_lost = |member: &&Member| {
+        member.state == MemberState::Down && !is_unverified(member) || has_bad_volume(member) || diverged == Some(member.myid)
+    };
+    cx.status
         .members
         .iter()
-        .filter(|member| (member.votes() || member.facts.is_some()) && !s.status.is_unwanted(member))
+        .filter(|member| (member.votes() || member.facts.is_some()) && !cx.status.is_scaled_away(member))
         .find(is_lost)
         .map(|member| member.myid)
 }
 
-fn conditions(s: &Situation<'_>, myid: MyId) -> Vec<Guard> {
-    let may = guards::panel_may_not(&s.status.name, s.missing);
-    let mut guards: Vec<Guard> = [guards::managed_by_other(s), may].into_iter().flatten().collect();
-    if s.is_stopped() {
+fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
+    let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
+    let mut guards: Vec<Guard> = [guards::managed_by_other(cx), permissions].into_iter().flatten().collect();
+    if cx.is_stopped() {
         guards.push(Guard::blocks(GuardFact::IsStopped { stopped: true }));
         return guards;
     }
-    guards.extend([guards::one_leader(s), data_agrees(s, myid), guards::no_other_operation(s)].into_iter().flatten());
-    match find(s, myid) {
+    guards.extend([guards::one_leader(cx), data_agrees(cx, myid), guards::no_other_operation(cx)].into_iter().flatten());
+    match find_member(cx, myid) {
         None => guards.push(Guard::blocks(GuardFact::NoSuchMember { myid })),
         Some(member) => {
             guards.extend(
-                s.status.is_unwanted(member).then(|| Guard::blocks(GuardFact::MemberUnwanted { myid, replicas: s.status.replicas })),
+                cx.status.is_scaled_away(member).then(|| Guard::blocks(GuardFact::MemberScaledAway { myid, replicas: cx.status.replicas })),
             );
-            guards.extend(still_there(member).filter(|_| s.status.odd_one() != Some(myid)));
+            guards.extend(check_not_serving(member).filter(|_| cx.status.sole_diverged_voter() != Some(myid)));
             // With an unverified template the data may be intact, and a replacement would fail the same way. Only block if a repair can
             // restore the template, or a lost member could never be replaced.
-            let tried = s.served.is_by_untried_template(&s.status.members, member) && !member.state.serves();
-            let is_repairable = tried && s.status.layout == Layout::Menagerie;
-            guards.extend(is_repairable.then(|| Guard::blocks(GuardFact::NeverServed { what: Untried::Template })));
-            guards.push(others_hold(s, myid));
+            let is_unverified = cx.last_good.has_unverified_template(&cx.status.members, member) && !member.state.is_serving();
+            let is_repairable = is_unverified && cx.status.scaling == ScalingMethod::Menagerie;
+            guards.extend(is_repairable.then(|| Guard::blocks(GuardFact::Unverified { what: Unverified::Template })));
+            guards.push(check_remaining_quorum(cx, myid));
         }
     }
     guards
@@ -144,49 +146,50 @@ fn conditions(s: &Situation<'_>, myid: MyId) -> Vec<Guard> {
 /// Allows replacing the one diverged member with a copy of the data that the others agree on.
 ///
 /// Blocks if another member has diverged, because a user must then decide which data is correct.
-fn data_agrees(s: &Situation<'_>, myid: MyId) -> Option<Guard> {
-    if s.status.odd_one() == Some(myid) { Some(Guard::warns(GuardFact::OneDiffers { myid })) } else { guards::data_agrees(s) }
+fn data_agrees(cx: &PlanContext<'_>, myid: MyId) -> Option<Guard> {
+    if cx.status.sole_diverged_voter() == Some(myid) { Some(Guard::warns(GuardFact::OneDiffers { myid })) } else { guards::data_agrees(cx) }
 }
 
-fn find<'a>(s: &Situation<'a>, myid: MyId) -> Option<&'a Member> {
-    s.status.members.iter().find(|member| member.myid == myid)
+fn find_member<'a>(cx: &PlanContext<'a>, myid: MyId) -> Option<&'a Member> {
+    cx.status.members.iter().find(|member| member.myid == myid)
 }
 
 fn has_lost_volume(member: &Member) -> bool {
-    member.volume.as_ref().is_some_and(|volume| volume.phase == LOST)
+    member.volume.as_ref().is_some_and(|volume| volume.phase == PHASE_LOST)
 }
 
 /// Blocks if the member is serving or starting, so that good data isn't discarded. A member whose volume is lost is exempt.
-fn still_there(member: &Member) -> Option<Guard> {
+fn check_not_serving(member: &Member) -> Option<Guard> {
     let myid = member.myid;
     match member.state {
         _ if has_lost_volume(member) => None,
-        state if state.serves() => Some(Guard::blocks(GuardFact::MemberServes { myid })),
+        state if state.is_serving() => Some(Guard::blocks(GuardFact::MemberServes { myid })),
         MemberState::Starting => Some(Guard::blocks(GuardFact::MemberStarts { myid })),
         _ => None,
     }
 }
 
 /// Checks that the other voters form a quorum, which has every committed write for the new member to sync.
-fn others_hold(s: &Situation<'_>, myid: MyId) -> Guard {
-    let voters = s.voters().count() as u16;
-    let serving = s.voters().filter(|voter| voter.myid != myid && voter.serves_on()).count() as u16;
+fn check_remaining_quorum(cx: &PlanContext<'_>, myid: MyId) -> Guard {
+    let voters = cx.voters().count() as u16;
+    let serving = cx.voters().filter(|voter| voter.myid != myid && voter.keeps_serving()).count() as u16;
     let fact = GuardFact::OthersServe { serving, needed: Quorum { voters, serving }.needed() };
-    if s.status.holds_without(myid) { Guard::passes(fact) } else { Guard::blocks(fact) }
+    if cx.status.has_quorum_without(myid) { Guard::passes(fact) } else { Guard::blocks(fact) }
 }
 
-fn rehearse(thought: &mut Rehearsal, s: &Situation<'_>, lost: LostMember) {
-    let namespace = &s.status.name.namespace;
-    let gone = |kind: &str, name: &str, uid: &str| (format!("{kind} {namespace}/{name}"), vec![DiffLine::Removed(format!("uid: {uid}"))]);
-    let claims = lost.claims().map(|claim| gone("PersistentVolumeClaim", &claim.name, &claim.uid));
-    let pod = lost.uid.as_ref().map(|uid| gone("Pod", &lost.pod, uid));
-    thought.quiet(Step::CheckAgain, 1);
-    let vote_s = if s.status.driver.members_take_their_vote() { BACK_S } else { 0 };
-    thought.restart(Step::ReplaceMember { lost: lost.clone() }, lost.myid, back_s(s) + BACK_S + vote_s + s.pace.steady_s);
+fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, lost: LostMember) {
+    let namespace = &cx.status.name.namespace;
+    let deletion =
+        |kind: &str, name: &str, uid: &str| (format!("{kind} {namespace}/{name}"), vec![DiffLine::Removed(format!("uid: {uid}"))]);
+    let claims = lost.claims().map(|claim| deletion("PersistentVolumeClaim", &claim.name, &claim.uid));
+    let pod = lost.uid.as_ref().map(|uid| deletion("Pod", &lost.pod, uid));
+    sim.push(Step::Recheck, 1);
+    let vote_s = if cx.status.driver.members_promote_themselves() { REJOIN_S } else { 0 };
+    sim.restart(Step::ReplaceMember { lost: lost.clone() }, lost.myid, rejoin_s(cx) + REJOIN_S + vote_s + cx.pace.steady_s);
     for (object, lines) in claims.chain(pod) {
-        thought.writes(object, lines);
+        sim.record_write(object, lines);
     }
-    thought.quiet(Step::Watch { seconds: s.pace.watch_s }, s.pace.watch_s);
+    sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
 }
 
 #[cfg(test)]

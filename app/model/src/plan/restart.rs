@@ -4,28 +4,28 @@
 //! the owner performs the restart (`by_owner`).
 
 mod by_owner;
-mod ways;
+mod methods;
 
-pub use ways::RestartWay;
+pub use methods::RestartMethod;
 
 use super::{
-    DiffLine, Guard, GuardFact, GuardOutcome, Intent, Plan, RestartBy, Situation, Step,
-    copies::{self, Ending},
+    DiffLine, Guard, GuardFact, GuardOutcome, Intent, Plan, PlanContext, RestartBy, Step,
+    data_loss::{self, Termination},
     guards,
-    rehearsal::Rehearsal,
+    simulation::QuorumSimulation,
 };
 use crate::{
     MyId,
     ensemble::{
-        driver::{DriverKind, Layout},
+        driver::{DriverKind, ScalingMethod},
         finding::Finding,
         member::{Member, MemberState},
-        owner_trouble::OwnerTrouble,
+        operator_problem::OperatorProblem,
     },
 };
 
 /// Time from deleting a pod until its server follows again, if the image is present (measured: 4.4 to 8.8 s with 200,000 znodes).
-pub(super) const BACK_S: u16 = 8;
+pub(super) const REJOIN_S: u16 = 8;
 /// Time for which writes stop during a leader election (measured: 1.1 to 1.9 s).
 pub(super) const ELECTION_S: u16 = 2;
 
@@ -35,66 +35,66 @@ pub(super) const PRAVEGA_START_S: u16 = 30;
 const PRAVEGA_DRAIN_S: u16 = 30;
 
 /// Estimates the seconds from the deletion of a pod until its server follows again.
-pub(super) fn back_s(s: &Situation<'_>) -> u16 {
-    match s.status.driver {
-        DriverKind::Pravega | DriverKind::OpenSaola if s.status.clients.is_some_and(|clients| clients > 0) => {
+pub(super) fn rejoin_s(cx: &PlanContext<'_>) -> u16 {
+    match cx.status.driver {
+        DriverKind::Pravega | DriverKind::OpenSaola if cx.status.clients.is_some_and(|clients| clients > 0) => {
             PRAVEGA_DRAIN_S + PRAVEGA_START_S
         }
         DriverKind::Pravega | DriverKind::OpenSaola => PRAVEGA_START_S,
-        DriverKind::StatefulSet | DriverKind::Stackable | DriverKind::Foreign => BACK_S,
+        DriverKind::StatefulSet | DriverKind::Stackable | DriverKind::Foreign => REJOIN_S,
     }
 }
 
 /// Plans a restart of every member.
-pub fn plan(s: &Situation<'_>, by: RestartBy) -> Plan {
+pub fn plan(cx: &PlanContext<'_>, by: RestartBy) -> Plan {
     match by {
-        RestartBy::Panel => by_panel(s),
-        RestartBy::Owner | RestartBy::Annotation => by_owner::plan(s, by),
+        RestartBy::Menagerie => plan_direct(cx),
+        RestartBy::Owner | RestartBy::Annotation => by_owner::plan(cx, by),
     }
 }
 
-fn by_panel(s: &Situation<'_>) -> Plan {
-    let spared = restart_heals(s);
-    let mut guards = guards::common(s);
+fn plan_direct(cx: &PlanContext<'_>) -> Plan {
+    let tolerated = tolerated_voters(cx);
+    let mut guards = guards::common(cx);
     // A restart is how members pick up a corrected server list, so differing lists only warn.
     guards.iter_mut().filter(|guard| guard.fact == GuardFact::ListsDiffer).for_each(|guard| guard.outcome = GuardOutcome::Warns);
-    guards.extend(guards::owners_well(s, OwnerTrouble::blocks_restart));
-    guards.extend(guards::voters_serve(s, &spared));
-    guards.extend(copies::guards(s, Ending::InTurn));
-    guards.extend(writes_pause(s));
-    guards.extend(update_strategy(s));
-    let faults = lasting_faults(s);
-    let mut rehearsed = rehearse(s).end();
+    guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_restart));
+    guards.extend(guards::voters_serve(cx, &tolerated));
+    guards.extend(data_loss::guards(cx, Termination::Rolling));
+    guards.extend(writes_pause(cx));
+    guards.extend(update_strategy(cx));
+    let faults = check_persistent_faults(cx);
+    let mut simulated = simulate(cx).finish();
     if !faults.is_empty() {
         // The operation waits at the first faulty member, so no later step finds the ensemble better than it is now.
         let is_faulty = |myid: &MyId| {
             faults.iter().any(|guard| matches!(&guard.fact, GuardFact::FaultOutlivesRestart { members, .. } if members.contains(myid)))
         };
         let from_faulty =
-            rehearsed.steps.iter_mut().skip_while(|planned| !matches!(&planned.step, Step::RestartMember { myid, .. } if is_faulty(myid)));
+            simulated.steps.iter_mut().skip_while(|planned| !matches!(&planned.step, Step::RestartMember { myid, .. } if is_faulty(myid)));
         for planned in from_faulty.skip(1) {
-            planned.during = s.status.strip.clone();
+            planned.during = cx.status.quorum_bar.clone();
         }
-        rehearsed.after = s.status.strip.clone();
+        simulated.after = cx.status.quorum_bar.clone();
     }
     guards.extend(faults);
-    Plan::new(s, Intent::RESTART, guards, rehearsed)
+    Plan::new(cx, Intent::RESTART, guards, simulated)
 }
 
 /// Warns of faults that a restart alone doesn't fix. They don't block, because the cause may already have been removed.
-fn lasting_faults(s: &Situation<'_>) -> Vec<Guard> {
+fn check_persistent_faults(cx: &PlanContext<'_>) -> Vec<Guard> {
     let warning = |finding: &Finding| match finding {
-        Finding::Faulty { members, fault } if !fault.may_pass() => {
+        Finding::Faulty { members, fault } if !fault.may_be_transient() => {
             Some(Guard::warns(GuardFact::FaultOutlivesRestart { members: members.clone(), fault: fault.clone() }))
         }
         _ => None,
     };
-    s.status.findings.iter().filter_map(warning).collect()
+    cx.status.findings.iter().filter_map(warning).collect()
 }
 
 /// Returns the reason why Menagerie can't restart the members itself, if there is one.
-pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
-    by_panel(s).obstacle().cloned()
+pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
+    plan_direct(cx).blocker().cloned()
 }
 
 /// Sorts members into restart order: non-serving members, observers, followers, the leader.
@@ -102,7 +102,7 @@ pub fn order<'a>(members: impl Iterator<Item = &'a Member>, leader: Option<MyId>
     let mut members: Vec<&Member> = members.collect();
     members.sort_by_key(|member| {
         let rank = match member {
-            member if !member.state.serves() => 0,
+            member if !member.state.is_serving() => 0,
             member if Some(member.myid) == leader => 3,
             member if !member.votes() => 1,
             _ => 2,
@@ -115,28 +115,28 @@ pub fn order<'a>(members: impl Iterator<Item = &'a Member>, leader: Option<MyId>
 /// Returns the first member to be restarted or replaced. It may be down when the guards are rechecked, because its restart may fix it.
 ///
 /// If an operator replaces the pods, this is the down voter that the plan tolerates.
-pub fn first(plan: &Plan) -> Option<MyId> {
-    taken(plan).or_else(|| spared(plan))
+pub fn first_member(plan: &Plan) -> Option<MyId> {
+    first_deleted(plan).or_else(|| tolerated_voter(plan))
 }
 
 /// Returns the equivalent of `first_member` while the plan is running.
 ///
 /// If an operator replaces the pods, the tolerated voter may be serving again while another is down, because a member that loses its leader
 /// doesn't serve until the next is elected.
-pub fn first_now(plan: &Plan, members: &[Member]) -> Option<MyId> {
-    let out = || members.iter().filter(|member| member.votes() && !member.state.serves()).map(|member| member.myid);
-    taken(plan).or_else(|| spared(plan).and_then(|planned| out().find(|myid| *myid == planned).or_else(|| out().next())))
+pub fn current_first_member(plan: &Plan, members: &[Member]) -> Option<MyId> {
+    let down = || members.iter().filter(|member| member.votes() && !member.state.is_serving()).map(|member| member.myid);
+    first_deleted(plan).or_else(|| tolerated_voter(plan).and_then(|planned| down().find(|myid| *myid == planned).or_else(|| down().next())))
 }
 
-fn taken(plan: &Plan) -> Option<MyId> {
+fn first_deleted(plan: &Plan) -> Option<MyId> {
     plan.steps.iter().find_map(|planned| match &planned.step {
         Step::RestartMember { myid, .. } => Some(*myid),
-        Step::ReplaceMember { lost } => Some(lost.myid),
+        Step::ReplaceMember { lost: down } => Some(down.myid),
         _ => None,
     })
 }
 
-fn spared(plan: &Plan) -> Option<MyId> {
+fn tolerated_voter(plan: &Plan) -> Option<MyId> {
     plan.guards.iter().find_map(|guard| match guard.fact {
         GuardFact::VoterRestartsFirst { myid } => Some(myid),
         _ => None,
@@ -147,64 +147,67 @@ fn spared(plan: &Plan) -> Option<MyId> {
 ///
 /// A voter that is down doesn't qualify, because Kubernetes restarts it anyway. Nor do two voters, because one would be missing while the
 /// other restarts.
-fn restart_heals(s: &Situation<'_>) -> Vec<MyId> {
-    let heals = |voter: &&Member| matches!(voter.state, MemberState::NotServing | MemberState::ReadOnly);
-    let lost: Vec<&Member> = s.voters().filter(|voter| !voter.state.serves()).collect();
-    match lost[..] {
-        [only] if heals(&only) => vec![only.myid],
+fn tolerated_voters(cx: &PlanContext<'_>) -> Vec<MyId> {
+    let may_recover = |voter: &&Member| matches!(voter.state, MemberState::NotServing | MemberState::ReadOnly);
+    let down: Vec<&Member> = cx.voters().filter(|voter| !voter.state.is_serving()).collect();
+    match down[..] {
+        [only] if may_recover(&only) => vec![only.myid],
         _ => Vec::new(),
     }
 }
 
 /// Returns one warning about the write outage of the whole restart.
-pub(super) fn writes_pause(s: &Situation<'_>) -> Option<Guard> {
-    match s.voters().count() {
+pub(super) fn writes_pause(cx: &PlanContext<'_>) -> Option<Guard> {
+    match cx.voters().count() {
         0 => None,
-        1 => Some(Guard::warns(GuardFact::SingleMemberAway)),
-        _ => quorum_stops(s).or(Some(Guard::warns(GuardFact::WritesPause { seconds: ELECTION_S }))),
+        1 => Some(Guard::warns(GuardFact::SingleMemberOutage)),
+        _ => quorum_stops(cx).or(Some(Guard::warns(GuardFact::WritesPause { seconds: ELECTION_S }))),
     }
 }
 
 /// Warns of members without which there is no quorum: either of two voters, or one with a decisive weight.
-pub(super) fn quorum_stops(s: &Situation<'_>) -> Option<Guard> {
-    let (votes, all) = (s.status.votes(), s.voters().map(|voter| voter.myid).collect::<Vec<_>>());
-    let pods: Vec<String> = s.voters().filter(|voter| votes.need(&all, voter.myid)).map(|voter| voter.pod.clone()).collect();
+pub(super) fn quorum_stops(cx: &PlanContext<'_>) -> Option<Guard> {
+    let (votes, all) = (cx.status.votes(), cx.voters().map(|voter| voter.myid).collect::<Vec<_>>());
+    let pods: Vec<String> = cx.voters().filter(|voter| votes.is_critical(&all, voter.myid)).map(|voter| voter.pod.clone()).collect();
     (!pods.is_empty()).then(|| Guard::warns(GuardFact::QuorumStops { pods }))
 }
 
 /// Reports an unusual update strategy. The guard passes, because Menagerie deletes the pods itself.
 ///
 /// `OnDelete` is expected on Menagerie's own StatefulSets and isn't reported.
-fn update_strategy(s: &Situation<'_>) -> Option<Guard> {
-    let own = s.status.layout == Layout::Menagerie && s.update_strategy == "OnDelete";
-    let differs = s.update_strategy != "RollingUpdate" && !own;
-    differs.then(|| Guard::passes(GuardFact::UpdateStrategy { strategy: s.update_strategy.to_owned() }))
+fn update_strategy(cx: &PlanContext<'_>) -> Option<Guard> {
+    let is_expected = cx.status.scaling == ScalingMethod::Menagerie && cx.update_strategy == "OnDelete";
+    let differs = cx.update_strategy != "RollingUpdate" && !is_expected;
+    differs.then(|| Guard::passes(GuardFact::UpdateStrategy { strategy: cx.update_strategy.to_owned() }))
 }
 
-fn rehearse(s: &Situation<'_>) -> Rehearsal {
-    let mut thought = Rehearsal::of(s);
-    thought.quiet(Step::CheckAgain, 1);
-    each(&mut thought, s);
-    thought.quiet(Step::Watch { seconds: s.pace.watch_s }, s.pace.watch_s);
-    thought
+fn simulate(cx: &PlanContext<'_>) -> QuorumSimulation {
+    let mut sim = QuorumSimulation::new(cx);
+    sim.push(Step::Recheck, 1);
+    simulate_all(&mut sim, cx);
+    sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
+    sim
 }
 
 /// Adds a restart step for every member, the leader last.
-pub(super) fn each(thought: &mut Rehearsal, s: &Situation<'_>) {
-    those(thought, s, |_| true);
+pub(super) fn simulate_all(sim: &mut QuorumSimulation, cx: &PlanContext<'_>) {
+    simulate_matching(sim, cx, |_| true);
 }
 
 /// Adds a restart step for every member that `filter` selects, the leader last.
-pub(super) fn those(thought: &mut Rehearsal, s: &Situation<'_>, is_one: impl Fn(&Member) -> bool) {
-    let leader = s.leader();
+pub(super) fn simulate_matching(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, filter: impl Fn(&Member) -> bool) {
+    let leader = cx.leader();
     // A member without a pod has nothing to delete. A guard blocks the plan if that matters.
-    for member in order(s.status.members.iter().filter(|member| is_one(member)), leader) {
+    for member in order(cx.status.members.iter().filter(|member| filter(member)), leader) {
         let Some(facts) = &member.facts else { continue };
         let leads = Some(member.myid) == leader;
         let step = Step::RestartMember { myid: member.myid, pod: member.pod.clone(), uid: facts.uid.clone(), leads };
         let election_s = if leads { ELECTION_S } else { 0 };
-        thought.restart(step, member.myid, back_s(s) + election_s + s.pace.steady_s);
-        thought.writes(format!("Pod {}/{}", s.status.name.namespace, member.pod), vec![DiffLine::Removed(format!("uid: {}", facts.uid))]);
+        sim.restart(step, member.myid, rejoin_s(cx) + election_s + cx.pace.steady_s);
+        sim.record_write(
+            format!("Pod {}/{}", cx.status.name.namespace, member.pod),
+            vec![DiffLine::Removed(format!("uid: {}", facts.uid))],
+        );
     }
 }
 

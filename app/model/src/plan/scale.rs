@@ -6,20 +6,20 @@
 //! If an operator manages the ensemble, the size is written to its object instead.
 
 mod by_owner;
-mod healed;
-mod route;
+mod recovery;
+mod steps;
 
-pub use by_owner::StaticList;
-pub use healed::healed;
+pub use by_owner::StaticListRisk;
+pub use recovery::fixed_by_scaling;
 
-use super::{Guard, GuardFact, Intent, Plan, Situation, Step, copies, guards, rehearsal::Rehearsal};
+use super::{Guard, GuardFact, Intent, Plan, PlanContext, Step, data_loss, guards, simulation::QuorumSimulation};
 use crate::{
-    MyId, Quorum, Strip,
-    action::size::{SIZES, SizeFault},
+    MyId, Quorum, QuorumBar,
+    action::size::{SIZES, SizeError},
     ensemble::{
-        driver::Layout,
+        driver::ScalingMethod,
         member::{Member, MemberState},
-        owner_trouble::OwnerTrouble,
+        operator_problem::OperatorProblem,
     },
 };
 
@@ -27,60 +27,60 @@ use crate::{
 const HANDOVER_S: u16 = 1;
 
 /// Plans scaling to `to` voters.
-pub fn plan(s: &Situation<'_>, to: u16) -> Plan {
-    let fault = SizeFault::of(to).or_else(|| is_settled_at(s, to).then_some(SizeFault::Same));
-    let mut guards = conditions(s, to);
-    let target = GuardFact::TargetSize { to, fault };
-    guards.push(if fault.is_some() { Guard::blocks(target) } else { Guard::passes(target) });
-    let mut thought = Rehearsal::of(s);
-    guards.extend(owner_sizes(s, to));
-    guards.extend(copies::of_size(s, to));
-    if fault.is_none() && s.status.layout != Layout::Other {
-        thought.quiet(Step::CheckAgain, 1);
-        route::take_left_votes(&mut thought, s);
-        let stale = route::stale_claims(s, to);
+pub fn plan(cx: &PlanContext<'_>, to: u16) -> Plan {
+    let error = SizeError::for_size(to).or_else(|| is_settled_at(cx, to).then_some(SizeError::Same));
+    let mut guards = preconditions(cx, to);
+    let target = GuardFact::TargetSize { to, error };
+    guards.push(if error.is_some() { Guard::blocks(target) } else { Guard::passes(target) });
+    let mut sim = QuorumSimulation::new(cx);
+    guards.extend(check_owner_limits(cx, to));
+    guards.extend(data_loss::check_scaling(cx, to));
+    if error.is_none() && cx.status.scaling != ScalingMethod::Other {
+        sim.push(Step::Recheck, 1);
+        steps::remove_orphaned_votes(&mut sim, cx);
+        let stale = steps::stale_claims(cx, to);
         if !stale.is_empty() {
             guards.push(Guard::warns(GuardFact::StaleVolumes { claims: stale.clone() }));
         }
-        route::clear(&mut thought, s, stale);
-        match s.size {
-            Some(size) => by_owner::route(&mut thought, s, size, to),
+        steps::delete_volumes(&mut sim, cx, stale);
+        match cx.size {
+            Some(size) => by_owner::simulate(&mut sim, cx, size, to),
             None => {
-                route::grow(&mut thought, s, to);
-                route::shrink(&mut thought, s, to);
+                steps::grow(&mut sim, cx, to);
+                steps::shrink(&mut sim, cx, to);
             }
         }
-        thought.quiet(Step::Watch { seconds: s.pace.watch_s }, s.pace.watch_s);
+        sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
     }
-    let rehearsed = thought.end();
-    guards.extend(on_the_way(s, &rehearsed.steps));
-    guards.extend(losses(s, &rehearsed.steps, to));
-    Plan::new(s, Intent::Scale { to }, guards, rehearsed)
+    let simulated = sim.finish();
+    guards.extend(check_transitions(cx, &simulated.steps));
+    guards.extend(check_losses(cx, &simulated.steps, to));
+    Plan::new(cx, Intent::Scale { to }, guards, simulated)
 }
 
 /// Returns whether scaling to `to` voters must be confirmed by typing the ensemble's name. An invalid size is left to the plan, which
 /// blocks it.
-pub fn needs_typed_name(now: &Strip, to: u16) -> bool {
-    SizeFault::of(to).is_none() && usize::from(to) < now.voters.len()
+pub fn needs_typed_name(now: &QuorumBar, to: u16) -> bool {
+    SizeError::for_size(to).is_none() && usize::from(to) < now.voters.len()
 }
 
 /// Returns a blocker if every target size is blocked.
-pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
-    let in_the_way = obstacle_to(s, s.status.replicas)?;
-    SIZES.iter().all(|to| obstacle_to(s, *to).is_some()).then_some(in_the_way)
+pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
+    let first = blocker_for_size(cx, cx.status.replicas)?;
+    SIZES.iter().all(|to| blocker_for_size(cx, *to).is_some()).then_some(first)
 }
 
 /// Returns the blocker for scaling to `to`. Also applies while the operation is running.
-pub fn obstacle_to(s: &Situation<'_>, to: u16) -> Option<GuardFact> {
-    Guard::obstacle(conditions(s, to))
+pub fn blocker_for_size(cx: &PlanContext<'_>, to: u16) -> Option<GuardFact> {
+    Guard::first_blocker(preconditions(cx, to))
 }
 
 /// Returns the guards that must hold at every step.
-fn conditions(s: &Situation<'_>, to: u16) -> Vec<Guard> {
-    let mut guards = guards::common(s);
-    guards.extend(guards::voters_serve(s, &healed(s.status, to)));
-    healed::judge(s, to, &mut guards);
-    guards.extend(layout_understood(s));
+fn preconditions(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
+    let mut guards = guards::common(cx);
+    guards.extend(guards::voters_serve(cx, &fixed_by_scaling(cx.status, to)));
+    recovery::relax_guards(cx, to, &mut guards);
+    guards.extend(check_scaling_method(cx));
     guards
 }
 
@@ -88,45 +88,45 @@ fn conditions(s: &Situation<'_>, to: u16) -> Vec<Guard> {
 ///
 /// A third-party StatefulSet's server lists can't be guessed, and changing only `spec.replicas` has lost data (bitnami/charts#32542).
 /// Menagerie's own StatefulSets need the super-user, and members in quorum mode, because a standalone server has no `reconfig`.
-fn layout_understood(s: &Situation<'_>) -> Vec<Guard> {
-    match s.status.layout {
-        Layout::Other => return vec![Guard::blocks(GuardFact::LayoutUnderstood { understood: false })],
-        Layout::Operator => {
-            let well = guards::owners_well(s, OwnerTrouble::blocks_size);
-            return well.into_iter().chain(by_owner::static_lists(s)).collect();
+fn check_scaling_method(cx: &PlanContext<'_>) -> Vec<Guard> {
+    match cx.status.scaling {
+        ScalingMethod::Other => return vec![Guard::blocks(GuardFact::LayoutUnderstood { understood: false })],
+        ScalingMethod::Operator => {
+            let problems = guards::operator_problems(cx, OperatorProblem::blocks_scaling);
+            return problems.into_iter().chain(by_owner::check_static_lists(cx)).collect();
         }
-        Layout::Menagerie => {}
+        ScalingMethod::Menagerie => {}
     }
-    let standalone = s.status.members.iter().any(|member| member.state == MemberState::Standalone);
-    let possible = s.can_reconfig && !standalone;
+    let standalone = cx.status.members.iter().any(|member| member.state == MemberState::Standalone);
+    let possible = cx.can_reconfig && !standalone;
     let fact = GuardFact::ReconfigPossible { possible };
     vec![Guard::passes(GuardFact::LayoutUnderstood { understood: true }), if possible { Guard::passes(fact) } else { Guard::blocks(fact) }]
 }
 
 /// Blocks sizes that the operator doesn't support, and warns of a short grace period.
-fn owner_sizes(s: &Situation<'_>, to: u16) -> Vec<Guard> {
-    let Some(size) = s.size else { return Vec::new() };
-    let fits = (size.least..=size.most).contains(&to) && size.declared.is_some();
-    let fact = GuardFact::OwnerSizes { object: size.object.clone(), least: size.least, most: size.most, fits };
+fn check_owner_limits(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
+    let Some(size) = cx.size else { return Vec::new() };
+    let fits = (size.min..=size.max).contains(&to) && size.declared.is_some();
+    let fact = GuardFact::OwnerSizes { object: size.object.clone(), min: size.min, max: size.max, fits };
     let mut guards = vec![if fits { Guard::passes(fact) } else { Guard::blocks(fact) }];
-    guards.extend(by_owner::short_grace(s, size, to));
+    guards.extend(by_owner::check_grace_period(cx, size, to));
     guards
 }
 
 /// Returns whether exactly the first `to` members exist and vote.
-fn is_settled_at(s: &Situation<'_>, to: u16) -> bool {
-    let mut voters: Vec<u16> = s.voters().map(|voter| u16::from(voter.myid)).collect();
+fn is_settled_at(cx: &PlanContext<'_>, to: u16) -> bool {
+    let mut voters: Vec<u16> = cx.voters().map(|voter| u16::from(voter.myid)).collect();
     voters.sort_unstable();
-    s.status.replicas == to && voters.iter().copied().eq(1..=to)
+    cx.status.replicas == to && voters.iter().copied().eq(1..=to)
 }
 
 /// Warns of even voter counts that an operator passes through, and of a leader that loses its vote.
-fn on_the_way(s: &Situation<'_>, steps: &[super::PlannedStep]) -> Vec<Guard> {
+fn check_transitions(cx: &PlanContext<'_>, steps: &[super::PlannedStep]) -> Vec<Guard> {
     let mut even: Vec<u16> = steps.iter().map(|planned| planned.during.voters.len() as u16).filter(|voters| voters % 2 == 0).collect();
     even.sort_unstable();
     even.dedup();
-    even.retain(|voters| usize::from(*voters) != s.voters().count());
-    let mut guards: Vec<Guard> = even.into_iter().map(|voters| Guard::warns(GuardFact::EvenOnTheWay { voters })).collect();
+    even.retain(|voters| usize::from(*voters) != cx.voters().count());
+    let mut guards: Vec<Guard> = even.into_iter().map(|voters| Guard::warns(GuardFact::TemporarilyEven { voters })).collect();
     if steps.iter().any(|planned| matches!(planned.step, Step::TakeVote { leads: true, .. })) {
         guards.push(Guard::warns(GuardFact::WritesPause { seconds: HANDOVER_S }));
     }
@@ -134,9 +134,9 @@ fn on_the_way(s: &Situation<'_>, steps: &[super::PlannedStep]) -> Vec<Guard> {
 }
 
 /// Warns of the redundancy and the volumes that scaling down loses.
-fn losses(s: &Situation<'_>, steps: &[super::PlannedStep], to: u16) -> Vec<Guard> {
-    let survives = |voters: u16| Quorum { voters, serving: voters }.survives().unwrap_or_default();
-    let (before, after) = (survives(s.voters().count() as u16), survives(to));
+fn check_losses(cx: &PlanContext<'_>, steps: &[super::PlannedStep], to: u16) -> Vec<Guard> {
+    let survives = |voters: u16| Quorum { voters, serving: voters }.fault_tolerance().unwrap_or_default();
+    let (before, after) = (survives(cx.voters().count() as u16), survives(to));
     let mut guards = Vec::new();
     if after < before && steps.len() > 1 {
         guards.push(Guard::warns(GuardFact::RedundancyFalls { from: before, to: after }));
@@ -151,8 +151,8 @@ fn losses(s: &Situation<'_>, steps: &[super::PlannedStep], to: u16) -> Vec<Guard
     guards
 }
 
-fn member<'a>(s: &Situation<'a>, myid: MyId) -> Option<&'a Member> {
-    s.status.members.iter().find(|member| member.myid == myid)
+fn find_member<'a>(cx: &PlanContext<'a>, myid: MyId) -> Option<&'a Member> {
+    cx.status.members.iter().find(|member| member.myid == myid)
 }
 
 #[cfg(test)]

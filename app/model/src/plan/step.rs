@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{LostMember, PlannedPod, RestartTrigger};
 use crate::{
-    MyId, Strip,
+    MyId, QuorumBar,
     action::{
         pod_template::PodObject,
         setting::{SettingChange, SettingsObject},
@@ -17,9 +17,10 @@ use crate::{
 pub struct PlannedStep {
     pub step: Step,
     /// The state of the members during or right after the step, whichever is worse.
-    pub during: Strip,
+    pub during: QuorumBar,
     /// The typical duration.
-    pub about_s: u16,
+    #[serde(rename = "about_s")]
+    pub estimate_s: u16,
 }
 
 /// A step of an operation. Each is idempotent: it checks the state, acts only if needed, and waits for the result.
@@ -27,7 +28,8 @@ pub struct PlannedStep {
 #[serde(tag = "step", rename_all = "snake_case")]
 pub enum Step {
     /// Check that the guards still pass.
-    CheckAgain,
+    #[serde(rename = "check_again")]
+    Recheck,
     /// Delete the member's pod with this UID, and wait for the restart checks to pass.
     RestartMember { myid: MyId, pod: String, uid: String, leads: bool },
     /// Write `spec.replicas` so that this member starts and joins without a vote, and wait until the leader reports it as synced.
@@ -58,7 +60,8 @@ pub enum Step {
     /// Delete the top-level object with the planned UID, and wait until it and the members' pods are gone.
     DeleteObject { object: ObjectRef, stateful_sets: Vec<String> },
     /// Delete the other objects that Menagerie created with the StatefulSet. The super-user's Secret is retained if the data is.
-    DeleteBeside { secret: bool },
+    #[serde(rename = "delete_beside")]
+    DeleteAuxiliary { secret: bool },
     /// Write the objects of a new ensemble.
     WriteObjects { count: u16 },
     /// Wait until this many voters serve under one leader.
@@ -80,13 +83,16 @@ pub enum Step {
     /// Wait until the operator has replaced every pod, one at a time, with one of this version.
     AwaitRollout { object: String, version: String },
     /// Restore the pre-upgrade image in the operator's object.
-    PutImageBack { object: String, image: String },
+    #[serde(rename = "put_image_back")]
+    RestoreImage { object: String, image: String },
     /// Clear the upgrade from the status of the operator's object, and wait until its StatefulSet has the image.
     ClearUpgrade { object: String, image: String },
     /// Restore this template revision in one of Menagerie's own StatefulSets, and wait until new pods would use it.
-    PutTemplateBack { object: String, revision: String },
+    #[serde(rename = "put_template_back")]
+    RestoreTemplate { object: String, revision: String },
     /// Restore the previous settings, and wait until members can read them.
-    PutSettingsBack { object: SettingsObject, changes: Vec<SettingChange> },
+    #[serde(rename = "put_settings_back")]
+    RestoreSettings { object: SettingsObject, changes: Vec<SettingChange> },
     /// Delete these non-serving pods, and wait until each has been recreated.
     ReplacePods { pods: Vec<PlannedPod> },
     /// Delete a lost member's pod and claims, and wait until its replacement has synced.
@@ -99,7 +105,7 @@ pub enum Step {
 
 impl Step {
     /// Returns whether the step grants (`true`) or removes votes, and the affected members.
-    pub fn votes(&self) -> Option<(bool, Vec<MyId>)> {
+    pub fn vote_change(&self) -> Option<(bool, Vec<MyId>)> {
         let all = |myid: MyId, also: &[MyId]| [&[myid], also].concat();
         match self {
             Step::GiveVote { myid, also } => Some((true, all(*myid, also))),

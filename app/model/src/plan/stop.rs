@@ -3,123 +3,124 @@
 //! A broken ensemble can be stopped, so member health isn't checked.
 
 use super::{
-    DiffLine, Guard, GuardFact, Intent, Plan, Situation, Step,
-    copies::{self, Ending},
-    guards,
-    rehearsal::Rehearsal,
-    way_back,
+    DiffLine, Guard, GuardFact, Intent, Plan, PlanContext, Step,
+    data_loss::{self, Termination},
+    guards, rollback,
+    simulation::QuorumSimulation,
 };
 use crate::{
-    Cell, MyId,
+    MyId, VoterState,
     ensemble::{
-        driver::{DriverKind, Layout},
-        owner_trouble::OwnerTrouble,
+        driver::{DriverKind, ScalingMethod},
+        operator_problem::OperatorProblem,
     },
 };
 
 /// Time from the write until the last pod is gone. Kubernetes stops all pods at once, and a server exits within half a second.
-const GONE_S: u16 = 15;
+const TERMINATE_S: u16 = 15;
 
 /// Plans a stop.
-pub fn plan(s: &Situation<'_>) -> Plan {
-    let mut guards = conditions(s);
-    let mut thought = Rehearsal::of(s);
-    guards.push(Guard::warns(GuardFact::NobodyServes));
-    guards.extend(guards::clients(s));
-    if is_ours_to_stop(s) && !s.is_stopped() {
-        guards.extend(copies::kept(s, &guards));
-        let members = who_comes_back(s);
-        thought.all(Step::StopAll { object: object(s), members }, Cell::Stopped, GONE_S);
-        thought.writes(in_namespace(s), lines(s, true, members));
+pub fn plan(cx: &PlanContext<'_>) -> Plan {
+    let mut guards = preconditions(cx);
+    let mut sim = QuorumSimulation::new(cx);
+    guards.push(Guard::warns(GuardFact::OutageUntilStart));
+    guards.extend(guards::clients(cx));
+    if is_supported(cx) && !cx.is_stopped() {
+        guards.extend(data_loss::retained_volumes(cx, &guards));
+        let members = members_to_start(cx);
+        sim.set_all(Step::StopAll { object: object_title(cx), members }, VoterState::Stopped, TERMINATE_S);
+        sim.record_write(qualified_title(cx), diff_lines(cx, true, members));
     }
-    Plan::new(s, Intent::Stop, guards, thought.end())
+    Plan::new(cx, Intent::Stop, guards, sim.finish())
 }
 
 /// Returns the reason why the ensemble can't be stopped, if there is one.
-pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
-    Guard::obstacle(conditions(s))
+pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
+    Guard::first_blocker(preconditions(cx))
 }
 
 /// Returns whether the ensemble can be stopped without losing data.
 ///
 /// Menagerie's own StatefulSets keep the server list on their volumes, and Stackable has `clusterOperation`. The pravega operator can't
 /// scale below one, and the behaviour of third-party StatefulSets varies.
-pub(super) fn is_ours_to_stop(s: &Situation<'_>) -> bool {
-    match s.status.driver {
-        DriverKind::StatefulSet => s.status.layout == Layout::Menagerie,
+pub(super) fn is_supported(cx: &PlanContext<'_>) -> bool {
+    match cx.status.driver {
+        DriverKind::StatefulSet => cx.status.scaling == ScalingMethod::Menagerie,
         DriverKind::Stackable => true,
         DriverKind::OpenSaola | DriverKind::Pravega | DriverKind::Foreign => false,
     }
 }
 
 /// Blocks a stop or a start that the driver doesn't support.
-pub(super) fn has_an_order(s: &Situation<'_>) -> Option<Guard> {
-    let elsewhere = !is_ours_to_stop(s) && !s.is_foreign();
-    elsewhere.then(|| Guard::blocks(GuardFact::StopElsewhere { driver: s.status.driver }))
+pub(super) fn check_supported(cx: &PlanContext<'_>) -> Option<Guard> {
+    let is_unsupported = !is_supported(cx) && !cx.is_foreign();
+    is_unsupported.then(|| Guard::blocks(GuardFact::StopUnsupported { driver: cx.status.driver }))
 }
 
 /// Returns the object to write, as `Kind name`.
-pub(super) fn object(s: &Situation<'_>) -> String {
-    s.size.map_or_else(|| format!("StatefulSet {}", s.stateful_set), |size| size.object.clone())
+pub(super) fn object_title(cx: &PlanContext<'_>) -> String {
+    cx.size.map_or_else(|| format!("StatefulSet {}", cx.stateful_set), |size| size.object.clone())
 }
 
 /// Returns the object to write, as `Kind namespace/name`.
-pub(super) fn in_namespace(s: &Situation<'_>) -> String {
-    let object = object(s);
+pub(super) fn qualified_title(cx: &PlanContext<'_>) -> String {
+    let object = object_title(cx);
     let (kind, name) = object.split_once(' ').unwrap_or((object.as_str(), ""));
-    format!("{kind} {}/{name}", s.status.name.namespace)
+    format!("{kind} {}/{name}", cx.status.name.namespace)
 }
 
 /// Returns the diff for a stop or a start. The size declared in an operator's object doesn't change.
-pub(super) fn lines(s: &Situation<'_>, stop: bool, members: u16) -> Vec<DiffLine> {
+pub(super) fn diff_lines(cx: &PlanContext<'_>, stop: bool, members: u16) -> Vec<DiffLine> {
     let same = |text: &str| DiffLine::Same(text.to_owned());
-    let (from, to) = if stop { (s.status.replicas, 0) } else { (0, members) };
-    if s.size.is_some() {
-        let order = DiffLine::Added(format!("    stopped: {stop}"));
-        return vec![same("spec:"), same("  clusterOperation:"), order];
+    let (from, to) = if stop { (cx.status.replicas, 0) } else { (0, members) };
+    if cx.size.is_some() {
+        let flag = DiffLine::Added(format!("    stopped: {stop}"));
+        return vec![same("spec:"), same("  clusterOperation:"), flag];
     }
-    let note = format!("    menagerie.dev/stopped-members: \"{members}\"");
-    let note = if stop { DiffLine::Added(note) } else { DiffLine::Removed(note) };
-    let number = [DiffLine::Removed(format!("  replicas: {from}")), DiffLine::Added(format!("  replicas: {to}"))];
-    [same("metadata:"), same("  annotations:"), note, same("spec:")].into_iter().chain(number).collect()
+    let annotation = format!("    menagerie.dev/stopped-members: \"{members}\"");
+    let annotation = if stop { DiffLine::Added(annotation) } else { DiffLine::Removed(annotation) };
+    let replicas = [DiffLine::Removed(format!("  replicas: {from}")), DiffLine::Added(format!("  replicas: {to}"))];
+    [same("metadata:"), same("  annotations:"), annotation, same("spec:")].into_iter().chain(replicas).collect()
 }
 
 /// Returns the number of members that a later start restores.
 ///
 /// Scaling down outside Menagerie removes no votes, so the voters beyond the replicas are included, up to the first whose volume is gone.
-fn who_comes_back(s: &Situation<'_>) -> u16 {
-    let wanted = s.status.replicas;
-    if s.size.is_some() {
-        return wanted;
+fn members_to_start(cx: &PlanContext<'_>) -> u16 {
+    let replicas = cx.status.replicas;
+    if cx.size.is_some() {
+        return replicas;
     }
-    let comes_back = |myid: &u16| {
-        let voter = s.voters().find(|voter| u16::from(voter.myid) == *myid);
-        voter.is_some_and(|voter| voter.volume.iter().chain(s.spare_volumes_of(voter.myid)).any(|volume| !volume.deleting))
+    let will_rejoin = |myid: &u16| {
+        let voter = cx.voters().find(|voter| u16::from(voter.myid) == *myid);
+        voter.is_some_and(|voter| voter.volume.iter().chain(cx.spare_volumes_of(voter.myid)).any(|volume| !volume.deleting))
     };
-    (wanted + 1..).take_while(comes_back).last().unwrap_or(wanted)
+    (replicas + 1..).take_while(will_rejoin).last().unwrap_or(replicas)
 }
 
-fn conditions(s: &Situation<'_>) -> Vec<Guard> {
-    let may = guards::panel_may_not(&s.status.name, s.missing);
-    let stopped = s.is_stopped().then(|| Guard::blocks(GuardFact::IsStopped { stopped: true }));
-    let mut guards: Vec<Guard> =
-        [guards::managed_by_other(s), has_an_order(s), may, stopped, guards::no_other_operation(s)].into_iter().flatten().collect();
-    if is_ours_to_stop(s) && !s.is_stopped() {
-        guards.extend(guards::owners_well(s, OwnerTrouble::blocks_stop));
-        guards.extend(copies::guards(s, Ending::Stop));
-        guards.extend([volumes_go(s), without_a_vote(s)].into_iter().flatten());
-        guards.extend(way_back::untried(s));
+fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
+    let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
+    let stopped = cx.is_stopped().then(|| Guard::blocks(GuardFact::IsStopped { stopped: true }));
+    let mut guards: Vec<Guard> = [guards::managed_by_other(cx), check_supported(cx), permissions, stopped, guards::no_other_operation(cx)]
+        .into_iter()
+        .flatten()
+        .collect();
+    if is_supported(cx) && !cx.is_stopped() {
+        guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_stop));
+        guards.extend(data_loss::guards(cx, Termination::Stop));
+        guards.extend([check_volumes_retained(cx), check_all_vote(cx)].into_iter().flatten());
+        guards.extend(rollback::check_unverified(cx));
     }
     guards
 }
 
-fn volumes_go(s: &Situation<'_>) -> Option<Guard> {
-    s.volumes_go_with_members.map(|object| Guard::blocks(GuardFact::VolumesGoWithMembers { object: object.to_owned() }))
+fn check_volumes_retained(cx: &PlanContext<'_>) -> Option<Guard> {
+    cx.deletes_volumes_on_scale.map(|object| Guard::blocks(GuardFact::VolumesDeletedOnScale { object: object.to_owned() }))
 }
 
 /// Blocks if a member has no vote. All members start at once, and one that was joining or leaving would have a different server list.
-fn without_a_vote(s: &Situation<'_>) -> Option<Guard> {
-    let members: Vec<MyId> = s.status.members.iter().filter(|member| !member.votes()).map(|member| member.myid).collect();
+fn check_all_vote(cx: &PlanContext<'_>) -> Option<Guard> {
+    let members: Vec<MyId> = cx.status.members.iter().filter(|member| !member.votes()).map(|member| member.myid).collect();
     (!members.is_empty()).then(|| Guard::blocks(GuardFact::MembersWithoutVote { members }))
 }
 

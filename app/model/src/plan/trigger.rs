@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Situation;
+use super::PlanContext;
 use crate::ensemble::{
-    driver::{DriverKind, Layer, RolloutHold},
+    driver::{DriverKind, Layer, RolloutBlocker},
     member::Member,
 };
 
@@ -14,7 +14,8 @@ use crate::ensemble::{
 pub enum RestartBy {
     /// Menagerie deletes the pods itself, the leader last.
     #[default]
-    Panel,
+    #[serde(rename = "panel")]
+    Menagerie,
     /// The owner, through its own restart trigger.
     Owner,
     /// The owner, through a changed pod annotation, if it supports this alternative.
@@ -23,12 +24,12 @@ pub enum RestartBy {
 
 impl RestartBy {
     /// All variants, the safest first.
-    pub const ALL: [RestartBy; 3] = [RestartBy::Panel, RestartBy::Owner, RestartBy::Annotation];
+    pub const ALL: [RestartBy; 3] = [RestartBy::Menagerie, RestartBy::Owner, RestartBy::Annotation];
 
     /// Returns the value used in URLs.
     pub const fn key(self) -> &'static str {
         match self {
-            RestartBy::Panel => "panel",
+            RestartBy::Menagerie => "panel",
             RestartBy::Owner => "owner",
             RestartBy::Annotation => "annotation",
         }
@@ -36,7 +37,7 @@ impl RestartBy {
 
     /// Parses a key. An empty key selects the default.
     pub fn from_key(key: &str) -> Option<Self> {
-        if key.is_empty() { Some(RestartBy::Panel) } else { Self::ALL.into_iter().find(|by| by.key() == key) }
+        if key.is_empty() { Some(RestartBy::Menagerie) } else { Self::ALL.into_iter().find(|by| by.key() == key) }
     }
 }
 
@@ -65,7 +66,7 @@ impl RestartTrigger {
     }
 
     /// Returns whether the trigger restarts this member.
-    pub(super) fn takes(&self, member: &Member) -> bool {
+    pub(super) fn restarts(&self, member: &Member) -> bool {
         match self {
             RestartTrigger::Template { stateful_set } => member.pod.rsplit_once('-').is_some_and(|(set, _)| set == stateful_set),
             _ => true,
@@ -83,9 +84,10 @@ pub struct PlannedPod {
 /// The reason why the owner can't be made to restart the ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum NoTrigger {
+pub enum TriggerBlocker {
     /// The owner has no such trigger.
-    NotHere,
+    #[serde(rename = "not_here")]
+    Unsupported,
     /// There is no StatefulSet to recreate the pods.
     NoStatefulSet,
     /// The `Middleware` has no `ZookeeperCluster`.
@@ -93,50 +95,51 @@ pub enum NoTrigger {
     /// The name is unsafe, because OpenSaola passes it to a shell.
     Name { name: String },
     /// Kubernetes wouldn't replace the pods one at a time.
-    Held(RolloutHold),
+    #[serde(rename = "held")]
+    Rollout(RolloutBlocker),
 }
 
 /// Returns the triggers to write. If Kubernetes itself performs the restart, there is one for each StatefulSet.
-pub(super) fn triggers(s: &Situation<'_>, by: RestartBy) -> Result<Vec<RestartTrigger>, NoTrigger> {
-    if s.is_foreign() {
-        return Err(NoTrigger::NotHere);
+pub(super) fn triggers(cx: &PlanContext<'_>, by: RestartBy) -> Result<Vec<RestartTrigger>, TriggerBlocker> {
+    if cx.is_foreign() {
+        return Err(TriggerBlocker::Unsupported);
     }
-    let sets: Vec<&Layer> = layers(s, "StatefulSet").collect();
-    let top = s.status.chain.first().filter(|_| !sets.is_empty()).map(|top| top.name.clone()).ok_or(NoTrigger::NoStatefulSet)?;
-    let one = match (by, s.status.driver) {
+    let sets: Vec<&Layer> = layers(cx, "StatefulSet").collect();
+    let top = cx.status.chain.first().filter(|_| !sets.is_empty()).map(|top| top.name.clone()).ok_or(TriggerBlocker::NoStatefulSet)?;
+    let trigger = match (by, cx.status.driver) {
         (RestartBy::Owner, DriverKind::Pravega) => RestartTrigger::Flag { cluster: top },
         (RestartBy::Owner, DriverKind::OpenSaola) => {
-            let cluster = layers(s, "ZookeeperCluster").next().map(|layer| layer.name.clone()).ok_or(NoTrigger::NoCluster)?;
-            if !is_plain(&top) || !is_plain(&cluster) {
-                return Err(NoTrigger::Name { name: top });
+            let cluster = layers(cx, "ZookeeperCluster").next().map(|layer| layer.name.clone()).ok_or(TriggerBlocker::NoCluster)?;
+            if !is_shell_safe(&top) || !is_shell_safe(&cluster) {
+                return Err(TriggerBlocker::Name { name: top });
             }
             RestartTrigger::Action { middleware: top, cluster }
         }
         (RestartBy::Annotation, DriverKind::OpenSaola) => RestartTrigger::Parameter { middleware: top },
         (RestartBy::Owner, DriverKind::StatefulSet | DriverKind::Stackable) => {
-            if s.status.driver == DriverKind::StatefulSet && sets.len() > 1 {
+            if cx.status.driver == DriverKind::StatefulSet && sets.len() > 1 {
                 // Each StatefulSet would stop a member at the same time.
-                return Err(NoTrigger::Held(RolloutHold::Several { at_once: sets.len().to_string() }));
+                return Err(TriggerBlocker::Rollout(RolloutBlocker::Parallel { at_once: sets.len().to_string() }));
             }
             let template = |layer: &&Layer| RestartTrigger::Template { stateful_set: layer.name.clone() };
-            return held(s).map_or_else(|| Ok(sets.iter().map(template).collect()), Err);
+            return rollout_blocker(cx).map_or_else(|| Ok(sets.iter().map(template).collect()), Err);
         }
-        _ => return Err(NoTrigger::NotHere),
+        _ => return Err(TriggerBlocker::Unsupported),
     };
-    held(s).map_or_else(|| Ok(vec![one]), Err)
+    rollout_blocker(cx).map_or_else(|| Ok(vec![trigger]), Err)
 }
 
-fn held(s: &Situation<'_>) -> Option<NoTrigger> {
-    s.rollout_hold.cloned().map(NoTrigger::Held)
+fn rollout_blocker(cx: &PlanContext<'_>) -> Option<TriggerBlocker> {
+    cx.rollout_blocker.cloned().map(TriggerBlocker::Rollout)
 }
 
-fn layers<'a>(s: &Situation<'a>, kind: &'a str) -> impl Iterator<Item = &'a Layer> {
-    s.status.chain.iter().filter(move |layer| layer.kind == kind)
+fn layers<'a>(cx: &PlanContext<'a>, kind: &'a str) -> impl Iterator<Item = &'a Layer> {
+    cx.status.chain.iter().filter(move |layer| layer.kind == kind)
 }
 
 /// Returns whether `name` has only the letters, digits, dashes and dots of a Kubernetes name, none of which is special to a shell.
-pub fn is_plain(name: &str) -> bool {
-    let inner = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
-    let ends = name.bytes().next().is_some_and(inner) && name.bytes().last().is_some_and(inner);
-    ends && name.bytes().all(|byte| inner(byte) || byte == b'-' || byte == b'.')
+pub fn is_shell_safe(name: &str) -> bool {
+    let is_alphanumeric = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
+    let has_valid_ends = name.bytes().next().is_some_and(is_alphanumeric) && name.bytes().last().is_some_and(is_alphanumeric);
+    has_valid_ends && name.bytes().all(|byte| is_alphanumeric(byte) || byte == b'-' || byte == b'.')
 }

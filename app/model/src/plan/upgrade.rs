@@ -4,26 +4,26 @@
 //! and the operator replaces them. Other ensembles aren't supported, because their images can't be guessed.
 
 mod choice;
-mod route;
+mod steps;
 mod version;
 
 pub use choice::UpgradeChoice;
 pub use version::VersionChange;
 
 use super::{
-    Guard, GuardFact, Intent, Plan, Served, Situation,
-    copies::{self, Ending},
+    Guard, GuardFact, Intent, LastKnownGood, Plan, PlanContext,
+    data_loss::{self, Termination},
     guards,
-    rehearsal::Rehearsal,
     restart::{ELECTION_S, quorum_stops, writes_pause},
-    way_back,
+    rollback,
+    simulation::QuorumSimulation,
 };
 use crate::{
     EnsembleStatus,
     ensemble::{
-        driver::{DriverKind, Layout},
-        owner_trouble::OwnerTrouble,
-        release::{Known, number},
+        driver::{DriverKind, ScalingMethod},
+        operator_problem::OperatorProblem,
+        release::{KnownIssue, parse_version},
     },
 };
 
@@ -38,75 +38,75 @@ pub struct Target {
 }
 
 /// Plans a change to the target version.
-pub fn plan(s: &Situation<'_>, target: &Target) -> Plan {
+pub fn plan(cx: &PlanContext<'_>, target: &Target) -> Plan {
     let version = target.version.clone();
-    let mut guards = conditions(s);
+    let mut guards = preconditions(cx);
     let offered = GuardFact::VersionOffered { version: version.clone(), offered: target.image.is_some() };
     guards.push(if target.image.is_some() { Guard::passes(offered) } else { Guard::blocks(offered) });
-    let mut thought = Rehearsal::of(s);
+    let mut sim = QuorumSimulation::new(cx);
     if let Some(image) = &target.image {
-        let from = from(s.status, s.served);
-        let change = change(s.status, from.as_deref(), &version, image);
+        let from = current_version(cx.status, cx.last_good);
+        let change = classify_change(cx.status, from.as_deref(), &version, image);
         guards.push(Guard { outcome: change.outcome(), fact: GuardFact::TargetVersion { from, to: version.clone(), change } });
-        if change != VersionChange::SameImage && Known::against(&version).is_some() {
+        if change != VersionChange::SameImage && KnownIssue::for_version(&version).is_some() {
             guards.push(Guard::warns(GuardFact::ReleaseFlawed { version: version.clone() }));
         }
         if !target.image_seen {
             guards.push(Guard::warns(GuardFact::ImagePull { image: image.clone() }));
         }
-        if change != VersionChange::SameImage && is_ours_to_change(s) {
-            route::rehearse(&mut thought, s, &version, image);
+        if change != VersionChange::SameImage && is_supported(cx) {
+            steps::simulate(&mut sim, cx, &version, image);
         }
     }
     let image = target.image.clone().unwrap_or_default();
-    Plan::new(s, Intent::Upgrade { version, image }, guards, thought.end())
+    Plan::new(cx, Intent::Upgrade { version, image }, guards, sim.finish())
 }
 
 /// Returns the reason why the version can't be changed, if there is one.
-pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
-    Guard::obstacle(conditions(s))
+pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
+    Guard::first_blocker(preconditions(cx))
 }
 
 /// Returns the guards that don't depend on the target.
 ///
 /// Only a voter broken by an earlier change is tolerated. A new version won't help any other non-serving member read its data.
-fn conditions(s: &Situation<'_>) -> Vec<Guard> {
-    let spared = way_back::spared(s);
-    let mut guards = way_back::common(s, &spared);
-    if !is_ours_to_change(s) && !s.is_foreign() {
-        guards.push(Guard::blocks(GuardFact::ImageElsewhere { driver: s.status.driver }));
+fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
+    let tolerated = rollback::tolerated_voters(cx);
+    let mut guards = rollback::common_guards(cx, &tolerated);
+    if !is_supported(cx) && !cx.is_foreign() {
+        guards.push(Guard::blocks(GuardFact::UpgradeUnsupported { driver: cx.status.driver }));
     }
-    guards.extend(guards::owners_well(s, OwnerTrouble::blocks_upgrade));
-    guards.extend(guards::voters_serve(s, &spared));
-    guards.extend(copies::guards(s, Ending::InTurn));
-    guards.extend(if s.status.driver == DriverKind::Pravega { operator_pause(s) } else { writes_pause(s) });
+    guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_upgrade));
+    guards.extend(guards::voters_serve(cx, &tolerated));
+    guards.extend(data_loss::guards(cx, Termination::Rolling));
+    guards.extend(if cx.status.driver == DriverKind::Pravega { operator_pause(cx) } else { writes_pause(cx) });
     guards
 }
 
-fn is_ours_to_change(s: &Situation<'_>) -> bool {
-    s.status.driver == DriverKind::Pravega || s.status.driver == DriverKind::StatefulSet && s.status.layout == Layout::Menagerie
+fn is_supported(cx: &PlanContext<'_>) -> bool {
+    cx.status.driver == DriverKind::Pravega || cx.status.driver == DriverKind::StatefulSet && cx.status.scaling == ScalingMethod::Menagerie
 }
 
 /// Warns of the write outage in an operator's rollout. It goes by ordinal, so each member may be the leader when its turn comes.
-pub(super) fn operator_pause(s: &Situation<'_>) -> Option<Guard> {
-    match s.voters().count() as u16 {
-        1 | 2 => writes_pause(s),
-        voters => quorum_stops(s).or(Some(Guard::warns(GuardFact::WritesPause { seconds: ELECTION_S * voters }))),
+pub(super) fn operator_pause(cx: &PlanContext<'_>) -> Option<Guard> {
+    match cx.voters().count() as u16 {
+        1 | 2 => writes_pause(cx),
+        voters => quorum_stops(cx).or(Some(Guard::warns(GuardFact::WritesPause { seconds: ELECTION_S * voters }))),
     }
 }
 
 /// Returns the newest version that any member has reported, because that member may have written data with it.
 ///
 /// Falls back to the image's version, unless the template is unverified.
-pub fn from(status: &EnsembleStatus, served: &Served) -> Option<String> {
-    let answered = status.members.iter().filter_map(|member| Some(member.srvr.as_ref()?.value.version.clone()));
-    let by_image = || status.version.clone().filter(|_| !served.is_template_untried(&status.members));
-    answered.max_by_key(|version| number(version)).or_else(by_image)
+pub fn current_version(status: &EnsembleStatus, last_good: &LastKnownGood) -> Option<String> {
+    let reported = status.members.iter().filter_map(|member| Some(member.srvr.as_ref()?.value.version.clone()));
+    let from_image = || status.version.clone().filter(|_| !last_good.is_template_unverified(&status.members));
+    reported.max_by_key(|version| parse_version(version)).or_else(from_image)
 }
 
-fn change(status: &EnsembleStatus, from: Option<&str>, version: &str, image: &str) -> VersionChange {
+fn classify_change(status: &EnsembleStatus, from: Option<&str>, version: &str, image: &str) -> VersionChange {
     match status.image.as_deref() {
-        Some(now) if now == image => VersionChange::SameImage,
+        Some(current) if current == image => VersionChange::SameImage,
         _ => VersionChange::between(from, version),
     }
 }

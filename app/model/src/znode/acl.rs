@@ -20,7 +20,7 @@ pub struct Acl {
 
 /// A malformed ACL entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct AclFault;
+pub struct ParseAclError;
 
 /// The placeholder for a masked digest.
 const MASK: &str = ":x";
@@ -59,20 +59,20 @@ impl Acl {
 impl fmt::Display for Acl {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}:", self.scheme, self.id)?;
-        let given = [(self.create, "c"), (self.delete, "d"), (self.read, "r"), (self.write, "w"), (self.admin, "a")];
-        given.into_iter().filter(|(given, _)| *given).try_for_each(|(_, letter)| f.write_str(letter))
+        let granted = [(self.create, "c"), (self.delete, "d"), (self.read, "r"), (self.write, "w"), (self.admin, "a")];
+        granted.into_iter().filter(|(granted, _)| *granted).try_for_each(|(_, letter)| f.write_str(letter))
     }
 }
 
 impl FromStr for Acl {
-    type Err = AclFault;
+    type Err = ParseAclError;
 
-    fn from_str(text: &str) -> Result<Self, AclFault> {
-        let (scheme, rest) = text.split_once(':').ok_or(AclFault)?;
-        let (id, letters) = rest.rsplit_once(':').ok_or(AclFault)?;
-        let known = letters.chars().all(|letter| "cdrwa".contains(letter));
-        if scheme.is_empty() || !known || (id.is_empty() && scheme == "world") {
-            return Err(AclFault);
+    fn from_str(text: &str) -> Result<Self, ParseAclError> {
+        let (scheme, rest) = text.split_once(':').ok_or(ParseAclError)?;
+        let (id, letters) = rest.rsplit_once(':').ok_or(ParseAclError)?;
+        let is_valid = letters.chars().all(|letter| "cdrwa".contains(letter));
+        if scheme.is_empty() || !is_valid || (id.is_empty() && scheme == "world") {
+            return Err(ParseAclError);
         }
         let has = |letter| letters.contains(letter);
         let (scheme, id) = (scheme.to_owned(), id.to_owned());
@@ -97,7 +97,7 @@ mod tests {
             assert_eq!(text.parse::<Acl>().unwrap().to_string(), text);
         }
         for text in ["", "world", "world:anyone", "world:anyone:x", ":anyone:r", "world::r"] {
-            assert_eq!(text.parse::<Acl>(), Err(AclFault), "{text}");
+            assert_eq!(text.parse::<Acl>(), Err(ParseAclError), "{text}");
         }
     }
 

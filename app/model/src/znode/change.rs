@@ -1,22 +1,22 @@
 //! Znode changes: the actions, their forms and their blockers.
 
 mod acl_text;
+mod action;
+mod blocker;
 mod conflict;
-mod deed;
 mod form;
-mod made;
 mod mode;
-mod obstacle;
 mod quota;
+mod summary;
 
 pub use acl_text::parse_acl;
+pub use action::ZnodeAction;
+pub use blocker::{ImportFileError, NoUndo, ZnodeBlocker, ZnodeInputError, ZnodeOwner};
 pub use conflict::Conflict;
-pub use deed::ZnodeDeed;
-pub use form::{Written, ZnodeForm};
-pub use made::{Below, Cleared, Seen, ZnodeChanged};
+pub use form::{InputFormat, ZnodeForm};
 pub use mode::ZnodeMode;
-pub use obstacle::{FileFault, Keeper, NoUndo, ZnodeFault, ZnodeObstacle};
 pub use quota::{Quota, QuotaLimit, QuotaLimits};
+pub use summary::{ClearOutcome, ObservedZxids, SubtreeSummary, ZnodeChangeRecord};
 
 use crate::{
     access::Verb,
@@ -24,7 +24,7 @@ use crate::{
 };
 
 /// The maximum data size that Menagerie shows or writes for one znode. The ensemble's `jute.maxbuffer` is usually lower.
-pub const MOST_BYTES: usize = 8 << 20;
+pub const MAX_DATA_BYTES: usize = 8 << 20;
 
 /// The maximum number of znodes in one deletion or ACL change.
 pub const MAX_ZNODES: u32 = 100_000;
@@ -59,7 +59,7 @@ pub enum ZnodeChange {
         /// The version of the ACL that was read.
         version: i32,
         /// The expected number of znodes, if the change is recursive.
-        below: Option<u64>,
+        subtree_count: Option<u64>,
     },
     /// Sets or removes a quota.
     Quota {
@@ -79,7 +79,7 @@ pub enum ZnodeChange {
         /// The version that was read.
         version: Option<i32>,
         /// The expected number of znodes, if the deletion is recursive.
-        below: Option<u64>,
+        subtree_count: Option<u64>,
     },
     /// Deletes a batch of children.
     Clear {
@@ -91,16 +91,16 @@ pub enum ZnodeChange {
 }
 
 impl ZnodeChange {
-    pub const fn deed(&self) -> ZnodeDeed {
+    pub const fn action(&self) -> ZnodeAction {
         match self {
-            ZnodeChange::Create { .. } => ZnodeDeed::Create,
-            ZnodeChange::Write { .. } => ZnodeDeed::Write,
-            ZnodeChange::Acl { .. } => ZnodeDeed::Acl,
-            ZnodeChange::Quota { .. } => ZnodeDeed::Quota,
-            ZnodeChange::Copy { .. } => ZnodeDeed::Copy,
-            ZnodeChange::Move { .. } => ZnodeDeed::Move,
-            ZnodeChange::Delete { .. } => ZnodeDeed::Delete,
-            ZnodeChange::Clear { .. } => ZnodeDeed::Clear,
+            ZnodeChange::Create { .. } => ZnodeAction::Create,
+            ZnodeChange::Write { .. } => ZnodeAction::Write,
+            ZnodeChange::Acl { .. } => ZnodeAction::Acl,
+            ZnodeChange::Quota { .. } => ZnodeAction::Quota,
+            ZnodeChange::Copy { .. } => ZnodeAction::Copy,
+            ZnodeChange::Move { .. } => ZnodeAction::Move,
+            ZnodeChange::Delete { .. } => ZnodeAction::Delete,
+            ZnodeChange::Clear { .. } => ZnodeAction::Clear,
         }
     }
 
@@ -119,11 +119,11 @@ impl ZnodeChange {
     }
 
     /// Returns each verb that the user needs, with the path on which it is needed.
-    pub fn needs(&self) -> Vec<(Verb, &ZnodePath)> {
+    pub fn required_verbs(&self) -> Vec<(Verb, &ZnodePath)> {
         let target = match self {
             ZnodeChange::Copy { to, .. } | ZnodeChange::Move { to, .. } => Some((Verb::ZnodeWrite, to)),
             _ => None,
         };
-        std::iter::once((self.deed().verb(), self.path())).chain(target).collect()
+        std::iter::once((self.action().verb(), self.path())).chain(target).collect()
     }
 }

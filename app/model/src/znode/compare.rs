@@ -37,7 +37,8 @@ pub struct ComparePage {
     /// The number of branches skipped because an ACL hides them on either side.
     pub denied: u64,
     /// Whether the viewer may write to the other subtree.
-    pub can_carry: bool,
+    #[serde(rename = "can_carry")]
+    pub can_copy: bool,
     /// The cursor for the next page, or `None` at the end.
     pub next: Option<String>,
     pub read_at: Timestamp,
@@ -47,9 +48,12 @@ pub struct ComparePage {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Difference {
     /// Empty for the roots of the subtrees.
-    pub below: String,
+    #[serde(rename = "below")]
+    pub relative_path: String,
     /// The data size in this subtree, or `None` if the znode is missing.
-    pub here: Option<u64>,
+    #[serde(rename = "here")]
+    pub bytes: Option<u64>,
     /// The data size in the other subtree, or `None` if the znode is missing.
-    pub there: Option<u64>,
+    #[serde(rename = "there")]
+    pub other_bytes: Option<u64>,
 }

@@ -12,14 +12,16 @@ use crate::{
 pub struct ImportPage {
     pub ensemble: EnsembleName,
     /// The maximum file size.
-    pub most: u64,
+    #[serde(rename = "most")]
+    pub max_bytes: u64,
     /// Set once a file has been uploaded.
-    pub found: Option<ImportFound>,
+    #[serde(rename = "found")]
+    pub preview: Option<ImportPreview>,
 }
 
 /// A parsed file, compared with the existing znodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ImportFound {
+pub struct ImportPreview {
     /// The file's lines, which the form submits again.
     pub lines: String,
     /// The destination of the first znode. Empty keeps its path.
@@ -43,5 +45,6 @@ pub struct ImportFound {
     /// The first differences between the file and the existing znodes.
     pub rows: Vec<Difference>,
     /// Whether `rows` has all differences.
-    pub is_all: bool,
+    #[serde(rename = "is_all")]
+    pub is_complete: bool,
 }

@@ -7,7 +7,7 @@ use crate::{
     ensemble::client::ClientSession,
     znode::{
         Acl, ChildrenPage, DataView, Stat, ZnodePath,
-        change::{Below, Conflict, Keeper, NoUndo, Quota, ZnodeChanged, ZnodeDeed, ZnodeForm},
+        change::{Conflict, NoUndo, Quota, SubtreeSummary, ZnodeAction, ZnodeChangeRecord, ZnodeForm, ZnodeOwner},
     },
 };
 
@@ -29,10 +29,12 @@ pub struct ZnodePage {
     #[serde(default)]
     pub acl_skipped: bool,
     /// The actions that the viewer's roles allow.
-    pub deeds: Vec<ZnodeDeed>,
+    #[serde(rename = "deeds")]
+    pub actions: Vec<ZnodeAction>,
     /// The latest changes made through Menagerie in this subtree. `None` if the database is unavailable.
-    pub changes: Option<Vec<ZnodeChanged>>,
-    pub held: Held,
+    pub changes: Option<Vec<ZnodeChangeRecord>>,
+    #[serde(rename = "held")]
+    pub ephemeral_owner: SessionOwner,
     /// The quota that applies, which may be set on an ancestor.
     #[serde(default)]
     pub quota: Option<Quota>,
@@ -43,20 +45,23 @@ pub struct ZnodePage {
     /// The member through which this was read.
     pub member: Option<String>,
     /// The identities with which Menagerie was authenticated for this read.
-    pub known_as: Vec<String>,
+    #[serde(rename = "known_as")]
+    pub identities: Vec<String>,
     pub read_at: Timestamp,
 }
 
 /// The owner of an ephemeral znode.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Held {
+pub enum SessionOwner {
     /// The members don't report the owner, or the znode isn't ephemeral.
     Unknown,
     /// No client is connected with the owning session.
-    ByNobody,
+    #[serde(rename = "by_nobody")]
+    Disconnected,
     /// A client, and the number of ephemeral znodes across all its sessions.
-    By { client: Box<ClientSession>, znodes: u64 },
+    #[serde(rename = "by")]
+    Client { client: Box<ClientSession>, znodes: u64 },
 }
 
 /// The recipe for which clients queue.
@@ -72,14 +77,15 @@ pub enum QueueKind {
 pub struct Queue {
     pub kind: QueueKind,
     /// The head of the queue. The first entry holds the lock or is the leader.
-    pub places: Vec<QueuePlace>,
+    #[serde(rename = "places")]
+    pub entries: Vec<QueueEntry>,
     /// The length of the whole queue.
     pub total: u64,
 }
 
 /// One client's entry in a queue.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct QueuePlace {
+pub struct QueueEntry {
     /// The ephemeral znode that represents the entry.
     pub path: ZnodePath,
     pub since: Timestamp,
@@ -93,15 +99,18 @@ pub struct QueuePlace {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ZnodeChangePage {
     pub ensemble: EnsembleName,
-    pub deed: ZnodeDeed,
+    #[serde(rename = "deed")]
+    pub action: ZnodeAction,
     pub path: ZnodePath,
     pub stat: Stat,
     /// The form, filled with the user's input or the current values.
     pub form: ZnodeForm,
     /// Set if the change also affects descendants.
-    pub below: Option<Below>,
+    #[serde(rename = "below")]
+    pub subtree: Option<SubtreeSummary>,
     /// The znode's owner, in which case the user must type its name to confirm.
-    pub kept_by: Option<Keeper>,
+    #[serde(rename = "kept_by")]
+    pub owner: Option<ZnodeOwner>,
     /// The reason why the change couldn't be undone, if any.
     pub no_undo: Option<NoUndo>,
     /// Parents whose sequence counters are too large to be carried over.

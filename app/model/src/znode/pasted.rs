@@ -7,27 +7,27 @@ use super::ZnodePath;
 const QUOTES: [char; 7] = ['"', '\'', '`', '“', '”', '‘', '’'];
 
 /// Returns the path that `text` contains, if any. Text that is already a valid path is never changed.
-pub fn pasted(text: &str) -> Option<ZnodePath> {
-    let path = |text: &str| ZnodePath::parse(text).or_else(|_| ZnodePath::parse(text.trim_end_matches('/'))).ok();
-    let bare = text.trim().trim_matches(QUOTES);
-    if bare.starts_with('/') {
-        return path(text).or_else(|| path(bare));
+pub fn extract_path(text: &str) -> Option<ZnodePath> {
+    let parse = |text: &str| ZnodePath::parse(text).or_else(|_| ZnodePath::parse(text.trim_end_matches('/'))).ok();
+    let trimmed = text.trim().trim_matches(QUOTES);
+    if trimmed.starts_with('/') {
+        return parse(text).or_else(|| parse(trimmed));
     }
-    if let Some((_, query)) = bare.split_once("/znodes").and_then(|(_, rest)| rest.split_once('?')) {
+    if let Some((_, query)) = trimmed.split_once("/znodes").and_then(|(_, rest)| rest.split_once('?')) {
         let value = query.split(['&', '#']).find_map(|pair| pair.strip_prefix("path="))?;
-        return path(&percent_decode_str(&value.replace('+', " ")).decode_utf8().ok()?);
+        return parse(&percent_decode_str(&value.replace('+', " ")).decode_utf8().ok()?);
     }
     let quoted = text.split(QUOTES).skip(1).step_by(2).find(|part| part.starts_with('/'));
-    path(quoted.or_else(|| bare.split_whitespace().rev().find_map(in_word))?)
+    parse(quoted.or_else(|| trimmed.split_whitespace().rev().find_map(path_in_word))?)
 }
 
-fn in_word(word: &str) -> Option<&str> {
+fn path_in_word(word: &str) -> Option<&str> {
     let word = word.trim_matches(QUOTES).trim_end_matches([',', ';', '.', ')', ']']);
     let hosts = ["zk://", "zookeeper://"].iter().find_map(|scheme| Some(word.split_once(scheme)?.1));
     let word = hosts.unwrap_or(word);
-    let (before, path) = word.split_at(word.find('/')?);
-    let has_port = before.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
-    (hosts.is_some() || has_port || before.is_empty() || before.ends_with(['=', ':', '(', '['])).then_some(path)
+    let (prefix, path) = word.split_at(word.find('/')?);
+    let has_port = prefix.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
+    (hosts.is_some() || has_port || prefix.is_empty() || prefix.ends_with(['=', ':', '(', '['])).then_some(path)
 }
 
 #[cfg(test)]
@@ -47,15 +47,15 @@ mod tests {
             "Error Path:/kafka/ids Error:KeeperErrorCode",
             "https://tools.example/ensembles/a/b/c/znodes?form=hex&path=%2Fkafka%2Fids#main",
         ] {
-            assert_eq!(pasted(text).map(String::from).as_deref(), Some("/kafka/ids"), "{text}");
+            assert_eq!(extract_path(text).map(String::from).as_deref(), Some("/kafka/ids"), "{text}");
         }
-        assert_eq!(pasted("get '/a b'").unwrap().as_str(), "/a b");
+        assert_eq!(extract_path("get '/a b'").unwrap().as_str(), "/a b");
     }
 
     #[test]
     fn other_text_has_no_path() {
         for text in ["orders", "application/json", "http://solr:8983/solr", "PLAINTEXT://kafka:9092", "/a//b", ""] {
-            assert_eq!(pasted(text), None, "{text}");
+            assert_eq!(extract_path(text), None, "{text}");
         }
     }
 
@@ -68,7 +68,7 @@ mod tests {
                 text += parts[seed % parts.len()];
                 seed /= parts.len();
             }
-            let found = pasted(&text);
+            let found = extract_path(&text);
             assert!(ZnodePath::parse(&text).ok().is_none_or(|path| found == Some(path)), "{text}");
         }
     }

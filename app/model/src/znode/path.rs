@@ -15,7 +15,7 @@ pub struct ZnodePath(String);
 
 /// The reason why a path is invalid, following `PathUtils.validatePath`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum PathFault {
+pub enum PathError {
     /// Does not start with `/`.
     NotAbsolute,
     /// Ends with `/`.
@@ -28,7 +28,7 @@ pub enum PathFault {
     TooLong,
 }
 
-impl fmt::Display for PathFault {
+impl fmt::Display for PathError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "malformed znode path: {self:?}")
     }
@@ -40,33 +40,33 @@ impl ZnodePath {
     }
 
     /// Parses a path from a request. Also limits its size, and rejects characters in Java's surrogate range and private use area.
-    pub fn parse_input(text: &str) -> Result<Self, PathFault> {
+    pub fn parse_input(text: &str) -> Result<Self, PathError> {
         if text.len() > MAX_PATH_BYTES || text.matches('/').count() > MAX_PATH_DEPTH {
-            return Err(PathFault::TooLong);
+            return Err(PathError::TooLong);
         }
         match text.chars().find(|c| matches!(c, '\u{e000}'..='\u{efff}' | '\u{10000}'..)) {
-            Some(refused) => Err(PathFault::Character(refused)),
+            Some(refused) => Err(PathError::Character(refused)),
             None => Self::parse(text),
         }
     }
 
     /// Checks a stored path, which may predate the limits of [`Self::parse_input`].
-    pub fn parse(text: &str) -> Result<Self, PathFault> {
+    pub fn parse(text: &str) -> Result<Self, PathError> {
         let refused = |c: &char| matches!(*c, '\u{0}'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{f000}'..='\u{f8ff}' | '\u{fff0}'..='\u{ffff}');
         if !text.starts_with('/') {
-            return Err(PathFault::NotAbsolute);
+            return Err(PathError::NotAbsolute);
         }
         if text == "/" {
             return Ok(Self::root());
         }
         if let Some(c) = text.chars().find(refused) {
-            return Err(PathFault::Character(c));
+            return Err(PathError::Character(c));
         }
         if text.ends_with('/') {
-            return Err(PathFault::TrailingSlash);
+            return Err(PathError::TrailingSlash);
         }
         if text[1..].split('/').any(|part| matches!(part, "" | "." | "..")) {
-            return Err(PathFault::EmptyOrRelativePart);
+            return Err(PathError::EmptyOrRelativePart);
         }
         Ok(Self(text.into()))
     }
@@ -80,7 +80,7 @@ impl ZnodePath {
     }
 
     /// Returns a URL's path parameter, or the root if it is empty.
-    pub const fn asked(path: &str) -> &str {
+    pub const fn or_root(path: &str) -> &str {
         if path.is_empty() { "/" } else { path }
     }
 
@@ -91,15 +91,15 @@ impl ZnodePath {
     }
 
     /// Returns whether `other` is this znode or one of its descendants.
-    pub fn holds(&self, other: &Self) -> bool {
+    pub fn contains(&self, other: &Self) -> bool {
         self.0 == "/" || other.0.strip_prefix(&self.0).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     }
 
     /// Returns this path after moving `from` to `to`, or `None` if it is outside `from`.
-    pub fn moved(&self, from: &Self, to: &Self) -> Option<Self> {
-        let bare = |path: &Self| path.0.trim_end_matches('/').len();
-        let below = from.holds(self).then(|| &self.0[bare(from)..self.0.len().max(bare(from))])?;
-        let path = format!("{}{}", &to.0[..bare(to)], below.trim_end_matches('/'));
+    pub fn rebase(&self, from: &Self, to: &Self) -> Option<Self> {
+        let prefix_len = |path: &Self| path.0.trim_end_matches('/').len();
+        let suffix = from.contains(self).then(|| &self.0[prefix_len(from)..self.0.len().max(prefix_len(from))])?;
+        let path = format!("{}{}", &to.0[..prefix_len(to)], suffix.trim_end_matches('/'));
         Some(Self(if path.is_empty() { "/".into() } else { path }))
     }
 
@@ -115,44 +115,44 @@ impl ZnodePath {
 
     /// Returns every path from the root to this one, inclusive.
     pub fn ancestry(&self) -> Vec<ZnodePath> {
-        let mut all = vec![Self::root()];
-        all.extend(self.0.match_indices('/').skip(1).map(|(i, _)| Self(self.0[..i].into())));
+        let mut paths = vec![Self::root()];
+        paths.extend(self.0.match_indices('/').skip(1).map(|(i, _)| Self(self.0[..i].into())));
         if self.0 != "/" {
-            all.push(self.clone());
+            paths.push(self.clone());
         }
-        all
+        paths
     }
 }
 
 /// Formats a name or a path so that different ones look different.
 ///
 /// Invisible characters, direction marks and unusual spaces become codes. A space at either end of a name, or beside another, becomes `␣`.
-pub fn visible(text: &str) -> String {
+pub fn escape_invisible(text: &str) -> String {
     let is_invisible = |c: char| {
         c.is_control()
             || c.is_whitespace()
             || matches!(c, '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
     };
-    let mut shown = String::with_capacity(text.len());
+    let mut escaped = String::with_capacity(text.len());
     for (index, c) in text.char_indices() {
         match c {
             ' ' => {
                 let neighbours = [text[..index].chars().next_back(), text[index + 1..].chars().next()];
                 let is_between_words = neighbours.iter().all(|neighbour| neighbour.is_some_and(|c| c != ' ' && c != '/'));
-                shown.push(if is_between_words { ' ' } else { '␣' });
+                escaped.push(if is_between_words { ' ' } else { '␣' });
             }
             // Escape a literal `\u{`, so that it can't be mistaken for an escape.
-            '\\' if text[index..].starts_with(r"\u{") => shown.extend(c.escape_unicode()),
-            _ if c == '␣' || is_invisible(c) => shown.extend(c.escape_unicode()),
-            _ => shown.push(c),
+            '\\' if text[index..].starts_with(r"\u{") => escaped.extend(c.escape_unicode()),
+            _ if c == '␣' || is_invisible(c) => escaped.extend(c.escape_unicode()),
+            _ => escaped.push(c),
         }
     }
-    shown
+    escaped
 }
 
 impl TryFrom<String> for ZnodePath {
-    type Error = PathFault;
-    fn try_from(text: String) -> Result<Self, PathFault> {
+    type Error = PathError;
+    fn try_from(text: String) -> Result<Self, PathError> {
         Self::parse(&text)
     }
 }
@@ -175,35 +175,35 @@ mod tests {
 
     #[test]
     fn parse_follows_zookeeper_rules() {
-        assert_eq!(ZnodePath::parse("a"), Err(PathFault::NotAbsolute));
-        assert_eq!(ZnodePath::parse("/a/"), Err(PathFault::TrailingSlash));
-        assert_eq!(ZnodePath::parse("/a//b"), Err(PathFault::EmptyOrRelativePart));
-        assert_eq!(ZnodePath::parse("/a/../b"), Err(PathFault::EmptyOrRelativePart));
-        assert_eq!(ZnodePath::parse("/a\u{0}"), Err(PathFault::Character('\u{0}')));
+        assert_eq!(ZnodePath::parse("a"), Err(PathError::NotAbsolute));
+        assert_eq!(ZnodePath::parse("/a/"), Err(PathError::TrailingSlash));
+        assert_eq!(ZnodePath::parse("/a//b"), Err(PathError::EmptyOrRelativePart));
+        assert_eq!(ZnodePath::parse("/a/../b"), Err(PathError::EmptyOrRelativePart));
+        assert_eq!(ZnodePath::parse("/a\u{0}"), Err(PathError::Character('\u{0}')));
         assert!(ZnodePath::parse("/a b/ü").is_ok());
     }
 
     #[test]
     fn input_is_limited_in_length_depth_and_characters() {
         assert!(ZnodePath::parse_input(&"/a".repeat(MAX_PATH_DEPTH)).is_ok());
-        assert_eq!(ZnodePath::parse_input(&"/a".repeat(MAX_PATH_DEPTH + 1)), Err(PathFault::TooLong));
-        assert_eq!(ZnodePath::parse_input(&format!("/{}", "a".repeat(MAX_PATH_BYTES))), Err(PathFault::TooLong));
-        assert_eq!(ZnodePath::parse_input("/\u{1f600}"), Err(PathFault::Character('\u{1f600}')));
+        assert_eq!(ZnodePath::parse_input(&"/a".repeat(MAX_PATH_DEPTH + 1)), Err(PathError::TooLong));
+        assert_eq!(ZnodePath::parse_input(&format!("/{}", "a".repeat(MAX_PATH_BYTES))), Err(PathError::TooLong));
+        assert_eq!(ZnodePath::parse_input("/\u{1f600}"), Err(PathError::Character('\u{1f600}')));
     }
 
     #[test]
     fn escape_marks_ambiguous_spaces() {
         let cases =
             [("/a b", "/a b"), ("/blue ", "/blue␣"), ("/a / b", "/a␣/␣b"), ("a  b", "a␣␣b"), ("a\u{a0}", r"a\u{a0}"), ("␣", r"\u{2423}")];
-        for (name, shown) in cases {
-            assert_eq!(visible(name), shown);
+        for (name, escaped) in cases {
+            assert_eq!(escape_invisible(name), escaped);
         }
     }
 
     #[test]
     fn escape_distinguishes_literal_escape_codes() {
-        assert_eq!(visible(r"a\u{a0}"), r"a\u{5c}u{a0}");
-        assert_eq!(visible(r"DOMAIN\user"), r"DOMAIN\user");
+        assert_eq!(escape_invisible(r"a\u{a0}"), r"a\u{5c}u{a0}");
+        assert_eq!(escape_invisible(r"DOMAIN\user"), r"DOMAIN\user");
     }
 
     #[test]
@@ -218,8 +218,8 @@ mod tests {
 
     #[test]
     fn path_contains_itself_and_descendants() {
-        let holds = |one: &str, other: &str| ZnodePath::parse(one).unwrap().holds(&ZnodePath::parse(other).unwrap());
-        assert!(holds("/", "/a") && holds("/a", "/a") && holds("/a", "/a/b"));
-        assert!(!holds("/a", "/ab") && !holds("/a/b", "/a") && !holds("/a", "/"));
+        let contains = |parent: &str, other: &str| ZnodePath::parse(parent).unwrap().contains(&ZnodePath::parse(other).unwrap());
+        assert!(contains("/", "/a") && contains("/a", "/a") && contains("/a", "/a/b"));
+        assert!(!contains("/a", "/ab") && !contains("/a/b", "/a") && !contains("/a", "/"));
     }
 }

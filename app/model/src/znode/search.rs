@@ -29,9 +29,11 @@ pub struct FindPage {
     /// The number of znodes hidden by ACLs.
     pub denied: u64,
     /// The number of znodes in the subtree, or `None` if the servers can't count them.
-    pub all: Option<u64>,
+    #[serde(rename = "all")]
+    pub total: Option<u64>,
     /// Whether the search slowed down because the ensemble was busy.
-    pub slowed: bool,
+    #[serde(rename = "slowed")]
+    pub throttled: bool,
     /// The cursor for the next page, or `None` at the end.
     pub next: Option<ZnodePath>,
     pub read_at: Timestamp,
@@ -54,11 +56,11 @@ pub struct Hit {
 
 impl FindPage {
     /// Merges the following page into this one.
-    pub fn join(&mut self, next: Self) {
+    pub fn append(&mut self, next: Self) {
         self.hits.extend(next.hits);
         self.read += next.read;
         self.denied += next.denied;
-        self.all = next.all.or(self.all);
-        (self.slowed, self.next, self.read_at) = (next.slowed, next.next, next.read_at);
+        self.total = next.total.or(self.total);
+        (self.throttled, self.next, self.read_at) = (next.throttled, next.next, next.read_at);
     }
 }

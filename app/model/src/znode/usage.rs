@@ -16,7 +16,7 @@ pub struct Usage {
     /// The largest children of its root, by each measure.
     pub branches: Vec<Branch>,
     /// Parents whose child list exceeds half of the packet limit, the longest first.
-    pub wide: Vec<Wide>,
+    pub wide: Vec<WideParent>,
     /// The number of znodes read.
     pub read: u64,
     /// Whether ACLs or the time limit left something out.
@@ -40,7 +40,7 @@ pub struct Branch {
 
 /// A znode with very many children.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Wide {
+pub struct WideParent {
     pub path: ZnodePath,
     pub children: u64,
     /// The size of the response that lists the children.
@@ -71,7 +71,7 @@ impl Measure {
     }
 
     /// Returns the branch's size by this measure.
-    pub const fn of(self, branch: &Branch) -> u64 {
+    pub const fn value(self, branch: &Branch) -> u64 {
         match self {
             Self::Bytes => branch.bytes,
             Self::Znodes => branch.znodes,
@@ -82,13 +82,18 @@ impl Measure {
 
 impl Usage {
     /// Returns whether `branches` has every child of the root.
-    pub const fn names_all(&self) -> bool {
+    pub const fn has_all_branches(&self) -> bool {
         self.branches.len() as u64 == self.total.children
     }
 
     /// Returns the size of the root or of one of its children. The branch is empty if it didn't exist, and `None` if that is unknown.
     pub fn branch(&self, path: &ZnodePath) -> Option<Branch> {
         let absent = || Branch { path: path.clone(), bytes: 0, znodes: 0, children: 0, is_estimate: false };
-        self.branches.iter().chain([&self.total]).find(|branch| branch.path == *path).cloned().or_else(|| self.names_all().then(absent))
+        self.branches
+            .iter()
+            .chain([&self.total])
+            .find(|branch| branch.path == *path)
+            .cloned()
+            .or_else(|| self.has_all_branches().then(absent))
     }
 }

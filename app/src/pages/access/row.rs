@@ -3,43 +3,43 @@
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
     Timestamp,
-    access::{AccountRow, Binding, PeopleQuery},
+    access::{AccountRow, Binding, UsersQuery},
 };
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::words,
+    i18n::messages,
     ui::{Ago, Badge, Shape},
 };
 
 /// A table row whose link opens the account's details above the list.
 #[component]
-pub fn Row(account: AccountRow, query: PeopleQuery, open: bool, now: Timestamp) -> impl IntoView {
-    let w = &words().access;
-    let href = routes::people(&PeopleQuery { open: account.id.0.clone(), ..query }).to_string();
+pub fn Row(account: AccountRow, query: UsersQuery, is_selected: bool, now: Timestamp) -> impl IntoView {
+    let text = &messages().access;
+    let href = routes::users(&UsersQuery { open: account.id.0.clone(), ..query }).to_string();
     let bindings = if account.bindings.is_empty() {
-        Either::Left(view! { <span class="dim">{w.people_page.no_binding}</span> })
+        Either::Left(view! { <span class="dim">{text.users_page.no_binding}</span> })
     } else {
-        Either::Right(account.bindings.iter().map(|row| view! { <Bound binding=row.binding.clone()/> }).collect_view())
+        Either::Right(account.bindings.iter().map(|row| view! { <BindingLabel binding=row.binding.clone()/> }).collect_view())
     };
-    let seen = match account.seen_at {
+    let last_seen = match account.seen_at {
         Some(at) => Either::Left(view! { <Ago at now/> }),
-        None => Either::Right(w.never),
+        None => Either::Right(text.never),
     };
-    let disabled = account.disabled_at.map(|_| view! { <Badge shape=Shape::Stopped word=w.people_page.disabled/> });
+    let disabled = account.disabled_at.map(|_| view! { <Badge shape=Shape::Stopped label=text.users_page.disabled/> });
     view! {
-        <tr class:sel=open>
-            <th scope="row"><a class="go" href=href>{account.name}</a> <span class="why">{(w.kind)(account.kind)}</span> {disabled}</th>
+        <tr class:sel=is_selected>
+            <th scope="row"><a class="go" href=href>{account.name}</a> <span class="why">{(text.kind)(account.kind)}</span> {disabled}</th>
             <td>{bindings}</td>
-            <td class="n soft opt">{(w.people_page.holding)(account.sessions, account.tokens)}</td>
-            <td class="n soft opt">{seen}</td>
+            <td class="n soft opt">{(text.users_page.usage_counts)(account.sessions, account.tokens)}</td>
+            <td class="n soft opt">{last_seen}</td>
         </tr>
     }
 }
 
 /// A binding's role and scope, such as `operator alpha/orders`.
 #[component]
-pub fn Bound(binding: Binding) -> impl IntoView {
-    let w = words();
-    view! { <span class="bind"><b>{(w.shell.role)(binding.role)}</b> " " <span class="soft">{(w.access.scope)(&binding)}</span></span> }
+pub fn BindingLabel(binding: Binding) -> impl IntoView {
+    let text = messages();
+    view! { <span class="bind"><b>{(text.shell.role)(binding.role)}</b> " " <span class="soft">{(text.access.binding_scope)(&binding)}</span></span> }
 }

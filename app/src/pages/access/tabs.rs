@@ -1,28 +1,26 @@
 //! The tabs of the access pages.
 
 use leptos::prelude::*;
-use menagerie_model::access::{CompanyQuery, CredentialForm, PeopleQuery};
+use menagerie_model::access::{CredentialForm, OidcQuery, UsersQuery};
 use menagerie_routes as routes;
 
-use crate::{i18n::words, state::company};
+use crate::{i18n::messages, state::oidc_name};
 
 /// The tab bar. Only administrators see the tabs for users, OIDC and credentials.
 #[component]
-pub fn Tabs(at: &'static str, can_admin: bool) -> impl IntoView {
-    let w = &words().access;
-    let tab =
-        |key: &'static str, href: String, word: &'static str| view! { <a href=href aria-current=(key == at).then_some("page")>{word}</a> };
-    let company =
-        (can_admin && company().is_some()).then(|| tab("company", routes::company(&CompanyQuery::default()).to_string(), w.company));
-    let credentials = can_admin.then(|| tab("credentials", routes::credentials(&CredentialForm::default()).to_string(), w.credentials));
-    let people = can_admin.then(|| tab("people", routes::people(&PeopleQuery::default()).to_string(), w.people));
+pub fn Tabs(active: &'static str, can_admin: bool) -> impl IntoView {
+    let text = &messages().access;
+    let tab = |key: &'static str, href: String, label: &'static str| view! { <a href=href aria-current=(key == active).then_some("page")>{label}</a> };
+    let oidc = (can_admin && oidc_name().is_some()).then(|| tab("company", routes::oidc(&OidcQuery::default()).to_string(), text.oidc));
+    let credentials = can_admin.then(|| tab("credentials", routes::credentials(&CredentialForm::default()).to_string(), text.credentials));
+    let users = can_admin.then(|| tab("people", routes::users(&UsersQuery::default()).to_string(), text.users));
     view! {
-        <nav class="tabs" aria-label=w.sections>
-            {people}
-            {tab("tokens", routes::tokens().to_string(), w.tokens)}
-            {company}
+        <nav class="tabs" aria-label=text.sections>
+            {users}
+            {tab("tokens", routes::tokens().to_string(), text.tokens)}
+            {oidc}
             {credentials}
-            {tab("you", routes::sessions().to_string(), w.you)}
+            {tab("you", routes::sessions().to_string(), text.profile)}
         </nav>
     }
 }

@@ -8,46 +8,48 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::words,
+    i18n::messages,
     pages::alerts::rule_choices,
     ui::{Field, Panel},
 };
 
 /// The list and the form. Renders nothing if there are no overrides and the user can't add any.
 #[component]
-pub fn Thresholds(thresholds: Vec<(Threshold, bool)>, scopes: Vec<String>, typed: ThresholdForm) -> impl IntoView {
-    let w = &words().alerts;
+pub fn Thresholds(thresholds: Vec<(Threshold, bool)>, scopes: Vec<String>, form: ThresholdForm) -> impl IntoView {
+    let text = &messages().alerts;
     (!thresholds.is_empty() || !scopes.is_empty()).then(|| {
         view! {
-            <Panel id="thresholds" title=w.thresholds note=w.thresholds_note>
+            <Panel id="thresholds" title=text.thresholds note=text.thresholds_note>
                 <ul class="others">{thresholds.into_iter().map(row).collect_view()}</ul>
-                {(!scopes.is_empty()).then(|| form(scopes, typed))}
+                {(!scopes.is_empty()).then(|| threshold_form(scopes, form))}
             </Panel>
         }
     })
 }
 
-fn row((one, can_remove): (Threshold, bool)) -> impl IntoView {
-    let w = &words().alerts;
-    let title = format!("{} · {} {}", (w.rule)(one.rule), (words().access.part)(&one.on), one.labels).trim_end().to_owned();
+fn row((threshold, can_remove): (Threshold, bool)) -> impl IntoView {
+    let text = &messages().alerts;
+    let title = format!("{} · {} {}", (text.rule)(threshold.rule), (messages().access.scope)(&threshold.scope), threshold.labels)
+        .trim_end()
+        .to_owned();
     let remove = can_remove.then(|| {
-        view! { <form method="post" action=routes::remove_threshold(&one.id).to_string()><button class="btn s" aria-label=format!("{}: {title}", w.remove)>{w.remove}</button></form> }
+        view! { <form method="post" action=routes::remove_threshold(&threshold.id).to_string()><button class="btn s" aria-label=format!("{}: {title}", text.remove)>{text.remove}</button></form> }
     });
-    view! { <li><div><strong>{title}</strong><p class="soft">{words().alert_condition(one.rule, one.set)} " · " {one.by}</p></div>{remove}</li> }
+    view! { <li><div><strong>{title}</strong><p class="soft">{messages().alert_condition(threshold.rule, threshold.settings)} " · " {threshold.by}</p></div>{remove}</li> }
 }
 
-fn form(scopes: Vec<String>, ThresholdForm { scope, labels, rule, limit, seconds, off }: ThresholdForm) -> impl IntoView {
-    let (w, label) = (&words().alerts, words().problem.field);
+fn threshold_form(scopes: Vec<String>, ThresholdForm { scope, labels, rule, limit, seconds, off }: ThresholdForm) -> impl IntoView {
+    let (text, label) = (&messages().alerts, messages().problem.field);
     view! {
         <form method="post" action=routes::alert_rules(&ThresholdForm::default()).to_string() class="body fields">
             <Field name="rule" label=label(create::Field::Rule) value=rule choices=rule_choices().collect()/>
-            <Field name="scope" label=label(create::Field::Scope) value=scope hint=w.scope_hint list=scopes/>
-            <Field name="labels" label=label(create::Field::Labels) value=labels hint=w.labels_hint/>
-            <Field name="limit" label=label(create::Field::Limit) value=limit hint=w.limit_hint/>
-            <Field name="seconds" label=label(create::Field::Seconds) value=seconds hint=w.seconds_hint/>
+            <Field name="scope" label=label(create::Field::Scope) value=scope hint=text.scope_hint list=scopes/>
+            <Field name="labels" label=label(create::Field::Labels) value=labels hint=text.labels_hint/>
+            <Field name="limit" label=label(create::Field::Limit) value=limit hint=text.limit_hint/>
+            <Field name="seconds" label=label(create::Field::Seconds) value=seconds hint=text.seconds_hint/>
             <div class="row">
-                <button class="btn primary">{w.set}</button>
-                <label class="check"><input type="checkbox" name="off" value="yes" checked=!off.is_empty()/><span>{w.turn_off}</span></label>
+                <button class="btn primary">{text.set}</button>
+                <label class="check"><input type="checkbox" name="off" value="yes" checked=!off.is_empty()/><span>{text.turn_off}</span></label>
             </div>
         </form>
     }

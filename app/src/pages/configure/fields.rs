@@ -2,14 +2,14 @@
 
 use leptos::prelude::*;
 use menagerie_model::action::{
-    create::Field as Name,
+    create::Field as FieldName,
     forms::ConfigurePage,
-    setting::{PresentSetting, SettingEffect, SettingKey},
+    setting::{CurrentSetting, SettingEffect, SettingKey},
 };
 
-use super::super::create::fault;
+use super::super::create::field_error;
 use crate::{
-    i18n::words,
+    i18n::messages,
     ui::{Field, Panel},
 };
 
@@ -26,17 +26,17 @@ const DISK: [SettingKey; 5] =
 
 #[component]
 pub fn Fields(page: ConfigurePage) -> impl IntoView {
-    let w = &words().configure;
+    let text = &messages().configure;
     let group = |keys: &[SettingKey]| keys.iter().filter_map(|key| field(&page, *key)).collect_view();
     let (time, clients, disk) = (group(&TIME), group(&CLIENTS), group(&DISK));
     view! {
-        <Panel id="time" title=w.time note=w.time_note>
+        <Panel id="time" title=text.time note=text.time_note>
             <div class="body g3">{time}</div>
         </Panel>
-        <Panel id="clients" title=w.clients>
+        <Panel id="clients" title=text.clients>
             <div class="body g3">{clients}</div>
         </Panel>
-        <Panel id="disk" title=w.disk>
+        <Panel id="disk" title=text.disk>
             <div class="body g3">{disk}</div>
         </Panel>
     }
@@ -44,35 +44,35 @@ pub fn Fields(page: ConfigurePage) -> impl IntoView {
 
 /// Renders a field with the entered value, or else the current one. A setting that wouldn't reach the server can't be edited.
 fn field(page: &ConfigurePage, key: SettingKey) -> Option<impl IntoView + use<>> {
-    let setting: &PresentSetting = page.settings.iter().find(|setting| setting.key == key)?;
-    let present = setting.value.as_deref().unwrap_or_default();
-    let value = page.form.value(key).unwrap_or(present).to_owned();
-    let hint = (words().configure.hint)(setting);
+    let setting: &CurrentSetting = page.settings.iter().find(|setting| setting.key == key)?;
+    let current = setting.value.as_deref().unwrap_or_default();
+    let value = page.form.value(key).unwrap_or(current).to_owned();
+    let hint = (messages().configure.hint)(setting);
     let placeholder = setting.default.clone().unwrap_or_default();
-    let wrong = fault(&page.faults, Name::Setting(key));
-    let closed = setting.effect == SettingEffect::Ignored;
-    Some(view! { <Field name=key.key() label=key.key() value hint placeholder closed fault=wrong/> })
+    let error = field_error(&page.errors, FieldName::Setting(key));
+    let disabled = setting.effect == SettingEffect::Ignored;
+    Some(view! { <Field name=key.key() label=key.key() value hint placeholder disabled error=error/> })
 }
 
 /// The choice between restarting the members now and later.
 #[component]
-pub fn When(later: bool) -> impl IntoView {
-    let w = &words().configure;
-    let pick = move |value: &'static str, checked: bool, what: &'static str, so: &'static str| {
+pub fn RestartTiming(later: bool) -> impl IntoView {
+    let text = &messages().configure;
+    let radio = move |value: &'static str, checked: bool, title: &'static str, detail: &'static str| {
         view! {
             <label>
-                <b><input type="radio" name="later" value=value checked=checked/>{what}</b>
-                <span class="soft small">{so}</span>
+                <b><input type="radio" name="later" value=value checked=checked/>{title}</b>
+                <span class="soft small">{detail}</span>
             </label>
         }
     };
     view! {
-        <Panel id="when" title=w.when>
+        <Panel id="when" title=text.when_to_apply>
             <fieldset class="field body">
-                <legend class="vh">{w.when}</legend>
+                <legend class="vh">{text.when_to_apply}</legend>
                 <div class="pick">
-                    {pick("", !later, w.now, w.now_so)}
-                    {pick("yes", later, w.later, w.later_so)}
+                    {radio("", !later, text.restart_now, text.restart_now_hint)}
+                    {radio("yes", later, text.save_only, text.save_only_hint)}
                 </div>
             </fieldset>
         </Panel>

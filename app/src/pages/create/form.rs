@@ -2,31 +2,31 @@
 
 use leptos::prelude::*;
 use menagerie_model::action::{
-    create::{ClusterOffer, CreateFault, Field as Name, Volumes},
+    create::{ClusterOffer, Field as FieldName, InvalidField, VolumePolicy},
     forms::CreatePage,
 };
 
-use super::{pods::Pods, sizes::Sizes};
+use super::{pods::PodFields, sizes::Sizes};
 use crate::{
-    i18n::words,
+    i18n::messages,
     ui::{Choice, Field, Panel},
 };
 
 #[component]
 pub fn FormFields(page: CreatePage) -> impl IntoView {
-    let w = &words().create;
-    let place = view! { <Place page=page.clone()/> };
+    let text = &messages().create;
+    let names = view! { <NameFields page=page.clone()/> };
     let sizes = view! { <Sizes page=page.clone()/> };
-    let pods = view! { <Pods page=page.clone()/> };
+    let pods = view! { <PodFields page=page.clone()/> };
     let resources = view! { <Resources page/> };
     view! {
-        <Panel id="place" title=w.place>
-            <div class="body stack">{place}</div>
+        <Panel id="place" title=text.location>
+            <div class="body stack">{names}</div>
         </Panel>
-        <Panel id="topology" title=w.topology note=w.topology_note>
+        <Panel id="topology" title=text.topology note=text.topology_note>
             <div class="body stack">{sizes}</div>
         </Panel>
-        <Panel id="resources" title=w.resources>
+        <Panel id="resources" title=text.resources>
             <div class="body stack">{resources}</div>
         </Panel>
         {pods}
@@ -34,68 +34,69 @@ pub fn FormFields(page: CreatePage) -> impl IntoView {
 }
 
 /// Returns a field's error message, if it has one.
-pub fn fault(faults: &[CreateFault], name: Name) -> Option<String> {
-    faults.iter().find(|fault| fault.field == name).map(|found| (words().problem.fault)(name, &found.fault))
+pub fn field_error(errors: &[InvalidField], name: FieldName) -> Option<String> {
+    errors.iter().find(|error| error.field == name).map(|error| (messages().problem.field_error)(name, &error.error))
 }
 
-fn same(value: &str) -> Choice {
+fn plain_choice(value: &str) -> Choice {
     Choice { value: value.into(), label: value.into() }
 }
 
 #[component]
-fn Place(page: CreatePage) -> impl IntoView {
-    let w = words();
-    let (form, faults) = (page.form, page.faults);
-    let label = w.problem.field;
-    let clusters = page.offer.clusters.iter().map(|cluster| same(&cluster.name)).collect();
+fn NameFields(page: CreatePage) -> impl IntoView {
+    let text = messages();
+    let (form, errors) = (page.form, page.errors);
+    let label = text.problem.field;
+    let clusters = page.offer.clusters.iter().map(|cluster| plain_choice(&cluster.name)).collect();
     let mut namespaces: Vec<String> = page.offer.clusters.iter().flat_map(|cluster| cluster.namespaces.clone()).collect();
     namespaces.sort();
     namespaces.dedup();
     view! {
         <div class="g3">
-            <Field name="cluster" label=label(Name::Cluster) value=form.cluster choices=clusters fault=fault(&faults, Name::Cluster)/>
-            <Field name="namespace" label=label(Name::Namespace) value=form.namespace list=namespaces hint=w.create.namespace_hint fault=fault(&faults, Name::Namespace)/>
-            <Field name="name" label=label(Name::Name) value=form.name hint=w.create.name_hint fault=fault(&faults, Name::Name)/>
+            <Field name="cluster" label=label(FieldName::Cluster) value=form.cluster choices=clusters error=field_error(&errors, FieldName::Cluster)/>
+            <Field name="namespace" label=label(FieldName::Namespace) value=form.namespace list=namespaces hint=text.create.namespace_hint error=field_error(&errors, FieldName::Namespace)/>
+            <Field name="name" label=label(FieldName::Name) value=form.name hint=text.create.name_hint error=field_error(&errors, FieldName::Name)/>
         </div>
     }
 }
 
 #[component]
 fn Resources(page: CreatePage) -> impl IntoView {
-    let w = words();
-    let (form, faults, label) = (page.form, page.faults, w.problem.field);
-    let volumes = Volumes::ALL.map(|volumes| Choice { value: volumes.key().into(), label: (w.create.volumes_are)(volumes).into() }).into();
+    let text = messages();
+    let (form, errors, label) = (page.form, page.errors, text.problem.field);
+    let volumes =
+        VolumePolicy::ALL.map(|volumes| Choice { value: volumes.key().into(), label: (text.create.volume_policy)(volumes).into() }).into();
     let network = [("yes", true), ("no", false)]
-        .map(|(word, is_closed)| Choice { value: word.into(), label: (w.create.network)(is_closed).into() })
+        .map(|(value, is_restricted)| Choice { value: value.into(), label: (text.create.network)(is_restricted).into() })
         .into();
     view! {
         <div class="g4">
-            <Field name="cpu" label=label(Name::Cpu) value=form.cpu hint=w.create.per_member fault=fault(&faults, Name::Cpu)/>
-            <Field name="memory" label=label(Name::Memory) value=form.memory hint=w.create.per_member fault=fault(&faults, Name::Memory)/>
-            <Field name="heap_mb" label=label(Name::HeapMb) value=form.heap_mb hint=w.create.heap_hint fault=fault(&faults, Name::HeapMb)/>
-            <Field name="storage" label=label(Name::Storage) value=form.storage hint=w.create.storage_hint fault=fault(&faults, Name::Storage)/>
+            <Field name="cpu" label=label(FieldName::Cpu) value=form.cpu hint=text.create.per_member error=field_error(&errors, FieldName::Cpu)/>
+            <Field name="memory" label=label(FieldName::Memory) value=form.memory hint=text.create.per_member error=field_error(&errors, FieldName::Memory)/>
+            <Field name="heap_mb" label=label(FieldName::HeapMb) value=form.heap_mb hint=text.create.heap_hint error=field_error(&errors, FieldName::HeapMb)/>
+            <Field name="storage" label=label(FieldName::Storage) value=form.storage hint=text.create.storage_hint error=field_error(&errors, FieldName::Storage)/>
         </div>
         <div class="g3">
-            <Class clusters=page.offer.clusters value=form.storage_class fault=fault(&faults, Name::StorageClass)/>
-            <Field name="volumes" label=label(Name::Volumes) value=form.volumes choices=volumes fault=fault(&faults, Name::Volumes)/>
-            <Field name="networkPolicy" label=label(Name::NetworkPolicy) value=form.network_policy choices=network fault=fault(&faults, Name::NetworkPolicy)/>
+            <StorageClassField clusters=page.offer.clusters value=form.storage_class error=field_error(&errors, FieldName::StorageClass)/>
+            <Field name="volumes" label=label(FieldName::Volumes) value=form.volumes choices=volumes error=field_error(&errors, FieldName::Volumes)/>
+            <Field name="networkPolicy" label=label(FieldName::NetworkPolicy) value=form.network_policy choices=network error=field_error(&errors, FieldName::NetworkPolicy)/>
         </div>
     }
 }
 
 /// The storage class field: a list, or free text if Menagerie lacks permission to list the classes of some cluster.
 #[component]
-fn Class(clusters: Vec<ClusterOffer>, value: String, fault: Option<String>) -> impl IntoView {
-    let w = words();
-    let label = (w.problem.field)(Name::StorageClass);
-    if clusters.iter().any(|cluster| !cluster.sees_classes) {
-        return view! { <Field name="storage_class" label value placeholder=w.create.default_class fault/> }.into_any();
+fn StorageClassField(clusters: Vec<ClusterOffer>, value: String, error: Option<String>) -> impl IntoView {
+    let text = messages();
+    let label = (text.problem.field)(FieldName::StorageClass);
+    if clusters.iter().any(|cluster| !cluster.can_list_classes) {
+        return view! { <Field name="storage_class" label value placeholder=text.create.default_class error/> }.into_any();
     }
-    let mut classes = vec![Choice { value: String::new(), label: w.create.default_class.into() }];
+    let mut classes = vec![Choice { value: String::new(), label: text.create.default_class.into() }];
     for class in clusters.into_iter().flat_map(|cluster| cluster.storage_classes) {
-        if classes.iter().all(|known| known.value != class.name) {
-            classes.push(Choice { label: (w.create.class)(&class), value: class.name });
+        if classes.iter().all(|choice| choice.value != class.name) {
+            classes.push(Choice { label: (text.create.storage_class)(&class), value: class.name });
         }
     }
-    view! { <Field name="storage_class" label value choices=classes fault/> }.into_any()
+    view! { <Field name="storage_class" label value choices=classes error/> }.into_any()
 }

@@ -3,7 +3,7 @@
 use menagerie_model::action::create::CreateForm;
 
 /// Returns all entered values, for the confirmation form to submit.
-pub fn fields(form: &CreateForm) -> Vec<(&'static str, String)> {
+pub fn hidden_fields(form: &CreateForm) -> Vec<(&'static str, String)> {
     let form = form.clone();
     vec![
         ("driver", form.driver),
@@ -24,7 +24,7 @@ pub fn fields(form: &CreateForm) -> Vec<(&'static str, String)> {
         ("antiAffinity", form.anti_affinity),
         ("labels", form.labels),
         ("annotations", form.annotations),
-        ("kept", form.kept),
+        ("kept", form.reuse_volumes),
         ("review", form.review),
     ]
 }

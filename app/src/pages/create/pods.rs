@@ -2,14 +2,14 @@
 
 use leptos::prelude::*;
 use menagerie_model::action::{
-    create::{CreateForm, Field as Name},
+    create::{CreateForm, Field as FieldName},
     forms::CreatePage,
-    pod_template::{PodKey, PodShape, PresentPod},
+    pod_template::{CurrentPodField, PodKey, PodValueFormat},
 };
 
-use super::form::fault;
+use super::form::field_error;
 use crate::{
-    i18n::words,
+    i18n::messages,
     ui::{Choice, Field, Icon, IconName, Panel},
 };
 
@@ -17,9 +17,9 @@ use crate::{
 const ROWS: u8 = 3;
 
 #[component]
-pub fn Pods(page: CreatePage) -> impl IntoView {
-    let w = &words().pod_template;
-    let typed = page.form.pods().typed.iter().any(|typed| !typed.value.trim().is_empty());
+pub fn PodFields(page: CreatePage) -> impl IntoView {
+    let text = &messages().pod_template;
+    let entered = page.form.pod_form().inputs.iter().any(|entered| !entered.value.trim().is_empty());
     let field = |key: PodKey, value: fn(&CreateForm) -> &String| field(&page, key, value(&page.form).clone());
     let fields = [
         field(PodKey::NodeSelector, |form| &form.node_selector),
@@ -29,9 +29,9 @@ pub fn Pods(page: CreatePage) -> impl IntoView {
         field(PodKey::Annotations, |form| &form.annotations),
     ];
     view! {
-        <Panel id="pods" title=w.title note=w.optional>
-            <details class="command body" open=typed>
-                <summary><Icon name=IconName::Right/>{w.more}</summary>
+        <Panel id="pods" title=text.title note=text.optional>
+            <details class="command body" open=entered>
+                <summary><Icon name=IconName::Right/>{text.more}</summary>
                 <div class="g3">{fields.into_iter().collect_view()}</div>
             </details>
         </Panel>
@@ -39,17 +39,17 @@ pub fn Pods(page: CreatePage) -> impl IntoView {
 }
 
 fn field(page: &CreatePage, key: PodKey, value: String) -> AnyView {
-    let w = &words().pod_template;
+    let text = &messages().pod_template;
     let name = key.key();
-    let (label, hint) = ((w.label)(key), (w.hint)(&PresentPod { key, value: None, refused: None }));
-    let wrong = fault(&page.faults, Name::Pod(key));
-    match key.shape() {
-        PodShape::OneOf(known) => {
-            let usual = Choice { value: String::new(), label: w.usual.into() };
-            let known = known.iter().map(|word| Choice { value: (*word).into(), label: (w.choice)(key, word) });
-            let choices: Vec<Choice> = std::iter::once(usual).chain(known).collect();
-            view! { <Field name label value hint fault=wrong choices/> }.into_any()
+    let (label, hint) = ((text.label)(key), (text.hint)(&CurrentPodField { key, value: None, refused: None }));
+    let error = field_error(&page.errors, FieldName::Pod(key));
+    match key.format() {
+        PodValueFormat::OneOf(options) => {
+            let default_choice = Choice { value: String::new(), label: text.default_choice.into() };
+            let options = options.iter().map(|variant| Choice { value: (*variant).into(), label: (text.choice)(key, variant) });
+            let choices: Vec<Choice> = std::iter::once(default_choice).chain(options).collect();
+            view! { <Field name label value hint error=error choices/> }.into_any()
         }
-        _ => view! { <Field name label value hint fault=wrong rows=ROWS/> }.into_any(),
+        _ => view! { <Field name label value hint error=error rows=ROWS/> }.into_any(),
     }
 }

@@ -2,73 +2,73 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    Cell, Strip,
+    QuorumBar, VoterState,
     action::{
-        create::{Field as Name, Preset},
+        create::{Field as FieldName, Preset},
         forms::CreatePage,
         size::SIZES,
     },
 };
 
-use super::form::fault;
+use super::form::field_error;
 use crate::{
-    i18n::words,
-    parts::QuorumStrip,
+    components::QuorumBarView,
+    i18n::messages,
     ui::{Choice, Field, Mark, Shape},
 };
 
 /// Builds the quorum bar of `size` healthy voters.
-pub fn healthy(size: u16) -> Strip {
-    let mut cells = vec![Cell::Follower; usize::from(size)];
+pub fn healthy_bar(size: u16) -> QuorumBar {
+    let mut cells = vec![VoterState::Follower; usize::from(size)];
     if let Some(first) = cells.first_mut() {
-        *first = Cell::Leader;
+        *first = VoterState::Leader;
     }
-    Strip::new(cells, vec![])
+    QuorumBar::new(cells, vec![])
 }
 
 #[component]
 pub fn Sizes(page: CreatePage) -> impl IntoView {
-    let w = words();
+    let text = messages();
     let members = page.form.members.trim().to_owned();
-    let picks = SIZES.map(|size| view! { <Size size checked=members == size.to_string()/> });
-    let wrong = fault(&page.faults, Name::Members);
-    let wrong = wrong.map(|text| view! { <p class="err" id="members-err"><Mark shape=Shape::Down/><span>{text}</span></p> });
+    let options = SIZES.map(|size| view! { <SizeOption size checked=members == size.to_string()/> });
+    let error = field_error(&page.errors, FieldName::Members);
+    let error = error.map(|message| view! { <p class="err" id="members-err"><Mark shape=Shape::Down/><span>{message}</span></p> });
     let mut versions: Vec<Choice> = Vec::new();
-    for offered in &page.offer.versions {
+    for offer in &page.offer.versions {
         // Two drivers may offer images of the same version.
-        if versions.iter().all(|known| known.value != offered.version) {
-            versions.push(Choice { value: offered.version.clone(), label: offered.version.clone() });
+        if versions.iter().all(|choice| choice.value != offer.version) {
+            versions.push(Choice { value: offer.version.clone(), label: offer.version.clone() });
         }
     }
     let presets = Preset::ALL.map(|preset| {
-        let current = page.form.is(preset).then_some("true");
-        let means = (w.create.preset_means)(preset);
-        view! { <button class="btn s" name="preset" value=preset.key() aria-current=current title=means>{(w.create.preset)(preset)}</button> }
+        let current = page.form.matches_preset(preset).then_some("true");
+        let description = (text.create.preset_hint)(preset);
+        view! { <button class="btn s" name="preset" value=preset.key() aria-current=current title=description>{(text.create.preset)(preset)}</button> }
     });
     view! {
         <div class="row presets">
-            <span class="join" role="group" aria-label=w.create.presets>{presets.into_iter().collect_view()}</span>
-            <span class="dim small">{w.create.presets_note}</span>
+            <span class="join" role="group" aria-label=text.create.presets>{presets.into_iter().collect_view()}</span>
+            <span class="dim small">{text.create.presets_note}</span>
         </div>
         <fieldset class="field" id="members" aria-describedby="members-err">
-            <legend>{w.create.members}</legend>
-            <div class="pick p5">{picks.into_iter().collect_view()}</div>
-            {wrong}
+            <legend>{text.create.members}</legend>
+            <div class="pick p5">{options.into_iter().collect_view()}</div>
+            {error}
         </fieldset>
         <div class="g3">
-            <Field name="version" label=(w.problem.field)(Name::Version) value=page.form.version choices=versions fault=fault(&page.faults, Name::Version)/>
+            <Field name="version" label=(text.problem.field)(FieldName::Version) value=page.form.version choices=versions error=field_error(&page.errors, FieldName::Version)/>
         </div>
     }
 }
 
 #[component]
-fn Size(size: u16, checked: bool) -> impl IntoView {
-    let w = &words().plan;
+fn SizeOption(size: u16, checked: bool) -> impl IntoView {
+    let text = &messages().plan;
     view! {
         <label>
-            <b><input type="radio" name="members" value=size.to_string() checked=checked/>{(w.voters)(size)}</b>
-            <QuorumStrip strip=healthy(size)/>
-            <span class="soft small">{(w.size_note)(size, 0)}</span>
+            <b><input type="radio" name="members" value=size.to_string() checked=checked/>{(text.voters)(size)}</b>
+            <QuorumBarView bar=healthy_bar(size)/>
+            <span class="soft small">{(text.size_note)(size, 0)}</span>
         </label>
     }
 }

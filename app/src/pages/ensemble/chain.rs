@@ -9,23 +9,23 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
-use super::Shown;
+use super::PageState;
 use crate::{
-    i18n::words,
-    ui::{Ago, Panel, drawn},
+    i18n::messages,
+    ui::{Ago, Panel, reactive},
 };
 
 #[component]
-pub fn Chain(shown: Shown) -> impl IntoView {
-    let w = &words().owner;
-    drawn(move || {
-        shown.with(|page| {
+pub fn OwnerChain(state: PageState) -> impl IntoView {
+    let text = &messages().owner;
+    reactive(move || {
+        state.with(|page| {
             let status = &page.status;
             (!status.chain.is_empty()).then(|| {
                 let layers: Vec<_> = status.chain.iter().map(|layer| row(&status.name, layer, page.now)).collect();
-                let pods = pods(status);
+                let pods = pods_row(status);
                 view! {
-                    <Panel id="chain" title=w.chain note=w.chain_note>
+                    <Panel id="chain" title=text.chain note=text.chain_note>
                         <ol class="chain">{layers}{pods}</ol>
                     </Panel>
                 }
@@ -35,47 +35,47 @@ pub fn Chain(shown: Shown) -> impl IntoView {
 }
 
 fn row(ensemble: &EnsembleName, layer: &Layer, now: Timestamp) -> impl IntoView + use<> {
-    let w = &words().owner;
-    let says = if layer.known { layer.says.clone() } else { Some(w.unknown.to_owned()) };
-    let behind = (layer.known && layer.behind).then(|| view! { <span class="tag" data-s="degraded">{w.behind}</span> });
-    let deleting = layer.deleting_since.map(|at| view! { <span class="tag" data-s="down">{w.deleting} " " <Ago at now/></span> });
+    let text = &messages().owner;
+    let reported = if layer.is_watched { layer.summary.clone() } else { Some(text.unknown.to_owned()) };
+    let behind = (layer.is_watched && layer.behind).then(|| view! { <span class="tag" data-s="degraded">{text.not_applied}</span> });
+    let deleting = layer.deleting_since.map(|at| view! { <span class="tag" data-s="down">{text.deleting} " " <Ago at now/></span> });
     view! {
         <li>
             <p class="row">
                 <strong>{layer.kind.clone()}</strong>
                 <span class="mono">{layer.name.clone()}</span>
-                {says.map(|says| view! { <span class="tag">{says}</span> })}
+                {reported.map(|reported| view! { <span class="tag">{reported}</span> })}
                 {behind}
                 {deleting}
-                {layer.known.then(|| yaml(ensemble, &layer.kind, &layer.name))}
+                {layer.is_watched.then(|| yaml_link(ensemble, &layer.kind, &layer.name))}
             </p>
             <p class="dim mono">{layer.api_version.clone()}</p>
-            {(!layer.conditions.is_empty()).then(|| conditions(&layer.conditions))}
+            {(!layer.conditions.is_empty()).then(|| condition_list(&layer.conditions))}
         </li>
     }
 }
 
-fn yaml(ensemble: &EnsembleName, kind: &str, object: &str) -> impl IntoView + use<> {
+fn yaml_link(ensemble: &EnsembleName, kind: &str, object: &str) -> impl IntoView + use<> {
     let query = ManifestQuery { kind: kind.into(), object: object.into() };
-    view! { <a class="end" href=routes::manifest(ensemble, &query).to_string() aria-label=(words().manifest.open_of)(kind, object)>{words().manifest.open}</a> }
+    view! { <a class="end" href=routes::manifest(ensemble, &query).to_string() aria-label=(messages().manifest.open_label)(kind, object)>{messages().manifest.open}</a> }
 }
 
-fn conditions(all: &[LayerCondition]) -> impl IntoView + use<> {
+fn condition_list(conditions: &[LayerCondition]) -> impl IntoView + use<> {
     let line = |condition: &LayerCondition| {
-        let why = [condition.reason.clone(), condition.message.clone()].into_iter().flatten().collect::<Vec<_>>().join(": ");
-        view! { <li><span class="mono">{condition.kind.clone()}</span> " " {condition.status.clone()} " " <span class="dim">{why}</span></li> }
+        let detail = [condition.reason.clone(), condition.message.clone()].into_iter().flatten().collect::<Vec<_>>().join(": ");
+        view! { <li><span class="mono">{condition.kind.clone()}</span> " " {condition.status.clone()} " " <span class="dim">{detail}</span></li> }
     };
     view! {
         <details>
-            <summary class="soft">{words().owner.conditions}</summary>
-            <ul>{all.iter().map(line).collect::<Vec<_>>()}</ul>
+            <summary class="soft">{messages().owner.conditions}</summary>
+            <ul>{conditions.iter().map(line).collect::<Vec<_>>()}</ul>
         </details>
     }
 }
 
-fn pods(status: &EnsembleStatus) -> impl IntoView + use<> {
+fn pods_row(status: &EnsembleStatus) -> impl IntoView + use<> {
     let running = status.members.iter().filter(|member| member.facts.as_ref().is_some_and(|facts| facts.phase == "Running")).count();
-    let said = (words().owner.pods)(running as u16, status.members.len() as u16);
-    let first = status.members.iter().find(|member| member.facts.is_some()).map(|member| yaml(&status.name, "Pod", &member.pod));
-    view! { <li><p class="row"><strong>{words().owner.pod_kind}</strong><span class="tag">{said}</span>{first}</p></li> }
+    let summary = (messages().owner.pods)(running as u16, status.members.len() as u16);
+    let first = status.members.iter().find(|member| member.facts.is_some()).map(|member| yaml_link(&status.name, "Pod", &member.pod));
+    view! { <li><p class="row"><strong>{messages().owner.pod_kind}</strong><span class="tag">{summary}</span>{first}</p></li> }
 }

@@ -3,33 +3,33 @@
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{Timestamp, ensemble::status::KubeEvent};
 
-use super::Shown;
+use super::PageState;
 use crate::{
-    i18n::words,
-    ui::{Ago, Icon, IconName, Mark, Panel, Shape, drawn},
+    i18n::messages,
+    ui::{Ago, Icon, IconName, Mark, Panel, Shape, reactive},
 };
 
 /// Events beyond this number are collapsed.
-const NEWEST: usize = 8;
+const MAX_VISIBLE: usize = 8;
 
 #[component]
-pub fn Events(shown: Shown) -> impl IntoView {
-    let w = &words().ensemble;
-    let rows = drawn(move || {
-        shown.with(|page| match page.status.events.as_slice() {
-            [] => Either::Left(view! { <li><Icon name=IconName::Info/><p class="soft">{w.no_events}</p></li> }),
-            events => Either::Right(events.iter().take(NEWEST).map(|event| row(event, page.now)).collect::<Vec<_>>()),
+pub fn Events(state: PageState) -> impl IntoView {
+    let text = &messages().ensemble;
+    let rows = reactive(move || {
+        state.with(|page| match page.status.events.as_slice() {
+            [] => Either::Left(view! { <li><Icon name=IconName::Info/><p class="soft">{text.no_events}</p></li> }),
+            events => Either::Right(events.iter().take(MAX_VISIBLE).map(|event| row(event, page.now)).collect::<Vec<_>>()),
         })
     });
-    let older = drawn(move || {
-        shown.with(|page| {
-            let rows: Vec<_> = page.status.events.iter().skip(NEWEST).map(|event| row(event, page.now)).collect();
-            let title = (w.more)(rows.len() as u64);
+    let older = reactive(move || {
+        state.with(|page| {
+            let rows: Vec<_> = page.status.events.iter().skip(MAX_VISIBLE).map(|event| row(event, page.now)).collect();
+            let title = (text.more)(rows.len() as u64);
             (!rows.is_empty()).then(|| view! { <details><summary class="more"><Icon name=IconName::Right/>{title}</summary><ol class="line">{rows}</ol></details> })
         })
     });
     view! {
-        <Panel id="events" title=w.events note=w.events_note>
+        <Panel id="events" title=text.events note=text.events_note>
             <ol class="line recent" tabindex="0" aria-labelledby="events">{rows}</ol>
             {older}
         </Panel>
@@ -48,7 +48,7 @@ fn row(event: &KubeEvent, now: Timestamp) -> impl IntoView + use<> {
             <p>
                 <strong>{event.reason.clone()}</strong>
                 " "
-                <span class="soft">{event.object.clone()} ": " {event.message.clone()} " " {(words().ensemble.event_times)(event)}</span>
+                <span class="soft">{event.object.clone()} ": " {event.message.clone()} " " {(messages().ensemble.event_count)(event)}</span>
             </p>
             <Ago at=event.at now/>
         </li>

@@ -4,36 +4,37 @@ use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
     action::ActionKind,
-    ensemble::{driver::DriverKind, page::Ability},
+    ensemble::{driver::DriverKind, page::ActionAvailability},
 };
 use menagerie_routes as routes;
 
-use super::Shown;
+use super::PageState;
 use crate::{
-    i18n::words,
-    parts::{EnsembleTitle, OperationChip},
-    ui::{Icon, IconName, drawn},
+    components::{EnsembleTitle, OperationChip},
+    i18n::messages,
+    ui::{Icon, IconName, reactive},
 };
 
 #[component]
-pub fn Header(shown: Shown) -> impl IntoView {
-    drawn(move || {
-        shown.with(|page| {
+pub fn Header(state: PageState) -> impl IntoView {
+    reactive(move || {
+        state.with(|page| {
             let status = &page.status;
             let name = status.name.clone();
             let driver = match status.chain.first() {
                 Some(owner) if status.driver == DriverKind::Foreign => format!("{} {}", owner.kind, owner.name),
-                _ => (words().health.driver)(status.driver).into(),
+                _ => (messages().health.driver)(status.driver).into(),
             };
-            let running = page.operations.iter().find(|operation| operation.state.open()).cloned();
-            let (first, others): (Vec<_>, Vec<_>) =
+            let running = page.operations.iter().find(|operation| operation.state.is_open()).cloned();
+            let (frequent, others): (Vec<_>, Vec<_>) =
                 page.abilities.iter().filter(|ability| ability.is_offered()).partition(|ability| is_frequent(ability.action));
-            let links =
-                |abilities: Vec<&Ability>, class| abilities.into_iter().map(|ability| action(&status.name, ability, class)).collect_view();
+            let links = |abilities: Vec<&ActionAvailability>, class| {
+                abilities.into_iter().map(|ability| action_link(&status.name, ability, class)).collect_view()
+            };
             let menu = (!others.is_empty()).then(|| {
                 view! {
                     <details class="facet">
-                        <summary class="btn">{words().shell.more}<Icon name=IconName::Down/></summary>
+                        <summary class="btn">{messages().shell.more}<Icon name=IconName::Down/></summary>
                         <div class="float menu">{links(others, "")}</div>
                     </details>
                 }
@@ -47,8 +48,8 @@ pub fn Header(shown: Shown) -> impl IntoView {
                         {status.version.clone().map(|version| view! { <span class="tag mono">{version}</span> })}
                         {running.map(|operation| view! { <OperationChip operation/> })}
                         <span class="row end">
-                            {page.can_read_znodes.then(|| znodes(&name))}
-                            {links(first, "btn")}
+                            {page.can_read_znodes.then(|| znodes_link(&name))}
+                            {links(frequent, "btn")}
                             {menu}
                         </span>
                     </div>
@@ -58,11 +59,11 @@ pub fn Header(shown: Shown) -> impl IntoView {
     })
 }
 
-fn znodes(name: &EnsembleName) -> impl IntoView + use<> {
+fn znodes_link(name: &EnsembleName) -> impl IntoView + use<> {
     view! {
         <a class="btn" data-key="b" href=routes::znodes(name, &Default::default()).to_string()>
             <Icon name=IconName::Tree/>
-            {words().shell.znodes}
+            {messages().shell.znodes}
         </a>
     }
 }
@@ -73,7 +74,7 @@ const fn is_frequent(action: ActionKind) -> bool {
 }
 
 /// Renders an action's link. A blocked action still links to its plan, which gives the reason and how to unblock it.
-fn action(name: &EnsembleName, ability: &Ability, class: &'static str) -> impl IntoView + use<> {
+fn action_link(name: &EnsembleName, ability: &ActionAvailability, class: &'static str) -> impl IntoView + use<> {
     let (icon, key) = match ability.action {
         ActionKind::Restart => (IconName::Restart, Some("r")),
         ActionKind::Upgrade => (IconName::Up, Some("u")),
@@ -92,7 +93,7 @@ fn action(name: &EnsembleName, ability: &Ability, class: &'static str) -> impl I
     view! {
         <a class=class class:blocked=blocked data-key=key href=href.to_string() aria-describedby=blocked.then_some("blocked")>
             <Icon name=icon/>
-            {(words().plan.title_of)(ability.action)}
+            {(messages().plan.action_title)(ability.action)}
         </a>
     }
 }

@@ -7,44 +7,44 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
-use super::Shown;
+use super::PageState;
 use crate::{
-    i18n::words,
-    parts::OperationBadge,
-    ui::{Ago, Icon, IconName, Panel, drawn},
+    components::OperationBadge,
+    i18n::messages,
+    ui::{Ago, Icon, IconName, Panel, reactive},
 };
 
 #[component]
-pub fn Operations(shown: Shown) -> impl IntoView {
-    let w = &words().ensemble;
-    let name = shown.with_untracked(|page| page.status.name.to_string());
-    let all = routes::operations(&OperationQuery { ensemble: name, ..OperationQuery::default() }).to_string();
-    let rows = drawn(move || {
-        shown.with(|page| match page.operations.as_slice() {
-            [] => Either::Left(view! { <li><Icon name=IconName::Info/><p class="soft">{w.no_operations}</p></li> }),
-            rows => Either::Right(rows.iter().map(|row| line(row, page.now)).collect::<Vec<_>>()),
+pub fn Operations(state: PageState) -> impl IntoView {
+    let text = &messages().ensemble;
+    let name = state.with_untracked(|page| page.status.name.to_string());
+    let list_url = routes::operations(&OperationQuery { ensemble: name, ..OperationQuery::default() }).to_string();
+    let rows = reactive(move || {
+        state.with(|page| match page.operations.as_slice() {
+            [] => Either::Left(view! { <li><Icon name=IconName::Info/><p class="soft">{text.no_operations}</p></li> }),
+            rows => Either::Right(rows.iter().map(|row| item(row, page.now)).collect::<Vec<_>>()),
         })
     });
     view! {
-        <Panel id="operations" title=w.operations>
+        <Panel id="operations" title=text.operations>
             <ol class="line">{rows}</ol>
-            <p class="more"><a href=all>{w.all_operations}</a></p>
+            <p class="more"><a href=list_url>{text.all_operations}</a></p>
         </Panel>
     }
 }
 
-fn line(row: &OperationRow, now: Timestamp) -> impl IntoView + use<> {
+fn item(row: &OperationRow, now: Timestamp) -> impl IntoView + use<> {
     view! {
         <li>
             <Icon name=IconName::Ops/>
             <p>
-                <a href=routes::operation(&row.id).to_string()>{(words().operation.deed)(row)}</a>
+                <a href=routes::operation(&row.id).to_string()>{(messages().operation.action)(row)}</a>
                 " "
-                <span class="soft">{row.asked_by.clone()}</span>
+                <span class="soft">{row.requested_by.clone()}</span>
                 " "
                 <OperationBadge state=row.state/>
             </p>
-            <Ago at=row.asked_at now/>
+            <Ago at=row.requested_at now/>
         </li>
     }
 }

@@ -3,44 +3,44 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleStatus, Timestamp,
-    ensemble::{driver::Layout, member::SpareVolume},
+    ensemble::{driver::ScalingMethod, member::SpareVolume},
 };
 
-use super::Shown;
+use super::PageState;
 use crate::{
-    i18n::words,
-    ui::{Ago, Panel, drawn},
+    i18n::messages,
+    ui::{Ago, Panel, reactive},
 };
 
 /// The volumes and a command that deletes them. Renders nothing if there are none.
 #[component]
-pub fn SpareVolumes(shown: Shown) -> impl IntoView {
-    let w = &words().ensemble.spare_volumes;
-    drawn(move || {
-        shown.with(|page| {
+pub fn SpareVolumes(state: PageState) -> impl IntoView {
+    let text = &messages().ensemble.spare_volumes;
+    reactive(move || {
+        state.with(|page| {
             let status = &page.status;
             (!status.spare_volumes.is_empty()).then(|| {
-                let rows: Vec<_> = status.spare_volumes.iter().map(|spare| row(spare, status.layout, page.now)).collect();
-                let command = command(status);
+                let rows: Vec<_> = status.spare_volumes.iter().map(|spare| row(spare, status.scaling, page.now)).collect();
+                let command = delete_command(status);
                 view! {
-                    <Panel id="spare-volumes" title=w.title note=w.note>
+                    <Panel id="spare-volumes" title=text.title note=text.note>
                         <div class="scroll" tabindex="0" role="group" aria-labelledby="spare-volumes">
                             <table class="tbl spare">
                                 <thead>
                                     <tr>
-                                        <th scope="col">{w.claim}</th>
-                                        <th scope="col">{w.size}</th>
-                                        <th scope="col">{w.storage_class}</th>
-                                        <th scope="col">{w.made}</th>
-                                        <th scope="col">{w.again}</th>
+                                        <th scope="col">{text.claim}</th>
+                                        <th scope="col">{text.size}</th>
+                                        <th scope="col">{text.storage_class}</th>
+                                        <th scope="col">{text.created}</th>
+                                        <th scope="col">{text.reuse}</th>
                                     </tr>
                                 </thead>
                                 <tbody>{rows}</tbody>
                             </table>
                         </div>
                         <div class="body">
-                            <p class="hint">{w.remove}</p>
-                            <pre class="code" tabindex="0" role="region" aria-label=w.remove>{command}</pre>
+                            <p class="hint">{text.remove}</p>
+                            <pre class="code" tabindex="0" role="region" aria-label=text.remove>{command}</pre>
                         </div>
                     </Panel>
                 }
@@ -49,23 +49,23 @@ pub fn SpareVolumes(shown: Shown) -> impl IntoView {
     })
 }
 
-fn row(spare: &SpareVolume, layout: Layout, now: Timestamp) -> impl IntoView + use<> {
-    let w = &words().ensemble;
-    let made = spare.made.map(|at| view! { <Ago at now/> });
-    let earlier = spare.of_earlier.then(|| view! { " " <span class="soft">{w.spare_volumes.of_earlier}</span> });
+fn row(spare: &SpareVolume, layout: ScalingMethod, now: Timestamp) -> impl IntoView + use<> {
+    let text = &messages().ensemble;
+    let created = spare.created_at.map(|at| view! { <Ago at now/> });
+    let earlier = spare.is_inherited.then(|| view! { " " <span class="soft">{text.spare_volumes.from_earlier_ensemble}</span> });
     view! {
         <tr>
             <th scope="row"><span class="mono">{spare.volume.claim.clone()}</span></th>
-            <td>{(w.volume_is)(&spare.volume)}</td>
+            <td>{(text.volume_text)(&spare.volume)}</td>
             <td class="soft">{spare.volume.storage_class.clone()}</td>
-            <td class="soft">{made}{earlier}</td>
-            <td class="soft">{(w.spare_volumes.used_again)(spare, layout)}</td>
+            <td class="soft">{created}{earlier}</td>
+            <td class="soft">{(text.spare_volumes.reuse_text)(spare, layout)}</td>
         </tr>
     }
 }
 
 /// Builds the `kubectl` command. Claim names need no quoting, because Kubernetes allows no shell metacharacters in them.
-fn command(status: &EnsembleStatus) -> String {
+fn delete_command(status: &EnsembleStatus) -> String {
     let claims: Vec<&str> = status.spare_volumes.iter().map(|spare| spare.volume.claim.as_str()).collect();
     format!("kubectl --namespace {} delete persistentvolumeclaim {}", status.name.namespace, claims.join(" "))
 }

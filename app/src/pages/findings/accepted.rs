@@ -4,39 +4,39 @@ use leptos::prelude::*;
 use menagerie_model::fleet::findings::Acceptance;
 use menagerie_routes as routes;
 
-use crate::{i18n::words, ui::Panel};
+use crate::{i18n::messages, ui::Panel};
 
 /// The list. Renders nothing if it is empty.
 #[component]
-pub fn Accepted(rows: Vec<(Acceptance, bool)>) -> impl IntoView {
-    let w = &words().finding.fleet;
+pub fn AcceptedFindings(rows: Vec<(Acceptance, bool)>) -> impl IntoView {
+    let text = &messages().finding.fleet;
     (!rows.is_empty()).then(|| {
-        let rows = rows.into_iter().map(|(accepted, can_reopen)| row(accepted, can_reopen)).collect_view();
-        view! { <Panel id="accepted" title=w.accepted note=w.accepted_note><ul class="others">{rows}</ul></Panel> }
+        let rows = rows.into_iter().map(|(acceptance, can_reopen)| row(acceptance, can_reopen)).collect_view();
+        view! { <Panel id="accepted" title=text.accepted note=text.accepted_note><ul class="others">{rows}</ul></Panel> }
     })
 }
 
-fn row(accepted: Acceptance, can_reopen: bool) -> impl IntoView {
-    let w = &words().finding.fleet;
-    let (title, said) = ((w.kind)(&accepted.kind), (w.accepted_is)(&accepted));
-    let name = accepted.ensemble.to_string();
+fn row(acceptance: Acceptance, can_reopen: bool) -> impl IntoView {
+    let text = &messages().finding.fleet;
+    let (title, description) = ((text.kind)(&acceptance.kind), (text.acceptance)(&acceptance));
+    let name = acceptance.ensemble.to_string();
     let reopen = can_reopen.then(|| {
-        let label = format!("{} {title} {name}", w.reopen);
+        let label = format!("{} {title} {name}", text.reopen);
         view! {
             <form method="post" action=routes::reopen_finding().to_string()>
-                <input type="hidden" name="kind" value=accepted.kind/>
+                <input type="hidden" name="kind" value=acceptance.kind/>
                 <input type="hidden" name="on" value=name.clone()/>
-                <button class="btn s" aria-label=label>{w.reopen}</button>
+                <button class="btn s" aria-label=label>{text.reopen}</button>
             </form>
         }
     });
     view! {
         <li>
             <div>
-                <a href=routes::ensemble(&accepted.ensemble).to_string()><strong>{name.clone()}</strong></a>
+                <a href=routes::ensemble(&acceptance.ensemble).to_string()><strong>{name.clone()}</strong></a>
                 " "
                 {title}
-                <p class="soft">{said}</p>
+                <p class="soft">{description}</p>
             </div>
             <div class="row">{reopen}</div>
         </li>

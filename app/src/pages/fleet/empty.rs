@@ -8,67 +8,68 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::words,
+    i18n::messages,
     ui::{Empty, IconName, erased},
 };
 
 /// Explains why there are no rows, and offers the next step.
 #[component]
-pub fn NothingShown(page: FleetPage, query: FleetQuery) -> impl IntoView {
-    let w = &words().fleet;
-    let everything = (routes::fleet(&FleetQuery::default()).to_string(), w.clear_filter.to_owned());
+pub fn EmptyFleet(page: FleetPage, query: FleetQuery) -> impl IntoView {
+    let text = &messages().fleet;
+    let clear_link = (routes::fleet(&FleetQuery::default()).to_string(), text.clear_filter.to_owned());
     if !page.has_role {
-        return empty(IconName::Lock, w.no_role, w.no_role_why.into(), None);
+        return empty(IconName::Lock, text.no_role, text.no_role_detail.into(), None);
     }
     if page.clusters.is_empty() {
-        return empty(IconName::Fleet, w.no_clusters, w.no_clusters_why.into(), None);
+        return empty(IconName::Fleet, text.no_clusters, text.no_clusters_detail.into(), None);
     }
-    let asked = |name: &str| query.cluster == name || (query.cluster.is_empty() && page.tally.all == 0);
-    let silent = page.clusters.iter().filter(|cluster| asked(&cluster.name)).filter_map(|cluster| (w.silent)(cluster, page.now));
-    let silent = silent.collect::<Vec<_>>().join(" ");
-    if !silent.is_empty() {
-        return empty(IconName::Fleet, w.unseen, silent, (page.tally.all > 0).then(|| links([everything])));
+    let is_queried = |name: &str| query.cluster == name || (query.cluster.is_empty() && page.tally.all == 0);
+    let outages =
+        page.clusters.iter().filter(|cluster| is_queried(&cluster.name)).filter_map(|cluster| (text.unreachable)(cluster, page.now));
+    let outages = outages.collect::<Vec<_>>().join(" ");
+    if !outages.is_empty() {
+        return empty(IconName::Fleet, text.no_data, outages, (page.tally.all > 0).then(|| links([clear_link])));
     }
     if page.tally.all == 0 {
-        let why = (w.empty_why)(page.clusters.len() as u64);
-        return empty(IconName::Fleet, w.empty, why, page.can_create.then(|| erased(First())));
+        let detail = (text.empty_detail)(page.clusters.len() as u64);
+        return empty(IconName::Fleet, text.empty, detail, page.can_create.then(|| erased(CreateFirst())));
     }
-    let shape = FleetQuery { q: String::new(), sort: String::new(), dir: String::new(), page: String::new(), ..query.clone() };
-    let more = shape != FleetQuery::default();
-    let near = page.nearest.map(|name| {
+    let filters = FleetQuery { q: String::new(), sort: String::new(), dir: String::new(), page: String::new(), ..query.clone() };
+    let has_filters = filters != FleetQuery::default();
+    let suggestion = page.nearest.map(|name| {
         let href = routes::fleet(&FleetQuery { q: name.name.clone(), ..FleetQuery::default() }).to_string();
-        (href, (w.did_you_mean)(&name))
+        (href, (text.did_you_mean)(&name))
     });
     empty(
         IconName::Search,
-        w.nothing,
-        (w.nothing_why)(page.tally.all, query.q.trim(), more),
-        Some(links(near.into_iter().chain([everything]))),
+        text.no_match,
+        (text.no_match_detail)(page.tally.all, query.q.trim(), has_filters),
+        Some(links(suggestion.into_iter().chain([clear_link]))),
     )
 }
 
-fn empty(icon: IconName, title: &'static str, why: String, ways: Option<AnyView>) -> AnyView {
-    let children = ways.map(|ways| Box::new(|| ways) as Children);
-    erased(view! { <Empty icon title why nostrip:children=children/> })
+fn empty(icon: IconName, title: &'static str, detail: String, actions: Option<AnyView>) -> AnyView {
+    let children = actions.map(|actions| Box::new(|| actions) as Children);
+    erased(view! { <Empty icon title detail nostrip:children=children/> })
 }
 
 /// Renders `(URL, label)` pairs as buttons.
 fn links(links: impl IntoIterator<Item = (String, String)>) -> AnyView {
-    erased(links.into_iter().map(|(href, text)| view! { <a class="btn" href=href>{text}</a> }).collect_view())
+    erased(links.into_iter().map(|(href, label)| view! { <a class="btn" href=href>{label}</a> }).collect_view())
 }
 
 /// Offers to create the first ensemble, with one click or through the form.
 #[component]
-fn First() -> impl IntoView {
-    let w = &words().fleet;
-    let form = routes::create(&CreateForm::default()).to_string();
+fn CreateFirst() -> impl IntoView {
+    let text = &messages().fleet;
+    let create_url = routes::create(&CreateForm::default()).to_string();
     view! {
-        <form method="post" action=form.clone()>
+        <form method="post" action=create_url.clone()>
             <input type="hidden" name="first" value="yes"/>
-            <input type="hidden" name="reason" value=w.first_reason/>
-            <button class="btn primary">{w.first}</button>
+            <input type="hidden" name="reason" value=text.create_first_reason/>
+            <button class="btn primary">{text.create_first}</button>
         </form>
-        <a class="btn" href=form>{w.first_other}</a>
-        <p class="dim small">{w.first_means}</p>
+        <a class="btn" href=create_url>{text.create_custom}</a>
+        <p class="dim small">{text.create_first_hint}</p>
     }
 }

@@ -10,49 +10,49 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::words,
-    state::{use_query, when_typed},
+    i18n::messages,
+    state::{debounce, use_query},
     ui::{Icon, IconName},
 };
 
-type Pick = fn(&mut FleetQuery) -> &mut String;
+type QueryField = fn(&mut FleetQuery) -> &mut String;
 
 #[component]
 pub fn Filters(facets: Facets, clusters: Vec<ClusterState>, query: FleetQuery) -> impl IntoView {
-    let w = &words().fleet;
+    let text = &messages().fleet;
     let clusters = clusters.into_iter().map(|c| Choice { value: c.name, count: c.ensembles }).collect();
-    let same = |value: &str| value.to_owned();
+    let verbatim = |value: &str| value.to_owned();
     let driver =
-        |value: &str| DriverKind::from_key(value).map_or_else(|| value.to_owned(), |kind| (words().health.driver)(kind).to_owned());
-    let voters = |value: &str| (words().fleet.facet.voters)(value);
-    let shown = FleetQuery { page: String::new(), ..query.clone() };
-    let save = (shown != FleetQuery::default())
-        .then(|| view! { <a class="btn plain s end" href=routes::save_view(&shown).to_string()>{w.views.save}</a> });
-    let (search, field) = (searching(shown), NodeRef::<leptos::html::Input>::new());
-    follow_address(field);
-    let at_once = search.clone();
+        |value: &str| DriverKind::from_key(value).map_or_else(|| value.to_owned(), |kind| (messages().health.driver)(kind).to_owned());
+    let voters = |value: &str| (messages().fleet.facet.voters)(value);
+    let current = FleetQuery { page: String::new(), ..query.clone() };
+    let save = (current != FleetQuery::default())
+        .then(|| view! { <a class="btn plain s end" href=routes::save_view(&current).to_string()>{text.views.save}</a> });
+    let (search, field) = (use_search(current), NodeRef::<leptos::html::Input>::new());
+    sync_with_url(field);
+    let search_now = search.clone();
     let submit = move |ev: leptos::ev::SubmitEvent| {
         ev.prevent_default();
-        at_once(field.get_untracked().map(|field| field.value()).unwrap_or_default());
+        search_now(field.get_untracked().map(|field| field.value()).unwrap_or_default());
     };
-    let typed = move |q: String| {
+    let on_input = move |q: String| {
         let search = search.clone();
-        when_typed(move || search(q));
+        debounce(move || search(q));
     };
     view! {
         <form method="GET" action=routes::fleet(&FleetQuery::default()).to_string() class="filters" role="search" on:submit=submit>
             <label class="find">
                 <Icon name=IconName::Search/>
-                <span class="vh">{w.search}</span>
-                <input class="in" type="search" name="q" node_ref=field placeholder=w.search_hint value=query.q.clone() on:input:target=move |ev| typed(ev.target().value())/>
+                <span class="vh">{text.search}</span>
+                <input class="in" type="search" name="q" node_ref=field placeholder=text.search_hint value=query.q.clone() on:input:target=move |ev| on_input(ev.target().value())/>
             </label>
-            <Kept query=query.clone()/>
-            <Facet name=w.facet.cluster choices=clusters pick=|q| &mut q.cluster label=same query=query.clone()/>
-            <Facet name=w.facet.namespace choices=facets.namespaces pick=|q| &mut q.namespace label=same query=query.clone()/>
-            <Facet name=w.facet.driver choices=facets.drivers pick=|q| &mut q.driver label=driver query=query.clone()/>
-            <Facet name=w.facet.version choices=facets.versions pick=|q| &mut q.version label=same query=query.clone()/>
-            <Facet name=w.facet.size choices=facets.sizes pick=|q| &mut q.size label=voters query/>
-            <button class="vh">{w.apply}</button>
+            <HiddenFilters query=query.clone()/>
+            <Facet name=text.facet.cluster choices=clusters field=|q| &mut q.cluster label=verbatim query=query.clone()/>
+            <Facet name=text.facet.namespace choices=facets.namespaces field=|q| &mut q.namespace label=verbatim query=query.clone()/>
+            <Facet name=text.facet.driver choices=facets.drivers field=|q| &mut q.driver label=driver query=query.clone()/>
+            <Facet name=text.facet.version choices=facets.versions field=|q| &mut q.version label=verbatim query=query.clone()/>
+            <Facet name=text.facet.size choices=facets.sizes field=|q| &mut q.size label=voters query/>
+            <button class="vh">{text.apply}</button>
             {save}
         </form>
     }
@@ -60,28 +60,28 @@ pub fn Filters(facets: Facets, clusters: Vec<ClusterState>, query: FleetQuery) -
 
 /// Returns a function that navigates to a search's results. Only the first search adds a history entry, so Back returns to the list as it
 /// was before typing.
-fn searching(shown: FleetQuery) -> impl Fn(String) + Clone + 'static {
+fn use_search(current: FleetQuery) -> impl Fn(String) + Clone + 'static {
     let navigate = use_navigate();
     move |q: String| {
-        let wanted = routes::fleet(&FleetQuery { q, ..shown.clone() }).to_string();
-        navigate(&wanted, NavigateOptions { replace: !shown.q.is_empty(), scroll: false, ..NavigateOptions::default() });
+        let url = routes::fleet(&FleetQuery { q, ..current.clone() }).to_string();
+        navigate(&url, NavigateOptions { replace: !current.q.is_empty(), scroll: false, ..NavigateOptions::default() });
     }
 }
 
 /// Updates the search field when the URL changes, for example after Back. Text being typed is already in the URL, or is about to be.
-fn follow_address(field: NodeRef<leptos::html::Input>) {
+fn sync_with_url(field: NodeRef<leptos::html::Input>) {
     let query = use_query::<FleetQuery>();
-    let put = move |q: &String, _: Option<&String>, _: Option<()>| {
+    let set_field = move |q: &String, _: Option<&String>, _: Option<()>| {
         if let Some(field) = field.get_untracked().filter(|field| field.value() != *q) {
             field.set_value(q);
         }
     };
-    Effect::watch(move || query.with(|query| query.q.clone()), put, false);
+    Effect::watch(move || query.with(|query| query.q.clone()), set_field, false);
 }
 
 /// Hidden inputs that preserve the other query parameters when a search is submitted.
 #[component]
-fn Kept(query: FleetQuery) -> impl IntoView {
+fn HiddenFilters(query: FleetQuery) -> impl IntoView {
     let fields = [
         ("health", query.health),
         ("operation", query.operation),
@@ -101,28 +101,28 @@ fn Kept(query: FleetQuery) -> impl IntoView {
 }
 
 #[component]
-fn Facet(name: &'static str, choices: Vec<Choice>, pick: Pick, label: fn(&str) -> String, query: FleetQuery) -> impl IntoView {
-    let w = &words().fleet.facet;
-    let chosen = pick(&mut query.clone()).clone();
-    let title = if chosen.is_empty() { name.to_owned() } else { (w.chosen)(name, &label(&chosen)) };
-    let with = move |value: &str| {
-        let mut other = FleetQuery { page: String::new(), ..query.clone() };
-        *pick(&mut other) = value.to_owned();
-        routes::fleet(&other).to_string()
+fn Facet(name: &'static str, choices: Vec<Choice>, field: QueryField, label: fn(&str) -> String, query: FleetQuery) -> impl IntoView {
+    let text = &messages().fleet.facet;
+    let selected = field(&mut query.clone()).clone();
+    let title = if selected.is_empty() { name.to_owned() } else { (text.selected)(name, &label(&selected)) };
+    let url_with = move |value: &str| {
+        let mut target = FleetQuery { page: String::new(), ..query.clone() };
+        *field(&mut target) = value.to_owned();
+        routes::fleet(&target).to_string()
     };
-    let any = with("");
+    let any = url_with("");
     let links = choices
         .into_iter()
         .map(|choice| {
-            let current = (choice.value == chosen).then_some("true");
-            view! { <a href=with(&choice.value) aria-current=current><span>{label(&choice.value)}</span><span class="end dim">{thousands(choice.count.into())}</span></a> }
+            let current = (choice.value == selected).then_some("true");
+            view! { <a href=url_with(&choice.value) aria-current=current><span>{label(&choice.value)}</span><span class="end dim">{thousands(choice.count.into())}</span></a> }
         })
         .collect_view();
-    let (class, icon) = if chosen.is_empty() { ("chip", IconName::Plus) } else { ("chip on", IconName::Down) };
+    let (class, icon) = if selected.is_empty() { ("chip", IconName::Plus) } else { ("chip on", IconName::Down) };
     view! {
         <details class="facet" name="facet">
             <summary class=class><Icon name=icon/>{title}</summary>
-            <div class="float menu"><a href=any><span>{w.any}</span></a>{links}</div>
+            <div class="float menu"><a href=any><span>{text.any}</span></a>{links}</div>
         </details>
     }
 }

@@ -9,46 +9,46 @@ use menagerie_routes as routes;
 
 use super::{
     row::RowView,
-    shown::{Row, Shown},
+    state::{PageState, Row},
 };
 use crate::{
-    i18n::words,
-    ui::{Pager, drawn},
+    i18n::messages,
+    ui::{Pager, reactive},
 };
 
 #[component]
-pub fn Table(shown: Shown, query: FleetQuery, page: u32, again: Callback<()>) -> impl IntoView {
-    let w = &words().fleet;
-    let groups = groups(&shown, &query).into_iter().map(|(title, rows)| {
+pub fn Table(state: PageState, query: FleetQuery, page: u32, refetch: Callback<()>) -> impl IntoView {
+    let text = &messages().fleet;
+    let groups = group_rows(&state, &query).into_iter().map(|(title, rows)| {
         let title = title.map(|title| view! { <tr class="group"><th scope="rowgroup" colspan="12">{title}</th></tr> });
-        let rows = rows.into_iter().map(|row| view! { <RowView row head=shown.head/> }).collect_view();
+        let rows = rows.into_iter().map(|row| view! { <RowView row summary=state.summary/> }).collect_view();
         view! { <tbody>{title}{rows}</tbody> }
     });
     view! {
         <table class="tbl fleet">
-            <caption class="vh">{w.caption}</caption>
+            <caption class="vh">{text.caption}</caption>
             <Columns query=query.clone()/>
             {groups.collect_view()}
         </table>
-        <Foot shown=shown.clone() query page again/>
+        <Footer state=state.clone() query page refetch/>
     }
 }
 
 /// Splits the rows into titled groups when sorting by health. Any other order has a single untitled group.
-fn groups(shown: &Shown, query: &FleetQuery) -> Vec<(Option<String>, Vec<Row>)> {
-    let w = &words().fleet;
+fn group_rows(state: &PageState, query: &FleetQuery) -> Vec<(Option<String>, Vec<Row>)> {
+    let text = &messages().fleet;
     if Sort::from_key(&query.sort) != Sort::Health {
-        return vec![(None, shown.rows.iter().map(|(_, row)| *row).collect())];
+        return vec![(None, state.rows.iter().map(|(_, row)| *row).collect())];
     }
-    let of = |which: fn(&FleetRow) -> bool| {
-        let rows = shown.rows.iter().map(|(_, row)| *row);
-        rows.filter(|row| row.row.with_untracked(which)).collect::<Vec<_>>()
+    let rows_where = |predicate: fn(&FleetRow) -> bool| {
+        let rows = state.rows.iter().map(|(_, row)| *row);
+        rows.filter(|row| row.row.with_untracked(predicate)).collect::<Vec<_>>()
     };
     let mut groups = vec![
-        (w.attention, of(FleetRow::needs_attention)),
-        (w.underway, of(|row| row.underway.is_some())),
-        (w.serving, of(|row| row.health == Health::Serves)),
-        (w.stopped, of(|row| row.health == Health::Stopped)),
+        (text.attention, rows_where(FleetRow::needs_attention)),
+        (text.maintenance, rows_where(|row| row.maintenance.is_some())),
+        (text.serving, rows_where(|row| row.health == Health::Healthy)),
+        (text.stopped, rows_where(|row| row.health == Health::Stopped)),
     ];
     if query.dir == "desc" {
         groups.reverse();
@@ -58,68 +58,68 @@ fn groups(shown: &Shown, query: &FleetQuery) -> Vec<(Option<String>, Vec<Row>)> 
 
 #[component]
 fn Columns(query: FleetQuery) -> impl IntoView {
-    let w = &words().fleet;
-    let sorted = |sort: Sort, class: &'static str| view! { <SortedBy sort class query=query.clone()/> };
+    let text = &messages().fleet;
+    let sort_header = |sort: Sort, class: &'static str| view! { <SortHeader sort class query=query.clone()/> };
     view! {
         <thead>
             <tr>
-                {sorted(Sort::Health, "")}
-                {sorted(Sort::Name, "")}
-                <th scope="col"><abbr title=w.quorum_means>{w.quorum}</abbr></th>
-                {sorted(Sort::Survives, "n opt")}
-                {sorted(Sort::Lag, "n opt")}
-                {sorted(Sort::Cluster, "opt")}
-                <th scope="col" class="opt o1">{w.driver}</th>
-                {sorted(Sort::Version, "opt o1")}
-                {sorted(Sort::Znodes, "n opt o2")}
-                {sorted(Sort::Clients, "n opt o2")}
-                {sorted(Sort::Since, "n opt o3")}
-                <th scope="col" class="opt">{w.operation}</th>
+                {sort_header(Sort::Health, "")}
+                {sort_header(Sort::Name, "")}
+                <th scope="col"><abbr title=text.quorum_hint>{text.quorum}</abbr></th>
+                {sort_header(Sort::Survives, "n opt")}
+                {sort_header(Sort::Lag, "n opt")}
+                {sort_header(Sort::Cluster, "opt")}
+                <th scope="col" class="opt o1">{text.driver}</th>
+                {sort_header(Sort::Version, "opt o1")}
+                {sort_header(Sort::Znodes, "n opt o2")}
+                {sort_header(Sort::Clients, "n opt o2")}
+                {sort_header(Sort::Since, "n opt o3")}
+                <th scope="col" class="opt">{text.operation}</th>
             </tr>
         </thead>
     }
 }
 
 #[component]
-fn SortedBy(sort: Sort, class: &'static str, query: FleetQuery) -> impl IntoView {
-    let w = &words().fleet;
-    let current = Sort::from_key(&query.sort) == sort;
-    let natural = if sort.descends() { "desc" } else { "asc" };
-    let dir = if query.dir.is_empty() { natural } else { query.dir.as_str() };
-    let turned = if dir == "asc" { "desc" } else { "asc" };
-    let wanted = if current { turned } else { natural };
-    let (sort_key, dir_key) = if sort == Sort::Health && wanted == "asc" { ("", "") } else { (sort.key(), wanted) };
-    let other = FleetQuery { sort: sort_key.into(), dir: dir_key.into(), page: String::new(), ..query.clone() };
+fn SortHeader(sort: Sort, class: &'static str, query: FleetQuery) -> impl IntoView {
+    let text = &messages().fleet;
+    let is_current = Sort::from_key(&query.sort) == sort;
+    let default_dir = if sort.is_descending() { "desc" } else { "asc" };
+    let dir = if query.dir.is_empty() { default_dir } else { query.dir.as_str() };
+    let reversed = if dir == "asc" { "desc" } else { "asc" };
+    let next_dir = if is_current { reversed } else { default_dir };
+    let (sort_key, dir_key) = if sort == Sort::Health && next_dir == "asc" { ("", "") } else { (sort.key(), next_dir) };
+    let target = FleetQuery { sort: sort_key.into(), dir: dir_key.into(), page: String::new(), ..query.clone() };
     // The health column measures severity, so worst first is announced as descending.
-    let falls = (dir == "desc") != (sort == Sort::Health);
-    let aria = current.then_some(if falls { "descending" } else { "ascending" });
+    let is_descending = (dir == "desc") != (sort == Sort::Health);
+    let aria = is_current.then_some(if is_descending { "descending" } else { "ascending" });
     view! {
         <th scope="col" class=class aria-sort=aria>
-            <a href=routes::fleet(&other).to_string() title=(w.column_means)(sort)>{(w.column)(sort)}</a>
+            <a href=routes::fleet(&target).to_string() title=(text.column_hint)(sort)>{(text.column)(sort)}</a>
         </th>
     }
 }
 
 #[component]
-fn Foot(shown: Shown, query: FleetQuery, page: u32, again: Callback<()>) -> impl IntoView {
-    let w = &words().fleet;
-    let (fresh, here) = (shown.fresh, shown.rows.len() as u32);
-    let matched = shown.head.with_untracked(|h| h.matched);
-    let from = (page.saturating_sub(1)) * PAGE_ROWS;
-    let to = |page: u32| routes::fleet(&FleetQuery { page: page.to_string(), ..query.clone() }).to_string();
-    let previous = (page > 1).then(|| to(page - 1));
-    let next = (from + here < matched).then(|| to(page + 1));
-    let same = routes::fleet(&query).to_string();
+fn Footer(state: PageState, query: FleetQuery, page: u32, refetch: Callback<()>) -> impl IntoView {
+    let text = &messages().fleet;
+    let (new_rows, count) = (state.new_rows, state.rows.len() as u32);
+    let matched = state.summary.with_untracked(|summary| summary.matched);
+    let offset = (page.saturating_sub(1)) * PAGE_ROWS;
+    let page_url = |page: u32| routes::fleet(&FleetQuery { page: page.to_string(), ..query.clone() }).to_string();
+    let previous = (page > 1).then(|| page_url(page - 1));
+    let next = (offset + count < matched).then(|| page_url(page + 1));
+    let current_url = routes::fleet(&query).to_string();
     let middle = move || {
-        let text = drawn(move || match fresh.get() {
-            0 => w.keep_place.to_owned(),
-            n => (w.new_rows)(n.into()),
+        let note = reactive(move || match new_rows.get() {
+            0 => text.order_frozen.to_owned(),
+            n => (text.new_rows)(n.into()),
         });
         let sort = move |ev: leptos::ev::MouseEvent| {
             ev.prevent_default();
-            again.run(());
+            refetch.run(());
         };
-        view! { <span>{text} " " <a href=same.clone() on:click=sort>{w.sort_again}</a></span> }
+        view! { <span>{note} " " <a href=current_url.clone() on:click=sort>{text.re_sort}</a></span> }
     };
-    view! { <Pager shown=(w.shown)((from + 1).into(), (from + here).into(), matched.into()) previous next middle/> }
+    view! { <Pager summary=(text.range)((offset + 1).into(), (offset + count).into(), matched.into()) previous next middle/> }
 }

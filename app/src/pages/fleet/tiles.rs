@@ -8,45 +8,45 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
-use super::shown::Head;
+use super::state::Summary;
 use crate::{
-    i18n::words,
-    ui::{Badge, Mark, Shape, drawn},
+    i18n::messages,
+    ui::{Badge, Mark, Shape, reactive},
 };
 
 #[component]
-pub fn Tiles(head: Memo<Head>, query: FleetQuery) -> impl IntoView {
-    drawn(move || tiles(&head.get().tally, &query))
+pub fn Tiles(summary: Memo<Summary>, query: FleetQuery) -> impl IntoView {
+    reactive(move || tiles(&summary.get().tally, &query))
 }
 
 fn tiles(tally: &Tally, query: &FleetQuery) -> impl IntoView + use<> {
-    let w = &words().fleet;
-    let plain = FleetQuery { health: String::new(), operation: String::new(), page: String::new(), ..query.clone() };
-    let everything = query.health.is_empty() && query.operation.is_empty();
+    let text = &messages().fleet;
+    let unfiltered = FleetQuery { health: String::new(), operation: String::new(), page: String::new(), ..query.clone() };
+    let is_unfiltered = query.health.is_empty() && query.operation.is_empty();
     let healths = Health::ALL.into_iter().map(|health| {
-        let href = routes::fleet(&FleetQuery { health: health.key().into(), ..plain.clone() }).to_string();
-        let (shape, count) = (Shape::from(health), tally.of(health));
+        let href = routes::fleet(&FleetQuery { health: health.key().into(), ..unfiltered.clone() }).to_string();
+        let (shape, count) = (Shape::from(health), tally.count(health));
         let current = (query.health == health.key()).then_some("true");
         view! {
             <a class="tile" class:zero=count == 0 data-s=shape.key() href=href aria-current=current>
                 <b>{thousands(count.into())}</b>
-                <Badge shape word=(words().health.word)(health)/>
+                <Badge shape label=(messages().health.label)(health)/>
             </a>
         }
     });
-    let changing = routes::fleet(&FleetQuery { operation: "running".into(), ..plain.clone() }).to_string();
+    let changing = routes::fleet(&FleetQuery { operation: "running".into(), ..unfiltered.clone() }).to_string();
     view! {
-        <nav class="tiles" aria-label=w.by_health>
-            <a class="tile all" href=routes::fleet(&plain).to_string() aria-current=everything.then_some("true")>
+        <nav class="tiles" aria-label=text.by_health>
+            <a class="tile all" href=routes::fleet(&unfiltered).to_string() aria-current=is_unfiltered.then_some("true")>
                 <b>{thousands(tally.all.into())}</b>
-                <span>{w.all}</span>
+                <span>{text.all}</span>
             </a>
             {healths.collect_view()}
             <a class="tile" class:zero=tally.changing == 0 data-s="busy" href=changing aria-current=(query.operation == "running").then_some("true")>
                 <b>{thousands(tally.changing.into())}</b>
                 <span class="state" data-s="busy">
                     <Mark shape=Shape::Busy/>
-                    {w.changing}
+                    {text.changing}
                 </span>
             </a>
         </nav>

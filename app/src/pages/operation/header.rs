@@ -3,34 +3,37 @@
 use leptos::prelude::*;
 use menagerie_model::{
     OperationId,
-    operation::{OperationState, OperationWish},
+    operation::{ControlRequest, OperationState},
 };
 use menagerie_routes as routes;
 
-use super::Shown;
+use super::PageState;
 use crate::{
-    i18n::words,
-    parts::{EnsembleTitle, OperationBadge},
-    ui::{Icon, IconName, drawn},
+    components::{EnsembleTitle, OperationBadge},
+    i18n::messages,
+    ui::{Icon, IconName, reactive},
 };
 
 #[component]
-pub fn Header(shown: Shown) -> impl IntoView {
-    let w = &words().operation;
-    drawn(move || {
-        shown.with(|page| {
+pub fn Header(state: PageState) -> impl IntoView {
+    let text = &messages().operation;
+    reactive(move || {
+        state.with(|page| {
             let (operation, row) = (&page.operation, &page.operation.row);
-            let wishes = wishes(row.state, operation.wish).iter().map(|wish| ask(row.id.clone(), *wish, row.state)).collect::<Vec<_>>();
-            let wished = operation.wish.map(|wish| view! { <span class="dim">{(w.wished)(wish)}</span> });
+            let buttons = allowed_requests(row.state, operation.control_request)
+                .iter()
+                .map(|request| control_button(row.id.clone(), *request, row.state))
+                .collect::<Vec<_>>();
+            let pending = operation.control_request.map(|request| view! { <span class="dim">{(text.control_pending)(request)}</span> });
             view! {
                 <header class="row">
-                    <h1>{(w.deed)(row)} " " <EnsembleTitle name=row.ensemble.clone() link=true/></h1>
+                    <h1>{(text.action)(row)} " " <EnsembleTitle name=row.ensemble.clone() link=true/></h1>
                     <span class="tag">{row.ensemble.cluster.clone()}</span>
                     <OperationBadge state=row.state/>
                     <span class="row end">
-                        {wished}
-                        {wishes}
-                        <a class="btn" data-key="e" href=routes::ensemble(&row.ensemble).to_string()>{w.to_ensemble}</a>
+                        {pending}
+                        {buttons}
+                        <a class="btn" data-key="e" href=routes::ensemble(&row.ensemble).to_string()>{text.to_ensemble}</a>
                     </span>
                 </header>
             }
@@ -39,27 +42,29 @@ pub fn Header(shown: Shown) -> impl IntoView {
 }
 
 /// Returns the control requests that are still possible.
-const fn wishes(state: OperationState, asked: Option<OperationWish>) -> &'static [OperationWish] {
-    match (state, asked) {
-        (OperationState::Queued | OperationState::Running, None) => &[OperationWish::Pause, OperationWish::Abort],
-        (OperationState::Queued | OperationState::Running, Some(OperationWish::Pause)) => &[OperationWish::Continue, OperationWish::Abort],
-        (OperationState::Paused, None | Some(OperationWish::Pause)) => &[OperationWish::Continue, OperationWish::Abort],
+const fn allowed_requests(state: OperationState, pending: Option<ControlRequest>) -> &'static [ControlRequest] {
+    match (state, pending) {
+        (OperationState::Queued | OperationState::Running, None) => &[ControlRequest::Pause, ControlRequest::Abort],
+        (OperationState::Queued | OperationState::Running, Some(ControlRequest::Pause)) => {
+            &[ControlRequest::Continue, ControlRequest::Abort]
+        }
+        (OperationState::Paused, None | Some(ControlRequest::Pause)) => &[ControlRequest::Continue, ControlRequest::Abort],
         _ => &[],
     }
 }
 
-fn ask(id: OperationId, wish: OperationWish, state: OperationState) -> impl IntoView {
-    let paused = state == OperationState::Paused;
-    let (class, icon, key) = match wish {
-        OperationWish::Pause => ("btn", IconName::Pause, Some("p")),
-        OperationWish::Continue => (if paused { "btn primary" } else { "btn" }, IconName::Right, Some("c")),
-        OperationWish::Abort => ("btn danger", IconName::Stop, None),
+fn control_button(id: OperationId, request: ControlRequest, state: OperationState) -> impl IntoView {
+    let is_paused = state == OperationState::Paused;
+    let (class, icon, key) = match request {
+        ControlRequest::Pause => ("btn", IconName::Pause, Some("p")),
+        ControlRequest::Continue => (if is_paused { "btn primary" } else { "btn" }, IconName::Right, Some("c")),
+        ControlRequest::Abort => ("btn danger", IconName::Stop, None),
     };
     view! {
-        <form method="post" action=routes::wish(&id, wish).to_string()>
+        <form method="post" action=routes::control_operation(&id, request).to_string()>
             <button class=class data-key=key>
                 <Icon name=icon/>
-                {(words().operation.wish)(wish, paused)}
+                {(messages().operation.control_label)(request, is_paused)}
             </button>
         </form>
     }

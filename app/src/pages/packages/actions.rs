@@ -4,20 +4,20 @@ use leptos::prelude::*;
 use menagerie_model::package::ActionRow;
 use menagerie_routes as routes;
 
-use crate::i18n::words;
+use crate::i18n::messages;
 
 /// The table. Renders nothing if there are no actions.
 #[component]
 pub fn Actions(actions: Vec<ActionRow>) -> impl IntoView {
-    let w = &words().package;
+    let text = &messages().package;
     let rows = (!actions.is_empty()).then(|| actions.into_iter().map(|action| view! { <Row action/> }).collect_view())?;
     Some(view! {
         <div class="body stack tight">
-            <p><b>{w.history}</b>" "<span class="dim small">{w.history_note}</span></p>
-            <div class="scroll" tabindex="0" role="group" aria-label=w.history>
+            <p><b>{text.history}</b>" "<span class="dim small">{text.history_note}</span></p>
+            <div class="scroll" tabindex="0" role="group" aria-label=text.history>
                 <table class="tbl rows">
-                    <caption class="vh">{w.history}</caption>
-                    <thead><tr><th scope="col">{w.name}</th><th scope="col">{w.ensemble}</th><th scope="col">{w.baseline}</th><th scope="col">{w.at}</th><th scope="col">{w.state}</th><th scope="col">{w.said}</th></tr></thead>
+                    <caption class="vh">{text.history}</caption>
+                    <thead><tr><th scope="col">{text.name}</th><th scope="col">{text.ensemble}</th><th scope="col">{text.baseline}</th><th scope="col">{text.requested_at}</th><th scope="col">{text.state}</th><th scope="col">{text.message}</th></tr></thead>
                     <tbody>{rows}</tbody>
                 </table>
             </div>
@@ -27,19 +27,19 @@ pub fn Actions(actions: Vec<ActionRow>) -> impl IntoView {
 
 #[component]
 fn Row(action: ActionRow) -> impl IntoView {
-    let w = &words().package;
-    let state = w.standing(&action);
-    let collected = action.is_collected.then(|| view! { <div class="dim small">{w.collected}</div> });
-    let at = action.at.map(|at| view! { <time datetime=at.rfc3339()>{at.exact()}</time> });
+    let text = &messages().package;
+    let state = text.action_state(&action);
+    let collected = action.is_collected.then(|| view! { <div class="dim small">{text.collected}</div> });
+    let at = action.at.map(|at| view! { <time datetime=at.rfc3339()>{at.format_utc()}</time> });
     let name = format!("{}/{}", action.ensemble.namespace, action.ensemble.name);
     view! {
         <tr>
             <th scope="row" class="mono">{action.name}</th>
-            <td data-label=w.ensemble><a href=routes::ensemble(&action.ensemble).to_string()>{name}</a></td>
-            <td class="mono" data-label=w.baseline>{action.baseline}</td>
-            <td class="num" data-label=w.at>{at}</td>
-            <td data-label=w.state><div>{state}{collected}</div></td>
-            <td class="dim small" data-label=w.said>{action.said.into_iter().map(|step| view! { <div>{step}</div> }).collect_view()}</td>
+            <td data-label=text.ensemble><a href=routes::ensemble(&action.ensemble).to_string()>{name}</a></td>
+            <td class="mono" data-label=text.baseline>{action.baseline}</td>
+            <td class="num" data-label=text.requested_at>{at}</td>
+            <td data-label=text.state><div>{state}{collected}</div></td>
+            <td class="dim small" data-label=text.message>{action.messages.into_iter().map(|step| view! { <div>{step}</div> }).collect_view()}</td>
         </tr>
     }
 }

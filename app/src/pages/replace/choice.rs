@@ -5,8 +5,8 @@ use menagerie_model::{EnsemblePage, Member, action::ActionKind};
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::words,
-    parts::{EnsemblePulse, EnsembleTitle},
+    components::{EnsembleTitle, LiveHealth},
+    i18n::messages,
     server_fns,
     state::use_ensemble_name,
     ui::{Loaded, Panel},
@@ -15,35 +15,35 @@ use crate::{
 #[component]
 pub fn MemberChoice() -> impl IntoView {
     let name = use_ensemble_name();
-    let page = server_fns::ask(move || name.get(), server_fns::get_ensemble);
+    let page = server_fns::page_resource(move || name.get(), server_fns::get_ensemble);
     view! { <Loaded resource=page now=|page: &EnsemblePage| Some(page.now) view=|page| view! { <Members page/> }/> }
 }
 
 #[component]
 fn Members(page: EnsemblePage) -> impl IntoView {
-    let (w, p) = (&words().replace, &words().plan);
+    let (text, plan_text) = (&messages().replace, &messages().plan);
     let status = page.status;
     let name = status.name.clone();
-    let differs = status.findings.iter().any(|finding| finding.data_differs().is_some());
-    let lost = |member: &&Member| !member.state.serves() && !status.is_unwanted(member);
-    let first = status.members.iter().find(lost).map(|member| member.myid).or(status.odd_one());
-    let card = |member: Member| view! { <One open=differs || !member.state.serves() chosen=first == Some(member.myid) member/> };
+    let data_differs = status.findings.iter().any(|finding| finding.diverged_member().is_some());
+    let is_lost = |member: &&Member| !member.state.is_serving() && !status.is_scaled_away(member);
+    let suggested = status.members.iter().find(is_lost).map(|member| member.myid).or(status.sole_diverged_voter());
+    let card = |member: Member| view! { <MemberOption is_selectable=data_differs || !member.state.is_serving() is_selected=suggested == Some(member.myid) member/> };
     let cards = status.members.into_iter().map(card).collect_view();
     view! {
         <header class="row">
-            <h1>{(p.title_of)(ActionKind::Replace)} " " <EnsembleTitle name=name.clone()/></h1>
-            <EnsemblePulse name=name.clone()/>
+            <h1>{(plan_text.action_title)(ActionKind::Replace)} " " <EnsembleTitle name=name.clone()/></h1>
+            <LiveHealth name=name.clone()/>
             <span class="tag">{name.cluster.clone()}</span>
         </header>
-        <Panel id="members" title=w.choose note=w.choose_note>
+        <Panel id="members" title=text.choose note=text.choose_note>
             <form class="body stack" method="get" action=routes::replace(&name, None).to_string()>
                 <fieldset>
-                    <legend class="vh">{w.choose}</legend>
+                    <legend class="vh">{text.choose}</legend>
                     <div class="pick">{cards}</div>
                 </fieldset>
                 <div class="row">
-                    <button class="btn primary">{p.plan_it}</button>
-                    <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>{p.cancel}</a>
+                    <button class="btn primary">{plan_text.review}</button>
+                    <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>{plan_text.cancel}</a>
                 </div>
             </form>
         </Panel>
@@ -51,15 +51,15 @@ fn Members(page: EnsemblePage) -> impl IntoView {
 }
 
 #[component]
-fn One(member: Member, open: bool, chosen: bool) -> impl IntoView {
-    let so = (words().replace.member)(&member);
+fn MemberOption(member: Member, is_selectable: bool, is_selected: bool) -> impl IntoView {
+    let detail = (messages().replace.member)(&member);
     view! {
         <label>
             <b>
-                <input type="radio" name="member" value=member.myid.to_string() required="" disabled=!open checked=chosen/>
+                <input type="radio" name="member" value=member.myid.to_string() required="" disabled=!is_selectable checked=is_selected/>
                 {format!("{} · {}", member.myid, member.pod)}
             </b>
-            <span class="soft small">{so}</span>
+            <span class="soft small">{detail}</span>
         </label>
     }
 }

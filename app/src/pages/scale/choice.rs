@@ -2,19 +2,19 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    Cell, EnsemblePage, Strip,
+    EnsemblePage, QuorumBar, VoterState,
     action::{
         ActionKind,
-        create::{Field, FieldFault},
-        size::{SIZES, SizeFault},
+        create::{Field, FieldError},
+        size::{SIZES, SizeError},
     },
     error::AppError,
 };
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::words,
-    parts::{EnsemblePulse, EnsembleTitle, QuorumStrip},
+    components::{EnsembleTitle, LiveHealth, QuorumBarView},
+    i18n::messages,
     server_fns,
     state::use_ensemble_name,
     ui::{Loaded, Note, Panel, Shape},
@@ -22,47 +22,46 @@ use crate::{
 
 /// The choice of size, below an error if `input` is neither empty nor a valid size.
 #[component]
-pub fn SizeChoice(typed: String) -> impl IntoView {
+pub fn SizeChoice(input: String) -> impl IntoView {
     let name = use_ensemble_name();
-    let page = server_fns::ask(move || name.get(), server_fns::get_ensemble);
-    let body = move |page: EnsemblePage| view! { <Sizes page typed=typed.clone()/> };
+    let page = server_fns::page_resource(move || name.get(), server_fns::get_ensemble);
+    let body = move |page: EnsemblePage| view! { <Sizes page input=input.clone()/> };
     view! { <Loaded resource=page now=|page: &EnsemblePage| Some(page.now) view=body/> }
 }
 
 #[component]
-fn Sizes(page: EnsemblePage, typed: String) -> impl IntoView {
-    let w = &words().plan;
+fn Sizes(page: EnsemblePage, input: String) -> impl IntoView {
+    let text = &messages().plan;
     let name = page.status.name;
-    let now = page.status.quorum.voters;
-    let obstacle =
-        page.abilities.iter().find(|ability| ability.action == ActionKind::Scale).and_then(|ability| ability.blocked_by.as_ref());
-    let obstacle = obstacle.map(|fact| {
-        let what = (words().ensemble.blocked)(&[ActionKind::Scale], &(w.guard)(fact));
-        view! { <Note shape=Shape::Warn what so=(w.guard_note)(fact)/> }
+    let current = page.status.quorum.voters;
+    let blocker = page.abilities.iter().find(|ability| ability.action == ActionKind::Scale).and_then(|ability| ability.blocked_by.as_ref());
+    let blocker = blocker.map(|fact| {
+        let title = (messages().ensemble.blocked)(&[ActionKind::Scale], &(text.guard)(fact));
+        view! { <Note shape=Shape::Warn title detail=(text.guard_note)(fact)/> }
     });
-    let wrong = SizeFault::check(&typed).err().filter(|_| !typed.is_empty()).map(|fault| {
-        let error = AppError::Invalid { field: Field::Members, fault: FieldFault::Members(fault) };
-        let said = (words().problem.of)(&error);
-        view! { <Note shape=Shape::Down what=said.what so=said.so/> }
+    let error_note = SizeError::check(&input).err().filter(|_| !input.is_empty()).map(|size_error| {
+        let error = AppError::Invalid { field: Field::Members, error: FieldError::Members(size_error) };
+        let message = (messages().problem.describe)(&error);
+        view! { <Note shape=Shape::Down title=message.message detail=message.advice/> }
     });
-    let sizes = SIZES.into_iter().map(|size| view! { <Size size now/> }).collect_view();
+    let sizes = SIZES.into_iter().map(|size| view! { <SizeOption size current/> }).collect_view();
     view! {
         <header class="row">
-            <h1>{(w.title_of)(ActionKind::Scale)} " " <EnsembleTitle name=name.clone()/></h1>
-            <EnsemblePulse name=name.clone()/>
+            <h1>{(text.action_title)(ActionKind::Scale)} " " <EnsembleTitle name=name.clone()/></h1>
+            <LiveHealth name=name.clone()/>
             <span class="tag">{name.cluster.clone()}</span>
         </header>
-        {obstacle}
-        {wrong}
-        <Panel id="sizes" title=w.choose note=w.choose_note>
+        {blocker}
+        {error_note}
+        <Panel id="sizes" title=text.choose_size note=text.choose_size_note>
             <form class="body stack" method="get" action=routes::scale(&name, "").to_string()>
                 <fieldset>
-                    <legend class="vh">{w.choose}</legend>
+                    <legend class="vh">{text.choose_size}</legend>
                     <div class="pick">{sizes}</div>
                 </fieldset>
                 <div class="row">
-                    <button class="btn primary">{w.plan_it}</button>
-                    <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>{w.cancel}</a>
+                    <button class="btn primary">{text.review}</button>
+                    <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>{text.cancel}</a>
                 </div>
             </form>
         </Panel>
@@ -71,13 +70,13 @@ fn Sizes(page: EnsemblePage, typed: String) -> impl IntoView {
 
 /// A size's radio button and quorum bar.
 #[component]
-fn Size(size: u16, now: u16) -> impl IntoView {
-    let w = &words().plan;
-    let mut cells = vec![Cell::Follower; usize::from(size)];
-    cells[0] = Cell::Leader;
-    let proposed = if now < 3 {
+fn SizeOption(size: u16, current: u16) -> impl IntoView {
+    let text = &messages().plan;
+    let mut cells = vec![VoterState::Follower; usize::from(size)];
+    cells[0] = VoterState::Leader;
+    let proposed = if current < 3 {
         3
-    } else if now < 5 {
+    } else if current < 5 {
         5
     } else {
         3
@@ -85,11 +84,11 @@ fn Size(size: u16, now: u16) -> impl IntoView {
     view! {
         <label>
             <b>
-                <input type="radio" name="to" value=size.to_string() required="" disabled=size == now checked=size == proposed/>
-                {(w.voters)(size)}
+                <input type="radio" name="to" value=size.to_string() required="" disabled=size == current checked=size == proposed/>
+                {(text.voters)(size)}
             </b>
-            <QuorumStrip strip=Strip::new(cells, vec![])/>
-            <span class="soft small">{(w.size_note)(size, now)}</span>
+            <QuorumBarView bar=QuorumBar::new(cells, vec![])/>
+            <span class="soft small">{(text.size_note)(size, current)}</span>
         </label>
     }
 }

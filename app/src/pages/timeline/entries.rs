@@ -7,21 +7,22 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
-use super::Shown;
+use super::PageState;
 use crate::{
-    i18n::words,
-    parts::OperationBadge,
-    ui::{Icon, IconName, Mark, Moment, Shape},
+    components::OperationBadge,
+    i18n::messages,
+    ui::{Icon, IconName, Mark, Shape, TimeOfDay},
 };
 
 #[component]
-pub(super) fn EntryList(shown: Shown, entries: Vec<Entry>) -> impl IntoView {
-    let none = entries.is_empty().then(|| view! { <p class="more">{words().timeline.no_entries}</p> });
-    view! { <ol class="line">{entries.into_iter().map(|entry| row(shown, entry)).collect_view()}</ol>{none} }
+pub(super) fn EntryList(timeline: PageState, entries: Vec<Entry>) -> impl IntoView {
+    let empty = entries.is_empty().then(|| view! { <p class="more">{messages().timeline.no_entries}</p> });
+    view! { <ol class="line">{entries.into_iter().map(|entry| row(timeline, entry)).collect_view()}</ol>{empty} }
 }
 
-fn row(shown: Shown, (at, event): Entry) -> impl IntoView {
-    let (text, shape, now) = ((words().timeline.event)(words(), &event, at), shape(&event), shown.page.with_value(|page| page.now));
+fn row(timeline: PageState, (at, event): Entry) -> impl IntoView {
+    let (text, shape, now) =
+        ((messages().timeline.event)(messages(), &event, at), shape(&event), timeline.page.with_value(|page| page.now));
     let mark = shape.map_or_else(|| view! { <Icon name=icon(&event)/> }.into_any(), |shape| view! { <Mark shape/> }.into_any());
     let text = match event {
         Event::Operation(row) => {
@@ -31,13 +32,13 @@ fn row(shown: Shown, (at, event): Entry) -> impl IntoView {
         Event::Kubernetes(_) | Event::Recording { .. } => view! { <span class="soft">{text}</span> }.into_any(),
         _ => text.into_any(),
     };
-    view! { <li data-s=shape.map(Shape::key)><a href=shown.link(Some(at))><Moment at now/></a>{mark}<p>{text}</p></li> }
+    view! { <li data-s=shape.map(Shape::key)><a href=timeline.url_at(Some(at))><TimeOfDay at now/></a>{mark}<p>{text}</p></li> }
 }
 
 fn shape(event: &Event) -> Option<Shape> {
     match event {
-        Event::Health { health, underway } => Some(Shape::of(*health, *underway)),
-        Event::Member { what: MemberEvent::Role(_, MemberState::Down), .. } => Some(Shape::Down),
+        Event::Health { health, maintenance } => Some(Shape::for_health(*health, *maintenance)),
+        Event::Member { event: MemberEvent::Role(_, MemberState::Down), .. } => Some(Shape::Down),
         Event::Found(_) | Event::Spike { .. } => Some(Shape::Warn),
         Event::Unreadable => Some(Shape::Unknown),
         Event::Kubernetes(event) => event.warning.then_some(Shape::Warn),
@@ -50,10 +51,10 @@ const fn icon(event: &Event) -> IconName {
         Event::Operation(_) => IconName::Ops,
         Event::Alert { .. } => IconName::Bell,
         Event::Resolved(_) => IconName::Check,
-        Event::Size { .. } | Event::Template { .. } | Event::Settings | Event::Member { what: MemberEvent::Setting { .. }, .. } => {
+        Event::Size { .. } | Event::Template { .. } | Event::Settings | Event::Member { event: MemberEvent::Setting { .. }, .. } => {
             IconName::Edit
         }
-        Event::Member { what: MemberEvent::Role(..), .. } => IconName::Bolt,
+        Event::Member { event: MemberEvent::Role(..), .. } => IconName::Bolt,
         Event::Member { .. } => IconName::Restart,
         _ => IconName::Info,
     }

@@ -1,11 +1,11 @@
 //! SVG paths for charts, in a view box that is one unit wide per point and 100 units high.
 
 /// Builds a step line from left to right, with gaps where values are missing.
-pub fn steps(values: &[Option<u32>], top: u32) -> String {
+pub fn step_path(values: &[Option<u32>], max: u32) -> String {
     let (mut path, mut is_open) = (String::new(), false);
     for (from, to, value) in runs(values) {
         if let Some(value) = value {
-            let y = 100 - u64::from(value) * 100 / u64::from(top);
+            let y = 100 - u64::from(value) * 100 / u64::from(max);
             path += &if is_open { format!("V{y}H{to}") } else { format!("M{from} {y}H{to}") };
         }
         is_open = value.is_some();
@@ -14,12 +14,12 @@ pub fn steps(values: &[Option<u32>], top: u32) -> String {
 }
 
 /// Builds a horizontal bar for each run of values equal to `target`.
-pub fn bars(values: &[Option<u32>], wanted: u32) -> String {
-    runs(values).filter(|run| run.2 == Some(wanted)).map(|(from, to, _)| format!("M{from} 50H{to}")).collect()
+pub fn bar_path(values: &[Option<u32>], target: u32) -> String {
+    runs(values).filter(|run| run.2 == Some(target)).map(|(from, to, _)| format!("M{from} 50H{to}")).collect()
 }
 
 /// Returns a round number above `peak`.
-pub fn top(peak: u32) -> u32 {
+pub fn axis_max(peak: u32) -> u32 {
     let unit = 10_u32.pow(peak.max(1).ilog10());
     (peak / unit + 1).saturating_mul(unit)
 }
@@ -38,8 +38,8 @@ mod tests {
     #[test]
     fn paths_keep_gaps_and_single_points() {
         let values = [None, Some(0), Some(0), Some(5), None, Some(5)];
-        assert_eq!(steps(&values, 10), "M1 100H3V50H4M5 50H6");
-        assert_eq!(bars(&values, 5), "M3 50H4M5 50H6");
-        assert_eq!([0, 9, 10, 1_842, u32::MAX].map(top), [1, 10, 20, 2_000, u32::MAX]);
+        assert_eq!(step_path(&values, 10), "M1 100H3V50H4M5 50H6");
+        assert_eq!(bar_path(&values, 5), "M3 50H4M5 50H6");
+        assert_eq!([0, 9, 10, 1_842, u32::MAX].map(axis_max), [1, 10, 20, 2_000, u32::MAX]);
     }
 }

@@ -4,23 +4,23 @@ use leptos::prelude::*;
 use menagerie_model::{
     plan::DiffLine,
     znode::{
-        change::{Conflict, Written},
+        change::{Conflict, InputFormat},
         page::ZnodeChangePage,
     },
 };
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::words,
-    parts::diff_line,
+    components::diff_line,
+    i18n::messages,
     ui::{Note, Shape},
 };
 
 #[component]
 pub fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView {
-    let w = &words().znode_change;
-    let [what, so] = (w.conflict)(conflict.version);
-    let theirs = if conflict.theirs.is_empty() { vec![DiffLine::Same(w.unknown_before.into())] } else { conflict.theirs };
+    let text = &messages().znode_change;
+    let [heading, detail] = (text.conflict)(conflict.version);
+    let their_diff = if conflict.theirs.is_empty() { vec![DiffLine::Same(text.base_unknown.into())] } else { conflict.theirs };
     let diff = |title: &'static str, lines: Vec<DiffLine>| {
         view! {
             <figure>
@@ -29,29 +29,29 @@ pub fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView
             </figure>
         }
     };
-    let action = routes::znode_change(&page.ensemble, page.deed, &page.path.to_string()).to_string();
+    let action = routes::znode_change(&page.ensemble, page.action, &page.path.to_string()).to_string();
     let form = page.form;
     let merge = conflict.merged.map(|merged| {
         // The merged data is submitted unchanged. The server checks that merged JSON is valid, as it does for any other input.
-        let written = if form.written() == Written::Json { Written::Json } else { Written::Text };
-        let unseen = [
+        let encoding = if form.format() == InputFormat::Json { InputFormat::Json } else { InputFormat::Text };
+        let hidden = [
             ("path", form.path.clone()),
             ("data", merged),
-            ("written", written.key().into()),
-            ("lines", form.lines.clone()),
+            ("written", encoding.key().into()),
+            ("lines", form.line_endings.clone()),
             ("version", form.version.clone()),
             ("czxid", form.czxid.clone()),
-            ("was", form.was.clone()),
-            ("typed", form.typed.clone()),
+            ("was", form.original.clone()),
+            ("typed", form.confirmation.clone()),
             ("reason", form.reason.clone()),
         ];
-        let unseen = unseen.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
-        view! { <form method="post" enctype="multipart/form-data" action=action>{unseen}<button class="btn primary">{w.merge}</button></form> }
+        let hidden = hidden.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
+        view! { <form method="post" enctype="multipart/form-data" action=action>{hidden}<button class="btn primary">{text.merge}</button></form> }
     });
-    let back = routes::znode(&page.ensemble, &form.path).to_string();
+    let discard_url = routes::znode(&page.ensemble, &form.path).to_string();
     view! {
-        <Note shape=Shape::Warn what so/>
-        <div class="two">{diff(w.theirs, theirs)}{diff(w.own, conflict.own)}</div>
-        <div class="row">{merge}<a class="btn" href=back>{w.discard}</a></div>
+        <Note shape=Shape::Warn title=heading detail/>
+        <div class="two">{diff(text.their_change, their_diff)}{diff(text.your_change, conflict.ours)}</div>
+        <div class="row">{merge}<a class="btn" href=discard_url>{text.discard}</a></div>
     }
 }

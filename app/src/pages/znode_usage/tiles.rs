@@ -11,18 +11,19 @@ pub struct Tile {
 }
 
 /// Divides `free` into one tile per size. Sizes must be positive, and give the best result in descending order.
-pub fn tiles(mut sizes: &[f64], mut free: Tile) -> Vec<Tile> {
+pub fn squarify(mut sizes: &[f64], mut free: Tile) -> Vec<Tile> {
     let mut tiles = Vec::with_capacity(sizes.len());
     while !sizes.is_empty() {
-        let (all, short, long) = (sizes.iter().sum::<f64>(), free.width.min(free.height), free.width.max(free.height));
-        let worst = |row: &[f64]| {
+        let (total, short, long) = (sizes.iter().sum::<f64>(), free.width.min(free.height), free.width.max(free.height));
+        let worst_ratio = |row: &[f64]| {
             let sum: f64 = row.iter().sum();
-            row.iter().map(|size| (short * size / sum) / (long * sum / all)).map(|ratio| ratio.max(1.0 / ratio)).fold(1.0, f64::max)
+            row.iter().map(|size| (short * size / sum) / (long * sum / total)).map(|ratio| ratio.max(1.0 / ratio)).fold(1.0, f64::max)
         };
-        let (row, rest) = sizes.split_at((1..sizes.len()).find(|&n| worst(&sizes[..=n]) > worst(&sizes[..n])).unwrap_or(sizes.len()));
+        let (row, rest) =
+            sizes.split_at((1..sizes.len()).find(|&n| worst_ratio(&sizes[..=n]) > worst_ratio(&sizes[..n])).unwrap_or(sizes.len()));
         let sum: f64 = row.iter().sum();
         let is_column = free.width >= free.height;
-        let mut strip = free.cut(long * sum / all, is_column);
+        let mut strip = free.cut(long * sum / total, is_column);
         tiles.extend(row.iter().map(|size| strip.cut(short * size / sum, !is_column)));
         sizes = rest;
     }
@@ -32,13 +33,13 @@ pub fn tiles(mut sizes: &[f64], mut free: Tile) -> Vec<Tile> {
 impl Tile {
     /// Cuts a strip of `length` off the left side or the top, and returns it.
     fn cut(&mut self, length: f64, from_left: bool) -> Self {
-        let whole = *self;
+        let original = *self;
         if from_left {
             (self.x, self.width) = (self.x + length, self.width - length);
-            Self { width: length, ..whole }
+            Self { width: length, ..original }
         } else {
             (self.y, self.height) = (self.y + length, self.height - length);
-            Self { height: length, ..whole }
+            Self { height: length, ..original }
         }
     }
 }
@@ -51,20 +52,20 @@ mod tests {
 
     #[test]
     fn tiles_are_proportional_and_disjoint() {
-        let shared = |a: &Tile, b: &Tile| {
+        let overlap = |a: &Tile, b: &Tile| {
             ((a.x + a.width).min(b.x + b.width) - a.x.max(b.x)).max(0.0) * ((a.y + a.height).min(b.y + b.height) - a.y.max(b.y)).max(0.0)
         };
         for sizes in [vec![5.0], vec![1e9, 1.0, 1.0], (1..90).map(|n| 1.0 / f64::from(n)).collect()] {
-            let tiles = tiles(&sizes, AREA);
+            let tiles = squarify(&sizes, AREA);
             for (index, size) in sizes.iter().enumerate() {
-                assert!((shared(&tiles[index], &AREA) - 24.0 * size / sizes.iter().sum::<f64>()).abs() < 1e-9);
-                assert!(tiles[..index].iter().all(|other| shared(&tiles[index], other) < 1e-9));
+                assert!((overlap(&tiles[index], &AREA) - 24.0 * size / sizes.iter().sum::<f64>()).abs() < 1e-9);
+                assert!(tiles[..index].iter().all(|other| overlap(&tiles[index], other) < 1e-9));
             }
         }
     }
 
     #[test]
     fn equal_sizes_become_squares() {
-        assert!(tiles(&[1.0; 6], AREA).iter().all(|tile| (tile.width, tile.height) == (2.0, 2.0)));
+        assert!(squarify(&[1.0; 6], AREA).iter().all(|tile| (tile.width, tile.height) == (2.0, 2.0)));
     }
 }

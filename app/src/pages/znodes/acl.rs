@@ -4,45 +4,48 @@ use leptos::{either::Either, prelude::*};
 use menagerie_model::znode::Acl;
 
 use crate::{
-    i18n::words,
+    i18n::messages,
     ui::{Note, Panel, Shape},
 };
 
 #[component]
 pub fn AclTable(acl: Option<Vec<Acl>>, version: i32, skipped: bool) -> impl IntoView {
-    let w = &words().znodes;
-    let [what, so] = w.acl_skipped;
-    let open = skipped.then(|| view! { <div class="body"><Note shape=Shape::Warn what so/></div> });
+    let text = &messages().znodes;
+    let [title, detail] = text.acl_skipped;
+    let warning = skipped.then(|| view! { <div class="body"><Note shape=Shape::Warn title detail/></div> });
     let body = match acl {
-        None => Either::Left(view! { <p class="body soft">{w.acl_denied}</p> }),
+        None => Either::Left(view! { <p class="body soft">{text.acl_denied}</p> }),
         Some(entries) => {
-            let heads =
-                w.permissions.iter().map(|(letter, word)| view! { <th scope="col"><abbr title=*word>{*letter}</abbr></th> }).collect_view();
+            let headings = text
+                .permissions
+                .iter()
+                .map(|(letter, label)| view! { <th scope="col"><abbr title=*label>{*letter}</abbr></th> })
+                .collect_view();
             let rows = entries.into_iter().map(row).collect_view();
             Either::Right(view! {
                 <div class="scroll">
                     <table class="tbl acl">
-                        <caption class="vh">{(w.acl_caption)(version)}</caption>
-                        <thead><tr><th scope="col">{w.who}</th>{heads}</tr></thead>
+                        <caption class="vh">{(text.acl_caption)(version)}</caption>
+                        <thead><tr><th scope="col">{text.identity}</th>{headings}</tr></thead>
                         <tbody>{rows}</tbody>
                     </table>
                 </div>
             })
         }
     };
-    view! { <Panel id="acl" title=w.acl>{open}{body}</Panel> }
+    view! { <Panel id="acl" title=text.acl>{warning}{body}</Panel> }
 }
 
 fn row(entry: Acl) -> impl IntoView {
-    let w = &words().znodes;
-    let marks = [entry.read, entry.write, entry.create, entry.delete, entry.admin].map(|given| {
-        let (class, mark, word) = if given { ("", "●", w.yes) } else { ("dim", "–", w.no) };
-        view! { <td class=class><span aria-hidden="true">{mark}</span><span class="vh">{word}</span></td> }
+    let text = &messages().znodes;
+    let cells = [entry.read, entry.write, entry.create, entry.delete, entry.admin].map(|is_granted| {
+        let (class, mark, label) = if is_granted { ("", "●", text.yes) } else { ("dim", "–", text.no) };
+        view! { <td class=class><span aria-hidden="true">{mark}</span><span class="vh">{label}</span></td> }
     });
     view! {
         <tr>
             <th scope="row" class="mono">{format!("{}:{}", entry.scheme, entry.id)}</th>
-            {marks.into_iter().collect_view()}
+            {cells.into_iter().collect_view()}
         </tr>
     }
 }

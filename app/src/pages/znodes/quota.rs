@@ -12,33 +12,33 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::words,
+    i18n::messages,
     ui::{Mark, Panel, Shape},
 };
 
 /// The panel. The quota may belong to an ancestor.
 #[component]
 pub fn QuotaPanel(name: EnsembleName, path: ZnodePath, quota: Quota) -> impl IntoView {
-    let w = &words().znodes;
-    let row = |label: &'static str, used: Option<u64>, [warns, rejects]: [QuotaLimit; 2], text: fn(u64) -> String| {
+    let text = &messages().znodes;
+    let row = |label: &'static str, used: Option<u64>, [soft, hard]: [QuotaLimit; 2], format_value: fn(u64) -> String| {
         let used = used?;
-        let [warns, rejects] = [warns, rejects].map(|limit| quota.limits.get(&limit).copied());
-        let is_above = warns.into_iter().chain(rejects).any(|limit| used > limit);
+        let [soft, hard] = [soft, hard].map(|limit| quota.limits.get(&limit).copied());
+        let is_exceeded = soft.into_iter().chain(hard).any(|limit| used > limit);
         Some(view! {
             <dt>{label}</dt>
-            <dd>{is_above.then(|| view! { <Mark shape=Shape::Warn/> " " })}{(w.quota_used)(text(used), warns.map(text), rejects.map(text))}</dd>
+            <dd>{is_exceeded.then(|| view! { <Mark shape=Shape::Warn/> " " })}{(text.quota_used)(format_value(used), soft.map(format_value), hard.map(format_value))}</dd>
         })
     };
-    let znodes = row(w.quota_znodes, quota.znodes, [QuotaLimit::Znodes, QuotaLimit::HardZnodes], thousands);
-    let bytes = row(w.quota_bytes, quota.bytes, [QuotaLimit::Bytes, QuotaLimit::HardBytes], w.bytes);
-    let of = (quota.path != path).then(|| {
+    let znodes = row(text.quota_znodes, quota.znodes, [QuotaLimit::Znodes, QuotaLimit::HardZnodes], thousands);
+    let bytes = row(text.quota_bytes, quota.bytes, [QuotaLimit::Bytes, QuotaLimit::HardBytes], text.bytes);
+    let ancestor_link = (quota.path != path).then(|| {
         let href = routes::znode(&name, quota.path.as_str()).to_string();
-        view! { <p class="more"><a href=href>{(w.quota_of)(quota.path.as_str())}</a></p> }
+        view! { <p class="more"><a href=href>{(text.quota_path)(quota.path.as_str())}</a></p> }
     });
     view! {
-        <Panel id="quota" title=w.quota>
+        <Panel id="quota" title=text.quota>
             <div class="body"><dl class="kv stat">{znodes}{bytes}</dl></div>
-            {of}
+            {ancestor_link}
         </Panel>
     }
 }

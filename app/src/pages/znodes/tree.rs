@@ -6,69 +6,69 @@ mod level;
 use leptos::prelude::*;
 use menagerie_model::znode::{Child, ZnodePath, page::ZnodePage};
 
-use self::level::{Entry, Pages};
-use crate::{i18n::words, parts::Watched};
+use self::level::{ChildPager, Entry};
+use crate::{components::WatchedZnode, i18n::messages};
 
 /// One line of the tree.
 enum Line {
     /// A znode.
     Node { depth: usize, path: ZnodePath, children: Option<i32>, ephemeral: bool, open: bool },
     /// The pager for the children listed above it.
-    Pages { depth: usize, level: usize },
+    Pager { depth: usize, level: usize },
 }
 
 #[component]
-pub fn Tree(page: ZnodePage, znode: Watched, prefix: String) -> impl IntoView {
-    let lines = lines(&page, &prefix).into_iter().map(|line| match line {
+pub fn Tree(page: ZnodePage, znode: WatchedZnode, prefix: String) -> impl IntoView {
+    let lines = flatten_tree(&page, &prefix).into_iter().map(|line| match line {
         Line::Node { depth, path, children, ephemeral, open } => {
             let current = path == page.path;
             view! { <Entry name=page.ensemble.clone() depth path children ephemeral open current znode/> }.into_any()
         }
-        Line::Pages { depth, level } => {
+        Line::Pager { depth, level } => {
             let level = page.levels[level].clone();
             let prefix = if level.path == page.path { prefix.clone() } else { String::new() };
-            view! { <Pages name=page.ensemble.clone() depth level prefix/> }.into_any()
+            view! { <ChildPager name=page.ensemble.clone() depth level prefix/> }.into_any()
         }
     });
     view! {
-        <nav class="panel tree" aria-label=words().znodes.tree>
+        <nav class="panel tree" aria-label=messages().znodes.tree>
             <ul>{lines.collect_view()}</ul>
         </nav>
     }
 }
 
-fn lines(page: &ZnodePage, prefix: &str) -> Vec<Line> {
+fn flatten_tree(page: &ZnodePage, prefix: &str) -> Vec<Line> {
     let mut lines = Vec::new();
     let total = page.levels.first().map(|level| level.total as i32);
     lines.push(Line::Node { depth: 0, path: ZnodePath::root(), children: total, ephemeral: false, open: true });
-    below(page, prefix, 0, &mut lines);
+    push_level(page, prefix, 0, &mut lines);
     lines
 }
 
-fn below(page: &ZnodePage, prefix: &str, level: usize, lines: &mut Vec<Line>) {
-    let Some(here) = page.levels.get(level) else { return };
-    let opened = page.levels.get(level + 1).map(|next| &next.path);
-    let on_page = |path: &ZnodePath| here.children.iter().any(|child| here.path.child(&child.name) == *path);
+fn push_level(page: &ZnodePage, prefix: &str, level: usize, lines: &mut Vec<Line>) {
+    let Some(parent) = page.levels.get(level) else { return };
+    let expanded = page.levels.get(level + 1).map(|next| &next.path);
+    let is_on_page = |path: &ZnodePath| parent.children.iter().any(|child| parent.path.child(&child.name) == *path);
     // Show the expanded child even if it is on another page of a long list.
-    let selected = opened.or((page.path != here.path).then_some(&page.path)).filter(|path| !on_page(path));
+    let selected = expanded.or((page.path != parent.path).then_some(&page.path)).filter(|path| !is_on_page(path));
     if let Some(path) = selected {
         let next = page.levels.get(level + 1);
         let children = next.map(|next| next.total as i32);
         let ephemeral = next.is_none() && page.stat.is_ephemeral();
         lines.push(Line::Node { depth: level + 1, path: path.clone(), children, ephemeral, open: next.is_some() });
-        below(page, prefix, level + 1, lines);
+        push_level(page, prefix, level + 1, lines);
     }
-    for child in &here.children {
-        let path = here.path.child(&child.name);
-        let open = opened == Some(&path);
+    for child in &parent.children {
+        let path = parent.path.child(&child.name);
+        let open = expanded == Some(&path);
         lines.push(node(level + 1, path, child, open));
         if open {
-            below(page, prefix, level + 1, lines);
+            push_level(page, prefix, level + 1, lines);
         }
     }
-    let filtered = here.path == page.path && !prefix.is_empty();
-    if here.total as usize > here.children.len() || here.offset > 0 || filtered {
-        lines.push(Line::Pages { depth: level + 1, level });
+    let is_filtered = parent.path == page.path && !prefix.is_empty();
+    if parent.total as usize > parent.children.len() || parent.offset > 0 || is_filtered {
+        lines.push(Line::Pager { depth: level + 1, level });
     }
 }
 

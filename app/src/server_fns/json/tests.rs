@@ -28,7 +28,7 @@ enum Tagged {
     Full { name: Name, count: i64, part: f64, maybe: Option<bool>, list: Vec<u64> },
 }
 
-fn any(random: &mut StdRng, depth: u8) -> Any {
+fn random_value(random: &mut StdRng, depth: u8) -> Any {
     let name = |random: &mut StdRng| Name((0..random.random_range(0..4)).map(|_| random.random::<char>()).chain(['"', '1']).collect());
     let part = f64::from(random.random::<i16>()) / 8.0;
     match random.random_range(0..if depth == 0 { 5 } else { 7 }) {
@@ -38,13 +38,13 @@ fn any(random: &mut StdRng, depth: u8) -> Any {
         3 => Any::Tagged(Box::new(Tagged::Bare)),
         4 => Any::Tagged(Box::new(Tagged::Full { name: name(random), count: random.random(), part, maybe: None, list: vec![u64::MAX] })),
         5 => Any::Fields {
-            maybe: random.random::<bool>().then(|| Box::new(any(random, depth - 1))),
-            list: (0..random.random_range(0..3)).map(|_| any(random, depth - 1)).collect(),
+            maybe: random.random::<bool>().then(|| Box::new(random_value(random, depth - 1))),
+            list: (0..random.random_range(0..3)).map(|_| random_value(random, depth - 1)).collect(),
             nothing: (),
         },
         _ => Any::Keys(
-            [(random.random(), any(random, depth - 1))].into(),
-            [(name(random), Ok(any(random, 0))), (name(random), Err('é'))].into(),
+            [(random.random(), random_value(random, depth - 1))].into(),
+            [(name(random), Ok(random_value(random, 0))), (name(random), Err('é'))].into(),
         ),
     }
 }
@@ -53,19 +53,20 @@ fn any(random: &mut StdRng, depth: u8) -> Any {
 fn round_trips_values_and_rejects_truncation() {
     let mut random = StdRng::seed_from_u64(18);
     for _ in 0..500 {
-        let value = any(&mut random, 3);
+        let value = random_value(&mut random, 3);
         let text = serde_json::to_string(&value).unwrap();
-        assert_eq!(read::<Any>(&text[..text.floor_char_boundary(text.len() / 2)]), Err(Unreadable));
-        assert_eq!(read(&text), Ok(value), "{text}");
+        assert_eq!(from_str::<Any>(&text[..text.floor_char_boundary(text.len() / 2)]), Err(JsonError));
+        assert_eq!(from_str(&text), Ok(value), "{text}");
     }
 }
 
 #[test]
 fn ignores_unknown_fields_but_rejects_bad_values() {
     let fields = r#"{"Fields": {"later": [{"a": 1}], "list": [], "nothing": null}}"#;
-    assert_eq!(read(fields), Ok(Any::Fields { maybe: None, list: vec![], nothing: () }));
-    for wrong in [r#""Later""#, "{}", "7", r#"{"Text": 7}"#, r#"{"Numbers": [256, 0, 0, 0, 0, true]}"#, r#"{"Fields": {"nothing": null}}"#]
+    assert_eq!(from_str(fields), Ok(Any::Fields { maybe: None, list: vec![], nothing: () }));
+    for invalid in
+        [r#""Later""#, "{}", "7", r#"{"Text": 7}"#, r#"{"Numbers": [256, 0, 0, 0, 0, true]}"#, r#"{"Fields": {"nothing": null}}"#]
     {
-        assert_eq!(read::<Any>(wrong), Err(Unreadable), "{wrong}");
+        assert_eq!(from_str::<Any>(invalid), Err(JsonError), "{invalid}");
     }
 }

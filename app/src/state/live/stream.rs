@@ -6,82 +6,82 @@ use std::{cell::RefCell, rc::Rc, time::Duration};
 use leptos::{leptos_dom::helpers::IntervalHandle, prelude::*};
 use menagerie_model::{
     Timestamp,
-    live::{LiveEvent, News},
+    live::{LiveEvent, LiveUpdate},
 };
 use serde::de::DeserializeOwned;
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{EventSource, MessageEvent, js_sys::Date};
 
-use super::{Link, Live};
+use super::{Connection, Live};
 use crate::{server_fns::json, state::clock::Clock};
 
 /// After this long without a heartbeat, the live indicator shows that it is reconnecting.
-const QUIET_MS: f64 = 5_000.0;
+const RECONNECTING_AFTER_MS: f64 = 5_000.0;
 /// After this long without a heartbeat, everything displayed counts as unknown.
-const LOST_MS: f64 = 30_000.0;
+const LOST_AFTER_MS: f64 = 30_000.0;
 /// The delay before a rejected stream is reopened.
-const AGAIN_MS: f64 = 3_000.0;
+const RETRY_DELAY_MS: f64 = 3_000.0;
 
-type Hear = Closure<dyn FnMut(MessageEvent)>;
+type MessageHandler = Closure<dyn FnMut(MessageEvent)>;
 
 struct Stream {
-    address: String,
+    url: String,
     source: Option<EventSource>,
-    hear: Hear,
-    heard_ms: f64,
+    on_message: MessageHandler,
+    received_ms: f64,
     opened_ms: f64,
     /// The server's time of the last event or, before the first, of the page.
-    last: Option<Timestamp>,
+    last_event_at: Option<Timestamp>,
 }
 
 /// Opens a stream that closes when the current reactive owner is disposed.
-pub fn open<P: DeserializeOwned>(address: String, live: Live, clock: Clock, on: impl Fn(News<P>) + 'static) {
+pub fn open<P: DeserializeOwned>(url: String, live: Live, clock: Clock, on_update: impl Fn(LiveUpdate<P>) + 'static) {
     let cell: Rc<RefCell<Option<Stream>>> = Rc::default();
     let shared = cell.clone();
-    let hear = Closure::new(move |message: MessageEvent| {
-        let read = |text: String| json::read::<LiveEvent<P>>(&text).ok();
-        let Some(LiveEvent { now, news }) = message.data().as_string().and_then(read) else { return };
-        clock.align(now);
+    let on_message = Closure::new(move |message: MessageEvent| {
+        let parse = |text: String| json::from_str::<LiveEvent<P>>(&text).ok();
+        let Some(LiveEvent { now, update }) = message.data().as_string().and_then(parse) else { return };
+        clock.sync(now);
         if let Some(stream) = shared.borrow_mut().as_mut() {
-            stream.heard_ms = Date::now();
-            stream.last = Some(now);
+            stream.received_ms = Date::now();
+            stream.last_event_at = Some(now);
         }
-        live.heard.set(Some(now));
-        if live.link.get_untracked() != Link::Live {
-            live.link.set(Link::Live);
+        live.last_event_at.set(Some(now));
+        if live.connection.get_untracked() != Connection::Live {
+            live.connection.set(Connection::Live);
         }
-        match news {
-            News::Viewer(viewer) => live.viewer.set(Some(*viewer)),
-            news => on(news),
+        match update {
+            LiveUpdate::Viewer(viewer) => live.viewer.set(Some(*viewer)),
+            update => on_update(update),
         }
     });
-    let mut stream = Stream { address, source: None, hear, heard_ms: Date::now(), opened_ms: 0.0, last: clock.read() };
+    let mut stream = Stream { url, source: None, on_message, received_ms: Date::now(), opened_ms: 0.0, last_event_at: clock.server_time() };
     stream.connect();
     *cell.borrow_mut() = Some(stream);
     let watched = cell.clone();
-    let watch = set_interval_with_handle(
+    let timer = set_interval_with_handle(
         move || {
             if let Some(stream) = watched.borrow_mut().as_mut() {
-                stream.look(live);
+                stream.check_connection(live);
             }
         },
         Duration::from_secs(1),
     );
-    end_with_owner(cell, watch.ok(), live);
+    close_on_cleanup(cell, timer.ok(), live);
 }
 
-fn end_with_owner(cell: Rc<RefCell<Option<Stream>>>, watch: Option<IntervalHandle>, live: Live) {
+fn close_on_cleanup(cell: Rc<RefCell<Option<Stream>>>, timer: Option<IntervalHandle>, live: Live) {
     let cell = StoredValue::new_local(cell);
     on_cleanup(move || {
-        if let Some(watch) = watch {
-            watch.clear();
+        if let Some(timer) = timer {
+            timer.clear();
         }
         cell.with_value(|cell| {
             if let Some(source) = cell.borrow_mut().take().and_then(|stream| stream.source) {
                 source.close();
             }
         });
-        live.link.set(Link::Off);
+        live.connection.set(Connection::Off);
     });
 }
 
@@ -91,24 +91,24 @@ impl Stream {
             old.close();
         }
         self.opened_ms = Date::now();
-        self.source = EventSource::new(&self.address).ok();
+        self.source = EventSource::new(&self.url).ok();
         if let Some(source) = &self.source {
-            source.set_onmessage(Some(self.hear.as_ref().unchecked_ref()));
+            source.set_onmessage(Some(self.on_message.as_ref().unchecked_ref()));
         }
     }
 
-    fn look(&mut self, live: Live) {
-        let silent_ms = Date::now() - self.heard_ms;
-        let link = match self.last {
-            _ if silent_ms < QUIET_MS => return,
-            Some(last) if silent_ms > LOST_MS => Link::Lost(last),
-            _ => Link::Reconnecting,
+    fn check_connection(&mut self, live: Live) {
+        let idle_ms = Date::now() - self.received_ms;
+        let connection = match self.last_event_at {
+            _ if idle_ms < RECONNECTING_AFTER_MS => return,
+            Some(last_event_at) if idle_ms > LOST_AFTER_MS => Connection::Lost(last_event_at),
+            _ => Connection::Reconnecting,
         };
-        if live.link.get_untracked() != link {
-            live.link.set(link);
+        if live.connection.get_untracked() != connection {
+            live.connection.set(connection);
         }
-        let refused = self.source.as_ref().is_none_or(|s| s.ready_state() == EventSource::CLOSED);
-        if refused && Date::now() - self.opened_ms > AGAIN_MS {
+        let is_closed = self.source.as_ref().is_none_or(|s| s.ready_state() == EventSource::CLOSED);
+        if is_closed && Date::now() - self.opened_ms > RETRY_DELAY_MS {
             self.connect();
         }
     }

@@ -9,16 +9,16 @@ use axum::{
 };
 use tokio::net::TcpListener;
 
-use crate::Outcome;
+use crate::BenchResult;
 
 /// Serves `body` until the runtime shuts down, and returns the URL.
-pub async fn serve(body: Bytes, content_type: HeaderValue) -> Outcome<String> {
+pub async fn serve(body: Bytes, content_type: HeaderValue) -> BenchResult<String> {
     let listener = TcpListener::bind(("127.0.0.1", 0)).await?;
     let url = format!("http://{}/", listener.local_addr()?);
-    let answer = move || {
+    let handler = move || {
         let (body, content_type) = (body.clone(), content_type.clone());
         async move { ([(header::CONTENT_TYPE, content_type)], body).into_response() }
     };
-    tokio::spawn(async move { axum::serve(listener, Router::new().route("/", get(answer))).await });
+    tokio::spawn(async move { axum::serve(listener, Router::new().route("/", get(handler))).await });
     Ok(url)
 }

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use crate::{Failure, Outcome};
+use crate::{BenchResult, BoxError};
 
 /// The request to send and the number of connections.
 #[derive(Clone)]
@@ -14,14 +14,14 @@ pub struct Target {
 
 /// The throughput and latency of one run.
 #[derive(Clone, Copy, Debug)]
-pub struct Load {
+pub struct LoadStats {
     pub per_second: f64,
     pub p50_ms: f64,
     pub p99_ms: f64,
 }
 
 /// Runs wrk. Any unsuccessful response fails the run.
-pub async fn run(target: &Target, seconds: u16) -> Outcome<Load> {
+pub async fn run(target: &Target, seconds: u16) -> BenchResult<LoadStats> {
     let mut wrk = Command::new("wrk");
     wrk.args(["--latency", "-t1", &format!("-c{}", target.connections), &format!("-d{seconds}s")]);
     wrk.args(target.headers.iter().flat_map(|header| ["-H", header]));
@@ -29,25 +29,25 @@ pub async fn run(target: &Target, seconds: u16) -> Outcome<Load> {
     let output = tokio::task::spawn_blocking(move || wrk.output()).await??;
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
     if text.contains("Non-2xx") || text.contains("Socket errors") {
-        return Err(Failure::from(format!("wrk reported errors at {}:\n{text}", target.url)));
+        return Err(BoxError::from(format!("wrk reported errors at {}:\n{text}", target.url)));
     }
-    read(&text).ok_or_else(|| Failure::from(format!("could not parse wrk's output:\n{text}")))
+    parse_output(&text).ok_or_else(|| BoxError::from(format!("could not parse wrk's output:\n{text}")))
 }
 
 /// Returns the run with the median request rate.
-pub fn middle(mut loads: Vec<Load>) -> Outcome<Load> {
-    loads.sort_by(|a, b| a.per_second.total_cmp(&b.per_second));
-    loads.get(loads.len() / 2).copied().ok_or_else(|| Failure::from("nothing was measured"))
+pub fn median(mut runs: Vec<LoadStats>) -> BenchResult<LoadStats> {
+    runs.sort_by(|a, b| a.per_second.total_cmp(&b.per_second));
+    runs.get(runs.len() / 2).copied().ok_or_else(|| BoxError::from("nothing was measured"))
 }
 
-fn read(text: &str) -> Option<Load> {
-    let after = |word: &str| text.lines().find_map(|line| line.trim().strip_prefix(word)).map(str::trim);
+fn parse_output(text: &str) -> Option<LoadStats> {
+    let after = |label: &str| text.lines().find_map(|line| line.trim().strip_prefix(label)).map(str::trim);
     let per_second = after("Requests/sec:")?.parse().ok().filter(|rate| *rate > 0.0)?;
-    Some(Load { per_second, p50_ms: ms(after("50%")?)?, p99_ms: ms(after("99%")?)? })
+    Some(LoadStats { per_second, p50_ms: parse_ms(after("50%")?)?, p99_ms: parse_ms(after("99%")?)? })
 }
 
 /// Parses a duration such as `635.00us`, `2.91ms` or `1.20s` into milliseconds.
-fn ms(text: &str) -> Option<f64> {
+fn parse_ms(text: &str) -> Option<f64> {
     let unit = text.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
     let number: f64 = text.trim_end_matches(unit).parse().ok()?;
     let factor = match unit {
@@ -66,8 +66,8 @@ mod tests {
     #[test]
     fn wrk_output_is_parsed() {
         let text = "Running 5s test @ http://127.0.0.1/\n  Latency Distribution\n     50%  635.00us\n     75%  1.01ms\n     90%  1.20ms\n     99%    2.91ms\n  123456 requests in 5.00s, 1.2GB read\nRequests/sec:  24691.35\nTransfer/sec:    240.00MB\n";
-        let load = read(text).unwrap();
+        let load = parse_output(text).unwrap();
         assert_eq!((load.per_second, load.p50_ms, load.p99_ms), (24_691.35, 0.635, 2.91));
-        assert_eq!(ms("1.20s"), Some(1_200.0));
+        assert_eq!(parse_ms("1.20s"), Some(1_200.0));
     }
 }

@@ -4,14 +4,14 @@ use std::{fs, pin::pin, time::Duration};
 
 use tokio::time::sleep;
 
-use crate::{Failure, Outcome};
+use crate::{BenchResult, BoxError};
 
 /// The unit of the counters in `/proc/PID/stat`, which is the same on every current Linux.
 const TICK: Duration = Duration::from_millis(10);
-const LOOK: Duration = Duration::from_millis(200);
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Returns the CPU time used so far.
-pub fn processor(pid: u32) -> Outcome<Duration> {
+pub fn cpu_time(pid: u32) -> BenchResult<Duration> {
     let stat = fs::read_to_string(format!("/proc/{pid}/stat"))?;
     // The second field is a name that may contain spaces, so splitting starts at the third.
     let fields: Vec<&str> = stat.rsplit_once(')').map(|(_, rest)| rest.split_whitespace().collect()).unwrap_or_default();
@@ -21,7 +21,7 @@ pub fn processor(pid: u32) -> Outcome<Duration> {
 }
 
 /// Returns the resident memory in MB.
-pub fn resident_mb(pid: u32) -> Outcome<f64> {
+pub fn resident_mb(pid: u32) -> BenchResult<f64> {
     let status = fs::read_to_string(format!("/proc/{pid}/status"))?;
     let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).ok_or("no such process")?;
     let kb: f64 = line.trim().trim_end_matches(" kB").parse()?;
@@ -29,18 +29,18 @@ pub fn resident_mb(pid: u32) -> Outcome<f64> {
 }
 
 /// Runs `work` and also returns the process's peak resident memory during that time, in MB.
-pub async fn peak_while<T>(pid: u32, work: impl Future<Output = Outcome<T>>) -> Outcome<(T, f64)> {
+pub async fn with_peak_memory<T>(pid: u32, work: impl Future<Output = BenchResult<T>>) -> BenchResult<(T, f64)> {
     let (mut work, mut peak) = (pin!(work), 0.0);
     loop {
         tokio::select! {
-            done = &mut work => return done.map(|done| (done, peak)),
-            () = sleep(LOOK) => peak = f64::max(peak, resident_mb(pid)?),
+            result = &mut work => return result.map(|result| (result, peak)),
+            () = sleep(POLL_INTERVAL) => peak = f64::max(peak, resident_mb(pid)?),
         }
     }
 }
 
 /// Returns the one-minute load average.
-pub fn load_average() -> Outcome<String> {
+pub fn load_average() -> BenchResult<String> {
     let text = fs::read_to_string("/proc/loadavg")?;
-    text.split(' ').next().map(str::to_owned).ok_or_else(|| Failure::from("no load average"))
+    text.split(' ').next().map(str::to_owned).ok_or_else(|| BoxError::from("no load average"))
 }

@@ -11,136 +11,141 @@ use zookeeper_client::Client;
 
 use super::{
     Arguments,
-    panel::{Panel, Visitor},
-    process::peak_while,
+    process::with_peak_memory,
     report::{Report, median},
+    server::{ApiClient, Server},
 };
 use crate::{
-    Outcome,
+    BenchResult,
     size::size,
     znodes::{TREE, remove, tree_znodes},
 };
 
 /// Repetitions of the measurements that take about 30 seconds.
-const TRIES: usize = 1;
+const SLOW_ROUNDS: usize = 1;
 /// Repetitions of the measurements that take about a second.
-const SHORT_TRIES: usize = 9;
+const FAST_ROUNDS: usize = 9;
 const ENSEMBLE: &str = "/api/v1/ensembles/bench/legacy/zk-single";
 /// Znodes per import request, the same as the CLI sends.
-const BATCH: usize = 1_000;
+const BATCH_SIZE: usize = 1_000;
 
-pub async fn measure(panel: &Panel, arguments: &Arguments, visitor: &Visitor, report: &mut Report) -> Outcome {
+pub async fn measure(server: &Server, arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
     let (client, root) = (Client::connect(&arguments.zookeeper).await?, TREE);
-    let (walked, added) = (tree_znodes(), size().imported_znodes);
+    let (tree_size, import_size) = (tree_znodes(), size().imported_znodes);
     let mut times: [Vec<f64>; 8] = Default::default();
-    let [searched, best, measured, exported, kazoo, java, imported, created] = &mut times;
-    for _ in 0..SHORT_TRIES {
-        let began = Instant::now();
-        best.push(whole(batched::walk(&client, root).await?, began)?);
-        searched.push(search(visitor).await?);
+    let [search_ms, walk_ms, usage_ms, export_ms, kazoo_ms, java_ms, import_ms, create_ms] = &mut times;
+    for _ in 0..FAST_ROUNDS {
+        let started = Instant::now();
+        walk_ms.push(finish_walk(batched::walk(&client, root).await?, started)?);
+        search_ms.push(search(api).await?);
     }
     let mut peaks = [0.0_f64; 2];
-    for _ in 0..TRIES {
-        let began = Instant::now();
-        visitor.ask(&format!("{ENSEMBLE}/znode/usage?path={root}")).await?;
-        measured.push(ms(began));
-        let (took, of_export) = peak_while(panel.pid(), export(visitor)).await?;
-        exported.push(took);
-        kazoo.push(by_kazoo(arguments, &["walk", root, &walked.to_string()]).await?);
-        java.push(by_java(arguments, root).await?);
-        let (took, of_import) = peak_while(panel.pid(), import(visitor)).await?;
-        imported.push(took);
-        peaks = [peaks[0].max(of_export), peaks[1].max(of_import)];
+    for _ in 0..SLOW_ROUNDS {
+        let started = Instant::now();
+        api.get_with_token(&format!("{ENSEMBLE}/znode/usage?path={root}")).await?;
+        usage_ms.push(elapsed_ms(started));
+        let (duration_ms, export_peak) = with_peak_memory(server.pid(), export(api)).await?;
+        export_ms.push(duration_ms);
+        kazoo_ms.push(run_kazoo(arguments, &["walk", root, &tree_size.to_string()]).await?);
+        java_ms.push(run_java(arguments, root).await?);
+        let (duration_ms, import_peak) = with_peak_memory(server.pid(), import(api)).await?;
+        import_ms.push(duration_ms);
+        peaks = [peaks[0].max(export_peak), peaks[1].max(import_peak)];
         let found = client.list_children("/imported").await?.len();
-        if found != added {
-            return Err(format!("the import created {found} znodes of {added}").into());
+        if found != import_size {
+            return Err(format!("the import created {found} znodes of {import_size}").into());
         }
         remove(&client, "/imported").await?;
-        created.push(by_kazoo(arguments, &["create", "/created", &added.to_string()]).await?);
+        create_ms.push(run_kazoo(arguments, &["create", "/created", &import_size.to_string()]).await?);
         remove(&client, "/created").await?;
     }
     let mut medians = [0.0; 8];
-    for (middle, times) in medians.iter_mut().zip(&mut times) {
-        *middle = median(times)?;
+    for (slot, times) in medians.iter_mut().zip(&mut times) {
+        *slot = median(times)?;
     }
-    let [searched, best, measured, exported, kazoo, java, imported, created] = medians;
-    report.times(&format!("search through {walked} znodes with data, against a bare walk by multi-reads"), searched, best);
-    report.times("the same, against a walk by the Java client", searched, java);
-    report.times("the same, against a walk by kazoo", searched, kazoo);
-    report.times("their export with ACLs, against the Java client's walk without", exported, java);
-    report.times("their usage, against the bare walk", measured, best);
-    report.times(&format!("import of {added} znodes, recorded, against creating them by kazoo"), imported, created);
-    report.told("peak memory during the export", peaks[0], "MB");
-    report.told("peak memory during the import", peaks[1], "MB");
+    let [search_ms, walk_ms, usage_ms, export_ms, kazoo_ms, java_ms, import_ms, create_ms] = medians;
+    report.add_times(&format!("search through {tree_size} znodes with data, against a bare walk by multi-reads"), search_ms, walk_ms);
+    report.add_times("the same, against a walk by the Java client", search_ms, java_ms);
+    report.add_times("the same, against a walk by kazoo", search_ms, kazoo_ms);
+    report.add_times("their export with ACLs, against the Java client's walk without", export_ms, java_ms);
+    report.add_times("their usage, against the bare walk", usage_ms, walk_ms);
+    report.add_times(&format!("import of {import_size} znodes, recorded, against creating them by kazoo"), import_ms, create_ms);
+    report.add_value("peak memory during the export", peaks[0], "MB");
+    report.add_value("peak memory during the import", peaks[1], "MB");
     Ok(())
 }
 
 /// Searches for the name of the last branch, so every name and value is read.
-async fn search(visitor: &Visitor) -> Outcome<f64> {
-    let began = Instant::now();
+async fn search(api: &ApiClient) -> BenchResult<f64> {
+    let started = Instant::now();
     let first = format!("{ENSEMBLE}/znode/find?path={TREE}&text=branch-{:03}", size().tree[0] - 1);
     let (mut next, mut hits) = (first.clone(), 0);
     loop {
-        let page: Value = visitor.ask(&next).await?.json().await?;
+        let page: Value = api.get_with_token(&next).await?.json().await?;
         hits += page["items"].as_array().map_or(0, Vec::len);
         match page["next"].as_str() {
             Some(cursor) => next = format!("{first}&cursor={cursor}"),
             None if hits == 0 => return Err("the search didn't find the last branch".into()),
-            None => return Ok(ms(began)),
+            None => return Ok(elapsed_ms(started)),
         }
     }
 }
 
-async fn export(visitor: &Visitor) -> Outcome<f64> {
-    let began = Instant::now();
-    let mut answer = visitor.ask(&format!("{ENSEMBLE}/znode/export?path={}", TREE)).await?;
+async fn export(api: &ApiClient) -> BenchResult<f64> {
+    let started = Instant::now();
+    let mut response = api.get_with_token(&format!("{ENSEMBLE}/znode/export?path={}", TREE)).await?;
     let mut lines = 0;
-    while let Some(piece) = answer.chunk().await? {
-        lines += piece.iter().filter(|byte| **byte == b'\n').count();
+    while let Some(chunk) = response.chunk().await? {
+        lines += chunk.iter().filter(|byte| **byte == b'\n').count();
     }
-    whole(lines, began)
+    finish_walk(lines, started)
 }
 
-async fn import(visitor: &Visitor) -> Outcome<f64> {
-    let began = Instant::now();
+async fn import(api: &ApiClient) -> BenchResult<f64> {
+    let started = Instant::now();
     let mut paths = std::iter::once("/imported".to_owned())
         .chain((0..size().imported_znodes).map(|index| format!("/imported/item-{index:06}")))
         .peekable();
     while paths.peek().is_some() {
-        let znodes: Vec<Value> = paths.by_ref().take(BATCH).map(|path| json!({ "path": path, "text": "{\"retries\": 3}" })).collect();
-        let asked = visitor.client.post(format!("{}{ENSEMBLE}/znode/import", visitor.url));
-        let asked = asked.header(header::AUTHORIZATION, format!("Bearer {}", visitor.token));
-        asked.json(&json!({ "znodes": znodes, "reason": "bench" })).send().await?.error_for_status()?;
+        let znodes: Vec<Value> = paths.by_ref().take(BATCH_SIZE).map(|path| json!({ "path": path, "text": "{\"retries\": 3}" })).collect();
+        let request = api.client.post(format!("{}{ENSEMBLE}/znode/import", api.url));
+        let request = request.header(header::AUTHORIZATION, format!("Bearer {}", api.token));
+        request.json(&json!({ "znodes": znodes, "reason": "bench" })).send().await?.error_for_status()?;
     }
-    Ok(ms(began))
+    Ok(elapsed_ms(started))
 }
 
-async fn by_kazoo(arguments: &Arguments, what: &[&str]) -> Outcome<f64> {
-    seconds(Command::new(&arguments.python).arg(own("clients.py")).arg(&arguments.zookeeper).args(what)).await
+async fn run_kazoo(arguments: &Arguments, args: &[&str]) -> BenchResult<f64> {
+    run_timed(Command::new(&arguments.python).arg(crate_file("clients.py")).arg(&arguments.zookeeper).args(args)).await
 }
 
-async fn by_java(arguments: &Arguments, root: &str) -> Outcome<f64> {
+async fn run_java(arguments: &Arguments, root: &str) -> BenchResult<f64> {
     let count = tree_znodes().to_string();
-    seconds(Command::new("java").args(["-cp", &arguments.classpath]).arg(own("Walk.java")).args([&arguments.zookeeper, root, &count])).await
+    run_timed(Command::new("java").args(["-cp", &arguments.classpath]).arg(crate_file("Walk.java")).args([
+        &arguments.zookeeper,
+        root,
+        &count,
+    ]))
+    .await
 }
 
-fn own(file: &str) -> std::path::PathBuf {
+fn crate_file(file: &str) -> std::path::PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(file)
 }
 
 /// Runs a program that prints its own duration in seconds, excluding startup. Returns that duration in milliseconds.
-async fn seconds(program: &mut Command) -> Outcome<f64> {
+async fn run_timed(program: &mut Command) -> BenchResult<f64> {
     let output = program.output().await?;
-    let said = String::from_utf8_lossy(&output.stdout);
-    let seconds: f64 = said.trim().parse().map_err(|_| format!("{said}{}", String::from_utf8_lossy(&output.stderr)))?;
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    let seconds: f64 = stdout.trim().parse().map_err(|_| format!("{stdout}{}", String::from_utf8_lossy(&output.stderr)))?;
     Ok(seconds * 1_000.0)
 }
 
 /// Returns the elapsed milliseconds. Fails unless the walk visited every znode.
-fn whole(znodes: usize, began: Instant) -> Outcome<f64> {
-    if znodes == tree_znodes() { Ok(ms(began)) } else { Err(format!("{znodes} znodes of {}", tree_znodes()).into()) }
+fn finish_walk(znodes: usize, started: Instant) -> BenchResult<f64> {
+    if znodes == tree_znodes() { Ok(elapsed_ms(started)) } else { Err(format!("{znodes} znodes of {}", tree_znodes()).into()) }
 }
 
-fn ms(began: Instant) -> f64 {
-    began.elapsed().as_secs_f64() * 1_000.0
+fn elapsed_ms(started: Instant) -> f64 {
+    started.elapsed().as_secs_f64() * 1_000.0
 }

@@ -8,41 +8,41 @@ use zookeeper_client::Client;
 
 use super::{
     Arguments,
-    panel::Visitor,
     report::{Report, median},
+    server::ApiClient,
 };
 use crate::{
-    Outcome,
-    znodes::{stir, wide},
+    BenchResult,
+    znodes::{touch_children, wide_znodes},
 };
 
-const TRIES: usize = 9;
+const ROUNDS: usize = 9;
 const ENSEMBLE: &str = "/ensembles/bench/legacy/zk-single";
 
-pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Report) -> Outcome {
+pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
     let client = Client::connect(&arguments.zookeeper).await?;
-    for (parent, count) in &wide() {
-        let (mut names, mut fresh, mut known) = (Vec::new(), Vec::new(), Vec::new());
-        for _ in 0..TRIES {
-            stir(&client, parent).await?;
-            names.push(timed(async { Ok(client.list_children(parent).await.map(drop)?) }).await?);
-            fresh.push(timed(page(visitor, parent)).await?);
-            known.push(timed(page(visitor, parent)).await?);
+    for (parent, count) in &wide_znodes() {
+        let (mut list_ms, mut cold_ms, mut cached_ms) = (Vec::new(), Vec::new(), Vec::new());
+        for _ in 0..ROUNDS {
+            touch_children(&client, parent).await?;
+            list_ms.push(timed(async { Ok(client.list_children(parent).await.map(drop)?) }).await?);
+            cold_ms.push(timed(fetch_page(api, parent)).await?);
+            cached_ms.push(timed(fetch_page(api, parent)).await?);
         }
-        let names = median(&mut names)?;
-        report.times(&format!("first page of {count} znodes, against the names alone"), median(&mut fresh)?, names);
-        report.times("the same, names cached", median(&mut known)?, names);
+        let list_ms = median(&mut list_ms)?;
+        report.add_times(&format!("first page of {count} znodes, against the names alone"), median(&mut cold_ms)?, list_ms);
+        report.add_times("the same, names cached", median(&mut cached_ms)?, list_ms);
     }
     Ok(())
 }
 
-async fn page(visitor: &Visitor, parent: &str) -> Outcome {
-    let page = visitor.visit(&format!("{ENSEMBLE}/znodes?path={parent}")).await?.text().await?;
+async fn fetch_page(api: &ApiClient, parent: &str) -> BenchResult {
+    let page = api.get_with_cookie(&format!("{ENSEMBLE}/znodes?path={parent}")).await?.text().await?;
     if page.contains("item-000000") { Ok(()) } else { Err(format!("the page of {parent} doesn't show its first child").into()) }
 }
 
-async fn timed(work: impl Future<Output = Outcome>) -> Outcome<f64> {
-    let began = Instant::now();
+async fn timed(work: impl Future<Output = BenchResult>) -> BenchResult<f64> {
+    let started = Instant::now();
     work.await?;
-    Ok(began.elapsed().as_secs_f64() * 1_000.0)
+    Ok(started.elapsed().as_secs_f64() * 1_000.0)
 }

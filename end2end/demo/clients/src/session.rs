@@ -8,7 +8,7 @@ use zookeeper_client::{Client, Error};
 
 /// Kafka and Curator clients usually request 6 to 18 seconds.
 const SESSION_TIMEOUT: Duration = Duration::from_secs(9);
-const PAUSE: Duration = Duration::from_secs(1);
+const RETRY_DELAY: Duration = Duration::from_secs(1);
 
 /// Opens a session with one of the members behind the address.
 pub async fn connect(address: &str) -> Result<Client, Error> {
@@ -16,25 +16,25 @@ pub async fn connect(address: &str) -> Result<Client, Error> {
 }
 
 /// Repeats an attempt until it succeeds.
-pub async fn until_done<F>(address: &str, attempt: impl Fn() -> F)
+pub async fn retry<F>(address: &str, attempt: impl Fn() -> F)
 where
     F: Future<Output = Result<(), Error>>,
 {
     while let Err(error) = attempt().await {
         eprintln!("{address}: {error}; trying again");
-        sleep(PAUSE).await;
+        sleep(RETRY_DELAY).await;
     }
 }
 
 /// Runs a worker forever: `begin` at the start of each session, then `tick` once per `interval`.
 ///
 /// The client library recovers lost connections. A lost session is replaced by a new one, which recreates its ephemeral znodes.
-pub async fn keep<W: Worker>(address: String, worker: W, every: Duration) {
+pub async fn run_worker<W: Worker>(address: String, worker: W, interval: Duration) {
     loop {
-        if let Err(error) = live(&address, &worker, every).await {
+        if let Err(error) = run_session(&address, &worker, interval).await {
             eprintln!("{address}: {error}; starting a new session");
         }
-        sleep(PAUSE).await;
+        sleep(RETRY_DELAY).await;
     }
 }
 
@@ -46,11 +46,11 @@ pub trait Worker: Send + Sync + 'static {
     fn tick<'a>(&'a self, client: &'a Client, number: u64) -> BoxFuture<'a, Result<(), Error>>;
 }
 
-async fn live(address: &str, worker: &impl Worker, every: Duration) -> Result<(), Error> {
+async fn run_session(address: &str, worker: &impl Worker, interval: Duration) -> Result<(), Error> {
     let client = connect(address).await?;
     worker.begin(&client).await?;
     for number in 0_u64.. {
-        sleep(every).await;
+        sleep(interval).await;
         match worker.tick(&client, number).await {
             Err(error) if client.state().is_terminated() => return Err(error),
             // Other errors are transient: the client is switching members, or another session won a race.

@@ -5,7 +5,7 @@ use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWrit
 const PERSISTENT: CreateOptions<'_> = CreateMode::Persistent.with_acls(Acls::anyone_all());
 const EPHEMERAL: CreateOptions<'_> = CreateMode::Ephemeral.with_acls(Acls::anyone_all());
 /// Znodes per transaction, which keeps a request far below ZooKeeper's 1 MB limit.
-const BATCH: usize = 500;
+const BATCH_SIZE: usize = 500;
 
 /// Creates a znode and its ancestors. Existing data is left unchanged.
 pub async fn ensure(client: &Client, path: &str, data: &str) -> Result<(), Error> {
@@ -31,10 +31,10 @@ pub async fn ensure_children(client: &Client, parent: &str, count: usize, child:
     client.mkdir(parent, &PERSISTENT).await?;
     let (_, stat) = client.get_children(parent).await?;
     // Batches are atomic, so the missing children start at a batch boundary.
-    let there = usize::try_from(stat.num_children).unwrap_or_default();
-    for start in (there..count).step_by(BATCH) {
+    let existing = usize::try_from(stat.num_children).unwrap_or_default();
+    for start in (existing..count).step_by(BATCH_SIZE) {
         let mut batch = client.new_multi_writer();
-        for index in start..count.min(start + BATCH) {
+        for index in start..count.min(start + BATCH_SIZE) {
             let (name, data) = child(index);
             batch.add_create(&format!("{parent}/{name}"), data.as_bytes(), &PERSISTENT)?;
         }
@@ -47,18 +47,18 @@ pub async fn ensure_children(client: &Client, parent: &str, count: usize, child:
 }
 
 /// Creates an ephemeral znode, replacing one left behind by an earlier session of the same client.
-pub async fn hold(client: &Client, path: &str, data: &str) -> Result<(), Error> {
+pub async fn create_ephemeral(client: &Client, path: &str, data: &str) -> Result<(), Error> {
     match client.create(path, data.as_bytes(), &EPHEMERAL).await {
         Err(Error::NodeExists) => match client.delete(path, None).await {
             Ok(()) | Err(Error::NoNode) => client.create(path, data.as_bytes(), &EPHEMERAL).await.map(drop),
             Err(error) => Err(error),
         },
-        answer => answer.map(drop),
+        result => result.map(drop),
     }
 }
 
 /// Tries to create an ephemeral znode, as in an election. Returns whether this call created it.
-pub async fn compete(client: &Client, path: &str, data: &str) -> Result<bool, Error> {
+pub async fn try_acquire(client: &Client, path: &str, data: &str) -> Result<bool, Error> {
     match client.create(path, data.as_bytes(), &EPHEMERAL).await {
         Ok(_) => Ok(true),
         Err(Error::NodeExists) => Ok(false),

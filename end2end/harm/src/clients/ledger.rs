@@ -3,59 +3,59 @@
 use std::{collections::BTreeMap, sync::Mutex, time::Duration};
 
 use super::ROOT;
-use crate::{clock::At, story::held};
+use crate::{clock::Timestamp, event_log::lock};
 
 /// Writes per parent znode, so that listing the children stays cheap.
-const BUCKET: u32 = 2_000;
+const BUCKET_SIZE: u32 = 2_000;
 /// Shorter gaps are just the normal pace of writing.
-const STALL: Duration = Duration::from_millis(500);
+const MIN_STALL: Duration = Duration::from_millis(500);
 
 #[derive(Default)]
-pub struct Ledger(Mutex<Pages>);
+pub struct Ledger(Mutex<Inner>);
 
 #[derive(Default)]
-struct Pages {
+struct Inner {
     next: u32,
     acknowledged: BTreeMap<u32, Vec<u32>>,
     accepted: u64,
-    last: Option<At>,
-    stalls: Vec<(At, At)>,
+    last: Option<Timestamp>,
+    stalls: Vec<(Timestamp, Timestamp)>,
 }
 
-pub fn path(bucket: u32) -> String {
+pub fn bucket_path(bucket: u32) -> String {
     format!("{ROOT}/{bucket}")
 }
 
 impl Ledger {
     /// Returns the bucket and number of the next write. Numbers are never reused.
     pub fn next(&self) -> (u32, u32) {
-        let mut pages = held(&self.0);
-        pages.next += 1;
-        (pages.next / BUCKET, pages.next)
+        let mut inner = lock(&self.0);
+        inner.next += 1;
+        (inner.next / BUCKET_SIZE, inner.next)
     }
 
-    pub fn accept(&self, at: At, bucket: u32, number: u32) {
-        let mut pages = held(&self.0);
-        pages.acknowledged.entry(bucket).or_default().push(number);
-        pages.accepted += 1;
-        if let Some(last) = pages.last.replace(at).filter(|last| at.since(*last) > STALL) {
-            pages.stalls.push((last, at));
+    pub fn record_ack(&self, at: Timestamp, bucket: u32, number: u32) {
+        let mut inner = lock(&self.0);
+        inner.acknowledged.entry(bucket).or_default().push(number);
+        inner.accepted += 1;
+        if let Some(last) = inner.last.replace(at).filter(|last| at.since(*last) > MIN_STALL) {
+            inner.stalls.push((last, at));
         }
     }
 
     pub fn accepted(&self) -> u64 {
-        held(&self.0).accepted
+        lock(&self.0).accepted
     }
 
     pub fn acknowledged(&self) -> BTreeMap<u32, Vec<u32>> {
-        held(&self.0).acknowledged.clone()
+        lock(&self.0).acknowledged.clone()
     }
 
     /// Returns the longest stall that overlaps this interval.
-    pub fn longest_stall(&self, from: At, to: At) -> Duration {
-        let pages = held(&self.0);
-        let touching = pages.stalls.iter().filter(|(began, ended)| *began < to && *ended > from);
-        touching.map(|(began, ended)| ended.since(*began)).max().unwrap_or_default()
+    pub fn longest_stall(&self, from: Timestamp, to: Timestamp) -> Duration {
+        let inner = lock(&self.0);
+        let overlapping = inner.stalls.iter().filter(|(started, ended)| *started < to && *ended > from);
+        overlapping.map(|(started, ended)| ended.since(*started)).max().unwrap_or_default()
     }
 }
 
@@ -68,11 +68,11 @@ mod tests {
         let ledger = Ledger::default();
         for ms in [1_000, 1_100, 4_100, 4_200, 9_200] {
             let (bucket, number) = ledger.next();
-            ledger.accept(At(ms), bucket, number);
+            ledger.record_ack(Timestamp(ms), bucket, number);
         }
         assert_eq!((ledger.accepted(), ledger.acknowledged()[&0].len()), (5, 5));
-        assert_eq!(ledger.longest_stall(At(0), At(1_050)), Duration::ZERO);
-        assert_eq!(ledger.longest_stall(At(2_000), At(3_000)), Duration::from_secs(3));
-        assert_eq!(ledger.longest_stall(At(0), At(10_000)), Duration::from_secs(5));
+        assert_eq!(ledger.longest_stall(Timestamp(0), Timestamp(1_050)), Duration::ZERO);
+        assert_eq!(ledger.longest_stall(Timestamp(2_000), Timestamp(3_000)), Duration::from_secs(3));
+        assert_eq!(ledger.longest_stall(Timestamp(0), Timestamp(10_000)), Duration::from_secs(5));
     }
 }

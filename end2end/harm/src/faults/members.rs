@@ -4,17 +4,17 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
 
-use super::{people, victim};
-use crate::{Outcome, dice::Dice, node::signal_pod, site::Site};
+use super::{choose_victim, manual};
+use crate::{ChaosResult, harness::Harness, node::signal_pod, rng::Rng};
 
 #[derive(Clone, Copy, Debug)]
 pub enum Fault {
     /// A user deletes the pod.
     Deleted,
     /// The pod's processes are suspended.
-    Held,
+    Frozen,
     /// All traffic to and from the pod is dropped.
-    CutOff,
+    Partitioned,
     /// The pod's processes run only a fifth of the time.
     Slow,
     /// The node is drained one pod at a time, as disruption budgets allow.
@@ -28,8 +28,8 @@ pub enum Fault {
 
 const FAULTS: [(u8, Fault); 8] = [
     (5, Fault::Deleted),
-    (4, Fault::Held),
-    (4, Fault::CutOff),
+    (4, Fault::Frozen),
+    (4, Fault::Partitioned),
     (3, Fault::Slow),
     (3, Fault::Drained),
     (1, Fault::ScaledByHand),
@@ -38,41 +38,41 @@ const FAULTS: [(u8, Fault); 8] = [
 ];
 
 /// Injects one random fault and waits until it is over.
-pub async fn strike(site: &Site, dice: &mut Dice) -> Outcome {
+pub async fn inject(harness: &Harness, rng: &mut Rng) -> ChaosResult {
     // Losing a member while an API request is stalled would be two faults at once.
-    let Ok(_apart) = site.apart.try_lock() else { return Ok(()) };
-    let (fault, for_long) = (dice.among(&FAULTS).unwrap_or(Fault::Deleted), dice.seconds(2.0, 15.0));
-    let Some((namespace, ensemble)) = victim(site, dice) else { return Ok(()) };
-    let members = site.eyes.with(|seen| seen.present(&namespace));
-    let (name, uid, ip, _) = &members[dice.below(members.len())];
-    site.tally.fault(&format!("member {fault:?}"));
-    site.story.tell(ensemble, format!("FAULT {fault:?}: {name}, {for_long:.1?}"));
+    let Ok(_guard) = harness.fault_lock.try_lock() else { return Ok(()) };
+    let (fault, duration) = (rng.choose_weighted(&FAULTS).unwrap_or(Fault::Deleted), rng.seconds(2.0, 15.0));
+    let Some((namespace, ensemble)) = choose_victim(harness, rng) else { return Ok(()) };
+    let members = harness.monitor.with(|timeline| timeline.current_pods(&namespace));
+    let (name, uid, ip, _) = &members[rng.below(members.len())];
+    harness.stats.record_fault(&format!("member {fault:?}"));
+    harness.log.record(ensemble, format!("FAULT {fault:?}: {name}, {duration:.1?}"));
     match fault {
-        Fault::Deleted => site.node.kubectl(&format!("delete pod -n {namespace} {name} --wait=false")).map(drop)?,
-        Fault::Held => {
+        Fault::Deleted => harness.node.kubectl(&format!("delete pod -n {namespace} {name} --wait=false")).map(drop)?,
+        Fault::Frozen => {
             signal_pod(uid, "-STOP")?;
-            sleep(for_long).await;
+            sleep(duration).await;
             signal_pod(uid, "-CONT")?;
         }
-        Fault::CutOff => {
-            let cut = site.node.cut_off(ip)?;
-            sleep(for_long).await;
-            drop(cut);
+        Fault::Partitioned => {
+            let partition = harness.node.partition(ip)?;
+            sleep(duration).await;
+            drop(partition);
         }
         Fault::Slow => {
-            let end = Instant::now() + for_long;
-            while Instant::now() < end {
+            let deadline = Instant::now() + duration;
+            while Instant::now() < deadline {
                 signal_pod(uid, "-STOP")?;
                 sleep(Duration::from_millis(400)).await;
                 signal_pod(uid, "-CONT")?;
                 sleep(Duration::from_millis(100)).await;
             }
         }
-        Fault::Drained => people::drain(site, &namespace, &members).await?,
-        Fault::ScaledByHand => people::scale(site, &namespace, ensemble, members.len()).await?,
-        Fault::RestartedByHand => site.node.kubectl(&format!("rollout restart -n {namespace} statefulset/zk")).map(drop)?,
-        Fault::VolumeLost => people::lose_volume(site, &namespace, ensemble, name)?,
+        Fault::Drained => manual::drain(harness, &namespace, &members).await?,
+        Fault::ScaledByHand => manual::scale(harness, &namespace, ensemble, members.len()).await?,
+        Fault::RestartedByHand => harness.node.kubectl(&format!("rollout restart -n {namespace} statefulset/zk")).map(drop)?,
+        Fault::VolumeLost => manual::lose_volume(harness, &namespace, ensemble, name)?,
     }
-    site.story.tell(ensemble, format!("FAULT {fault:?} is over"));
+    harness.log.record(ensemble, format!("FAULT {fault:?} is over"));
     Ok(())
 }

@@ -10,18 +10,18 @@ use kube::{
 };
 use serde_json::json;
 
-use super::{annotate, announce};
+use super::{apply_package, patch_metadata};
 use crate::{
     api::{self, ENABLED, PACKAGE_NAME},
     package::Package,
-    platform::{Platform, Trouble},
+    platform::{OperatorError, Platform},
 };
 
 /// The kinds of the objects that a package installs.
 pub const KINDS: [&str; 4] = ["MiddlewareBaseline", "MiddlewareOperatorBaseline", "MiddlewareActionBaseline", "MiddlewareConfiguration"];
 
 /// Deletes the objects that a package installed.
-pub async fn clear(platform: &Platform, name: &str) -> Result<(), Trouble> {
+pub async fn delete_objects(platform: &Platform, name: &str) -> Result<(), OperatorError> {
     for kind in KINDS {
         let objects = api::objects(&platform.client, "", &api::kind(kind));
         objects.delete_collection(&DeleteParams::default(), &ListParams::default().labels(&format!("{PACKAGE_NAME}={name}"))).await?;
@@ -34,15 +34,15 @@ pub async fn clear(platform: &Platform, name: &str) -> Result<(), Trouble> {
 /// Uninstalls a package, unless an object is still labelled with its name.
 ///
 /// The uninstall annotation is removed in both cases. The `MiddlewarePackage` remains, labelled as enabled.
-pub async fn uninstall(platform: &Platform, secret: &Secret) -> Result<(), Trouble> {
+pub async fn uninstall(platform: &Platform, secret: &Secret) -> Result<(), OperatorError> {
     let name = secret.name_any();
     let mut users = Vec::new();
     for kind in ["Middleware", "MiddlewareOperator"] {
-        let carries = ListParams::default().labels(&format!("{PACKAGE_NAME}={name}"));
+        let selector = ListParams::default().labels(&format!("{PACKAGE_NAME}={name}"));
         let objects: Api<DynamicObject> = api::objects(&platform.client, "", &api::kind(kind));
         users.extend(
             objects
-                .list(&carries)
+                .list(&selector)
                 .await?
                 .items
                 .iter()
@@ -51,12 +51,16 @@ pub async fn uninstall(platform: &Platform, secret: &Secret) -> Result<(), Troub
     }
     if !users.is_empty() {
         let error = format!("package {name} is in use by {}", users.join(", "));
-        return annotate(platform, &name, json!({"annotations": {"middleware.cn/uninstall": null, "middleware.cn/uninstallError": error}}))
-            .await;
+        return patch_metadata(
+            platform,
+            &name,
+            json!({"annotations": {"middleware.cn/uninstall": null, "middleware.cn/uninstallError": error}}),
+        )
+        .await;
     }
-    announce(platform, &name, &Package::of(secret)?, "true").await?;
-    clear(platform, &name).await?;
-    annotate(
+    apply_package(platform, &name, &Package::from_secret(secret)?, "true").await?;
+    delete_objects(platform, &name).await?;
+    patch_metadata(
         platform,
         &name,
         json!({"labels": {ENABLED: "false"}, "annotations": {"middleware.cn/uninstall": null, "middleware.cn/uninstallError": null}}),
@@ -65,9 +69,9 @@ pub async fn uninstall(platform: &Platform, secret: &Secret) -> Result<(), Troub
 }
 
 /// Deletes an object if it exists.
-pub async fn delete(objects: &Api<DynamicObject>, name: &str) -> Result<(), Trouble> {
+pub async fn delete(objects: &Api<DynamicObject>, name: &str) -> Result<(), OperatorError> {
     match objects.delete(name, &DeleteParams::default()).await {
         Err(kube::Error::Api(status)) if status.code == 404 => Ok(()),
-        answer => Ok(answer.map(drop)?),
+        result => Ok(result.map(drop)?),
     }
 }

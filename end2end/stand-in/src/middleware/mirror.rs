@@ -11,32 +11,36 @@ use serde_json::{Map, Value, json};
 
 use crate::{
     api::{self, PACKAGE_NAME},
-    platform::{Platform, Trouble},
+    platform::{OperatorError, Platform},
     status::Status,
 };
 
 /// The age at which OpenSaola marks a `Middleware` with unready pods and no operator baseline as Failed. It never reverts that.
-const DIAGNOSIS: i64 = 2;
+const FAIL_AFTER_S: i64 = 2;
 
 /// Writes the existing objects into `status`. Returns the requeue delay, if any.
-pub async fn mirror(platform: &Platform, middleware: &DynamicObject, status: &mut Status) -> Result<Option<Duration>, Trouble> {
-    if !platform.sees(api::label(middleware, PACKAGE_NAME)) {
+pub async fn update_status(
+    platform: &Platform,
+    middleware: &DynamicObject,
+    status: &mut Status,
+) -> Result<Option<Duration>, OperatorError> {
+    if !platform.is_tracked(api::label(middleware, PACKAGE_NAME)) {
         return Ok(None);
     }
     let (namespace, name) = (middleware.namespace().unwrap_or_default(), middleware.name_any());
     let Some(cluster) = api::objects(&platform.client, &namespace, &api::clusters()).get_opt(&name).await.unwrap_or_default() else {
-        status.now.entry("customResources").or_insert_with(|| json!({"include": {}, "resources": {}}));
+        status.fields.entry("customResources").or_insert_with(|| json!({"include": {}, "resources": {}}));
         return Ok(None);
     };
-    platform.copies.keep(&api::key(Some(&namespace), &name), &cluster);
+    platform.cluster_cache.insert(&api::key(Some(&namespace), &name), &cluster);
 
     // Objects are selected by label alone, so unrelated ones with the same label are listed too.
-    let labelled = ListParams::default().labels(&format!("app={name}"));
+    let selector = ListParams::default().labels(&format!("app={name}"));
     let client = || platform.client.clone();
-    let pods = Api::<Pod>::namespaced(client(), &namespace).list(&labelled).await?.items;
-    let claims = names(&Api::<PersistentVolumeClaim>::namespaced(client(), &namespace).list(&labelled).await?.items);
-    let services = names(&Api::<Service>::namespaced(client(), &namespace).list(&labelled).await?.items);
-    let sets = names(&Api::<StatefulSet>::namespaced(client(), &namespace).list(&labelled).await?.items);
+    let pods = Api::<Pod>::namespaced(client(), &namespace).list(&selector).await?.items;
+    let claims = names(&Api::<PersistentVolumeClaim>::namespaced(client(), &namespace).list(&selector).await?.items);
+    let services = names(&Api::<Service>::namespaced(client(), &namespace).list(&selector).await?.items);
+    let sets = names(&Api::<StatefulSet>::namespaced(client(), &namespace).list(&selector).await?.items);
 
     let mut include = Map::new();
     for (kind, found) in [("pods", names(&pods)), ("pvcs", claims), ("services", services), ("statefulsets", sets)] {
@@ -44,14 +48,14 @@ pub async fn mirror(platform: &Platform, middleware: &DynamicObject, status: &mu
             include.insert(kind.into(), Value::Array(found));
         }
     }
-    let (phase, soon) = phase(middleware, &cluster, &pods, status);
+    let (phase, recheck_after) = phase(middleware, &cluster, &pods, status);
     let mut resources =
         json!({"creationTimestamp": cluster.creation_timestamp(), "disaster": {}, "include": include, "phase": phase, "resources": {}});
     if !pods.is_empty() {
         resources["replicas"] = json!(pods.len());
     }
-    status.now.insert("customResources".into(), resources);
-    Ok(soon)
+    status.fields.insert("customResources".into(), resources);
+    Ok(recheck_after)
 }
 
 fn names<K: kube::Resource>(objects: &[K]) -> Vec<Value> {
@@ -62,20 +66,20 @@ fn names<K: kube::Resource>(objects: &[K]) -> Vec<Value> {
 
 /// Returns the phase and a requeue delay. The phase is `Creating` until the cluster reports one, and the last value is retained.
 fn phase(middleware: &DynamicObject, cluster: &DynamicObject, pods: &[Pod], status: &Status) -> (String, Option<Duration>) {
-    let said = api::text(cluster, "/status/phase");
-    if !said.is_empty() {
-        return (said.to_owned(), None);
+    let reported = api::text(cluster, "/status/phase");
+    if !reported.is_empty() {
+        return (reported.to_owned(), None);
     }
-    let before = status.now.get("customResources").and_then(|resources| resources["phase"].as_str()).filter(|phase| !phase.is_empty());
-    let before = before.unwrap_or("Creating").to_owned();
-    if !api::text(middleware, "/spec/operatorBaseline/name").is_empty() || before == "Failed" || pods.iter().all(ready) {
-        return (before, None);
+    let previous = status.fields.get("customResources").and_then(|resources| resources["phase"].as_str()).filter(|phase| !phase.is_empty());
+    let previous = previous.unwrap_or("Creating").to_owned();
+    if !api::text(middleware, "/spec/operatorBaseline/name").is_empty() || previous == "Failed" || pods.iter().all(is_ready) {
+        return (previous, None);
     }
     let age = middleware.creation_timestamp().map_or(0, |created| k8s_openapi::jiff::Timestamp::now().as_second() - created.0.as_second());
-    if age >= DIAGNOSIS { ("Failed".into(), None) } else { (before, Some(Duration::from_secs(1))) }
+    if age >= FAIL_AFTER_S { ("Failed".into(), None) } else { (previous, Some(Duration::from_secs(1))) }
 }
 
-fn ready(pod: &Pod) -> bool {
+fn is_ready(pod: &Pod) -> bool {
     let conditions = pod.status.iter().flat_map(|status| status.conditions.iter().flatten());
     conditions.into_iter().any(|condition| condition.type_ == "Ready" && condition.status == "True")
 }

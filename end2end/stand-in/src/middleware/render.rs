@@ -8,9 +8,9 @@ use serde_json::{Value, json};
 
 use crate::{
     api::{self, PACKAGE_NAME, text},
-    merge::lay,
+    merge::deep_merge,
     package::Package,
-    platform::{Platform, Trouble},
+    platform::{OperatorError, Platform},
     template,
 };
 
@@ -18,64 +18,67 @@ pub fn secrets() -> ApiResource {
     ApiResource::from_gvk(&GroupVersionKind::gvk("", "v1", "Secret"))
 }
 
-pub async fn cluster(platform: &Platform, middleware: &DynamicObject) -> Result<Value, Trouble> {
+pub async fn cluster(platform: &Platform, middleware: &DynamicObject) -> Result<Value, OperatorError> {
     let package = platform
         .package(api::label(middleware, PACKAGE_NAME))
         .await
-        .map_err(|trouble| Trouble::Said(format!("get baseline error: {trouble}")))?;
+        .map_err(|error| OperatorError::Message(format!("get baseline error: {error}")))?;
     let baseline = package.find("MiddlewareBaseline", text(middleware, "/spec/baseline"))?;
     let operator = text(middleware, "/spec/operatorBaseline/name");
     if !operator.is_empty() {
-        let wanted = text(middleware, "/spec/operatorBaseline/gvkName");
+        let gvk_name = text(middleware, "/spec/operatorBaseline/gvkName");
         let operator = package.find("MiddlewareOperatorBaseline", operator)?;
-        let served = operator["spec"]["gvks"].as_array().into_iter().flatten().any(|gvk| gvk["name"] == wanted);
-        served.then_some(()).ok_or_else(|| {
-            Trouble::Said(format!("gvkName \"{wanted}\" not found in MiddlewareOperatorBaseline {}", operator["metadata"]["name"]))
+        let is_served = operator["spec"]["gvks"].as_array().into_iter().flatten().any(|gvk| gvk["name"] == gvk_name);
+        is_served.then_some(()).ok_or_else(|| {
+            OperatorError::Message(format!(
+                "gvkName \"{gvk_name}\" not found in MiddlewareOperatorBaseline {}",
+                operator["metadata"]["name"]
+            ))
         })?;
     }
     let necessary = middleware.data.pointer("/spec/necessary").cloned().unwrap_or_default();
-    complete(&baseline["spec"]["necessary"], &necessary, "spec.necessary")?;
+    check_required(&baseline["spec"]["necessary"], &necessary, "spec.necessary")?;
 
     let mut parameters = baseline["spec"]["parameters"].clone();
-    if let Some(own) = middleware.data.pointer("/spec/parameters") {
-        lay(&mut parameters, own);
+    if let Some(overrides) = middleware.data.pointer("/spec/parameters") {
+        deep_merge(&mut parameters, overrides);
     }
     let data = json!({"Globe": {"Name": middleware.name_any(), "Namespace": middleware.namespace()}, "Necessary": necessary});
-    let declared = template::render(&parameters, &data).map_err(Trouble::Said)?;
-    let spec = acted_before(&package, &baseline, &data, &declared)?;
+    let declared = template::render(&parameters, &data).map_err(OperatorError::Message)?;
+    let spec = apply_pre_actions(&package, &baseline, &data, &declared)?;
 
     let kind = api::clusters();
     let mut annotations = baseline["metadata"]["annotations"].clone();
-    lay(&mut annotations, &json!(middleware.annotations()));
+    deep_merge(&mut annotations, &json!(middleware.annotations()));
     let mut labels = json!(middleware.labels());
-    lay(&mut labels, &Value::Object(api::inherited(middleware)));
+    deep_merge(&mut labels, &Value::Object(api::inherited_labels(middleware)));
     Ok(json!({"apiVersion": kind.api_version, "kind": kind.kind,
         "metadata": {"name": middleware.name_any(), "namespace": middleware.namespace(), "labels": labels, "annotations": annotations,
-            "ownerReferences": [api::owner(middleware, &api::kind("Middleware"))]},
+            "ownerReferences": [api::owner_reference(middleware, &api::kind("Middleware"))]},
         "spec": spec}))
 }
 
 /// Builds the spec from the values that the baseline's pre-actions always add, overridden by the declared ones.
-fn acted_before(package: &Package, baseline: &Value, data: &Value, declared: &Value) -> Result<Value, Trouble> {
+fn apply_pre_actions(package: &Package, baseline: &Value, data: &Value, declared: &Value) -> Result<Value, OperatorError> {
     let mut spec = json!({});
     for action in baseline["spec"]["preActions"].as_array().into_iter().flatten() {
         let action = package.find("MiddlewareActionBaseline", action["name"].as_str().unwrap_or_default())?;
         for step in action["spec"]["steps"].as_array().into_iter().flatten() {
-            lay(&mut spec, &template::render(&step["adds"], data).map_err(Trouble::Said)?);
+            deep_merge(&mut spec, &template::render(&step["adds"], data).map_err(OperatorError::Message)?);
         }
     }
-    lay(&mut spec, declared);
+    deep_merge(&mut spec, declared);
     Ok(spec)
 }
 
 /// Checks that every key of the baseline is present, except `repository`. Values are never validated.
-fn complete(wanted: &Value, given: &Value, path: &str) -> Result<(), Trouble> {
-    for (name, below) in wanted.as_object().into_iter().flatten() {
+fn check_required(required: &Value, given: &Value, path: &str) -> Result<(), OperatorError> {
+    for (name, nested) in required.as_object().into_iter().flatten() {
         let path = format!("{path}.{name}");
         match given.get(name) {
             None if name == "repository" => {}
-            None => return Err(Trouble::Said(format!("required parameter missing: {path}"))),
-            Some(given) => complete(below, given, &path)?,
+            None => return Err(OperatorError::Message(format!("required parameter missing: {path}"))),
+            Some(given) => check_required(nested, given, &path)?,
         }
     }
     Ok(())
@@ -84,25 +87,25 @@ fn complete(wanted: &Value, given: &Value, path: &str) -> Result<(), Trouble> {
 /// Renders the credential Secret. As in the real OpenSaola, its endpoint names a Service that the operator doesn't create.
 pub fn credential(middleware: &DynamicObject) -> Value {
     let (name, namespace) = (middleware.name_any(), middleware.namespace().unwrap_or_default());
-    let mut labels = api::inherited(middleware);
+    let mut labels = api::inherited_labels(middleware);
     labels.insert("middleware.cn/app".into(), json!(name));
     json!({"apiVersion": "v1", "kind": "Secret", "type": "Opaque",
         "metadata": {"name": format!("{name}-credential"), "namespace": namespace, "labels": labels,
             "annotations": {"middleware.cn/configurations": "zookeeper-connection-credential"},
-            "ownerReferences": [api::owner(middleware, &api::kind("Middleware"))]},
+            "ownerReferences": [api::owner_reference(middleware, &api::kind("Middleware"))]},
         "stringData": {"endpoint": format!("{name}-zookeeper-client.{namespace}.svc"), "port": "2181"}})
 }
 
 /// Renders the ServiceMonitor and the PrometheusRule, which exist only in clusters that serve their kinds.
 pub fn monitoring(middleware: &DynamicObject) -> [Value; 2] {
     let name = middleware.name_any();
-    let mut labels = api::inherited(middleware);
+    let mut labels = api::inherited_labels(middleware);
     labels.insert("middleware.cn/app".into(), json!(name));
     let object = |kind: &str, template: &str, spec: Value| {
         json!({"apiVersion": "monitoring.coreos.com/v1", "kind": kind, "spec": spec,
             "metadata": {"name": name, "namespace": middleware.namespace(), "labels": labels,
                 "annotations": {"middleware.cn/configurations": template},
-                "ownerReferences": [api::owner(middleware, &api::kind("Middleware"))]}})
+                "ownerReferences": [api::owner_reference(middleware, &api::kind("Middleware"))]}})
     };
     let monitor = json!({"selector": {"matchLabels": {"app": name}}, "endpoints": [{"port": "tcp-metrics"}]});
     let rule = json!({"alert": "ZookeeperDown", "expr": format!("up{{service=\"{name}-headless\"}} == 0")});
@@ -110,34 +113,34 @@ pub fn monitoring(middleware: &DynamicObject) -> [Value; 2] {
     [object("ServiceMonitor", "zookeeper-servicemonitor", monitor), object("PrometheusRule", "zookeeper-alertrule", rules)]
 }
 
-fn who(middleware: &DynamicObject) -> String {
+fn resource_name(middleware: &DynamicObject) -> String {
     format!("middleware.cn/v1/Middleware {}/{}", middleware.namespace().unwrap_or_default(), middleware.name_any())
 }
 
 /// Formats an error that occurred before anything was sent to the API server.
-pub fn told(middleware: &DynamicObject, trouble: &Trouble) -> String {
-    let who = who(middleware);
+pub fn template_error(middleware: &DynamicObject, error: &OperatorError) -> String {
+    let resource = resource_name(middleware);
     let (generation, package) = (api::generation(middleware), api::label(middleware, PACKAGE_NAME));
     let baseline = format!("MiddlewareBaseline {package}/{}", text(middleware, "/spec/baseline"));
-    let cause = trouble.to_string();
+    let cause = error.to_string();
     if let Some(path) = cause.strip_prefix("required parameter missing: ") {
         return format!(
-            "phase=config-validation; controller=middleware; resource={who}; fieldPath={path}; expected=present; actual=missing; generation={generation}; \
+            "phase=config-validation; controller=middleware; resource={resource}; fieldPath={path}; expected=present; actual=missing; generation={generation}; \
              causeCategory=Validation; cause={cause}; next=set {path} on {} or provide a default in {baseline} spec.necessary",
-            who.replace("middleware.cn/v1/", "")
+            resource.replace("middleware.cn/v1/", "")
         );
     }
     let category = if cause.contains("not found") { "ResourceNotFound" } else { "Template" };
     format!(
-        "phase=template-render; controller=middleware; resource={who}; generation={generation}; causeCategory={category}; cause={cause}; \
+        "phase=template-render; controller=middleware; resource={resource}; generation={generation}; causeCategory={category}; cause={cause}; \
          next=check {}, {baseline}, and rendered template inputs under spec.parameters/spec.configurations",
-        who.replace("middleware.cn/v1/", "")
+        resource.replace("middleware.cn/v1/", "")
     )
 }
 
 /// Formats a rejection by the API server, quoting its message.
-pub fn refused(middleware: &DynamicObject, error: &kube::Error) -> String {
-    let (who, name, namespace) = (who(middleware), middleware.name_any(), middleware.namespace().unwrap_or_default());
+pub fn apply_error(middleware: &DynamicObject, error: &kube::Error) -> String {
+    let (resource, name, namespace) = (resource_name(middleware), middleware.name_any(), middleware.namespace().unwrap_or_default());
     let (reason, code, causes, cause) = match error {
         kube::Error::Api(status) => {
             let causes = status.details.iter().flat_map(|details| &details.causes);
@@ -149,8 +152,8 @@ pub fn refused(middleware: &DynamicObject, error: &kube::Error) -> String {
     };
     let category = if code == 422 { "Validation" } else { "API" };
     format!(
-        "phase=runtime-reconcile; controller=middleware; resource={who}; failedObject=zookeeper.pravega.io/v1beta1/ZookeeperCluster {namespace}/{name}; \
-         ownerRef={who}; generation={}; causeCategory={category}; apiStatusReason={reason}; apiStatusCode={code}; apiStatusKind=ZookeeperCluster; \
+        "phase=runtime-reconcile; controller=middleware; resource={resource}; failedObject=zookeeper.pravega.io/v1beta1/ZookeeperCluster {namespace}/{name}; \
+         ownerRef={resource}; generation={}; causeCategory={category}; apiStatusReason={reason}; apiStatusCode={code}; apiStatusKind=ZookeeperCluster; \
          apiStatusName={name}; apiStatusCauses={causes}; cause={cause}; next=run kubectl describe zookeepercluster {name} -n {namespace} and \
          kubectl get events -n {namespace} --field-selector involvedObject.name={name}",
         api::generation(middleware)

@@ -6,10 +6,10 @@ use kube::{
 };
 use serde_json::{Value, json};
 
-use crate::{api, merge::lay, template};
+use crate::{api, merge::deep_merge, template};
 
 pub struct Rendered {
-    pub rights: [Value; 3],
+    pub rbac: [Value; 3],
     pub dashboard: Value,
     pub deployment: Value,
 }
@@ -21,36 +21,36 @@ pub fn deployments() -> ApiResource {
 pub fn operator(operator: &DynamicObject, baseline: &Value) -> Result<Rendered, String> {
     let (name, namespace) = (operator.name_any(), operator.namespace().unwrap_or_default());
     let mut globe = baseline["spec"]["globe"].clone();
-    lay(&mut globe, operator.data.pointer("/spec/globe").unwrap_or(&json!({})));
-    lay(&mut globe, &json!({"Name": name, "Namespace": namespace}));
+    deep_merge(&mut globe, operator.data.pointer("/spec/globe").unwrap_or(&json!({})));
+    deep_merge(&mut globe, &json!({"Name": name, "Namespace": namespace}));
 
     // Overrides are merged before templates are executed, so a container is matched by its unrendered name.
     let mut deployment = baseline["spec"]["deployment"].clone();
-    lay(&mut deployment, operator.data.pointer("/spec/deployment").unwrap_or(&json!({})));
+    deep_merge(&mut deployment, operator.data.pointer("/spec/deployment").unwrap_or(&json!({})));
     let mut deployment = template::render(&deployment, &json!({"Globe": globe}))?;
 
-    let labels = Value::Object(api::inherited(operator));
-    let owners = json!([api::owner(operator, &api::kind("MiddlewareOperator"))]);
+    let labels = Value::Object(api::inherited_labels(operator));
+    let owners = json!([api::owner_reference(operator, &api::kind("MiddlewareOperator"))]);
     let account = format!("{name}-zookeeper-operator");
-    lay(
+    deep_merge(
         &mut deployment,
         &json!({"apiVersion": "apps/v1", "kind": "Deployment",
         "metadata": {"name": name, "namespace": namespace, "labels": labels, "ownerReferences": owners}}),
     );
 
     let group = "rbac.authorization.k8s.io";
-    let rights = [
+    let rbac = [
         json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": account, "namespace": namespace, "labels": labels}}),
         json!({"apiVersion": format!("{group}/v1"), "kind": "ClusterRole", "metadata": {"name": account, "labels": labels}, "rules": baseline["spec"]["permissions"]}),
         json!({"apiVersion": format!("{group}/v1"), "kind": "ClusterRoleBinding", "metadata": {"name": account, "labels": labels},
             "roleRef": {"apiGroup": group, "kind": "ClusterRole", "name": account},
             "subjects": [{"kind": "ServiceAccount", "name": account, "namespace": namespace}]}),
     ];
-    let mut shown = labels.clone();
-    lay(&mut shown, &json!({"grafana_dashboard": "1", "middleware.cn/app": name}));
+    let mut dashboard_labels = labels.clone();
+    deep_merge(&mut dashboard_labels, &json!({"grafana_dashboard": "1", "middleware.cn/app": name}));
     let dashboard = json!({"apiVersion": "v1", "kind": "ConfigMap",
-        "metadata": {"name": format!("{name}-dashboard"), "namespace": namespace, "labels": shown, "ownerReferences": owners,
+        "metadata": {"name": format!("{name}-dashboard"), "namespace": namespace, "labels": dashboard_labels, "ownerReferences": owners,
             "annotations": {"middleware.cn/configurations": "zookeeper-operator-dashboard"}},
         "data": {"zookeeper.json": "{\"title\": \"zookeeper\", \"panels\": []}"}});
-    Ok(Rendered { rights, dashboard, deployment })
+    Ok(Rendered { rbac, dashboard, deployment })
 }

@@ -7,34 +7,34 @@ use serde_json::{Value, json};
 use super::render;
 use crate::{
     api,
-    platform::{Platform, Trouble},
+    platform::{OperatorError, Platform},
     status::Status,
 };
 
-pub async fn mirror(platform: &Platform, operator: &DynamicObject, status: &mut Status) -> Result<(), Trouble> {
+pub async fn update_status(platform: &Platform, operator: &DynamicObject, status: &mut Status) -> Result<(), OperatorError> {
     let (namespace, name) = (operator.namespace().unwrap_or_default(), operator.name_any());
     let Some(deployment) = api::objects(&platform.client, &namespace, &render::deployments()).get_opt(&name).await? else { return Ok(()) };
-    let deployed = deployment.data.get("status").cloned().unwrap_or_default();
-    let wanted = deployment.data.pointer("/spec/replicas").and_then(Value::as_i64).unwrap_or(1);
-    let available = deployed["availableReplicas"].as_i64().unwrap_or_default();
+    let deployment_status = deployment.data.get("status").cloned().unwrap_or_default();
+    let desired = deployment.data.pointer("/spec/replicas").and_then(Value::as_i64).unwrap_or(1);
+    let available = deployment_status["availableReplicas"].as_i64().unwrap_or_default();
 
-    status.now.insert("operatorAvailable".into(), json!(format!("{available}/{wanted}")));
-    status.now.insert("operators".into(), json!({name.clone(): deployed}));
-    if available >= wanted {
-        status.now.insert("ready".into(), json!(true));
-        status.now.insert("runtime".into(), json!("Ready"));
+    status.fields.insert("operatorAvailable".into(), json!(format!("{available}/{desired}")));
+    status.fields.insert("operators".into(), json!({name.clone(): deployment_status}));
+    if available >= desired {
+        status.fields.insert("ready".into(), json!(true));
+        status.fields.insert("runtime".into(), json!("Ready"));
         return Ok(());
     }
-    status.now.remove("ready");
+    status.fields.remove("ready");
     let pods =
         Api::<Pod>::namespaced(platform.client.clone(), &namespace).list(&ListParams::default().labels(&format!("name={name}"))).await?;
-    if let Some(diagnosis) = pods.items.iter().find_map(|pod| diagnosis(operator, pod)) {
-        status.now.insert("runtime".into(), json!(diagnosis));
+    if let Some(diagnosis) = pods.items.iter().find_map(|pod| diagnose(operator, pod)) {
+        status.fields.insert("runtime".into(), json!(diagnosis));
     }
     Ok(())
 }
 
-fn diagnosis(operator: &DynamicObject, pod: &Pod) -> Option<String> {
+fn diagnose(operator: &DynamicObject, pod: &Pod) -> Option<String> {
     let containers = pod.status.iter().flat_map(|status| status.container_statuses.iter().flatten());
     let waiting = |container: &ContainerStatus| container.state.as_ref().and_then(|state| state.waiting.clone());
     let (container, state) = containers.into_iter().find_map(|container| waiting(container).map(|state| (container, state)))?;

@@ -16,24 +16,24 @@ pub enum Expression {
 }
 
 impl Action {
-    pub fn read(text: &str) -> Result<Self, String> {
-        let words = words(text.trim_matches('-').trim())?;
-        let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        match words.as_slice() {
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let tokens = tokenize(text.trim_matches('-').trim())?;
+        let tokens: Vec<&str> = tokens.iter().map(String::as_str).collect();
+        match tokens.as_slice() {
             ["end"] => Ok(Self::End),
             ["else"] => Ok(Self::Else(None)),
-            ["else", "if", condition @ ..] => Ok(Self::Else(Some(Expression::read(condition)?))),
-            ["if", condition @ ..] => Ok(Self::If(Expression::read(condition)?)),
-            value => Ok(Self::Print(Expression::read(value)?)),
+            ["else", "if", condition @ ..] => Ok(Self::Else(Some(Expression::parse(condition)?))),
+            ["if", condition @ ..] => Ok(Self::If(Expression::parse(condition)?)),
+            value => Ok(Self::Print(Expression::parse(value)?)),
         }
     }
 }
 
 impl Expression {
-    fn read(words: &[&str]) -> Result<Self, String> {
-        match words {
+    fn parse(tokens: &[&str]) -> Result<Self, String> {
+        match tokens {
             [] => Err("missing value for command".into()),
-            ["eq", operands @ ..] => Ok(Self::Equal(operands.iter().map(|word| Self::read(&[*word])).collect::<Result<_, _>>()?)),
+            ["eq", operands @ ..] => Ok(Self::Equal(operands.iter().map(|token| Self::parse(&[*token])).collect::<Result<_, _>>()?)),
             [path] if path.starts_with('.') => {
                 Ok(Self::Path(path.split('.').skip(1).filter(|part| !part.is_empty()).map(str::to_owned).collect()))
             }
@@ -42,19 +42,19 @@ impl Expression {
         }
     }
 
-    fn value(&self, data: &Value) -> Value {
+    fn evaluate(&self, data: &Value) -> Value {
         match self {
             Self::Path(parts) => parts.iter().try_fold(data, |value, part| value.get(part)).cloned().unwrap_or_default(),
             Self::Text(text) => Value::from(text.as_str()),
             Self::Equal(operands) => {
-                let values: Vec<Value> = operands.iter().map(|operand| operand.value(data)).collect();
+                let values: Vec<Value> = operands.iter().map(|operand| operand.evaluate(data)).collect();
                 Value::from(values.first().is_some_and(|first| values.iter().skip(1).any(|other| other == first)))
             }
         }
     }
 
-    pub fn holds(&self, data: &Value) -> bool {
-        match self.value(data) {
+    pub fn is_truthy(&self, data: &Value) -> bool {
+        match self.evaluate(data) {
             Value::Null => false,
             Value::Bool(value) => value,
             Value::Number(number) => number.as_f64() != Some(0.0),
@@ -64,8 +64,8 @@ impl Expression {
         }
     }
 
-    pub fn printed(&self, data: &Value) -> String {
-        match self.value(data) {
+    pub fn render(&self, data: &Value) -> String {
+        match self.evaluate(data) {
             Value::Null => "<no value>".into(),
             Value::String(text) => text,
             other => other.to_string(),
@@ -74,8 +74,8 @@ impl Expression {
 }
 
 /// Splits an action into tokens. A quoted string is one token.
-fn words(text: &str) -> Result<Vec<String>, String> {
-    let mut words = Vec::new();
+fn tokenize(text: &str) -> Result<Vec<String>, String> {
+    let mut tokens = Vec::new();
     let mut rest = text.trim_start();
     while !rest.is_empty() {
         let end = if let Some(quoted) = rest.strip_prefix('"') {
@@ -83,9 +83,9 @@ fn words(text: &str) -> Result<Vec<String>, String> {
         } else {
             rest.find(char::is_whitespace).unwrap_or(rest.len())
         };
-        let (word, after) = rest.split_at(end);
-        words.push(word.to_owned());
+        let (token, after) = rest.split_at(end);
+        tokens.push(token.to_owned());
         rest = after.trim_start();
     }
-    Ok(words)
+    Ok(tokens)
 }

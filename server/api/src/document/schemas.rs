@@ -7,8 +7,8 @@ use utoipa::openapi::{
     schema::{ArrayItems, Object, SchemaType, Type},
 };
 
-pub(super) fn tidy(document: &mut OpenApi) {
-    let asked = asked(document);
+pub(super) fn normalize(document: &mut OpenApi) {
+    let request_schemas = request_schema_names(document);
     let Some(components) = &mut document.components else { return };
     let mut items = Vec::new();
     for (name, schema) in &mut components.schemas {
@@ -16,43 +16,43 @@ pub(super) fn tidy(document: &mut OpenApi) {
         if let RefOr::T(Schema::Object(page)) = schema
             && let Some(RefOr::T(Schema::Array(list))) = page.properties.get_mut("items")
         {
-            let named = ArrayItems::RefOrSchema(Box::new(Ref::from_schema_name(item).into()));
-            if let ArrayItems::RefOrSchema(schema) = std::mem::replace(&mut list.items, named) {
+            let reference = ArrayItems::RefOrSchema(Box::new(Ref::from_schema_name(item).into()));
+            if let ArrayItems::RefOrSchema(schema) = std::mem::replace(&mut list.items, reference) {
                 items.push((item.to_owned(), *schema));
             }
         }
     }
     components.schemas.extend(items.into_iter().filter(|(_, schema)| matches!(schema, RefOr::T(_))));
-    for (_, schema) in components.schemas.iter_mut().filter(|(name, _)| !asked.contains(*name)) {
+    for (_, schema) in components.schemas.iter_mut().filter(|(name, _)| !request_schemas.contains(*name)) {
         if let RefOr::T(schema) = schema {
-            always_there(schema);
+            require_nullable_fields(schema);
         }
     }
 }
 
 /// Returns the names of the request body schemas, in which an omitted field means the same as null.
-fn asked(document: &OpenApi) -> BTreeSet<String> {
+fn request_schema_names(document: &OpenApi) -> BTreeSet<String> {
     let bodies = document.paths.paths.values().filter_map(|item| item.post.as_ref()?.request_body.as_ref());
     let schemas = bodies.flat_map(|body| body.content.values()).filter_map(|content| content.schema.as_ref());
     let name = |schema: &RefOr<Schema>| match schema {
-        RefOr::Ref(named) => named.ref_location.rsplit('/').next().map(str::to_owned),
+        RefOr::Ref(reference) => reference.ref_location.rsplit('/').next().map(str::to_owned),
         RefOr::T(_) => None,
     };
     schemas.filter_map(name).collect()
 }
 
 /// Marks nullable fields as required, because responses send null rather than omit them.
-fn always_there(schema: &mut Schema) {
+fn require_nullable_fields(schema: &mut Schema) {
     match schema {
         Schema::Object(object) => {
-            let nullable = object.properties.iter().filter(|(_, property)| may_be_null(property)).map(|(name, _)| name.clone());
+            let nullable = object.properties.iter().filter(|(_, property)| is_nullable(property)).map(|(name, _)| name.clone());
             let missing: Vec<String> = nullable.filter(|name| !object.required.contains(name)).collect();
             object.required.extend(missing);
         }
-        Schema::AllOf(all) => {
-            for part in &mut all.items {
+        Schema::AllOf(all_of) => {
+            for part in &mut all_of.items {
                 if let RefOr::T(part) = part {
-                    always_there(part);
+                    require_nullable_fields(part);
                 }
             }
         }
@@ -60,13 +60,14 @@ fn always_there(schema: &mut Schema) {
     }
 }
 
-fn may_be_null(property: &RefOr<Schema>) -> bool {
+fn is_nullable(property: &RefOr<Schema>) -> bool {
     match property {
         RefOr::T(Schema::Object(Object { schema_type: SchemaType::Array(types), .. })) => types.contains(&Type::Null),
         RefOr::T(Schema::Array(list)) => matches!(&list.schema_type, SchemaType::Array(types) if types.contains(&Type::Null)),
-        RefOr::T(Schema::OneOf(either)) => {
-            either.items.iter().any(|one| matches!(one, RefOr::T(Schema::Object(Object { schema_type: SchemaType::Type(Type::Null), .. }))))
-        }
+        RefOr::T(Schema::OneOf(one_of)) => one_of
+            .items
+            .iter()
+            .any(|variant| matches!(variant, RefOr::T(Schema::Object(Object { schema_type: SchemaType::Type(Type::Null), .. })))),
         _ => false,
     }
 }

@@ -56,7 +56,7 @@ pub struct Restart {
     /// The restart method. Defaults to `panel`.
     #[serde(default)]
     #[schema(inline, example = "panel", nullable = false)]
-    pub by: By,
+    pub by: RestartStrategy,
     #[serde(default)]
     #[schema(example = "CHG-1042: new certificates", nullable = false)]
     pub reason: String,
@@ -70,19 +70,20 @@ pub struct Restart {
 /// - `annotation`: like `owner`, but triggered by a pod annotation. Only OpenSaola has this in addition to its own trigger.
 #[derive(Clone, Copy, Default, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
-pub enum By {
+#[schema(as = By)]
+pub enum RestartStrategy {
     #[default]
     Panel,
     Owner,
     Annotation,
 }
 
-impl From<By> for RestartBy {
-    fn from(by: By) -> Self {
+impl From<RestartStrategy> for RestartBy {
+    fn from(by: RestartStrategy) -> Self {
         match by {
-            By::Panel => RestartBy::Panel,
-            By::Owner => RestartBy::Owner,
-            By::Annotation => RestartBy::Annotation,
+            RestartStrategy::Panel => RestartBy::Menagerie,
+            RestartStrategy::Owner => RestartBy::Owner,
+            RestartStrategy::Annotation => RestartBy::Annotation,
         }
     }
 }
@@ -176,29 +177,31 @@ pub struct NewEnsemble {
 }
 
 impl NewEnsemble {
-    pub fn form(&self) -> CreateForm {
-        let usual = CreateForm::default();
-        let or = |given: &Option<String>, usual: String| given.clone().unwrap_or(usual);
+    pub fn to_form(&self) -> CreateForm {
+        let defaults = CreateForm::default();
+        let or_default = |value: &Option<String>, defaults: String| value.clone().unwrap_or(defaults);
         CreateForm {
-            driver: or(&self.driver, usual.driver),
+            driver: or_default(&self.driver, defaults.driver),
             cluster: self.cluster.clone(),
             namespace: self.namespace.clone(),
             name: self.name.clone(),
             members: self.members.to_string(),
             version: self.version.clone(),
-            cpu: or(&self.cpu, usual.cpu),
-            memory: or(&self.memory, usual.memory),
-            heap_mb: self.heap_mb.map_or(usual.heap_mb, |mb| mb.to_string()),
-            storage: or(&self.storage, usual.storage),
-            storage_class: or(&self.storage_class, usual.storage_class),
-            volumes: or(&self.volumes, usual.volumes),
-            network_policy: self.network_policy.map_or(usual.network_policy, |wished| if wished { REQUIRED } else { "no" }.into()),
-            node_selector: or(&self.node_selector, usual.node_selector),
-            tolerations: or(&self.tolerations, usual.tolerations),
-            anti_affinity: or(&self.anti_affinity, usual.anti_affinity),
-            labels: or(&self.labels, usual.labels),
-            annotations: or(&self.annotations, usual.annotations),
-            kept: if self.take_over { "yes".into() } else { String::new() },
+            cpu: or_default(&self.cpu, defaults.cpu),
+            memory: or_default(&self.memory, defaults.memory),
+            heap_mb: self.heap_mb.map_or(defaults.heap_mb, |mb| mb.to_string()),
+            storage: or_default(&self.storage, defaults.storage),
+            storage_class: or_default(&self.storage_class, defaults.storage_class),
+            volumes: or_default(&self.volumes, defaults.volumes),
+            network_policy: self
+                .network_policy
+                .map_or(defaults.network_policy, |is_enabled| if is_enabled { REQUIRED } else { "no" }.into()),
+            node_selector: or_default(&self.node_selector, defaults.node_selector),
+            tolerations: or_default(&self.tolerations, defaults.tolerations),
+            anti_affinity: or_default(&self.anti_affinity, defaults.anti_affinity),
+            labels: or_default(&self.labels, defaults.labels),
+            annotations: or_default(&self.annotations, defaults.annotations),
+            reuse_volumes: if self.take_over { "yes".into() } else { String::new() },
             preset: String::new(),
             review: "yes".into(),
         }

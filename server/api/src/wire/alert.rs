@@ -36,11 +36,11 @@ pub struct Alert {
 }
 
 impl Alert {
-    pub fn of(alert: alert::Alert, muted_until: Option<Timestamp>, now: Timestamp) -> Self {
-        let (fact, advice) = ENGLISH.alert_said(&alert, now);
+    pub fn new(alert: alert::Alert, muted_until: Option<Timestamp>, now: Timestamp) -> Self {
+        let (fact, advice) = ENGLISH.explain_alert(&alert, now);
         Self {
             id: alert.id,
-            scope: alert.on.to_string(),
+            scope: alert.scope.to_string(),
             rule: alert.rule.key(),
             severity: alert.rule.severity().key(),
             since: alert.since.rfc3339(),
@@ -49,7 +49,7 @@ impl Alert {
             advice,
             acknowledged_by: alert.acknowledged_by,
             muted_until: muted_until.map(Timestamp::rfc3339),
-            sent_to: alert.told.into_iter().filter_map(|(name, is_sure)| is_sure.then_some(name)).collect(),
+            sent_to: alert.notified.into_iter().filter_map(|(name, is_confirmed)| is_confirmed.then_some(name)).collect(),
         }
     }
 }
@@ -69,8 +69,8 @@ pub struct Mute {
 }
 
 impl From<(alert::Mute, bool)> for Mute {
-    fn from((alert::Mute { id, on, rule, reason, by, until }, _): (alert::Mute, bool)) -> Self {
-        Self { id, scope: on.to_string(), rule: rule.map(alert::Rule::key), reason, by, until: until.rfc3339() }
+    fn from((alert::Mute { id, scope, rule, reason, by, until }, _): (alert::Mute, bool)) -> Self {
+        Self { id, scope: scope.to_string(), rule: rule.map(alert::Rule::key), reason, by, until: until.rfc3339() }
     }
 }
 
@@ -113,7 +113,7 @@ pub struct AlertRule {
 }
 
 impl From<RuleRow> for AlertRule {
-    fn from(RuleRow { rule, in_force, value, .. }: RuleRow) -> Self {
+    fn from(RuleRow { rule, effective, value, .. }: RuleRow) -> Self {
         let unit = rule.gauge().map(|gauge| match gauge.unit() {
             Unit::Count => "count",
             Unit::Percent => "percent",
@@ -125,9 +125,9 @@ impl From<RuleRow> for AlertRule {
             rule: rule.key(),
             severity: rule.severity().key(),
             unit,
-            limit: in_force.limit,
-            seconds: in_force.for_s,
-            off: in_force.is_off,
+            limit: effective.limit,
+            seconds: effective.for_s,
+            off: effective.is_off,
             value,
         }
     }
@@ -148,15 +148,15 @@ pub struct Threshold {
 }
 
 impl From<(alert::Threshold, bool)> for Threshold {
-    fn from((alert::Threshold { id, on, labels, rule, set, by }, _): (alert::Threshold, bool)) -> Self {
+    fn from((alert::Threshold { id, scope, labels, rule, settings, by }, _): (alert::Threshold, bool)) -> Self {
         Self {
             id,
-            scope: on.to_string(),
+            scope: scope.to_string(),
             labels: labels.into(),
             rule: rule.key(),
-            limit: set.limit,
-            seconds: set.for_s,
-            off: set.is_off,
+            limit: settings.limit,
+            seconds: settings.for_s,
+            off: settings.is_off,
             by,
         }
     }

@@ -1,4 +1,4 @@
-use menagerie_model::audit::Chain;
+use menagerie_model::audit::ChainStatus;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -55,13 +55,15 @@ pub struct AuditChain {
     pub broken_at: Option<i64>,
 }
 
-impl From<Chain> for AuditChain {
-    fn from(chain: Chain) -> Self {
-        let none = Self { whole: None, records: None, last_hash: None, broken_at: None };
+impl From<ChainStatus> for AuditChain {
+    fn from(chain: ChainStatus) -> Self {
+        let unknown = Self { whole: None, records: None, last_hash: None, broken_at: None };
         match chain {
-            Chain::Whole { records, last_hash } => Self { whole: Some(true), records: Some(records), last_hash: Some(last_hash), ..none },
-            Chain::Broken { number } => Self { whole: Some(false), broken_at: Some(number), ..none },
-            Chain::TooLong => none,
+            ChainStatus::Intact { records, last_hash } => {
+                Self { whole: Some(true), records: Some(records), last_hash: Some(last_hash), ..unknown }
+            }
+            ChainStatus::Broken { number } => Self { whole: Some(false), broken_at: Some(number), ..unknown },
+            ChainStatus::TooLong => unknown,
         }
     }
 }

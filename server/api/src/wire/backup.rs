@@ -41,7 +41,7 @@ impl From<backup::Backup> for Backup {
             denied,
             hidden_digests,
             precedes_drop,
-            error: state.why().map(str::to_owned),
+            error: state.failure_reason().map(str::to_owned),
         }
     }
 }
@@ -114,7 +114,7 @@ impl From<backup::Restore> for Restore {
     fn from(restore: backup::Restore) -> Self {
         let identical = restore.is_identical();
         let backup::Restore { number, backup_at, into, actor, at, state, written, same, different, gaps, has_ledgers, .. } = restore;
-        let (backup_at, into, at, error) = (backup_at.rfc3339(), into.to_string(), at.rfc3339(), state.why().map(str::to_owned));
+        let (backup_at, into, at, error) = (backup_at.rfc3339(), into.to_string(), at.rfc3339(), state.failure_reason().map(str::to_owned));
         Self {
             number,
             backup_at,

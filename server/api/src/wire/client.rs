@@ -36,23 +36,23 @@ pub struct Client {
 }
 
 impl From<ClientSession> for Client {
-    fn from(told: ClientSession) -> Self {
+    fn from(session: ClientSession) -> Self {
         let (pod, workload, node) =
-            told.pod.map_or((None, None, None), |pod| (Some(format!("{}/{}", pod.namespace, pod.name)), pod.workload, pod.node));
+            session.pod.map_or((None, None, None), |pod| (Some(format!("{}/{}", pod.namespace, pod.name)), pod.workload, pod.node));
         Self {
-            session: told.session,
-            member: told.member,
-            address: told.address,
-            timeout_ms: told.timeout_ms,
-            since: told.since.map(|since| since.rfc3339()),
-            requests: told.requests,
-            outstanding: told.outstanding,
-            latency_ms: told.latency_ms,
-            watches: told.watches,
+            session: session.session,
+            member: session.member,
+            address: session.address,
+            timeout_ms: session.timeout_ms,
+            since: session.since.map(|since| since.rfc3339()),
+            requests: session.requests,
+            outstanding: session.outstanding,
+            latency_ms: session.latency_ms,
+            watches: session.watches,
             pod,
             workload,
             node,
-            znodes: told.znodes.iter().map(ToString::to_string).collect(),
+            znodes: session.znodes.iter().map(ToString::to_string).collect(),
         }
     }
 }

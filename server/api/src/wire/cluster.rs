@@ -1,5 +1,5 @@
 use menagerie_model::{
-    action::create::{ClusterOffer, CreateOffer, platform::PlatformLack},
+    action::create::{ClusterOffer, CreateOffer, platform::MissingPrerequisite},
     ensemble::driver::DriverKind,
     fleet::ClusterState,
     kubernetes::no_access::NoAccess,
@@ -27,7 +27,7 @@ pub struct Cluster {
 
 impl From<ClusterState> for Cluster {
     fn from(state: ClusterState) -> Self {
-        let silent_since = state.silent_since.map(|at| at.rfc3339());
+        let silent_since = state.unreachable_since.map(|at| at.rfc3339());
         let no_access = state.no_access.as_ref().map(NoAccess::key);
         Self { name: state.name, ready: state.ready, silent_since, no_access, ensembles: state.ensembles }
     }
@@ -66,7 +66,7 @@ pub struct OfferedCluster {
 impl From<CreateOffer> for Offer {
     fn from(offer: CreateOffer) -> Self {
         Self {
-            versions: offer.versions.into_iter().map(|offered| offered.version).collect(),
+            versions: offer.versions.into_iter().map(|option| option.version).collect(),
             clusters: offer.clusters.into_iter().map(OfferedCluster::from).collect(),
         }
     }
@@ -76,7 +76,7 @@ impl From<ClusterOffer> for OfferedCluster {
     fn from(offer: ClusterOffer) -> Self {
         let storage_classes = offer.storage_classes.into_iter().map(|class| class.name).collect();
         let drivers = offer.drivers.into_iter().map(DriverKind::key).collect();
-        let open_saola_lacks = offer.package.err().map(PlatformLack::key);
-        Self { name: offer.name, namespaces: offer.namespaces, storage_classes, drivers, open_saola_lacks }
+        let missing = offer.package.err().map(MissingPrerequisite::key);
+        Self { name: offer.name, namespaces: offer.namespaces, storage_classes, drivers, open_saola_lacks: missing }
     }
 }

@@ -1,7 +1,7 @@
 mod spare_volume;
 
 use menagerie_i18n::ENGLISH;
-use menagerie_model::{EnsembleName, Timestamp, Underway, ensemble::page::EnsemblePage, fleet::FleetRow};
+use menagerie_model::{EnsembleName, Maintenance, Timestamp, ensemble::page::EnsemblePage, fleet::FleetRow};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -58,9 +58,9 @@ impl From<FleetRow> for EnsembleRow {
             name,
             health: row.health.key(),
             since: row.since.rfc3339(),
-            underway: row.underway.map(Underway::key),
-            voters: row.strip.voters.len() as u16,
-            needed: row.strip.needed,
+            underway: row.maintenance.map(Maintenance::key),
+            voters: row.quorum_bar.voters.len() as u16,
+            needed: row.quorum_bar.needed,
             survives: row.survives,
             driver: row.driver.key(),
             version: row.version,
@@ -122,7 +122,7 @@ pub struct Ensemble {
 impl From<EnsemblePage> for Ensemble {
     fn from(page: EnsemblePage) -> Self {
         let (status, now) = (page.status, page.now);
-        let survives = status.survives();
+        let survives = status.fault_tolerance();
         let leader = status.leader.and_then(|i| status.members.get(usize::from(i))).map(|member| member.pod.clone());
         Self {
             cluster: status.name.cluster,
@@ -130,7 +130,7 @@ impl From<EnsemblePage> for Ensemble {
             name: status.name.name,
             health: status.health.key(),
             since: status.since.rfc3339(),
-            underway: status.underway.map(Underway::key),
+            underway: status.maintenance.map(Maintenance::key),
             voters: status.quorum.voters,
             serving: status.quorum.serving,
             needed: status.quorum.needed(),
@@ -144,8 +144,8 @@ impl From<EnsemblePage> for Ensemble {
             data_size: status.data_size,
             clients: status.clients,
             chain: status.chain.into_iter().map(Layer::from).collect(),
-            spare_volumes: status.spare_volumes.iter().map(|spare| SpareVolume::of(spare, status.layout)).collect(),
-            findings: status.findings.iter().map(|finding| Finding::of(finding, now)).collect(),
+            spare_volumes: status.spare_volumes.iter().map(|spare| SpareVolume::new(spare, status.scaling)).collect(),
+            findings: status.findings.iter().map(|finding| Finding::new(finding, now)).collect(),
             actions: page.abilities.into_iter().map(Ability::from).collect(),
             operations: page.operations.into_iter().map(Into::into).collect(),
         }
@@ -175,8 +175,8 @@ pub struct Layer {
 
 impl From<menagerie_model::ensemble::driver::Layer> for Layer {
     fn from(layer: menagerie_model::ensemble::driver::Layer) -> Self {
-        let menagerie_model::ensemble::driver::Layer { kind, api_version, name, says, replicas, behind, .. } = layer;
-        Self { kind, api_version, name, says, replicas, behind }
+        let menagerie_model::ensemble::driver::Layer { kind, api_version, name, summary: status, replicas, behind, .. } = layer;
+        Self { kind, api_version, name, says: status, replicas, behind }
     }
 }
 
@@ -193,9 +193,9 @@ pub struct Finding {
 }
 
 impl Finding {
-    fn of(finding: &menagerie_model::ensemble::finding::Finding, now: Timestamp) -> Self {
-        let w = &ENGLISH.finding;
-        Self { fact: (w.fact)(finding, now), advice: (w.advice)(finding), severity: finding.severity().key() }
+    fn new(finding: &menagerie_model::ensemble::finding::Finding, now: Timestamp) -> Self {
+        let text = &ENGLISH.finding;
+        Self { fact: (text.fact)(finding, now), advice: (text.advice)(finding), severity: finding.severity().key() }
     }
 }
 
@@ -210,8 +210,8 @@ pub struct Ability {
     pub blocked_by: Option<String>,
 }
 
-impl From<menagerie_model::ensemble::page::Ability> for Ability {
-    fn from(ability: menagerie_model::ensemble::page::Ability) -> Self {
+impl From<menagerie_model::ensemble::page::ActionAvailability> for Ability {
+    fn from(ability: menagerie_model::ensemble::page::ActionAvailability) -> Self {
         Self { action: ability.action.key(), blocked_by: ability.blocked_by.map(|fact| (ENGLISH.plan.guard)(&fact)) }
     }
 }

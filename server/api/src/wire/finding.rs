@@ -33,11 +33,11 @@ pub struct FoundIn {
 
 impl FindingKind {
     /// Returns `None` if the group is empty.
-    pub fn of(group: FindingGroup, now: Timestamp) -> Option<Self> {
-        let w = &ENGLISH.finding;
-        let first = &group.found.first()?.finding;
-        let (kind, advice, severity) = (first.kind(), (w.advice)(first), first.severity().key());
-        let found = group.found.iter().map(|found| FoundIn { ensemble: found.ensemble.to_string(), fact: (w.fact)(&found.finding, now) });
+    pub fn from_group(group: FindingGroup, now: Timestamp) -> Option<Self> {
+        let text = &ENGLISH.finding;
+        let first = &group.rows.first()?.finding;
+        let (kind, advice, severity) = (first.kind(), (text.advice)(first), first.severity().key());
+        let found = group.rows.iter().map(|found| FoundIn { ensemble: found.ensemble.to_string(), fact: (text.fact)(&found.finding, now) });
         Some(Self { kind, advice, severity, ensembles: group.ensembles, found: found.collect() })
     }
 }

@@ -20,7 +20,7 @@ pub struct GroupRule {
 
 impl From<access::GroupRule> for GroupRule {
     fn from(rule: access::GroupRule) -> Self {
-        let access::GroupRule { id, group, binding, in_force, .. } = rule;
+        let access::GroupRule { id, group, binding, enforced: in_force, .. } = rule;
         Self { id: id.0, group, role: binding.role.key(), scope: binding.scope.to_string(), in_force }
     }
 }

@@ -36,7 +36,7 @@ pub struct LogEntry {
 impl From<LogPage> for Logs {
     fn from(page: LogPage) -> Self {
         Self {
-            older: page.older(),
+            older: page.next_cursor(),
             items: page.entries.into_iter().map(LogEntry::from).collect(),
             unread: page.unread.into_iter().collect(),
         }
@@ -45,7 +45,7 @@ impl From<LogPage> for Logs {
 
 impl From<log::LogEntry> for LogEntry {
     fn from(entry: log::LogEntry) -> Self {
-        let explanation = entry.known.as_ref().map(|known| (ENGLISH.logs.explained)(entry.myid, known));
+        let explanation = entry.known.as_ref().map(|known_line| (ENGLISH.logs.explain)(entry.myid, known_line));
         Self {
             at: entry.at().rfc3339(),
             pod: entry.pod,

@@ -22,14 +22,14 @@ pub struct Manifest {
 }
 
 impl From<manifest::Manifest> for Manifest {
-    fn from(read: manifest::Manifest) -> Self {
+    fn from(manifest: manifest::Manifest) -> Self {
         Self {
-            kind: read.object.kind,
-            api_version: read.object.api_version,
-            name: read.object.name,
-            resource_version: read.resource_version,
-            yaml: read.yaml,
-            read_at: read.read_at.rfc3339(),
+            kind: manifest.object.kind,
+            api_version: manifest.object.api_version,
+            name: manifest.object.name,
+            resource_version: manifest.resource_version,
+            yaml: manifest.yaml,
+            read_at: manifest.read_at.rfc3339(),
         }
     }
 }

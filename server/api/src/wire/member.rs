@@ -45,23 +45,23 @@ pub struct Member {
 impl From<menagerie_model::Member> for Member {
     fn from(member: menagerie_model::Member) -> Self {
         let (srvr, facts) = (member.srvr.as_ref(), member.facts.as_ref());
-        let told = srvr.map(|seen| &seen.value);
+        let stats = srvr.map(|sample| &sample.value);
         Self {
             myid: member.myid,
             votes: member.peer_type == PeerType::Participant,
-            state: word(&member.state),
+            state: variant_name(&member.state),
             behind: member.behind,
-            zxid: told.map(|srvr| srvr.zxid.to_string()),
-            latency_avg_ms: told.map(|srvr| srvr.latency_avg_ms),
-            connections: told.map(|srvr| srvr.connections),
-            outstanding: told.map(|srvr| srvr.outstanding),
-            version: told.map(|srvr| srvr.version.clone()),
-            asked_at: srvr.map(|seen| seen.at.rfc3339()),
-            asked_by: srvr.map(|seen| word(&seen.from)),
+            zxid: stats.map(|srvr| srvr.zxid.to_string()),
+            latency_avg_ms: stats.map(|srvr| srvr.latency_avg_ms),
+            connections: stats.map(|srvr| srvr.connections),
+            outstanding: stats.map(|srvr| srvr.outstanding),
+            version: stats.map(|srvr| srvr.version.clone()),
+            asked_at: srvr.map(|sample| sample.at.rfc3339()),
+            asked_by: srvr.map(|sample| variant_name(&sample.from)),
             node: facts.and_then(|facts| facts.node.clone()),
             ready: facts.map(|facts| facts.ready),
             restarts: facts.map(|facts| facts.restarts),
-            data_outlives_pod: member.storage.lasts(),
+            data_outlives_pod: member.storage.is_durable(),
             volume: member.volume.map(|volume| volume.claim),
             pod: member.pod,
         }
@@ -69,6 +69,6 @@ impl From<menagerie_model::Member> for Member {
 }
 
 /// Returns the serde name of a unit variant, or an empty string if the value doesn't serialise to a string.
-pub fn word(value: &impl Serialize) -> String {
+pub fn variant_name(value: &impl Serialize) -> String {
     serde_json::to_value(value).ok().and_then(|value| value.as_str().map(str::to_owned)).unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-use menagerie_model::fleet::objects::{HiddenRow, KeptRow, ObjectPlan};
+use menagerie_model::fleet::objects::{HiddenRow, ObjectPlan, RetainedRow};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -22,11 +22,11 @@ pub struct OtherObject {
     pub members: Option<u16>,
 }
 
-impl From<KeptRow> for OtherObject {
-    fn from(KeptRow { kept, .. }: KeptRow) -> Self {
-        let members = kept.members();
-        let volumes = kept.volumes.into_iter().map(|volume| volume.claim).collect();
-        let name = kept.ensemble;
+impl From<RetainedRow> for OtherObject {
+    fn from(RetainedRow { retained: orphan, .. }: RetainedRow) -> Self {
+        let members = orphan.members();
+        let volumes = orphan.volumes.into_iter().map(|volume| volume.claim).collect();
+        let name = orphan.ensemble;
         Self { cluster: name.cluster, namespace: name.namespace, name: name.name, kind: "volumes", volumes, members }
     }
 }
@@ -52,7 +52,7 @@ pub struct ObjectChange {
 }
 
 impl ObjectChange {
-    pub fn of(plan: ObjectPlan, is_done: bool) -> Self {
-        Self { deed: plan.deed.key(), state: if is_done { "done" } else { "planned" }, objects: plan.objects }
+    pub fn from_plan(plan: ObjectPlan, is_done: bool) -> Self {
+        Self { deed: plan.action.key(), state: if is_done { "done" } else { "planned" }, objects: plan.objects }
     }
 }

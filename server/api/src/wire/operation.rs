@@ -1,9 +1,9 @@
 use menagerie_i18n::ENGLISH;
-use menagerie_model::operation::{Check, StepRecord, Trouble, page::OperationPage};
+use menagerie_model::operation::{Check, FailureReason, StepRecord, page::OperationPage};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{member::word, plan::Plan};
+use super::{member::variant_name, plan::Plan};
 
 /// A summary of an operation.
 #[derive(Serialize, ToSchema)]
@@ -41,8 +41,8 @@ impl From<menagerie_model::operation::OperationRow> for OperationRow {
             state: row.state.key(),
             steps_done: row.done,
             steps: row.steps,
-            asked_by: row.asked_by,
-            asked_at: row.asked_at.rfc3339(),
+            asked_by: row.requested_by,
+            asked_at: row.requested_at.rfc3339(),
             ended_at: row.ended_at.map(|at| at.rfc3339()),
         }
     }
@@ -95,9 +95,9 @@ impl From<OperationPage> for Operation {
             reason: operation.reason,
             request_id: operation.request_id,
             plan: operation.plan.into(),
-            wish: operation.wish.map(|wish| wish.key()),
-            trouble: operation.trouble.as_ref().map(trouble),
-            why: operation.trouble.as_ref().map(ENGLISH.operation.trouble),
+            wish: operation.control_request.map(|request| request.key()),
+            trouble: operation.failure.as_ref().map(failure_key),
+            why: operation.failure.as_ref().map(ENGLISH.operation.failure),
             started_at: operation.started_at.map(|at| at.rfc3339()),
             longest_leaderless_ms: operation.longest_leaderless_ms,
             elections: operation.elections,
@@ -105,21 +105,21 @@ impl From<OperationPage> for Operation {
     }
 }
 
-const fn trouble(trouble: &Trouble) -> &'static str {
-    match trouble {
-        Trouble::KubernetesRefused { .. } => "kubernetes_refused",
-        Trouble::Conflict { .. } => "conflict",
-        Trouble::ReconfigRefused { .. } => "reconfig_refused",
-        Trouble::TimedOut { .. } => "timed_out",
-        Trouble::GuardFailed { .. } => "guard_failed",
-        Trouble::DataLost { .. } => "data_lost",
-        Trouble::EnsembleGone => "ensemble_gone",
-        Trouble::DeletionHangs { .. } => "deletion_hangs",
-        Trouble::ImageNotPulled { .. } => "image_not_pulled",
-        Trouble::OwnerIdle { .. } => "owner_idle",
-        Trouble::TriggerUnheard { .. } => "trigger_unheard",
-        Trouble::PodNotPlaced { .. } => "pod_not_placed",
-        Trouble::PodNotAsWritten { .. } => "pod_not_as_written",
+const fn failure_key(failure: &FailureReason) -> &'static str {
+    match failure {
+        FailureReason::KubernetesRefused { .. } => "kubernetes_refused",
+        FailureReason::Conflict { .. } => "conflict",
+        FailureReason::ReconfigRefused { .. } => "reconfig_refused",
+        FailureReason::TimedOut { .. } => "timed_out",
+        FailureReason::GuardFailed { .. } => "guard_failed",
+        FailureReason::DataLost { .. } => "data_lost",
+        FailureReason::EnsembleGone => "ensemble_gone",
+        FailureReason::DeletionHangs { .. } => "deletion_hangs",
+        FailureReason::ImageNotPulled { .. } => "image_not_pulled",
+        FailureReason::OwnerIdle { .. } => "owner_idle",
+        FailureReason::TriggerIgnored { .. } => "trigger_unheard",
+        FailureReason::PodUnschedulable { .. } => "pod_not_placed",
+        FailureReason::PodNotAsWritten { .. } => "pod_not_as_written",
     }
 }
 
@@ -143,7 +143,7 @@ impl From<StepRecord> for Step {
     fn from(record: StepRecord) -> Self {
         Self {
             says: (ENGLISH.plan.step)(&record.step),
-            state: word(&record.state),
+            state: variant_name(&record.state),
             started_at: record.started_at.map(|at| at.rfc3339()),
             ended_at: record.ended_at.map(|at| at.rfc3339()),
             checks: record.checks.into_iter().map(Evidence::from).collect(),
@@ -167,6 +167,6 @@ pub struct Evidence {
 
 impl From<Check> for Evidence {
     fn from(check: Check) -> Self {
-        Self { condition: word(&check.condition), met: check.met, evidence: check.evidence, at: check.at.rfc3339() }
+        Self { condition: variant_name(&check.condition), met: check.met, evidence: check.evidence, at: check.at.rfc3339() }
     }
 }

@@ -55,7 +55,7 @@ pub struct PackageUser {
 }
 
 impl Package {
-    pub fn of(cluster: &str, row: PackageRow) -> Self {
+    pub fn from_row(cluster: &str, row: PackageRow) -> Self {
         let user = |name: menagerie_model::EnsembleName| PackageUser { namespace: name.namespace, name: name.name };
         let operator =
             |name: &String| name.split_once('/').map(|(namespace, name)| PackageUser { namespace: namespace.into(), name: name.into() });
@@ -64,11 +64,11 @@ impl Package {
             name: row.name,
             version: row.version,
             state: row.state.key(),
-            threatens: row.threatens,
+            threatens: row.would_replace,
             errors: row.errors,
             users: row.users.into_iter().map(user).collect(),
             operators: row.operators.iter().filter_map(operator).collect(),
-            deeds: row.deeds.iter().map(|deed| deed.key()).collect(),
+            deeds: row.actions.iter().map(|action| action.key()).collect(),
         }
     }
 }

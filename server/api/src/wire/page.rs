@@ -16,17 +16,17 @@ pub struct Page<T> {
 
 impl<T> Page<T> {
     /// Builds a page from up to `limit + 1` rows. The extra row only signals that there is a next page.
-    pub fn of<R>(mut rows: Vec<R>, limit: usize, next: impl FnOnce(&R) -> String) -> Self
+    pub fn from_rows<R>(mut rows: Vec<R>, limit: usize, next: impl FnOnce(&R) -> String) -> Self
     where
         T: From<R>,
     {
-        let more = rows.len() > limit;
+        let has_more = rows.len() > limit;
         rows.truncate(limit);
-        let next = if more { rows.last().map(next) } else { None };
+        let next = if has_more { rows.last().map(next) } else { None };
         Self { items: rows.into_iter().map(T::from).collect(), next, total: None }
     }
 
-    pub fn total(self, total: u64) -> Self {
+    pub fn with_total(self, total: u64) -> Self {
         Self { total: Some(total), ..self }
     }
 }

@@ -6,7 +6,7 @@ use menagerie_model::{
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::member::word;
+use super::member::variant_name;
 
 /// A preview of a change.
 #[derive(Serialize, ToSchema)]
@@ -23,22 +23,23 @@ pub struct Plan {
     pub action: &'static str,
     /// `allowed`, `warned` or `blocked`.
     pub verdict: String,
-    pub guards: Vec<GuardSaid>,
-    pub steps: Vec<Planned>,
-    pub writes: Vec<Written>,
+    pub guards: Vec<GuardResult>,
+    pub steps: Vec<PlanStep>,
+    pub writes: Vec<ObjectDiff>,
     /// Send it back as `plan` to apply only this exact plan.
     pub fingerprint: String,
     #[schema(format = DateTime)]
     pub planned_at: String,
     /// The last successful run of the same action on this ensemble.
-    pub last_time: Option<LastTime>,
+    pub last_time: Option<LastRun>,
 }
 
 /// The timings of an action's last successful run.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"endedAt": "2026-07-01T09:12:44Z", "tookS": 48, "longestLeaderlessMs": 1240}))]
-pub struct LastTime {
+#[schema(as = LastTime)]
+pub struct LastRun {
     #[schema(format = DateTime)]
     pub ended_at: String,
     /// The duration in seconds.
@@ -47,8 +48,8 @@ pub struct LastTime {
     pub longest_leaderless_ms: Option<u64>,
 }
 
-impl From<plan::LastTime> for LastTime {
-    fn from(last: plan::LastTime) -> Self {
+impl From<plan::LastRun> for LastRun {
+    fn from(last: plan::LastRun) -> Self {
         Self { ended_at: last.ended_at.rfc3339(), took_s: last.took_s, longest_leaderless_ms: last.longest_leaderless_ms }
     }
 }
@@ -57,13 +58,13 @@ impl From<menagerie_model::plan::Plan> for Plan {
     fn from(plan: menagerie_model::plan::Plan) -> Self {
         Self {
             action: plan.intent.action().key(),
-            verdict: word(&plan.verdict),
-            guards: plan.guards.into_iter().map(GuardSaid::from).collect(),
-            steps: plan.steps.into_iter().map(Planned::from).collect(),
-            writes: plan.writes.into_iter().map(Written::from).collect(),
+            verdict: variant_name(&plan.verdict),
+            guards: plan.guards.into_iter().map(GuardResult::from).collect(),
+            steps: plan.steps.into_iter().map(PlanStep::from).collect(),
+            writes: plan.writes.into_iter().map(ObjectDiff::from).collect(),
             fingerprint: plan.fingerprint,
             planned_at: plan.planned_at.rfc3339(),
-            last_time: plan.last.map(LastTime::from),
+            last_time: plan.last.map(LastRun::from),
             cluster: plan.ensemble.cluster,
             namespace: plan.ensemble.namespace,
             ensemble: plan.ensemble.name,
@@ -74,7 +75,8 @@ impl From<menagerie_model::plan::Plan> for Plan {
 /// The result of a safety check.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"outcome": "passes", "fact": "All 3 voters serve.", "note": ""}))]
-pub struct GuardSaid {
+#[schema(as = GuardSaid)]
+pub struct GuardResult {
     /// `blocks`, `warns` or `passes`.
     pub outcome: String,
     pub fact: String,
@@ -82,9 +84,13 @@ pub struct GuardSaid {
     pub note: String,
 }
 
-impl From<Guard> for GuardSaid {
+impl From<Guard> for GuardResult {
     fn from(guard: Guard) -> Self {
-        Self { outcome: word(&guard.outcome), fact: (ENGLISH.plan.guard)(&guard.fact), note: (ENGLISH.plan.guard_note)(&guard.fact) }
+        Self {
+            outcome: variant_name(&guard.outcome),
+            fact: (ENGLISH.plan.guard)(&guard.fact),
+            note: (ENGLISH.plan.guard_note)(&guard.fact),
+        }
     }
 }
 
@@ -92,7 +98,8 @@ impl From<Guard> for GuardSaid {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"says": "Member 1 · zk-orders-0", "quorum": "3 voters, 2 serving, 2 needed, 1 down; survives 0", "aboutS": 20}))]
-pub struct Planned {
+#[schema(as = Planned)]
+pub struct PlanStep {
     pub says: String,
     /// A description of the voters during the step.
     pub quorum: String,
@@ -100,17 +107,18 @@ pub struct Planned {
     pub about_s: u16,
 }
 
-impl From<PlannedStep> for Planned {
-    fn from(planned: PlannedStep) -> Self {
-        let quorum = (ENGLISH.strip.says)(&planned.during);
-        Self { says: (ENGLISH.plan.step)(&planned.step), quorum, about_s: planned.about_s }
+impl From<PlannedStep> for PlanStep {
+    fn from(step: PlannedStep) -> Self {
+        let quorum = (ENGLISH.quorum_bar.describe)(&step.during);
+        Self { says: (ENGLISH.plan.step)(&step.step), quorum, about_s: step.estimate_s }
     }
 }
 
 /// The diff of an object that would be written. It never contains secrets.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"object": "StatefulSet orders/zk-orders", "step": 1, "diff": ["-  replicas: 3", "+  replicas: 5"]}))]
-pub struct Written {
+#[schema(as = Written)]
+pub struct ObjectDiff {
     /// The object's kind and name.
     pub object: String,
     /// The zero-based index of the step that writes the object.
@@ -119,7 +127,7 @@ pub struct Written {
     pub diff: Vec<String>,
 }
 
-impl From<Write> for Written {
+impl From<Write> for ObjectDiff {
     fn from(write: Write) -> Self {
         let line = |line| match line {
             DiffLine::Same(text) => format!(" {text}"),

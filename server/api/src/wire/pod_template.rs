@@ -1,8 +1,8 @@
-use menagerie_model::action::{forms::PodTemplatePage, pod_template::PresentPod};
+use menagerie_model::action::{forms::PodTemplatePage, pod_template::CurrentPodField};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::member::word;
+use super::member::variant_name;
 
 /// An ensemble's current pod template.
 #[derive(Serialize, ToSchema)]
@@ -48,8 +48,8 @@ impl From<PodTemplatePage> for PodTemplate {
     }
 }
 
-impl From<PresentPod> for PodField {
-    fn from(field: PresentPod) -> Self {
-        Self { key: field.key.key(), value: field.value, refused: field.refused.map(|why| word(&why)) }
+impl From<CurrentPodField> for PodField {
+    fn from(field: CurrentPodField) -> Self {
+        Self { key: field.key.key(), value: field.value, refused: field.refused.map(|reason| variant_name(&reason)) }
     }
 }

@@ -1,9 +1,9 @@
 use menagerie_i18n::ENGLISH;
-use menagerie_model::{error::AppError, znode::change::ZnodeObstacle};
+use menagerie_model::{error::AppError, znode::change::ZnodeBlocker};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::document::kinds;
+use crate::document::problem_kinds;
 
 /// An error response (RFC 9457).
 #[derive(Serialize, ToSchema)]
@@ -42,8 +42,8 @@ pub struct Problem {
 
 impl Problem {
     /// Describes an error kind in English.
-    pub fn of(kind: &AppError) -> Self {
-        let said = (ENGLISH.problem.of)(kind);
+    pub fn new(kind: &AppError) -> Self {
+        let message = (ENGLISH.problem.describe)(kind);
         let (field, operation, request_id) = match kind {
             AppError::Invalid { field, .. } => (Some(field.key().to_owned()), None, None),
             AppError::BadParameter { name, .. } => (Some(name.clone()), None, None),
@@ -52,15 +52,15 @@ impl Problem {
             _ => (None, None, None),
         };
         let skipped = match kind {
-            AppError::ZnodeBlocked { obstacle: ZnodeObstacle::NothingToClear { skipped }, .. } => Some(*skipped),
+            AppError::ZnodeBlocked { blocker: ZnodeBlocker::NothingToClear { skipped }, .. } => Some(*skipped),
             _ => None,
         };
         let key = kind.key();
         Self {
             r#type: format!("urn:menagerie:{key}"),
-            title: said.what,
+            title: message.message,
             status: kind.status(),
-            detail: said.so,
+            detail: message.advice,
             kind: key,
             field,
             operation,
@@ -71,5 +71,8 @@ impl Problem {
 }
 
 fn kind_schema() -> utoipa::openapi::schema::Object {
-    utoipa::openapi::schema::ObjectBuilder::new().schema_type(utoipa::openapi::schema::Type::String).enum_values(Some(kinds())).build()
+    utoipa::openapi::schema::ObjectBuilder::new()
+        .schema_type(utoipa::openapi::schema::Type::String)
+        .enum_values(Some(problem_kinds()))
+        .build()
 }

@@ -50,7 +50,7 @@ pub struct Delivery {
 }
 
 impl From<alert::Delivery> for Delivery {
-    fn from(alert::Delivery { id, receiver, at, tries, fault, alerts, .. }: alert::Delivery) -> Self {
-        Self { id, receiver, at: at.rfc3339(), attempts: tries, alerts, failure: fault.map(ENGLISH.alerts.fault) }
+    fn from(alert::Delivery { id, receiver, at, tries: attempts, error, alerts, .. }: alert::Delivery) -> Self {
+        Self { id, receiver, at: at.rfc3339(), attempts, alerts, failure: error.map(ENGLISH.alerts.delivery_error) }
     }
 }

@@ -1,11 +1,11 @@
 use menagerie_model::action::{
     forms::ConfigurePage,
-    setting::{PresentSetting, SettingEffect},
+    setting::{CurrentSetting, SettingEffect},
 };
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::member::word;
+use super::member::variant_name;
 
 /// An ensemble's current settings.
 #[derive(Serialize, ToSchema)]
@@ -51,15 +51,15 @@ impl From<ConfigurePage> for Settings {
     }
 }
 
-impl From<PresentSetting> for Setting {
-    fn from(setting: PresentSetting) -> Self {
+impl From<CurrentSetting> for Setting {
+    fn from(setting: CurrentSetting) -> Self {
         Self {
             key: setting.key.key(),
             value: setting.value,
             default: setting.default,
-            unit: word(&setting.key.setting().unit),
-            least: setting.bounds.map(|(least, _)| least),
-            most: setting.bounds.map(|(_, most)| most),
+            unit: variant_name(&setting.key.setting().unit),
+            least: setting.bounds.map(|(min, _)| min),
+            most: setting.bounds.map(|(_, max)| max),
             changeable: setting.effect == SettingEffect::Restart,
         }
     }

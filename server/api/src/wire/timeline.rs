@@ -7,7 +7,7 @@ use menagerie_model::ensemble::{
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::member::word;
+use super::member::variant_name;
 
 /// A page of an ensemble's timeline.
 #[derive(Serialize, ToSchema)]
@@ -86,9 +86,9 @@ impl From<series::Series> for Series {
     fn from(series: series::Series) -> Self {
         let line = |line: &series::Line| {
             let values = line.values.iter().map(|value| value.map(|value| line.metric.in_base_unit(value))).collect();
-            SeriesLine { myid: line.myid, metric: word(&line.metric), values }
+            SeriesLine { myid: line.myid, metric: variant_name(&line.metric), values }
         };
-        let lines = Metric::charted().flat_map(|metric| series.of(metric)).map(line).collect();
+        let lines = Metric::charted().flat_map(|metric| series.lines_for(metric)).map(line).collect();
         Self { starts_at: series.from.rfc3339(), step_seconds: series.step_ms / 1_000, lines }
     }
 }

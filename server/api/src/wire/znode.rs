@@ -94,11 +94,11 @@ impl From<Acl> for AclEntry {
 
 impl From<ZnodePage> for Znode {
     fn from(page: ZnodePage) -> Self {
-        let s = page.stat;
+        let stat = page.stat;
         let data = page.data.map(|data| Data {
             bytes: data.bytes,
             null: data.is_null,
-            packing: data.packing.map(|(packing, _)| packing.name()),
+            packing: data.compression.map(|(packing, _)| packing.name()),
             form: data.form.key().to_owned(),
             text: data.text,
             shown_bytes: data.shown_bytes,
@@ -106,17 +106,17 @@ impl From<ZnodePage> for Znode {
         Self {
             path: page.path.to_string(),
             stat: Stat {
-                czxid: s.czxid.to_string(),
-                mzxid: s.mzxid.to_string(),
-                pzxid: s.pzxid.to_string(),
-                ctime: s.ctime.rfc3339(),
-                mtime: s.mtime.rfc3339(),
-                version: s.version,
-                cversion: s.cversion,
-                aversion: s.aversion,
-                ephemeral_owner: s.ephemeral_owner,
-                data_length: s.data_length,
-                num_children: s.num_children,
+                czxid: stat.czxid.to_string(),
+                mzxid: stat.mzxid.to_string(),
+                pzxid: stat.pzxid.to_string(),
+                ctime: stat.ctime.rfc3339(),
+                mtime: stat.mtime.rfc3339(),
+                version: stat.version,
+                cversion: stat.cversion,
+                aversion: stat.aversion,
+                ephemeral_owner: stat.ephemeral_owner,
+                data_length: stat.data_length,
+                num_children: stat.num_children,
             },
             data,
             acl_skipped: page.acl_skipped,
@@ -188,7 +188,7 @@ pub struct ZnodeDifference {
 }
 
 impl From<Difference> for ZnodeDifference {
-    fn from(Difference { below, here, there }: Difference) -> Self {
+    fn from(Difference { relative_path: below, bytes: here, other_bytes: there }: Difference) -> Self {
         Self { below, here, there }
     }
 }

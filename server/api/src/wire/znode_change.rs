@@ -1,9 +1,9 @@
 use menagerie_model::znode::{
     change,
-    change::{Cleared, NoUndo, ZnodeChanged},
+    change::{ClearOutcome, NoUndo, ZnodeChangeRecord},
     page::ZnodeChangePage,
 };
-use menagerie_service::znode::Changed;
+use menagerie_service::znode::AppliedChange;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -11,7 +11,8 @@ use utoipa::ToSchema;
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"number": 4711, "path": "/config/orders", "below": null, "noUndo": null, "locksOut": false, "countersBehind": [], "cleared": null}))]
-pub struct ZnodeChangeMade {
+#[schema(as = ZnodeChangeMade)]
+pub struct ZnodeChangeResult {
     /// The change's number in the audit log, used to undo it; null in a dry run.
     #[schema(example = 4711)]
     pub number: Option<i64>,
@@ -19,7 +20,7 @@ pub struct ZnodeChangeMade {
     #[schema(example = "/config/orders")]
     pub path: String,
     /// A summary of the subtree; null if there is none, or once the change has been applied.
-    pub below: Option<ZnodesBelow>,
+    pub below: Option<Subtree>,
     /// Why the change cannot be undone: `too_large`, `secret`, `unreadable`, `ephemeral` or `nothing_deleted`. Null if it can.
     pub no_undo: Option<&'static str>,
     /// In a dry run of an ACL change, whether Menagerie could lose READ or ADMIN and so be unable to undo it.
@@ -44,7 +45,8 @@ pub struct ChildrenCleared {
 /// A summary of a znode and its descendants.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"count": 2, "bytes": 18, "ephemeral": 0, "first": ["/config/orders", "/config/orders/eu"], "newest": "0x100000042"}))]
-pub struct ZnodesBelow {
+#[schema(as = ZnodesBelow)]
+pub struct Subtree {
     /// The number of znodes, including the subtree's root.
     pub count: u64,
     /// The total data size.
@@ -79,26 +81,26 @@ pub struct ZnodeChangeRow {
     pub undone: bool,
 }
 
-impl From<Changed> for ZnodeChangeMade {
-    fn from(changed: Changed) -> Self {
+impl From<AppliedChange> for ZnodeChangeResult {
+    fn from(change: AppliedChange) -> Self {
         Self {
-            number: Some(changed.number),
-            path: changed.path.to_string(),
+            number: Some(change.number),
+            path: change.path.to_string(),
             below: None,
-            no_undo: changed.no_undo.map(NoUndo::key),
+            no_undo: change.no_undo.map(NoUndo::key),
             locks_out: false,
-            counters_behind: changed.counters_behind.into_iter().map(String::from).collect(),
-            cleared: changed.cleared.map(|Cleared { deleted, skipped, remaining }| ChildrenCleared { deleted, skipped, remaining }),
+            counters_behind: change.counters_behind.into_iter().map(String::from).collect(),
+            cleared: change.cleared.map(|ClearOutcome { deleted, skipped, remaining }| ChildrenCleared { deleted, skipped, remaining }),
         }
     }
 }
 
-impl ZnodeChangeMade {
-    pub fn planned(page: ZnodeChangePage) -> Self {
+impl ZnodeChangeResult {
+    pub fn from_plan(page: ZnodeChangePage) -> Self {
         Self {
             number: None,
             path: page.path.to_string(),
-            below: page.below.map(ZnodesBelow::from),
+            below: page.subtree.map(Subtree::from),
             no_undo: page.no_undo.map(NoUndo::key),
             locks_out: page.locks_out,
             counters_behind: page.counters_behind.into_iter().map(String::from).collect(),
@@ -107,21 +109,21 @@ impl ZnodeChangeMade {
     }
 }
 
-impl From<change::Below> for ZnodesBelow {
-    fn from(below: change::Below) -> Self {
-        let first = below.first.iter().map(ToString::to_string).collect();
+impl From<change::SubtreeSummary> for Subtree {
+    fn from(subtree: change::SubtreeSummary) -> Self {
+        let first = subtree.first.iter().map(ToString::to_string).collect();
         Self {
-            count: below.count,
-            bytes: below.bytes,
-            ephemeral: below.ephemeral,
+            count: subtree.count,
+            bytes: subtree.bytes,
+            ephemeral: subtree.ephemeral,
             first,
-            newest: below.newest.map(|zxid| zxid.to_string()),
+            newest: subtree.newest.map(|zxid| zxid.to_string()),
         }
     }
 }
 
-impl From<ZnodeChanged> for ZnodeChangeRow {
-    fn from(change: ZnodeChanged) -> Self {
+impl From<ZnodeChangeRecord> for ZnodeChangeRow {
+    fn from(change: ZnodeChangeRecord) -> Self {
         Self {
             number: change.number,
             at: change.at.rfc3339(),

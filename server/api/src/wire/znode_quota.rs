@@ -1,9 +1,9 @@
 use menagerie_core::error::Result;
-use menagerie_model::znode::change::{Quota, QuotaLimit, ZnodeChange, ZnodeDeed, ZnodeForm};
+use menagerie_model::znode::change::{Quota, QuotaLimit, ZnodeAction, ZnodeChange, ZnodeForm};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::znode_asked::read;
+use super::znode_request::parse_form;
 
 /// A subtree's quota and current usage.
 #[derive(Serialize, ToSchema)]
@@ -74,17 +74,17 @@ pub struct SetZnodeQuota {
 }
 
 impl SetZnodeQuota {
-    pub fn change(&self) -> Result<ZnodeChange> {
-        let typed = |number: Option<u64>| number.map(|number| number.to_string()).unwrap_or_default();
+    pub fn to_change(&self) -> Result<ZnodeChange> {
+        let to_text = |number: Option<u64>| number.map(|number| number.to_string()).unwrap_or_default();
         let form = ZnodeForm {
             path: self.path.clone(),
-            znodes: typed(self.znodes),
-            bytes: typed(self.bytes),
-            hard_znodes: typed(self.hard_znodes),
-            hard_bytes: typed(self.hard_bytes),
+            znodes: to_text(self.znodes),
+            bytes: to_text(self.bytes),
+            hard_znodes: to_text(self.hard_znodes),
+            hard_bytes: to_text(self.hard_bytes),
             version: self.version.map(|version| version.to_string()).unwrap_or_default(),
             ..ZnodeForm::default()
         };
-        read(&form, ZnodeDeed::Quota, None)
+        parse_form(&form, ZnodeAction::Quota, None)
     }
 }

@@ -1,13 +1,13 @@
 use menagerie_core::error::Result;
 use menagerie_model::{
     action::create::Field,
-    znode::{Acl, ZnodePath, change::ZnodeFault},
+    znode::{Acl, ZnodePath, change::ZnodeInputError},
 };
-use menagerie_service::znode::{Counter, Imported, Record};
+use menagerie_service::znode::{Counter, ImportSummary, Record};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::znode_asked::{bytes, wrong};
+use super::znode_request::{decode_data, invalid_field};
 
 /// A znode in an export or import.
 #[derive(Deserialize, ToSchema)]
@@ -54,8 +54,8 @@ pub struct ZnodeCounter {
 }
 
 impl ZnodeCounter {
-    pub fn read(self) -> Result<Counter> {
-        let parent = ZnodePath::parse_input(&self.path).map_err(|fault| wrong(Field::Path, ZnodeFault::Path(fault)))?;
+    pub fn parse(self) -> Result<Counter> {
+        let parent = ZnodePath::parse_input(&self.path).map_err(|error| invalid_field(Field::Path, ZnodeInputError::Path(error)))?;
         Ok(Counter { parent, next: self.sequence })
     }
 }
@@ -105,19 +105,20 @@ pub struct ZnodesImported {
 }
 
 impl ZnodeRecord {
-    pub fn read(self) -> Result<Record> {
-        let path = ZnodePath::parse_input(&self.path).map_err(|fault| wrong(Field::Path, ZnodeFault::Path(fault)))?;
-        let data = bytes(self.text.as_deref(), self.base64.as_deref())?;
+    pub fn parse(self) -> Result<Record> {
+        let path = ZnodePath::parse_input(&self.path).map_err(|error| invalid_field(Field::Path, ZnodeInputError::Path(error)))?;
+        let data = decode_data(self.text.as_deref(), self.base64.as_deref())?;
         let entries = if self.acl.is_empty() { vec!["world:anyone:cdrwa".to_owned()] } else { self.acl };
-        let entry = |entry: String| entry.parse::<Acl>().map_err(|_| wrong(Field::Acl, ZnodeFault::bad_acl_entry(&entry)));
+        let entry = |entry: String| entry.parse::<Acl>().map_err(|_| invalid_field(Field::Acl, ZnodeInputError::bad_acl_entry(&entry)));
         let acl = entries.into_iter().map(entry).collect::<Result<_>>()?;
         Ok(Record { sequence: self.sequence, keeps_data: self.keep_data, ..Record::new(path, data, self.null, acl) })
     }
 }
 
-impl From<Imported> for ZnodesImported {
-    fn from(imported: Imported) -> Self {
-        let Imported { number, created, replaced, same, conflicts, first, counters_behind } = imported;
+impl From<ImportSummary> for ZnodesImported {
+    fn from(imported: ImportSummary) -> Self {
+        let ImportSummary { audit_number: number, created, replaced, unchanged: same, conflicts, first_conflicts: first, counters_behind } =
+            imported;
         Self {
             number,
             created,
@@ -138,9 +139,9 @@ mod tests {
     fn exported_record_round_trips() {
         for data in [b"".to_vec(), b"text\nwith lines".to_vec(), vec![0, 255, 10], "\u{1}ü".into()] {
             let record = Record::new(ZnodePath::parse("/a b/ü").unwrap(), data, Some(false), vec!["ip:10.0.0.0/8:r".parse().unwrap()]);
-            let line = record.line();
+            let line = record.to_line();
             assert_eq!(line.lines().count(), 1);
-            assert_eq!(serde_json::from_str::<ZnodeRecord>(&line).unwrap().read().unwrap(), record);
+            assert_eq!(serde_json::from_str::<ZnodeRecord>(&line).unwrap().parse().unwrap(), record);
         }
     }
 }

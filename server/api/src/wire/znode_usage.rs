@@ -1,5 +1,5 @@
 use menagerie_model::znode::{
-    usage::{Branch, Wide},
+    usage::{Branch, WideParent},
     usage_page::UsagePage,
 };
 use serde::Serialize;
@@ -55,19 +55,19 @@ pub struct WideZnode {
 }
 
 impl From<UsagePage> for ZnodeUsage {
-    fn from(UsagePage { now, earlier, .. }: UsagePage) -> Self {
+    fn from(UsagePage { now: current, earlier, .. }: UsagePage) -> Self {
         let branch = |Branch { path, bytes, znodes, children, is_estimate }| {
             let (earlier_bytes, earlier_znodes) =
-                earlier.as_ref().and_then(|earlier| earlier.branch(&path)).map(|was| (was.bytes, was.znodes)).unzip();
+                earlier.as_ref().and_then(|earlier| earlier.branch(&path)).map(|previous| (previous.bytes, previous.znodes)).unzip();
             ZnodeBranch { path: path.into(), bytes, znodes, children, estimated: is_estimate, earlier_bytes, earlier_znodes }
         };
-        let wide = |Wide { path, children, list_bytes }| WideZnode { path: path.into(), children, list_bytes };
+        let wide = |WideParent { path, children, list_bytes }| WideZnode { path: path.into(), children, list_bytes };
         Self {
-            total: branch(now.total),
-            branches: now.branches.into_iter().map(branch).collect(),
-            wide: now.wide.into_iter().map(wide).collect(),
-            read: now.read,
-            partial: now.is_partial,
+            total: branch(current.total),
+            branches: current.branches.into_iter().map(branch).collect(),
+            wide: current.wide.into_iter().map(wide).collect(),
+            read: current.read,
+            partial: current.is_partial,
             earlier_at: earlier.map(|earlier| earlier.at.rfc3339()),
         }
     }

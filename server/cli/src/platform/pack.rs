@@ -10,14 +10,18 @@ use ruzstd::encoding::{CompressionLevel, compress_to_vec};
 use crate::Failure;
 
 /// Reads an archive unchanged, or packs a folder into one.
-pub fn archive(file: &Path) -> Result<Vec<u8>, Failure> {
-    let failed = |error| Failure::Usage(format!("could not read {}: {error}", file.display()));
-    if fs::metadata(file).map_err(failed)?.is_dir() { folder(file).map_err(failed) } else { fs::read(file).map_err(failed) }
+pub fn read_or_pack(file: &Path) -> Result<Vec<u8>, Failure> {
+    let read_error = |error| Failure::Usage(format!("could not read {}: {error}", file.display()));
+    if fs::metadata(file).map_err(read_error)?.is_dir() {
+        pack_folder(file).map_err(read_error)
+    } else {
+        fs::read(file).map_err(read_error)
+    }
 }
 
-fn folder(root: &Path) -> std::io::Result<Vec<u8>> {
+fn pack_folder(root: &Path) -> std::io::Result<Vec<u8>> {
     let mut tar = tar::Builder::new(Vec::new());
-    for path in files(root)? {
+    for path in list_files(root)? {
         let bytes = fs::read(&path)?;
         let mut header = tar::Header::new_gnu();
         header.set_mode(0o644);
@@ -28,8 +32,8 @@ fn folder(root: &Path) -> std::io::Result<Vec<u8>> {
 }
 
 /// Lists files recursively, sorted. Skips symlinks and, like OpenSaola's CLI, hidden entries.
-fn files(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
-    let mut found = Vec::new();
+fn list_files(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
+    let mut files = Vec::new();
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         if entry.file_name().to_string_lossy().starts_with('.') {
@@ -37,13 +41,13 @@ fn files(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
         }
         let kind = entry.file_type()?;
         if kind.is_dir() {
-            found.extend(files(&entry.path())?);
+            files.extend(list_files(&entry.path())?);
         } else if kind.is_file() {
-            found.push(entry.path());
+            files.push(entry.path());
         }
     }
-    found.sort();
-    Ok(found)
+    files.sort();
+    Ok(files)
 }
 
 #[cfg(test)]
@@ -59,12 +63,12 @@ mod tests {
         for file in ["metadata.yaml", "baselines/a.yaml", "baselines/.git/config", ".hidden"] {
             fs::write(folder.path().join(file), file).unwrap();
         }
-        let packed = archive(folder.path()).unwrap();
+        let packed = read_or_pack(folder.path()).unwrap();
         let mut tar = Vec::new();
         ruzstd::decoding::StreamingDecoder::new(packed.as_slice()).unwrap().read_to_end(&mut tar).unwrap();
         let mut archive = tar::Archive::new(tar.as_slice());
         let names: Vec<String> = archive.entries().unwrap().map(|entry| entry.unwrap().path().unwrap().display().to_string()).collect();
         assert_eq!(names, ["package/baselines/a.yaml", "package/metadata.yaml"]);
-        assert!(matches!(super::archive(Path::new("/nowhere")), Err(Failure::Usage(_))));
+        assert!(matches!(read_or_pack(Path::new("/nowhere")), Err(Failure::Usage(_))));
     }
 }

@@ -4,25 +4,25 @@ use serde_json::Value;
 
 use super::super::{
     Failure,
-    ask::{below, print},
-    client::{Lines, Remote},
+    client::{ApiClient, Lines},
+    run::{ensemble_path, print},
 };
 
 pub struct Export<'a> {
-    remote: &'a Remote,
-    address: Vec<&'a str>,
+    client: &'a ApiClient,
+    endpoint: Vec<&'a str>,
     /// The root of the exported subtree.
     pub root: &'a str,
     lines: Lines,
     /// The last path in the current response. A response that fails before its first znode isn't retried.
-    last: Option<String>,
+    last_path: Option<String>,
 }
 
 impl<'a> Export<'a> {
-    pub async fn begin(remote: &'a Remote, ensemble: &'a str, root: &'a str) -> Result<Self, Failure> {
-        let address = below(ensemble, &["znode", "export"])?;
-        let lines = remote.lines(&address, &[("path", root)]).await?;
-        Ok(Self { remote, address, root, lines, last: None })
+    pub async fn start(client: &'a ApiClient, ensemble: &'a str, root: &'a str) -> Result<Self, Failure> {
+        let endpoint = ensemble_path(ensemble, &["znode", "export"])?;
+        let lines = client.get_lines(&endpoint, &[("path", root)]).await?;
+        Ok(Self { client, endpoint, root, lines, last_path: None })
     }
 
     /// Returns the next line and its parsed znode, or `None` at the end.
@@ -31,15 +31,15 @@ impl<'a> Export<'a> {
             match self.lines.next().await {
                 Ok(None) => return Ok(None),
                 Ok(Some(line)) => {
-                    let unreadable = |error| Failure::Failed(format!("could not read the server's response: {error}"));
-                    let znode: Value = serde_json::from_str(&line).map_err(unreadable)?;
-                    self.last = znode["path"].as_str().map(str::to_owned);
+                    let parse_error = |error| Failure::Failed(format!("could not read the server's response: {error}"));
+                    let znode: Value = serde_json::from_str(&line).map_err(parse_error)?;
+                    self.last_path = znode["path"].as_str().map(str::to_owned);
                     return Ok(Some((line, znode)));
                 }
-                Err(broken) => {
-                    let after = self.last.take().ok_or(broken)?;
+                Err(failure) => {
+                    let after = self.last_path.take().ok_or(failure)?;
                     let query = [("path", self.root), ("after", &after)];
-                    self.lines = self.remote.patiently(async || self.remote.lines(&self.address, &query).await).await?;
+                    self.lines = self.client.with_retries(async || self.client.get_lines(&self.endpoint, &query).await).await?;
                 }
             }
         }

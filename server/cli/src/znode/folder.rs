@@ -11,7 +11,7 @@ use std::{
 };
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_model::znode::{ZnodePath, change::MOST_BYTES};
+use menagerie_model::znode::{ZnodePath, change::MAX_DATA_BYTES};
 use serde_json::{Value, json};
 
 use super::{super::Failure, export::Export};
@@ -25,23 +25,23 @@ const SEQUENCE: &str = "%sequence";
 
 /// Writes an export into `to`, which represents its root. Znodes left over from an earlier export are removed once the export is complete.
 pub(crate) async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failure> {
-    let failed = |folder: &Path, error| Failure::Failed(format!("could not write {}: {error}", folder.display()));
-    let mut gone = BTreeSet::new();
+    let write_error = |folder: &Path, error| Failure::Failed(format!("could not write {}: {error}", folder.display()));
+    let mut stale = BTreeSet::new();
     while let Some((_, znode)) = export.next().await? {
         let path = znode["path"].as_str().unwrap_or_default();
         let names = path.strip_prefix(export.root).unwrap_or(path).split('/').filter(|name| !name.is_empty());
-        let folder = names.fold(to.to_owned(), |folder, name| folder.join(escaped(name)));
+        let folder = names.fold(to.to_owned(), |folder, name| folder.join(escape(name)));
         // If the folder exists but wasn't listed, it belongs to another znode whose name the file system treats as equal.
-        if !gone.remove(&folder) && folder != to && folder.exists() {
+        if !stale.remove(&folder) && folder != to && folder.exists() {
             let advice = "this file system can't distinguish its name from another in that folder. Remove the other, or export to a file";
-            return Err(failed(&folder, io::Error::other(advice)));
+            return Err(write_error(&folder, io::Error::other(advice)));
         }
-        gone.extend(write_one(&folder, &znode).and_then(|()| children(&folder)).map_err(|error| failed(&folder, error))?);
+        stale.extend(write_znode(&folder, &znode).and_then(|()| subfolders(&folder)).map_err(|error| write_error(&folder, error))?);
     }
-    gone.iter().try_for_each(|folder| remove(folder).map_err(|error| failed(folder, error)))
+    stale.iter().try_for_each(|folder| remove(folder).map_err(|error| write_error(folder, error)))
 }
 
-fn write_one(folder: &Path, znode: &Value) -> io::Result<()> {
+fn write_znode(folder: &Path, znode: &Value) -> io::Result<()> {
     fs::create_dir_all(folder)?;
     match znode["base64"].as_str() {
         Some(base64) => fs::write(folder.join(DATA), STANDARD.decode(base64).map_err(io::Error::other)?),
@@ -56,7 +56,7 @@ fn write_one(folder: &Path, znode: &Value) -> io::Result<()> {
 fn write_or_remove(file: &Path, text: Option<String>) -> io::Result<()> {
     match text {
         Some(text) => fs::write(file, text),
-        None => unless(ErrorKind::NotFound, fs::remove_file(file)),
+        None => ignore_error(ErrorKind::NotFound, fs::remove_file(file)),
     }
 }
 
@@ -65,25 +65,25 @@ fn remove(folder: &Path) -> io::Result<()> {
     if !folder.join(ACL).exists() {
         return Ok(());
     }
-    children(folder)?.iter().try_for_each(|child| remove(child))?;
-    [DATA, ACL, NULL, SEQUENCE].iter().try_for_each(|name| unless(ErrorKind::NotFound, fs::remove_file(folder.join(name))))?;
-    unless(ErrorKind::DirectoryNotEmpty, fs::remove_dir(folder))
+    subfolders(folder)?.iter().try_for_each(|child| remove(child))?;
+    [DATA, ACL, NULL, SEQUENCE].iter().try_for_each(|name| ignore_error(ErrorKind::NotFound, fs::remove_file(folder.join(name))))?;
+    ignore_error(ErrorKind::DirectoryNotEmpty, fs::remove_dir(folder))
 }
 
 /// Reads the znodes in `from`, which represents the root: parents first, siblings by name. Calls `on_skip` for each skipped entry.
-pub fn read(from: PathBuf, skip: fn(String)) -> impl Iterator<Item = Result<Value, Failure>> {
-    let mut waiting = vec![(from, ZnodePath::root())];
+pub fn read(from: PathBuf, on_skip: fn(String)) -> impl Iterator<Item = Result<Value, Failure>> {
+    let mut pending = vec![(from, ZnodePath::root())];
     std::iter::from_fn(move || {
-        let (entry, path) = waiting.pop()?;
+        let (entry, path) = pending.pop()?;
         let mut read = || {
             if !entry.is_dir() {
                 return Ok(json!({ "path": path, "base64": STANDARD.encode(read_data(&entry)?) }));
             }
-            let children = list_znodes(&entry, skip)?;
+            let children = list_znodes(&entry, on_skip)?;
             if path == ZnodePath::root() && children.is_empty() && !is_exported(&entry) {
                 return Err(io::Error::other("the folder has no znodes"));
             }
-            waiting.extend(children.into_iter().rev().map(|(name, child)| (child, path.child(&name))));
+            pending.extend(children.into_iter().rev().map(|(name, child)| (child, path.child(&name))));
             read_folder(&entry, &path)
         };
         Some(read().map_err(|error: io::Error| Failure::Usage(format!("could not read {}: {error}", entry.display()))))
@@ -95,7 +95,7 @@ fn is_exported(folder: &Path) -> bool {
 }
 
 /// Returns the entries that represent znodes, keyed by znode name.
-fn list_znodes(folder: &Path, skip: fn(String)) -> io::Result<BTreeMap<String, PathBuf>> {
+fn list_znodes(folder: &Path, on_skip: fn(String)) -> io::Result<BTreeMap<String, PathBuf>> {
     let mut znodes = BTreeMap::new();
     let is_exported = is_exported(folder);
     for entry in fs::read_dir(folder)? {
@@ -112,7 +112,7 @@ fn list_znodes(folder: &Path, skip: fn(String)) -> io::Result<BTreeMap<String, P
             _ => return Err(io::Error::other(format!("{name} is neither a folder, a file, nor a link to a file"))),
         };
         match name {
-            Err(why) => skip(format!("{}: {why}", location.display())),
+            Err(reason) => on_skip(format!("{}: {reason}", location.display())),
             Ok(name) if znodes.contains_key(&name) => return Err(io::Error::other(format!("two entries map to the znode {name}"))),
             Ok(name) => {
                 ZnodePath::parse(&format!("/{name}")).map_err(|_| io::Error::other(format!("{name:?} can't be the name of a znode")))?;
@@ -124,30 +124,30 @@ fn list_znodes(folder: &Path, skip: fn(String)) -> io::Result<BTreeMap<String, P
 }
 
 fn read_folder(folder: &Path, path: &ZnodePath) -> io::Result<Value> {
-    let optional = |name| unless(ErrorKind::NotFound, read_data(&folder.join(name)));
-    let acl = String::from_utf8(optional(ACL)?).map_err(|_| io::Error::other(format!("{ACL} isn't UTF-8")))?;
+    let read_optional = |name| ignore_error(ErrorKind::NotFound, read_data(&folder.join(name)));
+    let acl = String::from_utf8(read_optional(ACL)?).map_err(|_| io::Error::other(format!("{ACL} isn't UTF-8")))?;
     let acl: Vec<&str> = acl.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|entry| !entry.is_empty()).collect();
-    let mut znode = json!({ "path": path, "base64": STANDARD.encode(optional(DATA)?), "acl": acl });
+    let mut znode = json!({ "path": path, "base64": STANDARD.encode(read_optional(DATA)?), "acl": acl });
     if folder.join(NULL).exists() {
         znode["null"] = true.into();
     } else if !is_exported(folder) {
         znode["keepData"] = true.into();
     }
-    if let Some(next) = String::from_utf8_lossy(&optional(SEQUENCE)?).split_whitespace().next() {
+    if let Some(next) = String::from_utf8_lossy(&read_optional(SEQUENCE)?).split_whitespace().next() {
         znode["sequence"] = next.parse::<u32>().map_err(|_| io::Error::other(format!("{SEQUENCE} doesn't contain a number")))?.into();
     }
     Ok(znode)
 }
 
 fn read_data(file: &Path) -> io::Result<Vec<u8>> {
-    if fs::metadata(file)?.len() > MOST_BYTES as u64 {
-        return Err(io::Error::other(format!("it has more than {MOST_BYTES} bytes, the most that can be imported as one znode")));
+    if fs::metadata(file)?.len() > MAX_DATA_BYTES as u64 {
+        return Err(io::Error::other(format!("it has more than {MAX_DATA_BYTES} bytes, the most that can be imported as one znode")));
     }
     fs::read(file)
 }
 
 /// Lists the subfolders that aren't hidden.
-fn children(folder: &Path) -> io::Result<BTreeSet<PathBuf>> {
+fn subfolders(folder: &Path) -> io::Result<BTreeSet<PathBuf>> {
     let mut children = BTreeSet::new();
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
@@ -158,13 +158,13 @@ fn children(folder: &Path) -> io::Result<BTreeSet<PathBuf>> {
     Ok(children)
 }
 
-fn escaped(name: &str) -> String {
+fn escape(name: &str) -> String {
     let name = name.replace('%', "%25");
     name.strip_prefix('.').map(|rest| format!("%2E{rest}")).unwrap_or(name)
 }
 
-fn unless<T: Default>(harmless: ErrorKind, done: io::Result<T>) -> io::Result<T> {
-    done.or_else(|error| if error.kind() == harmless { Ok(T::default()) } else { Err(error) })
+fn ignore_error<T: Default>(kind: ErrorKind, result: io::Result<T>) -> io::Result<T> {
+    result.or_else(|error| if error.kind() == kind { Ok(T::default()) } else { Err(error) })
 }
 
 #[cfg(test)]
@@ -184,7 +184,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         fs::create_dir_all(folder.path().join(".git/objects")).unwrap();
         for name in [".git", "%2E", "%data", "a"] {
-            write_one(&folder.path().join("b").join(escaped(name)), &json!({"text": "1", "acl": ["world:anyone:r"]})).unwrap();
+            write_znode(&folder.path().join("b").join(escape(name)), &json!({"text": "1", "acl": ["world:anyone:r"]})).unwrap();
         }
         let read: Vec<Value> = read(folder.path().into(), drop).map(Result::unwrap).collect();
         let paths: Vec<&str> = read.iter().map(|znode| znode["path"].as_str().unwrap()).collect();

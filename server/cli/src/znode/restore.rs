@@ -6,26 +6,26 @@ use serde_json::Value;
 
 use super::super::{
     Failure, Output,
-    ask::{below, show},
-    client::Remote,
-    table::{counters_behind, field, rows},
+    client::ApiClient,
+    run::{ensemble_path, show},
+    table::{counter_warning, field, rows},
 };
 
-const LOOK: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Starts a restore and waits for it. Fails if a znode, a subtree or a sequence counter is known to be missing.
-pub(crate) async fn restore(remote: &Remote, out: Output, ensemble: &str, wanted: &Value) -> Result<(), Failure> {
-    let address = below(ensemble, &["restores"])?;
-    let mut restore = remote.post(&address, &[], wanted).await?;
+pub(crate) async fn restore(client: &ApiClient, output: Output, ensemble: &str, request: &Value) -> Result<(), Failure> {
+    let endpoint = ensemble_path(ensemble, &["restores"])?;
+    let mut restore = client.post(&endpoint, &[], request).await?;
     while restore["state"] == "running" {
-        tokio::time::sleep(LOOK).await;
-        let all = remote.patiently(async || remote.get(&address, &[]).await).await?;
-        let own = rows(&all["items"]).find(|listed| listed["number"] == restore["number"]).cloned();
-        restore = own.ok_or_else(|| Failure::Failed("the restore is no longer listed; the audit has its result".into()))?;
+        tokio::time::sleep(POLL_INTERVAL).await;
+        let restores = client.with_retries(async || client.get(&endpoint, &[]).await).await?;
+        let current = rows(&restores["items"]).find(|item| item["number"] == restore["number"]).cloned();
+        restore = current.ok_or_else(|| Failure::Failed("the restore is no longer listed; the audit has its result".into()))?;
     }
     let [into, same, different] = ["into", "same", "different"].map(|key| field(&restore, key));
-    show(out, &restore, |_| {
-        format!("{into}: {same} znodes as in the backup, {different} different{}{}", warnings(&restore), counters_behind(&restore))
+    show(output, &restore, |_| {
+        format!("{into}: {same} znodes as in the backup, {different} different{}{}", warnings(&restore), counter_warning(&restore))
     })?;
     let failure = |text: String| Err(Failure::Failed(text));
     match restore["error"].as_str() {

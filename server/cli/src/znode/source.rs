@@ -7,11 +7,11 @@ use std::{
 };
 
 use menagerie_core::{import_file, import_file::Limits};
-use menagerie_i18n::Words;
+use menagerie_i18n::Messages;
 use menagerie_model::{
     Language,
-    action::create::{Field, FieldFault},
-    znode::change::ZnodeFault,
+    action::create::{Field, FieldError},
+    znode::change::ZnodeInputError,
 };
 use serde_json::Value;
 
@@ -31,17 +31,18 @@ pub fn read(from: &Path) -> Result<Znodes, Failure> {
     open(from, |skipped| eprintln!("warning: skipped {skipped}"))
 }
 
-fn open(from: &Path, skip: fn(String)) -> Result<Znodes, Failure> {
+fn open(from: &Path, on_skip: fn(String)) -> Result<Znodes, Failure> {
     if from.is_dir() {
-        return Ok(Box::new(folder::read(from.to_owned(), skip)));
+        return Ok(Box::new(folder::read(from.to_owned(), on_skip)));
     }
-    let failed = |error| Failure::Usage(format!("could not read {}: {error}", from.display()));
-    let source: Box<dyn Read> = if from == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(from).map_err(failed)?) };
-    let file = import_file::read(source, LIMITS).map_err(explain)?;
-    file.skipped.iter().for_each(|path| skip(format!("{path}: reserved by ZooKeeper")));
-    Ok(Box::new(file.znodes.map(|znode| znode.map_err(explain))))
+    let read_error = |error| Failure::Usage(format!("could not read {}: {error}", from.display()));
+    let source: Box<dyn Read> =
+        if from == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(from).map_err(read_error)?) };
+    let file = import_file::read(source, LIMITS).map_err(to_failure)?;
+    file.skipped.iter().for_each(|path| on_skip(format!("{path}: reserved by ZooKeeper")));
+    Ok(Box::new(file.znodes.map(|znode| znode.map_err(to_failure))))
 }
 
-fn explain(fault: ZnodeFault) -> Failure {
-    Failure::Usage((Words::of(Language::English).problem.fault)(Field::Data, &FieldFault::Znode(fault)))
+fn to_failure(error: ZnodeInputError) -> Failure {
+    Failure::Usage((Messages::for_language(Language::English).problem.field_error)(Field::Data, &FieldError::Znode(error)))
 }

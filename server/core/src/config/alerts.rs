@@ -12,7 +12,7 @@ use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Serialize};
 use url::Url;
 
-use super::{ConfigError, check::wrong, oidc};
+use super::{ConfigError, oidc, validate::invalid};
 
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -52,7 +52,7 @@ pub struct ReceiverConfig {
     /// `en` or `zh-Hans`.
     pub language: Option<String>,
     /// Hours during which warnings are deferred.
-    pub quiet: Option<QuietConfig>,
+    pub quiet: Option<QuietHours>,
 }
 
 /// A receiver's protocol.
@@ -80,7 +80,7 @@ pub enum ReceiverKind {
 
 impl ReceiverKind {
     /// Returns the name used in the configuration.
-    pub fn key(self) -> &'static str {
+    pub fn as_str(self) -> &'static str {
         match self {
             Self::Webhook => "webhook",
             Self::Slack => "slack",
@@ -97,7 +97,7 @@ impl ReceiverKind {
 /// A daily time range.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct QuietConfig {
+pub struct QuietHours {
     /// The start, inclusive.
     pub from: Time,
     /// The end, exclusive. If it is before `from`, it falls on the next day.
@@ -114,30 +114,32 @@ impl Default for AlertsConfig {
 }
 
 impl AlertsConfig {
-    pub(super) fn check(&self) -> Result<(), ConfigError> {
+    pub(super) fn validate(&self) -> Result<(), ConfigError> {
         for (i, receiver) in self.receivers.iter().enumerate() {
             let key = |name: &str| format!("alerts.receivers[{i}].{name}");
             if check_label(&receiver.name, 63).is_err() || self.receivers[..i].iter().any(|other| other.name == receiver.name) {
-                return Err(wrong(key("name"), "must be unique and contain only a–z, 0–9 and `-`"));
+                return Err(invalid(key("name"), "must be unique and contain only a–z, 0–9 and `-`"));
             }
-            oidc::one_of(&key("url"), receiver.url.as_ref(), receiver.url_file.as_deref())?;
+            oidc::require_one_source(&key("url"), receiver.url.as_ref(), receiver.url_file.as_deref())?;
             receiver.read_url(&key("url"))?;
             if !receiver.read_more_urls(&key("more_urls"))?.is_empty() && receiver.kind != ReceiverKind::Alertmanager {
-                return Err(wrong(key("more_urls"), "is only for `alertmanager`; add another receiver"));
+                return Err(invalid(key("more_urls"), "is only for `alertmanager`; add another receiver"));
             }
             if receiver.kind == ReceiverKind::Webhook || receiver.secret.is_some() {
-                oidc::one_of(&key("secret"), receiver.secret.as_ref(), receiver.secret_file.as_deref())?;
+                oidc::require_one_source(&key("secret"), receiver.secret.as_ref(), receiver.secret_file.as_deref())?;
             }
             receiver.read_secret(&key("secret"))?;
             if receiver.language.as_deref().is_some_and(|tag| Language::from_tag(tag).is_none()) {
-                return Err(wrong(key("language"), "must be `en` or `zh-Hans`"));
+                return Err(invalid(key("language"), "must be `en` or `zh-Hans`"));
             }
             if receiver.ensembles.iter().any(|scope| scope.path().is_some()) {
-                return Err(wrong(key("ensembles"), "must not contain a path, because alerts apply to whole ensembles"));
+                return Err(invalid(key("ensembles"), "must not contain a path, because alerts apply to whole ensembles"));
             }
-            for (name, all) in [("from", std::slice::from_ref(&receiver.from)), ("to", &receiver.to)] {
-                if receiver.kind == ReceiverKind::Email && (all.is_empty() || all.iter().any(|one| one.parse::<Mailbox>().is_err())) {
-                    return Err(wrong(key(name), "needs an e-mail address like ops@example.com; `to` is a list of them"));
+            for (name, mailboxes) in [("from", std::slice::from_ref(&receiver.from)), ("to", &receiver.to)] {
+                if receiver.kind == ReceiverKind::Email
+                    && (mailboxes.is_empty() || mailboxes.iter().any(|mailbox| mailbox.parse::<Mailbox>().is_err()))
+                {
+                    return Err(invalid(key(name), "needs an e-mail address like ops@example.com; `to` is a list of them"));
                 }
             }
         }
@@ -148,7 +150,7 @@ impl AlertsConfig {
 impl ReceiverConfig {
     /// Reads the current URL. Errors never include it.
     pub fn read_url(&self, key: &str) -> Result<Url, ConfigError> {
-        self.parse_url(key, &oidc::read(key, self.url.as_ref(), self.url_file.as_deref())?)
+        self.parse_url(key, &oidc::read_secret(key, self.url.as_ref(), self.url_file.as_deref())?)
     }
 
     pub fn read_more_urls(&self, key: &str) -> Result<Vec<Url>, ConfigError> {
@@ -159,19 +161,19 @@ impl ReceiverConfig {
         let schemes = if self.kind == ReceiverKind::Email { ["smtp", "smtps"] } else { ["http", "https"] };
         let url = Url::parse(text.expose_secret()).ok();
         let url = url.filter(|url| schemes.contains(&url.scheme()) && url.has_host());
-        url.ok_or_else(|| wrong(key, format!("must be a URL that starts with {}:// or {}://", schemes[0], schemes[1])))
+        url.ok_or_else(|| invalid(key, format!("must be a URL that starts with {}:// or {}://", schemes[0], schemes[1])))
     }
 
     /// Reads the current secret, if one is configured.
     pub fn read_secret(&self, key: &str) -> Result<Option<SecretString>, ConfigError> {
         (self.secret.is_some() || self.secret_file.is_some())
-            .then(|| oidc::read(key, self.secret.as_ref(), self.secret_file.as_deref()))
+            .then(|| oidc::read_secret(key, self.secret.as_ref(), self.secret_file.as_deref()))
             .transpose()
     }
 }
 
-impl QuietConfig {
-    pub fn holds(&self, now: Timestamp) -> bool {
+impl QuietHours {
+    pub fn contains(&self, now: Timestamp) -> bool {
         let time = self.time_zone.to_datetime(jiff::Timestamp::from_millisecond(now.ms()).unwrap_or_default()).time();
         if self.from <= self.to { self.from <= time && time < self.to } else { self.from <= time || time < self.to }
     }

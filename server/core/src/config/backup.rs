@@ -7,9 +7,9 @@ use secrecy::SecretString;
 use serde::Deserialize;
 use url::Url;
 
-use super::{ConfigError, check::wrong, oidc};
+use super::{ConfigError, oidc, validate::invalid};
 
-const SECRET: &str = "backup.s3.secret_access_key";
+const S3_SECRET: &str = "backup.s3.secret_access_key";
 const AZURE_KEY: &str = "backup.azure.access_key";
 
 /// Backup settings. Backups are disabled unless one of `folder`, `s3`, `gcs` and `azure` is set.
@@ -18,7 +18,7 @@ const AZURE_KEY: &str = "backup.azure.access_key";
 pub struct BackupConfig {
     /// A folder that all replicas share.
     pub folder: Option<PathBuf>,
-    pub s3: Option<BucketConfig>,
+    pub s3: Option<S3Config>,
     pub gcs: Option<GcsConfig>,
     pub azure: Option<AzureConfig>,
     /// Interval between backups of an ensemble.
@@ -36,7 +36,7 @@ pub struct BackupConfig {
 /// A bucket of an S3-compatible store.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub struct BucketConfig {
+pub struct S3Config {
     /// The endpoint URL, without the bucket; empty for Amazon S3.
     pub endpoint: String,
     pub bucket: String,
@@ -99,41 +99,41 @@ impl Default for BackupConfig {
 }
 
 impl BackupConfig {
-    pub(super) fn check(&self) -> Result<(), ConfigError> {
+    pub(super) fn validate(&self) -> Result<(), ConfigError> {
         if self.max_minutes == 0 || self.max_mib == 0 {
-            return Err(wrong(if self.max_mib == 0 { "backup.max_mib" } else { "backup.max_minutes" }, "must be above zero"));
+            return Err(invalid(if self.max_mib == 0 { "backup.max_mib" } else { "backup.max_minutes" }, "must be above zero"));
         }
-        let places =
+        let stores =
             [("folder", self.folder.is_some()), ("s3", self.s3.is_some()), ("gcs", self.gcs.is_some()), ("azure", self.azure.is_some())];
-        let mut given = places.into_iter().filter_map(|(key, is_given)| is_given.then_some(key));
-        if let (Some(first), Some(second)) = (given.next(), given.next()) {
-            return Err(wrong(format!("backup.{second}"), format!("conflicts with `backup.{first}`: choose one")));
+        let mut configured = stores.into_iter().filter_map(|(key, is_set)| is_set.then_some(key));
+        if let (Some(first), Some(second)) = (configured.next(), configured.next()) {
+            return Err(invalid(format!("backup.{second}"), format!("conflicts with `backup.{first}`: choose one")));
         }
         if let Some(s3) = &self.s3 {
             s3.url()?;
-            check_name("s3", "bucket", &s3.bucket)?;
+            validate_name("s3", "bucket", &s3.bucket)?;
             match (s3.access_key_id.trim().is_empty(), s3.has_secret()) {
-                (true, true) => return Err(wrong("backup.s3.access_key_id", "is empty")),
+                (true, true) => return Err(invalid("backup.s3.access_key_id", "is empty")),
                 (true, false) => {}
-                (false, _) => oidc::one_of(SECRET, s3.secret_access_key.as_ref(), s3.secret_access_key_file.as_deref())?,
+                (false, _) => oidc::require_one_source(S3_SECRET, s3.secret_access_key.as_ref(), s3.secret_access_key_file.as_deref())?,
             }
         }
         if let Some(gcs) = &self.gcs {
-            check_name("gcs", "bucket", &gcs.bucket)?;
+            validate_name("gcs", "bucket", &gcs.bucket)?;
         }
         if let Some(azure) = &self.azure {
             azure.url()?;
-            check_name("azure", "account", &azure.account)?;
-            check_name("azure", "container", &azure.container)?;
+            validate_name("azure", "account", &azure.account)?;
+            validate_name("azure", "container", &azure.container)?;
             if azure.access_key.is_some() {
-                oidc::one_of(AZURE_KEY, azure.access_key.as_ref(), azure.access_key_file.as_deref())?;
+                oidc::require_one_source(AZURE_KEY, azure.access_key.as_ref(), azure.access_key_file.as_deref())?;
             }
         }
         Ok(())
     }
 }
 
-impl BucketConfig {
+impl S3Config {
     /// Returns the custom endpoint, or `None` for Amazon S3.
     pub fn url(&self) -> Result<Option<Url>, ConfigError> {
         parse_endpoint("backup.s3.endpoint", &self.endpoint)
@@ -141,7 +141,9 @@ impl BucketConfig {
 
     /// Reads the current secret, if one is configured.
     pub fn read_secret(&self) -> Result<Option<SecretString>, ConfigError> {
-        self.has_secret().then(|| oidc::read(SECRET, self.secret_access_key.as_ref(), self.secret_access_key_file.as_deref())).transpose()
+        self.has_secret()
+            .then(|| oidc::read_secret(S3_SECRET, self.secret_access_key.as_ref(), self.secret_access_key_file.as_deref()))
+            .transpose()
     }
 
     const fn has_secret(&self) -> bool {
@@ -158,13 +160,13 @@ impl AzureConfig {
     /// Reads the current key, if one is configured.
     pub fn read_key(&self) -> Result<Option<SecretString>, ConfigError> {
         let has_key = self.access_key.is_some() || self.access_key_file.is_some();
-        has_key.then(|| oidc::read(AZURE_KEY, self.access_key.as_ref(), self.access_key_file.as_deref())).transpose()
+        has_key.then(|| oidc::read_secret(AZURE_KEY, self.access_key.as_ref(), self.access_key_file.as_deref())).transpose()
     }
 }
 
-fn check_name(store: &str, key: &str, name: &str) -> Result<(), ConfigError> {
+fn validate_name(store: &str, key: &str, name: &str) -> Result<(), ConfigError> {
     if name.is_empty() || !name.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c)) {
-        return Err(wrong(
+        return Err(invalid(
             format!("backup.{store}.{key}"),
             format!("must be the {key}'s name alone; folders go into `backup.{store}.prefix`"),
         ));
@@ -177,5 +179,5 @@ fn parse_endpoint(key: &str, endpoint: &str) -> Result<Option<Url>, ConfigError>
         return Ok(None);
     }
     let url = Url::parse(endpoint).ok().filter(|url| ["http", "https"].contains(&url.scheme()) && url.username().is_empty());
-    url.map(Some).ok_or_else(|| wrong(key, "must be a URL like https://s3.example"))
+    url.map(Some).ok_or_else(|| invalid(key, "must be a URL like https://s3.example"))
 }

@@ -16,53 +16,53 @@ use serde::de::DeserializeOwned;
 
 const PREFIX: &str = "MENAGERIE_";
 /// Lists grow one element at a time, so no real configuration reaches this.
-const LONGEST_LIST: usize = 1_000;
+const MAX_LIST_LENGTH: usize = 1_000;
 
 /// The configuration variables, by key path.
 #[derive(Clone, Debug)]
 pub(super) struct Environment {
-    typed: BTreeMap<Vec<String>, String>,
+    raw_values: BTreeMap<Vec<String>, String>,
     /// The file's values, so that variables can modify its lists.
     file: Dict,
-    values: BTreeSet<Vec<String>>,
+    non_string_keys: BTreeSet<Vec<String>>,
 }
 
 impl Environment {
     /// Reads the variables whose first segment is a known key. Unrelated ones share the prefix (build cache, test cluster).
     pub fn read(is_key: impl Fn(&str) -> bool) -> Self {
         let variables = env::vars_os().filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)));
-        Self::of(variables, is_key)
+        Self::new(variables, is_key)
     }
 
-    pub fn of(variables: impl Iterator<Item = (String, String)>, is_key: impl Fn(&str) -> bool) -> Self {
+    pub fn new(variables: impl Iterator<Item = (String, String)>, is_key: impl Fn(&str) -> bool) -> Self {
         let path = |name: &str| -> Option<Vec<String>> {
             let rest = name.get(..PREFIX.len()).filter(|start| start.eq_ignore_ascii_case(PREFIX)).map(|start| &name[start.len()..])?;
             Some(rest.to_ascii_lowercase().split("__").map(str::to_owned).collect())
         };
-        let typed = variables.filter_map(|(name, text)| Some((path(&name).filter(|path| is_key(&path[0]))?, text))).collect();
-        Self { typed, file: Dict::new(), values: BTreeSet::new() }
+        let raw_values = variables.filter_map(|(name, text)| Some((path(&name).filter(|path| is_key(&path[0]))?, text))).collect();
+        Self { raw_values, file: Dict::new(), non_string_keys: BTreeSet::new() }
     }
 
     /// Merges the environment over the file, calls `apply_overrides`, and deserialises the result.
-    pub fn extract<T: DeserializeOwned>(mut self, file: Figment, last: impl Fn(Figment) -> Figment) -> Result<T, Box<Error>> {
+    pub fn extract<T: DeserializeOwned>(mut self, file: Figment, apply_overrides: impl Fn(Figment) -> Figment) -> Result<T, Box<Error>> {
         self.file = file.extract()?;
         loop {
-            let error = match last(file.clone().merge(&self)).extract() {
+            let error = match apply_overrides(file.clone().merge(&self)).extract() {
                 Ok(config) => return Ok(config),
                 Err(error) => error,
             };
-            let wants_other = matches!(error.kind, Kind::InvalidType(..)) && self.typed.contains_key(&error.path);
-            if !wants_other || !self.values.insert(error.path.clone()) {
+            let needs_parsing = matches!(error.kind, Kind::InvalidType(..)) && self.raw_values.contains_key(&error.path);
+            if !needs_parsing || !self.non_string_keys.insert(error.path.clone()) {
                 return Err(Box::new(error));
             }
         }
     }
 
-    fn value(&self, path: &[String], text: &str) -> Value {
+    fn parse_value(&self, path: &[String], text: &str) -> Value {
         // Parsing never fails: it falls back to a string.
         match text.parse() {
             Ok(value @ Value::String(..)) => value,
-            Ok(value) if self.values.contains(path) => value,
+            Ok(value) if self.non_string_keys.contains(path) => value,
             _ => text.into(),
         }
     }
@@ -74,39 +74,39 @@ impl Provider for &Environment {
     }
 
     fn data(&self) -> Result<Map<Profile, Dict>, Error> {
-        let mut all = Dict::new();
-        for (path, text) in &self.typed {
+        let mut root = Dict::new();
+        for (path, text) in &self.raw_values {
             let [first, rest @ ..] = path.as_slice() else { continue };
             // Merging replaces a list entirely, so start from the file's list.
-            let of_file = || self.file.get(first).filter(|value| matches!(value, Value::Array(..))).cloned();
-            let place = all.entry(first.clone()).or_insert_with(|| of_file().unwrap_or_else(|| Dict::new().into()));
-            put(place, rest, self.value(path, text)).map_err(|error| Error::from(error).with_path(&path.join(".")))?;
+            let file_list = || self.file.get(first).filter(|value| matches!(value, Value::Array(..))).cloned();
+            let slot = root.entry(first.clone()).or_insert_with(|| file_list().unwrap_or_else(|| Dict::new().into()));
+            insert_at(slot, rest, self.parse_value(path, text)).map_err(|error| Error::from(error).with_path(&path.join(".")))?;
         }
-        Ok(Profile::Default.collect(all))
+        Ok(Profile::Default.collect(root))
     }
 }
 
 /// Inserts `value` at `path`, creating intermediate tables and list elements.
-fn put(place: &mut Value, path: &[String], value: Value) -> Result<(), String> {
+fn insert_at(slot: &mut Value, path: &[String], value: Value) -> Result<(), String> {
     let [next, rest @ ..] = path else {
-        *place = value;
+        *slot = value;
         return Ok(());
     };
-    let number = next.parse::<usize>().ok();
-    if let (Some(_), Value::Dict(tag, dict)) = (number, &*place)
+    let index = next.parse::<usize>().ok();
+    if let (Some(_), Value::Dict(tag, dict)) = (index, &*slot)
         && dict.is_empty()
     {
-        *place = Value::Array(*tag, Vec::new());
+        *slot = Value::Array(*tag, Vec::new());
     }
-    match (place, number) {
-        (Value::Array(_, list), Some(number)) if number <= list.len() && number < LONGEST_LIST => {
-            if number == list.len() {
+    match (slot, index) {
+        (Value::Array(_, list), Some(index)) if index <= list.len() && index < MAX_LIST_LENGTH => {
+            if index == list.len() {
                 list.push(Dict::new().into());
             }
-            put(&mut list[number], rest, value)
+            insert_at(&mut list[index], rest, value)
         }
         (Value::Array(_, list), _) => Err(format!("`{next}` is not a valid index for a list of length {}", list.len())),
-        (Value::Dict(_, dict), _) => put(dict.entry(next.clone()).or_insert_with(|| Dict::new().into()), rest, value),
+        (Value::Dict(_, dict), _) => insert_at(dict.entry(next.clone()).or_insert_with(|| Dict::new().into()), rest, value),
         _ => Err(format!("`{next}` is nested under a key that is not a table")),
     }
 }
@@ -145,7 +145,7 @@ mod tests {
 
     fn load(toml: &str, variables: &[(&str, &str)]) -> Result<Example, Box<Error>> {
         let owned = variables.iter().map(|(name, value)| (format!("MENAGERIE_{name}"), (*value).to_owned()));
-        let environment = Environment::of(owned, |key| ["password", "probe", "clusters"].contains(&key));
+        let environment = Environment::new(owned, |key| ["password", "probe", "clusters"].contains(&key));
         environment.extract(Figment::new().merge(Toml::string(toml)), |all| all)
     }
 
@@ -170,12 +170,12 @@ mod tests {
 
     #[test]
     fn errors_name_the_key() {
-        let said = |variables: &[(&str, &str)]| {
+        let load_error = |variables: &[(&str, &str)]| {
             let error = load("", variables).unwrap_err();
             (error.path.join("."), error.to_string())
         };
-        assert_eq!(said(&[("PROBE__TIMEOUT_MS", "soon")]).0, "probe.timeout_ms");
-        assert!(said(&[("CLUSTERS__5__NAME", "x")]).1.contains("`5`"));
-        assert!(said(&[("PROBE__TIMEOUT", "1"), ("CLUSTERS__0", "x")]).1.contains("clusters"));
+        assert_eq!(load_error(&[("PROBE__TIMEOUT_MS", "soon")]).0, "probe.timeout_ms");
+        assert!(load_error(&[("CLUSTERS__5__NAME", "x")]).1.contains("`5`"));
+        assert!(load_error(&[("PROBE__TIMEOUT", "1"), ("CLUSTERS__0", "x")]).1.contains("clusters"));
     }
 }

@@ -18,7 +18,7 @@ use super::{
 
 impl ClusterConfig {
     /// Creates a cluster with default settings for a kubeconfig context.
-    pub fn of_context(name: String, kubeconfig: PathBuf, context: String) -> Self {
+    pub fn from_context(name: String, kubeconfig: PathBuf, context: String) -> Self {
         Self {
             name,
             kubeconfig: Some(kubeconfig),
@@ -59,19 +59,19 @@ impl Config {
     /// Loads and validates the configuration.
     pub fn load(file: Option<&Path>, listen: Option<SocketAddr>) -> Result<Self, ConfigError> {
         let config = Self::read(file, listen)?;
-        config.check()?;
+        config.validate()?;
         Ok(config)
     }
 
     /// Loads the configuration for commands that only need the database. No cluster is required.
     pub fn load_for_database(file: Option<&Path>) -> Result<Self, ConfigError> {
         let config = Self::read(file, None)?;
-        config.check_database()?;
+        config.validate_database()?;
         Ok(config)
     }
 
     /// Returns the configuration for a user's own machine: plain HTTP, little logging, and an administrator who signs in with a link.
-    pub fn for_one_person(listen: SocketAddr, database_url: SecretString, clusters: Vec<ClusterConfig>) -> Self {
+    pub fn single_user(listen: SocketAddr, database_url: SecretString, clusters: Vec<ClusterConfig>) -> Self {
         let password = rand::random::<[u64; 4]>().map(|part| part.to_string()).concat();
         Self {
             listen,
@@ -102,9 +102,11 @@ impl Config {
     }
 
     fn read(file: Option<&Path>, listen: Option<SocketAddr>) -> Result<Self, ConfigError> {
-        let of_file = file.map_or_else(Figment::new, |file| Figment::new().merge(Toml::file_exact(file)));
-        let flags = |all: Figment| listen.map_or_else(|| all.clone(), |listen| all.clone().merge(Serialized::default("listen", listen)));
-        Environment::read(|first| KEYS.contains(&first)).extract(of_file, flags).map_err(|error| ConfigError::from(*error))
+        let from_file = file.map_or_else(Figment::new, |file| Figment::new().merge(Toml::file_exact(file)));
+        let flags = |figment: Figment| {
+            listen.map_or_else(|| figment.clone(), |listen| figment.clone().merge(Serialized::default("listen", listen)))
+        };
+        Environment::read(|first| KEYS.contains(&first)).extract(from_file, flags).map_err(|error| ConfigError::from(*error))
     }
 }
 
@@ -113,28 +115,28 @@ mod tests {
     use super::*;
 
     /// Parses the table in `docs/install.md` into `(key, default)` pairs.
-    fn manual() -> Vec<(&'static str, &'static str)> {
+    fn documented_keys() -> Vec<(&'static str, &'static str)> {
         let rows = include_str!("../../../../docs/install.md").lines().filter_map(|line| line.strip_prefix("| `")?.split_once("` | "));
         rows.map(|(key, rest)| (key, rest.split('`').nth(1).filter(|_| rest.starts_with('`')).unwrap_or_default())).collect()
     }
 
     #[test]
     fn docs_list_every_key_and_default() {
-        let rows = manual();
+        let rows = documented_keys();
         assert!(KEYS.iter().all(|key| rows.iter().any(|(row, _)| row.split('.').next() == Some(key))), "{rows:?}");
         let oidc = [("oidc.issuer", "https://a"), ("oidc.client_id", "a"), ("oidc.client_secret", "a")];
-        let typed = [&[("database_url", "postgres:///m"), ("clusters.0.name", "a")][..], &oidc].concat();
+        let required = [&[("database_url", "postgres:///m"), ("clusters.0.name", "a")][..], &oidc].concat();
         let load = |pairs: &[(&str, &str)]| -> Config {
             let variables = pairs.iter().map(|(key, value)| (format!("MENAGERIE_{}", key.replace('.', "__")), (*value).to_owned()));
-            Environment::of(variables, |first| KEYS.contains(&first)).extract(Figment::new(), |all| all).unwrap()
+            Environment::new(variables, |first| KEYS.contains(&first)).extract(Figment::new(), |figment| figment).unwrap()
         };
-        let said: Vec<_> =
-            rows.iter().copied().filter(|(_, default)| !default.is_empty() && !default.starts_with("or")).chain(typed.clone()).collect();
-        let (mut written, mut plain) = (load(&said), load(&typed));
-        assert!(said.len() > 25, "{said:?}");
+        let explicit: Vec<_> =
+            rows.iter().copied().filter(|(_, default)| !default.is_empty() && !default.starts_with("or")).chain(required.clone()).collect();
+        let (mut documented, mut defaults) = (load(&explicit), load(&required));
+        assert!(explicit.len() > 25, "{explicit:?}");
         // The docs only show the first version.
-        plain.versions.truncate(1);
-        written.versions.truncate(1);
-        assert_eq!(format!("{written:?}"), format!("{plain:?}"));
+        defaults.versions.truncate(1);
+        documented.versions.truncate(1);
+        assert_eq!(format!("{documented:?}"), format!("{defaults:?}"));
     }
 }

@@ -6,7 +6,7 @@ use http::Uri;
 use secrecy::SecretString;
 use serde::Deserialize;
 
-use super::{Config, ConfigError, check::wrong};
+use super::{Config, ConfigError, validate::invalid};
 
 /// The provider and the claims to read.
 #[derive(Clone, Debug, Deserialize)]
@@ -64,58 +64,58 @@ const fn groups_valid_hours() -> u16 {
 }
 
 impl OidcConfig {
-    pub(super) fn check(&self, config: &Config) -> Result<(), ConfigError> {
+    pub(super) fn validate(&self, config: &Config) -> Result<(), ConfigError> {
         let host_of =
-            |address: &str| address.parse::<Uri>().ok().filter(|uri| uri.scheme().is_some()).and_then(|uri| uri.host().map(str::to_owned));
+            |text: &str| text.parse::<Uri>().ok().filter(|uri| uri.scheme().is_some()).and_then(|uri| uri.host().map(str::to_owned));
         if host_of(&self.issuer).is_none() {
-            return Err(wrong("oidc.issuer", format!("`{}` is not a URL like https://login.example", self.issuer)));
+            return Err(invalid("oidc.issuer", format!("`{}` is not a URL like https://login.example", self.issuer)));
         }
         if self.client_id.trim().is_empty() {
-            return Err(wrong("oidc.client_id", "is empty"));
+            return Err(invalid("oidc.client_id", "is empty"));
         }
         if self.renew_s == 0 {
-            return Err(wrong("oidc.renew_s", "must be above zero"));
+            return Err(invalid("oidc.renew_s", "must be above zero"));
         }
         if self.groups_valid_hours == 0 {
-            return Err(wrong("oidc.groups_valid_hours", "must be above zero"));
+            return Err(invalid("oidc.groups_valid_hours", "must be above zero"));
         }
         let Some(url) = &config.public_url else {
-            return Err(wrong("public_url", "is required by `oidc`: the provider redirects users to it"));
+            return Err(invalid("public_url", "is required by `oidc`: the provider redirects users to it"));
         };
-        let is_near = host_of(url).is_some_and(|host| host == "localhost" || host.starts_with("127.") || host == "[::1]");
-        if config.session.secure_cookie && url.starts_with("http:") && !is_near {
-            return Err(wrong(
+        let is_loopback = host_of(url).is_some_and(|host| host == "localhost" || host.starts_with("127.") || host == "[::1]");
+        if config.session.secure_cookie && url.starts_with("http:") && !is_loopback {
+            return Err(invalid(
                 "public_url",
                 "begins with http://, where browsers do not keep a session. For a trial without TLS set `session.secure_cookie = false`",
             ));
         }
-        one_of("oidc.client_secret", self.client_secret.as_ref(), self.client_secret_file.as_deref())
+        require_one_source("oidc.client_secret", self.client_secret.as_ref(), self.client_secret_file.as_deref())
     }
 
     pub fn read_secret(&self) -> Result<SecretString, ConfigError> {
-        read("oidc.client_secret", self.client_secret.as_ref(), self.client_secret_file.as_deref())
+        read_secret("oidc.client_secret", self.client_secret.as_ref(), self.client_secret_file.as_deref())
     }
 }
 
 /// Checks that a secret is set either inline or as a file, but not both.
-pub(super) fn one_of(key: &str, itself: Option<&SecretString>, file: Option<&Path>) -> Result<(), ConfigError> {
-    match (itself, file) {
-        (None, None) => Err(wrong(format!("{key}_file"), format!("give a file, or the secret itself as `{key}`"))),
-        (Some(_), Some(_)) => Err(wrong(key, format!("conflicts with `{key}_file`"))),
+pub(super) fn require_one_source(key: &str, inline: Option<&SecretString>, file: Option<&Path>) -> Result<(), ConfigError> {
+    match (inline, file) {
+        (None, None) => Err(invalid(format!("{key}_file"), format!("give a file, or the secret itself as `{key}`"))),
+        (Some(_), Some(_)) => Err(invalid(key, format!("conflicts with `{key}_file`"))),
         _ => Ok(()),
     }
 }
 
 /// Reads an inline or file-based secret. Fails if the file is unreadable or empty.
-pub(super) fn read(key: &str, itself: Option<&SecretString>, file: Option<&Path>) -> Result<SecretString, ConfigError> {
-    let text = match (itself, file) {
+pub(super) fn read_secret(key: &str, inline: Option<&SecretString>, file: Option<&Path>) -> Result<SecretString, ConfigError> {
+    let text = match (inline, file) {
         (Some(secret), _) => return Ok(secret.clone()),
         (None, Some(file)) => std::fs::read_to_string(file)
-            .map_err(|error| wrong(format!("{key}_file"), format!("could not read {}: {error}", file.display())))?,
+            .map_err(|error| invalid(format!("{key}_file"), format!("could not read {}: {error}", file.display())))?,
         (None, None) => String::new(),
     };
     match text.trim() {
-        "" => Err(wrong(format!("{key}_file"), "is empty")),
+        "" => Err(invalid(format!("{key}_file"), "is empty")),
         secret => Ok(secret.into()),
     }
 }

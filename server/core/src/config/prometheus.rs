@@ -6,7 +6,7 @@ use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 use url::Url;
 
-use super::{Config, ConfigError, check::wrong, oidc};
+use super::{Config, ConfigError, oidc, validate::invalid};
 
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -29,26 +29,26 @@ pub struct PrometheusConfig {
 impl PrometheusConfig {
     /// Reads the current token, if one is configured.
     pub fn read_token(&self) -> Result<Option<SecretString>, ConfigError> {
-        self.token_file.as_deref().map(|file| oidc::read("prometheus.token", None, Some(file))).transpose()
+        self.token_file.as_deref().map(|file| oidc::read_secret("prometheus.token", None, Some(file))).transpose()
     }
 }
 
 impl Config {
-    pub fn prometheus_of(&self, cluster: &str) -> Option<&PrometheusConfig> {
-        self.prometheus.iter().find(|one| one.cluster == cluster)
+    pub fn prometheus_for(&self, cluster: &str) -> Option<&PrometheusConfig> {
+        self.prometheus.iter().find(|entry| entry.cluster == cluster)
     }
 
-    pub(super) fn check_prometheus(&self) -> Result<(), ConfigError> {
-        for (i, one) in self.prometheus.iter().enumerate() {
-            let is_first = self.prometheus[..i].iter().all(|other| other.cluster != one.cluster);
-            if !is_first || self.clusters.iter().all(|cluster| cluster.name != one.cluster) {
-                return Err(wrong(
+    pub(super) fn validate_prometheus(&self) -> Result<(), ConfigError> {
+        for (i, entry) in self.prometheus.iter().enumerate() {
+            let is_first = self.prometheus[..i].iter().all(|other| other.cluster != entry.cluster);
+            if !is_first || self.clusters.iter().all(|cluster| cluster.name != entry.cluster) {
+                return Err(invalid(
                     format!("prometheus[{i}].cluster"),
-                    format!("`{}` is not in `clusters`, or has a Prometheus already", one.cluster),
+                    format!("`{}` is not in `clusters`, or has a Prometheus already", entry.cluster),
                 ));
             }
-            if !Url::parse(one.url.expose_secret()).is_ok_and(|url| ["http", "https"].contains(&url.scheme())) {
-                return Err(wrong(format!("prometheus[{i}].url"), "must be a URL like http://prometheus.monitoring:9090"));
+            if !Url::parse(entry.url.expose_secret()).is_ok_and(|url| ["http", "https"].contains(&url.scheme())) {
+                return Err(invalid(format!("prometheus[{i}].url"), "must be a URL like http://prometheus.monitoring:9090"));
             }
         }
         Ok(())

@@ -11,10 +11,10 @@ use tokio::sync::mpsc;
 use uuid::Uuid;
 
 /// Time after which an identical denial is recorded again.
-const AGAIN: Duration = Duration::from_secs(60);
+const DEDUP_WINDOW: Duration = Duration::from_secs(60);
 /// Maximum number of denials waiting to be written. Further ones are dropped with a warning.
-const WAITING: usize = 256;
-const REMEMBERED: usize = 4_096;
+const QUEUE_CAPACITY: usize = 256;
+const MAX_RECENT: usize = 4_096;
 
 type Key = (Uuid, Verb, Option<EnsembleName>);
 
@@ -34,22 +34,22 @@ pub struct Denial {
 
 /// The sending side of the denial queue. Cheap to clone, since every request context has one.
 #[derive(Clone, Debug)]
-pub struct Denials(Arc<Desk>);
+pub struct Denials(Arc<Inner>);
 
 #[derive(Debug)]
-struct Desk {
+struct Inner {
     sender: mpsc::Sender<Denial>,
-    noted: Mutex<HashMap<Key, Instant>>,
+    recent: Mutex<HashMap<Key, Instant>>,
 }
 
 impl Denials {
     pub fn channel() -> (Self, mpsc::Receiver<Denial>) {
-        let (sender, receiver) = mpsc::channel(WAITING);
-        (Self(Arc::new(Desk { sender, noted: Mutex::default() })), receiver)
+        let (sender, receiver) = mpsc::channel(QUEUE_CAPACITY);
+        (Self(Arc::new(Inner { sender, recent: Mutex::default() })), receiver)
     }
 
     /// Queues a denial unless an identical one was seen recently. Returns whether it was queued.
-    pub fn note(&self, account: Uuid, denial: Denial) -> bool {
+    pub fn record(&self, account: Uuid, denial: Denial) -> bool {
         let key = (account, denial.verb, denial.ensemble.clone());
         self.is_new(key)
             && self.0.sender.try_send(denial).inspect_err(|_| tracing::warn!("a denied request was not audited: the queue is full")).is_ok()
@@ -57,9 +57,9 @@ impl Denials {
 
     fn is_new(&self, key: Key) -> bool {
         let now = Instant::now();
-        let mut noted = self.0.noted.lock().unwrap_or_else(PoisonError::into_inner);
-        noted.retain(|_, at| now.duration_since(*at) < AGAIN);
-        noted.len() < REMEMBERED && noted.insert(key, now).is_none()
+        let mut recent = self.0.recent.lock().unwrap_or_else(PoisonError::into_inner);
+        recent.retain(|_, at| now.duration_since(*at) < DEDUP_WINDOW);
+        recent.len() < MAX_RECENT && recent.insert(key, now).is_none()
     }
 }
 
@@ -74,8 +74,8 @@ mod tests {
     #[test]
     fn repeated_denial_is_recorded_once() {
         let (denials, mut receiver) = Denials::channel();
-        assert_eq!((0..1000).filter(|_| denials.note(Uuid::nil(), denial(Verb::AuditRead))).count(), 1);
-        assert!(denials.note(Uuid::nil(), denial(Verb::Admin)) && denials.note(Uuid::max(), denial(Verb::Admin)));
+        assert_eq!((0..1000).filter(|_| denials.record(Uuid::nil(), denial(Verb::AuditRead))).count(), 1);
+        assert!(denials.record(Uuid::nil(), denial(Verb::Admin)) && denials.record(Uuid::max(), denial(Verb::Admin)));
         assert_eq!(std::iter::from_fn(|| receiver.try_recv().ok()).count(), 3);
     }
 }

@@ -3,7 +3,7 @@
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::znode::{
     Acl, ZnodePath,
-    change::{FileFault, ZnodeFault},
+    change::{ImportFileError, ZnodeInputError},
 };
 use serde_json::{Deserializer, Map, Value, json};
 
@@ -29,25 +29,25 @@ pub fn check_parsed_size(text: &str, max_text_bytes: usize) -> Result<()> {
             _ => {}
         }
     }
-    if parsed_bytes / 20 > max_text_bytes { Err(ZnodeFault::File(FileFault::TooManyValues)) } else { Ok(()) }
+    if parsed_bytes / 20 > max_text_bytes { Err(ZnodeInputError::File(ImportFileError::TooManyValues)) } else { Ok(()) }
 }
 
 /// Returns whether `text` is a line of Menagerie's JSON lines export.
-pub fn is_own_line(text: &str) -> bool {
+pub fn is_export_line(text: &str) -> bool {
     text.starts_with('{') && serde_json::from_str::<Value>(text).is_ok_and(|value| value.get("path").is_some())
 }
 
 pub fn read_line(line: &Line, max_bytes: usize) -> Result<Value> {
-    check_parsed_size(&line.text, max_bytes).map_err(|fault| at_line(line.number, fault))?;
-    let znode: Value = serde_json::from_str(line.text.trim()).map_err(|_| ZnodeFault::Line { line: line.number, fault: None })?;
-    check(&znode).map_err(|fault| at_line(line.number, fault))?;
+    check_parsed_size(&line.text, max_bytes).map_err(|error| at_line(line.number, error))?;
+    let znode: Value = serde_json::from_str(line.text.trim()).map_err(|_| ZnodeInputError::Line { line: line.number, error: None })?;
+    validate(&znode).map_err(|error| at_line(line.number, error))?;
     Ok(znode)
 }
 
 /// Checks an object of Menagerie's own format, and returns its path.
-pub fn check(znode: &Value) -> Result<ZnodePath> {
-    let path = znode["path"].as_str().ok_or_else(|| wrong_value("path"))?;
-    let path = ZnodePath::parse_input(path).map_err(ZnodeFault::Path)?;
+pub fn validate(znode: &Value) -> Result<ZnodePath> {
+    let path = znode["path"].as_str().ok_or_else(|| invalid_value("path"))?;
+    let path = ZnodePath::parse_input(path).map_err(ZnodeInputError::Path)?;
     for (key, value) in znode.as_object().into_iter().flatten() {
         let is_valid = match (key.as_str(), value) {
             ("path", _) | ("text" | "base64" | "null", Value::Null) | ("null" | "keepData", Value::Bool(_)) => true,
@@ -56,16 +56,16 @@ pub fn check(znode: &Value) -> Result<ZnodePath> {
             ("sequence", number) => number.as_u64().is_some_and(|number| u32::try_from(number).is_ok()),
             ("acl", Value::Array(entries)) => {
                 for entry in entries {
-                    let entry = entry.as_str().ok_or_else(|| wrong_value(key))?;
-                    entry.parse::<Acl>().map_err(|_| ZnodeFault::bad_acl_entry(entry))?;
+                    let entry = entry.as_str().ok_or_else(|| invalid_value(key))?;
+                    entry.parse::<Acl>().map_err(|_| ZnodeInputError::bad_acl_entry(entry))?;
                 }
                 true
             }
             ("text" | "base64" | "null" | "keepData" | "acl", _) => false,
-            _ => return Err(ZnodeFault::File(FileFault::UnknownKey { key: shorten(key) })),
+            _ => return Err(ZnodeInputError::File(ImportFileError::UnknownKey { key: shorten(key) })),
         };
         if !is_valid {
-            return Err(wrong_value(key));
+            return Err(invalid_value(key));
         }
     }
     Ok(path)
@@ -74,20 +74,20 @@ pub fn check(znode: &Value) -> Result<ZnodePath> {
 /// Reads one JSON value, or several in a row.
 pub fn read_document(lines: impl Iterator<Item = Result<Line>>, max_bytes: usize) -> Result<Tree> {
     let mut text = String::new();
-    let mut numbers = Vec::new();
+    let mut line_numbers = Vec::new();
     for line in lines {
         let line = line?;
         text.extend([line.text.as_str(), "\n"]);
-        numbers.push(line.number);
+        line_numbers.push(line.number);
     }
     check_parsed_size(&text, max_bytes)?;
     let mut entries = Entries::default();
     for value in Deserializer::from_str(&text).into_iter::<Value>() {
         let value = value.map_err(|error| {
-            let line = numbers.get(error.line().saturating_sub(1)).or(numbers.last()).copied().unwrap_or(1);
-            ZnodeFault::Json { line, column: error.column() as u32 }
+            let line = line_numbers.get(error.line().saturating_sub(1)).or(line_numbers.last()).copied().unwrap_or(1);
+            ZnodeInputError::Json { line, column: error.column() as u32 }
         })?;
-        entries.read(value).map_err(|fault| ZnodeFault::Entry { number: entries.read + 1, fault: Box::new(fault) })?;
+        entries.read(value).map_err(|error| ZnodeInputError::Entry { number: entries.count + 1, error: Box::new(error) })?;
     }
     Ok(entries.tree)
 }
@@ -95,7 +95,7 @@ pub fn read_document(lines: impl Iterator<Item = Result<Line>>, max_bytes: usize
 #[derive(Default)]
 struct Entries {
     tree: Tree,
-    read: u32,
+    count: u32,
 }
 
 impl Entries {
@@ -112,19 +112,19 @@ impl Entries {
             Value::Object(fields) if fields.keys().all(|key| key.starts_with('/')) => {
                 fields.iter().try_for_each(|(path, znode)| self.add(from_zk_shell(path, znode)?))
             }
-            _ => Err(ZnodeFault::File(FileFault::Unknown)),
+            _ => Err(ZnodeInputError::File(ImportFileError::Unknown)),
         }
     }
 
     fn add(&mut self, znode: Value) -> Result<()> {
         self.tree.insert(znode)?;
-        self.read += 1;
+        self.count += 1;
         Ok(())
     }
 }
 
 fn from_zoonavigator(head: &Value) -> Result<Value> {
-    let fields = only_keys(head, "h", &["path", "data", "acl"])?;
+    let fields = check_keys(head, "h", &["path", "data", "acl"])?;
     let entry = |entry: &Value| {
         let names: Vec<&str> = entry["permissions"].as_array()?.iter().map(Value::as_str).collect::<Option<_>>()?;
         let letters = names.iter().map(|name| PERMISSIONS.iter().find(|(.., known)| known == name).map(|(letter, ..)| *letter));
@@ -134,7 +134,7 @@ fn from_zoonavigator(head: &Value) -> Result<Value> {
 }
 
 fn from_zk_shell(path: &str, znode: &Value) -> Result<Value> {
-    let fields = only_keys(znode, path, &["content", "acls"])?;
+    let fields = check_keys(znode, path, &["content", "acls"])?;
     let entry = |entry: &Value| {
         let bits = entry["perms"].as_u64()?;
         let letters: String = PERMISSIONS.iter().filter(|(_, bit, _)| bits & bit != 0).map(|(letter, ..)| *letter).collect();
@@ -144,10 +144,10 @@ fn from_zk_shell(path: &str, znode: &Value) -> Result<Value> {
 }
 
 /// Returns the object's fields. Rejects unknown keys, because they may hold data that would be lost.
-fn only_keys<'a>(value: &'a Value, name: &str, known: &[&str]) -> Result<&'a Map<String, Value>> {
-    let fields = value.as_object().ok_or_else(|| wrong_value(name))?;
+fn check_keys<'a>(value: &'a Value, name: &str, known: &[&str]) -> Result<&'a Map<String, Value>> {
+    let fields = value.as_object().ok_or_else(|| invalid_value(name))?;
     match fields.keys().find(|key| !known.contains(&key.as_str())) {
-        Some(key) => Err(ZnodeFault::File(FileFault::UnknownKey { key: shorten(key) })),
+        Some(key) => Err(ZnodeInputError::File(ImportFileError::UnknownKey { key: shorten(key) })),
         None => Ok(fields),
     }
 }
@@ -156,15 +156,15 @@ fn base64<'a>(fields: &'a Map<String, Value>, key: &str) -> Result<&'a str> {
     match fields.get(key) {
         None | Some(Value::Null) => Ok(""),
         Some(Value::String(text)) if STANDARD.decode(text).is_ok() => Ok(text),
-        Some(_) => Err(wrong_value(key)),
+        Some(_) => Err(invalid_value(key)),
     }
 }
 
 fn acl(fields: &Map<String, Value>, key: &str, entry: impl Fn(&Value) -> Option<String>) -> Result<Vec<String>> {
     let Some(entries) = fields.get(key) else { return Ok(Vec::new()) };
-    entries.as_array().and_then(|entries| entries.iter().map(entry).collect()).ok_or_else(|| wrong_value(key))
+    entries.as_array().and_then(|entries| entries.iter().map(entry).collect()).ok_or_else(|| invalid_value(key))
 }
 
-fn wrong_value(key: &str) -> ZnodeFault {
-    ZnodeFault::File(FileFault::WrongValue { key: shorten(key) })
+fn invalid_value(key: &str) -> ZnodeInputError {
+    ZnodeInputError::File(ImportFileError::WrongValue { key: shorten(key) })
 }

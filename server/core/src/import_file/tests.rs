@@ -17,9 +17,9 @@ fn sample(name: &str) -> Result<Vec<Value>> {
 }
 
 fn gzip(bytes: &[u8]) -> Vec<u8> {
-    let mut packed = GzEncoder::new(Vec::new(), Compression::fast());
-    packed.write_all(bytes).unwrap();
-    packed.finish().unwrap()
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
+    encoder.write_all(bytes).unwrap();
+    encoder.finish().unwrap()
 }
 
 #[test]
@@ -27,11 +27,11 @@ fn third_party_exports_are_parsed() {
     let znode = |path, base64| json!({ "path": path, "base64": base64, "acl": ["world:anyone:cdrwa"] });
     let shop = [znode("/shop", ""), znode("/shop/currency", "RVVS"), znode("/shop/retries", "Mw==")];
     assert_eq!(sample("zk-shell-backup.json").unwrap(), shop);
-    let mut navigated = sample("zoonavigator-export.gz").unwrap();
-    for znode in &mut navigated {
+    let mut zoonavigator = sample("zoonavigator-export.gz").unwrap();
+    for znode in &mut zoonavigator {
         znode["acl"][0] = znode["acl"][0].as_str().unwrap().parse::<menagerie_model::znode::Acl>().unwrap().to_string().into();
     }
-    assert_eq!(navigated, shop);
+    assert_eq!(zoonavigator, shop);
     let zkui = json!([
         { "path": "/shop", "keepData": true },
         { "path": "/shop/currency", "text": "EUR" },
@@ -39,39 +39,39 @@ fn third_party_exports_are_parsed() {
         { "path": "/shop/db/url", "text": "jdbc:postgresql://db.example/shop?ssl=true" },
     ]);
     assert_eq!(json!(sample("zkui-export.txt").unwrap()), zkui);
-    for own in ["backup.jsonl.gz", "export-utf16.jsonl", "export-array.json"] {
-        assert!(sample(own).unwrap().len() >= 4, "{own}");
+    for name in ["backup.jsonl.gz", "export-utf16.jsonl", "export-array.json"] {
+        assert!(sample(name).unwrap().len() >= 4, "{name}");
     }
 }
 
 #[test]
 fn unsupported_formats_are_identified() {
-    for (name, fault) in [
-        ("zkcli-script.txt", FileFault::ZkCliScript),
-        ("snapshot.a", FileFault::ServerData),
-        ("export-empty.jsonl", FileFault::Empty),
-        ("solr-conf/solrconfig.xml", FileFault::Xml),
+    for (name, error) in [
+        ("zkcli-script.txt", ImportFileError::ZkCliScript),
+        ("snapshot.a", ImportFileError::ServerData),
+        ("export-empty.jsonl", ImportFileError::Empty),
+        ("solr-conf/solrconfig.xml", ImportFileError::Xml),
     ] {
-        assert_eq!(sample(name), Err(ZnodeFault::File(fault)), "{name}");
+        assert_eq!(sample(name), Err(ZnodeInputError::File(error)), "{name}");
     }
-    assert_eq!(znodes(b"[]"), Err(ZnodeFault::File(FileFault::Empty)));
-    assert_eq!(znodes(b"PK\x03\x04"), Err(ZnodeFault::File(FileFault::Archive)));
-    let whole = gzip(b"{\"path\":\"/a\"}\n");
-    assert_eq!(znodes(&whole[..whole.len() - 4]), Err(ZnodeFault::File(FileFault::Damaged)));
+    assert_eq!(znodes(b"[]"), Err(ZnodeInputError::File(ImportFileError::Empty)));
+    assert_eq!(znodes(b"PK\x03\x04"), Err(ZnodeInputError::File(ImportFileError::Archive)));
+    let compressed = gzip(b"{\"path\":\"/a\"}\n");
+    assert_eq!(znodes(&compressed[..compressed.len() - 4]), Err(ZnodeInputError::File(ImportFileError::Damaged)));
 }
 
 #[test]
 fn errors_name_the_line_of_the_file() {
-    let line = |number, fault| Err(at_line(number, ZnodeFault::File(fault)));
+    let line = |number, error| Err(at_line(number, ZnodeInputError::File(error)));
     assert_eq!(
         znodes(b"# note\r\n{\"path\":\"/a\"}\r\n\r\n{\"path\":\"/b\",\"data\":1}"),
-        line(4, FileFault::UnknownKey { key: "data".into() })
+        line(4, ImportFileError::UnknownKey { key: "data".into() })
     );
-    assert_eq!(znodes(b"{\"path\":\"/a\",\"text\":3}"), line(1, FileFault::WrongValue { key: "text".into() }));
-    assert_eq!(znodes(b"/a=b=1\n/a=c=caf\xe9"), line(2, FileFault::Encoding));
-    assert_eq!(znodes(b"/a=b=1\n-/a=c"), line(2, FileFault::Deletion));
-    assert_eq!(znodes(b"/a=b=1\n/a=b=2"), line(2, FileFault::Duplicate { path: "/a/b".into() }));
-    assert!(matches!(znodes(b"```json\n\n[\n{\"path\" 1}]"), Err(ZnodeFault::Json { line: 4, .. })));
+    assert_eq!(znodes(b"{\"path\":\"/a\",\"text\":3}"), line(1, ImportFileError::WrongValue { key: "text".into() }));
+    assert_eq!(znodes(b"/a=b=1\n/a=c=caf\xe9"), line(2, ImportFileError::Encoding));
+    assert_eq!(znodes(b"/a=b=1\n-/a=c"), line(2, ImportFileError::Deletion));
+    assert_eq!(znodes(b"/a=b=1\n/a=b=2"), line(2, ImportFileError::Duplicate { path: "/a/b".into() }));
+    assert!(matches!(znodes(b"```json\n\n[\n{\"path\" 1}]"), Err(ZnodeInputError::Json { line: 4, .. })));
 }
 
 #[test]
@@ -92,7 +92,7 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(36), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn any_way_of_saving_gives_the_same_znodes(
+    fn encoding_and_layout_do_not_affect_znodes(
         texts in prop::collection::vec(any::<String>(), 1..5),
         layout in 0..3,
         line_end in prop::sample::select(&["\n", "\r\n", "\r"][..]),
@@ -121,7 +121,7 @@ fn many_tiny_objects_are_rejected_before_parsing() {
     let limits = Limits { in_memory: 2_000_000, total: 4_000_000 };
     for separator in [",", ",\n"] {
         let objects = format!("[{}]", vec![r#"{"a":0}"#; 200_000].join(separator));
-        assert_eq!(read(objects.as_bytes(), limits).err(), Some(ZnodeFault::File(FileFault::TooManyValues)));
+        assert_eq!(read(objects.as_bytes(), limits).err(), Some(ZnodeInputError::File(ImportFileError::TooManyValues)));
     }
     let braces = json!([{ "path": "/a", "text": "{\",".repeat(400_000) }]).to_string();
     assert_eq!(read(braces.as_bytes(), limits).unwrap().znodes.count(), 1);

@@ -3,14 +3,14 @@
 use std::io::{self, BufRead, BufReader, Cursor, Read, Take};
 
 use flate2::read::MultiGzDecoder;
-use menagerie_model::znode::change::{FileFault, ZnodeFault};
+use menagerie_model::znode::change::{ImportFileError, ZnodeInputError};
 
 use super::{Limits, Result, at_line, too_large};
 
 /// Long enough to include tar's magic number.
 const HEAD_BYTES: u64 = 512;
-const GZIP: &[u8] = &[0x1f, 0x8b];
-const ARCHIVES: [&[u8]; 5] = [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh", b"7z\xbc\xaf"];
+const GZIP_MAGIC: &[u8] = &[0x1f, 0x8b];
+const ARCHIVE_MAGICS: [&[u8]; 5] = [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh", b"7z\xbc\xaf"];
 
 pub struct Line {
     /// Counted from 1.
@@ -31,48 +31,42 @@ pub struct Lines<'a> {
     limits: Limits,
     number: u32,
     /// Whether the last unit was a CR, so that a following LF belongs to the same line ending.
-    is_after_return: bool,
+    is_after_cr: bool,
 }
 
 impl<'a> Lines<'a> {
     pub fn new(source: impl Read + 'a, limits: Limits) -> Result<Self> {
         let (mut head, mut source) = peek(Box::new(source))?;
-        if head.starts_with(GZIP) {
+        if head.starts_with(GZIP_MAGIC) {
             (head, source) = peek(Box::new(MultiGzDecoder::new(source)))?;
         }
         let encoding = match head[..] {
-            [b'Z', b'K', b'S', b'N', ..] | [b'Z', b'K', b'L', b'G', ..] => return Err(ZnodeFault::File(FileFault::ServerData)),
-            _ if is_archive(&head) => return Err(ZnodeFault::File(FileFault::Archive)),
+            [b'Z', b'K', b'S', b'N', ..] | [b'Z', b'K', b'L', b'G', ..] => return Err(ZnodeInputError::File(ImportFileError::ServerData)),
+            _ if is_archive(&head) => return Err(ZnodeInputError::File(ImportFileError::Archive)),
             [0xff, 0xfe, ..] | [1..0x80, 0, ..] => Encoding::Utf16Le,
             [0xfe, 0xff, ..] | [0, 1..0x80, ..] => Encoding::Utf16Be,
             _ => Encoding::Utf8,
         };
-        Ok(Self {
-            source: BufReader::new(source).take(limits.total.saturating_add(1)),
-            encoding,
-            limits,
-            number: 0,
-            is_after_return: false,
-        })
+        Ok(Self { source: BufReader::new(source).take(limits.total.saturating_add(1)), encoding, limits, number: 0, is_after_cr: false })
     }
 
     fn read_line(&mut self) -> Result<Option<Line>> {
         let mut bytes = Vec::new();
         loop {
             if self.encoding == Encoding::Utf8 {
-                self.copy_plain_bytes(&mut bytes).map_err(unreadable)?;
+                self.copy_plain_bytes(&mut bytes).map_err(read_error)?;
             }
-            let unit = self.next_unit().map_err(unreadable)?;
+            let unit = self.next_unit().map_err(read_error)?;
             if self.source.limit() == 0 {
                 return Err(too_large(self.limits.total));
             }
             if bytes.len() > self.limits.in_memory {
                 return Err(at_line(self.number + 1, too_large(self.limits.in_memory as u64)));
             }
-            let follows_return = std::mem::replace(&mut self.is_after_return, unit == Some(0x0d));
+            let follows_cr = std::mem::replace(&mut self.is_after_cr, unit == Some(0x0d));
             match unit {
                 None if bytes.is_empty() => return Ok(None),
-                Some(0x0a) if follows_return && bytes.is_empty() => {}
+                Some(0x0a) if follows_cr && bytes.is_empty() => {}
                 None | Some(0x0a | 0x0d) => break,
                 Some(unit) if self.encoding == Encoding::Utf8 => bytes.push(unit as u8),
                 Some(unit) => bytes.extend(unit.to_le_bytes()),
@@ -81,9 +75,9 @@ impl<'a> Lines<'a> {
         self.number = self.number.saturating_add(1);
         let text = match self.encoding {
             Encoding::Utf8 => String::from_utf8(bytes).ok(),
-            _ => char::decode_utf16(bytes.chunks(2).map(|two| u16::from_le_bytes([two[0], two[1]]))).map(|c| c.ok()).collect(),
+            _ => char::decode_utf16(bytes.chunks(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]]))).map(|c| c.ok()).collect(),
         };
-        let mut text = text.ok_or_else(|| at_line(self.number, ZnodeFault::File(FileFault::Encoding)))?;
+        let mut text = text.ok_or_else(|| at_line(self.number, ZnodeInputError::File(ImportFileError::Encoding)))?;
         // Concatenated files have byte order marks in the middle too.
         if text.starts_with('\u{feff}') {
             text.remove(0);
@@ -122,15 +116,15 @@ impl Iterator for Lines<'_> {
 /// Returns the first bytes, and a reader that still has them.
 fn peek<'a>(mut source: Box<dyn Read + 'a>) -> Result<(Vec<u8>, Box<dyn Read + 'a>)> {
     let mut head = Vec::new();
-    source.by_ref().take(HEAD_BYTES).read_to_end(&mut head).map_err(unreadable)?;
+    source.by_ref().take(HEAD_BYTES).read_to_end(&mut head).map_err(read_error)?;
     Ok((head.clone(), Box::new(Cursor::new(head).chain(source))))
 }
 
 fn is_archive(head: &[u8]) -> bool {
     let is_tar = head.get(257..262) == Some(b"ustar") && head.contains(&0);
-    is_tar || head.starts_with(GZIP) || ARCHIVES.iter().any(|mark| head.starts_with(mark))
+    is_tar || head.starts_with(GZIP_MAGIC) || ARCHIVE_MAGICS.iter().any(|magic| head.starts_with(magic))
 }
 
-fn unreadable(_: io::Error) -> ZnodeFault {
-    ZnodeFault::File(FileFault::Damaged)
+fn read_error(_: io::Error) -> ZnodeInputError {
+    ZnodeInputError::File(ImportFileError::Damaged)
 }

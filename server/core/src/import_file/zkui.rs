@@ -2,7 +2,7 @@
 
 use menagerie_model::znode::{
     ZnodePath,
-    change::{FileFault, ZnodeFault},
+    change::{ImportFileError, ZnodeInputError},
 };
 use serde_json::json;
 
@@ -15,7 +15,7 @@ pub fn read(lines: impl Iterator<Item = Result<Line>>) -> Result<Tree> {
     let mut tree = Tree::default();
     for line in lines {
         let line = line?;
-        read_line(&mut tree, line.text.trim_start()).map_err(|fault| at_line(line.number, fault))?;
+        read_line(&mut tree, line.text.trim_start()).map_err(|error| at_line(line.number, error))?;
     }
     let mut missing: Vec<ZnodePath> = tree.0.keys().filter_map(ZnodePath::parent).collect();
     let mut bytes = 0;
@@ -35,9 +35,9 @@ pub fn read(lines: impl Iterator<Item = Result<Line>>) -> Result<Tree> {
 
 fn read_line(tree: &mut Tree, text: &str) -> Result<()> {
     if text.starts_with("-/") {
-        return Err(ZnodeFault::File(FileFault::Deletion));
+        return Err(ZnodeInputError::File(ImportFileError::Deletion));
     }
     let fields = text.split_once('=').and_then(|(parent, rest)| Some((parent, rest.split_once('=')?)));
-    let (parent, (name, value)) = fields.ok_or(ZnodeFault::File(FileFault::Unknown))?;
+    let (parent, (name, value)) = fields.ok_or(ZnodeInputError::File(ImportFileError::Unknown))?;
     tree.insert(json!({ "path": format!("{}/{name}", parent.trim_end_matches('/')), "text": value.replace("\\n", "\n") }))
 }

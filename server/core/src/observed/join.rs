@@ -10,62 +10,63 @@ use menagerie_model::{
     ensemble::{driver::DriverKind, member::PeerType},
 };
 
-use super::{Committed, EVENTS, ObservedEnsemble, ObservedMember};
+use super::{CommittedConfig, MAX_EVENTS, ObservedEnsemble, ObservedMember};
 
 /// Replaces the members' IDs and roles with those in the configuration. The initial ones come from a convention that not every chart
 /// follows.
-pub fn identify(observed: &mut Arc<ObservedEnsemble>, config: &Committed) {
-    let told = ids(observed, config);
-    let known = observed.members.iter().map(|member| (member.myid, member.peer_type));
-    if !known.eq(told.iter().copied()) {
+pub fn assign_ids(observed: &mut Arc<ObservedEnsemble>, config: &CommittedConfig) {
+    let configured = resolve_ids(observed, config);
+    let current = observed.members.iter().map(|member| (member.myid, member.peer_type));
+    if !current.eq(configured.iter().copied()) {
         let members = &mut Arc::make_mut(observed).members;
-        members.iter_mut().zip(told).for_each(|(member, (myid, role))| (member.myid, member.peer_type) = (myid, role));
+        members.iter_mut().zip(configured).for_each(|(member, (myid, role))| (member.myid, member.peer_type) = (myid, role));
     }
 }
 
 /// Returns each member's ID and role. For a member that isn't in the configuration, continues the numbering of its sibling pods.
-fn ids(observed: &ObservedEnsemble, config: &Committed) -> Vec<(MyId, PeerType)> {
-    let found: Vec<Option<(MyId, PeerType)>> = observed.members.iter().map(|member| server(observed, member, config)).collect();
-    let counted = |member: &ObservedMember| {
+fn resolve_ids(observed: &ObservedEnsemble, config: &CommittedConfig) -> Vec<(MyId, PeerType)> {
+    let found: Vec<Option<(MyId, PeerType)>> = observed.members.iter().map(|member| find_server(observed, member, config)).collect();
+    let infer_id = |member: &ObservedMember| {
         let pairs = observed.members.iter().zip(&found);
-        let (beside, (myid, _)) = pairs.filter_map(|(other, told)| Some((other, (*told)?))).find(|(other, _)| made_with(other, member))?;
-        let id = i32::from(myid) - i32::from(beside.ordinal) + i32::from(member.ordinal);
+        let (sibling, (myid, _)) =
+            pairs.filter_map(|(other, configured)| Some((other, (*configured)?))).find(|(other, _)| has_same_prefix(other, member))?;
+        let id = i32::from(myid) - i32::from(sibling.ordinal) + i32::from(member.ordinal);
         MyId::try_from(id).ok().filter(|id| config.servers().all(|(server, ..)| server != *id))
     };
-    let of = |(member, told): (&ObservedMember, &Option<(MyId, PeerType)>)| {
-        told.unwrap_or_else(|| (counted(member).unwrap_or(member.myid), member.peer_type))
+    let resolve = |(member, configured): (&ObservedMember, &Option<(MyId, PeerType)>)| {
+        configured.unwrap_or_else(|| (infer_id(member).unwrap_or(member.myid), member.peer_type))
     };
-    observed.members.iter().zip(&found).map(of).collect()
+    observed.members.iter().zip(&found).map(resolve).collect()
 }
 
-fn made_with(a: &ObservedMember, b: &ObservedMember) -> bool {
+fn has_same_prefix(a: &ObservedMember, b: &ObservedMember) -> bool {
     let stem = |member: &ObservedMember| member.pod.rsplit_once('-').map(|(stem, _)| stem.to_owned());
     stem(a) == stem(b)
 }
 
-fn server(observed: &ObservedEnsemble, member: &ObservedMember, config: &Committed) -> Option<(MyId, PeerType)> {
+fn find_server(observed: &ObservedEnsemble, member: &ObservedMember, config: &CommittedConfig) -> Option<(MyId, PeerType)> {
     let address = member.facts.as_ref().and_then(|facts| facts.ip.as_deref());
-    let is_it = |(_, host, _): &(MyId, &str, PeerType)| member.names.fit(host, &observed.name.namespace, address);
-    config.servers().find(is_it).map(|(myid, _, role)| (myid, role))
+    let is_match = |(_, host, _): &(MyId, &str, PeerType)| member.names.matches(host, &observed.name.namespace, address);
+    config.servers().find(is_match).map(|(myid, _, role)| (myid, role))
 }
 
 /// Returns whether the configuration lists any of the ensemble's members.
-pub fn is_named(observed: &ObservedEnsemble, config: &Committed) -> bool {
-    observed.members.iter().any(|member| server(observed, member, config).is_some())
+pub fn is_listed(observed: &ObservedEnsemble, config: &CommittedConfig) -> bool {
+    observed.members.iter().any(|member| find_server(observed, member, config).is_some())
 }
 
 /// Returns whether the configuration lists a server that isn't among the members.
-pub fn names_others(observed: &ObservedEnsemble, config: &Committed) -> bool {
-    let found = observed.members.iter().filter(|member| server(observed, member, config).is_some()).count();
+pub fn lists_other_servers(observed: &ObservedEnsemble, config: &CommittedConfig) -> bool {
+    let found = observed.members.iter().filter(|member| find_server(observed, member, config).is_some()).count();
     found < config.servers().count()
 }
 
 /// Returns whether the configuration lists no member of `observed`, and only members of `other`.
-pub fn is_of_another(observed: &ObservedEnsemble, config: &Committed, other: &ObservedEnsemble) -> bool {
-    place(observed) == place(other) && !is_named(observed, config) && !names_others(other, config)
+pub fn lists_only_other(observed: &ObservedEnsemble, config: &CommittedConfig, other: &ObservedEnsemble) -> bool {
+    location(observed) == location(other) && !is_listed(observed, config) && !lists_other_servers(other, config)
 }
 
-fn place(observed: &ObservedEnsemble) -> (&str, &str) {
+fn location(observed: &ObservedEnsemble) -> (&str, &str) {
     (&observed.name.cluster, &observed.name.namespace)
 }
 
@@ -73,14 +74,21 @@ fn place(observed: &ObservedEnsemble) -> (&str, &str) {
 ///
 /// Both must be listed in `config`, and `observed` also in `other_config` if there is one. Ensembles declared by an operator's object are
 /// never joined.
-pub fn kin(observed: &ObservedEnsemble, config: &Committed, other: &ObservedEnsemble, theirs: Option<&Committed>) -> bool {
-    let plain = observed.size.is_none() && other.size.is_none();
-    let agree = || is_named(observed, config) && is_named(other, config) && theirs.is_none_or(|theirs| is_named(observed, theirs));
-    plain && place(observed) == place(other) && agree()
+pub fn is_same_ensemble(
+    observed: &ObservedEnsemble,
+    config: &CommittedConfig,
+    other: &ObservedEnsemble,
+    other_config: Option<&CommittedConfig>,
+) -> bool {
+    let is_unmanaged = observed.size.is_none() && other.size.is_none();
+    let agree = || {
+        is_listed(observed, config) && is_listed(other, config) && other_config.is_none_or(|other_config| is_listed(observed, other_config))
+    };
+    is_unmanaged && location(observed) == location(other) && agree()
 }
 
 /// Sorts the part that names the ensemble first: the one with the most voters, then the one with the lowest ID.
-pub fn arrange(parts: &mut [Arc<ObservedEnsemble>]) {
+pub fn sort_parts(parts: &mut [Arc<ObservedEnsemble>]) {
     parts.sort_by_cached_key(|part| {
         let voters = part.members.iter().filter(|member| member.peer_type == PeerType::Participant);
         (Reverse(voters.clone().count()), voters.map(|member| member.myid).min(), part.name.name.clone())
@@ -90,33 +98,33 @@ pub fn arrange(parts: &mut [Arc<ObservedEnsemble>]) {
 /// Merges the parts into one ensemble. Fields that can't be combined come from the first part.
 pub fn join(parts: &[Arc<ObservedEnsemble>]) -> Option<ObservedEnsemble> {
     let (first, others) = parts.split_first()?;
-    let mut whole = ObservedEnsemble::clone(first);
+    let mut joined = ObservedEnsemble::clone(first);
     for part in others {
-        whole.members.extend(part.members.iter().cloned());
-        whole.chain.extend(part.chain.iter().cloned());
-        whole.spare_volumes.extend(part.spare_volumes.iter().cloned());
-        whole.shared_services.extend(part.shared_services.iter().cloned());
-        whole.events.extend(part.events.iter().cloned());
-        whole.startup = whole.startup.with(part.startup.clone());
-        whole.replicas = whole.replicas.saturating_add(part.replicas);
-        whole.updated_replicas = whole.updated_replicas.saturating_add(part.updated_replicas);
-        whole.outdated = whole.outdated.saturating_add(part.outdated);
-        whole.rolling_out |= part.rolling_out;
-        whole.rollout_hold = whole.rollout_hold.take().or_else(|| part.rollout_hold.clone());
-        whole.volumes_go_by = whole.volumes_go_by.take().or_else(|| part.volumes_go_by.clone());
-        whole.volumes_go_with_members = whole.volumes_go_with_members.take().or_else(|| part.volumes_go_with_members.clone());
-        whole.client_endpoint = whole.client_endpoint.take().or_else(|| part.client_endpoint.clone());
+        joined.members.extend(part.members.iter().cloned());
+        joined.chain.extend(part.chain.iter().cloned());
+        joined.spare_volumes.extend(part.spare_volumes.iter().cloned());
+        joined.shared_services.extend(part.shared_services.iter().cloned());
+        joined.events.extend(part.events.iter().cloned());
+        joined.startup = joined.startup.merge(part.startup.clone());
+        joined.replicas = joined.replicas.saturating_add(part.replicas);
+        joined.updated_replicas = joined.updated_replicas.saturating_add(part.updated_replicas);
+        joined.outdated = joined.outdated.saturating_add(part.outdated);
+        joined.rolling_out |= part.rolling_out;
+        joined.rollout_hold = joined.rollout_hold.take().or_else(|| part.rollout_hold.clone());
+        joined.volumes_deleted_by = joined.volumes_deleted_by.take().or_else(|| part.volumes_deleted_by.clone());
+        joined.volumes_deleted_on_scale_by = joined.volumes_deleted_on_scale_by.take().or_else(|| part.volumes_deleted_on_scale_by.clone());
+        joined.client_endpoint = joined.client_endpoint.take().or_else(|| part.client_endpoint.clone());
         // The ensemble is stopped only if all parts are. Otherwise a stopped part's members are just absent.
-        whole.stopped = whole.stopped.take().filter(|_| part.stopped.is_some());
+        joined.stopped = joined.stopped.take().filter(|_| part.stopped.is_some());
         if part.driver == DriverKind::Foreign {
-            whole.driver = DriverKind::Foreign;
+            joined.driver = DriverKind::Foreign;
         }
     }
     // A Service that selects several parts of one ensemble isn't shared.
-    whole.shared_services.retain(|(_, set)| !parts.iter().any(|part| part.stateful_set.as_ref() == Some(set)));
-    whole.events.sort_by_key(|event| Reverse(event.at));
-    whole.events.truncate(EVENTS);
+    joined.shared_services.retain(|(_, set)| !parts.iter().any(|part| part.stateful_set.as_ref() == Some(set)));
+    joined.events.sort_by_key(|event| Reverse(event.at));
+    joined.events.truncate(MAX_EVENTS);
     // Several StatefulSets have no newest template in common.
-    whole.served.newest = None;
-    Some(whole)
+    joined.last_known_good.newest = None;
+    Some(joined)
 }

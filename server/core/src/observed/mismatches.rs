@@ -6,25 +6,25 @@ use menagerie_model::Zxid;
 ///
 /// The count may jump during a catch-up that ends consistently. A member that has really diverged counts every further transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Mismatches {
+pub struct DigestMismatches {
     count: u64,
     /// The member's zxid when the count was read.
     zxid: Zxid,
-    pub differ: bool,
+    pub is_diverged: bool,
 }
 
-impl Mismatches {
+impl DigestMismatches {
     /// Returns the state after reading `count` at `zxid`.
-    pub fn told(before: Option<Self>, count: u64, zxid: Zxid) -> Self {
-        let differ = match before {
+    pub fn update(previous: Option<Self>, count: u64, zxid: Zxid) -> Self {
+        let is_diverged = match previous {
             // Mismatches from before the first poll or a server restart may be from a catch-up that ended well.
             None => false,
-            Some(before) if count != before.count => count > before.count,
+            Some(previous) if count != previous.count => count > previous.count,
             // Transactions were applied without a new mismatch.
-            Some(before) if zxid > before.zxid && zxid.counter() > 0 => false,
-            Some(before) => before.differ,
+            Some(previous) if zxid > previous.zxid && zxid.counter() > 0 => false,
+            Some(previous) => previous.is_diverged,
         };
-        Self { count, zxid, differ }
+        Self { count, zxid, is_diverged }
     }
 }
 
@@ -34,14 +34,14 @@ mod tests {
 
     #[test]
     fn member_is_diverged_only_while_count_rises() {
-        let told = |before, count, zxid| Some(Mismatches::told(before, count, Zxid(zxid)));
-        let first = told(None, 121, 0x1_0000_0010);
-        assert!(!first.unwrap().differ, "the first count may be old");
-        let counts = told(first, 122, 0x1_0000_0011);
-        assert!(counts.unwrap().differ);
-        assert!(told(counts, 122, 0x1_0000_0011).unwrap().differ, "no transaction since the mismatch");
-        assert!(told(counts, 122, 0x2_0000_0000).unwrap().differ, "an election is not a transaction");
-        assert!(!told(counts, 122, 0x1_0000_0012).unwrap().differ);
-        assert!(!told(counts, 3, 0x2_0000_0001).unwrap().differ, "the server restarted");
+        let update = |previous, count, zxid| Some(DigestMismatches::update(previous, count, Zxid(zxid)));
+        let first = update(None, 121, 0x1_0000_0010);
+        assert!(!first.unwrap().is_diverged, "the first count may be old");
+        let rising = update(first, 122, 0x1_0000_0011);
+        assert!(rising.unwrap().is_diverged);
+        assert!(update(rising, 122, 0x1_0000_0011).unwrap().is_diverged, "no transaction since the mismatch");
+        assert!(update(rising, 122, 0x2_0000_0000).unwrap().is_diverged, "an election is not a transaction");
+        assert!(!update(rising, 122, 0x1_0000_0012).unwrap().is_diverged);
+        assert!(!update(rising, 3, 0x2_0000_0001).unwrap().is_diverged, "the server restarted");
     }
 }

@@ -2,20 +2,21 @@
 
 /// The DNS names that refer to a pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Names {
+pub struct HostNames {
     /// The pod's host name, which precedes the name of a headless Service.
     pub host: String,
     /// Services that select only this pod.
     pub services: Vec<String>,
 }
 
-impl Names {
+impl HostNames {
     /// Returns whether `host` from a server list refers to this pod, given the pod's namespace and IP address.
-    pub fn fit(&self, host: &str, namespace: &str, address: Option<&str>) -> bool {
+    pub fn matches(&self, host: &str, namespace: &str, address: Option<&str>) -> bool {
         let mut labels = host.split('.');
         let (first, second, third) = (labels.next().unwrap_or_default(), labels.next(), labels.next());
-        let here = |label: Option<&str>| label.is_none_or(|label| label == namespace);
-        let by_name = || first == self.host && here(third) || self.services.iter().any(|service| service == first) && here(second);
+        let in_namespace = |label: Option<&str>| label.is_none_or(|label| label == namespace);
+        let by_name =
+            || first == self.host && in_namespace(third) || self.services.iter().any(|service| service == first) && in_namespace(second);
         address == Some(host) || !first.is_empty() && by_name()
     }
 }
@@ -26,14 +27,14 @@ mod tests {
 
     #[test]
     fn pod_matches_its_hostname_services_and_ip() {
-        let names = Names { host: "zk-0".into(), services: vec!["zoo1".into()] };
-        let fits = |host| names.fit(host, "prod", Some("10.0.0.7"));
+        let names = HostNames { host: "zk-0".into(), services: vec!["zoo1".into()] };
+        let is_match = |host| names.matches(host, "prod", Some("10.0.0.7"));
         for host in ["zk-0", "zk-0.zk", "zk-0.zk.prod", "zk-0.zk.prod.svc.cluster.local", "zoo1", "zoo1.prod.svc", "10.0.0.7"] {
-            assert!(fits(host), "{host}");
+            assert!(is_match(host), "{host}");
         }
         for host in ["", "zk-1.zk", "zk-0.zk.test.svc", "zoo1.test", "zoo2", "10.0.0.70", "zk"] {
-            assert!(!fits(host), "{host}");
+            assert!(!is_match(host), "{host}");
         }
-        assert!(!Names::default().fit("", "prod", None));
+        assert!(!HostNames::default().matches("", "prod", None));
     }
 }

@@ -12,7 +12,7 @@ pub struct Startup {
     /// The source of the setting that disables ACL checks, if they are known to be off.
     pub acls_skipped: Option<SkippedBy>,
     /// Whether an AdminServer that has the commands `snapshot` and `restore` is known to accept at least one of them.
-    pub copies_open: bool,
+    pub snapshots_open: bool,
     /// The TLS client port, if there is also a plaintext one.
     pub secure_port: Option<u16>,
     /// Ports that may accept TLS clients if the usual port is closed, most likely first.
@@ -23,12 +23,12 @@ pub struct Startup {
 
 impl Startup {
     /// Combines two parts of an ensemble. A problem in either applies to the result.
-    pub fn with(self, other: Self) -> Self {
+    pub fn merge(self, other: Self) -> Self {
         Self {
             heap_mb: self.heap_mb.into_iter().chain(other.heap_mb).min(),
             heap_above_limit: self.heap_above_limit.or(other.heap_above_limit),
             acls_skipped: self.acls_skipped.or(other.acls_skipped),
-            copies_open: self.copies_open || other.copies_open,
+            snapshots_open: self.snapshots_open || other.snapshots_open,
             secure_port: self.secure_port.or(other.secure_port),
             listed_voters: Vec::new(),
             tls_candidates: if self.tls_candidates.is_empty() { other.tls_candidates } else { self.tls_candidates },

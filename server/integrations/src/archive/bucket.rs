@@ -6,7 +6,7 @@ use std::{error::Error, fmt, io, iter::successors, sync::Arc, time::Duration};
 
 use async_trait::async_trait;
 use futures::{StreamExt, TryStreamExt};
-use menagerie_core::config::{AzureConfig, BucketConfig, GcsConfig};
+use menagerie_core::config::{AzureConfig, GcsConfig, S3Config};
 use object_store::{
     BackoffConfig, ObjectStore, ObjectStoreExt, RetryConfig, aws::AmazonS3Builder, azure::MicrosoftAzureBuilder, buffered::BufWriter,
     client::HttpError, gcp::GoogleCloudStorageBuilder, path::Path,
@@ -30,7 +30,7 @@ const DEFAULT_REGION: &str = "us-east-1";
 
 /// The settings of one kind of store.
 pub enum Provider {
-    S3(BucketConfig),
+    S3(S3Config),
     Gcs(GcsConfig),
     Azure(AzureConfig),
 }
@@ -55,7 +55,7 @@ impl Bucket {
         Ok((store, Path::parse(format!("{}/{key}", prefix.trim_matches('/'))).map_err(io::Error::other)?))
     }
 
-    fn s3(&self, config: &BucketConfig) -> io::Result<Arc<dyn ObjectStore>> {
+    fn s3(&self, config: &S3Config) -> io::Result<Arc<dyn ObjectStore>> {
         let mut builder = match config.read_secret().map_err(io::Error::other)? {
             Some(secret) => AmazonS3Builder::new()
                 .with_access_key_id(config.access_key_id.trim())
@@ -106,13 +106,13 @@ impl Archive for Bucket {
     async fn put(&self, key: &str, mut content: Content<'_>) -> io::Result<()> {
         let (store, path) = self.open(key)?;
         let mut writer = BufWriter::with_capacity(store, path, PART_BYTES).with_max_concurrency(PARALLEL_PARTS);
-        let written = async {
+        let upload = async {
             while let Some(bytes) = content.try_next().await? {
                 writer.put(bytes).await.map_err(|error| redact(&error))?;
             }
             Ok(())
         };
-        if let Err(error) = written.await {
+        if let Err(error) = upload.await {
             // The first error is the one to report.
             drop(writer.abort().await);
             return Err(error);

@@ -17,9 +17,9 @@ use tokio_util::io::ReaderStream;
 use super::{Archive, Content};
 
 /// The name prefix of files that are still being written.
-const PART: &str = ".menagerie-part";
-const ABANDONED: Duration = Duration::from_secs(3_600);
-const PIECE: usize = 64 << 10;
+const TEMP_PREFIX: &str = ".menagerie-part";
+const ABANDONED_AFTER: Duration = Duration::from_secs(3_600);
+const READ_CHUNK_BYTES: usize = 64 << 10;
 
 pub struct Folder(pub PathBuf);
 
@@ -30,7 +30,7 @@ impl Archive for Folder {
         let folder = path.parent().unwrap_or(&self.0);
         fs::create_dir_all(folder).await?;
         remove_abandoned(folder).await?;
-        let (file, part) = tempfile::NamedTempFile::with_prefix_in(PART, folder)?.into_parts();
+        let (file, temp_path) = tempfile::NamedTempFile::with_prefix_in(TEMP_PREFIX, folder)?.into_parts();
         let mut file = File::from_std(file);
         while let Some(bytes) = content.try_next().await? {
             file.write_all(&bytes).await?;
@@ -38,12 +38,12 @@ impl Archive for Folder {
         // Only `flush` reports a failure of the last write.
         file.flush().await?;
         file.sync_all().await?;
-        part.persist(&path)?;
+        temp_path.persist(&path)?;
         File::open(folder).await?.sync_all().await
     }
 
     async fn get(&self, key: &str) -> io::Result<Content<'static>> {
-        Ok(ReaderStream::with_capacity(File::open(self.0.join(key)).await?, PIECE).boxed())
+        Ok(ReaderStream::with_capacity(File::open(self.0.join(key)).await?, READ_CHUNK_BYTES).boxed())
     }
 
     async fn remove(&self, key: &str) -> io::Result<()> {
@@ -58,8 +58,8 @@ impl Archive for Folder {
 async fn remove_abandoned(folder: &Path) -> io::Result<()> {
     let mut entries = fs::read_dir(folder).await?;
     while let Some(entry) = entries.next_entry().await? {
-        if entry.file_name().to_string_lossy().starts_with(PART)
-            && entry.metadata().await?.modified()?.elapsed().is_ok_and(|age| age > ABANDONED)
+        if entry.file_name().to_string_lossy().starts_with(TEMP_PREFIX)
+            && entry.metadata().await?.modified()?.elapsed().is_ok_and(|age| age > ABANDONED_AFTER)
         {
             fs::remove_file(entry.path()).await?;
         }

@@ -2,7 +2,7 @@
 
 use std::{error::Error, sync::LazyLock, time::Duration};
 
-use menagerie_model::alert::DeliveryFault;
+use menagerie_model::alert::DeliveryError;
 use reqwest::{Client, RequestBuilder, Url, header::CONTENT_TYPE, redirect::Policy};
 use tokio::time::timeout;
 
@@ -19,16 +19,16 @@ pub(super) fn post(url: Url, json: String) -> RequestBuilder {
 }
 
 /// Sends the request and returns the start of the response body. Fails unless the status is 2xx.
-pub(super) async fn sent(request: RequestBuilder) -> Result<Vec<u8>, DeliveryFault> {
-    let mut answer = request.send().await.map_err(|error| fault(&error))?;
-    if !answer.status().is_success() {
-        return Err(DeliveryFault::Refused(answer.status().as_u16()));
+pub(super) async fn send(request: RequestBuilder) -> Result<Vec<u8>, DeliveryError> {
+    let mut response = request.send().await.map_err(|error| classify(&error))?;
+    if !response.status().is_success() {
+        return Err(DeliveryError::Refused(response.status().as_u16()));
     }
     let mut body = Vec::new();
     // The status counts even if the body can't be read.
     let read = async {
         while body.len() < MAX_BODY_BYTES
-            && let Ok(Some(chunk)) = answer.chunk().await
+            && let Ok(Some(chunk)) = response.chunk().await
         {
             body.extend_from_slice(&chunk);
         }
@@ -37,14 +37,14 @@ pub(super) async fn sent(request: RequestBuilder) -> Result<Vec<u8>, DeliveryFau
     Ok(body)
 }
 
-fn fault(error: &reqwest::Error) -> DeliveryFault {
+fn classify(error: &reqwest::Error) -> DeliveryError {
     // The error itself contains the URL, but its sources don't.
     let causes: Vec<String> = std::iter::successors(error.source(), |cause| (*cause).source()).map(ToString::to_string).collect();
     tracing::debug!("could not send a message: {}", causes.join(": "));
     match error {
-        error if error.is_builder() => DeliveryFault::Misconfigured,
-        _ if causes.iter().any(|cause| cause.contains("invalid peer certificate")) => DeliveryFault::Certificate,
-        error if error.is_connect() => DeliveryFault::Unreachable,
-        _ => DeliveryFault::Nonsense,
+        error if error.is_builder() => DeliveryError::Misconfigured,
+        _ if causes.iter().any(|cause| cause.contains("invalid peer certificate")) => DeliveryError::Certificate,
+        error if error.is_connect() => DeliveryError::Unreachable,
+        _ => DeliveryError::InvalidResponse,
     }
 }

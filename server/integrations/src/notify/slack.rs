@@ -1,21 +1,22 @@
 //! Sends to a Slack incoming webhook. Mattermost and Rocket.Chat accept the same format.
 
-use menagerie_model::alert::DeliveryFault;
+use menagerie_model::alert::DeliveryError;
 use reqwest::Url;
 use serde_json::json;
 
 use super::{Message, chat, http};
 
-pub(super) async fn send(message: &Message<'_>, url: Url) -> Result<(), DeliveryFault> {
-    let text =
-        message.listed(|alert| format!("<{}|{}>\n{}", message.link(alert), plain(&message.line(alert)), plain(&message.text(alert))));
-    let answer = http::sent(http::post(url, json!({ "text": text, "unfurl_links": false }).to_string())).await?;
+pub(super) async fn send(message: &Message<'_>, url: Url) -> Result<(), DeliveryError> {
+    let text = message.format_list(|alert| {
+        format!("<{}|{}>\n{}", message.link(alert), escape(&message.title(alert)), escape(&message.description(alert)))
+    });
+    let response = http::send(http::post(url, json!({ "text": text, "unfurl_links": false }).to_string())).await?;
     // Users also configure other chat services' URLs as Slack receivers.
-    chat::check_code(&answer, &["errcode", "code"])
+    chat::check_code(&response, &["errcode", "code"])
 }
 
 /// Escapes text from Kubernetes or a log, so that it can't create links or mentions.
-fn plain(text: &str) -> String {
+fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('@', "@\u{200b}")
 }
 
@@ -23,6 +24,6 @@ fn plain(text: &str) -> String {
 mod tests {
     #[test]
     fn escape_disables_mentions() {
-        assert_eq!(super::plain("<!channel> & @all"), "&lt;!channel&gt; &amp; @\u{200b}all");
+        assert_eq!(super::escape("<!channel> & @all"), "&lt;!channel&gt; &amp; @\u{200b}all");
     }
 }

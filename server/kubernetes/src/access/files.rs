@@ -7,12 +7,12 @@ use std::{
 };
 
 #[derive(Debug, Default)]
-pub(super) struct Files(Vec<(PathBuf, Stamp)>);
+pub(super) struct WatchedFiles(Vec<(PathBuf, Stamp)>);
 
 /// Modification time and size; `None` if the file doesn't exist.
 type Stamp = Option<(SystemTime, u64)>;
 
-impl Files {
+impl WatchedFiles {
     /// Starts tracking a file. Call this before reading it, so that no change is missed.
     pub(super) fn add(&mut self, path: impl Into<PathBuf>) {
         let path = path.into();
@@ -20,14 +20,14 @@ impl Files {
         self.0.push((path, stamp));
     }
 
-    pub(super) fn changed(&self) -> bool {
-        self.0.iter().any(|(path, before)| stamp(path) != *before)
+    pub(super) fn has_changed(&self) -> bool {
+        self.0.iter().any(|(path, previous)| stamp(path) != *previous)
     }
 }
 
 fn stamp(path: &Path) -> Stamp {
-    let found = fs::metadata(path).ok()?;
-    Some((found.modified().ok()?, found.len()))
+    let metadata = fs::metadata(path).ok()?;
+    Some((metadata.modified().ok()?, metadata.len()))
 }
 
 #[cfg(test)]
@@ -38,21 +38,21 @@ mod tests {
     fn creation_write_and_removal_are_detected() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("token");
-        let seen = || {
-            let mut files = Files::default();
+        let watch = || {
+            let mut files = WatchedFiles::default();
             files.add(&path);
             files
         };
-        let none = seen();
-        assert!(!none.changed());
+        let absent = watch();
+        assert!(!absent.has_changed());
         fs::write(&path, "one").unwrap();
-        assert!(none.changed());
-        let one = seen();
-        assert!(!one.changed());
+        assert!(absent.has_changed());
+        let created = watch();
+        assert!(!created.has_changed());
         fs::write(&path, "three").unwrap();
-        assert!(one.changed());
-        let three = seen();
+        assert!(created.has_changed());
+        let modified = watch();
         fs::remove_file(&path).unwrap();
-        assert!(three.changed());
+        assert!(modified.has_changed());
     }
 }

@@ -9,133 +9,133 @@ use menagerie_core::config::Route;
 use menagerie_model::{EnsembleName, action::create::CreateSpec, plan::Write};
 use secrecy::SecretString;
 
-use super::{Asker, Names, Part, Site, makes_secret, opensaola, parts, secret, writes};
-use crate::{Cluster, POLICY, WriteError, mark, prune::USERS, write::within};
+use super::{Bundle, BundleObject, PollSource, Target, build_objects, needs_secret, opensaola, secret, writes};
+use crate::{Cluster, MANAGE_NETWORK_POLICY, WriteError, mark, prune::UID_RANGE, write::with_timeout};
 
 impl Cluster {
     /// Returns the kind and name of a cached object that conflicts with the new ensemble: one that would be taken over, or a volume whose
     /// old data would reappear.
-    pub fn taken(&self, name: &EnsembleName) -> Option<String> {
+    pub fn name_conflict(&self, name: &EnsembleName) -> Option<String> {
         let claims = (0..u16::from(u8::MAX)).map(|ordinal| format!("data-{}-{ordinal}", name.name));
-        let mut there = claims.filter(|claim| self.objects.claims.find(&name.namespace, claim).is_some());
-        self.taken_but_for_volumes(name).or_else(|| there.next().map(|claim| format!("PersistentVolumeClaim {claim}")))
+        let mut existing = claims.filter(|claim| self.objects.claims.find(&name.namespace, claim).is_some());
+        self.name_conflict_ignoring_volumes(name).or_else(|| existing.next().map(|claim| format!("PersistentVolumeClaim {claim}")))
     }
 
     /// Like [`Cluster::name_conflict`], for an ensemble that adopts existing volumes.
-    pub fn taken_but_for_volumes(&self, name: &EnsembleName) -> Option<String> {
-        let (space, base) = (&name.namespace, &name.name);
+    pub fn name_conflict_ignoring_volumes(&self, name: &EnsembleName) -> Option<String> {
+        let (namespace, base) = (&name.namespace, &name.name);
         let services = [format!("{base}-headless"), format!("{base}-client")];
-        let set = self.objects.stateful_sets.find(space, base).map(|_| format!("StatefulSet {base}"));
-        let owner = self.objects.owners.named(space, base).first().map(|owner| format!("{} {base}", owner.kind));
+        let set = self.objects.stateful_sets.find(namespace, base).map(|_| format!("StatefulSet {base}"));
+        let owner = self.objects.owners.find_by_name(namespace, base).first().map(|owner| format!("{} {base}", owner.kind));
         set.or(owner)
-            .or_else(|| services.into_iter().find(|s| self.objects.services.find(space, s).is_some()).map(|s| format!("Service {s}")))
-            .or_else(|| self.objects.budgets.find(space, base).map(|_| format!("PodDisruptionBudget {base}")))
+            .or_else(|| services.into_iter().find(|s| self.objects.services.find(namespace, s).is_some()).map(|s| format!("Service {s}")))
+            .or_else(|| self.objects.budgets.find(namespace, base).map(|_| format!("PodDisruptionBudget {base}")))
     }
 
     /// Renders the objects that [`Cluster::apply_bundle`] would write, for review. Contains no secrets.
     pub fn render_bundle(&self, name: &EnsembleName, spec: &CreateSpec) -> Vec<Write> {
-        writes(name, spec, &self.site(name))
+        writes(name, spec, &self.bundle_target(name))
     }
 
     /// Writes the bundle and returns the UID of the object that identifies the ensemble. With `dry_run`, the API server only validates it.
     pub async fn apply_bundle(&self, name: &EnsembleName, spec: &CreateSpec, dry_run: bool) -> Result<String, WriteError> {
-        let mut parts = parts(name, spec, &self.site(name));
-        parts.iter_mut().for_each(opensaola::seal);
-        let (namespaces, rest) = parts.split_at(parts.iter().take_while(|part| part.namespace.is_empty()).count());
-        for part in namespaces {
-            self.make(part, dry_run).await?;
+        let mut objects = build_objects(name, spec, &self.bundle_target(name));
+        objects.iter_mut().for_each(opensaola::set_random_password);
+        let (namespaces, rest) = objects.split_at(objects.iter().take_while(|object| object.namespace.is_empty()).count());
+        for object in namespaces {
+            self.ensure_namespace(object, dry_run).await?;
         }
-        if makes_secret(spec) {
-            self.make_secret(&Names { ensemble: name, spec }, dry_run).await?;
+        if needs_secret(spec) {
+            self.ensure_secret(&Bundle { ensemble: name, spec }, dry_run).await?;
         }
         let mut uid = String::new();
-        for part in rest {
-            uid = self.apply(part, dry_run).await?;
+        for object in rest {
+            uid = self.apply(object, dry_run).await?;
         }
         Ok(uid)
     }
 
     /// Returns whether Menagerie's Secret for an ensemble of this name exists, which shows that the volumes belong to that ensemble.
-    pub async fn knows_volumes(&self, name: &EnsembleName) -> Result<bool, WriteError> {
+    pub async fn owns_volumes(&self, name: &EnsembleName) -> Result<bool, WriteError> {
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), &name.namespace);
         let secret = mark::super_secret(&name.name);
-        let found = within(format!("Secret {secret}"), secrets.get_metadata_opt(&secret)).await?;
-        Ok(found.is_some_and(|secret| mark::is_ours(&secret.metadata)))
+        let found = with_timeout(format!("Secret {secret}"), secrets.get_metadata_opt(&secret)).await?;
+        Ok(found.is_some_and(|secret| mark::is_managed(&secret.metadata)))
     }
 
     /// Reads the super-user's password of an ensemble created by Menagerie.
     pub async fn read_super_secret(&self, namespace: &str, secret: &str) -> Result<SecretString, WriteError> {
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
         let object = format!("Secret {secret}");
-        let found = within(object.clone(), secrets.get(secret)).await?;
-        let password = found.data.and_then(|mut data| data.remove(secret::PASSWORD)).and_then(|bytes| String::from_utf8(bytes.0).ok());
+        let found = with_timeout(object.clone(), secrets.get(secret)).await?;
+        let password = found.data.and_then(|mut data| data.remove(secret::PASSWORD_KEY)).and_then(|bytes| String::from_utf8(bytes.0).ok());
         password.map(SecretString::from).ok_or_else(|| {
-            let message = format!("it has no key `{}` with text", secret::PASSWORD);
+            let message = format!("it has no key `{}` with text", secret::PASSWORD_KEY);
             WriteError::Refused { object, message }
         })
     }
 
-    fn site(&self, name: &EnsembleName) -> Site {
-        let asker = match (self.is_inside, self.route) {
-            (true, _) => Asker::Namespace(self.access.namespace().unwrap_or_default()),
-            (false, Route::Direct) => Asker::Anywhere,
-            (false, Route::Auto | Route::PortForward) => Asker::Forward,
+    fn bundle_target(&self, name: &EnsembleName) -> Target {
+        let poller = match (self.is_in_cluster, self.route) {
+            (true, _) => PollSource::Namespace(self.access.namespace().unwrap_or_default()),
+            (false, Route::Direct) => PollSource::Anywhere,
+            (false, Route::Auto | Route::PortForward) => PollSource::PortForward,
         };
-        let is_policy_refused = !self.lacks(POLICY, &name.namespace).is_empty();
-        let makes_namespace = !self.offer().namespaces.contains(&name.namespace);
-        Site { makes_namespace, asker, is_policy_refused, assigns_users: self.assigns_users(&name.namespace) }
+        let is_policy_forbidden = !self.missing_permissions(MANAGE_NETWORK_POLICY, &name.namespace).is_empty();
+        let creates_namespace = !self.offer().namespaces.contains(&name.namespace);
+        Target { creates_namespace, poller, is_policy_forbidden, assigns_uids: self.assigns_uids(&name.namespace) }
     }
 
     /// Returns whether the namespace assigns user IDs to pods. One that doesn't exist yet is assumed to be like `default`.
-    fn assigns_users(&self, namespace: &str) -> bool {
-        let all = self.objects.namespaces.all();
-        let find = |name: &str| all.iter().find(|one| one.metadata.name.as_deref() == Some(name));
-        let annotations = find(namespace).or_else(|| find("default")).and_then(|one| one.metadata.annotations.as_ref());
-        annotations.is_some_and(|annotations| annotations.contains_key(USERS))
+    fn assigns_uids(&self, namespace: &str) -> bool {
+        let namespaces = self.objects.namespaces.all();
+        let find = |name: &str| namespaces.iter().find(|object| object.metadata.name.as_deref() == Some(name));
+        let annotations = find(namespace).or_else(|| find("default")).and_then(|object| object.metadata.annotations.as_ref());
+        annotations.is_some_and(|annotations| annotations.contains_key(UID_RANGE))
     }
 
     /// Applies an object and returns its UID.
-    async fn apply(&self, part: &Part, dry_run: bool) -> Result<String, WriteError> {
-        let api = self.api(part);
-        if let Some(there) = within(part.object(), api.get_metadata_opt(&part.name)).await? {
-            refuse_others(part, &there.metadata)?;
-            if part.once {
-                return Ok(there.metadata.uid.unwrap_or_default());
+    async fn apply(&self, object: &BundleObject, dry_run: bool) -> Result<String, WriteError> {
+        let api = self.api(object);
+        if let Some(existing) = with_timeout(object.display_name(), api.get_metadata_opt(&object.name)).await? {
+            check_ownership(object, &existing.metadata)?;
+            if object.create_only {
+                return Ok(existing.metadata.uid.unwrap_or_default());
             }
         }
-        let written = within(part.object(), api.patch(&part.name, &params(dry_run), &Patch::Apply(&part.value))).await?;
-        Ok(written.metadata.uid.unwrap_or_default())
+        let applied = with_timeout(object.display_name(), api.patch(&object.name, &params(dry_run), &Patch::Apply(&object.value))).await?;
+        Ok(applied.metadata.uid.unwrap_or_default())
     }
 
     /// Creates the namespace if it is missing. Namespaces are shared, so an existing one is left unchanged and needs no patch permission.
-    async fn make(&self, part: &Part, dry_run: bool) -> Result<(), WriteError> {
-        match self.create(part, dry_run).await {
+    async fn ensure_namespace(&self, object: &BundleObject, dry_run: bool) -> Result<(), WriteError> {
+        match self.create(object, dry_run).await {
             Err(WriteError::Conflict { .. }) => Ok(()),
-            made => made,
+            result => result,
         }
     }
 
     /// Creates the Secret if it is missing. It is never replaced, because running members have the digest of the first password.
-    async fn make_secret(&self, names: &Names<'_>, dry_run: bool) -> Result<(), WriteError> {
-        let part = names.part::<Secret>(&mark::super_secret(&names.ensemble.name), secret::body(&secret::draw()));
-        let api = self.api(&part);
-        if let Some(there) = within(part.object(), api.get_metadata_opt(&part.name)).await? {
-            return refuse_others(&part, &there.metadata);
+    async fn ensure_secret(&self, bundle: &Bundle<'_>, dry_run: bool) -> Result<(), WriteError> {
+        let object = bundle.namespaced::<Secret>(&mark::super_secret(&bundle.ensemble.name), secret::body(&secret::generate_password()));
+        let api = self.api(&object);
+        if let Some(existing) = with_timeout(object.display_name(), api.get_metadata_opt(&object.name)).await? {
+            return check_ownership(&object, &existing.metadata);
         }
-        self.create(&part, dry_run).await
+        self.create(&object, dry_run).await
     }
 
-    async fn create(&self, part: &Part, dry_run: bool) -> Result<(), WriteError> {
-        let unreadable = |error: serde_json::Error| WriteError::Refused { object: part.object(), message: error.to_string() };
-        let object: DynamicObject = serde_json::from_value(part.value.clone()).map_err(unreadable)?;
+    async fn create(&self, object: &BundleObject, dry_run: bool) -> Result<(), WriteError> {
+        let invalid = |error: serde_json::Error| WriteError::Refused { object: object.display_name(), message: error.to_string() };
+        let body: DynamicObject = serde_json::from_value(object.value.clone()).map_err(invalid)?;
         let params = PostParams { dry_run, field_manager: Some(mark::MANAGER.into()) };
-        within(part.object(), self.api(part).create(&params, &object)).await.map(drop)
+        with_timeout(object.display_name(), self.api(object).create(&params, &body)).await.map(drop)
     }
 
-    fn api(&self, part: &Part) -> Api<DynamicObject> {
-        match part.namespace.as_str() {
-            "" => Api::all_with(self.client.clone(), &part.resource),
-            namespace => Api::namespaced_with(self.client.clone(), namespace, &part.resource),
+    fn api(&self, object: &BundleObject) -> Api<DynamicObject> {
+        match object.namespace.as_str() {
+            "" => Api::all_with(self.client.clone(), &object.resource),
+            namespace => Api::namespaced_with(self.client.clone(), namespace, &object.resource),
         }
     }
 }
@@ -145,14 +145,14 @@ pub(super) fn params(dry_run: bool) -> PatchParams {
     PatchParams { dry_run, field_validation: Some(ValidationDirective::Strict), ..PatchParams::apply(mark::MANAGER) }
 }
 
-fn refuse_others(part: &Part, there: &ObjectMeta) -> Result<(), WriteError> {
+fn check_ownership(object: &BundleObject, existing: &ObjectMeta) -> Result<(), WriteError> {
     let instance = |meta: &ObjectMeta| meta.labels.as_ref().and_then(|labels| labels.get("app.kubernetes.io/instance").cloned());
-    let wanted = part.value.pointer("/metadata/labels/app.kubernetes.io~1instance").and_then(|v| v.as_str()).map(str::to_owned);
-    if mark::is_ours(there) && instance(there) == wanted && there.deletion_timestamp.is_none() {
+    let expected = object.value.pointer("/metadata/labels/app.kubernetes.io~1instance").and_then(|v| v.as_str()).map(str::to_owned);
+    if mark::is_managed(existing) && instance(existing) == expected && existing.deletion_timestamp.is_none() {
         return Ok(());
     }
     Err(WriteError::Conflict {
-        object: part.object(),
+        object: object.display_name(),
         message: "it was not created by Menagerie for this ensemble, or is being deleted".into(),
     })
 }

@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::Names;
+use super::Bundle;
 
-pub(super) fn body(names: &Names) -> Value {
-    json!({"spec": {"maxUnavailable": 1, "selector": {"matchLabels": names.selector()}}})
+pub(super) fn body(bundle: &Bundle) -> Value {
+    json!({"spec": {"maxUnavailable": 1, "selector": {"matchLabels": bundle.selector()}}})
 }

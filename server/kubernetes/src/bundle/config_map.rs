@@ -7,20 +7,20 @@ use base64::{Engine as _, engine::general_purpose::STANDARD};
 use serde_json::{Value, json};
 
 /// The key that marks the ensemble as having served.
-pub(super) const FORMED: &str = "formed";
-pub(super) const SCRIPT: &str = "start.sh";
+pub(super) const FORMED_KEY: &str = "formed";
+pub(super) const SCRIPT_KEY: &str = "start.sh";
 
 /// `Probes.java`, compiled for Java 8 and later: `javac --release 8 -g:none Probes.java`.
 const PROBES: &[u8] = include_bytes!("Probes.class");
 
-const START: &str = include_str!("start.sh");
+const START_SCRIPT: &str = include_str!("start.sh");
 
 /// The DNS lookup in older start scripts. It accepts every name, so a joining member waits for servers that never existed.
-const CREDULOUS: &str = r#"resolves() { ! timeout 2 bash -c ": >/dev/tcp/$1/3888" 2>&1 | grep -qE 'not known|resolution|No address'; }
+const LOOKUP_ALWAYS_TRUE: &str = r#"resolves() { ! timeout 2 bash -c ": >/dev/tcp/$1/3888" 2>&1 | grep -qE 'not known|resolution|No address'; }
 "#;
 
 /// The lookup of release 0.1.0. It treats a DNS timeout as an existing name.
-const TIMEOUT_AS_KNOWN: &str = r#"resolves() {
+const LOOKUP_TRUE_ON_TIMEOUT: &str = r#"resolves() {
   local said
   said=$(timeout 2 bash -c ": >/dev/tcp/$1/3888" 2>&1 || true)
   ! grep -qE 'not known|resolution|No address' <<<"$said"
@@ -28,18 +28,18 @@ const TIMEOUT_AS_KNOWN: &str = r#"resolves() {
 "#;
 
 /// Replaces a faulty lookup in an older script with the current one. Returns `None` if there is nothing to replace.
-pub(super) fn mended(script: &str) -> Option<String> {
-    let (from, end) = ("resolves() {\n", "\n}\n");
-    let asks = &START[START.find(from)?..];
-    let asks = &asks[..asks.find(end)? + end.len()];
-    [CREDULOUS, TIMEOUT_AS_KNOWN].into_iter().find(|old| script.contains(old)).map(|old| script.replace(old, asks))
+pub(super) fn upgrade_script(script: &str) -> Option<String> {
+    let (start, end) = ("resolves() {\n", "\n}\n");
+    let lookup = &START_SCRIPT[START_SCRIPT.find(start)?..];
+    let lookup = &lookup[..lookup.find(end)? + end.len()];
+    [LOOKUP_ALWAYS_TRUE, LOOKUP_TRUE_ON_TIMEOUT].into_iter().find(|old| script.contains(old)).map(|old| script.replace(old, lookup))
 }
 
 /// Builds the ConfigMap. Set `has_served` when adopting volumes, so that members without data join those that have it.
 pub(super) fn body(has_served: bool) -> Value {
     let mut body = json!({
         "data": {
-            SCRIPT: START,
+            SCRIPT_KEY: START_SCRIPT,
             "zoo.cfg": include_str!("zoo.cfg"),
             "logback.xml": include_str!("logback.xml"),
             "log4j.properties": include_str!("log4j.properties"),
@@ -49,7 +49,7 @@ pub(super) fn body(has_served: bool) -> Value {
         "binaryData": {"Probes.class": STANDARD.encode(PROBES)},
     });
     if has_served {
-        body["data"][FORMED] = json!("yes");
+        body["data"][FORMED_KEY] = json!("yes");
     }
     body
 }
@@ -60,19 +60,19 @@ mod tests {
 
     #[test]
     fn upgrade_script_replaces_only_old_lookups() {
-        let (before, rest) = START.split_once("resolves() {\n").unwrap();
+        let (before, rest) = START_SCRIPT.split_once("resolves() {\n").unwrap();
         let (_, after) = rest.split_once("\n}\n").unwrap();
-        assert_eq!(mended(&format!("{before}{CREDULOUS}{after}")).as_deref(), Some(START));
-        assert_eq!(mended(&format!("{before}{TIMEOUT_AS_KNOWN}{after}")).as_deref(), Some(START));
-        assert_eq!(mended(START), None);
+        assert_eq!(upgrade_script(&format!("{before}{LOOKUP_ALWAYS_TRUE}{after}")).as_deref(), Some(START_SCRIPT));
+        assert_eq!(upgrade_script(&format!("{before}{LOOKUP_TRUE_ON_TIMEOUT}{after}")).as_deref(), Some(START_SCRIPT));
+        assert_eq!(upgrade_script(START_SCRIPT), None);
     }
 
     #[test]
     fn joiner_omits_servers_whose_lookup_times_out() {
         // Stubs the lookup: it times out for zk-8, as with unresponsive DNS, and succeeds for other names.
-        let silent_dns = r#"timeout() { if [[ $4 == */zk-8.* ]]; then command timeout 0.1 sleep 10; fi; }"#;
-        let (functions, _) = START.split_once("mkdir -p").unwrap();
-        let script = format!("HOSTNAME=zk-6 SET_NAME=zk NAMESPACE=test\n{functions}\ndata=/nonexistent\n{silent_dns}\njoining_list");
+        let hanging_dns = r#"timeout() { if [[ $4 == */zk-8.* ]]; then command timeout 0.1 sleep 10; fi; }"#;
+        let (functions, _) = START_SCRIPT.split_once("mkdir -p").unwrap();
+        let script = format!("HOSTNAME=zk-6 SET_NAME=zk NAMESPACE=test\n{functions}\ndata=/nonexistent\n{hanging_dns}\njoining_list");
         let output = std::process::Command::new("bash").args(["-c", &script]).output().unwrap();
         let list = String::from_utf8(output.stdout).unwrap();
         let servers: Vec<_> = list.lines().filter_map(|line| line.strip_prefix("server.")?.split('=').next()).collect();

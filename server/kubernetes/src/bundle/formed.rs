@@ -15,7 +15,7 @@ use menagerie_model::EnsembleName;
 use serde_json::{Value, json};
 
 use super::config_map;
-use crate::{Cluster, WriteError, mark, write::within};
+use crate::{Cluster, WriteError, mark, write::with_timeout};
 
 impl Cluster {
     /// Sets the marker on the ensemble whose StatefulSet has this UID, and upgrades the start script for members that join later.
@@ -23,47 +23,52 @@ impl Cluster {
     /// Idempotent. Objects that Menagerie didn't create are left unchanged.
     pub async fn mark_formed(&self, name: &EnsembleName, uid: &str) -> Result<(), WriteError> {
         let (set, map) = (name.name.clone(), format!("{}-start", name.name));
-        self.own::<StatefulSet>(name, &set, uid).await?;
-        let (maps, title): (Api<ConfigMap>, _) = (Api::namespaced(self.client.clone(), &name.namespace), format!("ConfigMap {map}"));
-        let ConfigMap { data, metadata, .. } = within(title.clone(), maps.get_opt(&map)).await?.unwrap_or_default();
-        let (data, seen) = (data.unwrap_or_default(), meant(title, Some(metadata), None)?);
-        let mut noted = json!({"data": {config_map::FORMED: "yes"}});
-        if let Some(mended) = data.get(config_map::SCRIPT).and_then(|script| config_map::mended(script)) {
-            noted["data"][config_map::SCRIPT] = mended.into();
+        self.get_owned_metadata::<StatefulSet>(name, &set, uid).await?;
+        let (maps, description): (Api<ConfigMap>, _) = (Api::namespaced(self.client.clone(), &name.namespace), format!("ConfigMap {map}"));
+        let ConfigMap { data, metadata, .. } = with_timeout(description.clone(), maps.get_opt(&map)).await?.unwrap_or_default();
+        let (data, current) = (data.unwrap_or_default(), require_owned(description, Some(metadata), None)?);
+        let mut patch = json!({"data": {config_map::FORMED_KEY: "yes"}});
+        if let Some(upgraded) = data.get(config_map::SCRIPT_KEY).and_then(|script| config_map::upgrade_script(script)) {
+            patch["data"][config_map::SCRIPT_KEY] = upgraded.into();
         }
-        self.note::<ConfigMap>(name, &map, &seen, noted).await?;
+        self.patch_same_uid::<ConfigMap>(name, &map, &current, patch).await?;
         // Last, so that the StatefulSet is never marked while the ConfigMap isn't.
-        let seen = self.own::<StatefulSet>(name, &set, uid).await?;
-        self.note::<StatefulSet>(name, &set, &seen, json!({"metadata": {"annotations": {mark::FORMED: "yes"}}})).await
+        let current = self.get_owned_metadata::<StatefulSet>(name, &set, uid).await?;
+        self.patch_same_uid::<StatefulSet>(name, &set, &current, json!({"metadata": {"annotations": {mark::FORMED: "yes"}}})).await
     }
 
     /// Reads an object's metadata. Fails unless Menagerie created it and it has this UID.
-    async fn own<K: Resource<DynamicType = ()>>(&self, name: &EnsembleName, object: &str, uid: &str) -> Result<ObjectMeta, WriteError> {
-        let title = format!("{} {object}", K::kind(&()));
-        let found = within(title.clone(), self.objects_of::<K>(name).get_metadata_opt(object)).await?;
-        meant(title, found.map(|found| found.metadata), Some(uid))
-    }
-
-    /// Patches an object. The patch includes the UID, so it fails if the object was recreated.
-    async fn note<K: Resource<DynamicType = ()>>(
+    async fn get_owned_metadata<K: Resource<DynamicType = ()>>(
         &self,
         name: &EnsembleName,
         object: &str,
-        seen: &ObjectMeta,
-        mut patch: Value,
-    ) -> Result<(), WriteError> {
-        patch["metadata"]["uid"] = json!(seen.uid);
-        let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
-        let title = format!("{} {object}", K::kind(&()));
-        within(title, self.objects_of::<K>(name).patch_metadata(object, &params, &Patch::Merge(&patch))).await.map(drop)
+        uid: &str,
+    ) -> Result<ObjectMeta, WriteError> {
+        let description = format!("{} {object}", K::kind(&()));
+        let found = with_timeout(description.clone(), self.namespaced_api::<K>(name).get_metadata_opt(object)).await?;
+        require_owned(description, found.map(|found| found.metadata), Some(uid))
     }
 
-    fn objects_of<K: Resource<DynamicType = ()>>(&self, name: &EnsembleName) -> Api<DynamicObject> {
+    /// Patches an object. The patch includes the UID, so it fails if the object was recreated.
+    async fn patch_same_uid<K: Resource<DynamicType = ()>>(
+        &self,
+        name: &EnsembleName,
+        object: &str,
+        current: &ObjectMeta,
+        mut patch: Value,
+    ) -> Result<(), WriteError> {
+        patch["metadata"]["uid"] = json!(current.uid);
+        let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let description = format!("{} {object}", K::kind(&()));
+        with_timeout(description, self.namespaced_api::<K>(name).patch_metadata(object, &params, &Patch::Merge(&patch))).await.map(drop)
+    }
+
+    fn namespaced_api<K: Resource<DynamicType = ()>>(&self, name: &EnsembleName) -> Api<DynamicObject> {
         Api::namespaced_with(self.client.clone(), &name.namespace, &ApiResource::erase::<K>(&()))
     }
 }
 
-fn meant(title: String, found: Option<ObjectMeta>, uid: Option<&str>) -> Result<ObjectMeta, WriteError> {
-    let is_meant = |meta: &ObjectMeta| mark::is_ours(meta) && uid.is_none_or(|uid| meta.uid.as_deref() == Some(uid));
-    found.filter(is_meant).ok_or(WriteError::Gone { object: title })
+fn require_owned(description: String, found: Option<ObjectMeta>, uid: Option<&str>) -> Result<ObjectMeta, WriteError> {
+    let is_owned = |meta: &ObjectMeta| mark::is_managed(meta) && uid.is_none_or(|uid| meta.uid.as_deref() == Some(uid));
+    found.filter(is_owned).ok_or(WriteError::NotFound { object: description })
 }

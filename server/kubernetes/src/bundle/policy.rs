@@ -5,35 +5,35 @@
 
 use serde_json::{Value, json};
 
-use super::Names;
+use super::Bundle;
 
 /// The origin of Menagerie's connections to members.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) enum Asker {
+pub(super) enum PollSource {
     /// A pod in this namespace.
     Namespace(String),
     /// Outside the cluster, using a port-forward if there is no direct route.
     #[default]
-    Forward,
+    PortForward,
     /// Outside the cluster, by pod address only. Such traffic can't be distinguished from any other.
     Anywhere,
 }
 
-pub(super) fn body(names: &Names, asker: &Asker) -> Value {
-    let members = || json!({"podSelector": {"matchLabels": names.selector()}});
+pub(super) fn body(bundle: &Bundle, poller: &PollSource) -> Value {
+    let members = || json!({"podSelector": {"matchLabels": bundle.selector()}});
     let ports = |ports: &[u16]| -> Vec<Value> { ports.iter().map(|port| json!({"protocol": "TCP", "port": port})).collect() };
-    let asks = match asker {
-        Asker::Namespace(namespace) => {
-            let own = json!({"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": namespace}}});
-            json!({"ports": ports(&[8080]), "from": [members(), own]})
+    let admin_rule = match poller {
+        PollSource::Namespace(namespace) => {
+            let menagerie = json!({"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": namespace}}});
+            json!({"ports": ports(&[8080]), "from": [members(), menagerie]})
         }
-        Asker::Forward => json!({"ports": ports(&[8080]), "from": [members()]}),
-        Asker::Anywhere => json!({"ports": ports(&[8080])}),
+        PollSource::PortForward => json!({"ports": ports(&[8080]), "from": [members()]}),
+        PollSource::Anywhere => json!({"ports": ports(&[8080])}),
     };
     json!({"spec": {
-        "podSelector": {"matchLabels": names.selector()},
+        "podSelector": {"matchLabels": bundle.selector()},
         "policyTypes": ["Ingress"],
-        "ingress": [{"ports": ports(&[2181])}, {"ports": ports(&[2888, 3888]), "from": [members()]}, asks],
+        "ingress": [{"ports": ports(&[2181])}, {"ports": ports(&[2888, 3888]), "from": [members()]}, admin_rule],
     }})
 }
 
@@ -45,12 +45,12 @@ mod tests {
 
     /// Evaluates the policy as Kubernetes would, for a connection from a pod with these labels.
     fn reaches(policy: &Value, (namespace, labels): (&str, &Value), port: u16) -> bool {
-        let picks = |selector: &Value, labels: &Value| {
+        let selects = |selector: &Value, labels: &Value| {
             selector["matchLabels"].as_object().unwrap().iter().all(|(key, value)| labels.get(key) == Some(value))
         };
         let is_from = |peer: &Value| match (&peer["namespaceSelector"], &peer["podSelector"]) {
-            (Value::Null, pods) => namespace == "prod" && picks(pods, labels),
-            (spaces, Value::Null) => picks(spaces, &json!({"kubernetes.io/metadata.name": namespace})),
+            (Value::Null, pods) => namespace == "prod" && selects(pods, labels),
+            (namespaces, Value::Null) => selects(namespaces, &json!({"kubernetes.io/metadata.name": namespace})),
             _ => unreachable!("no rule has both"),
         };
         policy["spec"]["ingress"].as_array().unwrap().iter().any(|rule| {
@@ -62,20 +62,21 @@ mod tests {
     #[test]
     fn policy_opens_only_the_ports_each_peer_needs() {
         let (ensemble, spec) = (EnsembleName::new("alpha", "prod", "zk-new"), spec());
-        let names = Names { ensemble: &ensemble, spec: &spec };
-        let member = json!(names.labels());
-        let (other, none) = (json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk-old"}), json!({}));
-        let open = |asker: Asker, from: (&str, &Value)| [2181, 2888, 3888, 8080].map(|port| reaches(&body(&names, &asker), from, port));
-        let inside = || Asker::Namespace("menagerie".into());
-        for (asker, from, ports) in [
+        let bundle = Bundle { ensemble: &ensemble, spec: &spec };
+        let member = json!(bundle.labels());
+        let (other, no_labels) = (json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk-old"}), json!({}));
+        let open =
+            |poller: PollSource, from: (&str, &Value)| [2181, 2888, 3888, 8080].map(|port| reaches(&body(&bundle, &poller), from, port));
+        let inside = || PollSource::Namespace("menagerie".into());
+        for (poller, from, ports) in [
             (inside(), ("prod", &member), [true; 4]),
             (inside(), ("prod", &other), [true, false, false, false]),
             (inside(), ("shop", &member), [true, false, false, false]),
-            (inside(), ("menagerie", &none), [true, false, false, true]),
-            (Asker::Forward, ("menagerie", &none), [true, false, false, false]),
-            (Asker::Anywhere, ("prod", &none), [true, false, false, true]),
+            (inside(), ("menagerie", &no_labels), [true, false, false, true]),
+            (PollSource::PortForward, ("menagerie", &no_labels), [true, false, false, false]),
+            (PollSource::Anywhere, ("prod", &no_labels), [true, false, false, true]),
         ] {
-            assert_eq!(open(asker.clone(), from), ports, "{from:?} with {asker:?}");
+            assert_eq!(open(poller.clone(), from), ports, "{from:?} with {poller:?}");
         }
     }
 }

@@ -3,12 +3,12 @@
 //! Volumes are retained on deletion unless the user chose otherwise. The operator writes defaults for omitted fields back into the object.
 
 use menagerie_model::{
-    action::create::{CreateSpec, Volumes},
+    action::create::{CreateSpec, VolumePolicy},
     kubernetes::image::split,
 };
 use serde_json::{Value, json};
 
-use super::Names;
+use super::Bundle;
 
 /// The image's stop hook waits 30 s for clients before a removed member gives up its vote. With the operator's default grace period of 30
 /// s, the member would be killed first.
@@ -17,8 +17,8 @@ pub(super) const GRACE_S: u32 = 90;
 /// Without these, the others keep a restarted member's old address for 30 s while its elections back off to a minute.
 const JVM_FLAGS: &str = "-Dsun.net.inetaddr.ttl=2 -Dzookeeper.fastleader.maxNotificationInterval=1600";
 
-pub(super) fn body(names: &Names<'_>) -> Value {
-    let spec = names.spec;
+pub(super) fn body(bundle: &Bundle<'_>) -> Value {
+    let spec = bundle.spec;
     let (repository, tag) = split(&spec.image);
     let mut body = json!({"spec": {
         "replicas": spec.members,
@@ -30,13 +30,13 @@ pub(super) fn body(names: &Names<'_>) -> Value {
             "terminationGracePeriodSeconds": GRACE_S,
         },
     }});
-    data(&mut body["spec"], spec);
+    set_storage(&mut body["spec"], spec);
     body
 }
 
 /// Configures a volume per member, or an `emptyDir`, of the requested size.
-fn data(body: &mut Value, spec: &CreateSpec) {
-    if spec.volumes == Volumes::Ephemeral {
+fn set_storage(body: &mut Value, spec: &CreateSpec) {
+    if spec.volumes == VolumePolicy::Ephemeral {
         body["storageType"] = json!("ephemeral");
         body["ephemeral"] = json!({"emptydirvolumesource": {"sizeLimit": spec.storage}});
         return;
@@ -49,5 +49,5 @@ fn data(body: &mut Value, spec: &CreateSpec) {
         volume["storageClassName"] = json!(class);
     }
     body["storageType"] = json!("persistence");
-    body["persistence"] = json!({"reclaimPolicy": spec.volumes.policy(), "spec": volume});
+    body["persistence"] = json!({"reclaimPolicy": spec.volumes.reclaim_policy(), "spec": volume});
 }

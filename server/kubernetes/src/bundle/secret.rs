@@ -7,24 +7,24 @@ use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 use sha1::{Digest, Sha1};
 
-pub(crate) const PASSWORD: &str = "password";
-pub(super) const DIGEST: &str = "digest";
+pub(crate) const PASSWORD_KEY: &str = "password";
+pub(super) const DIGEST_KEY: &str = "digest";
 /// 190 bits of entropy, so that the unsalted digest can't be brute-forced.
-const LENGTH: usize = 32;
+const PASSWORD_LENGTH: usize = 32;
 
-pub(super) fn draw() -> SecretString {
-    rand::rng().sample_iter(Alphanumeric).take(LENGTH).map(char::from).collect::<String>().into()
+pub(super) fn generate_password() -> SecretString {
+    rand::rng().sample_iter(Alphanumeric).take(PASSWORD_LENGTH).map(char::from).collect::<String>().into()
 }
 
 pub(super) fn body(password: &SecretString) -> Value {
-    json!({"type": "Opaque", "stringData": {PASSWORD: password.expose_secret(), DIGEST: digest(password.expose_secret())}})
+    json!({"type": "Opaque", "stringData": {PASSWORD_KEY: password.expose_secret(), DIGEST_KEY: digest(password.expose_secret())}})
 }
 
 /// Shown on the review page, before the password is generated.
-pub(super) const SHOWN: &str = "(drawn when it is made, kept if it is there)";
+pub(super) const PLACEHOLDER: &str = "(drawn when it is made, kept if it is there)";
 
-pub(super) fn shown() -> Value {
-    json!({"type": "Opaque", "stringData": {PASSWORD: SHOWN, DIGEST: "(super:BASE64(SHA-1))"}})
+pub(super) fn placeholder_body() -> Value {
+    json!({"type": "Opaque", "stringData": {PASSWORD_KEY: PLACEHOLDER, DIGEST_KEY: "(super:BASE64(SHA-1))"}})
 }
 
 /// Computes `user:base64(sha1(user:password))`, like `DigestAuthenticationProvider.generateDigest`.
@@ -44,9 +44,9 @@ mod tests {
 
     #[test]
     fn passwords_are_random_and_hidden_from_debug() {
-        let (one, other) = (draw(), draw());
-        assert_ne!(one.expose_secret(), other.expose_secret());
-        assert_eq!(one.expose_secret().len(), LENGTH);
-        assert!(!format!("{one:?}").contains(one.expose_secret()));
+        let (first, second) = (generate_password(), generate_password());
+        assert_ne!(first.expose_secret(), second.expose_secret());
+        assert_eq!(first.expose_secret().len(), PASSWORD_LENGTH);
+        assert!(!format!("{first:?}").contains(first.expose_secret()));
     }
 }

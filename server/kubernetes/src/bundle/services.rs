@@ -2,14 +2,14 @@
 
 use serde_json::{Value, json};
 
-use super::Names;
+use super::Bundle;
 
 /// Members must find each other before any of them serves, so addresses that are not ready are published.
-pub(super) fn headless(names: &Names) -> Value {
+pub(super) fn headless(bundle: &Bundle) -> Value {
     json!({"spec": {
         "clusterIP": "None",
         "publishNotReadyAddresses": true,
-        "selector": names.selector(),
+        "selector": bundle.selector(),
         "ports": [
             {"name": "client", "port": 2181, "targetPort": "client"},
             {"name": "follower", "port": 2888, "targetPort": "follower"},
@@ -19,9 +19,9 @@ pub(super) fn headless(names: &Names) -> Value {
 }
 
 /// Builds the client Service. It only routes to serving members, because that is what the readiness probe checks.
-pub(super) fn client(names: &Names) -> Value {
+pub(super) fn client(bundle: &Bundle) -> Value {
     json!({"spec": {
-        "selector": names.selector(),
+        "selector": bundle.selector(),
         "ports": [{"name": "client", "port": 2181, "targetPort": "client"}],
     }})
 }

@@ -4,15 +4,15 @@
 //! default CPU limit may be below the request.
 
 use menagerie_model::action::create::{
-    platform::{cpu_limit, plain_amount},
-    stackable::{ROLE_GROUP, memory},
+    platform::{cpu_limit, normalize_quantity},
+    stackable::{ROLE_GROUP, format_memory},
 };
 use serde_json::{Value, json};
 
-use super::Names;
+use super::Bundle;
 
-pub(super) fn body(names: &Names<'_>) -> Value {
-    let spec = names.spec;
+pub(super) fn body(bundle: &Bundle<'_>) -> Value {
+    let spec = bundle.spec;
     let mut data = json!({"capacity": spec.storage});
     if let Some(class) = &spec.storage_class {
         data["storageClass"] = json!(class);
@@ -26,8 +26,8 @@ pub(super) fn body(names: &Names<'_>) -> Value {
             "roleGroups": {ROLE_GROUP: {
                 "replicas": spec.members,
                 "config": {"resources": {
-                    "cpu": {"min": plain_amount(&spec.cpu), "max": cpu_limit(&spec.cpu)},
-                    "memory": {"limit": memory(&spec.memory)},
+                    "cpu": {"min": normalize_quantity(&spec.cpu), "max": cpu_limit(&spec.cpu)},
+                    "memory": {"limit": format_memory(&spec.memory)},
                     "storage": {"data": data},
                 }},
             }},

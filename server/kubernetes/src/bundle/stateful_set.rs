@@ -4,69 +4,69 @@
 
 use serde_json::{Value, json};
 
-use super::{Names, secret::DIGEST};
-use crate::{flags::OUR_HEAP, mark};
+use super::{Bundle, secret::DIGEST_KEY};
+use crate::{flags::HEAP_MB_VAR, mark};
 
 /// The user and group `zookeeper` of the official image.
-const USER: u32 = 1000;
+const ZOOKEEPER_UID: u32 = 1000;
 /// SIGTERM ends a server within half a second (measured); the rest is for a slow disk.
 const GRACE_S: u32 = 30;
 
-pub(super) fn body(names: &Names, assigns_users: bool) -> Value {
-    let spec = names.spec;
+pub(super) fn body(bundle: &Bundle, assigns_uids: bool) -> Value {
+    let spec = bundle.spec;
     json!({"spec": {
-        "serviceName": names.headless(),
+        "serviceName": bundle.headless_service(),
         "replicas": spec.members,
         "podManagementPolicy": "Parallel",
         // Scaling down never deletes data, whatever the deletion policy.
-        "persistentVolumeClaimRetentionPolicy": {"whenDeleted": spec.volumes.policy(), "whenScaled": "Retain"},
+        "persistentVolumeClaimRetentionPolicy": {"whenDeleted": spec.volumes.reclaim_policy(), "whenScaled": "Retain"},
         // A rolling update goes by ordinal and ignores the leader. With `OnDelete`, Menagerie restarts followers first and the leader last.
         "updateStrategy": {"type": "OnDelete"},
-        "selector": {"matchLabels": names.selector()},
+        "selector": {"matchLabels": bundle.selector()},
         "template": {
-            "metadata": {"labels": names.labels()},
+            "metadata": {"labels": bundle.labels()},
             "spec": {
                 "automountServiceAccountToken": false,
                 "enableServiceLinks": false,
                 "terminationGracePeriodSeconds": GRACE_S,
-                "securityContext": security(assigns_users),
-                "affinity": apart(names),
-                "containers": [container(names)],
-                "volumes": [{"name": "config", "configMap": {"name": names.config_map(), "defaultMode": 0o444}}],
+                "securityContext": security_context(assigns_uids),
+                "affinity": anti_affinity(bundle),
+                "containers": [container(bundle)],
+                "volumes": [{"name": "config", "configMap": {"name": bundle.config_map_name(), "defaultMode": 0o444}}],
             },
         },
-        "volumeClaimTemplates": [claim(names)],
+        "volumeClaimTemplates": [claim_template(bundle)],
     }})
 }
 
 /// Builds the pod's security context. Only the volume is written to, and it belongs to the `fsGroup` set here or assigned by OpenShift.
-fn security(assigns_users: bool) -> Value {
-    if assigns_users {
+fn security_context(assigns_uids: bool) -> Value {
+    if assigns_uids {
         return json!({"runAsNonRoot": true, "seccompProfile": {"type": "RuntimeDefault"}});
     }
     json!({
         "runAsNonRoot": true,
-        "runAsUser": USER,
-        "runAsGroup": USER,
-        "fsGroup": USER,
+        "runAsUser": ZOOKEEPER_UID,
+        "runAsGroup": ZOOKEEPER_UID,
+        "fsGroup": ZOOKEEPER_UID,
         "fsGroupChangePolicy": "OnRootMismatch",
         "seccompProfile": {"type": "RuntimeDefault"},
     })
 }
 
-fn container(names: &Names) -> Value {
-    let spec = names.spec;
+fn container(bundle: &Bundle) -> Value {
+    let spec = bundle.spec;
     json!({
         "name": "zookeeper",
         "image": spec.image,
         "imagePullPolicy": "IfNotPresent",
         "command": ["bash", "/config/start.sh"],
         "env": [
-            {"name": "SET_NAME", "value": names.ensemble.name},
-            {"name": "NAMESPACE", "value": names.ensemble.namespace},
+            {"name": "SET_NAME", "value": bundle.ensemble.name},
+            {"name": "NAMESPACE", "value": bundle.ensemble.namespace},
             {"name": "INITIAL_SIZE", "value": spec.members.to_string()},
-            {"name": OUR_HEAP, "value": spec.heap_mb.to_string()},
-            {"name": "SUPER_DIGEST", "valueFrom": {"secretKeyRef": {"name": mark::super_secret(&names.ensemble.name), "key": DIGEST}}},
+            {"name": HEAP_MB_VAR, "value": spec.heap_mb.to_string()},
+            {"name": "SUPER_DIGEST", "valueFrom": {"secretKeyRef": {"name": mark::super_secret(&bundle.ensemble.name), "key": DIGEST_KEY}}},
         ],
         "ports": [
             {"name": "client", "containerPort": 2181},
@@ -96,18 +96,18 @@ fn probe(port: &str, period_s: u32, failures: u32) -> Value {
 }
 
 /// Spreads members across nodes and zones. This is only a preference, so that small clusters can run an ensemble too.
-fn apart(names: &Names) -> Value {
-    let away = |weight: u8, topology: &str| json!({"weight": weight, "podAffinityTerm": {"topologyKey": topology, "labelSelector": {"matchLabels": names.selector()}}});
-    let wishes = [away(100, "kubernetes.io/hostname"), away(50, "topology.kubernetes.io/zone")];
-    json!({"podAntiAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": wishes}})
+fn anti_affinity(bundle: &Bundle) -> Value {
+    let term = |weight: u8, topology: &str| json!({"weight": weight, "podAffinityTerm": {"topologyKey": topology, "labelSelector": {"matchLabels": bundle.selector()}}});
+    let terms = [term(100, "kubernetes.io/hostname"), term(50, "topology.kubernetes.io/zone")];
+    json!({"podAntiAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": terms}})
 }
 
-fn claim(names: &Names) -> Value {
+fn claim_template(bundle: &Bundle) -> Value {
     let mut spec = json!({
         "accessModes": ["ReadWriteOnce"],
-        "resources": {"requests": {"storage": names.spec.storage}},
+        "resources": {"requests": {"storage": bundle.spec.storage}},
     });
-    if let Some(class) = &names.spec.storage_class {
+    if let Some(class) = &bundle.spec.storage_class {
         spec["storageClassName"] = json!(class);
     }
     json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": spec})

@@ -1,7 +1,7 @@
 //! Tests the bundle as parsed by the Kubernetes types, and as shown for review.
 
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
-use menagerie_model::action::create::Volumes;
+use menagerie_model::action::create::VolumePolicy;
 
 use super::*;
 use crate::{driver, prune::Watched as _};
@@ -25,18 +25,18 @@ pub(super) fn spec() -> CreateSpec {
         pods: vec![],
         package: None,
         network_policy: true,
-        takes_over: false,
+        reuses_volumes: false,
     }
 }
 
 fn stateful_set() -> StatefulSet {
-    let parts = parts(&name(), &spec(), &Site::default());
-    serde_json::from_value(parts.last().unwrap().value.clone()).unwrap()
+    let objects = build_objects(&name(), &spec(), &Target::default());
+    serde_json::from_value(objects.last().unwrap().value.clone()).unwrap()
 }
 
 #[test]
 fn review_lists_objects_in_order_without_secrets() {
-    let writes = writes(&name(), &spec(), &Site { makes_namespace: true, ..Site::default() });
+    let writes = writes(&name(), &spec(), &Target { creates_namespace: true, ..Target::default() });
     let objects: Vec<_> = writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(
         objects,
@@ -57,7 +57,7 @@ fn review_lists_objects_in_order_without_secrets() {
 
 #[test]
 fn review_is_valid_yaml() {
-    let writes = writes(&name(), &spec(), &Site::default());
+    let writes = writes(&name(), &spec(), &Target::default());
     let text: Vec<_> = writes[4]
         .lines
         .iter()
@@ -75,21 +75,26 @@ fn bundle_is_recognised_as_managed_by_menagerie() {
     let mut set = stateful_set().pruned();
     set.metadata.uid = Some("u".into());
     set.metadata.resource_version = Some("1".into());
-    let set = driver::GatheredSet {
+    let set = driver::StatefulSetObjects {
         stateful_set: set.into(),
         pods: vec![],
         claims: vec![],
         services: vec![],
-        own_services: vec![],
+        pod_services: vec![],
         shared_services: vec![],
         events: vec![],
     };
-    let gathered =
-        driver::Gathered { name: "zk-new".into(), owners: vec![], beside: driver::Beside::default(), says_so: false, sets: vec![set] };
-    let seen = driver::observe("alpha", &gathered, menagerie_model::Timestamp::from_ms(0)).unwrap();
-    assert_eq!(seen.layout, Layout::Menagerie);
-    assert_eq!(seen.super_secret.as_deref(), Some("zk-new-super"));
-    assert_eq!((seen.replicas, seen.client_port, seen.admin_port), (3, 2181, Some(8080)));
+    let objects = driver::EnsembleObjects {
+        name: "zk-new".into(),
+        owners: vec![],
+        related: driver::RelatedObjects::default(),
+        is_confirmed: false,
+        sets: vec![set],
+    };
+    let observed = driver::observe("alpha", &objects, menagerie_model::Timestamp::from_ms(0)).unwrap();
+    assert_eq!(observed.scaling, ScalingMethod::Menagerie);
+    assert_eq!(observed.super_secret.as_deref(), Some("zk-new-super"));
+    assert_eq!((observed.replicas, observed.client_port, observed.admin_port), (3, 2181, Some(8080)));
 }
 
 #[test]
@@ -99,8 +104,8 @@ fn all_released_bundle_versions_are_recognised() {
         meta.annotations.as_mut().unwrap().insert(mark::BUNDLE.into(), version.into());
         meta
     };
-    assert_eq!(["1", "2", "3"].map(|version| mark::is_ours(&meta(version))), [true, true, false]);
-    assert!(mark::is_ours(&stateful_set().metadata), "the current version is recognised");
+    assert_eq!(["1", "2", "3"].map(|version| mark::is_managed(&meta(version))), [true, true, false]);
+    assert!(mark::is_managed(&stateful_set().metadata), "the current version is recognised");
 }
 
 #[test]
@@ -110,26 +115,26 @@ fn probes_use_the_tcp_ports_of_probes_java() {
     let source = include_str!("Probes.java");
     for (probe, port) in [(container.startup_probe, "alive"), (container.readiness_probe, "serving"), (container.liveness_probe, "alive")] {
         assert_eq!(probe.unwrap().tcp_socket.unwrap().port, IntOrString::String(port.into()));
-        let number = ports.iter().find(|of| of.name.as_deref() == Some(port)).unwrap().container_port;
+        let number = ports.iter().find(|entry| entry.name.as_deref() == Some(port)).unwrap().container_port;
         assert!(source.contains(&format!("{}_PORT = {number};", port.to_uppercase())), "{port}");
     }
 }
 
 #[test]
 fn admin_snapshot_and_restore_are_disabled() {
-    let settings = parts(&name(), &spec(), &Site::default())[0].value["data"]["zoo.cfg"].clone();
+    let settings = build_objects(&name(), &spec(), &Target::default())[0].value["data"]["zoo.cfg"].clone();
     for line in ["admin.snapshot.enabled=false", "admin.restore.enabled=false"] {
-        assert!(settings.as_str().unwrap().lines().any(|set| set == line), "{line}");
+        assert!(settings.as_str().unwrap().lines().any(|setting| setting == line), "{line}");
     }
 }
 
 #[test]
 fn network_policy_can_be_omitted() {
-    let kinds = |network_policy| {
-        let parts = parts(&name(), &CreateSpec { network_policy, ..spec() }, &Site::default());
-        parts.iter().filter(|part| part.resource.kind == "NetworkPolicy").count()
+    let policy_count = |network_policy| {
+        let objects = build_objects(&name(), &CreateSpec { network_policy, ..spec() }, &Target::default());
+        objects.iter().filter(|object| object.resource.kind == "NetworkPolicy").count()
     };
-    assert_eq!([true, false].map(kinds), [1, 0]);
+    assert_eq!([true, false].map(policy_count), [1, 0]);
 }
 
 #[test]
@@ -143,10 +148,10 @@ fn pods_get_the_digest_but_not_the_password() {
 fn selectors_match_member_labels() {
     let set = stateful_set();
     let labels = set.spec.unwrap().template.metadata.unwrap().labels.unwrap();
-    for part in parts(&name(), &spec(), &Site::default()) {
-        let selector = part.value.pointer("/spec/selector/matchLabels").or(part.value.pointer("/spec/selector"));
+    for object in build_objects(&name(), &spec(), &Target::default()) {
+        let selector = object.value.pointer("/spec/selector/matchLabels").or(object.value.pointer("/spec/selector"));
         for (key, value) in selector.and_then(Value::as_object).into_iter().flatten() {
-            assert_eq!(labels.get(key).map(String::as_str), value.as_str(), "{} of {}", key, part.object());
+            assert_eq!(labels.get(key).map(String::as_str), value.as_str(), "{} of {}", key, object.display_name());
         }
     }
 }
@@ -154,8 +159,8 @@ fn selectors_match_member_labels() {
 #[test]
 fn storage_class_is_set_only_if_chosen() {
     let class = |spec: &CreateSpec| {
-        let part = parts(&name(), spec, &Site::default()).pop().unwrap();
-        part.value.pointer("/spec/volumeClaimTemplates/0/spec/storageClassName").cloned()
+        let object = build_objects(&name(), spec, &Target::default()).pop().unwrap();
+        object.value.pointer("/spec/volumeClaimTemplates/0/spec/storageClassName").cloned()
     };
     assert_eq!(class(&spec()), None);
     assert_eq!(class(&CreateSpec { storage_class: Some("fast".into()), ..spec() }), Some(json!("fast")));
@@ -163,22 +168,26 @@ fn storage_class_is_set_only_if_chosen() {
 
 #[test]
 fn volume_policy_is_set_for_each_driver() {
-    let told = |spec: CreateSpec, path: &str| {
-        parts(&name(), &spec, &Site::default()).iter().rev().find_map(|part| part.value.pointer(path).cloned())
+    let value_at = |spec: CreateSpec, path: &str| {
+        build_objects(&name(), &spec, &Target::default()).iter().rev().find_map(|object| object.value.pointer(path).cloned())
     };
-    let own = |volumes| told(CreateSpec { volumes, ..spec() }, "/spec/persistentVolumeClaimRetentionPolicy");
-    assert_eq!(own(Volumes::Retain), Some(json!({"whenDeleted": "Retain", "whenScaled": "Retain"})));
-    assert_eq!(own(Volumes::Delete), Some(json!({"whenDeleted": "Delete", "whenScaled": "Retain"})), "scaling keeps every volume");
-    let pravega = |volumes, path: &str| told(CreateSpec { driver: DriverKind::Pravega, volumes, ..spec() }, path);
-    assert_eq!(pravega(Volumes::Delete, "/spec/persistence/reclaimPolicy"), Some(json!("Delete")));
-    assert_eq!(pravega(Volumes::Ephemeral, "/spec/storageType"), Some(json!("ephemeral")));
-    assert_eq!(pravega(Volumes::Ephemeral, "/spec/ephemeral/emptydirvolumesource/sizeLimit"), Some(json!("1Gi")));
-    assert_eq!(pravega(Volumes::Ephemeral, "/spec/persistence"), None, "the operator prefers persistence if both are set");
-    let platform = |volumes| told(CreateSpec { volumes, ..of_opensaola() }, "/spec/parameters/persistence/reclaimPolicy");
-    assert_eq!([Volumes::Retain, Volumes::Delete].map(platform), [Some(json!("Retain")), Some(json!("Delete"))]);
+    let retention = |volumes| value_at(CreateSpec { volumes, ..spec() }, "/spec/persistentVolumeClaimRetentionPolicy");
+    assert_eq!(retention(VolumePolicy::Retain), Some(json!({"whenDeleted": "Retain", "whenScaled": "Retain"})));
+    assert_eq!(
+        retention(VolumePolicy::Delete),
+        Some(json!({"whenDeleted": "Delete", "whenScaled": "Retain"})),
+        "scaling keeps every volume"
+    );
+    let pravega = |volumes, path: &str| value_at(CreateSpec { driver: DriverKind::Pravega, volumes, ..spec() }, path);
+    assert_eq!(pravega(VolumePolicy::Delete, "/spec/persistence/reclaimPolicy"), Some(json!("Delete")));
+    assert_eq!(pravega(VolumePolicy::Ephemeral, "/spec/storageType"), Some(json!("ephemeral")));
+    assert_eq!(pravega(VolumePolicy::Ephemeral, "/spec/ephemeral/emptydirvolumesource/sizeLimit"), Some(json!("1Gi")));
+    assert_eq!(pravega(VolumePolicy::Ephemeral, "/spec/persistence"), None, "the operator prefers persistence if both are set");
+    let platform = |volumes| value_at(CreateSpec { volumes, ..opensaola_spec() }, "/spec/parameters/persistence/reclaimPolicy");
+    assert_eq!([VolumePolicy::Retain, VolumePolicy::Delete].map(platform), [Some(json!("Retain")), Some(json!("Delete"))]);
 }
 
-fn of_opensaola() -> CreateSpec {
+fn opensaola_spec() -> CreateSpec {
     CreateSpec {
         driver: DriverKind::OpenSaola,
         version: "3.7.2".into(),
@@ -195,12 +204,12 @@ fn of_opensaola() -> CreateSpec {
 
 #[test]
 fn middleware_sets_package_and_resources() {
-    let part = parts(&name(), &of_opensaola(), &Site::default()).remove(0);
-    let text = |path: &str| part.value.pointer(path).and_then(Value::as_str).unwrap_or_default();
+    let object = build_objects(&name(), &opensaola_spec(), &Target::default()).remove(0);
+    let text = |path: &str| object.value.pointer(path).and_then(Value::as_str).unwrap_or_default();
     assert_eq!(text("/metadata/labels/middleware.cn~1packagename"), "zookeeper-1.3.1");
     assert_eq!(text("/spec/operatorBaseline/name"), "zookeeper-operator-standard");
     assert_eq!(text("/spec/necessary/repository"), "registry:443/middleware");
-    let zookeeper = part.value.pointer("/spec/necessary/resource/zookeeper").unwrap();
+    let zookeeper = object.value.pointer("/spec/necessary/resource/zookeeper").unwrap();
     assert_eq!(
         *zookeeper,
         json!({"replicas": 3, "requests": {"cpu": "250m", "memory": "512Mi"}, "limits": {"cpu": "1", "memory": "512Mi"},
@@ -210,13 +219,14 @@ fn middleware_sets_package_and_resources() {
 
 #[test]
 fn middleware_password_is_not_in_the_review() {
-    let password = |part: &Part| part.value.pointer("/spec/parameters/sasl/password").and_then(Value::as_str).unwrap().to_owned();
-    let mut part = parts(&name(), &of_opensaola(), &Site::default()).remove(0);
-    let shown = password(&part);
-    opensaola::seal(&mut part);
-    assert!(password(&part).len() == 32 && password(&part) != shown);
-    let review = format!("{:?}", writes(&name(), &of_opensaola(), &Site::default()));
-    assert!(review.contains("drawn when it is made") && !review.contains(&password(&part)), "{review}");
+    let password =
+        |object: &BundleObject| object.value.pointer("/spec/parameters/sasl/password").and_then(Value::as_str).unwrap().to_owned();
+    let mut object = build_objects(&name(), &opensaola_spec(), &Target::default()).remove(0);
+    let placeholder = password(&object);
+    opensaola::set_random_password(&mut object);
+    assert!(password(&object).len() == 32 && password(&object) != placeholder);
+    let review = format!("{:?}", writes(&name(), &opensaola_spec(), &Target::default()));
+    assert!(review.contains("drawn when it is made") && !review.contains(&password(&object)), "{review}");
 }
 
 #[test]
@@ -229,14 +239,18 @@ fn pod_settings_are_applied_for_each_driver() {
         set(PodKey::AntiAffinity, "required_hostname"),
         set(PodKey::Labels, "team=orders"),
     ];
-    let object = |driver| parts(&name(), &CreateSpec { driver, pods: pods.clone(), ..spec() }, &Site::default()).pop().unwrap().value;
+    let object =
+        |driver| build_objects(&name(), &CreateSpec { driver, pods: pods.clone(), ..spec() }, &Target::default()).pop().unwrap().value;
     let required = "requiredDuringSchedulingIgnoredDuringExecution";
-    let own = object(DriverKind::StatefulSet)["spec"].take();
-    let (template, pod) = (&own["template"], &own["template"]["spec"]);
+    let set_spec = object(DriverKind::StatefulSet)["spec"].take();
+    let (template, pod) = (&set_spec["template"], &set_spec["template"]["spec"]);
     assert_eq!((&pod["nodeSelector"], &template["metadata"]["labels"]["team"]), (&json!({"disk": "ssd"}), &json!("orders")));
     assert_eq!(template["metadata"]["labels"][mark::MANAGED_BY], json!(mark::MANAGER), "existing labels are kept");
-    let apart = &pod["affinity"]["podAntiAffinity"];
-    assert_eq!((apart.as_object().unwrap().len(), &apart[required][0]["topologyKey"]), (1, &json!("kubernetes.io/hostname")));
+    let anti_affinity = &pod["affinity"]["podAntiAffinity"];
+    assert_eq!(
+        (anti_affinity.as_object().unwrap().len(), &anti_affinity[required][0]["topologyKey"]),
+        (1, &json!("kubernetes.io/hostname"))
+    );
     assert_eq!(pod["containers"][0]["name"], json!("zookeeper"));
     let pravega = object(DriverKind::Pravega)["spec"]["pod"].take();
     assert_eq!((&pravega["labels"], &pravega["env"][0]["name"]), (&json!({"team": "orders"}), &json!("ZK_SERVER_HEAP")));
@@ -256,15 +270,15 @@ fn apply_uses_strict_field_validation() {
 
 #[test]
 fn pravega_grace_period_outlasts_stop_hook() {
-    let object = |spec: &CreateSpec| parts(&name(), spec, &Site::default()).remove(0).value;
+    let object = |spec: &CreateSpec| build_objects(&name(), spec, &Target::default()).remove(0).value;
     let pravega = object(&CreateSpec { driver: DriverKind::Pravega, ..spec() });
     assert_eq!(pravega.pointer("/spec/pod/terminationGracePeriodSeconds"), Some(&json!(90)));
-    assert_eq!(object(&of_opensaola()).pointer("/spec/parameters/pod/terminationGracePeriodSeconds"), Some(&json!(90)));
+    assert_eq!(object(&opensaola_spec()).pointer("/spec/parameters/pod/terminationGracePeriodSeconds"), Some(&json!(90)));
 }
 
 #[test]
 fn pravega_members_get_short_dns_cache_and_election_backoff() {
-    let object = parts(&name(), &CreateSpec { driver: DriverKind::Pravega, ..spec() }, &Site::default()).pop().unwrap().value;
+    let object = build_objects(&name(), &CreateSpec { driver: DriverKind::Pravega, ..spec() }, &Target::default()).pop().unwrap().value;
     let variable = &object["spec"]["pod"]["env"][1];
     assert_eq!(variable["name"], "SERVER_JVMFLAGS");
     let flags = variable["value"].as_str().unwrap();

@@ -12,35 +12,35 @@ use menagerie_model::{
     },
 };
 
-use super::{Gathered, GatheredSet, doubt, driver, recognise, stateful_set};
+use super::{EnsembleObjects, StatefulSetObjects, candidate_evidence, driver, recognise, stateful_set};
 use crate::owners::controller;
 
 /// Collects the evidence. An operator's ZooKeeper resource is enough; without one, the StatefulSet is scored.
-pub(super) fn all(gathered: &Gathered) -> Vec<Evidence> {
-    if gathered.owners.is_empty() {
-        let set = gathered.sets.first().map(|set| &*set.stateful_set);
+pub(super) fn collect(objects: &EnsembleObjects) -> Vec<Evidence> {
+    if objects.owners.is_empty() {
+        let set = objects.sets.first().map(|set| &*set.stateful_set);
         let found = set.and_then(recognise).map(|(evidence, _)| evidence);
-        let told = || set.and_then(doubt).map(|(evidence, _)| told(evidence));
-        return found.or_else(told).unwrap_or_default();
+        let probed = || set.and_then(candidate_evidence).map(|(evidence, _)| with_probe(evidence));
+        return found.or_else(probed).unwrap_or_default();
     }
     let name = |meta: &ObjectMeta| meta.name.clone().unwrap_or_default();
     let fact = |o: &super::OwnerObject| Evidence { strong: true, fact: format!("{} {} ({})", o.kind, name(&o.metadata), o.api_version) };
-    gathered.owners.iter().map(fact).collect()
+    objects.owners.iter().map(fact).collect()
 }
 
 /// Prepends the successful probe to a candidate's evidence.
-pub(super) fn told(found: Vec<Evidence>) -> Vec<Evidence> {
+pub(super) fn with_probe(found: Vec<Evidence>) -> Vec<Evidence> {
     std::iter::once(Evidence { strong: true, fact: "answers srvr".into() }).chain(found).collect()
 }
 
 /// Returns the ownership chain, topmost first. An owner of an unwatched kind appears by name only, above the object that it owns.
-pub(super) fn chain(gathered: &Gathered) -> Vec<Layer> {
-    let above = gathered.owners.first().and_then(|top| owner(&top.metadata));
-    let mut layers: Vec<Layer> = above.map(|owner| Layer::named(&owner.kind, &owner.api_version, &owner.name)).into_iter().collect();
-    layers.extend(gathered.owners.iter().map(|owner| driver(owner).layer(owner)));
-    for set in &gathered.sets {
-        layers.extend(unknown_owner(gathered, set).map(|owner| Layer::named(&owner.kind, &owner.api_version, &owner.name)));
-        layers.extend(of_set(&set.stateful_set));
+pub(super) fn chain(objects: &EnsembleObjects) -> Vec<Layer> {
+    let parent = objects.owners.first().and_then(|top| owner(&top.metadata));
+    let mut layers: Vec<Layer> = parent.map(|owner| Layer::unwatched(&owner.kind, &owner.api_version, &owner.name)).into_iter().collect();
+    layers.extend(objects.owners.iter().map(|owner| driver(owner).layer(owner)));
+    for set in &objects.sets {
+        layers.extend(unknown_owner(objects, set).map(|owner| Layer::unwatched(&owner.kind, &owner.api_version, &owner.name)));
+        layers.extend(stateful_set_layer(&set.stateful_set));
     }
     layers
 }
@@ -52,20 +52,20 @@ fn owner(meta: &ObjectMeta) -> Option<&OwnerReference> {
 }
 
 /// Returns the StatefulSet's owner if no driver supports it.
-pub(super) fn unknown_owner<'a>(gathered: &Gathered, set: &'a GatheredSet) -> Option<&'a OwnerReference> {
+pub(super) fn unknown_owner<'a>(objects: &EnsembleObjects, set: &'a StatefulSetObjects) -> Option<&'a OwnerReference> {
     let owner = owner(&set.stateful_set.metadata)?;
-    let known = gathered.owners.iter().any(|known| known.metadata.uid.as_deref() == Some(owner.uid.as_str()));
+    let known = objects.owners.iter().any(|known| known.metadata.uid.as_deref() == Some(owner.uid.as_str()));
     (!known).then_some(owner)
 }
 
-fn of_set(set: &StatefulSet) -> Option<Layer> {
+fn stateful_set_layer(set: &StatefulSet) -> Option<Layer> {
     let (spec, status) = (set.spec.as_ref()?, set.status.as_ref());
-    let wanted = stateful_set::replicas(spec);
+    let desired = stateful_set::replicas(spec);
     let ready = status.and_then(|status| status.ready_replicas).unwrap_or_default();
     Some(Layer {
-        says: Some(format!("{ready} of {wanted} ready")),
-        replicas: Some(wanted),
-        behind: stateful_set::unseen(set),
+        summary: Some(format!("{ready} of {desired} ready")),
+        replicas: Some(desired),
+        behind: stateful_set::is_generation_unobserved(set),
         ..layer("StatefulSet", "apps/v1", &set.metadata)
     })
 }
@@ -73,9 +73,9 @@ fn of_set(set: &StatefulSet) -> Option<Layer> {
 /// Builds a layer from the metadata that all objects have.
 pub(super) fn layer(kind: &str, api_version: &str, meta: &ObjectMeta) -> Layer {
     Layer {
-        known: true,
+        is_watched: true,
         deleting_since: meta.deletion_timestamp.as_ref().map(|time| Timestamp::from_ms(time.0.as_millisecond())),
-        ..Layer::named(kind, api_version, meta.name.as_deref().unwrap_or_default())
+        ..Layer::unwatched(kind, api_version, meta.name.as_deref().unwrap_or_default())
     }
 }
 
@@ -84,10 +84,10 @@ pub(super) fn layer(kind: &str, api_version: &str, meta: &ObjectMeta) -> Layer {
 pub(super) fn conditions(status: &serde_json::Value) -> Vec<LayerCondition> {
     let lists = ["k8sConditions", "conditions"].into_iter().filter_map(|key| status.get(key)?.as_array());
     let text = |condition: &serde_json::Value, key: &str| Some(condition.get(key)?.as_str()?.to_owned()).filter(|text| !text.is_empty());
-    let read = |condition: &serde_json::Value| {
-        let of_a_pod = condition.get("instanceIP").is_some() || condition.get("name").is_some();
+    let parse = |condition: &serde_json::Value| {
+        let is_pod_entry = condition.get("instanceIP").is_some() || condition.get("name").is_some();
         let (kind, status) = (text(condition, "type")?, text(condition, "status")?);
-        (!of_a_pod).then(|| LayerCondition { kind, status, reason: text(condition, "reason"), message: text(condition, "message") })
+        (!is_pod_entry).then(|| LayerCondition { kind, status, reason: text(condition, "reason"), message: text(condition, "message") })
     };
-    lists.map(|list| list.iter().filter_map(read).collect::<Vec<_>>()).find(|found| !found.is_empty()).unwrap_or_default()
+    lists.map(|list| list.iter().filter_map(parse).collect::<Vec<_>>()).find(|found| !found.is_empty()).unwrap_or_default()
 }

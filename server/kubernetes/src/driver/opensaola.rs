@@ -5,111 +5,110 @@
 
 use menagerie_model::ensemble::{
     driver::{DriverKind, Layer, OwnerSize},
-    owner_trouble::OwnerTrouble,
+    operator_problem::OperatorProblem,
 };
 
 use super::{
-    Driver, Gathered, OwnerObject,
+    Driver, EnsembleObjects, OwnerObject, drift,
     evidence::{conditions, layer},
-    facts::{at, condition, count, finalizer, has_pods, reason, text, title, yes},
-    layers,
+    facts::{condition, count_at, first_finalizer, has_pods, is_true, reason, str_at, title, value_at},
 };
 
 /// The largest odd size that the package's form allows.
-const MOST: u16 = 9;
+const MAX_MEMBERS: u16 = 9;
 
 /// The path of the member count, unless `parameters.replicas` overrides it.
-const SIZE: [&str; 5] = ["spec", "necessary", "resource", "zookeeper", "replicas"];
-const OVERRIDE: [&str; 3] = ["spec", "parameters", "replicas"];
+const SIZE_PATH: [&str; 5] = ["spec", "necessary", "resource", "zookeeper", "replicas"];
+const SIZE_OVERRIDE_PATH: [&str; 3] = ["spec", "parameters", "replicas"];
 
 pub(super) struct OpenSaola;
 
 impl Driver for OpenSaola {
     fn layer(&self, owner: &OwnerObject) -> Layer {
         let status = &owner.body.status;
-        let seen = at(status, &["observedGeneration"]).and_then(serde_json::Value::as_i64);
+        let observed = value_at(status, &["observedGeneration"]).and_then(serde_json::Value::as_i64);
         Layer {
-            says: text(status, &["state"]).map(str::to_owned),
-            replicas: count(&owner.body.spec, &path(owner)[1..]),
-            behind: owner.metadata.generation.is_some_and(|wanted| seen.is_none_or(|seen| seen < wanted)),
+            summary: str_at(status, &["state"]).map(str::to_owned),
+            replicas: count_at(&owner.body.spec, &size_path(owner)[1..]),
+            behind: owner.metadata.generation.is_some_and(|generation| observed.is_none_or(|observed| observed < generation)),
             conditions: conditions(status),
             ..layer(owner.kind, &owner.api_version, &owner.metadata)
         }
     }
 
     fn size(&self, owner: &OwnerObject) -> OwnerSize {
-        let path = path(owner);
+        let path = size_path(owner);
         OwnerSize {
             driver: DriverKind::OpenSaola,
             object: title(owner),
             name: owner.metadata.name.clone().unwrap_or_default(),
-            declared: count(&owner.body.spec, &path[1..]),
+            declared: count_at(&owner.body.spec, &path[1..]),
             path: path.iter().map(|key| (*key).to_owned()).collect(),
-            least: super::pravega::LEAST,
-            most: MOST,
+            min: super::pravega::MIN_MEMBERS,
+            max: MAX_MEMBERS,
         }
     }
 
-    fn caught_up(&self, owner: &OwnerObject) -> bool {
-        !self.layer(owner).behind && text(&owner.body.status, &["state"]) == Some("Available")
+    fn is_reconciled(&self, owner: &OwnerObject) -> bool {
+        !self.layer(owner).behind && str_at(&owner.body.status, &["state"]) == Some("Available")
     }
 
-    fn takes_volumes(&self, owner: &OwnerObject) -> bool {
-        text(&owner.body.spec, &["parameters", "persistence", "reclaimPolicy"]) == Some("Delete")
+    fn deletes_volumes(&self, owner: &OwnerObject) -> bool {
+        str_at(&owner.body.spec, &["parameters", "persistence", "reclaimPolicy"]) == Some("Delete")
     }
 
-    fn troubles(&self, owner: &OwnerObject, gathered: &Gathered) -> Vec<OwnerTrouble> {
+    fn problems(&self, owner: &OwnerObject, objects: &EnsembleObjects) -> Vec<OperatorProblem> {
         let (status, layer, object) = (&owner.body.status, self.layer(owner), title(owner));
-        let mut found = Vec::new();
+        let mut problems = Vec::new();
         let refusal = ["Checked", "TemplateParseWithBaseline", "BuildExtraResource", "ApplyCluster"]
             .iter()
             .filter_map(|kind| condition(&layer, kind).filter(|condition| condition.status == "False"))
             .map(reason)
             .next();
-        let unavailable = text(status, &["state"]) == Some("Unavailable");
-        let told = || text(status, &["reason"]).map(str::to_owned);
-        if let Some(reason) = refusal.or_else(|| if unavailable { told() } else { None }) {
-            found.push(OwnerTrouble::Refused { object: object.clone(), reason });
+        let is_unavailable = str_at(status, &["state"]) == Some("Unavailable");
+        let status_reason = || str_at(status, &["reason"]).map(str::to_owned);
+        if let Some(reason) = refusal.or_else(|| if is_unavailable { status_reason() } else { None }) {
+            problems.push(OperatorProblem::Refused { object: object.clone(), reason });
         } else if layer.behind {
-            found.push(OwnerTrouble::NotObserved { object: object.clone() });
+            problems.push(OperatorProblem::NotObserved { object: object.clone() });
         }
-        if gathered.owners.len() == 1 && gathered.sets.is_empty() {
-            found.push(OwnerTrouble::NoStatefulSet { object: object.clone() });
+        if objects.owners.len() == 1 && objects.sets.is_empty() {
+            problems.push(OperatorProblem::NoStatefulSet { object: object.clone() });
         }
-        if let Some(finalizer) = finalizer(owner).filter(|_| layer.deleting_since.is_some() && !has_pods(gathered)) {
-            found.push(OwnerTrouble::DeletionHangs { object: object.clone(), finalizer: finalizer.clone() });
+        if let Some(finalizer) = first_finalizer(owner).filter(|_| layer.deleting_since.is_some() && !has_pods(objects)) {
+            problems.push(OperatorProblem::DeletionHangs { object: object.clone(), finalizer: finalizer.clone() });
         }
-        if let Some(package) = &gathered.beside.package_gone {
-            found.push(OwnerTrouble::PackageGone { object: object.clone(), package: package.clone() });
+        if let Some(package) = &objects.related.missing_package {
+            problems.push(OperatorProblem::PackageGone { object: object.clone(), package: package.clone() });
         }
-        if yes(&owner.body.spec, &["parameters", "triggerRollingRestart"]) {
-            found.push(OwnerTrouble::RestartsAtEveryChange { object: object.clone() });
+        if is_true(&owner.body.spec, &["parameters", "triggerRollingRestart"]) {
+            problems.push(OperatorProblem::RestartsAtEveryChange { object: object.clone() });
         }
         // Parent and child are expected to differ until the latest change has propagated.
-        if found.is_empty() && self.caught_up(owner) {
-            found.extend(edited_below(owner, gathered));
+        if problems.is_empty() && self.is_reconciled(owner) {
+            problems.extend(child_drift(owner, objects));
         }
-        found.extend(stuck_update(owner, &layer, object));
-        found
+        problems.extend(stuck_update(owner, &layer, object));
+        problems
     }
 }
 
-fn edited_below(owner: &OwnerObject, gathered: &Gathered) -> Option<OwnerTrouble> {
-    let below = gathered.owners.iter().find(|below| below.driver == DriverKind::Pravega && below.metadata.deletion_timestamp.is_none())?;
-    let fields = layers::edited(owner, below);
-    (!fields.is_empty()).then(|| OwnerTrouble::EditedBelow { object: title(below), above: title(owner), fields })
+fn child_drift(owner: &OwnerObject, objects: &EnsembleObjects) -> Option<OperatorProblem> {
+    let child = objects.owners.iter().find(|child| child.driver == DriverKind::Pravega && child.metadata.deletion_timestamp.is_none())?;
+    let fields = drift::edited_fields(owner, child);
+    (!fields.is_empty()).then(|| OperatorProblem::Drifted { object: title(child), parent: title(owner), fields })
 }
 
-fn path(owner: &OwnerObject) -> &'static [&'static str] {
-    if at(&owner.body.spec, &OVERRIDE[1..]).is_some() { &OVERRIDE } else { &SIZE }
+fn size_path(owner: &OwnerObject) -> &'static [&'static str] {
+    if value_at(&owner.body.spec, &SIZE_OVERRIDE_PATH[1..]).is_some() { &SIZE_OVERRIDE_PATH } else { &SIZE_PATH }
 }
 
 /// Detects a stuck package update.
 ///
 /// OpenSaola removes the annotation when the update is done. If the package is unknown or disabled, the annotation stays, OpenSaola reports
 /// `Updating` forever, and it ignores every later change.
-fn stuck_update(owner: &OwnerObject, layer: &Layer, object: String) -> Option<OwnerTrouble> {
+fn stuck_update(owner: &OwnerObject, layer: &Layer, object: String) -> Option<OperatorProblem> {
     let version = owner.metadata.annotations.as_ref()?.get("middleware.cn/update")?.clone();
     condition(layer, "Updating")?;
-    Some(OwnerTrouble::UpdateStuck { object, version })
+    Some(OperatorProblem::UpdateStuck { object, version })
 }

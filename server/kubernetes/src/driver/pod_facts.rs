@@ -18,17 +18,17 @@ use crate::pod::{ContainerStatus, Pod, PodStatus};
 /// Reasons of events that explain why a container can't be created.
 const MOUNT_EVENTS: [&str; 4] = ["FailedMount", "FailedAttachVolume", "FailedCreatePodSandBox", "FailedMapVolume"];
 /// Waiting reasons that are part of a normal start.
-const ON_ITS_WAY: [&str; 2] = ["ContainerCreating", "PodInitializing"];
+const STARTING_REASONS: [&str; 2] = ["ContainerCreating", "PodInitializing"];
 
 type Reason = (String, Option<String>);
 
 /// Summarises a pod's status. `container` names the ZooKeeper container.
-pub fn facts(pod: &Pod, container: Option<&str>, events: &[KubeEvent]) -> PodFacts {
+pub fn from_pod(pod: &Pod, container: Option<&str>, events: &[KubeEvent]) -> PodFacts {
     let status = &pod.status;
     let containers = &status.container_statuses;
     let server = containers.iter().find(|c| Some(c.name.as_str()) == container).or(containers.first());
     let ready = !containers.is_empty() && containers.iter().all(|c| c.ready);
-    let (reason, message) = if ready { (None, None) } else { reason(pod, status, events).unzip() };
+    let (reason, message) = if ready { (None, None) } else { not_ready_reason(pod, status, events).unzip() };
     PodFacts {
         uid: pod.metadata.uid.clone().unwrap_or_default(),
         phase: status.phase.clone().unwrap_or_else(|| "Unknown".into()),
@@ -44,72 +44,74 @@ pub fn facts(pod: &Pod, container: Option<&str>, events: &[KubeEvent]) -> PodFac
         terminating: pod.metadata.deletion_timestamp.is_some(),
         revision: pod.revision.clone(),
         image: image(pod, container),
-        replaced_at: replaced_at(pod),
+        replaced_at: expires_at(pod),
     }
 }
 
 /// Returns the earliest expiry annotation. Stackable's restarter evicts the pod then, about once a day.
-fn replaced_at(pod: &Pod) -> Option<Timestamp> {
-    let ends = pod.metadata.annotations.iter().flatten().filter(|(key, _)| key.starts_with("restarter.stackable.tech/expires-at."));
-    let times = ends.filter_map(|(_, at)| serde_json::from_value::<Time>(at.as_str().into()).ok());
+fn expires_at(pod: &Pod) -> Option<Timestamp> {
+    let expiries = pod.metadata.annotations.iter().flatten().filter(|(key, _)| key.starts_with("restarter.stackable.tech/expires-at."));
+    let times = expiries.filter_map(|(_, at)| serde_json::from_value::<Time>(at.as_str().into()).ok());
     times.map(|at| Timestamp::from_ms(at.0.as_millisecond())).min()
 }
 
 /// Picks the most specific cause: a waiting container, scheduling, a failed container, mounting, the pod's reason, then the last
 /// termination.
-fn reason(pod: &Pod, status: &PodStatus, events: &[KubeEvent]) -> Option<Reason> {
-    let all = || status.init_container_statuses.iter().chain(&status.container_statuses);
-    all()
-        .find_map(waiting)
-        .or_else(|| unscheduled(status))
-        .or_else(|| all().find_map(|c| c.state.as_ref()?.terminated.as_ref().filter(|t| t.exit_code != 0).map(ended)))
-        .or_else(|| mount(pod, events))
+fn not_ready_reason(pod: &Pod, status: &PodStatus, events: &[KubeEvent]) -> Option<Reason> {
+    let containers = || status.init_container_statuses.iter().chain(&status.container_statuses);
+    containers()
+        .find_map(waiting_reason)
+        .or_else(|| scheduling_reason(status))
+        .or_else(|| containers().find_map(|c| c.state.as_ref()?.terminated.as_ref().filter(|t| t.exit_code != 0).map(termination_reason)))
+        .or_else(|| mount_reason(pod, events))
         .or_else(|| Some((status.reason.clone().filter(|r| !r.is_empty())?, status.message.clone())))
-        .or_else(|| all().find_map(|c| last_end(c).map(ended)))
+        .or_else(|| containers().find_map(|c| last_termination(c).map(termination_reason)))
 }
 
-fn waiting(container: &ContainerStatus) -> Option<Reason> {
+fn waiting_reason(container: &ContainerStatus) -> Option<Reason> {
     let waiting = container.state.as_ref()?.waiting.as_ref()?;
-    let reason = waiting.reason.clone().filter(|reason| !ON_ITS_WAY.contains(&reason.as_str()))?;
+    let reason = waiting.reason.clone().filter(|reason| !STARTING_REASONS.contains(&reason.as_str()))?;
     // The last termination is more useful than "back-off 20s restarting failed container".
-    let message = last_end(container).map(|end| ended(end).1.unwrap_or_default()).or_else(|| waiting.message.clone());
+    let message = last_termination(container)
+        .map(|termination| termination_reason(termination).1.unwrap_or_default())
+        .or_else(|| waiting.message.clone());
     Some((reason, message))
 }
 
-fn unscheduled(status: &PodStatus) -> Option<Reason> {
+fn scheduling_reason(status: &PodStatus) -> Option<Reason> {
     let scheduled = status.conditions.iter().find(|c| c.type_ == "PodScheduled" && c.status == "False")?;
     Some((scheduled.reason.clone().unwrap_or_else(|| UNSCHEDULABLE.into()), scheduled.message.clone()))
 }
 
-fn mount(pod: &Pod, events: &[KubeEvent]) -> Option<Reason> {
+fn mount_reason(pod: &Pod, events: &[KubeEvent]) -> Option<Reason> {
     let object = format!("Pod {}", pod.metadata.name.as_deref()?);
     let created = pod.metadata.creation_timestamp.as_ref()?.0.as_millisecond();
-    let of_this_pod = |event: &&KubeEvent| event.object == object && event.at.ms() >= created;
-    let event = events.iter().filter(of_this_pod).find(|event| MOUNT_EVENTS.contains(&event.reason.as_str()))?;
+    let is_for_pod = |event: &&KubeEvent| event.object == object && event.at.ms() >= created;
+    let event = events.iter().filter(is_for_pod).find(|event| MOUNT_EVENTS.contains(&event.reason.as_str()))?;
     Some((event.reason.clone(), Some(event.message.clone())))
 }
 
-fn last_end(container: &ContainerStatus) -> Option<&ContainerStateTerminated> {
+fn last_termination(container: &ContainerStatus) -> Option<&ContainerStateTerminated> {
     container.last_state.as_ref()?.terminated.as_ref()
 }
 
 fn exit_code(container: &ContainerStatus) -> Option<i32> {
-    let ended = container.state.as_ref().and_then(|state| state.terminated.as_ref());
-    ended.or_else(|| last_end(container)).map(|end| end.exit_code)
+    let terminated = container.state.as_ref().and_then(|state| state.terminated.as_ref());
+    terminated.or_else(|| last_termination(container)).map(|termination| termination.exit_code)
 }
 
 fn oom_killed_at(container: &ContainerStatus) -> Option<Timestamp> {
-    let end = container.state.as_ref().and_then(|state| state.terminated.as_ref()).or_else(|| last_end(container))?;
-    let at = end.finished_at.as_ref().filter(|_| end.reason.as_deref() == Some("OOMKilled"))?;
+    let termination = container.state.as_ref().and_then(|state| state.terminated.as_ref()).or_else(|| last_termination(container))?;
+    let at = termination.finished_at.as_ref().filter(|_| termination.reason.as_deref() == Some("OOMKilled"))?;
     Some(Timestamp::from_ms(at.0.as_millisecond()))
 }
 
 /// Returns the reason, such as `OOMKilled` or `Error`, with the exit code and the termination message.
-fn ended(end: &ContainerStateTerminated) -> Reason {
-    let reason = end.reason.clone().filter(|reason| !reason.is_empty()).unwrap_or_else(|| "Error".into());
-    let code = format!("exit code {}", end.exit_code);
-    let message = match end.message.as_deref().map(str::trim) {
-        Some(words) if !words.is_empty() => format!("{reason}, {code}: {words}"),
+fn termination_reason(termination: &ContainerStateTerminated) -> Reason {
+    let reason = termination.reason.clone().filter(|reason| !reason.is_empty()).unwrap_or_else(|| "Error".into());
+    let code = format!("exit code {}", termination.exit_code);
+    let message = match termination.message.as_deref().map(str::trim) {
+        Some(text) if !text.is_empty() => format!("{reason}, {code}: {text}"),
         _ => format!("{reason}, {code}"),
     };
     (reason, Some(message))

@@ -3,27 +3,27 @@
 //! The status lags by up to 30 s and can list stopped pods as ready. It is therefore used only for facts with no other source: versions,
 //! the operator's metadata znode, and the operator's errors.
 
-mod unheeded;
+mod unapplied;
 
 use menagerie_model::ensemble::{
     driver::{DriverKind, Layer, OwnerSize},
-    owner_trouble::{OwnerTrouble, UnheededChange},
+    operator_problem::{OperatorProblem, UnappliedChange},
 };
 use serde_json::Value;
 
 use super::{
-    Driver, Gathered, OwnerObject,
+    Driver, EnsembleObjects, OwnerObject,
     evidence::{conditions, layer},
-    facts::{condition, count, finalizer, has_pods, holds, reason, text, title, wanted, yes},
+    facts::{condition, count_at, desired_replicas, first_finalizer, has_pods, is_condition_true, is_true, reason, str_at, title},
 };
-use crate::custom::DEFAULT_PASSWORD;
+use crate::custom::REDACTED_DEFAULT;
 
 /// Below three members, an operator-managed ensemble doesn't recover by itself (pravega#575: scaling from 3 to 2 breaks it).
-pub(super) const LEAST: u16 = 3;
-pub(super) const MOST: u16 = 7;
+pub(super) const MIN_MEMBERS: u16 = 3;
+pub(super) const MAX_MEMBERS: u16 = 7;
 
 /// The finalizer that makes the operator delete the volumes before the resource is removed.
-const CLEAN_UP: &str = "cleanUpZookeeperPVC";
+const PVC_FINALIZER: &str = "cleanUpZookeeperPVC";
 
 pub(super) struct Pravega;
 
@@ -32,11 +32,11 @@ impl Driver for Pravega {
         let (spec, status) = (&owner.body.spec, &owner.body.status);
         let conditions = conditions(status);
         // Only the fork has a phase. Upstream, the ready count is more informative than the conditions, though it may be 30 s old.
-        let says = text(status, &["phase"]).map(str::to_owned).or_else(|| {
-            let (ready, all) = (count(status, &["readyReplicas"])?, count(status, &["replicas"])?);
-            Some(format!("{ready} of {all} ready"))
+        let summary = str_at(status, &["phase"]).map(str::to_owned).or_else(|| {
+            let (ready, total) = (count_at(status, &["readyReplicas"])?, count_at(status, &["replicas"])?);
+            Some(format!("{ready} of {total} ready"))
         });
-        Layer { says, replicas: count(spec, &["replicas"]), conditions, ..layer(owner.kind, &owner.api_version, &owner.metadata) }
+        Layer { summary, replicas: count_at(spec, &["replicas"]), conditions, ..layer(owner.kind, &owner.api_version, &owner.metadata) }
     }
 
     fn size(&self, owner: &OwnerObject) -> OwnerSize {
@@ -45,102 +45,102 @@ impl Driver for Pravega {
             object: title(owner),
             name: owner.metadata.name.clone().unwrap_or_default(),
             path: vec!["spec".into(), "replicas".into()],
-            declared: count(&owner.body.spec, &["replicas"]),
-            least: LEAST,
-            most: MOST,
+            declared: count_at(&owner.body.spec, &["replicas"]),
+            min: MIN_MEMBERS,
+            max: MAX_MEMBERS,
         }
     }
 
-    fn caught_up(&self, owner: &OwnerObject) -> bool {
+    fn is_reconciled(&self, owner: &OwnerObject) -> bool {
         let (status, layer) = (&owner.body.status, self.layer(owner));
-        let ready = ["replicas", "readyReplicas"].iter().all(|key| count(status, &[key]) == layer.replicas);
-        layer.replicas.is_some() && ready && holds(&layer, "PodsReady") && !holds(&layer, "Upgrading")
+        let ready = ["replicas", "readyReplicas"].iter().all(|key| count_at(status, &[key]) == layer.replicas);
+        layer.replicas.is_some() && ready && is_condition_true(&layer, "PodsReady") && !is_condition_true(&layer, "Upgrading")
     }
 
-    fn takes_volumes(&self, owner: &OwnerObject) -> bool {
-        text(&owner.body.spec, &["persistence", "reclaimPolicy"]) == Some("Delete")
+    fn deletes_volumes(&self, owner: &OwnerObject) -> bool {
+        str_at(&owner.body.spec, &["persistence", "reclaimPolicy"]) == Some("Delete")
     }
 
     /// The operator adds its finalizer for `reclaimPolicy: Delete` and for ephemeral storage, and ignores it once volumes are retained.
-    fn idle_finalizer(&self, owner: &OwnerObject) -> Option<String> {
-        let mut all = owner.metadata.finalizers.iter().flatten();
-        let clean_up = all.find(|finalizer| *finalizer == CLEAN_UP)?;
-        (!is_ephemeral(&owner.body.spec) && !self.takes_volumes(owner)).then(|| clean_up.clone())
+    fn stale_finalizer(&self, owner: &OwnerObject) -> Option<String> {
+        let mut finalizers = owner.metadata.finalizers.iter().flatten();
+        let pvc_finalizer = finalizers.find(|finalizer| *finalizer == PVC_FINALIZER)?;
+        (!is_ephemeral(&owner.body.spec) && !self.deletes_volumes(owner)).then(|| pvc_finalizer.clone())
     }
 
     /// `currentVersion` keeps the old tag until the upgrade has finished.
-    fn image_before(&self, owner: &OwnerObject) -> Option<String> {
-        let (repository, tag) = (text(&owner.body.spec, &["image", "repository"])?, text(&owner.body.status, &["currentVersion"])?);
-        text(&owner.body.status, &["targetVersion"]).filter(|target| *target != tag)?;
+    fn previous_image(&self, owner: &OwnerObject) -> Option<String> {
+        let (repository, tag) = (str_at(&owner.body.spec, &["image", "repository"])?, str_at(&owner.body.status, &["currentVersion"])?);
+        str_at(&owner.body.status, &["targetVersion"]).filter(|target| *target != tag)?;
         Some(format!("{repository}:{tag}"))
     }
 
-    fn troubles(&self, owner: &OwnerObject, gathered: &Gathered) -> Vec<OwnerTrouble> {
+    fn problems(&self, owner: &OwnerObject, objects: &EnsembleObjects) -> Vec<OperatorProblem> {
         let (spec, status, layer) = (&owner.body.spec, &owner.body.status, self.layer(owner));
         let object = title(owner);
-        let mut found = upgrade(owner, &layer);
-        if let Some(finalizer) = finalizer(owner).filter(|_| layer.deleting_since.is_some() && has_pods(gathered)) {
-            found.push(OwnerTrouble::DeletionHangs { object: object.clone(), finalizer: finalizer.clone() });
+        let mut problems = upgrade_problems(owner, &layer);
+        if let Some(finalizer) = first_finalizer(owner).filter(|_| layer.deleting_since.is_some() && has_pods(objects)) {
+            problems.push(OperatorProblem::DeletionHangs { object: object.clone(), finalizer: finalizer.clone() });
         }
         // A reported problem or a missing metadata znode explains an unapplied spec. Without either, the operator isn't running.
-        let explained = !found.is_empty() || !yes(status, &["metaRootCreated"]);
-        match (layer.replicas, wanted(gathered)) {
-            (Some(_), None) => found.push(OwnerTrouble::NoStatefulSet { object: object.clone() }),
-            (Some(declared), Some(replicas)) if declared != replicas && explained => {
-                found.push(OwnerTrouble::SizeNotApplied { object: object.clone(), declared, replicas });
+        let is_explained = !problems.is_empty() || !is_true(status, &["metaRootCreated"]);
+        match (layer.replicas, desired_replicas(objects)) {
+            (Some(_), None) => problems.push(OperatorProblem::NoStatefulSet { object: object.clone() }),
+            (Some(declared), Some(replicas)) if declared != replicas && is_explained => {
+                problems.push(OperatorProblem::SizeNotApplied { object: object.clone(), declared, replicas });
             }
-            (Some(declared), Some(wanted)) if declared != wanted && is_ephemeral(spec) => {
-                found.push(OwnerTrouble::RecordLost { object: object.clone(), declared, wanted });
+            (Some(declared), Some(desired)) if declared != desired && is_ephemeral(spec) => {
+                problems.push(OperatorProblem::RecordLost { object: object.clone(), declared, replicas: desired });
             }
-            (Some(declared), Some(wanted)) if declared != wanted => {
-                let change = UnheededChange::Members { declared, wanted };
-                found.push(OwnerTrouble::NobodyActs { object: object.clone(), change });
+            (Some(declared), Some(desired)) if declared != desired => {
+                let change = UnappliedChange::Members { declared, replicas: desired };
+                problems.push(OperatorProblem::NotReconciled { object: object.clone(), change });
             }
-            _ if explained => {}
-            _ => found.extend(unheeded::template(owner, gathered)),
+            _ if is_explained => {}
+            _ => problems.extend(unapplied::template(owner, objects)),
         }
-        let all_ready = layer.replicas.is_some() && count(status, &["readyReplicas"]) == layer.replicas;
-        if !yes(status, &["metaRootCreated"]) {
+        let all_ready = layer.replicas.is_some() && count_at(status, &["readyReplicas"]) == layer.replicas;
+        if !is_true(status, &["metaRootCreated"]) {
             // If all members are ready but the status has neither the metadata znode nor a version, an earlier ensemble's znode is blocking
             // the operator.
-            let stuck = all_ready && !holds(&layer, "PodsReady") && text(status, &["currentVersion"]).is_none();
-            found.push(if stuck {
-                OwnerTrouble::RecordInTheWay { object: object.clone() }
+            let is_stuck = all_ready && !is_condition_true(&layer, "PodsReady") && str_at(status, &["currentVersion"]).is_none();
+            problems.push(if is_stuck {
+                OperatorProblem::RecordConflict { object: object.clone() }
             } else {
-                OwnerTrouble::RecordMissing { object: object.clone() }
+                OperatorProblem::RecordMissing { object: object.clone() }
             });
         }
         if is_ephemeral(spec) {
-            found.push(OwnerTrouble::EphemeralData { object: object.clone() });
+            problems.push(OperatorProblem::EphemeralData { object: object.clone() });
         }
-        found.extend(unheeded::volume_size(owner, gathered));
-        found.extend(unheeded::budget(owner, gathered));
-        found.extend(unheeded::overridden_settings(owner));
+        problems.extend(unapplied::volume_size(owner, objects));
+        problems.extend(unapplied::budget(owner, objects));
+        problems.extend(unapplied::overridden_settings(owner));
         let annotations = owner.metadata.annotations.as_ref();
         if annotations.is_some_and(|annotations| annotations.contains_key("middleware.maintenance.lock")) {
-            found.push(OwnerTrouble::RestartIgnored { object: object.clone() });
+            problems.push(OperatorProblem::RestartIgnored { object: object.clone() });
         }
-        if text(spec, &["sasl", "password"]) == Some(DEFAULT_PASSWORD) {
-            found.push(OwnerTrouble::DefaultPassword { object, opens: None });
+        if str_at(spec, &["sasl", "password"]) == Some(REDACTED_DEFAULT) {
+            problems.push(OperatorProblem::DefaultPassword { object, grants_access: None });
         }
-        found
+        problems
     }
 }
 
 /// Reads the `Error` and `Upgrading` conditions. After ten minutes without progress, the operator reports `UpgradeFailed` and stops
 /// reconciling, while `Upgrading` stays true.
-fn upgrade(owner: &OwnerObject, layer: &Layer) -> Vec<OwnerTrouble> {
+fn upgrade_problems(owner: &OwnerObject, layer: &Layer) -> Vec<OperatorProblem> {
     let object = title(owner);
     if let Some(error) = condition(layer, "Error").filter(|error| error.status == "True") {
         let failed = error.reason.as_deref() == Some("UpgradeFailed");
         let reason = reason(error);
-        return vec![if failed { OwnerTrouble::UpgradeFailed { object, reason } } else { OwnerTrouble::Failing { object, reason } }];
+        return vec![if failed { OperatorProblem::UpgradeFailed { object, reason } } else { OperatorProblem::Failing { object, reason } }];
     }
-    let to = text(&owner.body.status, &["targetVersion"]).map(str::to_owned);
-    if holds(layer, "Upgrading") { vec![OwnerTrouble::Upgrading { object, to }] } else { Vec::new() }
+    let to = str_at(&owner.body.status, &["targetVersion"]).map(str::to_owned);
+    if is_condition_true(layer, "Upgrading") { vec![OperatorProblem::Upgrading { object, to }] } else { Vec::new() }
 }
 
 /// Returns whether the data lives in the pods. The operator ignores case, and its own CRD spells the value `Ephemeral`.
 fn is_ephemeral(spec: &Value) -> bool {
-    text(spec, &["storageType"]).is_some_and(|kind| kind.eq_ignore_ascii_case("ephemeral"))
+    str_at(spec, &["storageType"]).is_some_and(|kind| kind.eq_ignore_ascii_case("ephemeral"))
 }

@@ -5,14 +5,14 @@
 
 use menagerie_model::ensemble::{
     driver::{DriverKind, Layer, OwnerSize},
-    owner_trouble::{OwnerTrouble, UnheededChange},
+    operator_problem::{OperatorProblem, UnappliedChange},
 };
 use serde_json::Value;
 
 use super::{
-    Driver, Gathered, OwnerObject,
+    Driver, EnsembleObjects, OwnerObject,
     evidence::{conditions, layer},
-    facts::{at, condition, count, finalizer, has_pods, title, wanted, yes},
+    facts::{condition, count_at, desired_replicas, first_finalizer, has_pods, is_true, title, value_at},
 };
 
 pub(super) struct Stackable;
@@ -20,75 +20,75 @@ pub(super) struct Stackable;
 impl Driver for Stackable {
     fn layer(&self, owner: &OwnerObject) -> Layer {
         let conditions = conditions(&owner.body.status);
-        let layer = Layer { conditions, replicas: declared(owner), ..layer(owner.kind, &owner.api_version, &owner.metadata) };
+        let layer = Layer { conditions, replicas: declared_replicas(owner), ..layer(owner.kind, &owner.api_version, &owner.metadata) };
         // Conditions that explain an inactive operator take precedence over availability.
         let kinds = ["Stopped", "ReconciliationPaused", "Available"];
-        let says = kinds.iter().find(|kind| super::facts::holds(&layer, kind)).map(|kind| (*kind).to_owned());
+        let summary = kinds.iter().find(|kind| super::facts::is_condition_true(&layer, kind)).map(|kind| (*kind).to_owned());
         let not_available = condition(&layer, "Available").map(|_| "not Available".to_owned());
-        Layer { says: says.or(not_available), ..layer }
+        Layer { summary: summary.or(not_available), ..layer }
     }
 
     /// Only an ensemble with a single role group can be scaled. With several, the user would have to choose one.
     fn size(&self, owner: &OwnerObject) -> OwnerSize {
-        let mut groups = groups(owner);
+        let mut groups = role_groups(owner);
         let only = groups.next().filter(|_| groups.next().is_none());
-        let (group, declared) = only.map_or((String::new(), None), |(name, group)| (name.clone(), count(group, &["replicas"])));
+        let (group, declared) = only.map_or((String::new(), None), |(name, group)| (name.clone(), count_at(group, &["replicas"])));
         OwnerSize {
             driver: DriverKind::Stackable,
             object: title(owner),
             name: owner.metadata.name.clone().unwrap_or_default(),
             path: ["spec", "servers", "roleGroups", &group, "replicas"].map(str::to_owned).to_vec(),
             declared,
-            least: super::pravega::LEAST,
-            most: super::pravega::MOST,
+            min: super::pravega::MIN_MEMBERS,
+            max: super::pravega::MAX_MEMBERS,
         }
     }
 
-    fn caught_up(&self, owner: &OwnerObject) -> bool {
-        super::facts::holds(&self.layer(owner), "Available")
+    fn is_reconciled(&self, owner: &OwnerObject) -> bool {
+        super::facts::is_condition_true(&self.layer(owner), "Available")
     }
 
     /// The volumes are StatefulSet claims, which are retained.
-    fn takes_volumes(&self, _: &OwnerObject) -> bool {
+    fn deletes_volumes(&self, _: &OwnerObject) -> bool {
         false
     }
 
     fn is_stopped(&self, owner: &OwnerObject) -> bool {
-        yes(&owner.body.spec, &["clusterOperation", "stopped"])
+        is_true(&owner.body.spec, &["clusterOperation", "stopped"])
     }
 
-    fn troubles(&self, owner: &OwnerObject, gathered: &Gathered) -> Vec<OwnerTrouble> {
+    fn problems(&self, owner: &OwnerObject, objects: &EnsembleObjects) -> Vec<OperatorProblem> {
         let (spec, layer, object) = (&owner.body.spec, self.layer(owner), title(owner));
-        let mut found = Vec::new();
-        let (stopped, paused) = (self.is_stopped(owner), yes(spec, &["clusterOperation", "reconciliationPaused"]));
+        let mut problems = Vec::new();
+        let (stopped, paused) = (self.is_stopped(owner), is_true(spec, &["clusterOperation", "reconciliationPaused"]));
         if stopped {
-            found.push(OwnerTrouble::Stopped { object: object.clone() });
+            problems.push(OperatorProblem::Stopped { object: object.clone() });
         }
         if paused {
-            found.push(OwnerTrouble::Paused { object: object.clone() });
+            problems.push(OperatorProblem::Paused { object: object.clone() });
         }
         let declared = if stopped { Some(0) } else { layer.replicas };
-        match (declared, wanted(gathered)) {
+        match (declared, desired_replicas(objects)) {
             _ if paused => {}
-            (Some(1..), None) => found.push(OwnerTrouble::NoStatefulSet { object: object.clone() }),
-            (Some(declared), Some(wanted)) if declared != wanted => {
-                let change = UnheededChange::Members { declared, wanted };
-                found.push(OwnerTrouble::NobodyActs { object: object.clone(), change });
+            (Some(1..), None) => problems.push(OperatorProblem::NoStatefulSet { object: object.clone() }),
+            (Some(declared), Some(desired)) if declared != desired => {
+                let change = UnappliedChange::Members { declared, replicas: desired };
+                problems.push(OperatorProblem::NotReconciled { object: object.clone(), change });
             }
             _ => {}
         }
-        if let Some(finalizer) = finalizer(owner).filter(|_| layer.deleting_since.is_some() && has_pods(gathered)) {
-            found.push(OwnerTrouble::DeletionHangs { object, finalizer: finalizer.clone() });
+        if let Some(finalizer) = first_finalizer(owner).filter(|_| layer.deleting_since.is_some() && has_pods(objects)) {
+            problems.push(OperatorProblem::DeletionHangs { object, finalizer: finalizer.clone() });
         }
-        found
+        problems
     }
 }
 
-fn groups(owner: &OwnerObject) -> impl Iterator<Item = (&String, &Value)> {
-    at(&owner.body.spec, &["servers", "roleGroups"]).and_then(Value::as_object).into_iter().flatten()
+fn role_groups(owner: &OwnerObject) -> impl Iterator<Item = (&String, &Value)> {
+    value_at(&owner.body.spec, &["servers", "roleGroups"]).and_then(Value::as_object).into_iter().flatten()
 }
 
 /// Sums the replicas of all role groups. Returns `None` if one of them is left to an autoscaler.
-fn declared(owner: &OwnerObject) -> Option<u16> {
-    groups(owner).map(|(_, group)| count(group, &["replicas"])).try_fold(0_u16, |sum, replicas| Some(sum.saturating_add(replicas?)))
+fn declared_replicas(owner: &OwnerObject) -> Option<u16> {
+    role_groups(owner).map(|(_, group)| count_at(group, &["replicas"])).try_fold(0_u16, |sum, replicas| Some(sum.saturating_add(replicas?)))
 }

@@ -2,11 +2,11 @@
 //!
 //! Uses only Kubernetes objects. The members' own reports are merged in elsewhere.
 
-mod asks;
-mod beside;
+mod colocated;
 mod directories;
 mod layout;
 mod members;
+mod requirements;
 mod server_list;
 mod startup;
 mod stopped;
@@ -21,22 +21,22 @@ use k8s_openapi::{
     },
     apimachinery::pkg::util::intstr::IntOrString,
 };
-pub use members::{POD_NAME, told as volume_of};
-use menagerie_core::observed::{EVENTS, ObservedMember};
+pub use members::{POD_NAME, to_volume as volume_from_claim};
+use menagerie_core::observed::{MAX_EVENTS, ObservedMember};
 use menagerie_model::{
     MyId,
     ensemble::{
-        driver::{DriverKind, Layout, Membership, RolloutHold},
+        driver::{DriverKind, Membership, RolloutBlocker, ScalingMethod},
         member::SpareVolume,
         status::KubeEvent,
         stopped::Stopped,
     },
-    kubernetes::node::PodAsks,
+    kubernetes::node::PodRequirements,
 };
 pub use startup::startup;
-pub use storage::mounts_of_pod;
+pub use storage::pod_mounts;
 
-use super::{Container, Gathered, GatheredSet, doubt, recognise};
+use super::{Container, EnsembleObjects, StatefulSetObjects, candidate_evidence, recognise};
 
 const CLIENT_NAMES: [&str; 6] = ["client", "clients", "tcp-client", "zk-client", "zk", "zookeeper"];
 const SECURE_NAMES: [&str; 6] = ["secure-client", "client-secure", "client-tls", "tls-client", "client-ssl", "zk-secure"];
@@ -47,30 +47,30 @@ const OTHER_PORT_WORDS: [&str; 10] = ["quorum", "elect", "leader", "follower", "
 const ADMIN_NAMES: [&str; 4] = ["admin", "adminserver", "tcp-admin", "admin-server"];
 const DEFAULT_CLIENT_PORT: u16 = 2181;
 /// The time that a restarted member needs to rejoin the quorum if its image is already pulled (measured: 3 to 9 s).
-const JOINS_S: i32 = 10;
+const REJOIN_SECS: i32 = 10;
 /// `admin.serverPort` unless configured otherwise (ZooKeeper 3.5 and later).
 const DEFAULT_ADMIN_PORT: u16 = 8080;
 
 /// The combined state of an ensemble's StatefulSets.
-pub(super) struct Together {
-    pub layout: Layout,
+pub(super) struct Summary {
+    pub layout: ScalingMethod,
     pub replicas: u16,
     pub updated_replicas: u16,
     pub rolling_out: bool,
     pub outdated: u16,
     pub update_strategy: String,
-    pub rollout_hold: Option<RolloutHold>,
+    pub rollout_hold: Option<RolloutBlocker>,
     pub membership: Membership,
     pub image: Option<String>,
     pub client_port: u16,
     pub admin_port: Option<u16>,
     pub client_endpoint: Option<String>,
-    pub asks: PodAsks,
-    pub beside: Vec<String>,
+    pub requirements: PodRequirements,
+    pub colocated: Vec<String>,
     pub members: Vec<ObservedMember>,
     pub spare_volumes: Vec<SpareVolume>,
-    pub volumes_go_by: Option<String>,
-    pub volumes_go_with_members: Option<String>,
+    pub volumes_deleted_by: Option<String>,
+    pub volumes_deleted_on_scale_by: Option<String>,
     /// Set if scaled to zero.
     pub stopped: Option<Stopped>,
     pub super_secret: Option<String>,
@@ -78,17 +78,17 @@ pub(super) struct Together {
 }
 
 /// Combines all StatefulSets of the ensemble. Returns `None` if one has no spec, which the API server never returns.
-pub(super) fn together(gathered: &Gathered) -> Option<Together> {
-    let runs = gathered.owners.last().map_or(DriverKind::StatefulSet, |owner| owner.driver);
-    let mut sets = gathered.sets.iter().map(|set| one(set, runs));
-    let Some(first) = sets.next() else { return Some(none()) };
-    sets.try_fold(first?, |all, set| Some(joined(all, set?)))
+pub(super) fn summarise(objects: &EnsembleObjects) -> Option<Summary> {
+    let driver = objects.owners.last().map_or(DriverKind::StatefulSet, |owner| owner.driver);
+    let mut sets = objects.sets.iter().map(|set| summarise_set(set, driver));
+    let Some(first) = sets.next() else { return Some(empty_summary()) };
+    sets.try_fold(first?, |total, set| Some(merge(total, set?)))
 }
 
 /// Returns the summary for a custom resource that has no StatefulSet.
-fn none() -> Together {
-    Together {
-        layout: Layout::Other,
+fn empty_summary() -> Summary {
+    Summary {
+        layout: ScalingMethod::Other,
         replicas: 0,
         updated_replicas: 0,
         rolling_out: false,
@@ -101,11 +101,11 @@ fn none() -> Together {
         admin_port: None,
         client_endpoint: None,
         members: Vec::new(),
-        asks: PodAsks::default(),
-        beside: Vec::new(),
+        requirements: PodRequirements::default(),
+        colocated: Vec::new(),
         spare_volumes: Vec::new(),
-        volumes_go_by: None,
-        volumes_go_with_members: None,
+        volumes_deleted_by: None,
+        volumes_deleted_on_scale_by: None,
         stopped: None,
         super_secret: None,
         events: Vec::new(),
@@ -114,67 +114,67 @@ fn none() -> Together {
 
 /// Merges two role groups. Members are identified by ID, which groups must not share. The operator gives all groups the same ports and
 /// update strategy.
-fn joined(mut all: Together, set: Together) -> Together {
-    let taken: Vec<MyId> = all.members.iter().map(|member| member.myid).collect();
-    all.members.extend(set.members.into_iter().filter(|member| !taken.contains(&member.myid)));
-    all.members.shrink_to_fit();
-    all.spare_volumes.extend(set.spare_volumes);
-    all.events.extend(set.events);
-    all.events.sort_by_key(|event| std::cmp::Reverse(event.at));
-    all.events.truncate(EVENTS);
-    Together {
-        replicas: all.replicas.saturating_add(set.replicas),
-        updated_replicas: all.updated_replicas.saturating_add(set.updated_replicas),
-        rolling_out: all.rolling_out || set.rolling_out,
-        outdated: all.outdated.saturating_add(set.outdated),
-        rollout_hold: all.rollout_hold.or(set.rollout_hold),
-        volumes_go_with_members: all.volumes_go_with_members.or(set.volumes_go_with_members),
-        stopped: all.stopped.zip(set.stopped).map(|(all, set)| Stopped { members: all.members.saturating_add(set.members), ..all }),
-        ..all
+fn merge(mut total: Summary, set: Summary) -> Summary {
+    let used_ids: Vec<MyId> = total.members.iter().map(|member| member.myid).collect();
+    total.members.extend(set.members.into_iter().filter(|member| !used_ids.contains(&member.myid)));
+    total.members.shrink_to_fit();
+    total.spare_volumes.extend(set.spare_volumes);
+    total.events.extend(set.events);
+    total.events.sort_by_key(|event| std::cmp::Reverse(event.at));
+    total.events.truncate(MAX_EVENTS);
+    Summary {
+        replicas: total.replicas.saturating_add(set.replicas),
+        updated_replicas: total.updated_replicas.saturating_add(set.updated_replicas),
+        rolling_out: total.rolling_out || set.rolling_out,
+        outdated: total.outdated.saturating_add(set.outdated),
+        rollout_hold: total.rollout_hold.or(set.rollout_hold),
+        volumes_deleted_on_scale_by: total.volumes_deleted_on_scale_by.or(set.volumes_deleted_on_scale_by),
+        stopped: total.stopped.zip(set.stopped).map(|(total, set)| Stopped { members: total.members.saturating_add(set.members), ..total }),
+        ..total
     }
 }
 
-fn one(gathered: &GatheredSet, runs: DriverKind) -> Option<Together> {
-    let set = &*gathered.stateful_set;
+fn summarise_set(objects: &StatefulSetObjects, driver: DriverKind) -> Option<Summary> {
+    let set = &*objects.stateful_set;
     let spec = set.spec.as_ref()?;
-    let container = server(set);
+    let container = server_container(set);
     let client_port = client_port(container);
-    let members = members::members(gathered, spec, container, runs);
+    let members = members::members(objects, spec, container, driver);
     let title = || format!("StatefulSet {}", set.metadata.name.as_deref().unwrap_or_default());
-    Some(Together {
+    Some(Summary {
         layout: layout::layout(&set.metadata),
         replicas: replicas(spec),
         updated_replicas: count(set.status.as_ref().and_then(|s| s.updated_replicas)),
-        rolling_out: rolling_out(set),
-        outdated: if on_delete(set) { outdated(set, &members) } else { 0 },
+        rolling_out: is_rolling_out(set),
+        outdated: if is_on_delete(set) { count_outdated(set, &members) } else { 0 },
         update_strategy: strategy(set).to_owned(),
         rollout_hold: rollout_hold(set, container),
         membership: membership(set),
         image: image(set),
         client_port,
         admin_port: admin_port(container),
-        client_endpoint: client_endpoint(&gathered.services, container, client_port),
-        asks: asks::asks(set, container),
-        beside: beside::programs(set, container),
+        client_endpoint: client_endpoint(&objects.services, container, client_port),
+        requirements: requirements::from_stateful_set(set, container),
+        colocated: colocated::applications(set, container),
         members,
-        spare_volumes: members::spare_volumes(gathered, spec),
-        volumes_go_by: takes_volumes(spec, |policy| policy.when_deleted.as_deref()).then(title),
-        volumes_go_with_members: takes_volumes(spec, |policy| policy.when_scaled.as_deref()).then(title),
-        stopped: stopped::stopped(gathered, spec),
+        spare_volumes: members::spare_volumes(objects, spec),
+        volumes_deleted_by: deletes_volumes(spec, |policy| policy.when_deleted.as_deref()).then(title),
+        volumes_deleted_on_scale_by: deletes_volumes(spec, |policy| policy.when_scaled.as_deref()).then(title),
+        stopped: stopped::stopped(objects, spec),
         super_secret: layout::super_secret(&set.metadata),
-        events: gathered.events.clone(),
+        events: objects.events.clone(),
     })
 }
 
 /// Returns the container with evidence of ZooKeeper. Falls back to the first one, for a StatefulSet recognised only by its custom resource.
-fn server(set: &StatefulSet) -> Option<&Container> {
+fn server_container(set: &StatefulSet) -> Option<&Container> {
     let containers = set.spec.as_ref()?.template.spec.as_ref().map(|pod| &pod.containers)?;
-    recognise(set).or_else(|| doubt(set)).and_then(|(_, container)| container).or(containers.first())
+    recognise(set).or_else(|| candidate_evidence(set)).and_then(|(_, container)| container).or(containers.first())
 }
 
 /// Returns the image of the ZooKeeper container in the template.
 pub(super) fn image(set: &StatefulSet) -> Option<String> {
-    server(set).and_then(|container| container.image.clone())
+    server_container(set).and_then(|container| container.image.clone())
 }
 
 /// Returns `spec.replicas`, which Kubernetes defaults to one.
@@ -187,7 +187,7 @@ fn count(number: Option<i32>) -> u16 {
 }
 
 /// Checks `whenDeleted` or `whenScaled` of `persistentVolumeClaimRetentionPolicy`. Without a policy, claims are retained.
-fn takes_volumes(spec: &StatefulSetSpec, when: fn(&Retention) -> Option<&str>) -> bool {
+fn deletes_volumes(spec: &StatefulSetSpec, when: fn(&Retention) -> Option<&str>) -> bool {
     spec.persistent_volume_claim_retention_policy.as_ref().and_then(when) == Some("Delete")
 }
 
@@ -195,16 +195,16 @@ fn takes_volumes(spec: &StatefulSetSpec, when: fn(&Retention) -> Option<&str>) -
 ///
 /// Revisions are ignored with `OnDelete`: the controller then replaces no pods and never advances `currentRevision`, even when every pod is
 /// updated.
-fn rolling_out(set: &StatefulSet) -> bool {
-    let none = StatefulSetStatus::default();
-    let status = set.status.as_ref().unwrap_or(&none);
+fn is_rolling_out(set: &StatefulSet) -> bool {
+    let empty = StatefulSetStatus::default();
+    let status = set.status.as_ref().unwrap_or(&empty);
     let differs =
         status.update_revision.is_some() && status.current_revision.is_some() && status.update_revision != status.current_revision;
-    unseen(set) || differs && !on_delete(set)
+    is_generation_unobserved(set) || differs && !is_on_delete(set)
 }
 
 /// Counts the pods created from an older template.
-fn outdated(set: &StatefulSet, members: &[ObservedMember]) -> u16 {
+fn count_outdated(set: &StatefulSet, members: &[ObservedMember]) -> u16 {
     let Some(newest) = set.status.as_ref().and_then(|status| status.update_revision.as_ref()) else { return 0 };
     let is_older = |member: &&ObservedMember| {
         member.facts.as_ref().is_some_and(|facts| facts.revision.as_ref().is_some_and(|revision| revision != newest))
@@ -219,27 +219,29 @@ fn strategy(set: &StatefulSet) -> &str {
 
 /// Returns the setting that stops Kubernetes from replacing all pods one at a time. `maxUnavailable` takes effect only if its feature gate
 /// is on.
-fn rollout_hold(set: &StatefulSet, container: Option<&Container>) -> Option<RolloutHold> {
-    if on_delete(set) {
-        return Some(RolloutHold::OnDelete);
+fn rollout_hold(set: &StatefulSet, container: Option<&Container>) -> Option<RolloutBlocker> {
+    if is_on_delete(set) {
+        return Some(RolloutBlocker::OnDelete);
     }
     let rolling = set.spec.as_ref()?.update_strategy.as_ref().and_then(|strategy| strategy.rolling_update.as_ref());
     let from = count(rolling.and_then(|rolling| rolling.partition));
-    let at_once = match rolling.and_then(|rolling| rolling.max_unavailable.as_ref()) {
+    let max_unavailable = match rolling.and_then(|rolling| rolling.max_unavailable.as_ref()) {
         None | Some(IntOrString::Int(..=1)) => None,
-        Some(IntOrString::Int(several)) => Some(several.to_string()),
-        Some(IntOrString::String(share)) => Some(share.clone()),
+        Some(IntOrString::Int(number)) => Some(number.to_string()),
+        Some(IntOrString::String(percent)) => Some(percent.clone()),
     };
-    let partition = (from > 0).then_some(RolloutHold::Partition { from });
-    partition.or(at_once.map(|at_once| RolloutHold::Several { at_once })).or(unwaited(set, container))
+    let partition = (from > 0).then_some(RolloutBlocker::Partition { from });
+    partition
+        .or(max_unavailable.map(|max_unavailable| RolloutBlocker::Parallel { at_once: max_unavailable }))
+        .or(readiness_hold(set, container))
 }
 
 /// Detects a rollout that wouldn't wait for members. Without a readiness probe a pod is Ready as soon as it runs, so Kubernetes replaces
 /// the next one within a second unless `minReadySeconds` is set.
-fn unwaited(set: &StatefulSet, container: Option<&Container>) -> Option<RolloutHold> {
+fn readiness_hold(set: &StatefulSet, container: Option<&Container>) -> Option<RolloutBlocker> {
     let spec = set.spec.as_ref()?;
-    let waits = container?.readiness_probe.is_some() || spec.min_ready_seconds.is_some_and(|seconds| seconds >= JOINS_S);
-    (!waits && replicas(spec) > 1).then_some(RolloutHold::NotAwaited)
+    let waits = container?.readiness_probe.is_some() || spec.min_ready_seconds.is_some_and(|seconds| seconds >= REJOIN_SECS);
+    (!waits && replicas(spec) > 1).then_some(RolloutBlocker::NoReadinessProbe)
 }
 
 /// Reads the grace period and whether Stackable's restarter is enabled. The restarter ignores StatefulSets that don't opt in.
@@ -248,43 +250,43 @@ fn membership(set: &StatefulSet) -> Membership {
     let pod = set.spec.as_ref().and_then(|spec| spec.template.spec.as_ref());
     Membership {
         grace_s: pod.and_then(|pod| pod.termination_grace_period_seconds).and_then(|seconds| u32::try_from(seconds).ok()),
-        lists_are_read: restarts.is_some_and(|enabled| enabled == "true"),
+        restarts_on_list_change: restarts.is_some_and(|enabled| enabled == "true"),
     }
 }
 
-fn on_delete(set: &StatefulSet) -> bool {
+fn is_on_delete(set: &StatefulSet) -> bool {
     strategy(set) == "OnDelete"
 }
 
-pub(super) fn unseen(set: &StatefulSet) -> bool {
-    let seen = set.status.as_ref().and_then(|status| status.observed_generation);
-    set.metadata.generation.is_some_and(|wanted| seen.is_none_or(|seen| seen < wanted))
+pub(super) fn is_generation_unobserved(set: &StatefulSet) -> bool {
+    let observed = set.status.as_ref().and_then(|status| status.observed_generation);
+    set.metadata.generation.is_some_and(|generation| observed.is_none_or(|observed| observed < generation))
 }
 
 fn ports(container: Option<&Container>) -> impl Iterator<Item = &ContainerPort> {
     container.into_iter().flat_map(|c| c.ports.iter().flatten())
 }
 
-fn named(container: Option<&Container>, names: &[&str]) -> Option<u16> {
+fn named_port(container: Option<&Container>, names: &[&str]) -> Option<u16> {
     let mut found = ports(container).filter(|port| port.name.as_deref().is_some_and(|name| names.contains(&name)));
     found.next().and_then(|port| u16::try_from(port.container_port).ok())
 }
 
-fn has(container: Option<&Container>, number: u16) -> bool {
+fn has_port(container: Option<&Container>, number: u16) -> bool {
     ports(container).any(|port| port.container_port == i32::from(number))
 }
 
 /// Returns the client port that the container declares, or the default.
 pub fn client_port(container: Option<&Container>) -> u16 {
-    let by_name = || named(container, &CLIENT_NAMES);
-    let by_number = || [DEFAULT_CLIENT_PORT, 2282].into_iter().find(|number| has(container, *number));
+    let by_name = || named_port(container, &CLIENT_NAMES);
+    let by_number = || [DEFAULT_CLIENT_PORT, 2282].into_iter().find(|number| has_port(container, *number));
     by_name().or_else(by_number).unwrap_or(DEFAULT_CLIENT_PORT)
 }
 
 /// Returns the TLS client port, if it differs from the main client port.
 fn secure_port(container: &Container) -> Option<u16> {
-    let by_number = || SECURE_PORTS.into_iter().find(|number| has(Some(container), *number));
-    let found = named(Some(container), &SECURE_NAMES).or_else(by_number);
+    let by_number = || SECURE_PORTS.into_iter().find(|number| has_port(Some(container), *number));
+    let found = named_port(Some(container), &SECURE_NAMES).or_else(by_number);
     found.filter(|found| *found != client_port(Some(container)))
 }
 
@@ -296,7 +298,7 @@ fn tls_candidates(container: &Container, configured: Option<u16>) -> Vec<u16> {
     let guessed = declared.filter_map(|port| u16::try_from(port.container_port).ok()).chain(SECURE_PORTS);
     let client = client_port(Some(container));
     let mut candidates = Vec::new();
-    for port in configured.into_iter().chain(secure_port(container)).chain(guessed.filter(|_| !has(Some(container), client))) {
+    for port in configured.into_iter().chain(secure_port(container)).chain(guessed.filter(|_| !has_port(Some(container), client))) {
         let is_taken = [client, 2888, 3888].contains(&port) || admin_port(Some(container)) == Some(port);
         if !is_taken && !candidates.contains(&port) {
             candidates.push(port);
@@ -306,13 +308,13 @@ fn tls_candidates(container: &Container, configured: Option<u16>) -> Vec<u16> {
 }
 
 pub(super) fn admin_port(container: Option<&Container>) -> Option<u16> {
-    let off = container.is_some_and(|c| layout::variable(c, "ZOO_ADMINSERVER_ENABLED").is_some_and(|v| v == "false" || v == "no"));
-    (!off).then(|| named(container, &ADMIN_NAMES).unwrap_or(DEFAULT_ADMIN_PORT))
+    let is_disabled = container.is_some_and(|c| layout::variable(c, "ZOO_ADMINSERVER_ENABLED").is_some_and(|v| v == "false" || v == "no"));
+    (!is_disabled).then(|| named_port(container, &ADMIN_NAMES).unwrap_or(DEFAULT_ADMIN_PORT))
 }
 
 /// Returns whether one of the Services targets the client port of the StatefulSet's pods.
-pub fn leads_clients(set: &StatefulSet, services: &[std::sync::Arc<Service>]) -> bool {
-    let container = server(set);
+pub fn has_client_service(set: &StatefulSet, services: &[std::sync::Arc<Service>]) -> bool {
+    let container = server_container(set);
     client_endpoint(services, container, client_port(container)).is_some()
 }
 
@@ -331,12 +333,14 @@ pub(super) fn client_endpoint(services: &[std::sync::Arc<Service>], container: O
 
 /// Returns the Service port that targets the members' client port, by number or by name.
 fn service_port(service: &Service, container: Option<&Container>, client_port: u16) -> Option<i32> {
-    let leads = |target: &IntOrString| match target {
+    let targets_client_port = |target: &IntOrString| match target {
         IntOrString::Int(number) => *number == i32::from(client_port),
         IntOrString::String(name) => {
             ports(container).any(|port| port.name.as_ref() == Some(name) && port.container_port == i32::from(client_port))
         }
     };
-    let mut all = service.spec.as_ref()?.ports.iter().flatten();
-    all.find(|port| port.target_port.as_ref().map_or(port.port == i32::from(client_port), leads)).map(|port| port.port)
+    let mut service_ports = service.spec.as_ref()?.ports.iter().flatten();
+    service_ports
+        .find(|port| port.target_port.as_ref().map_or(port.port == i32::from(client_port), targets_client_port))
+        .map(|port| port.port)
 }

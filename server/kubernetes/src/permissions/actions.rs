@@ -4,216 +4,219 @@ use std::collections::BTreeSet;
 
 use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind, plan::RestartBy};
 
-use crate::{before::READ, chroots::LIST_CHROOTS, log::READ_LOG};
+use crate::{chroots::LIST_CHROOTS, log::READ_LOG, preflight::PERMISSIONS};
 
 /// Reaches members to which there is no direct route.
-pub(crate) const PORT_FORWARD: Permission = Permission::of("get", "", "pods/portforward");
+pub(crate) const PORT_FORWARD: Permission = Permission::new("get", "", "pods/portforward");
 /// Removes pods while respecting their PodDisruptionBudget. Optional: without it, pods are deleted.
-pub const EVICT: Permission = Permission::of("create", "", "pods/eviction");
+pub const EVICT: Permission = Permission::new("create", "", "pods/eviction");
 /// Needed only if the namespace doesn't exist yet.
-pub(super) const MAKE_NAMESPACE: Permission = Permission::of("create", "", "namespaces");
+pub(super) const CREATE_NAMESPACE: Permission = Permission::new("create", "", "namespaces");
 
 const PRAVEGA: &str = "zookeeper.pravega.io";
 const STACKABLE: &str = "zookeeper.stackable.tech";
 
-const RESTART: &[Permission] = &[Permission::of("delete", "", "pods")];
+const RESTART: &[Permission] = &[Permission::new("delete", "", "pods")];
 
 const SCALE: &[Permission] = &[
-    Permission::of("get", "apps", "statefulsets"),
-    Permission::of("patch", "apps", "statefulsets"),
-    Permission::of("get", "", "persistentvolumeclaims"),
-    Permission::of("delete", "", "persistentvolumeclaims"),
-    Permission::of("get", "", "secrets"),
+    Permission::new("get", "apps", "statefulsets"),
+    Permission::new("patch", "apps", "statefulsets"),
+    Permission::new("get", "", "persistentvolumeclaims"),
+    Permission::new("delete", "", "persistentvolumeclaims"),
+    Permission::new("get", "", "secrets"),
 ];
 
 const CREATE: &[Permission] = &[
-    MAKE_NAMESPACE,
-    Permission::of("get", "", "secrets"),
-    Permission::of("create", "", "secrets"),
-    Permission::of("get", "", "configmaps"),
-    Permission::of("patch", "", "configmaps"),
-    Permission::of("create", "", "configmaps"),
-    Permission::of("get", "", "services"),
-    Permission::of("patch", "", "services"),
-    Permission::of("create", "", "services"),
-    Permission::of("get", "policy", "poddisruptionbudgets"),
-    Permission::of("patch", "policy", "poddisruptionbudgets"),
-    Permission::of("create", "policy", "poddisruptionbudgets"),
-    Permission::of("get", "apps", "statefulsets"),
-    Permission::of("patch", "apps", "statefulsets"),
-    Permission::of("create", "apps", "statefulsets"),
+    CREATE_NAMESPACE,
+    Permission::new("get", "", "secrets"),
+    Permission::new("create", "", "secrets"),
+    Permission::new("get", "", "configmaps"),
+    Permission::new("patch", "", "configmaps"),
+    Permission::new("create", "", "configmaps"),
+    Permission::new("get", "", "services"),
+    Permission::new("patch", "", "services"),
+    Permission::new("create", "", "services"),
+    Permission::new("get", "policy", "poddisruptionbudgets"),
+    Permission::new("patch", "policy", "poddisruptionbudgets"),
+    Permission::new("create", "policy", "poddisruptionbudgets"),
+    Permission::new("get", "apps", "statefulsets"),
+    Permission::new("patch", "apps", "statefulsets"),
+    Permission::new("create", "apps", "statefulsets"),
 ];
 
 /// Deletes the volumes of former members, then sets the replicas of the `ZookeeperCluster`.
 const SCALE_PRAVEGA: &[Permission] = &[
-    Permission::of("get", PRAVEGA, "zookeeperclusters"),
-    Permission::of("patch", PRAVEGA, "zookeeperclusters"),
-    Permission::of("get", "apps", "statefulsets"),
-    Permission::of("get", "", "persistentvolumeclaims"),
-    Permission::of("delete", "", "persistentvolumeclaims"),
+    Permission::new("get", PRAVEGA, "zookeeperclusters"),
+    Permission::new("patch", PRAVEGA, "zookeeperclusters"),
+    Permission::new("get", "apps", "statefulsets"),
+    Permission::new("get", "", "persistentvolumeclaims"),
+    Permission::new("delete", "", "persistentvolumeclaims"),
 ];
 
 const SCALE_STACKABLE: &[Permission] =
-    &[Permission::of("get", STACKABLE, "zookeeperclusters"), Permission::of("patch", STACKABLE, "zookeeperclusters")];
+    &[Permission::new("get", STACKABLE, "zookeeperclusters"), Permission::new("patch", STACKABLE, "zookeeperclusters")];
 
 /// Deletes the volumes of former members, then sets the replicas, which OpenSaola passes down.
 const SCALE_OPEN_SAOLA: &[Permission] = &[
-    Permission::of("get", "middleware.cn", "middlewares"),
-    Permission::of("patch", "middleware.cn", "middlewares"),
-    Permission::of("get", "", "persistentvolumeclaims"),
-    Permission::of("delete", "", "persistentvolumeclaims"),
+    Permission::new("get", "middleware.cn", "middlewares"),
+    Permission::new("patch", "middleware.cn", "middlewares"),
+    Permission::new("get", "", "persistentvolumeclaims"),
+    Permission::new("delete", "", "persistentvolumeclaims"),
 ];
 
 const CREATE_PRAVEGA: &[Permission] = &[
-    MAKE_NAMESPACE,
-    Permission::of("get", PRAVEGA, "zookeeperclusters"),
-    Permission::of("patch", PRAVEGA, "zookeeperclusters"),
-    Permission::of("create", PRAVEGA, "zookeeperclusters"),
+    CREATE_NAMESPACE,
+    Permission::new("get", PRAVEGA, "zookeeperclusters"),
+    Permission::new("patch", PRAVEGA, "zookeeperclusters"),
+    Permission::new("create", PRAVEGA, "zookeeperclusters"),
 ];
 
 const CREATE_STACKABLE: &[Permission] = &[
-    MAKE_NAMESPACE,
-    Permission::of("get", STACKABLE, "zookeeperclusters"),
-    Permission::of("patch", STACKABLE, "zookeeperclusters"),
-    Permission::of("create", STACKABLE, "zookeeperclusters"),
+    CREATE_NAMESPACE,
+    Permission::new("get", STACKABLE, "zookeeperclusters"),
+    Permission::new("patch", STACKABLE, "zookeeperclusters"),
+    Permission::new("create", STACKABLE, "zookeeperclusters"),
 ];
 
 const CREATE_OPEN_SAOLA: &[Permission] = &[
-    MAKE_NAMESPACE,
-    Permission::of("get", "middleware.cn", "middlewares"),
-    Permission::of("patch", "middleware.cn", "middlewares"),
-    Permission::of("create", "middleware.cn", "middlewares"),
+    CREATE_NAMESPACE,
+    Permission::new("get", "middleware.cn", "middlewares"),
+    Permission::new("patch", "middleware.cn", "middlewares"),
+    Permission::new("create", "middleware.cn", "middlewares"),
 ];
 
 /// Deletes the custom resource and, if requested, the volumes.
 const DELETE_PRAVEGA: &[Permission] = &[
-    Permission::of("get", PRAVEGA, "zookeeperclusters"),
+    Permission::new("get", PRAVEGA, "zookeeperclusters"),
     // To remove a finalizer that the operator no longer handles.
-    Permission::of("patch", PRAVEGA, "zookeeperclusters"),
-    Permission::of("delete", PRAVEGA, "zookeeperclusters"),
-    Permission::of("get", "", "persistentvolumeclaims"),
-    Permission::of("delete", "", "persistentvolumeclaims"),
+    Permission::new("patch", PRAVEGA, "zookeeperclusters"),
+    Permission::new("delete", PRAVEGA, "zookeeperclusters"),
+    Permission::new("get", "", "persistentvolumeclaims"),
+    Permission::new("delete", "", "persistentvolumeclaims"),
 ];
 
 const DELETE_STACKABLE: &[Permission] = &[
-    Permission::of("get", STACKABLE, "zookeeperclusters"),
-    Permission::of("delete", STACKABLE, "zookeeperclusters"),
-    Permission::of("get", "", "persistentvolumeclaims"),
-    Permission::of("delete", "", "persistentvolumeclaims"),
+    Permission::new("get", STACKABLE, "zookeeperclusters"),
+    Permission::new("delete", STACKABLE, "zookeeperclusters"),
+    Permission::new("get", "", "persistentvolumeclaims"),
+    Permission::new("delete", "", "persistentvolumeclaims"),
 ];
 
 const DELETE_OPEN_SAOLA: &[Permission] = &[
-    Permission::of("get", "middleware.cn", "middlewares"),
-    Permission::of("delete", "middleware.cn", "middlewares"),
-    Permission::of("get", "", "persistentvolumeclaims"),
-    Permission::of("delete", "", "persistentvolumeclaims"),
+    Permission::new("get", "middleware.cn", "middlewares"),
+    Permission::new("delete", "middleware.cn", "middlewares"),
+    Permission::new("get", "", "persistentvolumeclaims"),
+    Permission::new("delete", "", "persistentvolumeclaims"),
 ];
 
 const DELETE: &[Permission] = &[
-    Permission::of("get", "apps", "statefulsets"),
-    Permission::of("delete", "apps", "statefulsets"),
-    Permission::of("get", "", "configmaps"),
-    Permission::of("delete", "", "configmaps"),
-    Permission::of("get", "", "services"),
-    Permission::of("delete", "", "services"),
-    Permission::of("get", "policy", "poddisruptionbudgets"),
-    Permission::of("delete", "policy", "poddisruptionbudgets"),
-    Permission::of("get", "", "secrets"),
-    Permission::of("delete", "", "secrets"),
-    Permission::of("get", "", "persistentvolumeclaims"),
-    Permission::of("delete", "", "persistentvolumeclaims"),
+    Permission::new("get", "apps", "statefulsets"),
+    Permission::new("delete", "apps", "statefulsets"),
+    Permission::new("get", "", "configmaps"),
+    Permission::new("delete", "", "configmaps"),
+    Permission::new("get", "", "services"),
+    Permission::new("delete", "", "services"),
+    Permission::new("get", "policy", "poddisruptionbudgets"),
+    Permission::new("delete", "policy", "poddisruptionbudgets"),
+    Permission::new("get", "", "secrets"),
+    Permission::new("delete", "", "secrets"),
+    Permission::new("get", "", "persistentvolumeclaims"),
+    Permission::new("delete", "", "persistentvolumeclaims"),
 ];
 
 /// Sets the replicas and records the previous count.
-const STOP: &[Permission] = &[Permission::of("get", "apps", "statefulsets"), Permission::of("patch", "apps", "statefulsets")];
+const STOP: &[Permission] = &[Permission::new("get", "apps", "statefulsets"), Permission::new("patch", "apps", "statefulsets")];
 
 /// Sets the image, then deletes the pods one at a time.
-const UPGRADE: &[Permission] =
-    &[Permission::of("get", "apps", "statefulsets"), Permission::of("patch", "apps", "statefulsets"), Permission::of("delete", "", "pods")];
+const UPGRADE: &[Permission] = &[
+    Permission::new("get", "apps", "statefulsets"),
+    Permission::new("patch", "apps", "statefulsets"),
+    Permission::new("delete", "", "pods"),
+];
 
 /// Sets the image tag of the `ZookeeperCluster`.
 const UPGRADE_PRAVEGA: &[Permission] =
-    &[Permission::of("get", PRAVEGA, "zookeeperclusters"), Permission::of("patch", PRAVEGA, "zookeeperclusters")];
+    &[Permission::new("get", PRAVEGA, "zookeeperclusters"), Permission::new("patch", PRAVEGA, "zookeeperclusters")];
 
 /// Restores the previous template and settings, and replaces the pods that can't start.
 const REPAIR: &[Permission] = &[
-    Permission::of("get", "apps", "statefulsets"),
-    Permission::of("patch", "apps", "statefulsets"),
-    Permission::of("list", "apps", "controllerrevisions"),
-    Permission::of("get", "", "configmaps"),
-    Permission::of("patch", "", "configmaps"),
-    Permission::of("delete", "", "pods"),
+    Permission::new("get", "apps", "statefulsets"),
+    Permission::new("patch", "apps", "statefulsets"),
+    Permission::new("list", "apps", "controllerrevisions"),
+    Permission::new("get", "", "configmaps"),
+    Permission::new("patch", "", "configmaps"),
+    Permission::new("delete", "", "pods"),
 ];
 
 /// Deletes a lost member's claim and pod. In Menagerie's layout, also records that the ensemble has formed, so that the empty member joins
 /// it.
 const REPLACE: &[Permission] = &[
-    Permission::of("get", "", "persistentvolumeclaims"),
-    Permission::of("delete", "", "persistentvolumeclaims"),
-    Permission::of("delete", "", "pods"),
-    Permission::of("patch", "", "configmaps"),
+    Permission::new("get", "", "persistentvolumeclaims"),
+    Permission::new("delete", "", "persistentvolumeclaims"),
+    Permission::new("delete", "", "pods"),
+    Permission::new("patch", "", "configmaps"),
 ];
 
 const REPLACE_BY_OWNER: &[Permission] = &[
-    Permission::of("get", "", "persistentvolumeclaims"),
-    Permission::of("delete", "", "persistentvolumeclaims"),
-    Permission::of("delete", "", "pods"),
+    Permission::new("get", "", "persistentvolumeclaims"),
+    Permission::new("delete", "", "persistentvolumeclaims"),
+    Permission::new("delete", "", "pods"),
 ];
 
 /// Restores the previous tag, fixes the resource's status, and replaces the pod that can't start.
 const REPAIR_PRAVEGA: &[Permission] = &[
-    Permission::of("get", PRAVEGA, "zookeeperclusters"),
-    Permission::of("patch", PRAVEGA, "zookeeperclusters"),
-    Permission::of("patch", PRAVEGA, "zookeeperclusters/status"),
-    Permission::of("delete", "", "pods"),
+    Permission::new("get", PRAVEGA, "zookeeperclusters"),
+    Permission::new("patch", PRAVEGA, "zookeeperclusters"),
+    Permission::new("patch", PRAVEGA, "zookeeperclusters/status"),
+    Permission::new("delete", "", "pods"),
 ];
 
 /// Updates the ConfigMap, records the time, and restarts the members, which read it at start-up.
 const CONFIGURE: &[Permission] = &[
-    Permission::of("get", "", "configmaps"),
-    Permission::of("patch", "", "configmaps"),
-    Permission::of("patch", "apps", "statefulsets"),
-    Permission::of("delete", "", "pods"),
+    Permission::new("get", "", "configmaps"),
+    Permission::new("patch", "", "configmaps"),
+    Permission::new("patch", "apps", "statefulsets"),
+    Permission::new("delete", "", "pods"),
 ];
 
 /// Updates the custom resource, and reads the ConfigMap that the operator generates from it.
 const CONFIGURE_PRAVEGA: &[Permission] = &[
-    Permission::of("get", PRAVEGA, "zookeeperclusters"),
-    Permission::of("patch", PRAVEGA, "zookeeperclusters"),
-    Permission::of("get", "", "configmaps"),
-    Permission::of("delete", "", "pods"),
+    Permission::new("get", PRAVEGA, "zookeeperclusters"),
+    Permission::new("patch", PRAVEGA, "zookeeperclusters"),
+    Permission::new("get", "", "configmaps"),
+    Permission::new("delete", "", "pods"),
 ];
 
 const CONFIGURE_OPEN_SAOLA: &[Permission] = &[
-    Permission::of("get", "middleware.cn", "middlewares"),
-    Permission::of("patch", "middleware.cn", "middlewares"),
-    Permission::of("get", "", "configmaps"),
-    Permission::of("delete", "", "pods"),
+    Permission::new("get", "middleware.cn", "middlewares"),
+    Permission::new("patch", "middleware.cn", "middlewares"),
+    Permission::new("get", "", "configmaps"),
+    Permission::new("delete", "", "pods"),
 ];
 
 /// Annotates the template, which makes Kubernetes replace the pods.
-const TRIGGER: &[Permission] = &[Permission::of("get", "apps", "statefulsets"), Permission::of("patch", "apps", "statefulsets")];
+const TRIGGER: &[Permission] = &[Permission::new("get", "apps", "statefulsets"), Permission::new("patch", "apps", "statefulsets")];
 
 const TRIGGER_PRAVEGA: &[Permission] =
-    &[Permission::of("get", PRAVEGA, "zookeeperclusters"), Permission::of("patch", PRAVEGA, "zookeeperclusters")];
+    &[Permission::new("get", PRAVEGA, "zookeeperclusters"), Permission::new("patch", PRAVEGA, "zookeeperclusters")];
 
 /// Creates one action with the labels of the `Middleware`. If no operator reacts, removes the action's annotations from the
 /// `ZookeeperCluster`.
 const TRIGGER_OPEN_SAOLA: &[Permission] = &[
-    Permission::of("get", "middleware.cn", "middlewares"),
-    Permission::of("get", "middleware.cn", "middlewareactions"),
-    Permission::of("create", "middleware.cn", "middlewareactions"),
-    Permission::of("get", PRAVEGA, "zookeeperclusters"),
-    Permission::of("patch", PRAVEGA, "zookeeperclusters"),
+    Permission::new("get", "middleware.cn", "middlewares"),
+    Permission::new("get", "middleware.cn", "middlewareactions"),
+    Permission::new("create", "middleware.cn", "middlewareactions"),
+    Permission::new("get", PRAVEGA, "zookeeperclusters"),
+    Permission::new("patch", PRAVEGA, "zookeeperclusters"),
 ];
 
 const ANNOTATE_OPEN_SAOLA: &[Permission] =
-    &[Permission::of("get", "middleware.cn", "middlewares"), Permission::of("patch", "middleware.cn", "middlewares")];
+    &[Permission::new("get", "middleware.cn", "middlewares"), Permission::new("patch", "middleware.cn", "middlewares")];
 
 /// Returns the permissions needed to restart an ensemble with this method.
-pub const fn needs_of_trigger(by: RestartBy, driver: DriverKind) -> &'static [Permission] {
-    match (by, driver) {
-        (RestartBy::Panel, _) => RESTART,
+pub const fn restart_permissions(method: RestartBy, driver: DriverKind) -> &'static [Permission] {
+    match (method, driver) {
+        (RestartBy::Menagerie, _) => RESTART,
         (RestartBy::Owner, DriverKind::Pravega) => TRIGGER_PRAVEGA,
         (RestartBy::Owner, DriverKind::OpenSaola) => TRIGGER_OPEN_SAOLA,
         (RestartBy::Annotation, DriverKind::OpenSaola) => ANNOTATE_OPEN_SAOLA,
@@ -225,34 +228,34 @@ pub const fn needs_of_trigger(by: RestartBy, driver: DriverKind) -> &'static [Pe
 
 /// Updates the template, checks whether the start script supports a log level, and recreates the pods one at a time.
 const POD_TEMPLATE: &[Permission] = &[
-    Permission::of("get", "apps", "statefulsets"),
-    Permission::of("patch", "apps", "statefulsets"),
-    Permission::of("get", "", "configmaps"),
-    Permission::of("delete", "", "pods"),
+    Permission::new("get", "apps", "statefulsets"),
+    Permission::new("patch", "apps", "statefulsets"),
+    Permission::new("get", "", "configmaps"),
+    Permission::new("delete", "", "pods"),
 ];
 
 /// Updates the custom resource; the operator replaces the pods. Menagerie deletes only an unschedulable pod, for which the controller would
 /// wait forever.
 const POD_TEMPLATE_PRAVEGA: &[Permission] = &[
-    Permission::of("get", PRAVEGA, "zookeeperclusters"),
-    Permission::of("patch", PRAVEGA, "zookeeperclusters"),
-    Permission::of("delete", "", "pods"),
+    Permission::new("get", PRAVEGA, "zookeeperclusters"),
+    Permission::new("patch", PRAVEGA, "zookeeperclusters"),
+    Permission::new("delete", "", "pods"),
 ];
 
 const POD_TEMPLATE_STACKABLE: &[Permission] = &[
-    Permission::of("get", STACKABLE, "zookeeperclusters"),
-    Permission::of("patch", STACKABLE, "zookeeperclusters"),
-    Permission::of("delete", "", "pods"),
+    Permission::new("get", STACKABLE, "zookeeperclusters"),
+    Permission::new("patch", STACKABLE, "zookeeperclusters"),
+    Permission::new("delete", "", "pods"),
 ];
 
 const POD_TEMPLATE_OPEN_SAOLA: &[Permission] = &[
-    Permission::of("get", "middleware.cn", "middlewares"),
-    Permission::of("patch", "middleware.cn", "middlewares"),
-    Permission::of("delete", "", "pods"),
+    Permission::new("get", "middleware.cn", "middlewares"),
+    Permission::new("patch", "middleware.cn", "middlewares"),
+    Permission::new("delete", "", "pods"),
 ];
 
 /// Returns the permissions that an action needs with this driver.
-pub const fn needs(action: ActionKind, driver: DriverKind) -> &'static [Permission] {
+pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'static [Permission] {
     match (action, driver) {
         (ActionKind::Restart, _) => RESTART,
         (ActionKind::Scale, DriverKind::Pravega) => SCALE_PRAVEGA,
@@ -293,25 +296,33 @@ pub const fn needs(action: ActionKind, driver: DriverKind) -> &'static [Permissi
 }
 
 /// Manages a new ensemble's NetworkPolicy. Optional: without it, Menagerie creates the ensemble with no policy and says so.
-pub const POLICY: &[Permission] = &[
-    Permission::of("get", "networking.k8s.io", "networkpolicies"),
-    Permission::of("patch", "networking.k8s.io", "networkpolicies"),
-    Permission::of("create", "networking.k8s.io", "networkpolicies"),
-    Permission::of("delete", "networking.k8s.io", "networkpolicies"),
+pub const MANAGE_NETWORK_POLICY: &[Permission] = &[
+    Permission::new("get", "networking.k8s.io", "networkpolicies"),
+    Permission::new("patch", "networking.k8s.io", "networkpolicies"),
+    Permission::new("create", "networking.k8s.io", "networkpolicies"),
+    Permission::new("delete", "networking.k8s.io", "networkpolicies"),
 ];
 
 /// Locks an ensemble against other Menagerie servers during a change. Optional: without it, there is no such lock.
-pub const HOLD: &[Permission] = &[
-    Permission::of("get", "coordination.k8s.io", "leases"),
-    Permission::of("create", "coordination.k8s.io", "leases"),
-    Permission::of("update", "coordination.k8s.io", "leases"),
+pub const MANAGE_LEASE: &[Permission] = &[
+    Permission::new("get", "coordination.k8s.io", "leases"),
+    Permission::new("create", "coordination.k8s.io", "leases"),
+    Permission::new("update", "coordination.k8s.io", "leases"),
 ];
 
 /// Returns every permission that is checked.
-pub(super) fn every() -> BTreeSet<Permission> {
-    let of = |action| DriverKind::ALL.into_iter().flat_map(move |driver| needs(action, driver));
-    let told = |by| DriverKind::ALL.into_iter().flat_map(move |driver| needs_of_trigger(by, driver));
-    let restarts = RestartBy::ALL.into_iter().flat_map(told);
-    let beside = [PORT_FORWARD, EVICT, READ_LOG, LIST_CHROOTS].into_iter().chain(READ);
-    ActionKind::ALL.into_iter().flat_map(of).chain(restarts).chain(POLICY).chain(HOLD).cloned().chain(beside).collect()
+pub(super) fn all_permissions() -> BTreeSet<Permission> {
+    let for_action = |action| DriverKind::ALL.into_iter().flat_map(move |driver| required_permissions(action, driver));
+    let for_restart = |method| DriverKind::ALL.into_iter().flat_map(move |driver| restart_permissions(method, driver));
+    let restarts = RestartBy::ALL.into_iter().flat_map(for_restart);
+    let others = [PORT_FORWARD, EVICT, READ_LOG, LIST_CHROOTS].into_iter().chain(PERMISSIONS);
+    ActionKind::ALL
+        .into_iter()
+        .flat_map(for_action)
+        .chain(restarts)
+        .chain(MANAGE_NETWORK_POLICY)
+        .chain(MANAGE_LEASE)
+        .cloned()
+        .chain(others)
+        .collect()
 }

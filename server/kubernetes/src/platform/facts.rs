@@ -5,23 +5,23 @@ use k8s_openapi::{
     apimachinery::pkg::apis::meta::v1::{ManagedFieldsEntry, ObjectMeta},
 };
 use kube::Api;
-use menagerie_model::package::operator::{Definition, Enabled, OperatorFacts};
+use menagerie_model::package::operator::{EnabledPackage, InstalledCrd, OperatorFacts};
 
-use super::{NAME, label, rows::place};
+use super::{PACKAGE_NAME, label, packages::namespace_and_name};
 use crate::{
     Cluster, WriteError,
     custom::{Custom, CustomKind, MiddlewareOperatorBaseline, Pravega},
-    write::within,
+    write::with_timeout,
 };
 
 impl Cluster {
     /// Collects the facts for planning a change to an operator with this baseline.
     pub async fn operator_facts(&self, baseline: &str) -> Result<OperatorFacts, WriteError> {
         let owners = &self.objects.owners;
-        let enabled = self.enabled().map(|(name, version)| Enabled { name, version });
-        let is_a_strangers = |cluster: &&std::sync::Arc<Custom<Pravega>>| owners.above(&cluster.metadata).is_empty();
+        let enabled = self.baseline_package().map(|(name, version)| EnabledPackage { name, version });
+        let is_standalone = |cluster: &&std::sync::Arc<Custom<Pravega>>| owners.ancestors(&cluster.metadata).is_empty();
         let has_baseline = match &enabled {
-            Some(enabled) => self.package_of_baseline(baseline).await?.as_ref() == Some(&enabled.name),
+            Some(enabled) => self.operator_baseline_package(baseline).await?.as_ref() == Some(&enabled.name),
             None => false,
         };
         let mut operators = self.operators();
@@ -30,41 +30,47 @@ impl Cluster {
             cluster: self.name().to_owned(),
             has_baseline,
             operators,
-            definition: self.served_definition().await?,
-            strangers: owners.pravega.all().iter().filter(is_a_strangers).map(|cluster| place(&cluster.metadata)).collect(),
-            middlewares: owners.middlewares.all().iter().map(|middleware| place(&middleware.metadata)).collect(),
+            definition: self.fetch_crd_ownership().await?,
+            foreign_ensembles: owners
+                .pravega
+                .all()
+                .iter()
+                .filter(is_standalone)
+                .map(|cluster| namespace_and_name(&cluster.metadata))
+                .collect(),
+            middlewares: owners.middlewares.all().iter().map(|middleware| namespace_and_name(&middleware.metadata)).collect(),
             enabled,
         })
     }
 
     /// Fetches the package of an operator baseline. Returns `None` if the baseline doesn't exist.
-    async fn package_of_baseline(&self, baseline: &str) -> Result<Option<String>, WriteError> {
+    async fn operator_baseline_package(&self, baseline: &str) -> Result<Option<String>, WriteError> {
         // The Rust type is namespaced, like all custom kinds here, but `Api::all` gives the right URL for a cluster-scoped object.
         let api: Api<Custom<MiddlewareOperatorBaseline>> = Api::all(self.client.clone());
-        let found = within(format!("MiddlewareOperatorBaseline {baseline}"), api.get_metadata_opt(baseline)).await?;
-        Ok(found.and_then(|found| label(&found.metadata, NAME)))
+        let found = with_timeout(format!("MiddlewareOperatorBaseline {baseline}"), api.get_metadata_opt(baseline)).await?;
+        Ok(found.and_then(|found| label(&found.metadata, PACKAGE_NAME)))
     }
 
     /// Fetches the package and field managers of pravega's CRD, without its schema.
-    async fn served_definition(&self) -> Result<Option<Definition>, WriteError> {
+    async fn fetch_crd_ownership(&self) -> Result<Option<InstalledCrd>, WriteError> {
         let api: Api<CustomResourceDefinition> = Api::all(self.client.clone());
         let name = format!("{}.{}", Pravega::PLURAL, Pravega::GROUP);
-        let found = within(format!("CustomResourceDefinition {name}"), api.get_metadata_opt(&name)).await?;
-        Ok(found.map(|found| definition(&found.metadata)))
+        let found = with_timeout(format!("CustomResourceDefinition {name}"), api.get_metadata_opt(&name)).await?;
+        Ok(found.map(|found| crd_ownership(&found.metadata)))
     }
 }
 
 /// Finds the managers of `spec.versions`. The field is atomic, so the last manager to change it becomes its only owner.
-fn definition(meta: &ObjectMeta) -> Definition {
+fn crd_ownership(meta: &ObjectMeta) -> InstalledCrd {
     let has_versions = |entry: &&ManagedFieldsEntry| {
         let fields = entry.fields_v1.as_ref().map(|fields| &fields.0);
         fields.and_then(|fields| fields.get("f:spec")?.get("f:versions")).is_some()
     };
-    let writers = meta.managed_fields.iter().flatten().filter(has_versions).filter_map(|entry| entry.manager.clone());
-    let mut writers: Vec<String> = writers.collect();
-    writers.sort();
-    writers.dedup();
-    Definition { package: label(meta, NAME), writers }
+    let managers = meta.managed_fields.iter().flatten().filter(has_versions).filter_map(|entry| entry.manager.clone());
+    let mut managers: Vec<String> = managers.collect();
+    managers.sort();
+    managers.dedup();
+    InstalledCrd { package: label(meta, PACKAGE_NAME), writers: managers }
 }
 
 #[cfg(test)]
@@ -84,7 +90,7 @@ mod tests {
             ],
         }))
         .unwrap();
-        assert_eq!(definition(&meta), Definition { package: Some("zookeeper-1".into()), writers: vec!["opensaola".into()] });
-        assert_eq!(definition(&ObjectMeta::default()), Definition { package: None, writers: vec![] });
+        assert_eq!(crd_ownership(&meta), InstalledCrd { package: Some("zookeeper-1".into()), writers: vec!["opensaola".into()] });
+        assert_eq!(crd_ownership(&ObjectMeta::default()), InstalledCrd { package: None, writers: vec![] });
     }
 }

@@ -7,11 +7,11 @@ use k8s_openapi::api::core::v1::ConfigMap;
 use kube::Api;
 use menagerie_model::{Permission, action::create::platform::ReadyOperator, package::OperatorRow};
 
-use crate::{Cluster, write::within};
+use crate::{Cluster, write::with_timeout};
 
 /// The ConfigMap that pravega's operator uses as its lock. The pod that holds it is its owner.
 const LOCK: &str = "zookeeper-operator-lock";
-const GET_CONFIG_MAPS: Permission = Permission::of("get", "", "configmaps");
+const GET_CONFIG_MAPS: Permission = Permission::new("get", "", "configmaps");
 
 impl Cluster {
     /// Sets `waits_for` in namespaces with several operators. A lock that can't be read changes nothing.
@@ -26,7 +26,7 @@ impl Cluster {
     }
 
     /// Returns the ready operators that aren't known to wait for a lock.
-    pub async fn acting_operators(&self) -> Vec<ReadyOperator> {
+    pub async fn active_operators(&self) -> Vec<ReadyOperator> {
         let mut operators = self.operators();
         self.read_locks(&mut operators).await;
         operators.retain(|row| row.is_ready && !row.baseline.is_empty() && row.waits_for.is_none());
@@ -34,11 +34,11 @@ impl Cluster {
     }
 
     async fn lock_holder(&self, namespace: &str) -> Option<String> {
-        if self.silent_since().is_some() || !self.lacks(&[GET_CONFIG_MAPS], namespace).is_empty() {
+        if self.unreachable_since().is_some() || !self.missing_permissions(&[GET_CONFIG_MAPS], namespace).is_empty() {
             return None;
         }
         let config_maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
-        let lock = within(format!("ConfigMap {LOCK}"), config_maps.get_metadata_opt(LOCK)).await.ok()??;
+        let lock = with_timeout(format!("ConfigMap {LOCK}"), config_maps.get_metadata_opt(LOCK)).await.ok()??;
         lock.metadata.owner_references?.into_iter().find(|owner| owner.kind == "Pod").map(|owner| owner.name)
     }
 }
@@ -47,8 +47,8 @@ impl Cluster {
 fn mark_waiting(operators: &mut [OperatorRow], namespace: &str, holding_pod: &str) {
     let name = holding_pod.rsplitn(3, '-').nth(2);
     let holder = operators.iter().find(|row| row.namespace == namespace && Some(row.name.as_str()) == name);
-    let Some(holder) = holder.map(OperatorRow::full) else { return };
-    for row in operators.iter_mut().filter(|row| row.namespace == namespace && row.full() != holder) {
+    let Some(holder) = holder.map(OperatorRow::qualified_name) else { return };
+    for row in operators.iter_mut().filter(|row| row.namespace == namespace && row.qualified_name() != holder) {
         row.waits_for = Some(holder.clone());
     }
 }

@@ -1,10 +1,10 @@
 //! Prunes nodes for the cache.
 
-use super::{Watched, identity};
+use super::{Watched, prune_metadata};
 use crate::node::Node;
 
 impl Watched for Node {
     fn pruned(self) -> Self {
-        Node { metadata: identity(self.metadata), ..self }
+        Node { metadata: prune_metadata(self.metadata), ..self }
     }
 }

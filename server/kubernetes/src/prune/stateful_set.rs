@@ -14,15 +14,15 @@ use k8s_openapi::{
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
 };
 
-use super::{Watched, identity};
+use super::{Watched, prune_metadata};
 use crate::{
-    custom::{CustomKind, HEAP, Pravega},
+    custom::{CustomKind, HEAP_VAR, Pravega},
     flags,
     pod::VolumeKind,
 };
 
 /// Variables whose values are cached: members, IDs, ports, directories and the heap. No known image puts secrets in them.
-const READ: [&str; 10] = [
+const SAFE_VARS: [&str; 10] = [
     "ZOO_SERVERS",
     "ZOO_MY_ID",
     "MYID_OFFSET",
@@ -30,29 +30,29 @@ const READ: [&str; 10] = [
     "ZOOKEEPER_SERVERS",
     "ZOO_DATA_DIR",
     "ZOO_DATA_LOG_DIR",
-    flags::OUR_HEAP,
+    flags::HEAP_MB_VAR,
     "ZOO_HEAP_SIZE",
-    HEAP,
+    HEAP_VAR,
 ];
 
 impl Watched for StatefulSet {
     fn pruned(self) -> Self {
-        let template = if is_declared(&self.metadata) { declared } else { template };
+        let template = if is_owned_by_pravega(&self.metadata) { prune_operator_template } else { prune_template };
         StatefulSet {
-            metadata: identity(self.metadata),
-            spec: self.spec.map(|whole| spec(whole, template)),
-            status: self.status.map(status),
+            metadata: prune_metadata(self.metadata),
+            spec: self.spec.map(|full| prune_spec(full, template)),
+            status: self.status.map(prune_status),
         }
     }
 }
 
 /// Returns whether a pravega `ZookeeperCluster` declares the StatefulSet's pod template.
-fn is_declared(meta: &ObjectMeta) -> bool {
+fn is_owned_by_pravega(meta: &ObjectMeta) -> bool {
     let mut owners = meta.owner_references.iter().flatten();
     owners.any(|owner| owner.kind == Pravega::KIND && owner.api_version.starts_with(Pravega::GROUP))
 }
 
-fn spec(spec: StatefulSetSpec, template: fn(PodTemplateSpec) -> PodTemplateSpec) -> StatefulSetSpec {
+fn prune_spec(spec: StatefulSetSpec, template: fn(PodTemplateSpec) -> PodTemplateSpec) -> StatefulSetSpec {
     StatefulSetSpec {
         replicas: spec.replicas,
         min_ready_seconds: spec.min_ready_seconds,
@@ -61,65 +61,67 @@ fn spec(spec: StatefulSetSpec, template: fn(PodTemplateSpec) -> PodTemplateSpec)
         ordinals: spec.ordinals,
         update_strategy: spec.update_strategy,
         persistent_volume_claim_retention_policy: spec.persistent_volume_claim_retention_policy,
-        volume_claim_templates: spec.volume_claim_templates.map(|claims| claims.into_iter().map(name_of_claim).collect()),
+        volume_claim_templates: spec.volume_claim_templates.map(|claims| claims.into_iter().map(prune_claim_template).collect()),
         template: template(spec.template),
         ..StatefulSetSpec::default()
     }
 }
 
-fn template(template: PodTemplateSpec) -> PodTemplateSpec {
+fn prune_template(template: PodTemplateSpec) -> PodTemplateSpec {
     PodTemplateSpec {
-        metadata: template.metadata.map(identity),
+        metadata: template.metadata.map(prune_metadata),
         spec: template.spec.map(|pod| PodSpec {
-            containers: pod.containers.into_iter().map(container).collect(),
+            containers: pod.containers.into_iter().map(prune_container).collect(),
             host_network: pod.host_network,
             termination_grace_period_seconds: pod.termination_grace_period_seconds,
             node_selector: pod.node_selector,
             tolerations: pod.tolerations,
-            affinity: pod.affinity.and_then(apart),
-            volumes: pod.volumes.map(|volumes| volumes.into_iter().filter(|volume| VolumeKind::of(volume) != VolumeKind::Given).collect()),
+            affinity: pod.affinity.and_then(prune_affinity),
+            volumes: pod
+                .volumes
+                .map(|volumes| volumes.into_iter().filter(|volume| VolumeKind::from_volume(volume) != VolumeKind::ReadOnly).collect()),
             ..PodSpec::default()
         }),
     }
 }
 
 /// Keeps only the required pod anti-affinity.
-fn apart(affinity: Affinity) -> Option<Affinity> {
+fn prune_affinity(affinity: Affinity) -> Option<Affinity> {
     let required = affinity.pod_anti_affinity?.required_during_scheduling_ignored_during_execution?;
     let pods = PodAntiAffinity { required_during_scheduling_ignored_during_execution: Some(required), ..PodAntiAffinity::default() };
     Some(Affinity { pod_anti_affinity: Some(pods), ..Affinity::default() })
 }
 
 /// Like `prune_template`, but keeps every field that a custom resource can declare.
-fn declared(mut whole: PodTemplateSpec) -> PodTemplateSpec {
-    let annotations = whole.metadata.as_mut().and_then(|meta| meta.annotations.take());
-    let pod = whole.spec.as_ref();
+fn prune_operator_template(mut full: PodTemplateSpec) -> PodTemplateSpec {
+    let annotations = full.metadata.as_mut().and_then(|meta| meta.annotations.take());
+    let pod = full.spec.as_ref();
     let resources: Vec<_> = pod.iter().flat_map(|pod| &pod.containers).map(|container| container.resources.clone()).collect();
     let affinity = pod.and_then(|pod| pod.affinity.clone());
-    let mut kept = template(whole);
-    if let Some(meta) = &mut kept.metadata {
+    let mut pruned = prune_template(full);
+    if let Some(meta) = &mut pruned.metadata {
         meta.annotations = annotations;
     }
-    if let Some(pod) = &mut kept.spec {
+    if let Some(pod) = &mut pruned.spec {
         pod.affinity = affinity.map(|affinity| Affinity { pod_anti_affinity: affinity.pod_anti_affinity, ..Affinity::default() });
         pod.containers.iter_mut().zip(resources).for_each(|(container, resources)| container.resources = resources);
     }
-    kept
+    pruned
 }
 
-fn name_of_claim(claim: PersistentVolumeClaim) -> PersistentVolumeClaim {
-    PersistentVolumeClaim { metadata: identity(claim.metadata), ..PersistentVolumeClaim::default() }
+fn prune_claim_template(claim: PersistentVolumeClaim) -> PersistentVolumeClaim {
+    PersistentVolumeClaim { metadata: prune_metadata(claim.metadata), ..PersistentVolumeClaim::default() }
 }
 
-fn container(container: Container) -> Container {
+fn prune_container(container: Container) -> Container {
     Container {
         name: container.name,
         image: container.image,
         ports: container.ports,
-        resources: container.resources.and_then(requested),
-        command: container.command.map(telling),
-        args: container.args.map(telling),
-        env: container.env.map(|env| env.into_iter().map(variable).collect()),
+        resources: container.resources.and_then(prune_resources),
+        command: container.command.map(prune_args),
+        args: container.args.map(prune_args),
+        env: container.env.map(|env| env.into_iter().map(prune_env_var).collect()),
         env_from: container.env_from,
         volume_mounts: container.volume_mounts,
         // Only the probe's presence matters.
@@ -129,7 +131,7 @@ fn container(container: Container) -> Container {
 }
 
 /// Keeps the CPU and memory requests and the memory limit. As in Kubernetes, a missing request defaults to the limit.
-fn requested(resources: ResourceRequirements) -> Option<ResourceRequirements> {
+fn prune_resources(resources: ResourceRequirements) -> Option<ResourceRequirements> {
     let (mut requests, limits) = (resources.requests.unwrap_or_default(), resources.limits.unwrap_or_default());
     let memory_limit = limits.get_key_value("memory").map(|(name, limit)| [(name.clone(), limit.clone())].into());
     for (name, limit) in limits {
@@ -144,23 +146,22 @@ fn requested(resources: ResourceRequirements) -> Option<ResourceRequirements> {
 }
 
 /// Keeps the arguments that start ZooKeeper or list its members.
-fn telling(words: Vec<String>) -> Vec<String> {
-    words
-        .into_iter()
-        .filter(|word| ["zkServer.sh", "start-zookeeper", "zookeeperStart", "server."].iter().any(|w| word.contains(w)))
+fn prune_args(args: Vec<String>) -> Vec<String> {
+    args.into_iter()
+        .filter(|arg| ["zkServer.sh", "start-zookeeper", "zookeeperStart", "server."].iter().any(|marker| arg.contains(marker)))
         .collect()
 }
 
-fn variable(variable: EnvVar) -> EnvVar {
+fn prune_env_var(variable: EnvVar) -> EnvVar {
     let name = variable.name.as_str();
     let value = match variable.value {
-        Some(flags) if flags::is_read(name) => Some(flags::telling(&flags)),
-        value => value.filter(|_| READ.contains(&name)),
+        Some(flags) if flags::is_flag_var(name) => Some(flags::keep_relevant(&flags)),
+        value => value.filter(|_| SAFE_VARS.contains(&name)),
     };
     EnvVar { name: variable.name, value, value_from: None }
 }
 
-fn status(status: StatefulSetStatus) -> StatefulSetStatus {
+fn prune_status(status: StatefulSetStatus) -> StatefulSetStatus {
     StatefulSetStatus {
         replicas: status.replicas,
         ready_replicas: status.ready_replicas,

@@ -9,19 +9,19 @@ use kube::{
 };
 use serde_json::json;
 
-use super::{Deleted, LIMIT, WriteError};
+use super::{DeleteOutcome, REQUEST_TIMEOUT, WriteError};
 use crate::{
     Cluster,
     permissions::EVICT,
-    reflect::{selector_of_budget, selects},
+    reflect::{budget_selector, selects},
 };
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Evicted {
+pub enum EvictOutcome {
     /// The pod is terminating or already gone.
-    Gone(Deleted),
+    Removed(DeleteOutcome),
     /// The PodDisruptionBudget doesn't allow the eviction now. `message` comes from Kubernetes.
-    NotNow { message: String },
+    Blocked { message: String },
 }
 
 impl Cluster {
@@ -29,9 +29,9 @@ impl Cluster {
     ///
     /// Deletes it instead unless Menagerie has permission to evict and exactly one PodDisruptionBudget covers the StatefulSet. Kubernetes
     /// never evicts a pod that two budgets cover.
-    pub async fn evict_pod(&self, namespace: &str, set: &str, pod: &str, uid: &str) -> Result<Evicted, WriteError> {
-        if self.budgets_of(namespace, set) != 1 || !self.lacks(&[EVICT], namespace).is_empty() {
-            return self.delete_pod(namespace, pod, uid, false).await.map(Evicted::Gone);
+    pub async fn evict_pod(&self, namespace: &str, set: &str, pod: &str, uid: &str) -> Result<EvictOutcome, WriteError> {
+        if self.count_budgets(namespace, set) != 1 || !self.missing_permissions(&[EVICT], namespace).is_empty() {
+            return self.delete_pod(namespace, pod, uid, false).await.map(EvictOutcome::Removed);
         }
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let preconditions = Preconditions { uid: Some(uid.into()), resource_version: None };
@@ -40,29 +40,31 @@ impl Cluster {
         let eviction = json!({ "apiVersion": "policy/v1", "kind": "Eviction", "metadata": { "name": pod }, "deleteOptions": delete });
         let params = PostParams::default();
         let object = format!("Pod {pod}");
-        match tokio::time::timeout(LIMIT, pods.create_subresource::<_, Status>("eviction", pod, &params, &eviction)).await {
-            Ok(Ok(_)) => Ok(Evicted::Gone(Deleted::Marked)),
-            Ok(Err(kube::Error::Api(status))) if status.code == 429 => Ok(Evicted::NotNow { message: said(&status) }),
+        match tokio::time::timeout(REQUEST_TIMEOUT, pods.create_subresource::<_, Status>("eviction", pod, &params, &eviction)).await {
+            Ok(Ok(_)) => Ok(EvictOutcome::Removed(DeleteOutcome::Marked)),
+            Ok(Err(kube::Error::Api(status))) if status.code == 429 => Ok(EvictOutcome::Blocked { message: refusal_message(&status) }),
             // A role from an earlier release doesn't grant eviction, and the permission cache may not show that yet.
-            Ok(Err(kube::Error::Api(status))) if status.code == 403 => self.delete_pod(namespace, pod, uid, false).await.map(Evicted::Gone),
-            Ok(Err(error)) => match WriteError::of(object, error) {
-                WriteError::Gone { .. } => Ok(Evicted::Gone(Deleted::Absent)),
-                WriteError::Conflict { .. } => Ok(Evicted::Gone(Deleted::Another)),
+            Ok(Err(kube::Error::Api(status))) if status.code == 403 => {
+                self.delete_pod(namespace, pod, uid, false).await.map(EvictOutcome::Removed)
+            }
+            Ok(Err(error)) => match WriteError::from_kube(object, error) {
+                WriteError::NotFound { .. } => Ok(EvictOutcome::Removed(DeleteOutcome::Absent)),
+                WriteError::Conflict { .. } => Ok(EvictOutcome::Removed(DeleteOutcome::Replaced)),
                 error => Err(error),
             },
-            Err(_) => Err(WriteError::Silent { object, source: None }),
+            Err(_) => Err(WriteError::Unreachable { object, source: None }),
         }
     }
 
-    fn budgets_of(&self, namespace: &str, set: &str) -> usize {
+    fn count_budgets(&self, namespace: &str, set: &str) -> usize {
         let Some(set) = self.objects.stateful_sets.find(namespace, set) else { return 0 };
-        let counts = |budget: &PodDisruptionBudget| selector_of_budget(budget).is_some_and(|selector| selects(selector, &set));
-        self.objects.budgets.within(namespace).iter().filter(|budget| counts(budget)).count()
+        let covers_set = |budget: &PodDisruptionBudget| budget_selector(budget).is_some_and(|selector| selects(selector, &set));
+        self.objects.budgets.in_namespace(namespace).iter().filter(|budget| covers_set(budget)).count()
     }
 }
 
 /// Prefers the cause's message, which names the budget and its counts, to the generic one.
-fn said(status: &Status) -> String {
+fn refusal_message(status: &Status) -> String {
     let causes = status.details.iter().flat_map(|details| &details.causes);
     causes.map(|cause| cause.message.clone()).find(|message| !message.is_empty()).unwrap_or_else(|| status.message.clone())
 }
@@ -78,7 +80,7 @@ mod tests {
         let cause = serde_json::json!({"reason": "DisruptionBudget", "message": "The disruption budget zk needs 2 healthy pods and has 2 currently"});
         let details: StatusDetails = serde_json::from_value(serde_json::json!({"causes": [cause]})).unwrap();
         let status = Status::failure("Cannot evict pod as it would violate the pod's disruption budget.", "TooManyRequests").with_code(429);
-        assert_eq!(said(&status), "Cannot evict pod as it would violate the pod's disruption budget.");
-        assert_eq!(said(&status.with_details(details)), "The disruption budget zk needs 2 healthy pods and has 2 currently");
+        assert_eq!(refusal_message(&status), "Cannot evict pod as it would violate the pod's disruption budget.");
+        assert_eq!(refusal_message(&status.with_details(details)), "The disruption budget zk needs 2 healthy pods and has 2 currently");
     }
 }

@@ -8,12 +8,12 @@ use kube::{
 };
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
-    ensemble::driver::{DriverKind, Layout},
+    ensemble::driver::{DriverKind, ScalingMethod},
     kubernetes::image::split,
 };
 use serde_json::{Value, json};
 
-use super::{WriteError, within};
+use super::{WriteError, with_timeout};
 use crate::{Cluster, mark};
 
 /// The name of the ZooKeeper container in Menagerie's bundle.
@@ -24,7 +24,7 @@ const ON_DELETE: &str = "OnDelete";
 
 /// The object that declares an ensemble's image.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ImagePlace {
+pub enum ImageTarget {
     /// The StatefulSet with this name.
     StatefulSet(String),
     /// The pravega `ZookeeperCluster` with this name.
@@ -33,54 +33,54 @@ pub enum ImagePlace {
 
 /// The state of an image change, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SeenImage {
+pub struct LiveImage {
     pub uid: String,
     pub resource_version: String,
     /// Whether the object already has the change.
     pub is_written: bool,
 }
 
-impl ImagePlace {
+impl ImageTarget {
     /// Returns `None` if Menagerie can't change this ensemble's image.
-    pub fn of(observed: &ObservedEnsemble) -> Option<Self> {
-        match (observed.driver, observed.layout, &observed.size) {
-            (DriverKind::Pravega, _, Some(size)) => Some(ImagePlace::Pravega(size.name.clone())),
-            (DriverKind::StatefulSet, Layout::Menagerie, _) => observed.stateful_set.clone().map(ImagePlace::StatefulSet),
+    pub fn from_ensemble(observed: &ObservedEnsemble) -> Option<Self> {
+        match (observed.driver, observed.scaling, &observed.size) {
+            (DriverKind::Pravega, _, Some(size)) => Some(ImageTarget::Pravega(size.name.clone())),
+            (DriverKind::StatefulSet, ScalingMethod::Menagerie, _) => observed.stateful_set.clone().map(ImageTarget::StatefulSet),
             _ => None,
         }
     }
 
     /// Formats the kind and name for display.
-    pub fn object(&self) -> String {
+    pub fn title(&self) -> String {
         match self {
-            ImagePlace::StatefulSet(name) => format!("StatefulSet {name}"),
-            ImagePlace::Pravega(name) => format!("ZookeeperCluster {name}"),
+            ImageTarget::StatefulSet(name) => format!("StatefulSet {name}"),
+            ImageTarget::Pravega(name) => format!("ZookeeperCluster {name}"),
         }
     }
 }
 
 impl Cluster {
     /// Checks whether the object already declares `image`. Returns `None` if it doesn't exist.
-    pub async fn image_at(&self, namespace: &str, place: &ImagePlace, image: &str) -> Result<Option<SeenImage>, WriteError> {
-        let seen = |meta: kube::core::ObjectMeta, is_written| SeenImage {
+    pub async fn fetch_image(&self, namespace: &str, target: &ImageTarget, image: &str) -> Result<Option<LiveImage>, WriteError> {
+        let to_live = |meta: kube::core::ObjectMeta, is_written| LiveImage {
             uid: meta.uid.unwrap_or_default(),
             resource_version: meta.resource_version.unwrap_or_default(),
             is_written,
         };
-        match place {
-            ImagePlace::StatefulSet(name) => {
+        match target {
+            ImageTarget::StatefulSet(name) => {
                 let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-                let found = within(place.object(), sets.get_opt(name)).await?;
+                let found = with_timeout(target.title(), sets.get_opt(name)).await?;
                 Ok(found.map(|set| {
-                    let is_written = runs(&set, image);
-                    seen(set.metadata, is_written)
+                    let is_written = stateful_set_has_image(&set, image);
+                    to_live(set.metadata, is_written)
                 }))
             }
-            ImagePlace::Pravega(name) => {
-                let found = within(place.object(), self.owners_api(namespace, DriverKind::Pravega).get_opt(name)).await?;
+            ImageTarget::Pravega(name) => {
+                let found = with_timeout(target.title(), self.owners_api(namespace, DriverKind::Pravega).get_opt(name)).await?;
                 Ok(found.map(|object| {
-                    let is_written = tells(&object.data, image);
-                    seen(object.metadata, is_written)
+                    let is_written = pravega_has_image(&object.data, image);
+                    to_live(object.metadata, is_written)
                 }))
             }
         }
@@ -90,31 +90,31 @@ impl Cluster {
     pub async fn set_image(
         &self,
         namespace: &str,
-        place: &ImagePlace,
+        target: &ImageTarget,
         (image, version): (&str, &str),
-        seen: &str,
+        resource_version: &str,
         dry_run: bool,
     ) -> Result<(), WriteError> {
         let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
-        match place {
-            ImagePlace::StatefulSet(name) => {
+        match target {
+            ImageTarget::StatefulSet(name) => {
                 let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-                let patch = of_stateful_set(image, version, seen);
+                let patch = stateful_set_patch(image, version, resource_version);
                 // A strategic merge patch matches the container by name. A plain merge patch would replace the entire list.
-                within(place.object(), sets.patch_metadata(name, &params, &Patch::Strategic(&patch))).await.map(|_| ())
+                with_timeout(target.title(), sets.patch_metadata(name, &params, &Patch::Strategic(&patch))).await.map(|_| ())
             }
-            ImagePlace::Pravega(name) => {
-                let patch = of_pravega(image, seen);
+            ImageTarget::Pravega(name) => {
+                let patch = pravega_patch(image, resource_version);
                 let api = self.owners_api(namespace, DriverKind::Pravega);
-                within(place.object(), api.patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(|_| ())
+                with_timeout(target.title(), api.patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(|_| ())
             }
         }
     }
 }
 
-fn of_stateful_set(image: &str, version: &str, seen: &str) -> Value {
+fn stateful_set_patch(image: &str, version: &str, resource_version: &str) -> Value {
     json!({
-        "metadata": {"resourceVersion": seen, "labels": {"app.kubernetes.io/version": version}},
+        "metadata": {"resourceVersion": resource_version, "labels": {"app.kubernetes.io/version": version}},
         "spec": {
             // The API server rejects `OnDelete` while `rollingUpdate` is set.
             "updateStrategy": {"type": ON_DELETE, "rollingUpdate": null},
@@ -123,23 +123,23 @@ fn of_stateful_set(image: &str, version: &str, seen: &str) -> Value {
     })
 }
 
-fn of_pravega(image: &str, seen: &str) -> Value {
+fn pravega_patch(image: &str, resource_version: &str) -> Value {
     let (repository, tag) = split(image);
-    json!({"metadata": {"resourceVersion": seen}, "spec": {"image": {"repository": repository, "tag": tag}}})
+    json!({"metadata": {"resourceVersion": resource_version}, "spec": {"image": {"repository": repository, "tag": tag}}})
 }
 
-fn runs(set: &StatefulSet, image: &str) -> bool {
+fn stateful_set_has_image(set: &StatefulSet, image: &str) -> bool {
     let Some(spec) = &set.spec else { return false };
     let strategy = spec.update_strategy.as_ref().and_then(|strategy| strategy.type_.as_deref());
     let containers = spec.template.spec.iter().flat_map(|pod| &pod.containers);
-    let named = containers.filter(|container| container.name == CONTAINER).any(|container| container.image.as_deref() == Some(image));
-    named && strategy == Some(ON_DELETE)
+    let has_image = containers.filter(|container| container.name == CONTAINER).any(|container| container.image.as_deref() == Some(image));
+    has_image && strategy == Some(ON_DELETE)
 }
 
-fn tells(object: &Value, image: &str) -> bool {
-    let told = &object["spec"]["image"];
+fn pravega_has_image(object: &Value, image: &str) -> bool {
+    let declared = &object["spec"]["image"];
     let (repository, tag) = split(image);
-    told["repository"] == repository && told["tag"] == tag
+    declared["repository"] == repository && declared["tag"] == tag
 }
 
 #[cfg(test)]
@@ -148,7 +148,7 @@ mod tests {
 
     #[test]
     fn stateful_set_patch_sets_image_and_on_delete() {
-        let patch = of_stateful_set("zookeeper:3.9.4", "3.9.4", "7");
+        let patch = stateful_set_patch("zookeeper:3.9.4", "3.9.4", "7");
         assert_eq!(patch["spec"]["updateStrategy"], json!({"type": "OnDelete", "rollingUpdate": null}));
         assert_eq!(patch["spec"]["template"]["spec"]["containers"], json!([{"name": "zookeeper", "image": "zookeeper:3.9.4"}]));
         assert_eq!(patch["metadata"], json!({"resourceVersion": "7", "labels": {"app.kubernetes.io/version": "3.9.4"}}));
@@ -163,15 +163,15 @@ mod tests {
             }}))
             .unwrap()
         };
-        assert!(runs(&set("zookeeper:3.9.4", "OnDelete"), "zookeeper:3.9.4"));
-        assert!(!runs(&set("zookeeper:3.9.4", "RollingUpdate"), "zookeeper:3.9.4"));
-        assert!(!runs(&set("zookeeper:3.8.4", "OnDelete"), "zookeeper:3.9.4"));
+        assert!(stateful_set_has_image(&set("zookeeper:3.9.4", "OnDelete"), "zookeeper:3.9.4"));
+        assert!(!stateful_set_has_image(&set("zookeeper:3.9.4", "RollingUpdate"), "zookeeper:3.9.4"));
+        assert!(!stateful_set_has_image(&set("zookeeper:3.8.4", "OnDelete"), "zookeeper:3.9.4"));
     }
 
     #[test]
     fn pravega_patch_sets_repository_and_tag() {
-        let patch = of_pravega("registry:5000/zookeeper:3.9.4", "7");
+        let patch = pravega_patch("registry:5000/zookeeper:3.9.4", "7");
         assert_eq!(patch["spec"], json!({"image": {"repository": "registry:5000/zookeeper", "tag": "3.9.4"}}));
-        assert!(tells(&patch, "registry:5000/zookeeper:3.9.4") && !tells(&patch, "registry:5000/zookeeper:3.8.4"));
+        assert!(pravega_has_image(&patch, "registry:5000/zookeeper:3.9.4") && !pravega_has_image(&patch, "registry:5000/zookeeper:3.8.4"));
     }
 }

@@ -7,16 +7,16 @@ use kube::{
     Api,
     api::{ApiResource, DynamicObject, Patch, PatchParams, PostParams},
 };
-use menagerie_model::package::operator::{Enabled, OperatorSpec};
+use menagerie_model::package::operator::{EnabledPackage, OperatorSpec};
 use serde_json::{Value, json};
 
-use super::{Deleted, WriteError, delete_seen, within};
+use super::{DeleteOutcome, WriteError, delete_by_uid, with_timeout};
 use crate::{
     Cluster,
-    custom::{Custom, CustomKind, MiddlewareOperator, WATCH},
+    custom::{Custom, CustomKind, MiddlewareOperator, WATCH_NAMESPACE_VAR},
     mark,
-    mark::KEPT_FIELDS,
-    platform::{COMPONENT, NAME, UPDATE, VERSION},
+    mark::SAVED_DEPLOYMENT,
+    platform::{COMPONENT, PACKAGE_NAME, PACKAGE_VERSION, UPDATE},
 };
 
 /// The container's unrendered name in the baseline. OpenSaola merges lists by name before it renders templates.
@@ -24,66 +24,69 @@ const CONTAINER: &str = "{{ .Globe.Name }}";
 
 /// An operator just fetched from the API server. Its overrides aren't redacted, so don't store or display them as they are.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct SeenOperator {
+pub struct LiveOperator {
     pub uid: String,
     pub resource_version: String,
     /// `spec.deployment`, unless it is empty.
     pub deployment: Option<Value>,
     /// A copy of `spec.deployment` from before an upgrade, if it hasn't been restored yet.
-    pub kept: Option<Value>,
+    pub saved_deployment: Option<Value>,
     /// A version that has been requested but not applied.
-    pub asked: Option<String>,
+    pub requested_version: Option<String>,
 }
 
 impl Cluster {
-    pub async fn find_operator(&self, namespace: &str, name: &str) -> Result<Option<SeenOperator>, WriteError> {
-        let found = within(title(name), self.operators_api(namespace).get_opt(name)).await?;
+    pub async fn find_operator(&self, namespace: &str, name: &str) -> Result<Option<LiveOperator>, WriteError> {
+        let found = with_timeout(title(name), self.operators_api(namespace).get_opt(name)).await?;
         Ok(found.map(|found| {
             let mut annotations: BTreeMap<String, String> = found.metadata.annotations.unwrap_or_default();
-            SeenOperator {
+            LiveOperator {
                 uid: found.metadata.uid.unwrap_or_default(),
                 resource_version: found.metadata.resource_version.unwrap_or_default(),
-                deployment: found.data.pointer("/spec/deployment").filter(|own| !is_empty(own)).cloned(),
-                kept: annotations.remove(KEPT_FIELDS).and_then(|kept| serde_json::from_str(&kept).ok()).filter(Value::is_object),
-                asked: annotations.remove(UPDATE),
+                deployment: found.data.pointer("/spec/deployment").filter(|deployment| !is_empty(deployment)).cloned(),
+                saved_deployment: annotations
+                    .remove(SAVED_DEPLOYMENT)
+                    .and_then(|saved| serde_json::from_str(&saved).ok())
+                    .filter(Value::is_object),
+                requested_version: annotations.remove(UPDATE),
             }
         }))
     }
 
     /// Creates an operator from the enabled package.
-    pub async fn create_operator(&self, spec: &OperatorSpec, package: &Enabled) -> Result<(), WriteError> {
-        let object: DynamicObject = serde_json::from_value(made(spec, package))
-            .map_err(|error| WriteError::of(title(&spec.name), kube::Error::SerdeError(error)))?;
+    pub async fn create_operator(&self, spec: &OperatorSpec, package: &EnabledPackage) -> Result<(), WriteError> {
+        let object: DynamicObject = serde_json::from_value(build_manifest(spec, package))
+            .map_err(|error| WriteError::from_kube(title(&spec.name), kube::Error::SerdeError(error)))?;
         let params = PostParams { field_manager: Some(mark::MANAGER.into()), ..PostParams::default() };
-        within(title(&spec.name), self.operators_api(&spec.namespace).create(&params, &object)).await.map(drop)
+        with_timeout(title(&spec.name), self.operators_api(&spec.namespace).create(&params, &object)).await.map(drop)
     }
 
     /// Requests another package version. Saves `spec.deployment` in an annotation, because OpenSaola drops it during the update.
-    pub async fn ask_operator_update(&self, namespace: &str, name: &str, version: &str, seen: &SeenOperator) -> Result<(), WriteError> {
-        let kept = seen.deployment.as_ref().map(Value::to_string);
-        let annotations = json!({UPDATE: version, KEPT_FIELDS: kept});
-        self.patch_operator(namespace, name, json!({"metadata": {"resourceVersion": seen.resource_version, "annotations": annotations}}))
+    pub async fn request_operator_update(&self, namespace: &str, name: &str, version: &str, live: &LiveOperator) -> Result<(), WriteError> {
+        let saved = live.deployment.as_ref().map(Value::to_string);
+        let annotations = json!({UPDATE: version, SAVED_DEPLOYMENT: saved});
+        self.patch_operator(namespace, name, json!({"metadata": {"resourceVersion": live.resource_version, "annotations": annotations}}))
             .await
     }
 
     /// Removes the update request, if it is still present, and restores the saved `spec.deployment`.
-    pub async fn end_operator_update(&self, namespace: &str, name: &str, seen: &SeenOperator) -> Result<(), WriteError> {
-        let meta = json!({"resourceVersion": seen.resource_version, "annotations": {UPDATE: null, KEPT_FIELDS: null}});
-        let patch = match &seen.kept {
-            Some(kept) => json!({"metadata": meta, "spec": {"deployment": kept}}),
+    pub async fn finish_operator_update(&self, namespace: &str, name: &str, live: &LiveOperator) -> Result<(), WriteError> {
+        let meta = json!({"resourceVersion": live.resource_version, "annotations": {UPDATE: null, SAVED_DEPLOYMENT: null}});
+        let patch = match &live.saved_deployment {
+            Some(saved) => json!({"metadata": meta, "spec": {"deployment": saved}}),
             None => json!({"metadata": meta}),
         };
         self.patch_operator(namespace, name, patch).await
     }
 
     /// Deletes the operator if it has this UID. OpenSaola removes everything created for it except the CRD.
-    pub async fn delete_operator(&self, namespace: &str, name: &str, uid: &str) -> Result<Deleted, WriteError> {
-        delete_seen(&self.operators_api(namespace), title(name), name, uid, false, None).await
+    pub async fn delete_operator(&self, namespace: &str, name: &str, uid: &str) -> Result<DeleteOutcome, WriteError> {
+        delete_by_uid(&self.operators_api(namespace), title(name), name, uid, false, None).await
     }
 
     async fn patch_operator(&self, namespace: &str, name: &str, patch: Value) -> Result<(), WriteError> {
         let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
-        within(title(name), self.operators_api(namespace).patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(drop)
+        with_timeout(title(name), self.operators_api(namespace).patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(drop)
     }
 
     fn operators_api(&self, namespace: &str) -> Api<DynamicObject> {
@@ -93,22 +96,22 @@ impl Cluster {
 }
 
 /// Builds the resource. OpenSaola finds the package by the labels. Fields whose defaults are known to be bad are set explicitly.
-fn made(spec: &OperatorSpec, package: &Enabled) -> Value {
+fn build_manifest(spec: &OperatorSpec, package: &EnabledPackage) -> Value {
     let baseline = spec.topology.baseline();
     let mut object = json!({
         "apiVersion": format!("{}/{}", MiddlewareOperator::GROUP, MiddlewareOperator::VERSION),
         "kind": MiddlewareOperator::KIND,
         "metadata": {"name": spec.name, "namespace": spec.namespace, "labels": {
             COMPONENT: "ZooKeeper",
-            NAME: package.name,
-            VERSION: package.version,
+            PACKAGE_NAME: package.name,
+            PACKAGE_VERSION: package.version,
             "middleware.cn/definition": baseline,
             mark::MANAGED_BY: mark::MANAGER,
         }},
         "spec": {"baseline": baseline, "globe": {"repository": spec.repository, "project": spec.project}},
     });
     if let Some(watch) = &spec.watch {
-        let containers = json!([{"name": CONTAINER, "env": [{"name": WATCH, "value": watch}]}]);
+        let containers = json!([{"name": CONTAINER, "env": [{"name": WATCH_NAMESPACE_VAR, "value": watch}]}]);
         object["spec"]["deployment"] = json!({"spec": {"template": {"spec": {"containers": containers}}}});
     }
     object
@@ -137,16 +140,16 @@ mod tests {
             project: "middleware".into(),
             watch: watch.map(str::to_owned),
         };
-        made(&spec, &Enabled { name: "zookeeper-1".into(), version: "1".into() })
+        build_manifest(&spec, &EnabledPackage { name: "zookeeper-1".into(), version: "1".into() })
     }
 
     #[test]
     fn new_operator_names_package_and_registry() {
-        let made = object(None);
-        assert_eq!(made["metadata"]["labels"]["middleware.cn/packagename"], "zookeeper-1");
-        assert_eq!(made["metadata"]["labels"]["middleware.cn/definition"], made["spec"]["baseline"]);
+        let manifest = object(None);
+        assert_eq!(manifest["metadata"]["labels"]["middleware.cn/packagename"], "zookeeper-1");
+        assert_eq!(manifest["metadata"]["labels"]["middleware.cn/definition"], manifest["spec"]["baseline"]);
         let globe = json!({"repository": "saola.local", "project": "middleware"});
-        assert_eq!(made["spec"], json!({"baseline": "zookeeper-operator-highly-available", "globe": globe}));
+        assert_eq!(manifest["spec"], json!({"baseline": "zookeeper-operator-highly-available", "globe": globe}));
     }
 
     #[test]

@@ -7,7 +7,7 @@ use kube::{
 use menagerie_model::ensemble::driver::{DriverKind, OwnerSize};
 use serde_json::{Value, json};
 
-use super::{WriteError, within};
+use super::{WriteError, with_timeout};
 use crate::{
     Cluster,
     custom::{Custom, Middleware, Pravega, Stackable},
@@ -16,7 +16,7 @@ use crate::{
 
 /// A custom resource's member count, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SeenSize {
+pub struct LiveSize {
     pub uid: String,
     pub resource_version: String,
     pub declared: Option<u16>,
@@ -24,9 +24,9 @@ pub struct SeenSize {
 
 impl Cluster {
     /// Fetches the declared member count. Returns `None` if the resource doesn't exist.
-    pub async fn owner_size(&self, namespace: &str, size: &OwnerSize) -> Result<Option<SeenSize>, WriteError> {
-        let found = within(size.object.clone(), self.owners_api(namespace, size.driver).get_opt(&size.name)).await?;
-        Ok(found.map(|object| SeenSize {
+    pub async fn fetch_owner_size(&self, namespace: &str, size: &OwnerSize) -> Result<Option<LiveSize>, WriteError> {
+        let found = with_timeout(size.object.clone(), self.owners_api(namespace, size.driver).get_opt(&size.name)).await?;
+        Ok(found.map(|object| LiveSize {
             declared: size
                 .path
                 .iter()
@@ -44,14 +44,14 @@ impl Cluster {
         namespace: &str,
         size: &OwnerSize,
         members: u16,
-        seen: &str,
+        resource_version: &str,
         dry_run: bool,
     ) -> Result<(), WriteError> {
-        let mut patch = nested(&size.path, json!(members));
-        patch["metadata"] = json!({"resourceVersion": seen});
+        let mut patch = nest(&size.path, json!(members));
+        patch["metadata"] = json!({"resourceVersion": resource_version});
         let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
         let api = self.owners_api(namespace, size.driver);
-        within(size.object.clone(), api.patch_metadata(&size.name, &params, &Patch::Merge(&patch))).await.map(|_| ())
+        with_timeout(size.object.clone(), api.patch_metadata(&size.name, &params, &Patch::Merge(&patch))).await.map(|_| ())
     }
 
     pub(super) fn owners_api(&self, namespace: &str, driver: DriverKind) -> Api<DynamicObject> {
@@ -65,7 +65,7 @@ impl Cluster {
 }
 
 /// Wraps a value in one object per key, as in `{"spec": {"replicas": 5}}`.
-fn nested(path: &[String], value: Value) -> Value {
+fn nest(path: &[String], value: Value) -> Value {
     path.iter().rev().fold(value, |value, key| json!({key: value}))
 }
 
@@ -76,6 +76,6 @@ mod tests {
     #[test]
     fn size_patch_contains_only_replicas() {
         let path = ["spec", "necessary", "replicas"].map(str::to_owned);
-        assert_eq!(nested(&path, json!(5)), json!({"spec": {"necessary": {"replicas": 5}}}));
+        assert_eq!(nest(&path, json!(5)), json!({"spec": {"necessary": {"replicas": 5}}}));
     }
 }

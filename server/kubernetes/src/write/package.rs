@@ -10,7 +10,7 @@ use kube::{
 use menagerie_model::{EnsembleName, ensemble::driver::DriverKind, package::PackageCheck};
 use serde_json::{Value, json};
 
-use super::{Deleted, WriteError, delete_seen, within};
+use super::{DeleteOutcome, WriteError, delete_by_uid, with_timeout};
 use crate::{
     Cluster, mark,
     platform::{PROJECT, UPDATE, is_package},
@@ -18,7 +18,7 @@ use crate::{
 
 /// The metadata of a package's Secret, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SeenPackage {
+pub struct LivePackage {
     pub uid: String,
     pub resource_version: String,
     /// OpenSaola's message if uninstalling failed.
@@ -27,9 +27,9 @@ pub struct SeenPackage {
 
 impl Cluster {
     /// Fetches the metadata of a package's Secret. Returns `None` if the Secret doesn't exist or isn't a package.
-    pub async fn find_package(&self, name: &str) -> Result<Option<SeenPackage>, WriteError> {
-        let found = within(title(name), self.package_secrets().get_metadata_opt(name)).await?;
-        Ok(found.map(|found| found.metadata).filter(is_package).map(|meta| SeenPackage {
+    pub async fn find_package(&self, name: &str) -> Result<Option<LivePackage>, WriteError> {
+        let found = with_timeout(title(name), self.package_secrets().get_metadata_opt(name)).await?;
+        Ok(found.map(|found| found.metadata).filter(is_package).map(|meta| LivePackage {
             uid: meta.uid.unwrap_or_default(),
             resource_version: meta.resource_version.unwrap_or_default(),
             uninstall_error: meta.annotations.and_then(|mut annotations| annotations.remove("middleware.cn/uninstallError")),
@@ -38,8 +38,8 @@ impl Cluster {
 
     /// Publishes a package as an immutable Secret, annotated so that OpenSaola installs it.
     pub async fn create_package(&self, check: &PackageCheck, archive: Vec<u8>) -> Result<(), WriteError> {
-        let text = |pairs: &[(&str, &str)]| pairs.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect();
-        let labels: BTreeMap<String, String> = text(&[
+        let to_map = |pairs: &[(&str, &str)]| pairs.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect();
+        let labels: BTreeMap<String, String> = to_map(&[
             PROJECT,
             ("middleware.cn/component", &check.component),
             ("middleware.cn/packageversion", &check.version),
@@ -50,7 +50,7 @@ impl Cluster {
             metadata: ObjectMeta {
                 name: Some(check.name.clone()),
                 labels: Some(labels),
-                annotations: Some(text(&[("middleware.cn/install", "true")])),
+                annotations: Some(to_map(&[("middleware.cn/install", "true")])),
                 ..ObjectMeta::default()
             },
             type_: Some("Opaque".into()),
@@ -59,27 +59,32 @@ impl Cluster {
             ..Secret::default()
         };
         let params = PostParams { field_manager: Some(mark::MANAGER.into()), ..PostParams::default() };
-        within(title(&check.name), self.package_secrets().create(&params, &secret)).await.map(drop)
+        with_timeout(title(&check.name), self.package_secrets().create(&params, &secret)).await.map(drop)
     }
 
     /// Patches annotations if the resource version still matches. `null` removes an annotation.
-    pub async fn annotate_package(&self, name: &str, annotations: Value, seen: &str) -> Result<(), WriteError> {
-        let patch = json!({"metadata": {"resourceVersion": seen, "annotations": annotations}});
+    pub async fn annotate_package(&self, name: &str, annotations: Value, resource_version: &str) -> Result<(), WriteError> {
+        let patch = json!({"metadata": {"resourceVersion": resource_version, "annotations": annotations}});
         let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
-        within(title(name), self.package_secrets().patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(drop)
+        with_timeout(title(name), self.package_secrets().patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(drop)
     }
 
     /// Deletes the Secret if it has this UID. OpenSaola removes the objects created from it.
-    pub async fn delete_package(&self, name: &str, uid: &str) -> Result<Deleted, WriteError> {
-        delete_seen(&self.package_secrets(), title(name), name, uid, false, None).await
+    pub async fn delete_package(&self, name: &str, uid: &str) -> Result<DeleteOutcome, WriteError> {
+        delete_by_uid(&self.package_secrets(), title(name), name, uid, false, None).await
     }
 
     /// Requests another package version for a `Middleware`, or withdraws the request for `None`, if the resource version still matches.
-    pub async fn ask_package_update(&self, name: &EnsembleName, version: Option<&str>, seen: &str) -> Result<(), WriteError> {
-        let patch = json!({"metadata": {"resourceVersion": seen, "annotations": {UPDATE: version}}});
+    pub async fn request_package_update(
+        &self,
+        name: &EnsembleName,
+        version: Option<&str>,
+        resource_version: &str,
+    ) -> Result<(), WriteError> {
+        let patch = json!({"metadata": {"resourceVersion": resource_version, "annotations": {UPDATE: version}}});
         let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
         let api = self.owners_api(&name.namespace, DriverKind::OpenSaola);
-        within(format!("Middleware {}", name.name), api.patch_metadata(&name.name, &params, &Patch::Merge(&patch))).await.map(drop)
+        with_timeout(format!("Middleware {}", name.name), api.patch_metadata(&name.name, &params, &Patch::Merge(&patch))).await.map(drop)
     }
 
     fn package_secrets(&self) -> Api<Secret> {

@@ -16,43 +16,43 @@ use kube::{
     api::{Patch, PatchParams},
 };
 use menagerie_model::{
-    action::pod_template::{AntiAffinity, PodChange, PodHome, PodKey, PodObject, PodValues, Refusal},
+    action::pod_template::{AntiAffinity, PodChange, PodKey, PodObject, PodTemplateSource, PodValues, ReadOnlyReason},
     ensemble::driver::DriverKind,
 };
 use serde_json::Value;
 
-use super::{WriteError, within};
+use super::{WriteError, with_timeout};
 use crate::{Cluster, mark};
 
 /// The variable that a start script reads if it supports setting the log level.
 const LOG_LEVEL: &str = "LOG_LEVEL";
 
 /// A pod template just fetched from the API server.
-pub struct SeenPodTemplate {
+pub struct LivePodTemplate {
     pub uid: String,
     pub resource_version: String,
     pub values: PodValues,
     /// Fields that can't be changed for this ensemble.
-    pub refused: Vec<(PodKey, Refusal)>,
+    pub unsupported: Vec<(PodKey, ReadOnlyReason)>,
     /// Whether new pods get this template: the controller has observed it, and Kubernetes won't replace pods that Menagerie should replace.
-    pub is_in_force: bool,
+    pub is_effective: bool,
     /// The full object, needed for lists that a patch replaces entirely. It may contain secrets, so it stays private.
     body: Value,
 }
 
 impl Cluster {
     /// Fetches the pod template. Returns `None` if the object doesn't exist.
-    pub async fn pod_template(&self, namespace: &str, object: &PodObject) -> Result<Option<SeenPodTemplate>, WriteError> {
-        if object.home == PodHome::StatefulSet {
+    pub async fn pod_template(&self, namespace: &str, object: &PodObject) -> Result<Option<LivePodTemplate>, WriteError> {
+        if object.source == PodTemplateSource::StatefulSet {
             let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-            let Some(set) = within(object.title(), sets.get_opt(&object.name)).await? else { return Ok(None) };
-            let refused = self.refused(namespace, &object.name).await?;
-            let (metadata, is_in_force) = (set.metadata.clone(), read::is_in_force(&set));
+            let Some(set) = with_timeout(object.title(), sets.get_opt(&object.name)).await? else { return Ok(None) };
+            let unsupported = self.unsupported_pod_fields(namespace, &object.name).await?;
+            let (metadata, is_effective) = (set.metadata.clone(), read::is_effective(&set));
             let body = serde_json::to_value(&set).unwrap_or_default();
-            return Ok(Some(seen(object, metadata, body, is_in_force, refused)));
+            return Ok(Some(live_template(object, metadata, body, is_effective, unsupported)));
         }
-        let found = within(object.title(), self.keepers_of_pods(namespace, object.home).get_opt(&object.name)).await?;
-        Ok(found.map(|found| seen(object, found.metadata, found.data, true, Vec::new())))
+        let found = with_timeout(object.title(), self.pod_template_api(namespace, object.source).get_opt(&object.name)).await?;
+        Ok(found.map(|found| live_template(object, found.metadata, found.data, true, Vec::new())))
     }
 
     /// Applies the changes if the resource version still matches.
@@ -60,26 +60,26 @@ impl Cluster {
         &self,
         namespace: &str,
         object: &PodObject,
-        seen: &SeenPodTemplate,
+        live: &LivePodTemplate,
         changes: &[PodChange],
         dry_run: bool,
     ) -> Result<(), WriteError> {
-        let mut patch = patch::of(object, &seen.body, changes);
-        patch["metadata"] = serde_json::json!({"resourceVersion": seen.resource_version});
+        let mut patch = patch::build(object, &live.body, changes);
+        patch["metadata"] = serde_json::json!({"resourceVersion": live.resource_version});
         let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
-        if object.home == PodHome::StatefulSet {
+        if object.source == PodTemplateSource::StatefulSet {
             let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
             // A strategic merge patch matches containers and variables by name.
-            return within(object.title(), sets.patch_metadata(&object.name, &params, &Patch::Strategic(&patch))).await.map(|_| ());
+            return with_timeout(object.title(), sets.patch_metadata(&object.name, &params, &Patch::Strategic(&patch))).await.map(|_| ());
         }
-        let api = self.keepers_of_pods(namespace, object.home);
-        within(object.title(), api.patch_metadata(&object.name, &params, &Patch::Merge(&patch))).await.map(|_| ())
+        let api = self.pod_template_api(namespace, object.source);
+        with_timeout(object.title(), api.patch_metadata(&object.name, &params, &Patch::Merge(&patch))).await.map(|_| ())
     }
 
     /// Fetches the actual values of the pod with this UID. Returns `None` if it doesn't exist.
     pub async fn pod_values(&self, namespace: &str, object: &PodObject, (pod, uid): (&str, &str)) -> Result<Option<PodValues>, WriteError> {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
-        let found = within(format!("Pod {pod}"), pods.get_opt(pod)).await?;
+        let found = with_timeout(format!("Pod {pod}"), pods.get_opt(pod)).await?;
         let found = found.filter(|found| found.metadata.uid.as_deref() == Some(uid));
         Ok(found.map(|found| {
             let mut values = read::values(object, &serde_json::to_value(found).unwrap_or_default());
@@ -90,58 +90,58 @@ impl Cluster {
     }
 
     /// Returns the fields that can't be changed. The log level can be set only if the start script reads it.
-    async fn refused(&self, namespace: &str, stateful_set: &str) -> Result<Vec<(PodKey, Refusal)>, WriteError> {
+    async fn unsupported_pod_fields(&self, namespace: &str, stateful_set: &str) -> Result<Vec<(PodKey, ReadOnlyReason)>, WriteError> {
         let name = format!("{stateful_set}-start");
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
-        let found = within(format!("ConfigMap {name}"), maps.get_opt(&name)).await?;
-        let reads = found.and_then(|map| map.data?.remove("start.sh")).is_some_and(|script| script.contains(LOG_LEVEL));
-        Ok(if reads { Vec::new() } else { vec![(PodKey::LogLevel, Refusal::LogOfEarlierPanel)] })
+        let found = with_timeout(format!("ConfigMap {name}"), maps.get_opt(&name)).await?;
+        let supports_log_level = found.and_then(|map| map.data?.remove("start.sh")).is_some_and(|script| script.contains(LOG_LEVEL));
+        Ok(if supports_log_level { Vec::new() } else { vec![(PodKey::LogLevel, ReadOnlyReason::LogByOldConfigMap)] })
     }
 
-    fn keepers_of_pods(&self, namespace: &str, home: PodHome) -> Api<kube::api::DynamicObject> {
+    fn pod_template_api(&self, namespace: &str, source: PodTemplateSource) -> Api<kube::api::DynamicObject> {
         self.owners_api(
             namespace,
-            match home {
-                PodHome::OpenSaola => DriverKind::OpenSaola,
-                PodHome::Stackable => DriverKind::Stackable,
-                PodHome::Pravega | PodHome::StatefulSet => DriverKind::Pravega,
+            match source {
+                PodTemplateSource::OpenSaola => DriverKind::OpenSaola,
+                PodTemplateSource::Stackable => DriverKind::Stackable,
+                PodTemplateSource::Pravega | PodTemplateSource::StatefulSet => DriverKind::Pravega,
             },
         )
     }
 }
 
 /// Returns the pod values that an object with this `spec` declares.
-pub(crate) fn kept(object: &PodObject, spec: &Value) -> PodValues {
+pub(crate) fn declared_values(object: &PodObject, spec: &Value) -> PodValues {
     read::values(object, &read::template(object, spec))
 }
 
 /// Returns the pod values of a StatefulSet's template, in the terms of the object that declares it.
-pub(crate) fn made(object: &PodObject, template: &Value) -> PodValues {
+pub(crate) fn template_values(object: &PodObject, template: &Value) -> PodValues {
     read::values(object, template)
 }
 
 /// Applies pod template changes to the body of a new object.
-pub(crate) fn laid_upon(mut body: Value, object: &PodObject, changes: &[PodChange]) -> Value {
+pub(crate) fn apply_pod_changes(mut body: Value, object: &PodObject, changes: &[PodChange]) -> Value {
     if !changes.is_empty() {
-        let patch = patch::of(object, &body, changes);
-        patch::lay(&mut body, patch);
+        let patch = patch::build(object, &body, changes);
+        patch::merge(&mut body, patch);
     }
     body
 }
 
-fn seen(
+fn live_template(
     object: &PodObject,
     metadata: kube::core::ObjectMeta,
     body: Value,
-    is_in_force: bool,
-    refused: Vec<(PodKey, Refusal)>,
-) -> SeenPodTemplate {
-    SeenPodTemplate {
+    is_effective: bool,
+    unsupported: Vec<(PodKey, ReadOnlyReason)>,
+) -> LivePodTemplate {
+    LivePodTemplate {
         uid: metadata.uid.unwrap_or_default(),
         resource_version: metadata.resource_version.unwrap_or_default(),
-        values: kept(object, &body["spec"]),
-        refused,
-        is_in_force,
+        values: declared_values(object, &body["spec"]),
+        unsupported,
+        is_effective,
         body,
     }
 }

@@ -6,33 +6,34 @@ use kube::{
     api::{DeleteParams, Preconditions},
 };
 
-use super::{Deleted, WriteError, within};
+use super::{DeleteOutcome, WriteError, with_timeout};
 use crate::Cluster;
 
 /// The taint that Kubernetes adds to a node that has stopped reporting.
-const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
+const UNREACHABLE_TAINT: &str = "node.kubernetes.io/unreachable";
 
 impl Cluster {
     /// Returns whether a node is deleted or unreachable, or `None` if the node watch isn't working.
-    pub fn node_is_lost(&self, node: &str) -> Option<bool> {
-        let watched = self.objects.nodes.condition();
+    pub fn is_node_lost(&self, node: &str) -> Option<bool> {
+        let status = self.objects.nodes.status();
         let is_lost = || {
             let found = self.objects.nodes.find("", node);
-            found.is_none_or(|found| found.spec.taints.iter().any(|taint| taint.key == UNREACHABLE))
+            found.is_none_or(|found| found.spec.taints.iter().any(|taint| taint.key == UNREACHABLE_TAINT))
         };
-        (watched.ready && watched.failing_since.is_none()).then(is_lost)
+        (status.ready && status.failing_since.is_none()).then(is_lost)
     }
 
     /// Deletes the pod if it has this UID. With `force`, doesn't wait for the kubelet to confirm that the containers have stopped.
-    pub async fn end_pod(&self, namespace: &str, pod: &str, uid: &str, now: bool) -> Result<Deleted, WriteError> {
+    pub async fn terminate_pod(&self, namespace: &str, pod: &str, uid: &str, force: bool) -> Result<DeleteOutcome, WriteError> {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let preconditions = Preconditions { uid: Some(uid.into()), resource_version: None };
-        let params = DeleteParams { grace_period_seconds: now.then_some(0), preconditions: Some(preconditions), ..DeleteParams::default() };
-        match within(format!("Pod {pod}"), pods.delete(pod, &params)).await {
-            Ok(_) => Ok(Deleted::Marked),
-            Err(WriteError::Gone { .. }) => Ok(Deleted::Absent),
+        let params =
+            DeleteParams { grace_period_seconds: force.then_some(0), preconditions: Some(preconditions), ..DeleteParams::default() };
+        match with_timeout(format!("Pod {pod}"), pods.delete(pod, &params)).await {
+            Ok(_) => Ok(DeleteOutcome::Marked),
+            Err(WriteError::NotFound { .. }) => Ok(DeleteOutcome::Absent),
             // The UID is the only precondition.
-            Err(WriteError::Conflict { .. }) => Ok(Deleted::Another),
+            Err(WriteError::Conflict { .. }) => Ok(DeleteOutcome::Replaced),
             Err(error) => Err(error),
         }
     }

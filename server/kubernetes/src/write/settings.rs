@@ -10,11 +10,11 @@ use kube::{
 };
 use menagerie_model::{
     Timestamp,
-    action::setting::{SettingChange, SettingKey, SettingUnit, SettingsHome, SettingsObject, Values, zoo_cfg},
+    action::setting::{SettingChange, SettingKey, SettingUnit, SettingValues, SettingsObject, SettingsSource, zoo_cfg},
 };
 use serde_json::{Map, Value, json};
 
-use super::{WriteError, within};
+use super::{WriteError, with_timeout};
 use crate::{
     Cluster,
     custom::{Custom, Middleware, Pravega},
@@ -26,22 +26,22 @@ const ZOO_CFG: &str = "zoo.cfg";
 
 /// Settings just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SeenSettings {
+pub struct LiveSettings {
     pub uid: String,
     pub resource_version: String,
-    pub values: Values,
+    pub values: SettingValues,
     /// The full `zoo.cfg` if the source is a ConfigMap, and otherwise empty.
     text: String,
 }
 
 impl Cluster {
     /// Fetches the settings. Returns `None` if the object doesn't exist, or is a ConfigMap that Menagerie didn't create.
-    pub async fn settings(&self, namespace: &str, object: &SettingsObject) -> Result<Option<SeenSettings>, WriteError> {
-        if object.home == SettingsHome::ConfigMap {
-            let found = self.config_map(namespace, &object.config_map).await?.filter(|map| mark::is_ours(&map.metadata));
+    pub async fn settings(&self, namespace: &str, object: &SettingsObject) -> Result<Option<LiveSettings>, WriteError> {
+        if object.source == SettingsSource::ConfigMap {
+            let found = self.config_map(namespace, &object.config_map).await?.filter(|map| mark::is_managed(&map.metadata));
             return Ok(found.map(|map| {
                 let text = map.data.unwrap_or_default().remove(ZOO_CFG).unwrap_or_default();
-                SeenSettings {
+                LiveSettings {
                     uid: map.metadata.uid.unwrap_or_default(),
                     resource_version: map.metadata.resource_version.unwrap_or_default(),
                     values: zoo_cfg::read(&text),
@@ -49,9 +49,9 @@ impl Cluster {
                 }
             }));
         }
-        let found = within(object.title(), self.keepers(namespace, object.home).get_opt(&object.name)).await?;
-        Ok(found.map(|found| SeenSettings {
-            values: fields(object.home, &found.data),
+        let found = with_timeout(object.title(), self.settings_api(namespace, object.source).get_opt(&object.name)).await?;
+        Ok(found.map(|found| LiveSettings {
+            values: parse_fields(object.source, &found.data),
             uid: found.metadata.uid.unwrap_or_default(),
             resource_version: found.metadata.resource_version.unwrap_or_default(),
             text: String::new(),
@@ -59,17 +59,17 @@ impl Cluster {
     }
 
     /// Fetches the settings in the ConfigMap that members read. Returns `None` if it doesn't exist.
-    pub async fn settings_to_read(&self, namespace: &str, object: &SettingsObject) -> Result<Option<Values>, WriteError> {
+    pub async fn rendered_settings(&self, namespace: &str, object: &SettingsObject) -> Result<Option<SettingValues>, WriteError> {
         let found = self.config_map(namespace, &object.config_map).await?;
         Ok(found.and_then(|map| map.data?.remove(ZOO_CFG)).map(|text| zoo_cfg::read(&text)))
     }
 
     /// Checks whether `zoo.cfg` leaves the AdminServer's snapshot or restore command enabled; these copy or replace the entire database.
     /// Returns `None` if Menagerie created no such ConfigMap.
-    pub async fn leaves_copies_open(&self, namespace: &str, object: &SettingsObject) -> Result<Option<bool>, WriteError> {
-        let found = self.config_map(namespace, &object.config_map).await?.filter(|map| mark::is_ours(&map.metadata));
+    pub async fn has_open_snapshots(&self, namespace: &str, object: &SettingsObject) -> Result<Option<bool>, WriteError> {
+        let found = self.config_map(namespace, &object.config_map).await?.filter(|map| mark::is_managed(&map.metadata));
         let text = found.map(|map| map.data.unwrap_or_default().remove(ZOO_CFG).unwrap_or_default());
-        Ok(text.map(|text| are_copies_open(&text)))
+        Ok(text.map(|text| are_snapshots_open(&text)))
     }
 
     /// Applies the changes if the resource version still matches.
@@ -77,25 +77,27 @@ impl Cluster {
         &self,
         namespace: &str,
         object: &SettingsObject,
-        seen: &SeenSettings,
+        live: &LiveSettings,
         changes: &[SettingChange],
         dry_run: bool,
     ) -> Result<(), WriteError> {
-        let mut patch = patch(object.home, &seen.text, changes);
-        patch["metadata"] = json!({"resourceVersion": seen.resource_version});
+        let mut patch = build_patch(object.source, &live.text, changes);
+        patch["metadata"] = json!({"resourceVersion": live.resource_version});
         let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
         let patch = Patch::Merge(&patch);
-        match object.home {
-            SettingsHome::ConfigMap => {
+        match object.source {
+            SettingsSource::ConfigMap => {
                 let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
-                within(object.title(), maps.patch_metadata(&object.name, &params, &patch)).await.map(|_| ())
+                with_timeout(object.title(), maps.patch_metadata(&object.name, &params, &patch)).await.map(|_| ())
             }
-            home => within(object.title(), self.keepers(namespace, home).patch_metadata(&object.name, &params, &patch)).await.map(|_| ()),
+            source => with_timeout(object.title(), self.settings_api(namespace, source).patch_metadata(&object.name, &params, &patch))
+                .await
+                .map(|_| ()),
         }
     }
 
     /// Records the time of the write on the topmost resource. Members that started earlier still have the old settings.
-    pub async fn note_settings(
+    pub async fn record_settings_written(
         &self,
         namespace: &str,
         object: &SettingsObject,
@@ -104,37 +106,41 @@ impl Cluster {
     ) -> Result<(), WriteError> {
         let patch = Patch::Merge(json!({"metadata": {"annotations": {mark::SETTINGS_WRITTEN: at.rfc3339()}}}));
         let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
-        if object.home == SettingsHome::ConfigMap {
+        if object.source == SettingsSource::ConfigMap {
             let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-            return within(format!("StatefulSet {stateful_set}"), sets.patch_metadata(stateful_set, &params, &patch)).await.map(|_| ());
+            return with_timeout(format!("StatefulSet {stateful_set}"), sets.patch_metadata(stateful_set, &params, &patch))
+                .await
+                .map(|_| ());
         }
-        within(object.title(), self.keepers(namespace, object.home).patch_metadata(&object.name, &params, &patch)).await.map(|_| ())
+        with_timeout(object.title(), self.settings_api(namespace, object.source).patch_metadata(&object.name, &params, &patch))
+            .await
+            .map(|_| ())
     }
 
     async fn config_map(&self, namespace: &str, name: &str) -> Result<Option<ConfigMap>, WriteError> {
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
-        within(format!("ConfigMap {name}"), maps.get_opt(name)).await
+        with_timeout(format!("ConfigMap {name}"), maps.get_opt(name)).await
     }
 
-    fn keepers(&self, namespace: &str, home: SettingsHome) -> Api<DynamicObject> {
-        let resource = match home {
-            SettingsHome::OpenSaola => ApiResource::erase::<Custom<Middleware>>(&()),
-            SettingsHome::Pravega | SettingsHome::ConfigMap => ApiResource::erase::<Custom<Pravega>>(&()),
+    fn settings_api(&self, namespace: &str, source: SettingsSource) -> Api<DynamicObject> {
+        let resource = match source {
+            SettingsSource::OpenSaola => ApiResource::erase::<Custom<Middleware>>(&()),
+            SettingsSource::Pravega | SettingsSource::ConfigMap => ApiResource::erase::<Custom<Pravega>>(&()),
         };
         Api::namespaced_with(self.client.clone(), namespace, &resource)
     }
 }
 
-fn are_copies_open(zoo_cfg: &str) -> bool {
+fn are_snapshots_open(zoo_cfg: &str) -> bool {
     let lines: Vec<String> = zoo_cfg.lines().map(|line| line.split_whitespace().collect()).collect();
-    !flags::are_copies_off(lines.iter().filter_map(|line| flags::setting(line)))
+    !flags::are_snapshots_disabled(lines.iter().filter_map(|line| flags::parse_setting(line)))
 }
 
 /// Reads the settings in a custom resource, where values may be numbers, booleans or strings.
-fn fields(home: SettingsHome, object: &Value) -> Values {
-    let config = home.path().iter().try_fold(object, |value, key| value.get(key));
+fn parse_fields(source: SettingsSource, object: &Value) -> SettingValues {
+    let config = source.path().iter().try_fold(object, |value, key| value.get(key));
     let value = |key: SettingKey| {
-        let found = config?.get(home.field(key)?)?;
+        let found = config?.get(source.field(key)?)?;
         let text = found.as_str().map(str::to_owned).or_else(|| (found.is_i64() || found.is_boolean()).then(|| found.to_string()))?;
         Some((key, text))
     };
@@ -143,26 +149,26 @@ fn fields(home: SettingsHome, object: &Value) -> Values {
 
 /// Builds a patch with only these changes. Operators need JSON numbers and booleans; input validation has already rejected values that
 /// don't parse.
-fn patch(home: SettingsHome, text: &str, changes: &[SettingChange]) -> Value {
-    let leaf = match home {
-        SettingsHome::ConfigMap => {
-            let text = changes.iter().fold(text.to_owned(), |text, change| zoo_cfg::set(&text, change.key, change.wanted(home)));
+fn build_patch(source: SettingsSource, text: &str, changes: &[SettingChange]) -> Value {
+    let leaf = match source {
+        SettingsSource::ConfigMap => {
+            let text = changes.iter().fold(text.to_owned(), |text, change| zoo_cfg::set(&text, change.key, change.desired_value(source)));
             Value::String(text)
         }
-        SettingsHome::Pravega | SettingsHome::OpenSaola => {
-            let typed = |change: &SettingChange| {
-                let wanted = change.wanted(home)?;
+        SettingsSource::Pravega | SettingsSource::OpenSaola => {
+            let to_field = |change: &SettingChange| {
+                let desired = change.desired_value(source)?;
                 let value = match change.key.setting().unit {
-                    SettingUnit::YesOrNo => json!(wanted),
-                    SettingUnit::TrueOrFalse => json!(wanted.parse::<bool>().ok()?),
-                    _ => json!(wanted.parse::<u32>().ok()?),
+                    SettingUnit::YesOrNo => json!(desired),
+                    SettingUnit::TrueOrFalse => json!(desired.parse::<bool>().ok()?),
+                    _ => json!(desired.parse::<u32>().ok()?),
                 };
-                Some((home.field(change.key)?.to_owned(), value))
+                Some((source.field(change.key)?.to_owned(), value))
             };
-            Value::Object(changes.iter().filter_map(typed).collect::<Map<_, _>>())
+            Value::Object(changes.iter().filter_map(to_field).collect::<Map<_, _>>())
         }
     };
-    home.path().iter().rev().fold(leaf, |value, key| json!({*key: value}))
+    source.path().iter().rev().fold(leaf, |value, key| json!({*key: value}))
 }
 
 #[cfg(test)]

@@ -9,16 +9,16 @@ use kube::{
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
     Timestamp,
-    ensemble::driver::{DriverKind, Layout},
+    ensemble::driver::{DriverKind, ScalingMethod},
 };
 use serde_json::{Value, json};
 
-use super::{WriteError, within};
+use super::{WriteError, with_timeout};
 use crate::{Cluster, mark};
 
 /// The object to patch in order to stop or start an ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum StopPlace {
+pub enum StopTarget {
     /// The StatefulSet with this name.
     StatefulSet(String),
     /// The Stackable `ZookeeperCluster` with this name.
@@ -27,7 +27,7 @@ pub enum StopPlace {
 
 /// A command to stop or start an ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum StopOrder {
+pub enum StopCommand {
     /// Scales to zero, and records the member count, the time and the user.
     Stop { members: u16, at: Timestamp, by: String },
     /// Scales back up to `members`.
@@ -36,7 +36,7 @@ pub enum StopOrder {
 
 /// An object's stopped state, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SeenStop {
+pub struct LiveStopState {
     pub uid: String,
     pub resource_version: String,
     /// The StatefulSet's replicas, or `None` for a custom resource, which has a flag instead.
@@ -44,38 +44,38 @@ pub struct SeenStop {
     pub is_stopped: bool,
 }
 
-impl StopPlace {
+impl StopTarget {
     /// Returns `None` if this ensemble can't be stopped.
-    pub fn of(observed: &ObservedEnsemble) -> Option<Self> {
-        match (observed.driver, observed.layout, &observed.size) {
-            (DriverKind::Stackable, _, Some(size)) => Some(StopPlace::Stackable(size.name.clone())),
-            (DriverKind::StatefulSet, Layout::Menagerie, _) => observed.stateful_set.clone().map(StopPlace::StatefulSet),
+    pub fn from_ensemble(observed: &ObservedEnsemble) -> Option<Self> {
+        match (observed.driver, observed.scaling, &observed.size) {
+            (DriverKind::Stackable, _, Some(size)) => Some(StopTarget::Stackable(size.name.clone())),
+            (DriverKind::StatefulSet, ScalingMethod::Menagerie, _) => observed.stateful_set.clone().map(StopTarget::StatefulSet),
             _ => None,
         }
     }
 
     /// Formats the kind and name for display.
-    pub fn object(&self) -> String {
+    pub fn title(&self) -> String {
         match self {
-            StopPlace::StatefulSet(name) => format!("StatefulSet {name}"),
-            StopPlace::Stackable(name) => format!("ZookeeperCluster {name}"),
+            StopTarget::StatefulSet(name) => format!("StatefulSet {name}"),
+            StopTarget::Stackable(name) => format!("ZookeeperCluster {name}"),
         }
     }
 }
 
 impl Cluster {
     /// Fetches the stopped state. Returns `None` if the object doesn't exist.
-    pub async fn stop_at(&self, namespace: &str, place: &StopPlace) -> Result<Option<SeenStop>, WriteError> {
-        match place {
-            StopPlace::StatefulSet(name) => Ok(self.replicas_of(namespace, name).await?.map(|seen| SeenStop {
-                is_stopped: seen.replicas == 0,
-                replicas: Some(seen.replicas),
-                uid: seen.uid,
-                resource_version: seen.resource_version,
+    pub async fn fetch_stop_state(&self, namespace: &str, target: &StopTarget) -> Result<Option<LiveStopState>, WriteError> {
+        match target {
+            StopTarget::StatefulSet(name) => Ok(self.fetch_replicas(namespace, name).await?.map(|live| LiveStopState {
+                is_stopped: live.replicas == 0,
+                replicas: Some(live.replicas),
+                uid: live.uid,
+                resource_version: live.resource_version,
             })),
-            StopPlace::Stackable(name) => {
-                let found = within(place.object(), self.owners_api(namespace, DriverKind::Stackable).get_opt(name)).await?;
-                Ok(found.map(|object| SeenStop {
+            StopTarget::Stackable(name) => {
+                let found = with_timeout(target.title(), self.owners_api(namespace, DriverKind::Stackable).get_opt(name)).await?;
+                Ok(found.map(|object| LiveStopState {
                     is_stopped: object.data.pointer("/spec/clusterOperation/stopped").and_then(Value::as_bool).unwrap_or_default(),
                     replicas: None,
                     uid: object.metadata.uid.unwrap_or_default(),
@@ -86,48 +86,49 @@ impl Cluster {
     }
 
     /// Applies the command if the resource version still matches.
-    pub async fn set_stop(
+    pub async fn set_stop_state(
         &self,
         namespace: &str,
-        place: &StopPlace,
-        order: &StopOrder,
-        seen: &str,
+        target: &StopTarget,
+        command: &StopCommand,
+        resource_version: &str,
         dry_run: bool,
     ) -> Result<(), WriteError> {
         let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
-        match place {
-            StopPlace::StatefulSet(name) => {
-                let mut patch = numbered(order);
-                patch["metadata"]["resourceVersion"] = json!(seen);
+        match target {
+            StopTarget::StatefulSet(name) => {
+                let mut patch = stateful_set_patch(command);
+                patch["metadata"]["resourceVersion"] = json!(resource_version);
                 let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-                within(place.object(), sets.patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(|_| ())
+                with_timeout(target.title(), sets.patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(|_| ())
             }
-            StopPlace::Stackable(name) => {
-                let mut patch = worded(order);
-                patch["metadata"] = json!({"resourceVersion": seen});
+            StopTarget::Stackable(name) => {
+                let mut patch = stackable_patch(command);
+                patch["metadata"] = json!({"resourceVersion": resource_version});
                 let api = self.owners_api(namespace, DriverKind::Stackable);
-                within(place.object(), api.patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(|_| ())
+                with_timeout(target.title(), api.patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(|_| ())
             }
         }
     }
 }
 
 /// Sets the replicas and annotations in one patch, so that a stopped ensemble always has the member count needed to start it.
-fn numbered(order: &StopOrder) -> Value {
-    let note = |members: Value, at: Value, by: Value| json!({mark::STOPPED_MEMBERS: members, mark::STOPPED_AT: at, mark::STOPPED_BY: by});
-    match order {
-        StopOrder::Stop { members, at, by } => {
-            let note = note(json!(members.to_string()), json!(at.rfc3339()), json!(by));
-            json!({"metadata": {"annotations": note}, "spec": {"replicas": 0}})
+fn stateful_set_patch(command: &StopCommand) -> Value {
+    let annotations =
+        |members: Value, at: Value, by: Value| json!({mark::STOPPED_MEMBERS: members, mark::STOPPED_AT: at, mark::STOPPED_BY: by});
+    match command {
+        StopCommand::Stop { members, at, by } => {
+            let annotations = annotations(json!(members.to_string()), json!(at.rfc3339()), json!(by));
+            json!({"metadata": {"annotations": annotations}, "spec": {"replicas": 0}})
         }
-        StopOrder::Start { members } => {
-            json!({"metadata": {"annotations": note(Value::Null, Value::Null, Value::Null)}, "spec": {"replicas": members}})
+        StopCommand::Start { members } => {
+            json!({"metadata": {"annotations": annotations(Value::Null, Value::Null, Value::Null)}, "spec": {"replicas": members}})
         }
     }
 }
 
-fn worded(order: &StopOrder) -> Value {
-    json!({"spec": {"clusterOperation": {"stopped": matches!(order, StopOrder::Stop { .. })}}})
+fn stackable_patch(command: &StopCommand) -> Value {
+    json!({"spec": {"clusterOperation": {"stopped": matches!(command, StopCommand::Stop { .. })}}})
 }
 
 #[cfg(test)]

@@ -1,11 +1,11 @@
 //! Rules that grant roles to OIDC groups. As with role bindings, administrators manage them within their own scopes.
 
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{Binding, CompanyPage, CompanyQuery, GroupRule, GroupRuleForm, GroupRuleId, Provider, Verb},
+    access::{Binding, GroupRule, GroupRuleForm, GroupRuleId, OidcPage, OidcQuery, Provider, Verb},
     audit::AuditAction,
     error::AppError,
 };
@@ -13,23 +13,23 @@ use menagerie_store::AccessChange;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-use super::{Services, check};
+use super::{Services, validate};
 
 impl Services {
     /// Loads the OIDC page: the provider's status, the group rules and the users who signed in through it.
-    pub async fn get_company(&self, cx: &OpContext, query: &CompanyQuery) -> Result<CompanyPage> {
+    pub async fn get_oidc(&self, cx: &RequestContext, query: &OidcQuery) -> Result<OidcPage> {
         cx.authorize_somewhere(Verb::Admin)?;
         let can_manage = cx.rights().may_everywhere(Verb::Admin);
-        let provider = self.accounts.company().map(|company| Provider {
-            issuer: company.config().issuer.clone(),
-            groups_claim: company.config().groups_claim.clone(),
-            trouble: company.trouble(),
+        let provider = self.accounts.oidc().map(|oidc| Provider {
+            issuer: oidc.config().issuer.clone(),
+            groups_claim: oidc.config().groups_claim.clone(),
+            failure: oidc.last_failure(),
         });
-        let (people, matched) = if can_manage { self.store.company_people(&query.q).await? } else { Default::default() };
-        Ok(CompanyPage {
+        let (users, matched) = if can_manage { self.store.oidc_users(&query.q).await? } else { Default::default() };
+        Ok(OidcPage {
             provider,
             rules: self.list_group_rules(cx).await?,
-            people,
+            users,
             matched,
             scopes: self.scopes_for(cx, Verb::View),
             can_manage,
@@ -38,7 +38,7 @@ impl Services {
     }
 
     /// Lists the rules within the scopes that the caller administers.
-    pub async fn list_group_rules(&self, cx: &OpContext) -> Result<Vec<GroupRule>> {
+    pub async fn list_group_rules(&self, cx: &RequestContext) -> Result<Vec<GroupRule>> {
         cx.authorize_somewhere(Verb::Admin)?;
         let rights = cx.rights();
         let rules = self.store.group_rules().await?.into_iter().filter(|rule| rights.may_within(Verb::Admin, &rule.binding.scope));
@@ -46,49 +46,55 @@ impl Services {
     }
 
     /// Adds a rule. It grants nothing until it is enabled.
-    pub async fn add_group_rule(&self, cx: &OpContext, form: &GroupRuleForm) -> Result<GroupRuleId> {
+    pub async fn add_group_rule(&self, cx: &RequestContext, form: &GroupRuleForm) -> Result<GroupRuleId> {
         cx.authorize_somewhere(Verb::Admin)?;
-        let group = check::group(&form.group)?;
-        let binding = check::binding(&form.role, &form.scope)?;
+        let group = validate::group(&form.group)?;
+        let binding = validate::binding(&form.role, &form.scope)?;
         cx.authorize_within(Verb::Admin, &binding.scope)?;
         let id = Uuid::now_v7();
-        let after = told(&group, &binding, false);
+        let after = audit_json(&group, &binding, false);
         let change = AccessChange::AddRule { id, group, binding };
         self.change_access(cx, AuditAction::BindRole, &change, (None, Some(after))).await?;
         Ok(GroupRuleId(id.to_string()))
     }
 
     /// Enables or disables a rule. Writes and audits nothing if the rule is already in that state.
-    pub async fn enforce_group_rule(&self, cx: &OpContext, id: &GroupRuleId, in_force: bool) -> Result<()> {
-        let (id, rule) = self.group_rule(cx, id).await?;
-        if rule.in_force == in_force {
+    pub async fn set_group_rule_enabled(&self, cx: &RequestContext, id: &GroupRuleId, enabled: bool) -> Result<()> {
+        let (id, rule) = self.find_group_rule(cx, id).await?;
+        if rule.enforced == enabled {
             return Ok(());
         }
-        let action = if in_force { AuditAction::BindRole } else { AuditAction::UnbindRole };
-        let told = |in_force| Some(told(&rule.group, &rule.binding, in_force));
-        self.change_access(cx, action, &AccessChange::EnforceRule { id, in_force }, (told(rule.in_force), told(in_force))).await
-    }
-
-    pub async fn remove_group_rule(&self, cx: &OpContext, id: &GroupRuleId) -> Result<()> {
-        let (id, rule) = self.group_rule(cx, id).await?;
+        let action = if enabled { AuditAction::BindRole } else { AuditAction::UnbindRole };
+        let audit_json = |enabled| Some(audit_json(&rule.group, &rule.binding, enabled));
         self.change_access(
             cx,
-            AuditAction::UnbindRole,
-            &AccessChange::RemoveRule { id },
-            (Some(told(&rule.group, &rule.binding, rule.in_force)), None),
+            action,
+            &AccessChange::SetRuleEnabled { id, is_enabled: enabled },
+            (audit_json(rule.enforced), audit_json(enabled)),
         )
         .await
     }
 
-    async fn group_rule(&self, cx: &OpContext, id: &GroupRuleId) -> Result<(Uuid, GroupRule)> {
+    pub async fn remove_group_rule(&self, cx: &RequestContext, id: &GroupRuleId) -> Result<()> {
+        let (id, rule) = self.find_group_rule(cx, id).await?;
+        self.change_access(
+            cx,
+            AuditAction::UnbindRole,
+            &AccessChange::RemoveRule { id },
+            (Some(audit_json(&rule.group, &rule.binding, rule.enforced)), None),
+        )
+        .await
+    }
+
+    async fn find_group_rule(&self, cx: &RequestContext, id: &GroupRuleId) -> Result<(Uuid, GroupRule)> {
         cx.authorize_somewhere(Verb::Admin)?;
-        let id = check::id(&id.0, AppError::NoSuchGrant)?;
+        let id = validate::id(&id.0, AppError::NoSuchGrant)?;
         let rule = self.store.group_rule(id).await?.ok_or_else(|| Error::new(AppError::NoSuchGrant, "could not find a rule"))?;
         cx.authorize_within(Verb::Admin, &rule.binding.scope)?;
         Ok((id, rule))
     }
 }
 
-fn told(group: &str, binding: &Binding, in_force: bool) -> Value {
-    json!({ "group": group, "role": binding.role, "scope": binding.scope, "in_force": in_force })
+fn audit_json(group: &str, binding: &Binding, enabled: bool) -> Value {
+    json!({ "group": group, "role": binding.role, "scope": binding.scope, "in_force": enabled })
 }

@@ -15,23 +15,23 @@ pub struct Token {
     pub hash: [u8; 32],
 }
 
-pub fn token() -> Token {
-    let secret = format!("{PREFIX}{}", for_address());
-    Token { hint: secret.chars().take(PREFIX.len() + 4).collect(), hash: hash_of(&secret), secret }
+pub fn generate_token() -> Token {
+    let secret = format!("{PREFIX}{}", generate_url_safe());
+    Token { hint: secret.chars().take(PREFIX.len() + 4).collect(), hash: sha256(&secret), secret }
 }
 
 /// Generates 256 random bits in URL-safe form, as used in sign-in links.
-pub fn for_address() -> String {
+pub fn generate_url_safe() -> String {
     URL_SAFE_NO_PAD.encode(rand::random::<[u8; 32]>())
 }
 
 /// Returns the hash that is stored in place of a secret.
-pub fn hash_of(secret: &str) -> [u8; 32] {
+pub fn sha256(secret: &str) -> [u8; 32] {
     Sha256::digest(secret.as_bytes()).into()
 }
 
 /// Generates a password of 144 random bits.
-pub(super) fn password() -> String {
+pub(super) fn generate_password() -> String {
     URL_SAFE_NO_PAD.encode(rand::random::<[u8; 18]>())
 }
 
@@ -41,10 +41,10 @@ mod tests {
 
     #[test]
     fn tokens_are_unique_with_a_short_hint() {
-        let (one, two) = (token(), token());
-        assert_ne!(one.secret, two.secret);
-        assert_eq!((one.secret.len(), one.hint.len()), (47, 8));
-        assert!(one.secret.starts_with(&one.hint) && one.hint.starts_with("mng_"));
-        assert_eq!(one.hash[..], Sha256::digest(one.secret.as_bytes())[..]);
+        let (first, second) = (generate_token(), generate_token());
+        assert_ne!(first.secret, second.secret);
+        assert_eq!((first.secret.len(), first.hint.len()), (47, 8));
+        assert!(first.secret.starts_with(&first.hint) && first.hint.starts_with("mng_"));
+        assert_eq!(first.hash[..], Sha256::digest(first.secret.as_bytes())[..]);
     }
 }

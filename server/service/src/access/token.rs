@@ -1,12 +1,12 @@
 //! API tokens. Users manage their own. Global administrators also manage those of service accounts, and can list everyone's.
 
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{Fresh, TokenForm, TokenId, TokensPage, Verb},
-    action::create::{Field, FieldFault},
+    access::{OneTimeSecret, TokenForm, TokenId, TokensPage, Verb},
+    action::create::{Field, FieldError},
     audit::AuditAction,
     error::AppError,
 };
@@ -14,7 +14,7 @@ use menagerie_store::{AccessChange, NewToken};
 use serde_json::json;
 use uuid::Uuid;
 
-use super::{super::operation::invalid, Services, check, secret};
+use super::{super::operation::invalid, Services, secret, validate};
 
 const DAY_MS: i64 = 86_400_000;
 
@@ -22,20 +22,20 @@ impl Services {
     /// Lists the caller's tokens, or all tokens for a global administrator.
     ///
     /// A token with narrower permissions sees only itself, so that a leaked one doesn't reveal its owner's other tokens.
-    pub async fn list_tokens(&self, cx: &OpContext) -> Result<TokensPage> {
+    pub async fn list_tokens(&self, cx: &RequestContext) -> Result<TokensPage> {
         let (rights, now) = (cx.rights(), self.clock.now());
         let is_admin = rights.may_everywhere(Verb::Admin);
         let mut rows = self.store.list_tokens((!is_admin).then(|| cx.account()), now).await?;
-        rows.retain(|row| is_admin || is_open_to(cx, &row.id.0));
+        rows.retain(|row| is_admin || may_access_token(cx, &row.id.0));
         let services = if is_admin { self.store.service_accounts().await? } else { Vec::new() };
         let can_admin = rights.may_somewhere(Verb::Admin);
         Ok(TokensPage {
             rows,
             services,
             can_admin,
-            own: rights.bindings().to_vec(),
+            bindings: rights.bindings().to_vec(),
             scopes: self.scopes_for(cx, Verb::View),
-            fresh: None,
+            new_secret: None,
             now,
         })
     }
@@ -43,39 +43,39 @@ impl Services {
     /// Creates a token and returns its secret, which cannot be retrieved again.
     ///
     /// A token cannot create tokens, because a leaked one could then outlive its expiry.
-    pub async fn create_token(&self, cx: &OpContext, form: &TokenForm) -> Result<(TokenId, Fresh)> {
+    pub async fn create_token(&self, cx: &RequestContext, form: &TokenForm) -> Result<(TokenId, OneTimeSecret)> {
         if cx.access.token().is_some() {
             return Err(Error::forbidden(Verb::Admin));
         }
-        let (name, limit, days) = (check::name(&form.name)?, check::binding(&form.role, &form.scope)?, check::days(&form.days)?);
+        let (name, limit, days) = (validate::name(&form.name)?, validate::binding(&form.role, &form.scope)?, validate::days(&form.days)?);
         let account = match form.account.trim() {
             "" => cx.account(),
-            other => check::id(other, AppError::NoAccount)?,
+            other => validate::id(other, AppError::NoAccount)?,
         };
         if account != cx.account() {
-            self.authorize_everything(cx)?;
-        } else if !cx.rights().reaches(&limit) {
+            self.authorize_global_admin(cx)?;
+        } else if !cx.rights().includes(&limit) {
             // A token never grants more than its owner has, so this one would only mislead.
-            return Err(invalid(Field::Scope, FieldFault::NotGranted));
+            return Err(invalid(Field::Scope, FieldError::NotGranted));
         }
-        let (_, owner) = self.account_named(&menagerie_model::access::AccountId(account.to_string())).await?;
-        let made = secret::token();
+        let (_, owner) = self.resolve_account(&menagerie_model::access::AccountId(account.to_string())).await?;
+        let token = secret::generate_token();
         let expires_at = self.clock.now().plus_ms(i64::from(days) * DAY_MS);
-        let after = json!({ "account": owner, "token": name, "hint": made.hint, "role": limit.role, "scope": limit.scope, "expires_at": expires_at.rfc3339() });
+        let after = json!({ "account": owner, "token": name, "hint": token.hint, "role": limit.role, "scope": limit.scope, "expires_at": expires_at.rfc3339() });
         let id = Uuid::now_v7();
-        let new = NewToken { id, account, name: name.clone(), secret_hash: made.hash, hint: made.hint, limit, expires_at };
+        let new = NewToken { id, account, name: name.clone(), secret_hash: token.hash, hint: token.hint, limit, expires_at };
         self.change_access(cx, AuditAction::CreateToken, &AccessChange::CreateToken(new), (None, Some(after))).await?;
-        Ok((TokenId(id.to_string()), Fresh { name, secret: made.secret }))
+        Ok((TokenId(id.to_string()), OneTimeSecret { name, secret: token.secret }))
     }
 
     /// Revokes a token, for its owner or a global administrator. A token with narrower permissions can revoke only itself.
-    pub async fn revoke_token(&self, cx: &OpContext, id: &TokenId) -> Result<()> {
-        let id = check::id(&id.0, AppError::NoSuchGrant)?;
-        let none = || Error::new(AppError::NoSuchGrant, "could not find a token");
-        let (account, name) = self.store.find_token(id).await?.ok_or_else(none)?;
-        let own = account == cx.account() && is_open_to(cx, &id.to_string());
-        if !own && !cx.rights().may_everywhere(Verb::Admin) {
-            return Err(none());
+    pub async fn revoke_token(&self, cx: &RequestContext, id: &TokenId) -> Result<()> {
+        let id = validate::id(&id.0, AppError::NoSuchGrant)?;
+        let not_found = || Error::new(AppError::NoSuchGrant, "could not find a token");
+        let (account, name) = self.store.find_token(id).await?.ok_or_else(not_found)?;
+        let is_own = account == cx.account() && may_access_token(cx, &id.to_string());
+        if !is_own && !cx.rights().may_everywhere(Verb::Admin) {
+            return Err(not_found());
         }
         let before = json!({ "token": name });
         self.change_access(cx, AuditAction::RevokeToken, &AccessChange::RevokeToken { id }, (Some(before), None)).await
@@ -83,6 +83,6 @@ impl Services {
 }
 
 /// Returns whether the caller may access one of their own tokens. A web session may access all of them, a token only itself.
-fn is_open_to(cx: &OpContext, id: &str) -> bool {
-    cx.access.token().is_none() || cx.access.token_id().is_some_and(|own| own.to_string() == id)
+fn may_access_token(cx: &RequestContext, id: &str) -> bool {
+    cx.access.token().is_none() || cx.access.token_id().is_some_and(|current| current.to_string() == id)
 }

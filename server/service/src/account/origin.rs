@@ -5,7 +5,7 @@
 use std::net::{IpAddr, Ipv6Addr};
 
 /// Returns the address, or its /64 network for IPv6.
-pub fn counted(origin: &str) -> String {
+pub fn rate_limit_key(origin: &str) -> String {
     match origin.parse::<IpAddr>().map(|address| address.to_canonical()) {
         Ok(IpAddr::V6(address)) => Ipv6Addr::from(u128::from(address) & !u128::from(u64::MAX)).to_string(),
         Ok(address) => address.to_string(),
@@ -15,12 +15,12 @@ pub fn counted(origin: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::counted;
+    use super::rate_limit_key;
 
     #[test]
     fn ipv6_network_counts_as_one_origin() {
-        assert_eq!(counted("2001:db8::1"), counted("2001:db8::ffff:2"));
-        assert_ne!(counted("2001:db8::1"), counted("2001:db8:0:1::1"));
-        assert_eq!(counted("::ffff:203.0.113.9"), "203.0.113.9");
+        assert_eq!(rate_limit_key("2001:db8::1"), rate_limit_key("2001:db8::ffff:2"));
+        assert_ne!(rate_limit_key("2001:db8::1"), rate_limit_key("2001:db8:0:1::1"));
+        assert_eq!(rate_limit_key("::ffff:203.0.113.9"), "203.0.113.9");
     }
 }

@@ -13,9 +13,9 @@ use menagerie_model::error::AppError;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::{sync::Semaphore, task::spawn_blocking, time::timeout};
 
-const AT_ONCE: usize = 2;
+const MAX_CONCURRENT_HASHES: usize = 2;
 /// The longest that a sign-in waits for a permit.
-const TURN: Duration = Duration::from_secs(5);
+const QUEUE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Stands in for the hash of an unknown name, so that a sign-in takes as long as with a known one.
 const DUMMY_HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
@@ -23,52 +23,52 @@ const DUMMY_HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$
 /// Hashes and verifies passwords.
 #[derive(Clone, Debug)]
 pub(super) struct Passwords {
-    turns: Arc<Semaphore>,
+    permits: Arc<Semaphore>,
 }
 
 impl Default for Passwords {
     fn default() -> Self {
-        Self { turns: Arc::new(Semaphore::new(AT_ONCE)) }
+        Self { permits: Arc::new(Semaphore::new(MAX_CONCURRENT_HASHES)) }
     }
 }
 
 impl Passwords {
     /// Returns whether the password matches the hash. Without a hash, takes just as long and returns `false`.
     pub(super) async fn matches(&self, hash: Option<String>, password: SecretString) -> Result<bool> {
-        self.in_turn(move || {
+        self.run_limited(move || {
             let is_known = hash.is_some();
-            let is_right = verify_now(hash.as_deref().unwrap_or(DUMMY_HASH), &password);
-            Ok(is_known && is_right)
+            let is_match = verify_blocking(hash.as_deref().unwrap_or(DUMMY_HASH), &password);
+            Ok(is_known && is_match)
         })
         .await
     }
 
     pub(super) async fn hash(&self, password: SecretString) -> Result<String> {
-        self.in_turn(move || hash_now(&password)).await
+        self.run_limited(move || hash_blocking(&password)).await
     }
 
-    async fn in_turn<T: Send + 'static>(&self, work: impl FnOnce() -> Result<T> + Send + 'static) -> Result<T> {
-        let Ok(Ok(turn)) = timeout(TURN, self.turns.clone().acquire_owned()).await else {
-            let wait_s = TURN.as_secs() as u32;
-            return Err(Error::new(AppError::SignInSlowed { wait_s }, "could not verify a password: too many requests are queued"));
+    async fn run_limited<T: Send + 'static>(&self, work: impl FnOnce() -> Result<T> + Send + 'static) -> Result<T> {
+        let Ok(Ok(permit)) = timeout(QUEUE_TIMEOUT, self.permits.clone().acquire_owned()).await else {
+            let wait_s = QUEUE_TIMEOUT.as_secs() as u32;
+            return Err(Error::new(AppError::SignInThrottled { wait_s }, "could not verify a password: too many requests are queued"));
         };
-        let done = spawn_blocking(move || {
-            let answer = work();
-            drop(turn);
-            answer
+        let task = spawn_blocking(move || {
+            let result = work();
+            drop(permit);
+            result
         });
-        done.await.map_err(|error| Error::internal("could not verify a password").because(error))?
+        task.await.map_err(|error| Error::internal("could not verify a password").with_source(error))?
     }
 }
 
-fn hash_now(password: &SecretString) -> Result<String> {
-    let failed = |error: argon2::password_hash::Error| Error::internal("could not hash a password").because(error.to_string());
-    let salt = SaltString::encode_b64(&rand::random::<[u8; 16]>()).map_err(failed)?;
-    let hash = Argon2::default().hash_password(password.expose_secret().as_bytes(), &salt).map_err(failed)?;
+fn hash_blocking(password: &SecretString) -> Result<String> {
+    let map_error = |error: argon2::password_hash::Error| Error::internal("could not hash a password").with_source(error.to_string());
+    let salt = SaltString::encode_b64(&rand::random::<[u8; 16]>()).map_err(map_error)?;
+    let hash = Argon2::default().hash_password(password.expose_secret().as_bytes(), &salt).map_err(map_error)?;
     Ok(hash.to_string())
 }
 
-fn verify_now(hash: &str, password: &SecretString) -> bool {
+fn verify_blocking(hash: &str, password: &SecretString) -> bool {
     PasswordHash::new(hash).is_ok_and(|hash| Argon2::default().verify_password(password.expose_secret().as_bytes(), &hash).is_ok())
 }
 
@@ -93,7 +93,7 @@ mod tests {
 
     #[test]
     fn dummy_hash_costs_as_much_as_a_real_one() {
-        let real = hash_now(&"right".into()).unwrap();
+        let real = hash_blocking(&"right".into()).unwrap();
         let cost = |text| {
             let hash = PasswordHash::new(text).unwrap();
             (

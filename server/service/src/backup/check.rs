@@ -4,28 +4,28 @@ use menagerie_core::error::Result;
 use menagerie_model::{EnsembleName, Timestamp};
 use tracing::warn;
 
-use super::file::{Records, unreadable};
+use super::file::{RecordReader, unreadable};
 use crate::Services;
 
 impl Services {
     /// Reads the unchecked backups of one ensemble, or of all. Returns the times of those that stay unchecked, because their files can't be read.
     pub async fn check_older_backups(&self, only: Option<&EnsembleName>) -> Result<Vec<Timestamp>> {
-        let mut left = Vec::new();
+        let mut still_unchecked = Vec::new();
         let unchecked = self.store.unchecked_backups().await?;
         for (name, at) in unchecked.into_iter().filter(|(name, _)| only.is_none_or(|only| only == name)) {
             match self.count_hidden_digests(&name, at).await {
                 Ok(hidden_digests) => self.store.mark_backup_checked(&name, at, hidden_digests).await?,
                 Err(error) => {
                     warn!(ensemble = %name, backup = at.rfc3339(), error = error.chain(), "could not check an older backup");
-                    left.push(at);
+                    still_unchecked.push(at);
                 }
             }
         }
-        Ok(left)
+        Ok(still_unchecked)
     }
 
     async fn count_hidden_digests(&self, name: &EnsembleName, at: Timestamp) -> Result<u64> {
-        let mut file = Records::of(self.backup_content(name, at).await?);
+        let mut file = RecordReader::new(self.backup_content(name, at).await?);
         let mut count = 0;
         while let Some(records) = file.next().await.map_err(unreadable)? {
             count += records.iter().filter(|record| record.has_hidden_digests()).count() as u64;

@@ -7,53 +7,53 @@ use futures::TryStreamExt;
 use hyper::body::Bytes;
 use menagerie_core::error::Error;
 use menagerie_integrations::archive::Content;
-use menagerie_model::{backup::BackupObstacle, error::AppError};
+use menagerie_model::{backup::BackupBlocker, error::AppError};
 
 use crate::znode::Record;
 
 /// Decompressed bytes per batch, unless a single line is longer.
-const PIECE: usize = 256 << 10;
-const LONGEST_LINE: usize = 64 << 20;
+const BATCH_BYTES: usize = 256 << 10;
+const MAX_LINE_BYTES: usize = 64 << 20;
 
-pub struct Records {
+pub struct RecordReader {
     /// `None` after the end of the file.
     content: Option<Content<'static>>,
-    packed: Bytes,
-    unpacked: GzDecoder<Vec<u8>>,
+    compressed: Bytes,
+    decoder: GzDecoder<Vec<u8>>,
 }
 
-impl Records {
-    pub fn of(content: Content<'static>) -> Self {
-        Self { content: Some(content), packed: Bytes::new(), unpacked: GzDecoder::new(Vec::new()) }
+impl RecordReader {
+    pub fn new(content: Content<'static>) -> Self {
+        Self { content: Some(content), compressed: Bytes::new(), decoder: GzDecoder::new(Vec::new()) }
     }
 
     /// Returns the next batch, or `None` at the end. A batch is empty in the middle of a long line.
     pub async fn next(&mut self) -> io::Result<Option<Vec<Record>>> {
         let damaged = || io::Error::other("it is damaged");
-        let Some(content) = &mut self.content else { return if self.unpacked.get_ref().is_empty() { Ok(None) } else { Err(damaged()) } };
+        let Some(content) = &mut self.content else { return if self.decoder.get_ref().is_empty() { Ok(None) } else { Err(damaged()) } };
         // The buffer holds at most an unfinished line, which needs no second scan.
-        let unfinished = self.unpacked.get_ref().len();
-        let enough = unfinished + PIECE;
-        while self.unpacked.get_ref().len() < enough {
-            if !self.packed.is_empty() {
-                let taken = self.unpacked.write(&self.packed)?;
-                if taken == 0 || enough > LONGEST_LINE {
+        let unfinished = self.decoder.get_ref().len();
+        let target_len = unfinished + BATCH_BYTES;
+        while self.decoder.get_ref().len() < target_len {
+            if !self.compressed.is_empty() {
+                let consumed = self.decoder.write(&self.compressed)?;
+                if consumed == 0 || target_len > MAX_LINE_BYTES {
                     return Err(damaged());
                 }
-                self.packed = self.packed.slice(taken..);
-            } else if let Some(packed) = content.try_next().await? {
-                self.packed = packed;
+                self.compressed = self.compressed.slice(consumed..);
+            } else if let Some(compressed) = content.try_next().await? {
+                self.compressed = compressed;
             } else {
-                self.unpacked.try_finish()?;
+                self.decoder.try_finish()?;
                 self.content = None;
                 break;
             }
         }
-        let text = self.unpacked.get_mut();
+        let text = self.decoder.get_mut();
         let mut records = Vec::new();
         let mut start = 0;
         for end in memchr::memchr_iter(b'\n', &text[unfinished..]).map(|at| unfinished + at + 1) {
-            records.push(Record::of_line(&text[start..end]).ok_or_else(damaged)?);
+            records.push(Record::from_line(&text[start..end]).ok_or_else(damaged)?);
             start = end;
         }
         text.drain(..start);
@@ -62,7 +62,7 @@ impl Records {
 }
 
 pub fn unreadable(error: io::Error) -> Error {
-    Error::new(AppError::BackupBlocked { obstacle: BackupObstacle::Unreadable }, "could not read the backup's file").because(error)
+    Error::new(AppError::BackupBlocked { blocker: BackupBlocker::Unreadable }, "could not read the backup's file").with_source(error)
 }
 
 #[cfg(test)]
@@ -73,11 +73,11 @@ mod tests {
 
     use super::*;
 
-    async fn read(file: &[u8], step: usize) -> io::Result<Vec<Record>> {
-        let pieces: Vec<_> = file.chunks(step).map(|piece| Ok(Bytes::copy_from_slice(piece))).collect();
-        let (mut records, mut all) = (Records::of(stream::iter(pieces).boxed()), Vec::new());
-        while let Some(piece) = records.next().await? {
-            all.extend(piece);
+    async fn read(file: &[u8], chunk_size: usize) -> io::Result<Vec<Record>> {
+        let chunks: Vec<_> = file.chunks(chunk_size).map(|chunk| Ok(Bytes::copy_from_slice(chunk))).collect();
+        let (mut reader, mut all) = (RecordReader::new(stream::iter(chunks).boxed()), Vec::new());
+        while let Some(chunk) = reader.next().await? {
+            all.extend(chunk);
         }
         Ok(all)
     }
@@ -87,10 +87,10 @@ mod tests {
         let record = |data: Vec<u8>| Record::new(ZnodePath::parse("/\"ü").unwrap(), data, Some(true), vec!["ip:::1:r".parse().unwrap()]);
         let records = [Vec::new(), vec![0xff; 600_000], b"two\nlines".to_vec()].map(record);
         let mut file = GzEncoder::new(Vec::new(), Compression::fast());
-        file.write_all(records.iter().map(Record::line).collect::<String>().as_bytes()).unwrap();
+        file.write_all(records.iter().map(Record::to_line).collect::<String>().as_bytes()).unwrap();
         let mut file = file.finish().unwrap();
-        for step in [1, 100, file.len()] {
-            assert!(read(&file, step).await.unwrap() == records);
+        for chunk_size in [1, 100, file.len()] {
+            assert!(read(&file, chunk_size).await.unwrap() == records);
         }
         for cut in [0, 5, file.len() / 2, file.len() - 8, file.len() - 1] {
             assert!(read(&file[..cut], 100).await.is_err(), "{cut}");

@@ -6,14 +6,14 @@ use std::{sync::Arc, time::Duration};
 
 use futures::future::join_all;
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
     audit::AuditAction,
-    backup::{Backup, BackupObstacle, BackupState, Restore, RestoreForm, RestoreGaps},
+    backup::{Backup, BackupBlocker, BackupState, Restore, RestoreForm, RestoreGaps},
     error::AppError,
 };
 use menagerie_store::{AuditIntent, AuditOutcome};
@@ -21,17 +21,17 @@ use serde_json::json;
 use tokio::time::timeout;
 
 use super::{blocked, state_after};
-use crate::{Services, operation::checked, znode::substitute_acl};
+use crate::{Services, operation::validate_reason, znode::parse_substitute_acl};
 
 /// Even an empty ensemble has ZooKeeper's own znodes and those of its operator.
-const OF_AN_EMPTY_ONE: u64 = 7;
+const MAX_ZNODES_WHEN_EMPTY: u64 = 7;
 /// The number of candidate targets at which the page tests authentication, each within `SIGN_IN_TIMEOUT`.
 const MAX_TRIED_TARGETS: usize = 16;
 const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl Services {
     /// Lists the latest restores of an ensemble's backups, omitting targets that are hidden from the caller.
-    pub async fn list_restores(&self, cx: &OpContext, name: &EnsembleName) -> Result<Vec<Restore>> {
+    pub async fn list_restores(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<Restore>> {
         cx.authorize(Verb::View, name)?;
         let rights = cx.rights();
         let since = self.visible_since(&rights, name);
@@ -40,40 +40,43 @@ impl Services {
     }
 
     /// Starts a restore. Requesting a failed restore again resumes it.
-    pub async fn restore_backup(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName, form: &RestoreForm) -> Result<Restore> {
+    pub async fn restore_backup(self: &Arc<Self>, cx: &RequestContext, name: &EnsembleName, form: &RestoreForm) -> Result<Restore> {
         cx.authorize(Verb::Admin, name)?;
         let backup = self.find_backup(cx, name, &form.at).await?;
         if form.at.is_empty() && Backup::last_before_emptied(&self.visible_backups(cx, name).await?).is_some() {
-            return Err(blocked(BackupObstacle::NewestIsEmpty));
+            return Err(blocked(BackupBlocker::NewestIsEmpty));
         }
         let backup_at = backup.at;
-        let Ok(Scope::Ensemble(into)) = form.into.trim().parse() else { return Err(blocked(BackupObstacle::NoTarget)) };
-        cx.authorize(Verb::Admin, &into)?;
-        let reason = checked(&form.reason)?;
-        let substitute = substitute_acl(&form.acl)?;
+        let Ok(Scope::Ensemble(target)) = form.into.trim().parse() else { return Err(blocked(BackupBlocker::NoTarget)) };
+        cx.authorize(Verb::Admin, &target)?;
+        let reason = validate_reason(&form.reason)?;
+        let substitute = parse_substitute_acl(&form.acl)?;
         if backup.hidden_digests > 0 && substitute.is_empty() {
-            return Err(blocked(BackupObstacle::NeedsAcl));
+            return Err(blocked(BackupBlocker::NeedsAcl));
         }
-        let is_empty = self.is_empty(cx, &into).await.map_err(|error| {
-            blocked(if requires_sign_in(&error) { BackupObstacle::NeedsCredential } else { BackupObstacle::NoTarget }).because(error)
+        let is_empty = self.is_empty(cx, &target).await.map_err(|error| {
+            blocked(if requires_sign_in(&error) { BackupBlocker::NeedsCredential } else { BackupBlocker::NoTarget }).with_source(error)
         })?;
         let mut earlier = self.store.restores(name).await?;
-        earlier.retain(|earlier| earlier.into == into);
+        earlier.retain(|earlier| earlier.into == target);
         if earlier.first().is_some_and(|last| last.state == BackupState::Running) {
-            return Err(blocked(BackupObstacle::Running));
+            return Err(blocked(BackupBlocker::Running));
         }
         let is_continued = |earlier: &Restore| !is_empty && is_unfinished(earlier) && earlier.backup_at == backup_at;
         let attempts: Vec<Restore> = earlier.into_iter().take_while(is_continued).collect();
         if !is_empty && self.resumable_targets(&attempts).await?.is_empty() {
-            return Err(blocked(BackupObstacle::NotEmpty));
+            return Err(blocked(BackupBlocker::NotEmpty));
         }
-        let (at, about) = (self.clock.now(), json!({ "of": name.to_string(), "backup": backup_at.rfc3339() }));
-        let intent = AuditIntent::new(cx, AuditAction::RestoreBackup, at).on(&into).because(reason).changing(None, Some(about));
+        let (at, details) = (self.clock.now(), json!({ "of": name.to_string(), "backup": backup_at.rfc3339() }));
+        let intent = AuditIntent::new(cx, AuditAction::RestoreBackup, at)
+            .with_ensemble(&target)
+            .with_reason(reason)
+            .with_change(None, Some(details));
         let number = self.store.begin_audit(&intent).await?;
-        let begun = Restore {
+        let initial = Restore {
             number,
             backup_at,
-            into,
+            into: target,
             actor: cx.actor.clone(),
             at,
             state: BackupState::Running,
@@ -84,15 +87,15 @@ impl Services {
             has_ledgers: false,
             target_uid: None,
         };
-        self.store.note_restore(name, &begun).await?;
-        let (services, actor, name, reason, mut restore) = (self.clone(), cx.clone(), name.clone(), reason.to_owned(), begun.clone());
-        let act = async move {
-            let ended = passes::run(&services, &actor, &name, &reason, &substitute, &attempts, &mut restore).await;
-            services.store.note_restore(&name, &Restore { state: state_after(&ended), at: services.clock.now(), ..restore }).await?;
-            ended
+        self.store.save_restore(name, &initial).await?;
+        let (services, actor, name, reason, mut restore) = (self.clone(), cx.clone(), name.clone(), reason.to_owned(), initial.clone());
+        let task = async move {
+            let result = passes::run(&services, &actor, &name, &reason, &substitute, &attempts, &mut restore).await;
+            services.store.save_restore(&name, &Restore { state: state_after(&result), at: services.clock.now(), ..restore }).await?;
+            result
         };
-        self.carry_out(cx, number, act, |(), now| AuditOutcome::done(now));
-        Ok(begun)
+        self.spawn_and_record(cx, number, task, |(), now| AuditOutcome::done(now));
+        Ok(initial)
     }
 
     /// Returns the targets that hold what one of these restores left unfinished: it was the last to write there, and to the same UID.
@@ -102,29 +105,29 @@ impl Services {
         let is_resumable = |restore: &&Restore| {
             is_unfinished(restore)
                 && last.contains(&restore.number)
-                && self.is_of_present(&restore.into, restore.target_uid.as_deref(), restore.at)
+                && self.belongs_to_current(&restore.into, restore.target_uid.as_deref(), restore.at)
         };
         Ok(restores.iter().filter(is_resumable).map(|restore| &restore.into).collect())
     }
 
     /// Returns the targets to offer: ensembles that look empty or hold an unfinished restore, unless they refuse Menagerie.
-    pub(super) async fn restore_targets(&self, cx: &OpContext, restores: &[Restore]) -> Result<Vec<String>> {
+    pub(super) async fn restore_targets(&self, cx: &RequestContext, restores: &[Restore]) -> Result<Vec<String>> {
         let rights = cx.rights();
         let resumable = self.resumable_targets(restores).await?;
-        let mut all = self.present.board.statuses();
-        all.retain(|status| status.znodes.is_some_and(|znodes| znodes <= OF_AN_EMPTY_ONE) || resumable.contains(&&status.name));
+        let mut all = self.state.statuses.statuses();
+        all.retain(|status| status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY) || resumable.contains(&&status.name));
         all.retain(|status| rights.may(Verb::Admin, &status.name));
         let mut names: Vec<EnsembleName> = all.iter().map(|status| status.name.clone()).collect();
         names.sort_by_cached_key(ToString::to_string);
-        let mut asked = Vec::new();
+        let mut probes = Vec::new();
         for (index, name) in names.iter().enumerate() {
-            asked.push(async move { index < MAX_TRIED_TARGETS && self.refuses_sign_in(cx, name).await });
+            probes.push(async move { index < MAX_TRIED_TARGETS && self.refuses_sign_in(cx, name).await });
         }
-        let refusals = join_all(asked).await;
+        let refusals = join_all(probes).await;
         Ok(names.iter().zip(refusals).filter(|(_, is_refused)| !is_refused).map(|(name, _)| name.to_string()).collect())
     }
 
-    async fn refuses_sign_in(&self, cx: &OpContext, name: &EnsembleName) -> bool {
+    async fn refuses_sign_in(&self, cx: &RequestContext, name: &EnsembleName) -> bool {
         matches!(timeout(SIGN_IN_TIMEOUT, self.is_empty(cx, name)).await, Ok(Err(error)) if requires_sign_in(&error))
     }
 }
@@ -134,5 +137,5 @@ fn requires_sign_in(error: &Error) -> bool {
 }
 
 fn is_unfinished(restore: &Restore) -> bool {
-    restore.state.why().is_some()
+    restore.state.failure_reason().is_some()
 }

@@ -46,10 +46,10 @@ mod tests {
     use super::*;
 
     /// Simulates backups with these numbers of znodes and hidden digests, keeping two. Returns the positions of the retained ones.
-    fn left_after(series: &[(u64, u64)]) -> Vec<i64> {
+    fn retained_after(series: &[(u64, u64)]) -> Vec<i64> {
         let mut all: Vec<Backup> = Vec::new();
         for (position, &(znodes, hidden_digests)) in (0..).zip(series) {
-            all.insert(0, Backup { state: BackupState::Done, znodes, hidden_digests, ..Backup::begun(Timestamp::from_ms(position)) });
+            all.insert(0, Backup { state: BackupState::Done, znodes, hidden_digests, ..Backup::started(Timestamp::from_ms(position)) });
             let marked = before_drops(&all, 2);
             all.iter_mut().for_each(|backup| backup.precedes_drop |= marked.contains(&backup.at));
             let expired = expired(&all, 2, &[]);
@@ -61,7 +61,7 @@ mod tests {
     #[test]
     fn unchecked_backup_does_not_displace_complete_one() {
         let at = Timestamp::from_ms;
-        let backup = |(ms, hidden_digests)| Backup { state: BackupState::Done, hidden_digests, ..Backup::begun(at(ms)) };
+        let backup = |(ms, hidden_digests)| Backup { state: BackupState::Done, hidden_digests, ..Backup::started(at(ms)) };
         let all = [(3, 1), (2, 0), (1, 0), (0, 0)].map(backup);
         assert_eq!(expired(&all, 1, &[]), [at(1), at(0)]);
         assert_eq!(expired(&all, 1, &[at(2)]), [at(0)]);
@@ -73,25 +73,25 @@ mod tests {
 
     #[test]
     fn gradual_change_retains_only_newest_backups() {
-        assert_eq!(left_after(&sizes(&[100, 90, 70, 50, 40, 30])), [4, 5]);
-        assert_eq!(left_after(&sizes(&[1, 1, 1, 1])), [2, 3]);
+        assert_eq!(retained_after(&sizes(&[100, 90, 70, 50, 40, 30])), [4, 5]);
+        assert_eq!(retained_after(&sizes(&[1, 1, 1, 1])), [2, 3]);
     }
 
     #[test]
     fn backup_before_drop_is_retained_after_regrowth() {
-        assert_eq!(left_after(&sizes(&[100, 100, 1, 1, 1, 1])), [1, 4, 5]);
-        assert_eq!(left_after(&sizes(&[100, 1, 200, 200, 200])), [0, 3, 4]);
+        assert_eq!(retained_after(&sizes(&[100, 100, 1, 1, 1, 1])), [1, 4, 5]);
+        assert_eq!(retained_after(&sizes(&[100, 1, 200, 200, 200])), [0, 3, 4]);
     }
 
     #[test]
     fn repeated_drops_retain_newest_and_largest() {
-        assert_eq!(left_after(&sizes(&[900, 1, 10, 1, 10, 1, 10, 1, 10, 1, 1, 1])), [0, 6, 8, 10, 11]);
+        assert_eq!(retained_after(&sizes(&[900, 1, 10, 1, 10, 1, 10, 1, 10, 1, 1, 1])), [0, 6, 8, 10, 11]);
     }
 
     #[test]
     fn last_complete_backup_outlives_empty_ones() {
         let incomplete = [(50, 0), (50, 0), (50, 1), (50, 1), (50, 1)];
-        assert_eq!(left_after(&incomplete), [1, 3, 4]);
-        assert_eq!(left_after(&[&incomplete[..], &[(1, 0), (1, 0)]].concat()), [1, 4, 5, 6]);
+        assert_eq!(retained_after(&incomplete), [1, 3, 4]);
+        assert_eq!(retained_after(&[&incomplete[..], &[(1, 0), (1, 0)]].concat()), [1, 4, 5, 6]);
     }
 }

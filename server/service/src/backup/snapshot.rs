@@ -3,9 +3,9 @@
 
 use std::{sync::Arc, time::Duration};
 
-use menagerie_core::{context::OpContext, error::Result};
-use menagerie_kubernetes::Place;
-use menagerie_model::{EnsembleName, Verb, audit::AuditAction, backup::BackupObstacle, ensemble::release::number};
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_kubernetes::PodPort;
+use menagerie_model::{EnsembleName, Verb, audit::AuditAction, backup::BackupBlocker, ensemble::release::parse_version};
 use menagerie_store::{AuditIntent, AuditOutcome};
 use menagerie_zookeeper::admin_server::{SnapshotError, snapshot};
 use serde_json::json;
@@ -14,48 +14,55 @@ use tokio::time::timeout;
 use super::{Download, blocked};
 use crate::Services;
 
-const OPEN: Duration = Duration::from_secs(5);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 
 impl Services {
     /// Requests a snapshot from a member, preferring a follower.
-    pub async fn take_snapshot(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName) -> Result<Download> {
+    pub async fn take_snapshot(self: &Arc<Self>, cx: &RequestContext, name: &EnsembleName) -> Result<Download> {
         cx.authorize(Verb::Admin, name)?;
         self.status_of(name)?;
-        let place = self.snapshot_place(name).ok_or_else(|| blocked(BackupObstacle::NoSnapshots))?;
-        let intent = AuditIntent::new(cx, AuditAction::TakeSnapshot, self.clock.now()).on(name);
-        let number = self.store.begin_audit(&intent.changing(None, Some(json!({ "member": place.pod })))).await?;
+        let target = self.snapshot_target(name).ok_or_else(|| blocked(BackupBlocker::NoSnapshots))?;
+        let intent = AuditIntent::new(cx, AuditAction::TakeSnapshot, self.clock.now()).with_ensemble(name);
+        let number = self.store.begin_audit(&intent.with_change(None, Some(json!({ "member": target.pod })))).await?;
         let (services, actor, name) = (self.clone(), cx.clone(), name.clone());
-        self.carried_out(cx, number, async move { services.snapshot_at(&actor, &name, &place).await }, |_, now| AuditOutcome::done(now))
-            .await
+        self.run_and_record(cx, number, async move { services.fetch_snapshot(&actor, &name, &target).await }, |_, now| {
+            AuditOutcome::done(now)
+        })
+        .await
     }
 
     /// Returns the AdminServer of a member that supports the `snapshot` command. Before 3.9.4 the command can alter the live tree
     /// (ZOOKEEPER-4872).
-    pub(super) fn snapshot_place(&self, name: &EnsembleName) -> Option<Place> {
-        let mut members = self.answering(name);
-        members.retain(|member| member.fresh().and_then(|srvr| number(&srvr.value.version)).is_some_and(|number| number >= (3, 9, 4)));
-        let (place, admin) = self.places_of(name, &members).into_iter().next()?;
-        Some(Place { port: admin?, ..place })
+    pub(super) fn snapshot_target(&self, name: &EnsembleName) -> Option<PodPort> {
+        let mut members = self.connectable_members(name);
+        members.retain(|member| {
+            member.current_srvr().and_then(|srvr| parse_version(&srvr.value.version)).is_some_and(|number| number >= (3, 9, 4))
+        });
+        let (target, admin_port) = self.member_ports(name, &members).into_iter().next()?;
+        Some(PodPort { port: admin_port?, ..target })
     }
 
-    async fn snapshot_at(&self, cx: &OpContext, name: &EnsembleName, place: &Place) -> Result<Download> {
-        let silent = || blocked(BackupObstacle::NoSnapshots);
-        let cluster = self.clusters.find(&name.cluster).ok_or_else(silent)?;
+    async fn fetch_snapshot(&self, cx: &RequestContext, name: &EnsembleName, target: &PodPort) -> Result<Download> {
+        let unavailable = || blocked(BackupBlocker::NoSnapshots);
+        let cluster = self.clusters.find(&name.cluster).ok_or_else(unavailable)?;
         // The command requires a login even if the root is open to anyone. Try a dummy first, so that no password is sent needlessly.
         let mut logins = vec![("menagerie".to_owned(), "anyone".into())];
         for (credential, password) in self.digest_logins(&cx.rights(), name).await {
             logins.push((credential.user, password));
         }
         for (user, password) in logins {
-            let stream = timeout(OPEN, cluster.open(place)).await.map_err(|_| silent())?.map_err(|error| silent().because(error))?;
+            let stream = timeout(CONNECT_TIMEOUT, cluster.open_stream(target))
+                .await
+                .map_err(|_| unavailable())?
+                .map_err(|error| unavailable().with_source(error))?;
             return match snapshot(stream, &user, &password).await {
-                Ok(taken) => Ok(Download { name: format!("snapshot.{:x}", taken.zxid), bytes: taken.bytes, content: taken.content }),
+                Ok(file) => Ok(Download { name: format!("snapshot.{:x}", file.zxid), bytes: file.bytes, content: file.content }),
                 Err(SnapshotError::Denied) => continue,
-                Err(SnapshotError::Off) => Err(blocked(BackupObstacle::SnapshotsOff)),
-                Err(SnapshotError::TooSoon) => Err(blocked(BackupObstacle::SnapshotTooSoon)),
-                Err(SnapshotError::Failed(error)) => Err(silent().because(error)),
+                Err(SnapshotError::Disabled) => Err(blocked(BackupBlocker::SnapshotsOff)),
+                Err(SnapshotError::RateLimited) => Err(blocked(BackupBlocker::SnapshotTooSoon)),
+                Err(SnapshotError::Failed(error)) => Err(unavailable().with_source(error)),
             };
         }
-        Err(blocked(BackupObstacle::SnapshotDenied))
+        Err(blocked(BackupBlocker::SnapshotDenied))
     }
 }

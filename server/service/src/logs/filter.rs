@@ -10,43 +10,43 @@ use menagerie_model::{
         log_page::LogQuery,
     },
 };
-use menagerie_zookeeper::log::is_of_probe;
+use menagerie_zookeeper::log::is_from_probe;
 use regex::bytes::Regex;
 
 use crate::{
-    moment::{moment, wrong},
-    znode::wanted,
+    time_param::{bad_parameter, parse_time},
+    znode::search_pattern,
 };
 
 /// Reading starts this much earlier, so that the end of a stack trace isn't mistaken for an entry.
-const LEAD_MS: i64 = 3_000;
+const LOOKBACK_MS: i64 = 3_000;
 
 pub(super) struct Filter {
     level: LogLevel,
     text: Option<Regex>,
     with_probes: bool,
-    within_ns: Range<i128>,
+    range_ns: Range<i128>,
     /// The time from which lines must be read.
     pub since: Option<Timestamp>,
 }
 
 impl Filter {
-    pub fn of(query: &LogQuery) -> Result<Self> {
+    pub fn from_query(query: &LogQuery) -> Result<Self> {
         let level = LogLevel::ALL.into_iter().find(|level| query.level.is_empty() || query.level.eq_ignore_ascii_case(level.key()));
-        let (since, before) = (moment("since", &query.since)?, moment("before", &query.before)?);
+        let (since, before) = (parse_time("since", &query.since)?, parse_time("before", &query.before)?);
         Ok(Self {
-            level: level.ok_or_else(|| wrong("level", "Expected debug, info, warn or error."))?,
-            text: wanted(&query.text),
+            level: level.ok_or_else(|| bad_parameter("level", "Expected debug, info, warn or error."))?,
+            text: search_pattern(&query.text),
             with_probes: query.probes == "true",
-            within_ns: since.map_or(0, |at| at.unix_timestamp_nanos())..before.map_or(i128::MAX, |at| at.unix_timestamp_nanos()),
-            since: since.map(|since| Timestamp::from(since).plus_ms(-LEAD_MS)),
+            range_ns: since.map_or(0, |at| at.unix_timestamp_nanos())..before.map_or(i128::MAX, |at| at.unix_timestamp_nanos()),
+            since: since.map(|since| Timestamp::from(since).plus_ms(-LOOKBACK_MS)),
         })
     }
 
-    pub fn takes(&self, entry: &LogEntry) -> bool {
+    pub fn matches(&self, entry: &LogEntry) -> bool {
         entry.level >= self.level
-            && self.within_ns.contains(&entry.at_ns.into())
+            && self.range_ns.contains(&entry.at_ns.into())
             && self.text.as_ref().is_none_or(|text| text.is_match(entry.text.as_bytes()))
-            && (self.with_probes || !is_of_probe(&entry.text))
+            && (self.with_probes || !is_from_probe(&entry.text))
     }
 }

@@ -6,18 +6,18 @@ use futures::{
     StreamExt, TryStreamExt,
     stream::{BoxStream, Fuse},
 };
-use menagerie_kubernetes::{Cluster, LogPart};
+use menagerie_kubernetes::{Cluster, LogRequest};
 use menagerie_model::{
     Member,
     ensemble::{log::LogEntry, log_page::LogPage},
 };
-use menagerie_zookeeper::log::Entries;
+use menagerie_zookeeper::log::EntryParser;
 
 use super::filter::Filter;
 
 /// The number of trailing lines that usually fills a page.
-const NEAR: u32 = 1_000;
-pub(super) const FAR: u32 = 100_000;
+const INITIAL_TAIL_LINES: u32 = 1_000;
+pub(super) const MAX_TAIL_LINES: u32 = 100_000;
 
 /// A container that has a log.
 pub(super) struct Source<'a> {
@@ -29,7 +29,7 @@ pub(super) struct Source<'a> {
 
 pub(super) struct Reader {
     lines: Fuse<BoxStream<'static, io::Result<String>>>,
-    entries: Entries,
+    entries: EntryParser,
     lines_read: u32,
 }
 
@@ -37,15 +37,15 @@ impl Source<'_> {
     pub async fn open(&self, filter: &Filter, tail: u32) -> io::Result<Reader> {
         let Member { myid, pod, facts, .. } = self.member;
         let image = facts.as_ref().and_then(|facts| facts.image.as_deref());
-        let part = LogPart { pod, image, previous: self.previous, tail, since: filter.since };
+        let part = LogRequest { pod, image, previous: self.previous, tail, since: filter.since };
         let lines = self.cluster.log_lines(self.namespace, &part).await.map_err(io::Error::other)?;
-        Ok(Reader { lines: lines.fuse(), entries: Entries::of(*myid, pod, self.previous), lines_read: 0 })
+        Ok(Reader { lines: lines.fuse(), entries: EntryParser::new(*myid, pod, self.previous), lines_read: 0 })
     }
 
     /// Returns the newest matching entries, up to one more than a page holds.
-    pub async fn newest(&self, filter: &Filter) -> io::Result<Vec<LogEntry>> {
+    pub async fn read_newest(&self, filter: &Filter) -> io::Result<Vec<LogEntry>> {
         let mut newest = VecDeque::new();
-        for tail in [NEAR, 10 * NEAR, FAR] {
+        for tail in [INITIAL_TAIL_LINES, 10 * INITIAL_TAIL_LINES, MAX_TAIL_LINES] {
             newest.clear();
             let mut reader = self.open(filter, tail).await?;
             while let Some(entry) = reader.next(filter).await? {
@@ -69,10 +69,10 @@ impl Reader {
         while let Some(line) = self.lines.try_next().await? {
             self.lines_read += 1;
             tokio::task::consume_budget().await;
-            if let Some(entry) = self.entries.push(&line).filter(|entry| filter.takes(entry)) {
+            if let Some(entry) = self.entries.push(&line).filter(|entry| filter.matches(entry)) {
                 return Ok(Some(entry));
             }
         }
-        Ok(self.entries.end().filter(|entry| filter.takes(entry)))
+        Ok(self.entries.flush().filter(|entry| filter.matches(entry)))
     }
 }

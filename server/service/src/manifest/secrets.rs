@@ -2,22 +2,23 @@
 
 use std::mem;
 
-use menagerie_zookeeper::log::{MASK, masked};
+use menagerie_zookeeper::log::{MASK, mask_secrets};
 use serde_json::Value;
 
 /// Endings of keys that refer to a secret instead of holding one.
-const REFERENCES: [&str; 6] = ["name", "ref", "class", "path", "file", "location"];
+const REFERENCE_SUFFIXES: [&str; 6] = ["name", "ref", "class", "path", "file", "location"];
 
 /// Masks every string as a log line would be, together with the key or the arguments before it.
 pub fn mask(value: &mut Value) {
     match value {
-        Value::String(text) => *text = text.split('\n').map(masked).collect::<Vec<_>>().join("\n"),
+        Value::String(text) => *text = text.split('\n').map(mask_secrets).collect::<Vec<_>>().join("\n"),
         Value::Array(items) => {
             // The two preceding arguments, enough to recognise `addauth digest`.
             let mut before: [String; 2] = Default::default();
             for item in items {
                 let text = item.as_str().unwrap_or_default().to_owned();
-                let is_secret = !text.is_empty() && !masked(&format!(" {} {} {text}", before[0], before[1])).ends_with(&masked(&text));
+                let is_secret =
+                    !text.is_empty() && !mask_secrets(&format!(" {} {} {text}", before[0], before[1])).ends_with(&mask_secrets(&text));
                 if is_secret {
                     *item = MASK.into()
                 } else {
@@ -50,11 +51,11 @@ fn is_secret_header(name: &str) -> bool {
 
 fn holds_secret(key: &str) -> bool {
     let lowercase = key.to_ascii_lowercase();
-    !REFERENCES.iter().any(|ending| lowercase.ends_with(ending)) && is_secret_after(&format!("{key}="))
+    !REFERENCE_SUFFIXES.iter().any(|ending| lowercase.ends_with(ending)) && is_secret_after(&format!("{key}="))
 }
 
 fn is_secret_after(prefix: &str) -> bool {
-    masked(&format!("{prefix}value")).ends_with(MASK)
+    mask_secrets(&format!("{prefix}value")).ends_with(MASK)
 }
 
 #[cfg(test)]
@@ -78,8 +79,8 @@ mod tests {
         mask(&mut manifest);
         let text = manifest.to_string();
         assert!(!text.contains("hunter2"), "{text}");
-        for kept in ["exec zkServer.sh", "-Xmx1g", "-m", "2000", "ANYTHING", "zk-tls"] {
-            assert!(text.contains(kept), "{kept} in {text}");
+        for unmasked in ["exec zkServer.sh", "-Xmx1g", "-m", "2000", "ANYTHING", "zk-tls"] {
+            assert!(text.contains(unmasked), "{unmasked} in {text}");
         }
     }
 }

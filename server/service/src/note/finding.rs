@@ -1,7 +1,7 @@
 //! Lists and accepts findings across the fleet. An acceptance is audited, and has a reason and an expiry date.
 
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
@@ -14,60 +14,61 @@ use menagerie_model::{
 use menagerie_store::AuditIntent;
 use serde_json::json;
 
-use crate::{Services, access::check::days, operation::checked};
+use crate::{Services, access::validate::days, operation::validate_reason};
 
 impl Services {
     /// Lists the findings of the ensembles visible to the caller.
-    pub fn list_findings(&self, cx: &OpContext) -> FindingsPage {
+    pub fn list_findings(&self, cx: &RequestContext) -> FindingsPage {
         let (rights, now) = (cx.rights(), self.clock.now());
-        let statuses = self.visible(&rights.scopes(Verb::View));
+        let statuses = self.visible_statuses(&rights.scopes(Verb::View));
         let accepted = self.notes.accepted.borrow().clone();
-        let counts = |name: &EnsembleName, finding: &_| !accepted.iter().any(|accepted| accepted.covers(name, finding, now));
-        let may = |name: &EnsembleName| rights.may(Verb::Configure, name);
-        let groups = menagerie_state::found::findings(&statuses, counts, may);
-        let seen = accepted.iter().filter(|accepted| accepted.until > now && rights.may(Verb::View, &accepted.ensemble));
-        let accepted = seen.map(|accepted| (accepted.clone(), may(&accepted.ensemble))).collect();
+        let is_open = |name: &EnsembleName, finding: &_| !accepted.iter().any(|accepted| accepted.covers(name, finding, now));
+        let may_accept = |name: &EnsembleName| rights.may(Verb::Configure, name);
+        let groups = menagerie_state::finding_groups::group_by_kind(&statuses, is_open, may_accept);
+        let visible = accepted.iter().filter(|accepted| accepted.until > now && rights.may(Verb::View, &accepted.ensemble));
+        let accepted = visible.map(|accepted| (accepted.clone(), may_accept(&accepted.ensemble))).collect();
         FindingsPage { groups, accepted, ensembles: statuses.len() as u32, now }
     }
 
     /// Returns an ensemble's unexpired acceptances.
-    pub(crate) fn accepted_of(&self, name: &EnsembleName) -> Vec<Acceptance> {
+    pub(crate) fn accepted_findings(&self, name: &EnsembleName) -> Vec<Acceptance> {
         let now = self.clock.now();
         self.notes.accepted.borrow().iter().filter(|accepted| accepted.until > now && accepted.ensemble == *name).cloned().collect()
     }
 
     /// Accepts one of an ensemble's current findings.
-    pub async fn accept_finding(&self, cx: &OpContext, name: &EnsembleName, form: &AcceptForm) -> Result<()> {
+    pub async fn accept_finding(&self, cx: &RequestContext, name: &EnsembleName, form: &AcceptForm) -> Result<()> {
         cx.authorize(Verb::Configure, name)?;
         let status = self.status_of(name)?;
-        let has = status.findings.iter().any(|finding| finding.kind() == form.kind && finding.can_be_accepted());
-        if !has {
-            return Err(unknown(&form.kind, "This ensemble has no such finding that can be accepted."));
+        let is_acceptable = status.findings.iter().any(|finding| finding.kind() == form.kind && finding.can_be_accepted());
+        if !is_acceptable {
+            return Err(unknown_finding(&form.kind, "This ensemble has no such finding that can be accepted."));
         }
-        let (reason, days) = (checked(&form.reason)?, days(&form.days)?);
+        let (reason, days) = (validate_reason(&form.reason)?, days(&form.days)?);
         let now = self.clock.now();
         let until = now.plus_ms(i64::from(days) * DAY);
         let accepted =
             Acceptance { ensemble: name.clone(), kind: form.kind.clone(), reason: reason.to_owned(), by: cx.actor.clone(), until };
         let after = json!({ "finding": form.kind, "until": until.rfc3339() });
-        let intent = AuditIntent::new(cx, AuditAction::AcceptFinding, now).on(name).because(reason).changing(None, Some(after));
+        let intent =
+            AuditIntent::new(cx, AuditAction::AcceptFinding, now).with_ensemble(name).with_reason(reason).with_change(None, Some(after));
         self.store.accept_finding(&accepted, &intent).await?;
         self.refresh_notes().await
     }
 
     /// Withdraws the acceptance of a finding.
-    pub async fn reopen_finding(&self, cx: &OpContext, name: &EnsembleName, kind: &str) -> Result<()> {
+    pub async fn reopen_finding(&self, cx: &RequestContext, name: &EnsembleName, kind: &str) -> Result<()> {
         cx.authorize(Verb::Configure, name)?;
         let before = json!({ "finding": kind });
-        let intent = AuditIntent::new(cx, AuditAction::ReopenFinding, self.clock.now()).on(name).changing(Some(before), None);
+        let intent = AuditIntent::new(cx, AuditAction::ReopenFinding, self.clock.now()).with_ensemble(name).with_change(Some(before), None);
         if !self.store.reopen_finding(name, kind, &intent).await? {
-            return Err(unknown(kind, "It was not accepted."));
+            return Err(unknown_finding(kind, "It was not accepted."));
         }
         self.refresh_notes().await
     }
 }
 
-fn unknown(kind: &str, why: &str) -> Error {
+fn unknown_finding(kind: &str, reason: &str) -> Error {
     let name = "kind".into();
-    Error::new(AppError::BadParameter { name, why: why.into() }, format!("could not find the finding `{kind}`"))
+    Error::new(AppError::BadParameter { name, reason: reason.into() }, format!("could not find the finding `{kind}`"))
 }

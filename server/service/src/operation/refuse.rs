@@ -1,6 +1,6 @@
 //! Audits refused requests with the kind of refusal. A failure to audit never replaces the original error.
 
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{EnsembleName, OperationId, action::ActionKind, audit::AuditAction, error::AppError, plan::Plan};
 use menagerie_store::AuditIntent;
 use serde_json::json;
@@ -10,33 +10,40 @@ use crate::Services;
 
 impl Services {
     /// Audits `result` if it is a refusal, and returns it. An accepted request was audited with its operation.
-    pub(crate) async fn audited(
+    pub(crate) async fn audit_refused_request(
         &self,
-        cx: &OpContext,
+        cx: &RequestContext,
         action: ActionKind,
         name: &EnsembleName,
         reason: &str,
-        asked: Result<OperationId>,
+        result: Result<OperationId>,
     ) -> Result<OperationId> {
         // Permission denials are audited by the authorisation check.
-        let refused = asked.as_ref().err().filter(|refused| !matches!(refused.kind, AppError::Forbidden { .. }));
-        if let Some(refused) = refused {
-            let intent = self.intent(cx, action, name, reason, None);
+        let refusal = result.as_ref().err().filter(|refusal| !matches!(refusal.kind, AppError::Forbidden { .. }));
+        if let Some(refusal) = refusal {
+            let intent = self.operation_audit_intent(cx, action, name, reason, None);
             // Nothing was changed, so a missing record is harmless. The likeliest refusal is that Postgres is unavailable.
-            if let Err(error) = self.store.record_refused(&intent, refused.kind.key()).await {
-                error!(request_id = cx.request_id, error = %error, "could not record that a request was refused ({})", refused.kind.key());
+            if let Err(error) = self.store.record_refused(&intent, refusal.kind.key()).await {
+                error!(request_id = cx.request_id, error = %error, "could not record that a request was refused ({})", refusal.kind.key());
             }
         }
-        asked
+        result
     }
 
     /// Builds a request's audit record, with the sizes before and after and the confirmed fingerprint.
-    pub(super) fn intent(&self, cx: &OpContext, action: ActionKind, name: &EnsembleName, reason: &str, plan: Option<&Plan>) -> AuditIntent {
-        let intent = AuditIntent::new(cx, audit_action(action), self.clock.now()).on(name).because(reason);
+    pub(super) fn operation_audit_intent(
+        &self,
+        cx: &RequestContext,
+        action: ActionKind,
+        name: &EnsembleName,
+        reason: &str,
+        plan: Option<&Plan>,
+    ) -> AuditIntent {
+        let intent = AuditIntent::new(cx, audit_action(action), self.clock.now()).with_ensemble(name).with_reason(reason);
         let Some(plan) = plan else { return intent };
-        let size = |strip: &menagerie_model::Strip| strip.voters.len();
+        let size = |bar: &menagerie_model::QuorumBar| bar.voters.len();
         AuditIntent {
-            before: Some(json!({"voters": size(&plan.now), "uid": plan.uid, "resource_version": plan.seen}).to_string()),
+            before: Some(json!({"voters": size(&plan.now), "uid": plan.uid, "resource_version": plan.observed_version}).to_string()),
             after: Some(json!({"voters": size(&plan.after), "plan": plan.fingerprint, "intent": plan.intent}).to_string()),
             ..intent
         }

@@ -5,17 +5,17 @@
 mod metadata;
 mod objects;
 
-use menagerie_model::package::{PackageCheck, PackageFault, PackageWrong};
+use menagerie_model::package::{PackageCheck, PackageError, PackageErrorKind};
 use objects::Object;
 use sha2::{Digest, Sha256};
 
 use super::archive::{self, Files};
 
 /// A Secret holds 1 MiB, and its names need a little of that.
-const SECRET: usize = 1_000_000;
+const MAX_SECRET_BYTES: usize = 1_000_000;
 
 /// The result of a check, with the archive for the Secret. The archive is empty if it could not be built.
-pub struct Checked {
+pub struct CheckedPackage {
     pub check: PackageCheck,
     pub archive: Vec<u8>,
     /// The names of the baselines from which ensembles can be created.
@@ -23,25 +23,25 @@ pub struct Checked {
 }
 
 /// Checks an archive in isolation, without regard to the packages already on a cluster.
-pub fn check(archive: &[u8]) -> Checked {
-    let mut checked = Checked { check: PackageCheck::default(), archive: Vec::new(), baselines: Vec::new() };
-    match archive::open(archive) {
-        Ok(files) => checked.look(&files),
-        Err(fault) => checked.check.faults.push(fault),
+pub fn check(archive: &[u8]) -> CheckedPackage {
+    let mut checked = CheckedPackage { check: PackageCheck::default(), archive: Vec::new(), baselines: Vec::new() };
+    match archive::unpack(archive) {
+        Ok(files) => checked.inspect(&files),
+        Err(error) => checked.check.errors.push(error),
     }
     checked
 }
 
-impl Checked {
-    fn look(&mut self, files: &Files) {
+impl CheckedPackage {
+    fn inspect(&mut self, files: &Files) {
         let check = &mut self.check;
         check.files = files.len();
-        let metadata = metadata::read(files, &mut check.faults);
-        let objects = objects::read(files, &mut check.faults);
-        objects::compare(&objects, &mut check.faults);
+        let metadata = metadata::read(files, &mut check.errors);
+        let objects = objects::read(files, &mut check.errors);
+        objects::compare(&objects, &mut check.errors);
         self.baselines = objects.iter().filter(|object| object.kind == objects::BASELINE).map(|object| object.name.clone()).collect();
-        check.brings = objects.iter().filter(|object| !object.is_definition()).map(Object::title).collect();
-        check.definitions = objects.iter().filter_map(Object::definition).collect();
+        check.objects = objects.iter().filter(|object| !object.is_crd()).map(Object::title).collect();
+        check.definitions = objects.iter().filter_map(Object::crd_name).collect();
         if let Some(metadata) = metadata {
             let root = format!("{}-{}", metadata.component, metadata.version);
             check.name = root.to_lowercase();
@@ -51,28 +51,28 @@ impl Checked {
     }
 
     fn pack(&mut self, root: &str, files: &Files) {
-        let whole = |wrong| PackageFault { file: String::new(), wrong };
-        match archive::packed(root, files) {
-            Ok(packed) if packed.len() <= SECRET => {
+        let archive_error = |problem| PackageError { file: String::new(), kind: problem };
+        match archive::pack(root, files) {
+            Ok(packed) if packed.len() <= MAX_SECRET_BYTES => {
                 self.check.packed = packed.len();
                 self.check.sha256 = hex::encode(Sha256::digest(&packed));
                 self.archive = packed;
             }
-            Ok(_) => self.check.faults.push(whole(PackageWrong::TooLargeForASecret { most: SECRET })),
-            Err(error) => self.check.faults.push(whole(PackageWrong::Unreadable { why: error.to_string() })),
+            Ok(_) => self.check.errors.push(archive_error(PackageErrorKind::TooLargeForASecret { max: MAX_SECRET_BYTES })),
+            Err(error) => self.check.errors.push(archive_error(PackageErrorKind::Unreadable { why: error.to_string() })),
         }
     }
 }
 
 /// Returns a file's text and its parsed YAML.
-fn document(path: &str, bytes: &[u8]) -> Result<(String, serde_json::Value), PackageFault> {
-    let at = |wrong| PackageFault { file: path.to_owned(), wrong };
-    let text = std::str::from_utf8(bytes).map_err(|_| at(PackageWrong::NotText))?;
-    let read = serde_saphyr::from_str(text).map_err(|error| {
-        let said = error.to_string();
-        at(PackageWrong::NotYaml { why: said.lines().next().unwrap_or_default().chars().take(200).collect() })
+fn parse_yaml(path: &str, bytes: &[u8]) -> Result<(String, serde_json::Value), PackageError> {
+    let file_error = |problem| PackageError { file: path.to_owned(), kind: problem };
+    let text = std::str::from_utf8(bytes).map_err(|_| file_error(PackageErrorKind::NotText))?;
+    let value = serde_saphyr::from_str(text).map_err(|error| {
+        let message = error.to_string();
+        file_error(PackageErrorKind::NotYaml { why: message.lines().next().unwrap_or_default().chars().take(200).collect() })
     })?;
-    Ok((text.to_owned(), read))
+    Ok((text.to_owned(), value))
 }
 
 #[cfg(test)]

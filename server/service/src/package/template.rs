@@ -1,34 +1,34 @@
 //! Checks the syntax of Go templates: every action is closed and every block has its `end`. Only OpenSaola can evaluate them.
 
-use menagerie_model::package::TemplateFault;
+use menagerie_model::package::TemplateError;
 
 const BLOCKS: [&str; 5] = ["if", "range", "with", "define", "block"];
 /// The number of characters quoted from an unclosed action.
-const SHOWN: usize = 40;
+const EXCERPT_LEN: usize = 40;
 
 /// Returns the first syntax error.
-pub fn fault(text: &str) -> Option<TemplateFault> {
+pub fn find_error(text: &str) -> Option<TemplateError> {
     let mut open: Vec<&str> = Vec::new();
     let mut rest = text;
     while let Some((_, after)) = rest.split_once("{{") {
-        let Some(length) = length(after) else {
-            return Some(TemplateFault::Open { text: after.chars().take(SHOWN).collect() });
+        let Some(length) = action_len(after) else {
+            return Some(TemplateError::Open { text: after.chars().take(EXCERPT_LEN).collect() });
         };
         let action = after[..length].trim_start_matches('-').trim_start();
         let word = action.split(|c: char| !c.is_ascii_alphabetic()).next().unwrap_or_default();
         match word {
             block if BLOCKS.contains(&block) => open.push(block),
-            "end" if open.pop().is_none() => return Some(TemplateFault::Stray { word: word.to_owned() }),
-            "else" if open.is_empty() => return Some(TemplateFault::Stray { word: word.to_owned() }),
+            "end" if open.pop().is_none() => return Some(TemplateError::Stray { word: word.to_owned() }),
+            "else" if open.is_empty() => return Some(TemplateError::Stray { word: word.to_owned() }),
             _ => {}
         }
         rest = &after[length + 2..];
     }
-    open.pop().map(|word| TemplateFault::NoEnd { word: word.to_owned() })
+    open.pop().map(|word| TemplateError::NoEnd { word: word.to_owned() })
 }
 
 /// Returns the offset of an action's closing braces, skipping any in strings and comments.
-fn length(action: &str) -> Option<usize> {
+fn action_len(action: &str) -> Option<usize> {
     let bytes = action.as_bytes();
     let comment = action.trim_start_matches('-').trim_start();
     let mut at = if comment.starts_with("/*") { action.find("*/")? + 2 } else { 0 };
@@ -36,7 +36,7 @@ fn length(action: &str) -> Option<usize> {
         match bytes[at] {
             b'}' if bytes.get(at + 1) == Some(&b'}') => return Some(at),
             b'`' => at += 1 + action[at + 1..].find('`')? + 1,
-            quote @ (b'"' | b'\'') => at = closed(bytes, at + 1, quote)?,
+            quote @ (b'"' | b'\'') => at = skip_quoted(bytes, at + 1, quote)?,
             _ => at += 1,
         }
     }
@@ -44,7 +44,7 @@ fn length(action: &str) -> Option<usize> {
 }
 
 /// Returns the offset after the closing quote.
-fn closed(bytes: &[u8], from: usize, quote: u8) -> Option<usize> {
+fn skip_quoted(bytes: &[u8], from: usize, quote: u8) -> Option<usize> {
     let mut at = from;
     while let Some(&byte) = bytes.get(at) {
         match byte {
@@ -74,20 +74,20 @@ mod tests {
             "{{/* a comment with {{ and 'quotes */}}{{- /* another }} */ -}}",
             "{{ $x := 1 }}{{ template \"t\" }}{{ ending }}",
         ] {
-            assert_eq!(fault(text), None, "{text}");
+            assert_eq!(find_error(text), None, "{text}");
         }
     }
 
     #[test]
     fn unbalanced_templates_are_reported() {
-        let stray = |word: &str| Some(TemplateFault::Stray { word: word.into() });
-        let no_end = |word: &str| Some(TemplateFault::NoEnd { word: word.into() });
-        assert_eq!(fault("a {{ .x"), Some(TemplateFault::Open { text: " .x".into() }));
-        assert!(matches!(fault("{{ \"a }}"), Some(TemplateFault::Open { .. })));
-        assert!(matches!(fault("{{ `a }}"), Some(TemplateFault::Open { .. })));
-        assert_eq!(fault("{{ if .x }}"), no_end("if"));
-        assert_eq!(fault("{{ if .x }}{{ range .y }}{{ end }}"), no_end("if"));
-        assert_eq!(fault("{{ end }}"), stray("end"));
-        assert_eq!(fault("{{ if .x }}{{ end }}{{ else }}"), stray("else"));
+        let stray = |word: &str| Some(TemplateError::Stray { word: word.into() });
+        let no_end = |word: &str| Some(TemplateError::NoEnd { word: word.into() });
+        assert_eq!(find_error("a {{ .x"), Some(TemplateError::Open { text: " .x".into() }));
+        assert!(matches!(find_error("{{ \"a }}"), Some(TemplateError::Open { .. })));
+        assert!(matches!(find_error("{{ `a }}"), Some(TemplateError::Open { .. })));
+        assert_eq!(find_error("{{ if .x }}"), no_end("if"));
+        assert_eq!(find_error("{{ if .x }}{{ range .y }}{{ end }}"), no_end("if"));
+        assert_eq!(find_error("{{ end }}"), stray("end"));
+        assert_eq!(find_error("{{ if .x }}{{ end }}{{ else }}"), stray("else"));
     }
 }

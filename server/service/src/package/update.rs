@@ -3,82 +3,92 @@
 use std::sync::Arc;
 
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_kubernetes::Cluster;
 use menagerie_model::{EnsembleName, Verb, audit::AuditAction, error::AppError, package::PackageUpdate};
 use serde_json::json;
 
-use super::{Settled, refused, settle};
-use crate::{Services, recorded::Change};
+use super::{ChangeOutcome, map_write_error, wait};
+use crate::{Services, audited::Change};
 
 /// The user's confirmation of a package update.
 #[derive(Clone, Copy, Debug)]
-pub struct ConfirmedUpdate<'a> {
+pub struct UpdateConfirmation<'a> {
     /// Whether to cancel the pending update.
-    pub takes_back: bool,
+    pub cancel: bool,
     pub reason: &'a str,
     /// The resource version that the user reviewed. `None` accepts the current one.
-    pub seen: Option<&'a str>,
+    pub reviewed_version: Option<&'a str>,
 }
 
 impl Services {
     /// Plans a package update or, by default if one is stuck, its cancellation.
-    pub fn plan_package_update(&self, cx: &OpContext, name: &EnsembleName, takes_back: Option<bool>) -> Result<PackageUpdate> {
+    pub fn plan_package_update(&self, cx: &RequestContext, name: &EnsembleName, cancel: Option<bool>) -> Result<PackageUpdate> {
         cx.authorize(Verb::Upgrade, name)?;
         self.status_of(name)?;
         let cluster = self.cluster(&name.cluster)?;
-        let named = cluster.package_of(name).unwrap_or_default();
+        let current = cluster.ensemble_package(name).unwrap_or_default();
         let (to, version) = cluster.enabled_package().unwrap_or_default();
         let update = PackageUpdate {
             ensemble: name.clone(),
-            from: named.package,
+            from: current.package,
             to,
             version,
-            asked: named.asked,
-            said: named.said,
-            obstacle: None,
-            seen: named.resource_version,
+            pending_version: current.requested_version,
+            message: current.error,
+            blocker: None,
+            observed_version: current.resource_version,
         };
-        let wish = takes_back.unwrap_or(update.takes_back());
-        Ok(update.wishing(wish))
+        let should_cancel = cancel.unwrap_or(update.is_pending());
+        Ok(update.with_blocker(should_cancel))
     }
 
     /// Requests or cancels a package update.
-    pub async fn update_package(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName, confirmed: ConfirmedUpdate<'_>) -> Result<Settled> {
-        let action = if confirmed.takes_back { AuditAction::CancelPackageUpdate } else { AuditAction::UpdatePackage };
-        let refusal = Change { action, reason: confirmed.reason, ensemble: Some(name), about: json!({}) };
-        let update = self.refusal_recorded(cx, &refusal, self.ready_to_update(cx, name, confirmed)).await?;
-        let about = json!({"from": update.from, "to": update.to, "asked": update.asked});
+    pub async fn update_package(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        confirmation: UpdateConfirmation<'_>,
+    ) -> Result<ChangeOutcome> {
+        let action = if confirmation.cancel { AuditAction::CancelPackageUpdate } else { AuditAction::UpdatePackage };
+        let change = Change { action, reason: confirmation.reason, ensemble: Some(name), details: json!({}) };
+        let update = self.audit_refused_change(cx, &change, self.validate_package_update(cx, name, confirmation)).await?;
+        let details = json!({"from": update.from, "to": update.to, "asked": update.pending_version});
         let cluster = self.cluster(&name.cluster)?.clone();
-        let act = carried_out(cluster, update, confirmed.takes_back);
-        self.recorded(cx, &Change { about, ..refusal }, act).await
+        let task = execute(cluster, update, confirmation.cancel);
+        self.run_audited(cx, &Change { details, ..change }, task).await
     }
 
-    fn ready_to_update(&self, cx: &OpContext, name: &EnsembleName, confirmed: ConfirmedUpdate<'_>) -> Result<PackageUpdate> {
-        let update = self.plan_package_update(cx, name, Some(confirmed.takes_back))?;
-        let what = || format!("could not change the package of ensemble `{name}`");
-        if let Some(obstacle) = update.obstacle.clone() {
-            return Err(Error::new(AppError::PackageBlocked { obstacle }, what()));
+    fn validate_package_update(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        confirmation: UpdateConfirmation<'_>,
+    ) -> Result<PackageUpdate> {
+        let update = self.plan_package_update(cx, name, Some(confirmation.cancel))?;
+        let message = || format!("could not change the package of ensemble `{name}`");
+        if let Some(blocker) = update.blocker.clone() {
+            return Err(Error::new(AppError::PackageBlocked { blocker }, message()));
         }
         // Cancelling stays possible, because the stuck update may be what blocks the operation.
-        if let Some(operation) = self.running_on(name).filter(|_| !confirmed.takes_back) {
-            return Err(Error::new(AppError::Busy { operation }, what()));
+        if let Some(operation) = self.running_operation(name).filter(|_| !confirmation.cancel) {
+            return Err(Error::new(AppError::Busy { operation }, message()));
         }
-        if confirmed.seen.is_some_and(|seen| seen != update.seen) {
-            return Err(Error::new(AppError::PlanOutdated, what()));
+        if confirmation.reviewed_version.is_some_and(|reviewed_version| reviewed_version != update.observed_version) {
+            return Err(Error::new(AppError::PlanOutdated, message()));
         }
         Ok(update)
     }
 }
 
-async fn carried_out(cluster: Arc<Cluster>, update: PackageUpdate, takes_back: bool) -> Result<Settled> {
-    let version = Some(update.version.as_str()).filter(|_| !takes_back);
-    let asked = cluster.ask_package_update(&update.ensemble, version, &update.seen).await;
-    asked.map_err(|error| refused(&cluster, &update.from, error))?;
+async fn execute(cluster: Arc<Cluster>, update: PackageUpdate, cancel: bool) -> Result<ChangeOutcome> {
+    let version = Some(update.version.as_str()).filter(|_| !cancel);
+    let result = cluster.request_package_update(&update.ensemble, version, &update.observed_version).await;
+    result.map_err(|error| map_write_error(&cluster, &update.from, error))?;
     match version {
-        Some(version) => settle::updated(&cluster, &update.ensemble, version).await,
-        None => settle::taken_back(&cluster, &update.ensemble).await,
+        Some(version) => wait::until_updated(&cluster, &update.ensemble, version).await,
+        None => wait::until_cancelled(&cluster, &update.ensemble).await,
     }
 }

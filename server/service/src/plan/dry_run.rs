@@ -1,14 +1,14 @@
 //! Dry-runs a plan's first write, so that permission, admission and field ownership errors appear before confirmation.
 
 use menagerie_core::error::Result;
-use menagerie_kubernetes::{ImagePlace, RestartOrder, StopOrder, StopPlace, WriteError};
+use menagerie_kubernetes::{ImageTarget, RestartRequest, StopCommand, StopTarget, WriteError};
 use menagerie_model::{
     action::{
         pod_template::{PodChange, PodObject},
         setting::{SettingChange, SettingsObject},
     },
     kubernetes::manifest::ObjectRef,
-    plan::{Guard, GuardFact, Intent, Plan, RestartTrigger, Step, configure::timing},
+    plan::{Guard, GuardFact, Intent, Plan, RestartTrigger, Step, configure::check_timing},
 };
 
 use crate::Services;
@@ -19,104 +19,108 @@ impl Services {
         let cluster = self.cluster(&plan.ensemble.cluster)?;
         let name = &plan.ensemble;
         let first = plan.steps.iter().find_map(|planned| match &planned.step {
-            Step::RestartMember { pod, uid, .. } => Some(First::Pod(pod.clone(), uid.clone())),
-            Step::StartMember { myid, .. } => Some(First::Replicas(u16::from(*myid))),
-            Step::StopMember { myid, .. } => Some(First::Replicas(u16::from(*myid).saturating_sub(1))),
-            Step::GrowByOwner { members, .. } | Step::ShrinkByOwner { members, .. } => Some(First::Owner(*members)),
-            Step::DeleteObject { object, .. } => Some(First::Delete(object.clone())),
-            Step::WriteImage { image, .. } => Some(First::Image(image.clone())),
-            Step::PutImageBack { image, .. } => Some(First::Back(image.clone())),
-            Step::WriteSettings { object } => Some(First::Settings(object.clone(), changes(&plan.intent).to_vec())),
-            Step::WritePodTemplate { object } => Some(First::PodTemplate(object.clone())),
+            Step::RestartMember { pod, uid, .. } => Some(FirstWrite::Pod(pod.clone(), uid.clone())),
+            Step::StartMember { myid, .. } => Some(FirstWrite::Replicas(u16::from(*myid))),
+            Step::StopMember { myid, .. } => Some(FirstWrite::Replicas(u16::from(*myid).saturating_sub(1))),
+            Step::GrowByOwner { members, .. } | Step::ShrinkByOwner { members, .. } => Some(FirstWrite::OwnerSize(*members)),
+            Step::DeleteObject { object, .. } => Some(FirstWrite::Delete(object.clone())),
+            Step::WriteImage { image, .. } => Some(FirstWrite::Image(image.clone())),
+            Step::RestoreImage { image, .. } => Some(FirstWrite::ImageRollback(image.clone())),
+            Step::WriteSettings { object } => Some(FirstWrite::Settings(object.clone(), setting_changes(&plan.intent).to_vec())),
+            Step::WritePodTemplate { object } => Some(FirstWrite::PodTemplate(object.clone())),
             Step::StopAll { members, .. } => {
-                Some(First::Stop(StopOrder::Stop { members: *members, at: plan.planned_at, by: String::new() }))
+                Some(FirstWrite::Stop(StopCommand::Stop { members: *members, at: plan.planned_at, by: String::new() }))
             }
-            Step::PutTemplateBack { revision, .. } => Some(First::Template(revision.clone())),
-            Step::PutSettingsBack { object, changes } => Some(First::Settings(object.clone(), changes.clone())),
-            Step::ReplacePods { pods } => pods.first().map(|planned| First::Pod(planned.pod.clone(), planned.uid.clone())),
-            Step::ReplaceMember { lost } => lost.uid.clone().map(|uid| First::Pod(lost.pod.clone(), uid)),
-            Step::TriggerRestart { trigger, .. } => Some(First::Trigger(trigger.clone())),
-            Step::StartAll { members, .. } => Some(First::Stop(StopOrder::Start { members: *members })),
+            Step::RestoreTemplate { revision, .. } => Some(FirstWrite::TemplateRollback(revision.clone())),
+            Step::RestoreSettings { object, changes } => Some(FirstWrite::Settings(object.clone(), changes.clone())),
+            Step::ReplacePods { pods } => pods.first().map(|planned| FirstWrite::Pod(planned.pod.clone(), planned.uid.clone())),
+            Step::ReplaceMember { lost } => lost.uid.clone().map(|uid| FirstWrite::Pod(lost.pod.clone(), uid)),
+            Step::TriggerRestart { trigger, .. } => Some(FirstWrite::Trigger(trigger.clone())),
+            Step::StartAll { members, .. } => Some(FirstWrite::Stop(StopCommand::Start { members: *members })),
             _ => None,
         });
-        let mut times = Vec::new();
-        let answer = match first {
-            Some(First::Pod(pod, uid)) => cluster.delete_pod(&name.namespace, &pod, &uid, true).await.map(|_| ()),
-            Some(First::Replicas(replicas)) => cluster.set_replicas(&name.namespace, &name.name, replicas, &plan.seen, true).await,
-            Some(First::Owner(members)) => match self.present.observed(name).and_then(|observed| observed.size.clone()) {
-                Some(size) => cluster.set_owner_size(&name.namespace, &size, members, &plan.seen, true).await,
-                None => return Ok(()),
-            },
-            Some(First::Delete(object)) => cluster.delete_object(&name.namespace, &object, &plan.uid, true).await.map(|_| ()),
-            Some(First::Image(image)) => match (self.present.observed(name).and_then(|seen| ImagePlace::of(&seen)), &plan.intent) {
-                (Some(place), Intent::Upgrade { version, .. }) => {
-                    cluster.set_image(&name.namespace, &place, (&image, version), &plan.seen, true).await
-                }
-                _ => return Ok(()),
-            },
-            Some(First::Back(image)) => match self.present.observed(name).and_then(|seen| ImagePlace::of(&seen)) {
-                Some(place) => cluster.set_image(&name.namespace, &place, (&image, ""), &plan.seen, true).await,
-                None => return Ok(()),
-            },
-            Some(First::Template(revision)) => {
-                cluster.put_template_back(&name.namespace, &self.stateful_set(name), &revision, &plan.seen, true).await
+        let mut timing_guards = Vec::new();
+        let result = match first {
+            Some(FirstWrite::Pod(pod, uid)) => cluster.delete_pod(&name.namespace, &pod, &uid, true).await.map(|_| ()),
+            Some(FirstWrite::Replicas(replicas)) => {
+                cluster.set_replicas(&name.namespace, &name.name, replicas, &plan.observed_version, true).await
             }
-            Some(First::Settings(object, changes)) => match cluster.settings(&name.namespace, &object).await {
-                Ok(Some(seen)) => {
-                    let data = self.present.board.find(name).and_then(|row| row.status.data_size);
-                    times = timing(object.home, &seen.values, &changes, data);
-                    cluster.write_settings(&name.namespace, &object, &seen, &changes, true).await
-                }
-                Ok(None) => Err(WriteError::Gone { object: object.title() }),
-                Err(error) => Err(error),
-            },
-            Some(First::PodTemplate(object)) => match cluster.pod_template(&name.namespace, &object).await {
-                Ok(Some(seen)) => cluster.write_pod_template(&name.namespace, &object, &seen, fields(&plan.intent), true).await,
-                Ok(None) => Err(WriteError::Gone { object: object.title() }),
-                Err(error) => Err(error),
-            },
-            Some(First::Stop(order)) => match self.present.observed(name).and_then(|seen| StopPlace::of(&seen)) {
-                Some(place) => cluster.set_stop(&name.namespace, &place, &order, &plan.seen, true).await,
+            Some(FirstWrite::OwnerSize(members)) => match self.state.observed(name).and_then(|observed| observed.size.clone()) {
+                Some(size) => cluster.set_owner_size(&name.namespace, &size, members, &plan.observed_version, true).await,
                 None => return Ok(()),
             },
-            Some(First::Trigger(trigger)) => {
+            Some(FirstWrite::Delete(object)) => cluster.delete_object(&name.namespace, &object, &plan.uid, true).await.map(|_| ()),
+            Some(FirstWrite::Image(image)) => {
+                match (self.state.observed(name).and_then(|live| ImageTarget::from_ensemble(&live)), &plan.intent) {
+                    (Some(target), Intent::Upgrade { version, .. }) => {
+                        cluster.set_image(&name.namespace, &target, (&image, version), &plan.observed_version, true).await
+                    }
+                    _ => return Ok(()),
+                }
+            }
+            Some(FirstWrite::ImageRollback(image)) => match self.state.observed(name).and_then(|live| ImageTarget::from_ensemble(&live)) {
+                Some(target) => cluster.set_image(&name.namespace, &target, (&image, ""), &plan.observed_version, true).await,
+                None => return Ok(()),
+            },
+            Some(FirstWrite::TemplateRollback(revision)) => {
+                cluster.restore_template(&name.namespace, &self.stateful_set(name), &revision, &plan.observed_version, true).await
+            }
+            Some(FirstWrite::Settings(object, changes)) => match cluster.settings(&name.namespace, &object).await {
+                Ok(Some(live)) => {
+                    let data = self.state.statuses.find(name).and_then(|row| row.status.data_size);
+                    timing_guards = check_timing(object.source, &live.values, &changes, data);
+                    cluster.write_settings(&name.namespace, &object, &live, &changes, true).await
+                }
+                Ok(None) => Err(WriteError::NotFound { object: object.title() }),
+                Err(error) => Err(error),
+            },
+            Some(FirstWrite::PodTemplate(object)) => match cluster.pod_template(&name.namespace, &object).await {
+                Ok(Some(live)) => cluster.write_pod_template(&name.namespace, &object, &live, pod_changes(&plan.intent), true).await,
+                Ok(None) => Err(WriteError::NotFound { object: object.title() }),
+                Err(error) => Err(error),
+            },
+            Some(FirstWrite::Stop(order)) => match self.state.observed(name).and_then(|live| StopTarget::from_ensemble(&live)) {
+                Some(target) => cluster.set_stop_state(&name.namespace, &target, &order, &plan.observed_version, true).await,
+                None => return Ok(()),
+            },
+            Some(FirstWrite::Trigger(trigger)) => {
                 // No operation has this ID, so no object is named after it.
-                let order = RestartOrder { id: "plan".into(), at: plan.planned_at };
-                match cluster.trigger_at(&name.namespace, &trigger, &order).await {
-                    Ok(Some(seen)) => cluster.set_trigger(&name.namespace, &trigger, &order, &seen, true).await,
-                    Ok(None) => Err(WriteError::Gone { object: trigger.object() }),
+                let order = RestartRequest { id: "plan".into(), at: plan.planned_at };
+                match cluster.fetch_trigger(&name.namespace, &trigger, &order).await {
+                    Ok(Some(live)) => cluster.set_trigger(&name.namespace, &trigger, &order, &live, true).await,
+                    Ok(None) => Err(WriteError::NotFound { object: trigger.object() }),
                     Err(error) => Err(error),
                 }
             }
             None => return Ok(()),
         };
-        times.into_iter().chain([judged(answer)]).for_each(|guard| plan.guard(guard));
+        timing_guards.into_iter().chain([dry_run_guard(result)]).for_each(|guard| plan.add_guard(guard));
         Ok(())
     }
 }
 
-enum First {
+enum FirstWrite {
     Pod(String, String),
     Replicas(u16),
-    Owner(u16),
+    OwnerSize(u16),
     Delete(ObjectRef),
     Image(String),
-    Back(String),
+    ImageRollback(String),
     Settings(SettingsObject, Vec<SettingChange>),
-    Template(String),
+    TemplateRollback(String),
     PodTemplate(PodObject),
-    Stop(StopOrder),
+    Stop(StopCommand),
     Trigger(RestartTrigger),
 }
 
-fn changes(intent: &Intent) -> &[SettingChange] {
+fn setting_changes(intent: &Intent) -> &[SettingChange] {
     match intent {
         Intent::Configure { changes, .. } => changes,
         _ => &[],
     }
 }
 
-fn fields(intent: &Intent) -> &[PodChange] {
+fn pod_changes(intent: &Intent) -> &[PodChange] {
     match intent {
         Intent::PodTemplate { changes } => changes,
         _ => &[],
@@ -125,12 +129,12 @@ fn fields(intent: &Intent) -> &[PodChange] {
 
 /// Turns the result of a dry run into a guard. A conflict passes: the object has changed since it was read, and confirming plans again on
 /// the newer version.
-pub(crate) fn judged(answer: Result<(), WriteError>) -> Guard {
-    match answer {
+pub(crate) fn dry_run_guard(result: Result<(), WriteError>) -> Guard {
+    match result {
         Ok(()) | Err(WriteError::Conflict { .. }) => Guard::passes(GuardFact::DryRun { refused: None }),
-        Err(WriteError::Owned { field, manager, .. }) => Guard::blocks(GuardFact::FieldOwned { field, manager }),
+        Err(WriteError::FieldConflict { field, manager, .. }) => Guard::blocks(GuardFact::FieldOwned { field, manager }),
         Err(WriteError::Refused { message, .. }) => Guard::blocks(GuardFact::DryRun { refused: Some(message) }),
-        Err(error @ (WriteError::Silent { .. } | WriteError::Gone { .. })) => {
+        Err(error @ (WriteError::Unreachable { .. } | WriteError::NotFound { .. })) => {
             Guard::blocks(GuardFact::DryRun { refused: Some(error.to_string()) })
         }
     }

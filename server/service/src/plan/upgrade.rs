@@ -1,6 +1,6 @@
 //! The versions that an ensemble can move to: those configured for its driver. An image never comes from a request.
 
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Verb,
     access::Rights,
@@ -15,32 +15,32 @@ use crate::Services;
 
 impl Services {
     /// Loads the upgrade page, with the offered versions and the implications of each.
-    pub fn get_upgrade(&self, cx: &OpContext, name: &EnsembleName) -> Result<UpgradePage> {
+    pub fn get_upgrade(&self, cx: &RequestContext, name: &EnsembleName) -> Result<UpgradePage> {
         cx.authorize(Verb::View, name)?;
-        let (status, observed) = self.known(name)?;
-        let from = upgrade::from(&status, &observed.served);
+        let (status, observed) = self.ensemble_state(name)?;
+        let from = upgrade::current_version(&status, &observed.last_known_good);
         Ok(UpgradePage {
             name: name.clone(),
             version: status.version.clone(),
-            choices: self.offered(&status).map(|offer| UpgradeChoice::of(&status, from.as_deref(), offer)).collect(),
-            blocked_by: self.in_the_way(&status, &cx.rights(), name),
+            choices: self.offered_versions(&status).map(|offer| UpgradeChoice::new(&status, from.as_deref(), offer)).collect(),
+            blocked_by: self.upgrade_blocker(&status, &cx.rights(), name),
             now: self.clock.now(),
         })
     }
 
     /// Resolves a version to the image for this ensemble.
-    pub(super) fn target(&self, status: &EnsembleStatus, version: &str) -> Target {
+    pub(super) fn upgrade_target(&self, status: &EnsembleStatus, version: &str) -> Target {
         let version = version.trim();
-        let image = self.offered(status).find(|offer| offer.version == version).map(|offer| offer.image.clone());
-        let image_seen = image.as_ref().is_some_and(|image| self.image_seen(&status.name.cluster, image));
+        let image = self.offered_versions(status).find(|offer| offer.version == version).map(|offer| offer.image.clone());
+        let image_seen = image.as_ref().is_some_and(|image| self.is_image_in_use(&status.name.cluster, image));
         Target { version: version.to_owned(), image, image_seen }
     }
 
-    fn offered<'a>(&'a self, status: &'a EnsembleStatus) -> impl Iterator<Item = &'a VersionOffer> {
+    fn offered_versions<'a>(&'a self, status: &'a EnsembleStatus) -> impl Iterator<Item = &'a VersionOffer> {
         self.config.versions.iter().filter(|offer| offer.driver == status.driver)
     }
 
-    fn in_the_way(&self, status: &EnsembleStatus, rights: &Rights, name: &EnsembleName) -> Option<GuardFact> {
+    fn upgrade_blocker(&self, status: &EnsembleStatus, rights: &Rights, name: &EnsembleName) -> Option<GuardFact> {
         if !rights.may(Verb::Upgrade, name) {
             return Some(GuardFact::NotGranted { verb: Verb::Upgrade });
         }

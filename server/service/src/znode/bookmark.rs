@@ -1,16 +1,16 @@
 //! A user's bookmarks in an ensemble. They outlive their znodes, because an ephemeral znode may come back.
 
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{EnsembleName, Verb, znode::ZnodePath};
 use tokio::time::timeout;
 
-use super::{PATIENCE, parse};
+use super::{DATABASE_TIMEOUT, parse_path};
 use crate::Services;
 
 impl Services {
     /// Sets a bookmark, or removes it.
-    pub async fn bookmark_znode(&self, cx: &OpContext, name: &EnsembleName, path: &str, is_set: bool) -> Result<()> {
-        let path = parse(path)?;
+    pub async fn bookmark_znode(&self, cx: &RequestContext, name: &EnsembleName, path: &str, is_set: bool) -> Result<()> {
+        let path = parse_path(path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.status_of(name)?;
         Ok(if is_set {
@@ -21,8 +21,8 @@ impl Services {
     }
 
     /// Returns the bookmarks that the caller may still read, or `None` if Postgres is unavailable.
-    pub(super) async fn bookmarks(&self, cx: &OpContext, name: &EnsembleName) -> Option<Vec<ZnodePath>> {
-        let (all, rights) = (timeout(PATIENCE, self.store.bookmarks(cx.account(), name)).await.ok()?.ok()?, cx.rights());
+    pub(super) async fn bookmarks(&self, cx: &RequestContext, name: &EnsembleName) -> Option<Vec<ZnodePath>> {
+        let (all, rights) = (timeout(DATABASE_TIMEOUT, self.store.bookmarks(cx.account(), name)).await.ok()?.ok()?, cx.rights());
         Some(all.into_iter().filter(|path| rights.may_at(Verb::ZnodeRead, name, path)).collect())
     }
 }

@@ -5,10 +5,10 @@ use std::collections::HashMap;
 use menagerie_model::{EnsembleName, znode::ZnodePath};
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{Counter, Found, Write},
+    znodes::{Counter, WalkEntry, Write},
 };
 
-use super::Trouble;
+use super::ZnodeAccessError;
 use crate::Services;
 
 /// The maximum number of counter increments (steps) per request, across all parents. Each step costs two ZooKeeper operations.
@@ -26,18 +26,18 @@ fn spend(budget: &mut u32, steps: u32) -> bool {
 }
 
 /// Returns the parents whose steps don't fit in the budget of one request.
-pub fn unaffordable<'a>(steps: impl IntoIterator<Item = (&'a ZnodePath, u32)>) -> Vec<ZnodePath> {
+pub fn over_budget<'a>(steps: impl IntoIterator<Item = (&'a ZnodePath, u32)>) -> Vec<ZnodePath> {
     let mut budget = MAX_STEPS;
     steps.into_iter().filter(|(_, steps)| !spend(&mut budget, *steps)).map(|(parent, _)| parent.clone()).collect()
 }
 
 /// Returns the parents whose counters a copy of this tree would lose.
-pub fn lost_by_copy(tree: &[Found]) -> Vec<ZnodePath> {
-    unaffordable(tree.iter().map(|found| (&found.path, found.stat.sequence().saturating_sub(found.stat.num_children.unsigned_abs()))))
+pub fn lost_by_copy(tree: &[WalkEntry]) -> Vec<ZnodePath> {
+    over_budget(tree.iter().map(|found| (&found.path, found.stat.next_sequence().saturating_sub(found.stat.num_children.unsigned_abs()))))
 }
 
 /// Returns the counters of the znodes that these writes create.
-pub fn of_writes(writes: &[Write]) -> impl Iterator<Item = Counter> {
+pub fn from_writes(writes: &[Write]) -> impl Iterator<Item = Counter> {
     writes.iter().filter_map(|write| match write {
         Write::Create { path, sequence: Some(next @ 1..), .. } => Some(Counter { parent: path.clone(), next: *next }),
         _ => None,
@@ -45,7 +45,7 @@ pub fn of_writes(writes: &[Write]) -> impl Iterator<Item = Counter> {
 }
 
 /// Returns how many steps each counter will still be behind after the writes.
-pub(crate) async fn missing_after(session: &Session, counters: &[Counter], writes: &[Write]) -> Result<Vec<u32>, Trouble> {
+pub(crate) async fn missing_after(session: &Session, counters: &[Counter], writes: &[Write]) -> Result<Vec<u32>, ZnodeAccessError> {
     let mut children: HashMap<ZnodePath, u32> = HashMap::new();
     for parent in writes.iter().filter(|write| matches!(write, Write::Create { .. })).filter_map(|write| write.path().parent()) {
         *children.entry(parent).or_default() += 1;
@@ -81,7 +81,7 @@ impl Services {
         behind
     }
 
-    async fn advance(&self, name: &EnsembleName, session: &Session, counter: &Counter, steps: u32) -> Result<bool, Trouble> {
+    async fn advance(&self, name: &EnsembleName, session: &Session, counter: &Counter, steps: u32) -> Result<bool, ZnodeAccessError> {
         if steps > 1_000 {
             self.learn_limit(name, session, TRANSACTION_BYTES).await?;
         }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
     access::Rights,
@@ -12,15 +12,16 @@ use menagerie_zookeeper::znodes::Walk;
 use tokio::time::sleep;
 
 use super::{
-    Trouble, is_of_user, parse, parse_cursor,
-    piece::{Piece, Record, piece},
-    route::{OF_BACKUPS, everywhere},
+    ZnodeAccessError,
+    batch::{Batch, Record, read_batch},
+    names_user, parse_cursor, parse_path,
+    route::{BACKUP_ROLES, global_rights},
 };
 use crate::Services;
 
 /// The number of attempts per batch, and the delay between them.
-const TRIES: u8 = 5;
-const AGAIN: Duration = Duration::from_secs(3);
+const MAX_ATTEMPTS: u8 = 5;
+const RETRY_DELAY: Duration = Duration::from_secs(3);
 
 /// An export in progress.
 pub struct Export {
@@ -33,55 +34,59 @@ pub struct Export {
 
 impl Services {
     /// Starts an export at `from`, or resumes one after the path `after`.
-    pub async fn export_znodes(&self, cx: &OpContext, name: &EnsembleName, from: &str, after: &str) -> Result<Export> {
-        let root = parse(from)?;
+    pub async fn export_znodes(&self, cx: &RequestContext, name: &EnsembleName, from: &str, after: &str) -> Result<Export> {
+        let root = parse_path(from)?;
         cx.authorize_at(Verb::ZnodeRead, name, &root)?;
         self.status_of(name)?;
         let last = if after.is_empty() { None } else { Some(parse_cursor(after)?) };
         // A mistyped path must not look like an empty tree.
-        self.session_of(cx, name, &root).await?.stat(&root).await.map_err(|error| Trouble::from(error).into_error(name, &root))?;
-        Ok(Export { root, last, ..Export::of(name.clone()) })
+        self.require_session(cx, name, &root)
+            .await?
+            .stat(&root)
+            .await
+            .map_err(|error| ZnodeAccessError::from(error).into_error(name, &root))?;
+        Ok(Export { root, last, ..Export::new(name.clone()) })
     }
 }
 
 impl Export {
     /// Starts an export of the entire ensemble.
-    pub(crate) fn of(name: EnsembleName) -> Self {
+    pub(crate) fn new(name: EnsembleName) -> Self {
         Self { name, root: ZnodePath::root(), walk: None, last: None, has_ended: false }
     }
 
     /// Returns the next znodes, or `None` at the end.
     ///
     /// Checks the read permission on every call. Digests are masked unless the user could change them.
-    pub async fn next(&mut self, services: &Services, cx: &OpContext) -> Result<Option<Vec<Record>>> {
+    pub async fn next(&mut self, services: &Services, cx: &RequestContext) -> Result<Option<Vec<Record>>> {
         cx.authorize_at(Verb::ZnodeRead, &self.name, &self.root)?;
-        let Some(piece) = self.piece(services, &cx.rights()).await? else { return Ok(None) };
-        match piece.denied.into_iter().next() {
-            Some(path) => Err(Trouble::Denied(path).into_error(&self.name, &self.root)),
-            None => Ok(Some(piece.records)),
+        let Some(batch) = self.read_with_retry(services, &cx.rights()).await? else { return Ok(None) };
+        match batch.denied.into_iter().next() {
+            Some(path) => Err(ZnodeAccessError::Denied(path).into_error(&self.name, &self.root)),
+            None => Ok(Some(batch.records)),
         }
     }
 
     /// Returns the next batch of a backup, using all available credentials.
-    pub(crate) async fn next_of_backup(&mut self, services: &Services) -> Result<Option<Piece>> {
-        self.piece(services, &everywhere(OF_BACKUPS)).await
+    pub(crate) async fn next_backup_batch(&mut self, services: &Services) -> Result<Option<Batch>> {
+        self.read_with_retry(services, &global_rights(BACKUP_ROLES)).await
     }
 
-    async fn piece(&mut self, services: &Services, rights: &Rights) -> Result<Option<Piece>> {
+    async fn read_with_retry(&mut self, services: &Services, rights: &Rights) -> Result<Option<Batch>> {
         if self.has_ended {
             return Ok(None);
         }
-        for _ in 1..TRIES {
+        for _ in 1..MAX_ATTEMPTS {
             match self.read(services, rights).await {
-                Ok(piece) => return Ok(Some(piece)),
-                Err(_) => sleep(AGAIN).await,
+                Ok(batch) => return Ok(Some(batch)),
+                Err(_) => sleep(RETRY_DELAY).await,
             }
         }
-        self.read(services, rights).await.map(Some).map_err(|trouble| trouble.into_error(&self.name, &self.root))
+        self.read(services, rights).await.map(Some).map_err(|error| error.into_error(&self.name, &self.root))
     }
 
     /// Reads one batch. After a failure the walk resumes after the last znode returned, so a partial batch is read again.
-    async fn read(&mut self, services: &Services, rights: &Rights) -> Result<Piece, Trouble> {
+    async fn read(&mut self, services: &Services, rights: &Rights) -> Result<Batch, ZnodeAccessError> {
         let session = services.session_for(rights, &self.name, &self.root).await?;
         let mut walk = match self.walk.take() {
             Some(walk) => walk,
@@ -89,11 +94,11 @@ impl Export {
         };
         let may_write = rights.may_at(Verb::ZnodeWrite, &self.name, &self.root);
         let shared_users = services.users_of_wider_credentials(rights, &self.name);
-        let is_hidden = |entry: &Acl| !may_write || is_of_user(entry, &shared_users);
-        let piece = piece(&session, &mut walk, &is_hidden).await?;
-        self.walk = (!piece.is_cut).then_some(walk);
-        self.has_ended = piece.next.is_none();
-        self.last.clone_from(&piece.next);
-        Ok(piece)
+        let is_hidden = |entry: &Acl| !may_write || names_user(entry, &shared_users);
+        let batch = read_batch(&session, &mut walk, &is_hidden).await?;
+        self.walk = (!batch.is_truncated).then_some(walk);
+        self.has_ended = batch.next.is_none();
+        self.last.clone_from(&batch.next);
+        Ok(batch)
     }
 }

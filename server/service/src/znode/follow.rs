@@ -1,9 +1,9 @@
 //! Tracks changes to the znodes that a page shows.
 
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
-    live::{Moved, ZnodeNow},
+    live::{ZnodeRowChange, ZnodeState},
     znode::{ZnodePath, ZnodeQuery},
 };
 use menagerie_zookeeper::{
@@ -11,14 +11,14 @@ use menagerie_zookeeper::{
     znodes::{ReadError, Watches},
 };
 
-use super::{Trouble, first_readable, levels, parse};
+use super::{ZnodeAccessError, first_readable, levels, parse_path};
 use crate::Services;
 
 /// The maximum number of watched rows per page. Rows nearest to the selected znode come first.
-const WATCHED: usize = 600;
+const MAX_WATCHED_ROWS: usize = 600;
 
 /// A subscription to the znodes on one page.
-pub struct Following {
+pub struct ZnodeSubscription {
     /// The selected znode.
     pub path: ZnodePath,
     query: ZnodeQuery,
@@ -27,50 +27,55 @@ pub struct Following {
 
 impl Services {
     /// Subscribes to the znodes on a page.
-    pub fn follow_znode(&self, cx: &OpContext, name: &EnsembleName, query: ZnodeQuery) -> Result<Following> {
-        let asked = parse(&query.path)?;
-        let path = first_readable(cx, name, &asked).unwrap_or(asked);
+    pub fn follow_znode(&self, cx: &RequestContext, name: &EnsembleName, query: ZnodeQuery) -> Result<ZnodeSubscription> {
+        let requested = parse_path(&query.path)?;
+        let path = first_readable(cx, name, &requested).unwrap_or(requested);
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.status_of(name)?;
-        Ok(Following { path, query, watches: None })
+        Ok(ZnodeSubscription { path, query, watches: None })
     }
 
     /// Returns the current state of the selected znode and the changes to the rows around it.
-    pub async fn znode_now(
+    pub async fn poll_znode(
         &self,
-        cx: &OpContext,
+        cx: &RequestContext,
         name: &EnsembleName,
-        page: &mut Following,
-    ) -> Result<(ZnodeNow, Vec<(ZnodePath, Moved)>)> {
-        let Following { path, query, watches } = page;
-        let reach = cx.rights().paths(Verb::ZnodeRead, name);
+        subscription: &mut ZnodeSubscription,
+    ) -> Result<(ZnodeState, Vec<(ZnodePath, ZnodeRowChange)>)> {
+        let ZnodeSubscription { path, query, watches } = subscription;
+        let readable_roots = cx.rights().paths(Verb::ZnodeRead, name);
         let read = async {
             let session = self.session(cx, name, path).await?;
-            let now = match session.stat(path).await {
-                Err(ReadError::NoNode) => ZnodeNow::Gone,
-                stat => ZnodeNow::There(stat?),
+            let current = match session.stat(path).await {
+                Err(ReadError::NoNode) => ZnodeState::Gone,
+                stat => ZnodeState::Exists(stat?),
             };
             let watches = match watches {
                 Some(watches) => watches,
-                None => watches.insert(Watches::of(self.rows(name, &session, (path, query), &reach).await?)),
+                None => watches.insert(Watches::new(self.paths_to_watch(name, &session, (path, query), &readable_roots).await?)),
             };
-            let mut moved = watches.look(&session).await?;
-            moved.retain(|(path, _)| reach.iter().any(|own| own.holds(path)));
-            Ok((now, moved))
+            let mut changes = watches.poll(&session).await?;
+            changes.retain(|(path, _)| readable_roots.iter().any(|root| root.contains(path)));
+            Ok((current, changes))
         };
-        read.await.map_err(|trouble: Trouble| trouble.into_error(name, path))
+        read.await.map_err(|error: ZnodeAccessError| error.into_error(name, path))
     }
 
-    async fn rows(
+    async fn paths_to_watch(
         &self,
         name: &EnsembleName,
         session: &Session,
         (path, query): (&ZnodePath, &ZnodeQuery),
-        reach: &[ZnodePath],
+        readable_roots: &[ZnodePath],
     ) -> Result<Vec<ZnodePath>, ReadError> {
         let ancestry = path.ancestry();
         let stats = session.stats(&ancestry).await?;
-        let levels = levels::read(self, name, session, (&ancestry, &stats, reach), query).await?;
-        Ok(levels.iter().rev().flat_map(|level| level.children.iter().map(|child| level.path.child(&child.name))).take(WATCHED).collect())
+        let levels = levels::read(self, name, session, (&ancestry, &stats, readable_roots), query).await?;
+        Ok(levels
+            .iter()
+            .rev()
+            .flat_map(|level| level.children.iter().map(|child| level.path.child(&child.name)))
+            .take(MAX_WATCHED_ROWS)
+            .collect())
     }
 }

@@ -6,11 +6,11 @@ pub fn json(text: &str) -> String {
     let mut out = String::with_capacity(text.len() * 2);
     let mut depth = 0_usize;
     let mut chars = text.chars().peekable();
-    let (mut quoted, mut escaped) = (false, false);
+    let (mut in_string, mut escaped) = (false, false);
     while let Some(c) = chars.next() {
-        if quoted {
+        if in_string {
             out.push(c);
-            quoted = escaped || c != '"';
+            in_string = escaped || c != '"';
             escaped = !escaped && c == '\\';
             continue;
         }
@@ -37,7 +37,7 @@ pub fn json(text: &str) -> String {
             ':' => out.push_str(": "),
             c if c.is_whitespace() => {}
             c => {
-                quoted = c == '"';
+                in_string = c == '"';
                 out.push(c);
             }
         }
@@ -46,11 +46,11 @@ pub fn json(text: &str) -> String {
 }
 
 /// The maximum indentation level, so that a few brackets can't expand to megabytes of spaces.
-const DEEPEST: usize = 20;
+const MAX_INDENT_DEPTH: usize = 20;
 
 fn new_line(out: &mut String, depth: usize) {
     out.push('\n');
-    out.extend(std::iter::repeat_n("  ", depth.min(DEEPEST)));
+    out.extend(std::iter::repeat_n("  ", depth.min(MAX_INDENT_DEPTH)));
 }
 
 #[cfg(test)]

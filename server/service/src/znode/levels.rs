@@ -5,21 +5,21 @@ use std::{collections::BTreeSet, ops::Range, sync::Arc};
 use futures::future::try_join_all;
 use menagerie_model::{
     EnsembleName,
-    znode::{CHILDREN_PAGE, Child, ChildrenPage, Stat, ZnodePath, ZnodeQuery},
+    znode::{CHILDREN_PAGE_SIZE, Child, ChildrenPage, Stat, ZnodePath, ZnodeQuery},
 };
 use menagerie_zookeeper::{
     name_list::NameList,
     session::Session,
-    znodes::{MAX_SHOWN_NAME_BYTES, ReadError, Told},
+    znodes::{MAX_CHILD_LIST_BYTES, ReadError, StatResult},
 };
 
 use crate::Services;
 
-const PAGE: usize = CHILDREN_PAGE as usize;
+const PAGE_SIZE: usize = CHILDREN_PAGE_SIZE as usize;
 /// The maximum number of children to list. ZooKeeper sends the entire list in one response, at about 30 bytes per child.
-const LONGEST_LIST: i32 = 500_000;
+const MAX_LISTED_CHILDREN: i32 = 500_000;
 /// The memory budget for the names of all levels. The selected znode gets its share first, then its parent, and so on.
-const MAX_NAME_BYTES: usize = MAX_SHOWN_NAME_BYTES + (4 << 20);
+const MAX_NAME_BYTES: usize = MAX_CHILD_LIST_BYTES + (4 << 20);
 /// The budget for the paths of displayed children, which are copied into requests and links. It fits one page below the longest path.
 const MAX_SHOWN_PATH_BYTES: usize = 7 << 20;
 
@@ -30,7 +30,7 @@ pub(crate) async fn read(
     services: &Services,
     name: &EnsembleName,
     session: &Session,
-    (ancestry, stats, reach): (&[ZnodePath], &[Told], &[ZnodePath]),
+    (ancestry, stats, readable_roots): (&[ZnodePath], &[StatResult], &[ZnodePath]),
     query: &ZnodeQuery,
 ) -> Result<Vec<ChildrenPage>, ReadError> {
     let mut free_bytes = MAX_NAME_BYTES;
@@ -38,20 +38,21 @@ pub(crate) async fn read(
     let mut levels = Vec::with_capacity(ancestry.len());
     for (depth, (path, stat)) in ancestry.iter().zip(stats).enumerate().rev() {
         levels.push(match stat {
-            _ if !reach.iter().any(|own| own.holds(path)) => Level::Complete(passage(path, reach)),
-            Told::Denied | Told::Gone => Level::Complete(closed(path, 0)),
-            Told::Stat(stat) => match list(services, name, session, path, stat, free_bytes).await? {
-                None => Level::Complete(closed(path, stat.num_children.unsigned_abs())),
+            _ if !readable_roots.iter().any(|root| root.contains(path)) => Level::Complete(traversal_level(path, readable_roots)),
+            StatResult::Denied | StatResult::NotFound => Level::Complete(unlisted_level(path, 0)),
+            StatResult::Stat(stat) => match list(services, name, session, path, stat, free_bytes).await? {
+                None => Level::Complete(unlisted_level(path, stat.num_children.unsigned_abs())),
                 Some(names) => {
                     free_bytes -= names.memory_bytes();
                     let next = ancestry.get(depth + 1);
-                    let shown = next.map_or_else(|| Shown::asked(&names, query), |next| Shown::around(&names, next.name()));
-                    let path_bytes: usize = shown.names.iter().map(|child| path.as_str().len() + child.len()).sum();
+                    let name_page =
+                        next.map_or_else(|| NamePage::from_query(&names, query), |next| NamePage::containing(&names, next.name()));
+                    let path_bytes: usize = name_page.names.iter().map(|child| path.as_str().len() + child.len()).sum();
                     if path_bytes <= free_path_bytes {
                         free_path_bytes -= path_bytes;
-                        Level::Listed(path, shown)
+                        Level::Listed(path, name_page)
                     } else {
-                        Level::Complete(closed(path, shown.total))
+                        Level::Complete(unlisted_level(path, name_page.total))
                     }
                 }
             },
@@ -59,7 +60,7 @@ pub(crate) async fn read(
     }
     let pages = levels.into_iter().rev().map(async |level| match level {
         Level::Complete(page) => Ok(page),
-        Level::Listed(path, Shown { names, total, offset }) => {
+        Level::Listed(path, NamePage { names, total, offset }) => {
             Ok(ChildrenPage { path: path.clone(), children: session.children(path, &names).await?, total, offset })
         }
     });
@@ -69,7 +70,7 @@ pub(crate) async fn read(
 enum Level<'a> {
     Complete(ChildrenPage),
     /// The stats of its children are still to be read.
-    Listed(&'a ZnodePath, Shown),
+    Listed(&'a ZnodePath, NamePage),
 }
 
 /// Returns `None` if the list is too long, or an ACL hides it.
@@ -81,54 +82,54 @@ async fn list(
     stat: &Stat,
     free_bytes: usize,
 ) -> Result<Option<Arc<NameList>>, ReadError> {
-    if stat.num_children > LONGEST_LIST {
+    if stat.num_children > MAX_LISTED_CHILDREN {
         return Ok(None);
     }
-    match services.browsing.names.get(name, session, path, stat, free_bytes.min(MAX_SHOWN_NAME_BYTES)).await {
+    match services.browsing.names.get(name, session, path, stat, free_bytes.min(MAX_CHILD_LIST_BYTES)).await {
         Err(ReadError::NoAuth) => Ok(None),
         listed => listed,
     }
 }
 
 /// Builds a level that the user may only traverse. It lists just the children that lead to a readable subtree.
-fn passage(path: &ZnodePath, reach: &[ZnodePath]) -> ChildrenPage {
-    let on_the_way = |own: &ZnodePath| own.ancestry().into_iter().find(|step| step.parent().as_ref() == Some(path));
-    let names: BTreeSet<String> = reach.iter().filter_map(on_the_way).map(|step| step.name().to_owned()).collect();
+fn traversal_level(path: &ZnodePath, readable_roots: &[ZnodePath]) -> ChildrenPage {
+    let child_towards = |root: &ZnodePath| root.ancestry().into_iter().find(|ancestor| ancestor.parent().as_ref() == Some(path));
+    let names: BTreeSet<String> = readable_roots.iter().filter_map(child_towards).map(|ancestor| ancestor.name().to_owned()).collect();
     let children: Vec<Child> = names.into_iter().map(|name| Child { name, num_children: None, ephemeral: false }).collect();
     ChildrenPage { path: path.clone(), total: children.len() as u32, children, offset: 0 }
 }
 
 /// Builds a level whose children can't be listed. `total` is their number, if the stat is known.
-fn closed(path: &ZnodePath, total: u32) -> ChildrenPage {
+fn unlisted_level(path: &ZnodePath, total: u32) -> ChildrenPage {
     ChildrenPage { path: path.clone(), children: vec![], total, offset: 0 }
 }
 
 /// One page of child names.
 #[derive(Debug, PartialEq)]
-struct Shown {
+struct NamePage {
     names: Vec<String>,
     total: u32,
     offset: u32,
 }
 
-impl Shown {
+impl NamePage {
     /// Returns the requested page of the names that start with the query's prefix. An invalid offset selects the first page.
-    fn asked(sorted: &NameList, query: &ZnodeQuery) -> Self {
+    fn from_query(sorted: &NameList, query: &ZnodeQuery) -> Self {
         let prefix = query.prefix.as_str();
         let matching =
             sorted.partition_point(|name| name < prefix)..sorted.partition_point(|name| name < prefix || name.starts_with(prefix));
         let offset = query.offset.parse().ok().filter(|offset| *offset < matching.len());
-        Self::page(sorted, matching, offset.unwrap_or(0))
+        Self::new(sorted, matching, offset.unwrap_or(0))
     }
 
     /// Returns the page that contains `child`, so that the path to the selected znode stays visible.
-    fn around(sorted: &NameList, child: &str) -> Self {
+    fn containing(sorted: &NameList, child: &str) -> Self {
         let index = sorted.partition_point(|name| name < child).min(sorted.len().saturating_sub(1));
-        Self::page(sorted, 0..sorted.len(), index / PAGE * PAGE)
+        Self::new(sorted, 0..sorted.len(), index / PAGE_SIZE * PAGE_SIZE)
     }
 
-    fn page(sorted: &NameList, matching: Range<usize>, offset: usize) -> Self {
-        let names = sorted.range(matching.start + offset..matching.end).take(PAGE).map(str::to_owned).collect();
+    fn new(sorted: &NameList, matching: Range<usize>, offset: usize) -> Self {
+        let names = sorted.range(matching.start + offset..matching.end).take(PAGE_SIZE).map(str::to_owned).collect();
         Self { names, total: matching.len() as u32, offset: offset as u32 }
     }
 }
@@ -141,48 +142,48 @@ mod tests {
         (0..20_000).map(|n| format!("n-{n:05}")).collect()
     }
 
-    fn asked(names: &NameList, offset: &str, prefix: &str) -> (Option<String>, usize, u32, u32) {
+    fn query_page(names: &NameList, offset: &str, prefix: &str) -> (Option<String>, usize, u32, u32) {
         let query = ZnodeQuery { offset: offset.into(), prefix: prefix.into(), ..ZnodeQuery::default() };
-        let shown = Shown::asked(names, &query);
-        (shown.names.first().cloned(), shown.names.len(), shown.total, shown.offset)
+        let name_page = NamePage::from_query(names, &query);
+        (name_page.names.first().cloned(), name_page.names.len(), name_page.total, name_page.offset)
     }
 
     #[test]
     fn offset_selects_page() {
         let names = names();
-        assert_eq!(asked(&names, "", ""), (Some("n-00000".into()), 200, 20_000, 0));
-        assert_eq!(asked(&names, "200", ""), (Some("n-00200".into()), 200, 20_000, 200));
-        assert_eq!(asked(&names, "19950", ""), (Some("n-19950".into()), 50, 20_000, 19_950));
+        assert_eq!(query_page(&names, "", ""), (Some("n-00000".into()), 200, 20_000, 0));
+        assert_eq!(query_page(&names, "200", ""), (Some("n-00200".into()), 200, 20_000, 200));
+        assert_eq!(query_page(&names, "19950", ""), (Some("n-19950".into()), 50, 20_000, 19_950));
     }
 
     #[test]
     fn prefix_filters_names_and_total() {
         let names = names();
-        assert_eq!(asked(&names, "", "n-1234"), (Some("n-12340".into()), 10, 10, 0));
-        assert_eq!(asked(&names, "", "zz"), (None, 0, 0, 0));
+        assert_eq!(query_page(&names, "", "n-1234"), (Some("n-12340".into()), 10, 10, 0));
+        assert_eq!(query_page(&names, "", "zz"), (None, 0, 0, 0));
     }
 
     #[test]
     fn invalid_offset_selects_first_page() {
         let names = names();
-        for junk in ["-1", "many", "99999999", "99999999999999999999999"] {
-            assert_eq!(asked(&names, junk, "").3, 0, "{junk}");
+        for invalid in ["-1", "many", "99999999", "99999999999999999999999"] {
+            assert_eq!(query_page(&names, invalid, "").3, 0, "{invalid}");
         }
     }
 
     #[test]
     fn traversal_level_lists_only_readable_branches() {
         let path = |text: &str| ZnodePath::parse(text).unwrap();
-        let reach = ["/app/a", "/app/b/c", "/config"].map(path);
-        let names = |at: &str| passage(&path(at), &reach).children.into_iter().map(|child| child.name).collect::<Vec<_>>();
+        let readable_roots = ["/app/a", "/app/b/c", "/config"].map(path);
+        let names = |at: &str| traversal_level(&path(at), &readable_roots).children.into_iter().map(|child| child.name).collect::<Vec<_>>();
         assert_eq!((names("/"), names("/app")), (vec!["app".to_owned(), "config".into()], vec!["a".to_owned(), "b".into()]));
     }
 
     #[test]
     fn ancestor_level_shows_page_containing_child() {
         let names = names();
-        let shown = Shown::around(&names, "n-15007");
-        assert_eq!((shown.offset, shown.names.contains(&"n-15007".to_owned())), (15_000, true));
-        assert_eq!(Shown::around(&NameList::default(), "x").names.len(), 0);
+        let name_page = NamePage::containing(&names, "n-15007");
+        assert_eq!((name_page.offset, name_page.names.contains(&"n-15007".to_owned())), (15_000, true));
+        assert_eq!(NamePage::containing(&NameList::default(), "x").names.len(), 0);
     }
 }

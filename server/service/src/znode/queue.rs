@@ -5,15 +5,15 @@
 
 use std::collections::BTreeSet;
 
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::{
     EnsembleName,
     znode::{
         ZnodePath,
-        page::{Queue, QueueKind, QueuePlace, ZnodePage},
+        page::{Queue, QueueEntry, QueueKind, ZnodePage},
     },
 };
-use menagerie_zookeeper::znodes::{MAX_SHOWN_NAME_BYTES, Told};
+use menagerie_zookeeper::znodes::{MAX_CHILD_LIST_BYTES, StatResult};
 
 use crate::Services;
 
@@ -21,26 +21,26 @@ use crate::Services;
 /// elections, and Solr's elections.
 const RECIPES: [(&str, QueueKind); 4] =
     [("-lock-", QueueKind::Lock), ("-latch-", QueueKind::Election), ("__lock__", QueueKind::Lock), ("-n_", QueueKind::Election)];
-const DIGITS: usize = 10;
-const SHOWN: usize = 10;
+const SEQUENCE_DIGITS: usize = 10;
+const MAX_SHOWN_ENTRIES: usize = 10;
 
 impl Services {
     /// Returns the holder and the waiters of a lock or election, or `None` if the znode is neither.
-    pub(super) async fn queue(&self, cx: &OpContext, name: &EnsembleName, page: &ZnodePage) -> Option<Queue> {
-        place(&page.levels.last()?.children.first()?.name)?;
+    pub(super) async fn queue(&self, cx: &RequestContext, name: &EnsembleName, page: &ZnodePage) -> Option<Queue> {
+        parse_entry(&page.levels.last()?.children.first()?.name)?;
         let session = self.session(cx, name, &page.path).await.ok()?;
-        let names = self.browsing.names.get(name, &session, &page.path, &page.stat, MAX_SHOWN_NAME_BYTES).await.ok()??;
+        let names = self.browsing.names.get(name, &session, &page.path, &page.stat, MAX_CHILD_LIST_BYTES).await.ok()??;
         let (kind, order) = first_in_order(names.iter())?;
         let first: Vec<ZnodePath> = order.iter().map(|name| page.path.child(name)).collect();
         let stats = session.stats(&first).await.ok()?;
-        let mut places = Vec::with_capacity(first.len());
-        for (path, told) in first.into_iter().zip(stats) {
+        let mut entries = Vec::with_capacity(first.len());
+        for (path, result) in first.into_iter().zip(stats) {
             // Skip clients that have left since the children were listed.
-            let Told::Stat(stat) = told else { continue };
-            places.push(QueuePlace { path, since: stat.ctime, session: stat.ephemeral_owner?, client: None });
+            let StatResult::Stat(stat) = result else { continue };
+            entries.push(QueueEntry { path, since: stat.ctime, session: stat.ephemeral_owner?, client: None });
         }
-        self.name_clients(cx, name, &mut places).await;
-        Some(Queue { kind, places, total: names.len() as u64 })
+        self.resolve_queue_clients(cx, name, &mut entries).await;
+        Some(Queue { kind, entries, total: names.len() as u64 })
     }
 }
 
@@ -48,22 +48,22 @@ impl Services {
 fn first_in_order<'a>(names: impl Iterator<Item = &'a str>) -> Option<(QueueKind, Vec<&'a str>)> {
     let (mut queue_kind, mut first) = (None, BTreeSet::new());
     for name in names {
-        let (kind, number) = place(name)?;
+        let (kind, number) = parse_entry(name)?;
         if *queue_kind.get_or_insert(kind) != kind {
             return None;
         }
         first.insert((number, name));
-        if first.len() > SHOWN {
+        if first.len() > MAX_SHOWN_ENTRIES {
             first.pop_last();
         }
     }
     Some((queue_kind?, first.into_iter().map(|(_, name)| name).collect()))
 }
 
-fn place(name: &str) -> Option<(QueueKind, u32)> {
-    let (before, digits) = name.split_at_checked(name.len().checked_sub(DIGITS)?)?;
+fn parse_entry(name: &str) -> Option<(QueueKind, u32)> {
+    let (prefix, digits) = name.split_at_checked(name.len().checked_sub(SEQUENCE_DIGITS)?)?;
     let number = Some(digits).filter(|digits| digits.bytes().all(|byte| byte.is_ascii_digit()))?.parse().ok()?;
-    RECIPES.into_iter().find(|(recipe, _)| before.ends_with(recipe)).map(|(_, kind)| (kind, number))
+    RECIPES.into_iter().find(|(recipe, _)| prefix.ends_with(recipe)).map(|(_, kind)| (kind, number))
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
@@ -16,32 +16,33 @@ use menagerie_model::{
     error::AppError,
     znode::{
         Acl, ZnodePath,
-        change::{ZnodeMode, ZnodeObstacle},
+        change::{ZnodeBlocker, ZnodeMode},
     },
 };
 use menagerie_zookeeper::{
     identity::Identity,
     session::Session,
-    znodes::{Answer, ReadError, Write},
+    znodes::{ReadError, ReadOutcome, Write},
 };
 use secrecy::SecretString;
 use serde_json::json;
 
 use super::{
-    Record, Trouble, answers,
-    change::Recorded,
+    Record, ZnodeAccessError,
+    change::ChangeRecord,
     counters::MAX_STEPS,
-    route::{Login, OF_BACKUPS, everywhere},
+    join_limited,
+    route::{BACKUP_ROLES, Login, global_rights},
 };
 use crate::Services;
 
-const USER: &str = "menagerie-restore";
+const RESTORE_USER: &str = "menagerie-restore";
 /// The maximum total number of steps by which a restore advances sequence counters.
 const MAX_RESTORE_STEPS: u32 = 10 * MAX_STEPS;
 
 pub struct RestoreTarget<'a> {
     services: &'a Arc<Services>,
-    cx: &'a OpContext,
+    cx: &'a RequestContext,
     name: &'a EnsembleName,
     reason: &'a str,
     /// The ZooKeeper identity of the stored credentials.
@@ -53,7 +54,7 @@ pub struct RestoreTarget<'a> {
 
 impl<'a> RestoreTarget<'a> {
     /// Connects with the credentials used for backups.
-    pub async fn open(services: &'a Arc<Services>, cx: &'a OpContext, name: &'a EnsembleName, reason: &'a str) -> Result<Self> {
+    pub async fn open(services: &'a Arc<Services>, cx: &'a RequestContext, name: &'a EnsembleName, reason: &'a str) -> Result<Self> {
         let mut target = Self {
             services,
             cx,
@@ -78,19 +79,27 @@ impl<'a> RestoreTarget<'a> {
     /// Adds the restore's own login. A retried restore must use the same password to finish the first attempt's work.
     pub fn log_in(&mut self, password: SecretString) {
         let id = CredentialId(format!("restore-{}", uuid::Uuid::now_v7()));
-        let credential =
-            Credential { id, scope: Scope::Ensemble(self.name.clone()), scheme: Scheme::Digest, user: USER.into(), verb: Verb::Admin };
+        let credential = Credential {
+            id,
+            scope: Scope::Ensemble(self.name.clone()),
+            scheme: Scheme::Digest,
+            user: RESTORE_USER.into(),
+            verb: Verb::Admin,
+        };
         self.login = Some((credential, password));
     }
 
     /// Fails if the record exceeds the ensemble's `jute.maxbuffer`.
     pub async fn check_size(&self, record: Record) -> Result<()> {
-        self.services.check_sizes(self.name, &self.session().await?, &[create(record)]).await.map_err(|trouble| self.failed(trouble))
+        self.services
+            .check_sizes(self.name, &self.session().await?, &[to_create_write(record)])
+            .await
+            .map_err(|error| self.map_error(error))
     }
 
     /// Fails if the servers don't know the entry's scheme.
     pub async fn check_scheme(&self, path: &ZnodePath, entry: &Acl) -> Result<()> {
-        if self.session().await?.accepts_acl(entry).await.map_err(|error| self.failed(error))? {
+        if self.session().await?.accepts_acl(entry).await.map_err(|error| self.map_error(error))? {
             return Ok(());
         }
         Err(Error::internal(format!("the ensemble rejects `{}` ACLs, which {path} has: set an authProvider for them first", entry.scheme)))
@@ -99,7 +108,7 @@ impl<'a> RestoreTarget<'a> {
     /// Creates the znodes that are missing, and returns how many.
     pub async fn create(&mut self, records: Vec<Record>, has_counters: bool) -> Result<u64> {
         let session = self.session().await?;
-        let is_missing = self.look_at(&session, &records, |_, answer| matches!(answer, Answer::Gone)).await?;
+        let is_missing = self.check_each(&session, &records, |_, response| matches!(response, ReadOutcome::NotFound)).await?;
         let mut writes = Vec::new();
         for (mut record, _) in records.into_iter().zip(is_missing).filter(|(_, is_missing)| *is_missing) {
             if self.needs_login(&record, has_counters) {
@@ -114,7 +123,7 @@ impl<'a> RestoreTarget<'a> {
                     admin: true,
                 });
             }
-            writes.push(create(record));
+            writes.push(to_create_write(record));
         }
         let created = writes.len() as u64;
         let result = self.write(session, writes, "created").await;
@@ -139,9 +148,9 @@ impl<'a> RestoreTarget<'a> {
     }
 
     /// Returns how many znodes have the same data as their records.
-    pub async fn count_same(&self, records: &[Record]) -> Result<u64> {
-        let is_same = |record: &Record, answer| matches!(answer, Answer::Data(data, _) if record.has_data(data.as_deref()));
-        let same = self.look_at(&self.session().await?, records, is_same).await?;
+    pub async fn count_matching(&self, records: &[Record]) -> Result<u64> {
+        let is_same = |record: &Record, response| matches!(response, ReadOutcome::Data(data, _) if record.has_data(data.as_deref()));
+        let same = self.check_each(&self.session().await?, records, is_same).await?;
         Ok(same.into_iter().filter(|is_same| *is_same).count() as u64)
     }
 
@@ -149,32 +158,32 @@ impl<'a> RestoreTarget<'a> {
     pub async fn set_final_acls(&self, mut records: Vec<Record>, has_counters: bool) -> Result<()> {
         records.retain(|record| self.needs_login(record, has_counters));
         let session = self.session().await?;
-        let asked: Vec<_> = records.iter().map(|record| admits_login(&session, &record.path)).collect();
-        let is_open = answers(asked).await.map_err(|error| self.failed(error))?;
+        let requests: Vec<_> = records.iter().map(|record| admits_login(&session, &record.path)).collect();
+        let is_open = join_limited(requests).await.map_err(|error| self.map_error(error))?;
         let open = records.into_iter().zip(is_open).filter(|(_, is_open)| *is_open);
         let writes = open.map(|(Record { path, acl, .. }, _)| Write::Acl { path, acl: acl.into(), version: 0, czxid: None }).collect();
         self.write(session, writes, "acls").await
     }
 
-    async fn look_at(&self, session: &Session, records: &[Record], test: fn(&Record, Answer) -> bool) -> Result<Vec<bool>> {
+    async fn check_each(&self, session: &Session, records: &[Record], predicate: fn(&Record, ReadOutcome) -> bool) -> Result<Vec<bool>> {
         let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
-        session.look_at(&paths, |index, answer| Ok(test(&records[index], answer))).await.map_err(|error| self.failed(error))
+        session.read_each(&paths, |index, response| Ok(predicate(&records[index], response))).await.map_err(|error| self.map_error(error))
     }
 
-    async fn write(&self, session: Session, writes: Vec<Write>, counted_as: &str) -> Result<()> {
+    async fn write(&self, session: Session, writes: Vec<Write>, count_key: &str) -> Result<()> {
         let Some(path) = writes.first().map(|write| write.path().clone()) else { return Ok(()) };
-        let about = json!({ "znode": path, counted_as: writes.len() });
-        let recorded = Recorded {
+        let details = json!({ "znode": path, count_key: writes.len() });
+        let audit = ChangeRecord {
             action: AuditAction::ImportZnodes,
             reason: self.reason,
             path,
-            about,
+            details,
             undoes: None,
             counters: Vec::new(),
             needs_undo: false,
             clears: None,
         };
-        self.services.write(self.cx, self.name, session, writes, recorded).await.map(drop)
+        self.services.write_audited(self.cx, self.name, session, writes, audit).await.map(drop)
     }
 
     /// Returns the session, checking the admin permission on every call.
@@ -182,32 +191,32 @@ impl<'a> RestoreTarget<'a> {
         self.cx.authorize(Verb::Admin, self.name)?;
         self.services.status_of(self.name)?;
         self.services
-            .session_also_as(&everywhere(OF_BACKUPS), self.name, &ZnodePath::root(), self.login.as_ref())
+            .session_with_login(&global_rights(BACKUP_ROLES), self.name, &ZnodePath::root(), self.login.as_ref())
             .await
-            .map_err(|error| self.failed(error))
+            .map_err(|error| self.map_error(error))
     }
 
-    fn failed(&self, trouble: impl Into<Trouble>) -> Error {
-        trouble.into().into_error(self.name, &ZnodePath::root())
+    fn map_error(&self, error: impl Into<ZnodeAccessError>) -> Error {
+        error.into().into_error(self.name, &ZnodePath::root())
     }
 }
 
 /// Returns whether a write that failed with this error is known to have changed nothing.
 const fn is_refusal(error: &Error) -> bool {
     match error.kind {
-        AppError::ZnodeBlocked { obstacle, .. } => !matches!(obstacle, ZnodeObstacle::Partly { .. } | ZnodeObstacle::Unknown),
-        AppError::ZnodeDenied { .. } | AppError::NoZnode { .. } | AppError::Invalid { .. } | AppError::EnsembleSilent { .. } => true,
+        AppError::ZnodeBlocked { blocker, .. } => !matches!(blocker, ZnodeBlocker::Partial { .. } | ZnodeBlocker::Unknown),
+        AppError::ZnodeDenied { .. } | AppError::NoZnode { .. } | AppError::Invalid { .. } | AppError::EnsembleUnreachable { .. } => true,
         _ => false,
     }
 }
 
-fn create(Record { path, data, acl, .. }: Record) -> Write {
+fn to_create_write(Record { path, data, acl, .. }: Record) -> Write {
     Write::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None }
 }
 
 async fn admits_login(session: &Session, path: &ZnodePath) -> Result<bool, ReadError> {
     match session.acl(path).await {
-        Ok(acl) => Ok(acl.iter().any(|entry| entry.scheme == "digest" && entry.id.split(':').next() == Some(USER))),
+        Ok(acl) => Ok(acl.iter().any(|entry| entry.scheme == "digest" && entry.id.split(':').next() == Some(RESTORE_USER))),
         Err(ReadError::NoAuth | ReadError::NoNode) => Ok(false),
         Err(error) => Err(error),
     }

@@ -4,102 +4,114 @@
 
 mod tls;
 
-use menagerie_core::context::OpContext;
-use menagerie_kubernetes::{Place, Reached, Tls};
+use menagerie_core::context::RequestContext;
+use menagerie_kubernetes::{MemberEndpoint, PodPort, Tls};
 use menagerie_model::{
     EnsembleName, Member, MemberState, Verb,
     access::{Binding, Credential, Rights, Role, Scheme, Scope},
-    ensemble::release::number,
+    ensemble::release::parse_version,
     znode::ZnodePath,
 };
-use menagerie_store::Sealed;
-use menagerie_zookeeper::session::{Host, Hosts, NoSession, Opening, Session, Sessions};
+use menagerie_store::EncryptedCredential;
+use menagerie_zookeeper::session::{Host, Hosts, Session, SessionError, SessionParams, Sessions};
 use secrecy::SecretString;
 use tracing::warn;
 
-use self::tls::ByTls;
+use self::tls::TlsPolicy;
 use crate::Services;
 
 /// A credential with its password.
 pub(super) type Login = (Credential, SecretString);
 
 /// The roles that together may use every credential.
-pub(super) const OF_BACKUPS: &[Role] = &[Role::Admin, Role::Editor];
+pub(super) const BACKUP_ROLES: &[Role] = &[Role::Admin, Role::Editor];
 
 /// Grants these roles on every scope. Used to choose credentials for background work, which has no user.
-pub(super) fn everywhere(roles: &[Role]) -> Rights {
+pub(super) fn global_rights(roles: &[Role]) -> Rights {
     Rights::new(roles.iter().map(|role| Binding { role: *role, scope: Scope::Everything }).collect())
 }
 
 impl Services {
     /// Returns the session through which the user reads and writes znodes at and below `path`.
-    pub(super) async fn session(&self, cx: &OpContext, name: &EnsembleName, path: &ZnodePath) -> Result<Session, NoSession> {
+    pub(super) async fn session(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<Session, SessionError> {
         self.session_for(&cx.rights(), name, path).await
     }
 
     /// Returns the session for a caller with these permissions.
-    pub(super) async fn session_for(&self, rights: &Rights, name: &EnsembleName, path: &ZnodePath) -> Result<Session, NoSession> {
-        self.session_also_as(rights, name, path, None).await
+    pub(super) async fn session_for(&self, rights: &Rights, name: &EnsembleName, path: &ZnodePath) -> Result<Session, SessionError> {
+        self.session_with_login(rights, name, path, None).await
     }
 
     /// Returns a session with an extra login that isn't stored. Sessions with and without that login are never shared.
-    pub(super) async fn session_also_as(
+    pub(super) async fn session_with_login(
         &self,
         rights: &Rights,
         name: &EnsembleName,
         path: &ZnodePath,
         extra: Option<&Login>,
-    ) -> Result<Session, NoSession> {
-        let known = self.usable_credentials(name);
+    ) -> Result<Session, SessionError> {
+        let usable = self.usable_credentials(name);
         // The super-user's password is known only for ensembles that Menagerie created.
-        let has_super = self.present.observed(name).is_some_and(|observed| observed.super_secret.is_some());
-        let is_meant = |credential: &Credential| credential.is_for(rights, name, path) && (has_super || credential.scheme != Scheme::Super);
-        let mut own: Vec<&Sealed> = known.iter().filter(|sealed| is_meant(&sealed.credential)).collect();
+        let has_super = self.state.observed(name).is_some_and(|observed| observed.super_secret.is_some());
+        let applies =
+            |credential: &Credential| credential.applies_to(rights, name, path) && (has_super || credential.scheme != Scheme::Super);
+        let mut selected: Vec<&EncryptedCredential> = usable.iter().filter(|encrypted| applies(&encrypted.credential)).collect();
         // A session supports one SASL identity and one client certificate. Use those with the narrowest scope.
-        for single in [Scheme::Sasl, Scheme::Tls] {
-            let is_such = |sealed: &&Sealed| sealed.credential.scheme == single;
-            let narrowest = own.iter().copied().rfind(is_such).map(|sealed| &sealed.credential.id);
-            own.retain(|sealed| !is_such(sealed) || Some(&sealed.credential.id) == narrowest);
+        for scheme in [Scheme::Sasl, Scheme::Tls] {
+            let has_scheme = |encrypted: &&EncryptedCredential| encrypted.credential.scheme == scheme;
+            let narrowest = selected.iter().copied().rfind(has_scheme).map(|encrypted| &encrypted.credential.id);
+            selected.retain(|encrypted| !has_scheme(encrypted) || Some(&encrypted.credential.id) == narrowest);
         }
-        self.session_with(&self.browsing.sessions, name, own, extra).await
+        self.session_with(&self.browsing.sessions, name, selected, extra).await
     }
 
     /// Opens another session with the same credentials, which lasts as long as `sessions`.
-    pub(super) async fn spare_session(&self, sessions: &Sessions, name: &EnsembleName, like: &Session) -> Result<Session, NoSession> {
-        let known = self.usable_credentials(name);
-        self.session_with(sessions, name, known.iter().filter(|sealed| like.known_as.contains(&sealed.credential.id)).collect(), None).await
+    pub(super) async fn spare_session(
+        &self,
+        sessions: &Sessions,
+        name: &EnsembleName,
+        original: &Session,
+    ) -> Result<Session, SessionError> {
+        let usable = self.usable_credentials(name);
+        self.session_with(
+            sessions,
+            name,
+            usable.iter().filter(|encrypted| original.credential_ids.contains(&encrypted.credential.id)).collect(),
+            None,
+        )
+        .await
     }
 
     async fn session_with(
         &self,
         sessions: &Sessions,
         name: &EnsembleName,
-        mut own: Vec<&Sealed>,
+        mut selected: Vec<&EncryptedCredential>,
         extra: Option<&Login>,
-    ) -> Result<Session, NoSession> {
-        let by_tls = self.by_tls(name, &own);
-        if !by_tls.is_used() {
-            own.retain(|sealed| sealed.credential.scheme != Scheme::Tls);
+    ) -> Result<Session, SessionError> {
+        let tls_policy = self.tls_policy(name, &selected);
+        if !tls_policy.is_used() {
+            selected.retain(|encrypted| encrypted.credential.scheme != Scheme::Tls);
         }
-        let known_as = own
+        let credential_ids = selected
             .iter()
-            .map(|sealed| &sealed.credential)
+            .map(|encrypted| &encrypted.credential)
             .chain(extra.map(|(credential, _)| credential))
             .map(|credential| credential.id.clone())
             .collect();
         let open = async || {
-            let mut logins = self.logins(name, &own).await;
+            let mut logins = self.logins(name, &selected).await;
             logins.extend(extra.cloned());
-            Opening { hosts: self.hosts(name, &by_tls).await, logins }
+            SessionParams { hosts: self.hosts(name, &tls_policy).await, logins }
         };
-        sessions.get(name, known_as, open).await.map_err(|error| error.by_tls(by_tls.fault()))
+        sessions.get(name, credential_ids, open).await.map_err(|error| error.with_tls_error(tls_policy.error()))
     }
 
     /// Returns the user names of the digest credentials that also cover ensembles which the caller has no permission to change.
     ///
     /// Their hashes must stay hidden: a znode created with `auth::cdrwa` gets them, and a weak password can be guessed from its hash.
     pub(super) fn users_of_wider_credentials(&self, rights: &Rights, name: &EnsembleName) -> Vec<String> {
-        let credentials = self.usable_credentials(name).into_iter().map(|sealed| sealed.credential);
+        let credentials = self.usable_credentials(name).into_iter().map(|encrypted| encrypted.credential);
         let is_wider = |credential: &Credential| {
             credential.scheme == Scheme::Digest
                 && !matches!(credential.scope, Scope::Ensemble(_))
@@ -110,23 +122,23 @@ impl Services {
 
     /// Returns the caller's credentials that an AdminServer accepts.
     pub(crate) async fn digest_logins(&self, rights: &Rights, name: &EnsembleName) -> Vec<(Credential, SecretString)> {
-        let known = self.usable_credentials(name);
-        let is_meant = |credential: &Credential| {
-            credential.is_for(rights, name, &ZnodePath::root()) && matches!(credential.scheme, Scheme::Digest | Scheme::Super)
+        let usable = self.usable_credentials(name);
+        let applies = |credential: &Credential| {
+            credential.applies_to(rights, name, &ZnodePath::root()) && matches!(credential.scheme, Scheme::Digest | Scheme::Super)
         };
-        let own: Vec<&Sealed> = known.iter().filter(|sealed| is_meant(&sealed.credential)).collect();
-        self.logins(name, &own).await
+        let selected: Vec<&EncryptedCredential> = usable.iter().filter(|encrypted| applies(&encrypted.credential)).collect();
+        self.logins(name, &selected).await
     }
 
     /// Pairs credentials with their passwords. A credential whose password can't be read is skipped, and logged by name to explain the
     /// missing access.
-    async fn logins(&self, name: &EnsembleName, own: &[&Sealed]) -> Vec<(Credential, SecretString)> {
-        let mut logins = Vec::with_capacity(own.len());
-        for sealed in own {
-            let credential = &sealed.credential;
+    async fn logins(&self, name: &EnsembleName, selected: &[&EncryptedCredential]) -> Vec<(Credential, SecretString)> {
+        let mut logins = Vec::with_capacity(selected.len());
+        for encrypted in selected {
+            let credential = &encrypted.credential;
             let password = match credential.scheme {
-                Scheme::Super => self.password_of_super(name).await,
-                Scheme::Digest | Scheme::Sasl | Scheme::Tls => self.credentials.password(sealed),
+                Scheme::Super => self.super_password(name).await,
+                Scheme::Digest | Scheme::Sasl | Scheme::Tls => self.credentials.password(encrypted),
             };
             match password {
                 Some(password) => logins.push((credential.clone(), password)),
@@ -138,48 +150,49 @@ impl Services {
         logins
     }
 
-    async fn password_of_super(&self, name: &EnsembleName) -> Option<SecretString> {
-        let secret = self.present.observed(name)?.super_secret.clone()?;
+    async fn super_password(&self, name: &EnsembleName) -> Option<SecretString> {
+        let secret = self.state.observed(name)?.super_secret.clone()?;
         self.clusters.find(&name.cluster)?.read_super_secret(&name.namespace, &secret).await.ok()
     }
 
     /// Returns the members to try, in order, with the handles that keep them reachable.
     pub async fn hosts_of(&self, name: &EnsembleName) -> Hosts {
-        self.hosts(name, &ByTls::default()).await
+        self.hosts(name, &TlsPolicy::default()).await
     }
 
-    async fn hosts(&self, name: &EnsembleName, by_tls: &ByTls) -> Hosts {
-        let (mut hosts, mut keep) = (Vec::new(), Vec::new());
-        let members = self.answering(name);
-        for way in by_tls.ways() {
+    async fn hosts(&self, name: &EnsembleName, tls_policy: &TlsPolicy) -> Hosts {
+        let (mut hosts, mut endpoints) = (Vec::new(), Vec::new());
+        let members = self.connectable_members(name);
+        for transport in tls_policy.transports() {
             for member in &members {
-                if let Some((host, reached)) = self.reach(name, member, way.clone()).await {
+                if let Some((host, endpoint)) = self.resolve_host(name, member, transport.clone()).await {
                     hosts.push(host);
-                    keep.push(reached);
+                    endpoints.push(endpoint);
                 }
             }
         }
-        Hosts { hosts, keep: Box::new(keep) }
+        Hosts { hosts, resources: Box::new(endpoints) }
     }
 
-    async fn reach(&self, name: &EnsembleName, member: &Member, by_tls: Option<(u16, Tls)>) -> Option<(Host, Reached)> {
+    async fn resolve_host(&self, name: &EnsembleName, member: &Member, transport: Option<(u16, Tls)>) -> Option<(Host, MemberEndpoint)> {
         let cluster = self.clusters.find(&name.cluster)?;
-        let port = self.present.observed(name)?.client_port;
+        let port = self.state.observed(name)?.client_port;
         let ip = member.facts.as_ref().and_then(|facts| facts.ip.clone());
-        let place = Place { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port };
-        let is_by_tls = by_tls.is_some();
-        let reached = match by_tls {
-            Some((port, tls)) => cluster.reach_by_tls(Place { port, ..place }, tls).await,
-            None => cluster.reach(place).await,
+        let pod_port = PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port };
+        let uses_tls = transport.is_some();
+        let endpoint = match transport {
+            Some((port, tls)) => cluster.tls_endpoint(PodPort { port, ..pod_port }, tls).await,
+            None => cluster.endpoint(pod_port).await,
         };
-        let reached = reached.ok()?;
-        let reads_many = member.fresh().and_then(|srvr| number(&srvr.value.version)).is_some_and(|number| number >= (3, 6, 0));
-        Some((Host { pod: member.pod.clone(), address: reached.address, by_tls: is_by_tls, reads_many }, reached))
+        let endpoint = endpoint.ok()?;
+        let supports_multi_read =
+            member.current_srvr().and_then(|srvr| parse_version(&srvr.value.version)).is_some_and(|number| number >= (3, 6, 0));
+        Some((Host { pod: member.pod.clone(), address: endpoint.address, uses_tls, supports_multi_read }, endpoint))
     }
 
-    pub(crate) fn answering(&self, name: &EnsembleName) -> Vec<Member> {
-        let mut members = self.present.board.find(name).map(|row| row.status.members.clone()).unwrap_or_default();
-        members.retain(|member| member.state.serves() || member.state == MemberState::ReadOnly || self.is_tls_only(name, member));
+    pub(crate) fn connectable_members(&self, name: &EnsembleName) -> Vec<Member> {
+        let mut members = self.state.statuses.find(name).map(|row| row.status.members.clone()).unwrap_or_default();
+        members.retain(|member| member.state.is_serving() || member.state == MemberState::ReadOnly || self.is_tls_only(name, member));
         members.sort_by_key(|member| (member.state == MemberState::ReadOnly, member.state == MemberState::Leader));
         members
     }

@@ -4,50 +4,50 @@
 
 use std::time::Duration;
 
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
     znode::search::{FindPage, FindQuery, Hit},
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{Found, Step, Walk},
+    znodes::{Step, Walk, WalkEntry},
 };
 use regex::bytes::{Regex, RegexBuilder};
 use tokio::time::Instant;
 
-use super::{Trouble, parse, parse_cursor};
+use super::{ZnodeAccessError, parse_cursor, parse_path};
 use crate::Services;
 
-const PIECE: Duration = Duration::from_secs(1);
-const HITS: usize = 100;
+const PAGE_TIME_LIMIT: Duration = Duration::from_secs(1);
+const MAX_HITS_PER_PAGE: usize = 100;
 /// The number of bytes searched at the start of each znode's data.
-const SEARCHED: usize = 64 * 1024;
+const MAX_SEARCHED_BYTES: usize = 64 * 1024;
 /// The length to which the search text is truncated.
-const LONGEST: usize = 500;
+const MAX_QUERY_CHARS: usize = 500;
 /// The number of characters shown on each side of a match.
-const AROUND: usize = 40;
+const CONTEXT_CHARS: usize = 40;
 
 impl Services {
     /// Returns the next page of results for the web UI.
     ///
     /// Only the first page includes the total number of znodes, because ZooKeeper scans every path to count them.
-    pub async fn open_search(&self, cx: &OpContext, name: &EnsembleName, query: &FindQuery) -> Result<FindPage> {
+    pub async fn open_search(&self, cx: &RequestContext, name: &EnsembleName, query: &FindQuery) -> Result<FindPage> {
         let page = self.find_znodes(cx, name, query).await?;
-        let all = match self.session(cx, name, &page.path).await {
+        let total = match self.session(cx, name, &page.path).await {
             Ok(session) if query.after.is_empty() => session.count(&page.path).await,
             _ => None,
         };
-        Ok(FindPage { all, ..page })
+        Ok(FindPage { total, ..page })
     }
 
     /// Returns the next page of results. An empty search text finds nothing.
-    pub async fn find_znodes(&self, cx: &OpContext, name: &EnsembleName, query: &FindQuery) -> Result<FindPage> {
+    pub async fn find_znodes(&self, cx: &RequestContext, name: &EnsembleName, query: &FindQuery) -> Result<FindPage> {
         cx.authorize(Verb::ZnodeRead, name)?;
-        let path = parse(&query.path)?;
+        let path = parse_path(&query.path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.status_of(name)?;
-        let after = if query.after.is_empty() { None } else { Some(parse_cursor(&query.after)?).filter(|after| path.holds(after)) };
+        let after = if query.after.is_empty() { None } else { Some(parse_cursor(&query.after)?).filter(|after| path.contains(after)) };
         let read = async {
             let session = self.session(cx, name, &path).await?;
             let mut page = FindPage {
@@ -56,23 +56,23 @@ impl Services {
                 hits: Vec::new(),
                 read: 0,
                 denied: 0,
-                all: None,
-                slowed: false,
+                total: None,
+                throttled: false,
                 next: None,
                 read_at: self.clock.now(),
             };
-            let Some(wanted) = wanted(&query.text) else { return Ok(page) };
+            let Some(pattern) = search_pattern(&query.text) else { return Ok(page) };
             let walk = Walk::resume(&session, &path, after.as_ref()).await?;
             // The previous page may have ended at a denied znode, which it has already counted.
             page.denied += u64::from(walk.denied_ancestor.is_some() && walk.denied_ancestor != after);
-            piece(&session, walk, &wanted, page).await
+            search_page(&session, walk, &pattern, page).await
         };
-        read.await.map_err(|trouble: Trouble| trouble.into_error(name, &path))
+        read.await.map_err(|error: ZnodeAccessError| error.into_error(name, &path))
     }
 }
 
-async fn piece(session: &Session, mut walk: Walk, wanted: &Regex, mut page: FindPage) -> Result<FindPage, Trouble> {
-    let until = Instant::now() + PIECE;
+async fn search_page(session: &Session, mut walk: Walk, pattern: &Regex, mut page: FindPage) -> Result<FindPage, ZnodeAccessError> {
+    let deadline = Instant::now() + PAGE_TIME_LIMIT;
     while let Some(step) = walk.next(session).await? {
         let path = match step {
             Step::Denied(path) => {
@@ -81,27 +81,27 @@ async fn piece(session: &Session, mut walk: Walk, wanted: &Regex, mut page: Find
             }
             Step::Found(found) => {
                 page.read += 1;
-                page.hits.extend(hit(&found, wanted));
+                page.hits.extend(match_znode(&found, pattern));
                 found.path
             }
         };
-        if page.hits.len() >= HITS || Instant::now() >= until {
+        if page.hits.len() >= MAX_HITS_PER_PAGE || Instant::now() >= deadline {
             page.next = Some(path);
             break;
         }
     }
-    page.slowed = walk.slowed;
+    page.throttled = walk.was_throttled;
     Ok(page)
 }
 
 /// Builds a literal, case-insensitive pattern for names and data. Returns `None` if the text is blank.
-pub(crate) fn wanted(text: &str) -> Option<Regex> {
-    let text: String = text.trim().chars().take(LONGEST).collect();
+pub(crate) fn search_pattern(text: &str) -> Option<Regex> {
+    let text: String = text.trim().chars().take(MAX_QUERY_CHARS).collect();
     if text.is_empty() { None } else { RegexBuilder::new(&regex::escape(&text)).case_insensitive(true).build().ok() }
 }
 
-fn hit(found: &Found, wanted: &Regex) -> Option<Hit> {
-    let excerpt = if wanted.is_match(found.path.name().as_bytes()) { None } else { Some(excerpt(found.bytes(), wanted)?) };
+fn match_znode(found: &WalkEntry, pattern: &Regex) -> Option<Hit> {
+    let excerpt = if pattern.is_match(found.path.name().as_bytes()) { None } else { Some(excerpt(found.bytes(), pattern)?) };
     Some(Hit {
         path: found.path.clone(),
         excerpt,
@@ -113,37 +113,37 @@ fn hit(found: &Found, wanted: &Regex) -> Option<Hit> {
 }
 
 /// Returns the first match in the data, with the text before and after it.
-fn excerpt(data: &[u8], wanted: &Regex) -> Option<[String; 3]> {
-    let data = &data[..data.len().min(SEARCHED)];
-    let at = wanted.find(data)?;
+fn excerpt(data: &[u8], pattern: &Regex) -> Option<[String; 3]> {
+    let data = &data[..data.len().min(MAX_SEARCHED_BYTES)];
+    let matched = pattern.find(data)?;
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).chars().map(|c| if c.is_control() { ' ' } else { c }).collect::<String>();
-    let before = text(&data[at.start().saturating_sub(4 * AROUND)..at.start()]);
-    let skipped = before.chars().count().saturating_sub(AROUND);
-    let after = text(&data[at.end()..data.len().min(at.end() + 4 * AROUND)]);
-    Some([before.chars().skip(skipped).collect(), text(at.as_bytes()), after.chars().take(AROUND).collect()])
+    let before = text(&data[matched.start().saturating_sub(4 * CONTEXT_CHARS)..matched.start()]);
+    let skipped = before.chars().count().saturating_sub(CONTEXT_CHARS);
+    let after = text(&data[matched.end()..data.len().min(matched.end() + 4 * CONTEXT_CHARS)]);
+    Some([before.chars().skip(skipped).collect(), text(matched.as_bytes()), after.chars().take(CONTEXT_CHARS).collect()])
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn found(text: &str, data: &[u8]) -> Option<[String; 3]> {
-        excerpt(data, &wanted(text).unwrap())
+    fn search(text: &str, data: &[u8]) -> Option<[String; 3]> {
+        excerpt(data, &search_pattern(text).unwrap())
     }
 
     #[test]
     fn search_is_literal_and_case_insensitive() {
-        assert_eq!(found("ORDERS.v3", br#"{"topic":"orders.v3"}"#), Some([r#"{"topic":""#.into(), "orders.v3".into(), r#""}"#.into()]));
-        assert_eq!(found("orders.v3", b"orders-v3"), None);
-        assert_eq!(found("größe", "Die GRÖSSE, die Größe".as_bytes()).unwrap()[1], "Größe");
-        assert!(wanted("  ").is_none());
+        assert_eq!(search("ORDERS.v3", br#"{"topic":"orders.v3"}"#), Some([r#"{"topic":""#.into(), "orders.v3".into(), r#""}"#.into()]));
+        assert_eq!(search("orders.v3", b"orders-v3"), None);
+        assert_eq!(search("größe", "Die GRÖSSE, die Größe".as_bytes()).unwrap()[1], "Größe");
+        assert!(search_pattern("  ").is_none());
     }
 
     #[test]
     fn excerpt_of_binary_data_is_one_line() {
         let data = [&[0xff; 200][..], b"needle", &"ü\n".repeat(200).into_bytes()].concat();
-        let [before, hit, after] = found("needle", &data).unwrap();
-        assert_eq!((before.chars().count(), hit.as_str(), after.chars().count()), (AROUND, "needle", AROUND));
+        let [before, hit, after] = search("needle", &data).unwrap();
+        assert_eq!((before.chars().count(), hit.as_str(), after.chars().count()), (CONTEXT_CHARS, "needle", CONTEXT_CHARS));
         assert!(!after.contains('\n'));
     }
 }

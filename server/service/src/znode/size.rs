@@ -7,35 +7,35 @@ use menagerie_zookeeper::{
     znodes::Write,
 };
 
-use super::Trouble;
+use super::ZnodeAccessError;
 use crate::Services;
 
 impl Services {
     /// Refuses a write that is too large, and learns how large the session's transactions may be.
-    pub(super) async fn check_sizes(&self, name: &EnsembleName, session: &Session, writes: &[Write]) -> Result<(), Trouble> {
+    pub(super) async fn check_sizes(&self, name: &EnsembleName, session: &Session, writes: &[Write]) -> Result<(), ZnodeAccessError> {
         if let Some(largest) = writes.iter().max_by_key(|write| write.bytes())
             && !self.accepts(name, session, largest.bytes()).await?
         {
-            return Err(Trouble::TooLarge { path: largest.path().clone(), bytes: largest.bytes() as u64 });
+            return Err(ZnodeAccessError::TooLarge { path: largest.path().clone(), bytes: largest.bytes() as u64 });
         }
         self.learn_limit(name, session, Write::transaction_bytes(writes)).await
     }
 
     /// Finds a request size that the ensemble accepts: `bytes`, or at least half of its limit.
-    pub(super) async fn learn_limit(&self, name: &EnsembleName, session: &Session, mut bytes: usize) -> Result<(), Trouble> {
+    pub(super) async fn learn_limit(&self, name: &EnsembleName, session: &Session, mut bytes: usize) -> Result<(), ZnodeAccessError> {
         while !self.accepts(name, session, bytes).await? {
             bytes /= 2;
         }
         Ok(())
     }
 
-    async fn accepts(&self, name: &EnsembleName, session: &Session, bytes: usize) -> Result<bool, Trouble> {
+    async fn accepts(&self, name: &EnsembleName, session: &Session, bytes: usize) -> Result<bool, ZnodeAccessError> {
         let limit = &session.request_limit;
         // Most ensembles use the default limit, so one probe covers all smaller sizes.
-        for tried in [bytes.max(DEFAULT_BYTES), bytes] {
-            if limit.accepts(bytes).is_none() && limit.accepts(tried).is_none() {
+        for probe_bytes in [bytes.max(DEFAULT_BYTES), bytes] {
+            if limit.accepts(bytes).is_none() && limit.accepts(probe_bytes).is_none() {
                 let sessions = Sessions::default();
-                limit.try_size(&self.spare_session(&sessions, name, session).await?, tried).await?;
+                limit.try_size(&self.spare_session(&sessions, name, session).await?, probe_bytes).await?;
             }
         }
         Ok(limit.accepts(bytes) == Some(true))

@@ -1,6 +1,6 @@
 //! Measures the size of a tree's branches and their growth. Measurements are compared only if they used the same credentials.
 
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
     access::Role,
@@ -9,46 +9,48 @@ use menagerie_model::{
 use menagerie_zookeeper::session::Session;
 use tokio::time::timeout;
 
-use super::{PATIENCE, Trouble, first_readable, parse, route::everywhere};
+use super::{DATABASE_TIMEOUT, ZnodeAccessError, first_readable, parse_path, route::global_rights};
 use crate::Services;
 
 /// The number of levels along the largest branch that are measured daily.
 const DAILY_LEVELS: usize = 3;
 /// The sets of roles that may have different credentials.
-const READERS: [&[Role]; 4] = [&[Role::Viewer], &[Role::Editor], &[Role::Admin], &[Role::Admin, Role::Editor]];
+const READER_ROLES: [&[Role]; 4] = [&[Role::Viewer], &[Role::Editor], &[Role::Admin], &[Role::Admin, Role::Editor]];
 
 impl Services {
     /// Measures a tree now. Without Postgres there is nothing to compare it with.
-    pub async fn znode_usage(&self, cx: &OpContext, name: &EnsembleName, path: &str) -> Result<UsagePage> {
+    pub async fn znode_usage(&self, cx: &RequestContext, name: &EnsembleName, path: &str) -> Result<UsagePage> {
         cx.authorize(Verb::ZnodeRead, name)?;
-        let asked = parse(path)?;
-        let path = first_readable(cx, name, &asked).unwrap_or(asked);
+        let requested = parse_path(path)?;
+        let path = first_readable(cx, name, &requested).unwrap_or(requested);
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.status_of(name)?;
-        let session = self.session_of(cx, name, &path).await?;
-        let now = self.measure(&session, name, &path).await?;
-        let earlier = timeout(PATIENCE, self.store.earlier_usage(name, &tree(&session, &path), now.at)).await;
+        let session = self.require_session(cx, name, &path).await?;
+        let current = self.measure(&session, name, &path).await?;
+        let earlier = timeout(DATABASE_TIMEOUT, self.store.earlier_usage(name, &usage_key(&session, &path), current.at)).await;
         let earlier = earlier.ok().and_then(|read| read.ok()?).filter(|earlier| earlier.at >= self.lifetime_start(name));
         let can_go_up = path.parent().is_some_and(|parent| cx.rights().may_at(Verb::ZnodeRead, name, &parent));
-        Ok(UsagePage { ensemble: name.clone(), now, earlier, can_go_up })
+        Ok(UsagePage { ensemble: name.clone(), now: current, earlier, can_go_up })
     }
 
     /// Measures an ensemble's root and the levels along its largest branch, skipping those already measured today.
     pub async fn measure_daily(&self, name: &EnsembleName) -> Result<()> {
-        let mut measured = Err(Trouble::Denied(ZnodePath::root()).into_error(name, &ZnodePath::root()));
-        for roles in READERS {
+        let mut result = Err(ZnodeAccessError::Denied(ZnodePath::root()).into_error(name, &ZnodePath::root()));
+        for roles in READER_ROLES {
             // The ensemble may accept only some of these credentials.
-            measured = measured.or(self.measure_daily_as(roles, name).await);
+            result = result.or(self.measure_daily_as(roles, name).await);
         }
-        measured
+        result
     }
 
     async fn measure_daily_as(&self, roles: &[Role], name: &EnsembleName) -> Result<()> {
         let mut path = ZnodePath::root();
-        let session =
-            self.session_for(&everywhere(roles), name, &path).await.map_err(|error| Trouble::from(error).into_error(name, &path))?;
+        let session = self
+            .session_for(&global_rights(roles), name, &path)
+            .await
+            .map_err(|error| ZnodeAccessError::from(error).into_error(name, &path))?;
         for _ in 0..DAILY_LEVELS {
-            let usage = match self.store.todays_usage(name, &tree(&session, &path), self.clock.now()).await? {
+            let usage = match self.store.todays_usage(name, &usage_key(&session, &path), self.clock.now()).await? {
                 Some(usage) => usage,
                 None => self.measure(&session, name, &path).await?,
             };
@@ -59,14 +61,14 @@ impl Services {
     }
 
     async fn measure(&self, session: &Session, name: &EnsembleName, path: &ZnodePath) -> Result<Usage> {
-        let usage = session.usage(path, self.clock.now()).await.map_err(|error| Trouble::from(error).into_error(name, path))?;
+        let usage = session.usage(path, self.clock.now()).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, path))?;
         // If this isn't saved, tomorrow's measurement merely has no comparison.
-        drop(timeout(PATIENCE, self.store.keep_usage(name, &tree(session, path), &usage)).await);
+        drop(timeout(DATABASE_TIMEOUT, self.store.save_usage(name, &usage_key(session, path), &usage)).await);
         Ok(usage)
     }
 }
 
 /// Returns the key of a measurement: its path and the session's credentials.
-fn tree(session: &Session, path: &ZnodePath) -> String {
-    serde_json::json!([path, &session.known_as[..]]).to_string()
+fn usage_key(session: &Session, path: &ZnodePath) -> String {
+    serde_json::json!([path, &session.credential_ids[..]]).to_string()
 }

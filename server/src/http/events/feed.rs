@@ -9,10 +9,10 @@ use axum::response::{
     sse::{Event, Sse},
 };
 use menagerie_api::problem;
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::{
     EnsembleName, EnsemblePage, Viewer,
-    live::{LiveEvent, News},
+    live::{LiveEvent, LiveUpdate},
 };
 use menagerie_service::Services;
 use serde::Serialize;
@@ -22,11 +22,11 @@ use tokio::time::{Instant, sleep, sleep_until};
 ///
 /// Counter updates and heartbeats don't count, so a change right after them is sent at once. A short interval is cheap, because a page that
 /// many streams show is built once for all of them.
-const PACE: Duration = Duration::from_millis(50);
+const MIN_CHANGE_INTERVAL: Duration = Duration::from_millis(50);
 /// The time between heartbeats while there are no updates.
-const BEAT: Duration = Duration::from_secs(2);
+const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(2);
 /// The lifetime of a stream. The browser then reconnects, and its session is checked again.
-const LIFE: Duration = Duration::from_secs(300);
+const STREAM_LIFETIME: Duration = Duration::from_secs(300);
 
 /// The source of a stream's updates.
 pub(super) trait Feed: Send + 'static {
@@ -34,90 +34,90 @@ pub(super) trait Feed: Send + 'static {
     type Page: Serialize + Send;
 
     /// How often to poll without a notification. Counter changes send no notification.
-    const LOOK: Duration = BEAT;
+    const POLL_INTERVAL: Duration = HEARTBEAT_INTERVAL;
 
     /// Forgets what was sent: the next call sends a snapshot.
-    fn forget(&mut self);
+    fn reset(&mut self);
 
     /// Returns the changes since the last call, or `None` if there are none. The first call returns a snapshot.
-    fn news(&mut self) -> impl Future<Output = Option<News<Self::Page>>> + Send;
+    fn next_update(&mut self) -> impl Future<Output = Option<LiveUpdate<Self::Page>>> + Send;
 }
 
 /// Serves a feed as a throttled event stream, adding viewer updates and heartbeats.
 ///
 /// The stream wakes when statuses, operations or permissions change. It ends when the user is no longer authenticated.
-pub(super) fn stream<F: Feed>(services: Arc<Services>, cx: OpContext, mut feed: F) -> Response {
-    let seat = match services.take_seat(&cx) {
-        Ok(seat) => seat,
+pub(super) fn stream<F: Feed>(services: Arc<Services>, cx: RequestContext, mut feed: F) -> Response {
+    let permit = match services.acquire_stream_permit(&cx) {
+        Ok(permit) => permit,
         Err(error) => return problem::problem(&problem::log(error, &cx.request_id)),
     };
-    let mut around = None;
-    let mut rows = services.present.board.watch();
+    let mut sent_viewer = None;
+    let mut rows = services.state.statuses.watch();
     let mut operations = services.open_operations.subscribe();
-    let mut access = cx.access.watch();
+    let mut access = cx.access.subscribe();
     access.mark_unchanged();
-    let end = Instant::now() + LIFE;
-    let open = services.metrics.stream("page");
+    let deadline = Instant::now() + STREAM_LIFETIME;
+    let metric_guard = services.metrics.track_stream("page");
     let events = async_stream::stream! {
-        let _seat = seat;
-        let _open = open;
-        let (mut last, mut change_told, mut woken) = (Instant::now(), Instant::now(), false);
-        while Instant::now() < end && !services.stop.is_cancelled() {
+        let _permit = permit;
+        let _metric_guard = metric_guard;
+        let (mut last_sent, mut last_change_sent, mut woken) = (Instant::now(), Instant::now(), false);
+        while Instant::now() < deadline && !services.stop.is_cancelled() {
             rows.mark_unchanged();
             operations.mark_unchanged();
             if access.has_changed().unwrap_or(false) {
                 access.mark_unchanged();
-                if !services.accounts.is_in(&cx).await {
+                if !services.accounts.is_still_authenticated(&cx).await {
                     break;
                 }
-                feed.forget();
+                feed.reset();
             }
-            let news = match feed.news().await.or_else(|| surroundings(&services, &cx, &mut around)) {
-                Some(news) => news,
-                None if last.elapsed() >= BEAT => News::Beat,
+            let update = match feed.next_update().await.or_else(|| viewer_update(&services, &cx, &mut sent_viewer)) {
+                Some(update) => update,
+                None if last_sent.elapsed() >= HEARTBEAT_INTERVAL => LiveUpdate::Heartbeat,
                 None => {
                     woken = tokio::select! {
                         _ = rows.changed() => true,
                         _ = operations.changed() => true,
                         _ = access.changed() => { access.mark_changed(); false }
-                        () = sleep(F::LOOK) => false,
+                        () = sleep(F::POLL_INTERVAL) => false,
                         () = services.stop.cancelled() => false,
                     };
                     if woken {
-                        sleep_until(change_told + PACE).await;
+                        sleep_until(last_change_sent + MIN_CHANGE_INTERVAL).await;
                     }
                     continue;
                 }
             };
-            last = Instant::now();
+            last_sent = Instant::now();
             if woken {
-                change_told = last;
+                last_change_sent = last_sent;
             }
-            let event = LiveEvent { now: services.clock.now(), news };
+            let event = LiveEvent { now: services.clock.now(), update };
             yield Ok::<_, Infallible>(Event::default().data(serde_json::to_string(&event).unwrap_or_default()));
         }
     };
-    (menagerie_api::AT_ONCE, Sse::new(events)).into_response()
+    (menagerie_api::NO_BUFFERING, Sse::new(events)).into_response()
 }
 
 /// Returns the counts and clusters shown around the page, if they changed since they were last sent.
-fn surroundings<P>(services: &Services, cx: &OpContext, sent: &mut Option<Viewer>) -> Option<News<P>> {
+fn viewer_update<P>(services: &Services, cx: &RequestContext, sent: &mut Option<Viewer>) -> Option<LiveUpdate<P>> {
     let viewer = services.get_viewer(cx).ok()?;
     (sent.as_ref() != Some(&viewer)).then(|| {
         *sent = Some(viewer.clone());
-        News::Viewer(Box::new(viewer))
+        LiveUpdate::Viewer(Box::new(viewer))
     })
 }
 
 /// An empty feed. Its stream carries only viewer updates and heartbeats.
-pub(super) struct PanelFeed;
+pub(super) struct LayoutFeed;
 
-impl Feed for PanelFeed {
+impl Feed for LayoutFeed {
     type Page = ();
 
-    fn forget(&mut self) {}
+    fn reset(&mut self) {}
 
-    async fn news(&mut self) -> Option<News<()>> {
+    async fn next_update(&mut self) -> Option<LiveUpdate<()>> {
         None
     }
 }
@@ -125,13 +125,13 @@ impl Feed for PanelFeed {
 /// The feed of an ensemble page. Each update is the complete page.
 pub(super) struct EnsembleFeed {
     services: Arc<Services>,
-    cx: OpContext,
+    cx: RequestContext,
     name: EnsembleName,
     sent: Option<EnsemblePage>,
 }
 
 impl EnsembleFeed {
-    pub(super) fn new(services: Arc<Services>, cx: OpContext, name: EnsembleName) -> Self {
+    pub(super) fn new(services: Arc<Services>, cx: RequestContext, name: EnsembleName) -> Self {
         Self { services, cx, name, sent: None }
     }
 }
@@ -140,16 +140,16 @@ impl Feed for EnsembleFeed {
     type Page = EnsemblePage;
 
     /// Keeps `sent`, so that a page which the user can no longer view is reported as gone.
-    fn forget(&mut self) {}
+    fn reset(&mut self) {}
 
-    async fn news(&mut self) -> Option<News<EnsemblePage>> {
+    async fn next_update(&mut self) -> Option<LiveUpdate<EnsemblePage>> {
         let Ok(page) = self.services.get_ensemble(&self.cx, &self.name).await else {
-            return self.sent.take().map(|_| News::Gone);
+            return self.sent.take().map(|_| LiveUpdate::Gone);
         };
-        let same = self.sent.as_ref().is_some_and(|sent| EnsemblePage { now: page.now, ..sent.clone() } == page);
-        (!same).then(|| {
+        let is_unchanged = self.sent.as_ref().is_some_and(|sent| EnsemblePage { now: page.now, ..sent.clone() } == page);
+        (!is_unchanged).then(|| {
             self.sent = Some(page.clone());
-            News::Page(Box::new(page))
+            LiveUpdate::Page(Box::new(page))
         })
     }
 }

@@ -2,10 +2,10 @@
 
 use std::{sync::Arc, time::Duration};
 
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::{
     OperationId,
-    live::News,
+    live::LiveUpdate,
     operation::page::{OperationPage, OperationQuery, OperationsPage},
 };
 use menagerie_service::Services;
@@ -15,13 +15,13 @@ use super::feed::Feed;
 /// The feed of one operation's page.
 pub(super) struct OperationFeed {
     services: Arc<Services>,
-    cx: OpContext,
+    cx: RequestContext,
     id: OperationId,
     sent: Option<OperationPage>,
 }
 
 impl OperationFeed {
-    pub(super) fn new(services: Arc<Services>, cx: OpContext, id: OperationId) -> Self {
+    pub(super) fn new(services: Arc<Services>, cx: RequestContext, id: OperationId) -> Self {
         Self { services, cx, id, sent: None }
     }
 }
@@ -30,23 +30,23 @@ impl Feed for OperationFeed {
     type Page = OperationPage;
 
     // Evidence of a running step is written to Postgres, maybe by another replica.
-    const LOOK: Duration = Duration::from_millis(700);
+    const POLL_INTERVAL: Duration = Duration::from_millis(700);
 
-    fn forget(&mut self) {}
+    fn reset(&mut self) {}
 
-    async fn news(&mut self) -> Option<News<OperationPage>> {
+    async fn next_update(&mut self) -> Option<LiveUpdate<OperationPage>> {
         let page = match self.services.get_operation(&self.cx, &self.id).await {
             Ok(page) => page,
             Err(error) if error.kind.status() == 404 => {
-                return self.sent.take().map(|_| News::Gone);
+                return self.sent.take().map(|_| LiveUpdate::Gone);
             }
             // Postgres is unavailable, so the page keeps its content.
             Err(_) => return None,
         };
-        let same = self.sent.as_ref().is_some_and(|sent| OperationPage { now: page.now, ..sent.clone() } == page);
-        (!same).then(|| {
+        let is_unchanged = self.sent.as_ref().is_some_and(|sent| OperationPage { now: page.now, ..sent.clone() } == page);
+        (!is_unchanged).then(|| {
             self.sent = Some(page.clone());
-            News::Page(Box::new(page))
+            LiveUpdate::Page(Box::new(page))
         })
     }
 }
@@ -54,13 +54,13 @@ impl Feed for OperationFeed {
 /// The feed of one page of the operation list.
 pub(super) struct OperationsFeed {
     services: Arc<Services>,
-    cx: OpContext,
+    cx: RequestContext,
     query: OperationQuery,
     sent: Option<OperationsPage>,
 }
 
 impl OperationsFeed {
-    pub(super) fn new(services: Arc<Services>, cx: OpContext, query: OperationQuery) -> Self {
+    pub(super) fn new(services: Arc<Services>, cx: RequestContext, query: OperationQuery) -> Self {
         Self { services, cx, query, sent: None }
     }
 }
@@ -68,14 +68,14 @@ impl OperationsFeed {
 impl Feed for OperationsFeed {
     type Page = OperationsPage;
 
-    fn forget(&mut self) {}
+    fn reset(&mut self) {}
 
-    async fn news(&mut self) -> Option<News<OperationsPage>> {
+    async fn next_update(&mut self) -> Option<LiveUpdate<OperationsPage>> {
         let page = self.services.list_operations(&self.cx, &self.query).await.ok()?;
-        let same = self.sent.as_ref().is_some_and(|sent| OperationsPage { now: page.now, ..sent.clone() } == page);
-        (!same).then(|| {
+        let is_unchanged = self.sent.as_ref().is_some_and(|sent| OperationsPage { now: page.now, ..sent.clone() } == page);
+        (!is_unchanged).then(|| {
             self.sent = Some(page.clone());
-            News::Page(Box::new(page))
+            LiveUpdate::Page(Box::new(page))
         })
     }
 }

@@ -2,58 +2,63 @@
 
 use std::{sync::Arc, time::Duration};
 
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::{
     EnsembleName, Verb,
-    live::{Moved, News, ZnodeNews, ZnodeNow},
+    live::{LiveUpdate, ZnodeRowChange, ZnodeState, ZnodeUpdate},
     znode::ZnodePath,
 };
-use menagerie_service::{Services, znode::Following};
+use menagerie_service::{Services, znode::ZnodeSubscription};
 use tokio::time::{Instant, timeout};
 
 use super::feed::Feed;
 
 /// Keeps an unresponsive ensemble from delaying heartbeats.
-const PATIENCE: Duration = Duration::from_secs(2);
+const READ_TIMEOUT: Duration = Duration::from_secs(2);
 
 pub(super) struct ZnodeFeed {
     services: Arc<Services>,
-    cx: OpContext,
+    cx: RequestContext,
     name: EnsembleName,
-    page: Following,
-    asked: Option<Instant>,
-    now: ZnodeNow,
-    moved: Vec<(ZnodePath, Moved)>,
-    sent: Option<ZnodeNews>,
+    subscription: ZnodeSubscription,
+    polled_at: Option<Instant>,
+    current: ZnodeState,
+    changes: Vec<(ZnodePath, ZnodeRowChange)>,
+    sent: Option<ZnodeUpdate>,
 }
 
 impl ZnodeFeed {
-    pub(super) fn new(services: Arc<Services>, cx: OpContext, name: EnsembleName, page: Following) -> Self {
-        Self { services, cx, name, page, moved: Vec::new(), asked: None, now: ZnodeNow::Unknown, sent: None }
+    pub(super) fn new(services: Arc<Services>, cx: RequestContext, name: EnsembleName, subscription: ZnodeSubscription) -> Self {
+        Self { services, cx, name, subscription, changes: Vec::new(), polled_at: None, current: ZnodeState::Unknown, sent: None }
     }
 }
 
 impl Feed for ZnodeFeed {
-    type Page = ZnodeNews;
+    type Page = ZnodeUpdate;
 
     /// Keeps `sent`, so that a page which the user can no longer view is reported as gone.
-    fn forget(&mut self) {}
+    fn reset(&mut self) {}
 
-    async fn news(&mut self) -> Option<News<ZnodeNews>> {
-        let seen = self.cx.authorize_at(Verb::ZnodeRead, &self.name, &self.page.path).and_then(|()| self.services.status_of(&self.name));
-        let Ok(status) = seen else { return self.sent.take().map(|_| News::Gone) };
-        if self.asked.is_none_or(|asked| asked.elapsed() >= Self::LOOK) {
+    async fn next_update(&mut self) -> Option<LiveUpdate<ZnodeUpdate>> {
+        let result =
+            self.cx.authorize_at(Verb::ZnodeRead, &self.name, &self.subscription.path).and_then(|()| self.services.status_of(&self.name));
+        let Ok(status) = result else { return self.sent.take().map(|_| LiveUpdate::Gone) };
+        if self.polled_at.is_none_or(|polled_at| polled_at.elapsed() >= Self::POLL_INTERVAL) {
             // Keep the last known state while no member responds.
-            if let Ok(Ok(now)) = timeout(PATIENCE, self.services.znode_now(&self.cx, &self.name, &mut self.page)).await {
-                (self.now, self.moved) = now;
+            if let Ok(Ok(current)) = timeout(READ_TIMEOUT, self.services.poll_znode(&self.cx, &self.name, &mut self.subscription)).await {
+                (self.current, self.changes) = current;
             }
-            self.asked = Some(Instant::now());
+            self.polled_at = Some(Instant::now());
         }
-        let news =
-            ZnodeNews { status: status.as_ref().clone(), path: self.page.path.clone(), moved: self.moved.clone(), now: self.now.clone() };
-        (self.sent.as_ref() != Some(&news)).then(|| {
-            self.sent = Some(news.clone());
-            News::Page(Box::new(news))
+        let update = ZnodeUpdate {
+            status: status.as_ref().clone(),
+            path: self.subscription.path.clone(),
+            changed: self.changes.clone(),
+            state: self.current.clone(),
+        };
+        (self.sent.as_ref() != Some(&update)).then(|| {
+            self.sent = Some(update.clone());
+            LiveUpdate::Page(Box::new(update))
         })
     }
 }

@@ -7,22 +7,22 @@ use axum::{
     extract::{Path, State},
     response::Response,
 };
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::action::pod_template::PodForm;
 use menagerie_routes as routes;
 use menagerie_service::Services;
 
-use super::{EnsemblePath, lead, sent};
+use super::{EnsemblePath, form_field, redirect_to_operation};
 
 /// Confirms a pod template change. The request contains both the template form and the confirmation.
 pub(crate) async fn pod_template(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
     Form(pairs): Form<Vec<(String, String)>>,
 ) -> Response {
-    let (reason, fingerprint) = (sent(&pairs, "reason"), sent(&pairs, "fingerprint"));
+    let (reason, fingerprint) = (form_field(&pairs, "reason"), form_field(&pairs, "fingerprint"));
     let form = PodForm::from_pairs(pairs);
-    let asked = services.request_pod_template(&cx, &name, &form, &reason, Some(&fingerprint)).await;
-    lead(asked, &cx, |kind| routes::pod_template_as(&name, &form).with_problem(kind, &reason))
+    let result = services.request_pod_template(&cx, &name, &form, &reason, Some(&fingerprint)).await;
+    redirect_to_operation(result, &cx, |kind| routes::pod_template_with(&name, &form).with_problem(kind, &reason))
 }

@@ -14,34 +14,34 @@ use axum::{
 };
 use menagerie_api::problem;
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
     import_file,
     import_file::Limits,
 };
 use menagerie_model::{
     EnsembleName,
-    action::create::{Field, FieldFault},
+    action::create::{Field, FieldError},
     znode::{
         ZnodePath,
-        change::{FileFault, ZnodeFault},
-        import::ImportFound,
+        change::{ImportFileError, ZnodeInputError},
+        import::ImportPreview,
     },
 };
 use menagerie_routes as routes;
 use menagerie_service::{
     Services,
-    znode::{FILE, Imported, Record, invalid, substitute_acl, substitute_hidden_digests},
+    znode::{ImportSummary, MAX_IMPORT_FILE_BYTES, Record, invalid, parse_substitute_acl, substitute_hidden_digests},
 };
 
-use super::znodes::show_changed;
+use super::znodes::redirect_to_znode;
 use crate::http::{AppState, multipart, ui};
 
-const NAMED_SKIPPED: usize = 10;
+const MAX_LISTED_SKIPPED: usize = 10;
 
 /// The fields of the upload form and the confirmation form.
 #[derive(Default)]
-struct Sent {
+struct ImportForm {
     /// The file as JSON lines.
     lines: String,
     skipped: Vec<String>,
@@ -51,14 +51,14 @@ struct Sent {
     replace: bool,
     /// Set only by the confirmation form.
     reason: Option<String>,
-    chosen: HashSet<ZnodePath>,
-    only_chosen: bool,
+    selected: HashSet<ZnodePath>,
+    only_selected: bool,
 }
 
 /// Previews an uploaded file, or imports one that was previewed.
 pub(crate) async fn import_znodes(
     State(state): State<AppState>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(name): Path<EnsembleName>,
     request: Request,
 ) -> Response {
@@ -67,29 +67,29 @@ pub(crate) async fn import_znodes(
     let mut counters_behind = Vec::new();
     let imported = async {
         state.services.open_import(&cx, &name)?;
-        let sent = read(Request::from_parts(parts.clone(), body)).await?;
-        sent.reason.as_deref().unwrap_or_default().clone_into(&mut reason);
-        let records = records(&sent)?;
+        let form = read_form(Request::from_parts(parts.clone(), body)).await?;
+        form.reason.as_deref().unwrap_or_default().clone_into(&mut reason);
+        let records = parse_records(&form)?;
         let first = records.first().map_or_else(ZnodePath::root, |record| record.path.clone());
         let services = &state.services;
-        let found = match (&sent.reason, sent.only_chosen) {
+        let preview = match (&form.reason, form.only_selected) {
             (Some(reason), true) => {
-                counters_behind = services.import_chosen(&cx, &name, (records, &sent.chosen), reason).await?;
+                counters_behind = services.import_selected(&cx, &name, (records, &form.selected), reason).await?;
                 Ok(None)
             }
             (Some(reason), false) => {
-                counters_behind = services.import_znodes(&cx, &name, records, (sent.replace, reason, false)).await?.counters_behind;
+                counters_behind = services.import_znodes(&cx, &name, records, (form.replace, reason, false)).await?.counters_behind;
                 Ok(None)
             }
-            (None, _) => check(services, &cx, &name, records, sent).await.map(Some),
+            (None, _) => preview_import(services, &cx, &name, records, form).await.map(Some),
         };
-        Ok((found?, first))
+        Ok((preview?, first))
     };
     match imported.await {
-        Ok((None, first)) => show_changed(&name, &first, &counters_behind),
-        Ok((Some(found), _)) => {
+        Ok((None, first)) => redirect_to_znode(&name, &first, &counters_behind),
+        Ok((Some(preview), _)) => {
             parts.method = Method::GET;
-            parts.extensions.insert(found);
+            parts.extensions.insert(preview);
             ui::render(State(state), Request::from_parts(parts, Body::empty())).await
         }
         Err(error) => {
@@ -99,60 +99,81 @@ pub(crate) async fn import_znodes(
     }
 }
 
-async fn check(services: &Arc<Services>, cx: &OpContext, name: &EnsembleName, records: Vec<Record>, sent: Sent) -> Result<ImportFound> {
-    let Sent { lines, skipped, to, acl, replace, .. } = sent;
-    let (rows, is_all) = services.compare_file(cx, name, &records).await?;
-    let Imported { created, replaced, same, conflicts, counters_behind, .. } =
+async fn preview_import(
+    services: &Arc<Services>,
+    cx: &RequestContext,
+    name: &EnsembleName,
+    records: Vec<Record>,
+    form: ImportForm,
+) -> Result<ImportPreview> {
+    let ImportForm { lines, skipped, to, acl, replace, .. } = form;
+    let (rows, is_complete) = services.compare_file(cx, name, &records).await?;
+    let ImportSummary { created, replaced, unchanged, conflicts, counters_behind, .. } =
         services.import_znodes(cx, name, records, (replace, "", true)).await?;
-    Ok(ImportFound { lines, to, acl, replace, created, replaced, same, conflicts, counters_behind, skipped, rows, is_all })
+    Ok(ImportPreview {
+        lines,
+        to,
+        acl,
+        replace,
+        created,
+        replaced,
+        same: unchanged,
+        conflicts,
+        counters_behind,
+        skipped,
+        rows,
+        is_complete,
+    })
 }
 
-async fn read(request: Request) -> Result<Sent> {
-    let mut sent = Sent::default();
+async fn read_form(request: Request) -> Result<ImportForm> {
+    let mut form = ImportForm::default();
     for (name, bytes) in multipart::fields(request).await? {
         let text = || String::from_utf8_lossy(&bytes).into_owned();
         match name.as_str() {
-            "file" | "lines" => read_file(&bytes, &mut sent).map_err(|fault| wrong(FieldFault::Znode(fault)))?,
-            "to" => sent.to = text(),
-            "acl" => sent.acl = text(),
-            "replace" => sent.replace = true,
-            "on" => sent.chosen.extend(ZnodePath::parse_input(&text())),
-            "only" => sent.only_chosen = true,
-            "reason" => sent.reason = Some(text()),
+            "file" | "lines" => read_file(&bytes, &mut form).map_err(|error| invalid_data(FieldError::Znode(error)))?,
+            "to" => form.to = text(),
+            "acl" => form.acl = text(),
+            "replace" => form.replace = true,
+            "on" => form.selected.extend(ZnodePath::parse_input(&text())),
+            "only" => form.only_selected = true,
+            "reason" => form.reason = Some(text()),
             _ => {}
         }
     }
-    if sent.lines.is_empty() { Err(wrong(FieldFault::Missing)) } else { Ok(sent) }
+    if form.lines.is_empty() { Err(invalid_data(FieldError::Missing)) } else { Ok(form) }
 }
 
-fn read_file(bytes: &[u8], sent: &mut Sent) -> std::result::Result<(), ZnodeFault> {
+fn read_file(bytes: &[u8], form: &mut ImportForm) -> std::result::Result<(), ZnodeInputError> {
     // The confirmation form sends the lines back with CRLF, so allow for growth.
-    let file = import_file::read(bytes, Limits { in_memory: FILE, total: 2 * FILE as u64 })?;
-    sent.skipped = file.skipped.into_iter().take(NAMED_SKIPPED).collect();
+    let file = import_file::read(bytes, Limits { in_memory: MAX_IMPORT_FILE_BYTES, total: 2 * MAX_IMPORT_FILE_BYTES as u64 })?;
+    form.skipped = file.skipped.into_iter().take(MAX_LISTED_SKIPPED).collect();
     for znode in file.znodes {
-        sent.lines.extend([znode?.to_string().as_str(), "\n"]);
-        if sent.lines.len() > FILE {
-            return Err(ZnodeFault::File(FileFault::TooLarge { most: FILE as u64 }));
+        form.lines.extend([znode?.to_string().as_str(), "\n"]);
+        if form.lines.len() > MAX_IMPORT_FILE_BYTES {
+            return Err(ZnodeInputError::File(ImportFileError::TooLarge { max: MAX_IMPORT_FILE_BYTES as u64 }));
         }
     }
     Ok(())
 }
 
 /// Parses the lines into records, and moves them below the target path if one is given.
-fn records(sent: &Sent) -> Result<Vec<Record>> {
-    let mut records = sent.lines.lines().map(|line| menagerie_api::record(line.parse().unwrap_or_default())).collect::<Result<Vec<_>>>()?;
-    substitute_hidden_digests(&mut records, &substitute_acl(&sent.acl)?)?;
-    if !sent.to.is_empty() {
-        let to = ZnodePath::parse_input(&sent.to).map_err(|fault| invalid((Field::To, FieldFault::Znode(ZnodeFault::Path(fault)))))?;
+fn parse_records(form: &ImportForm) -> Result<Vec<Record>> {
+    let mut records =
+        form.lines.lines().map(|line| menagerie_api::parse_record(line.parse().unwrap_or_default())).collect::<Result<Vec<_>>>()?;
+    substitute_hidden_digests(&mut records, &parse_substitute_acl(&form.acl)?)?;
+    if !form.to.is_empty() {
+        let to = ZnodePath::parse_input(&form.to).map_err(|error| invalid((Field::To, FieldError::Znode(ZnodeInputError::Path(error)))))?;
         let from = records.first().map_or_else(ZnodePath::root, |record| record.path.clone());
         for record in &mut records {
-            let outside = || FileFault::Outside { path: record.path.as_str().chars().take(100).collect() };
-            record.path = record.path.moved(&from, &to).ok_or_else(|| wrong(FieldFault::Znode(ZnodeFault::File(outside()))))?;
+            let outside = || ImportFileError::Outside { path: record.path.as_str().chars().take(100).collect() };
+            record.path =
+                record.path.rebase(&from, &to).ok_or_else(|| invalid_data(FieldError::Znode(ZnodeInputError::File(outside()))))?;
         }
     }
     Ok(records)
 }
 
-fn wrong(fault: FieldFault) -> Error {
-    invalid((Field::Data, fault))
+fn invalid_data(error: FieldError) -> Error {
+    invalid((Field::Data, error))
 }

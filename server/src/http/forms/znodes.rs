@@ -12,25 +12,25 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 use menagerie_api::{body_limit::ZNODE_FIELDS_LIMIT, problem, problem::problem};
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName,
     error::AppError,
     znode::{
         ZnodePath,
-        change::{ZnodeDeed, ZnodeForm, ZnodeObstacle},
+        change::{ZnodeAction, ZnodeBlocker, ZnodeForm},
         compare::CompareQuery,
     },
 };
 use menagerie_routes as routes;
-use menagerie_service::znode::{Confirmed, invalid};
+use menagerie_service::znode::{Confirmation, invalid};
 
-use super::sent;
+use super::form_field;
 use crate::http::{AppState, multipart, ui};
 
 /// A rejected form and its error, used to render the form's page again.
 #[derive(Clone, Debug)]
-pub struct Attempt {
+pub struct RejectedForm {
     pub form: ZnodeForm,
     pub problem: AppError,
 }
@@ -38,23 +38,23 @@ pub struct Attempt {
 /// Changes a znode.
 pub(crate) async fn change_znode(
     State(state): State<AppState>,
-    Extension(cx): Extension<OpContext>,
-    Path((cluster, namespace, name, deed)): Path<(String, String, String, String)>,
+    Extension(cx): Extension<RequestContext>,
+    Path((cluster, namespace, name, action)): Path<(String, String, String, String)>,
     request: Request,
 ) -> Response {
-    let Some(deed) = ZnodeDeed::from_key(&deed) else { return problem(&AppError::NoPage) };
+    let Some(action) = ZnodeAction::from_key(&action) else { return problem(&AppError::NoPage) };
     let name = EnsembleName::new(cluster, namespace, name);
     let (mut parts, body) = request.into_parts();
-    let (form, file) = match read(Request::from_parts(parts.clone(), body)).await {
-        Ok(read) => read,
+    let (form, file) = match read_form(Request::from_parts(parts.clone(), body)).await {
+        Ok(parsed) => parsed,
         Err(error) => return problem(&problem::log(error, &cx.request_id)),
     };
     let changed = async {
-        let change = form.change(deed, file).map_err(invalid)?;
-        let confirmed = Confirmed {
+        let change = form.to_change(action, file).map_err(invalid)?;
+        let confirmed = Confirmation {
             reason: &form.reason,
-            typed: &form.typed,
-            seen: form.seen().map_err(invalid)?,
+            typed_name: &form.confirmation,
+            seen: form.observed().map_err(invalid)?,
             needs_undo: form.undoable == "yes",
             refuses_lockout: form.lockout != "yes",
         };
@@ -62,44 +62,44 @@ pub(crate) async fn change_znode(
     };
     match changed.await {
         Ok(changed) if changed.cleared.is_some_and(|cleared| cleared.remaining > 0) => {
-            Redirect::to(&routes::znode_change(&name, deed, changed.path.as_str()).to_string()).into_response()
+            Redirect::to(&routes::znode_change(&name, action, changed.path.as_str()).to_string()).into_response()
         }
-        Ok(changed) => show_changed(&name, &changed.shown, &changed.counters_behind),
+        Ok(changed) => redirect_to_znode(&name, &changed.next_path, &changed.counters_behind),
         Err(error) => {
-            let attempt = Attempt { form, problem: problem::log(error, &cx.request_id) };
+            let rejected = RejectedForm { form, problem: problem::log(error, &cx.request_id) };
             parts.method = Method::GET;
-            parts.extensions.insert(attempt);
+            parts.extensions.insert(rejected);
             ui::render(State(state), Request::from_parts(parts, Body::empty())).await
         }
     }
 }
 
 /// Copies the selected znodes from one compared tree to the other.
-pub(crate) async fn carry_znodes(
+pub(crate) async fn copy_compared_znodes(
     State(services): State<Arc<menagerie_service::Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(name): Path<EnsembleName>,
     Form(pairs): Form<Vec<(String, String)>>,
 ) -> Response {
-    let sent = |wanted| sent(&pairs, wanted);
-    let query = CompareQuery { path: sent("path"), with: sent("with"), other: sent("other"), after: String::new() };
-    let chosen: Vec<String> = pairs.iter().filter(|(name, _)| name == "on").map(|(_, below)| below.clone()).collect();
+    let field = |key| form_field(&pairs, key);
+    let query = CompareQuery { path: field("path"), with: field("with"), other: field("other"), after: String::new() };
+    let selected: Vec<String> = pairs.iter().filter(|(name, _)| name == "on").map(|(_, relative_path)| relative_path.clone()).collect();
     let page = routes::compare_znodes(&name, &query);
-    match services.carry_znodes(&cx, &name, (&query, &chosen), &sent("reason")).await {
+    match services.copy_compared_znodes(&cx, &name, (&query, &selected), &field("reason")).await {
         Ok(imported) => redirect_with_warning(&page, &imported.counters_behind),
-        Err(error) => Redirect::to(&page.with_problem(&problem::log(error, &cx.request_id), &sent("reason"))).into_response(),
+        Err(error) => Redirect::to(&page.with_problem(&problem::log(error, &cx.request_id), &field("reason"))).into_response(),
     }
 }
 
 /// Undoes a change.
 pub(crate) async fn undo_znode_change(
     State(services): State<Arc<menagerie_service::Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path((cluster, namespace, name, number)): Path<(String, String, String, i64)>,
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
     match services.undo_znode_change(&cx, &name, number).await {
-        Ok(changed) => show_changed(&name, &changed.shown, &changed.counters_behind),
+        Ok(changed) => redirect_to_znode(&name, &changed.next_path, &changed.counters_behind),
         Err(error) => {
             let kind = problem::log(error, &cx.request_id);
             let path = if let AppError::ZnodeBlocked { path, .. } = &kind { path.as_str() } else { "" };
@@ -109,37 +109,37 @@ pub(crate) async fn undo_znode_change(
 }
 
 /// Redirects to a znode after a change, with a warning if sequence counters were lost.
-pub(super) fn show_changed(name: &EnsembleName, path: &ZnodePath, counters_behind: &[ZnodePath]) -> Response {
+pub(super) fn redirect_to_znode(name: &EnsembleName, path: &ZnodePath, counters_behind: &[ZnodePath]) -> Response {
     redirect_with_warning(&routes::znode(name, path.as_str()), counters_behind)
 }
 
-fn redirect_with_warning(page: &routes::Address, counters_behind: &[ZnodePath]) -> Response {
+fn redirect_with_warning(page: &routes::Href, counters_behind: &[ZnodePath]) -> Response {
     let Some((first, more)) = counters_behind.split_first() else { return Redirect::to(&page.to_string()).into_response() };
-    let warning = AppError::ZnodeBlocked { path: first.clone(), obstacle: ZnodeObstacle::CountersBehind { more: more.len() as u64 } };
+    let warning = AppError::ZnodeBlocked { path: first.clone(), blocker: ZnodeBlocker::CountersBehind { more: more.len() as u64 } };
     Redirect::to(&page.with_problem(&warning, "")).into_response()
 }
 
 /// Parses the form, and the uploaded file if there is one.
-async fn read(mut request: Request) -> Result<(ZnodeForm, Option<Vec<u8>>)> {
+async fn read_form(mut request: Request) -> Result<(ZnodeForm, Option<Vec<u8>>)> {
     // A form without a file may be URL-encoded.
     if request.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"application/x-www-form-urlencoded")) {
         DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT).apply(&mut request);
         let form = Form::<ZnodeForm>::from_request(request, &()).await;
-        return form.map(|Form(form)| (form, None)).map_err(|error| multipart::refused(error.status().as_u16()).because(error));
+        return form.map(|Form(form)| (form, None)).map_err(|error| multipart::form_error(error.status().as_u16()).with_source(error));
     }
     let (mut pairs, mut file) = (serde_json::Map::new(), None);
     let parts = multipart::parts(request).await?;
     if parts.iter().filter(|part| part.name != "file").map(|part| part.bytes.len()).sum::<usize>() > ZNODE_FIELDS_LIMIT {
-        return Err(multipart::refused(413));
+        return Err(multipart::form_error(413));
     }
     for multipart::Part { name, has_file_name, bytes } in parts {
         if name != "file" {
-            let text = str::from_utf8(&bytes).map_err(|error| multipart::refused(400).because(error))?;
+            let text = str::from_utf8(&bytes).map_err(|error| multipart::form_error(400).with_source(error))?;
             pairs.insert(name, text.into());
         } else if has_file_name || !bytes.is_empty() {
             file = Some(bytes.into());
         }
     }
-    let form = serde_json::from_value(pairs.into()).map_err(|error| multipart::refused(400).because(error))?;
+    let form = serde_json::from_value(pairs.into()).map_err(|error| multipart::form_error(400).with_source(error))?;
     Ok((form, file))
 }

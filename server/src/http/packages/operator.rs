@@ -8,23 +8,23 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 use menagerie_api::problem::problem;
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::{
     error::AppError,
-    package::operator::{OperatorDeed, OperatorForm},
+    package::operator::{OperatorAction, OperatorForm},
 };
 use menagerie_routes as routes;
 use menagerie_service::{
     Services,
-    package::{AskedOperator, Confirmed, Settled},
+    package::{ChangeOutcome, Confirmation, OperatorRequest},
 };
 use serde::Deserialize;
 
-use super::{Confirm, again, back};
+use super::{ConfirmForm, redirect_with_error, redirect_with_input};
 
 /// The form of the review page: the new operator's fields and the confirmation.
 #[derive(Deserialize)]
-pub struct ConfirmNew {
+pub struct ConfirmCreate {
     #[serde(flatten)]
     form: OperatorForm,
     #[serde(default)]
@@ -36,42 +36,42 @@ pub struct ConfirmNew {
 /// Creates an operator.
 pub(crate) async fn create(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path(cluster): Path<String>,
-    Form(ConfirmNew { form, reason, seen }): Form<ConfirmNew>,
+    Form(ConfirmCreate { form, reason, seen }): Form<ConfirmCreate>,
 ) -> Response {
     let form = OperatorForm { cluster, ..form };
-    let confirmed = Confirmed { reason: &reason, seen: Some(&seen), typed: None };
+    let confirmed = Confirmation { reason: &reason, reviewed_version: Some(&seen), typed_name: None };
     match services.create_operator(&cx, &form, confirmed).await {
-        Ok(settled) => lead(OperatorDeed::Create, &form.namespace, &form.name, settled),
+        Ok(outcome) => redirect_to_operators(OperatorAction::Create, &form.namespace, &form.name, outcome),
         // The operator was created, so its row shows its state.
         Err(error) if matches!(error.kind, AppError::PlatformRefused { .. } | AppError::NoCluster { .. }) => {
-            back(error, &cx, &routes::packages())
+            redirect_with_error(error, &cx, &routes::packages())
         }
-        Err(error) => again(error, &cx, &routes::new_operator(&form), &reason),
+        Err(error) => redirect_with_input(error, &cx, &routes::new_operator(&form), &reason),
     }
 }
 
 /// Changes an operator.
 pub(crate) async fn change(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
-    Path((cluster, namespace, name, deed)): Path<(String, String, String, String)>,
-    Form(form): Form<Confirm>,
+    Extension(cx): Extension<RequestContext>,
+    Path((cluster, namespace, name, action)): Path<(String, String, String, String)>,
+    Form(form): Form<ConfirmForm>,
 ) -> Response {
-    let Some(deed) = OperatorDeed::from_key(&deed) else { return problem(&AppError::NoPage) };
-    let asked = AskedOperator { cluster: &cluster, namespace: &namespace, name: &name, deed };
-    let confirmed = Confirmed { reason: &form.reason, seen: Some(&form.seen), typed: Some(&form.typed) };
-    match services.change_operator(&cx, asked, confirmed).await {
-        Ok(settled) => lead(deed, &namespace, &name, settled),
+    let Some(action) = OperatorAction::from_key(&action) else { return problem(&AppError::NoPage) };
+    let request = OperatorRequest { cluster: &cluster, namespace: &namespace, name: &name, action };
+    let confirmed = Confirmation { reason: &form.reason, reviewed_version: Some(&form.seen), typed_name: Some(&form.typed) };
+    match services.change_operator(&cx, request, confirmed).await {
+        Ok(outcome) => redirect_to_operators(action, &namespace, &name, outcome),
         Err(error) if matches!(error.kind, AppError::PlatformRefused { .. } | AppError::NoOperator { .. } | AppError::NoCluster { .. }) => {
-            back(error, &cx, &routes::packages())
+            redirect_with_error(error, &cx, &routes::packages())
         }
-        Err(error) => again(error, &cx, &routes::operator(&cluster, &namespace, &name, deed), &form.reason),
+        Err(error) => redirect_with_input(error, &cx, &routes::operator(&cluster, &namespace, &name, action), &form.reason),
     }
 }
 
-fn lead(deed: OperatorDeed, namespace: &str, name: &str, settled: Settled) -> Response {
+fn redirect_to_operators(action: OperatorAction, namespace: &str, name: &str, outcome: ChangeOutcome) -> Response {
     let operator = format!("{}/{}", namespace.trim(), name.trim());
-    Redirect::to(&routes::operators_after(deed, &operator, settled == Settled::Done).to_string()).into_response()
+    Redirect::to(&routes::operators_after(action, &operator, outcome == ChangeOutcome::Done).to_string()).into_response()
 }

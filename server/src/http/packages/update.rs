@@ -8,16 +8,16 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 use menagerie_api::problem;
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 use menagerie_model::EnsembleName;
 use menagerie_routes as routes;
-use menagerie_service::{Services, package::ConfirmedUpdate};
+use menagerie_service::{Services, package::UpdateConfirmation};
 use serde::Deserialize;
 
 /// The confirmation form for a package update.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Confirm {
+pub struct ConfirmForm {
     reason: String,
     seen: String,
     /// `yes` to withdraw the requested update.
@@ -27,15 +27,15 @@ pub struct Confirm {
 /// Confirms the update. Success redirects to the ensemble's page, which shows the outcome.
 pub(crate) async fn update(
     State(services): State<Arc<Services>>,
-    Extension(cx): Extension<OpContext>,
+    Extension(cx): Extension<RequestContext>,
     Path((cluster, namespace, name)): Path<(String, String, String)>,
-    Form(form): Form<Confirm>,
+    Form(form): Form<ConfirmForm>,
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
-    let confirmed = ConfirmedUpdate { takes_back: form.back == "yes", reason: &form.reason, seen: Some(&form.seen) };
-    let to = match services.update_package(&cx, &name, confirmed).await {
+    let confirmed = UpdateConfirmation { cancel: form.back == "yes", reason: &form.reason, reviewed_version: Some(&form.seen) };
+    let url = match services.update_package(&cx, &name, confirmed).await {
         Ok(_) => routes::ensemble(&name).to_string(),
         Err(error) => routes::package_update(&name).with_problem(&problem::log(error, &cx.request_id), &form.reason),
     };
-    Redirect::to(&to).into_response()
+    Redirect::to(&url).into_response()
 }

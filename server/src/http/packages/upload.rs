@@ -2,7 +2,7 @@
 
 use axum::{extract::Request, http::request::Parts, response::Response};
 use menagerie_api::{problem, problem::problem};
-use menagerie_core::context::OpContext;
+use menagerie_core::context::RequestContext;
 
 use crate::http::multipart;
 
@@ -10,13 +10,13 @@ use crate::http::multipart;
 #[derive(Default)]
 pub struct Upload {
     pub archive: Vec<u8>,
-    pub kept: String,
+    pub checked_archive: String,
     pub reason: String,
     pub replaces: String,
 }
 
 /// Parses the form. Also returns the request head, which is needed to render the form's page.
-pub(crate) async fn read(request: Request, cx: &OpContext) -> Result<(Parts, Upload), Response> {
+pub(crate) async fn read_upload(request: Request, cx: &RequestContext) -> Result<(Parts, Upload), Response> {
     let (parts, body) = request.into_parts();
     let fields = multipart::fields(Request::from_parts(parts.clone(), body)).await;
     let mut upload = Upload::default();
@@ -24,7 +24,7 @@ pub(crate) async fn read(request: Request, cx: &OpContext) -> Result<(Parts, Upl
         let text = || String::from_utf8_lossy(&bytes).into_owned();
         match name.as_str() {
             "archive" => upload.archive = bytes.to_vec(),
-            "kept" => upload.kept = text(),
+            "kept" => upload.checked_archive = text(),
             "reason" => upload.reason = text(),
             "replaces" => upload.replaces = text(),
             _ => {}

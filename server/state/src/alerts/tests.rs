@@ -1,9 +1,9 @@
 use std::{sync::Arc, time::Duration};
 
 use menagerie_model::{
-    EnsembleStatus, Underway,
+    EnsembleStatus, Maintenance,
     access::Scope,
-    alert::{Alert, Evidence, InForce, Rule, Threshold},
+    alert::{Alert, Evidence, Rule, RuleSettings, Threshold},
     ensemble::finding::Finding,
     fleet::ClusterState,
     kubernetes::selector::Labels,
@@ -11,170 +11,179 @@ use menagerie_model::{
 };
 
 use super::*;
-use crate::ensembles::{Example, ensemble};
+use crate::ensembles::{EnsembleFixture, ensemble};
 
-fn three() -> Example {
+fn three_voters() -> EnsembleFixture {
     ensemble("orders").voters(3).leader(1)
 }
 
 /// A tracker that is updated every second, and a receiver that accepts everything.
 #[derive(Default)]
-struct Night {
+struct Harness {
     tracker: Tracker,
     seconds: u64,
     /// The offset of the wall clock.
     jump_ms: i64,
     thresholds: Vec<Threshold>,
-    is_cut_off: bool,
+    has_cluster_alert: bool,
 }
 
-impl Night {
-    fn pass(&mut self, seconds: u64, status: &EnsembleStatus) {
-        let on = Scope::Ensemble(status.name.clone());
+impl Harness {
+    fn advance(&mut self, seconds: u64, status: &EnsembleStatus) {
+        let scope = Scope::Ensemble(status.name.clone());
         for _ in 0..seconds {
             self.seconds += 1;
             let wall = status.since.plus_ms(self.seconds.cast_signed() * 1_000 + self.jump_ms);
-            let signs = Rule::ALL.into_iter().filter(|rule| rule.is_of_ensemble()).map(|rule| {
-                let in_force = rule.in_force(&self.thresholds, &on, &Labels::from([("tier".into(), "test".into())]));
-                (rule, in_force, of_ensemble(rule, in_force, status, self.is_cut_off, wall))
+            let evaluations = Rule::ALL.into_iter().filter(|rule| rule.is_ensemble_rule()).map(|rule| {
+                let settings = rule.effective_settings(&self.thresholds, &scope, &Labels::from([("tier".into(), "test".into())]));
+                (rule, settings, evaluate_ensemble(rule, settings, status, self.has_cluster_alert, wall))
             });
-            self.tracker.look(&on, signs, Now { wall, steady: Duration::from_secs(self.seconds) });
+            self.tracker.update(&scope, evaluations, Now { wall, monotonic: Duration::from_secs(self.seconds) });
         }
     }
 
     /// Advances time and returns the notifications sent: `+rule` for firing, `-rule` for resolved.
-    fn told(&mut self, seconds: u64, status: &EnsembleStatus) -> String {
-        self.pass(seconds, status);
+    fn sent(&mut self, seconds: u64, status: &EnsembleStatus) -> String {
+        self.advance(seconds, status);
         let due = self.tracker.due("pager", |_| true, |_| true);
-        self.tracker.sent("pager", &due, status.since);
-        said(&due)
+        self.tracker.mark_sent("pager", &due, status.since);
+        summary(&due)
     }
 }
 
-fn said(alerts: &[Alert]) -> String {
+fn summary(alerts: &[Alert]) -> String {
     alerts.iter().map(|alert| format!("{}{}", if alert.resolved_at.is_some() { '-' } else { '+' }, alert.rule.key())).collect()
 }
 
 #[test]
 fn incident_notifies_once_with_worst_rule() {
-    let (mut night, whole, hurt, lost) = (Night::default(), three().status(), three().down(3).status(), three().down(3).down(1).status());
-    assert_eq!(night.told(50, &hurt), "", "a short outage must not alert");
-    assert_eq!(night.told(1, &whole) + &night.told(60, &hurt), "");
-    assert_eq!(night.told(1, &hurt), "+at_risk");
-    assert_eq!(night.told(3_600, &hurt), "");
-    assert_eq!(night.told(16, &lost), "+no_quorum");
-    assert_eq!(night.told(16, &hurt), "-no_quorum");
-    assert_eq!(night.told(50, &whole) + &night.told(5, &hurt) + &night.told(60, &whole), "", "a flapping alert must not resolve");
-    assert_eq!(night.told(1, &whole), "-at_risk");
-    assert_eq!(night.told(3_600, &whole), "");
-    let both = night.tracker.changed();
-    night.tracker.adopt(&[]);
-    assert_eq!(night.tracker.alerts().count(), 2, "alerts must be retained until stored");
-    night.tracker.stored(&both);
-    night.tracker.adopt(&[]);
-    assert!(night.tracker.subjects().is_empty());
+    let (mut harness, healthy, at_risk, no_quorum) =
+        (Harness::default(), three_voters().status(), three_voters().down(3).status(), three_voters().down(3).down(1).status());
+    assert_eq!(harness.sent(50, &at_risk), "", "a short outage must not alert");
+    assert_eq!(harness.sent(1, &healthy) + &harness.sent(60, &at_risk), "");
+    assert_eq!(harness.sent(1, &at_risk), "+at_risk");
+    assert_eq!(harness.sent(3_600, &at_risk), "");
+    assert_eq!(harness.sent(16, &no_quorum), "+no_quorum");
+    assert_eq!(harness.sent(16, &at_risk), "-no_quorum");
+    assert_eq!(
+        harness.sent(50, &healthy) + &harness.sent(5, &at_risk) + &harness.sent(60, &healthy),
+        "",
+        "a flapping alert must not resolve"
+    );
+    assert_eq!(harness.sent(1, &healthy), "-at_risk");
+    assert_eq!(harness.sent(3_600, &healthy), "");
+    let both = harness.tracker.changed();
+    harness.tracker.adopt(&[]);
+    assert_eq!(harness.tracker.alerts().count(), 2, "alerts must be retained until stored");
+    harness.tracker.mark_stored(&both);
+    harness.tracker.adopt(&[]);
+    assert!(harness.tracker.subjects().is_empty());
 }
 
 #[test]
 fn later_cause_updates_evidence_without_resending() {
-    let (mut night, hurt) = (Night::default(), three().down(3).status());
-    assert_eq!(night.told(61, &hurt), "+at_risk");
-    for member in &hurt.members {
+    let (mut harness, at_risk) = (Harness::default(), three_voters().down(3).status());
+    assert_eq!(harness.sent(61, &at_risk), "+at_risk");
+    for member in &at_risk.members {
         let later = Finding::MemberUnreachable { myid: member.myid, pod: member.pod.clone(), since: None };
-        assert_eq!(night.told(1, &EnsembleStatus { findings: vec![later.clone()], ..hurt.clone() }), "");
-        assert_eq!(night.tracker.changed()[0].evidence, Evidence::Finding(later));
+        assert_eq!(harness.sent(1, &EnsembleStatus { findings: vec![later.clone()], ..at_risk.clone() }), "");
+        assert_eq!(harness.tracker.changed()[0].evidence, Evidence::Finding(later));
     }
 }
 
 #[test]
 fn flapping_alerts_once_and_maintenance_never() {
-    let (mut night, hurt, lost) = (Night::default(), three().down(3).status(), three().down(3).down(1).status());
-    assert_eq!(night.told(3_600, &EnsembleStatus { underway: Some(Underway::Restarting), ..hurt.clone() }), "");
-    let told: String = (0..20).map(|_| night.told(10, &lost) + &night.told(3, &hurt)).collect();
-    assert_eq!(told, "+at_risk");
+    let (mut harness, at_risk, no_quorum) = (Harness::default(), three_voters().down(3).status(), three_voters().down(3).down(1).status());
+    assert_eq!(harness.sent(3_600, &EnsembleStatus { maintenance: Some(Maintenance::Restarting), ..at_risk.clone() }), "");
+    let sent: String = (0..20).map(|_| harness.sent(10, &no_quorum) + &harness.sent(3, &at_risk)).collect();
+    assert_eq!(sent, "+at_risk");
 }
 
 #[test]
 fn gauge_alert_resolves_only_well_below_limit() {
-    let (mut night, waiting) = (Night::default(), |requests| three().srvr(2, |srvr| srvr.outstanding = requests).status());
-    assert_eq!(night.told(600, &waiting(10)), "");
-    assert_eq!(night.told(61, &waiting(11)), "+outstanding_requests");
-    assert_eq!(night.told(600, &waiting(10)) + &night.told(600, &waiting(11)), "");
-    assert_eq!(night.told(61, &waiting(9)), "-outstanding_requests");
+    let (mut harness, waiting) = (Harness::default(), |requests| three_voters().srvr(2, |srvr| srvr.outstanding = requests).status());
+    assert_eq!(harness.sent(600, &waiting(10)), "");
+    assert_eq!(harness.sent(61, &waiting(11)), "+outstanding_requests");
+    assert_eq!(harness.sent(600, &waiting(10)) + &harness.sent(600, &waiting(11)), "");
+    assert_eq!(harness.sent(61, &waiting(9)), "-outstanding_requests");
 }
 
 #[test]
 fn cluster_alert_inhibits_unreachable_ensemble_alert() {
-    let unknown = three().unreachable(1).unreachable(2).unreachable(3).status();
-    let mut night = Night { is_cut_off: true, ..Night::default() };
-    assert_eq!(night.told(61, &three().down(3).status()), "+at_risk");
-    assert_eq!(night.told(3_600, &unknown), "");
-    night.is_cut_off = false;
-    assert_eq!(night.told(1, &unknown), "+unreachable");
+    let unknown = three_voters().unreachable(1).unreachable(2).unreachable(3).status();
+    let mut harness = Harness { has_cluster_alert: true, ..Harness::default() };
+    assert_eq!(harness.sent(61, &three_voters().down(3).status()), "+at_risk");
+    assert_eq!(harness.sent(3_600, &unknown), "");
+    harness.has_cluster_alert = false;
+    assert_eq!(harness.sent(1, &unknown), "+unreachable");
 
-    let (unknown, whole) = (Arc::new(unknown), Arc::new(three().status()));
-    let cluster = ClusterState { name: "alpha".into(), ensembles: 3, silent_since: None, no_access: None, ready: true, forbidden: vec![] };
-    let holding = |cluster: &ClusterState, statuses: &[&Arc<EnsembleStatus>]| {
-        of_cluster(cluster, statuses).map(|(_, sign)| sign == Sign::plain(true))
+    let (unknown, healthy) = (Arc::new(unknown), Arc::new(three_voters().status()));
+    let cluster =
+        ClusterState { name: "alpha".into(), ensembles: 3, unreachable_since: None, no_access: None, ready: true, forbidden: vec![] };
+    let active_rules = |cluster: &ClusterState, statuses: &[&Arc<EnsembleStatus>]| {
+        evaluate_cluster(cluster, statuses).map(|(_, evaluation)| evaluation == Evaluation::from_bool(true))
     };
-    assert_eq!(holding(&cluster, &[&unknown, &unknown, &whole]), [false, true]);
-    assert_eq!(holding(&cluster, &[&unknown, &unknown, &whole, &whole]), [false, false]);
-    assert_eq!(holding(&ClusterState { silent_since: Some(whole.since), ..cluster }, &[&unknown, &unknown]), [true, false]);
+    assert_eq!(active_rules(&cluster, &[&unknown, &unknown, &healthy]), [false, true]);
+    assert_eq!(active_rules(&cluster, &[&unknown, &unknown, &healthy, &healthy]), [false, false]);
+    assert_eq!(active_rules(&ClusterState { unreachable_since: Some(healthy.since), ..cluster }, &[&unknown, &unknown]), [true, false]);
 }
 
 #[test]
 fn clock_jump_neither_fires_nor_delays_alert() {
-    let (mut night, hurt) = (Night::default(), three().down(3).status());
-    night.pass(30, &hurt);
-    night.jump_ms = HOUR;
-    assert_eq!(night.told(15, &hurt), "");
-    night.jump_ms = -DAY;
-    assert_eq!(night.told(16, &hurt), "+at_risk");
+    let (mut harness, at_risk) = (Harness::default(), three_voters().down(3).status());
+    harness.advance(30, &at_risk);
+    harness.jump_ms = HOUR;
+    assert_eq!(harness.sent(15, &at_risk), "");
+    harness.jump_ms = -DAY;
+    assert_eq!(harness.sent(16, &at_risk), "+at_risk");
 }
 
 #[test]
 fn narrowest_threshold_wins_and_disabled_rule_is_ignored() {
-    let set = |on: &str, labels: &str, rule, for_s, is_off| {
-        let (on, labels) = (on.parse().unwrap(), labels.parse().unwrap());
-        Threshold { id: String::new(), on, labels, rule, set: InForce { limit: None, for_s, is_off }, by: "mei".into() }
+    let threshold = |scope: &str, labels: &str, rule, for_s, is_off| {
+        let (scope, labels) = (scope.parse().unwrap(), labels.parse().unwrap());
+        Threshold { id: String::new(), scope, labels, rule, settings: RuleSettings { limit: None, for_s, is_off }, by: "mei".into() }
     };
     let thresholds = vec![
-        set("*", "", Rule::AtRisk, 1, true),
-        set("alpha", "tier=test", Rule::MemberDown, 20, false),
-        set("alpha", "", Rule::MemberDown, 5, false),
-        set("*", "tier=test", Rule::MemberDown, 5, false),
-        set("alpha/prod", "tier=live", Rule::MemberDown, 5, false),
-        set("alpha/shop", "", Rule::MemberDown, 5, false),
+        threshold("*", "", Rule::AtRisk, 1, true),
+        threshold("alpha", "tier=test", Rule::MemberDown, 20, false),
+        threshold("alpha", "", Rule::MemberDown, 5, false),
+        threshold("*", "tier=test", Rule::MemberDown, 5, false),
+        threshold("alpha/prod", "tier=live", Rule::MemberDown, 5, false),
+        threshold("alpha/shop", "", Rule::MemberDown, 5, false),
     ];
-    let (mut night, hurt) = (Night { thresholds, ..Night::default() }, three().down(3).status());
-    assert_eq!([night.told(20, &hurt), night.told(1, &hurt)], ["", "+member_down"]);
+    let (mut harness, at_risk) = (Harness { thresholds, ..Harness::default() }, three_voters().down(3).status());
+    assert_eq!([harness.sent(20, &at_risk), harness.sent(1, &at_risk)], ["", "+member_down"]);
 }
 
 #[test]
 fn resolution_goes_only_to_possibly_notified_receivers() {
-    let (mut night, whole, hurt) = (Night::default(), three().status(), three().down(3).status());
-    night.pass(61, &hurt);
-    assert_eq!(said(&night.tracker.due("muted", |_| false, |_| true)) + &said(&night.tracker.due("asleep", |_| true, |_| false)), "");
-    assert_eq!(said(&night.tracker.due("slow", |_| true, |_| true)), "+at_risk");
+    let (mut harness, healthy, at_risk) = (Harness::default(), three_voters().status(), three_voters().down(3).status());
+    harness.advance(61, &at_risk);
+    assert_eq!(
+        summary(&harness.tracker.due("muted", |_| false, |_| true)) + &summary(&harness.tracker.due("asleep", |_| true, |_| false)),
+        ""
+    );
+    assert_eq!(summary(&harness.tracker.due("slow", |_| true, |_| true)), "+at_risk");
 
-    let mut successor = Night::default();
-    successor.tracker.adopt(&night.tracker.changed());
-    assert_eq!(said(&successor.tracker.due("slow", |_| true, |_| true)), "+at_risk", "an unconfirmed alert must be due again");
-    assert_eq!(successor.told(600, &hurt), "+at_risk");
-    successor.pass(61, &whole);
-    assert_eq!(["muted", "asleep", "slow"].map(|name| said(&successor.tracker.due(name, |_| true, |_| true))), ["", "", "-at_risk"]);
-    successor.tracker.give_up(whole.since.plus_ms(2 * DAY));
+    let mut successor = Harness::default();
+    successor.tracker.adopt(&harness.tracker.changed());
+    assert_eq!(summary(&successor.tracker.due("slow", |_| true, |_| true)), "+at_risk", "an unconfirmed alert must be due again");
+    assert_eq!(successor.sent(600, &at_risk), "+at_risk");
+    successor.advance(61, &healthy);
+    assert_eq!(["muted", "asleep", "slow"].map(|name| summary(&successor.tracker.due(name, |_| true, |_| true))), ["", "", "-at_risk"]);
+    successor.tracker.expire_undelivered(healthy.since.plus_ms(2 * DAY));
     assert!(successor.tracker.alerts().all(Alert::is_settled));
 }
 
 #[test]
 fn alert_is_due_again_after_a_failed_repeat() {
-    let (mut night, hurt) = (Night::default(), three().down(3).status());
-    assert_eq!(night.told(61, &hurt), "+at_risk");
-    let firing: Vec<Alert> = night.tracker.alerts().cloned().collect();
-    night.tracker.not_repeated("another receiver", &firing);
-    assert_eq!(night.told(1, &hurt), "");
-    night.tracker.not_repeated("pager", &firing);
-    assert_eq!(night.told(1, &hurt), "+at_risk");
-    assert_eq!(night.told(600, &hurt), "");
+    let (mut harness, at_risk) = (Harness::default(), three_voters().down(3).status());
+    assert_eq!(harness.sent(61, &at_risk), "+at_risk");
+    let firing: Vec<Alert> = harness.tracker.alerts().cloned().collect();
+    harness.tracker.mark_repeat_failed("another receiver", &firing);
+    assert_eq!(harness.sent(1, &at_risk), "");
+    harness.tracker.mark_repeat_failed("pager", &firing);
+    assert_eq!(harness.sent(1, &at_risk), "+at_risk");
+    assert_eq!(harness.sent(600, &at_risk), "");
 }

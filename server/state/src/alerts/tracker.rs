@@ -8,14 +8,14 @@ use std::{
 use menagerie_model::{
     Timestamp,
     access::Scope,
-    alert::{Alert, AlertEvent, Evidence, InForce, Rule},
+    alert::{Alert, AlertEvent, Evidence, Rule, RuleSettings},
 };
 use uuid::Uuid;
 
-use super::Sign;
+use super::Evaluation;
 
 /// An alert resolves once its condition has been clear for as long as it took to fire, up to this limit.
-const CLEARS_S: u32 = 60;
+const MAX_RESOLVE_DELAY_S: u32 = 60;
 
 /// The current time on both clocks.
 #[derive(Clone, Copy, Debug)]
@@ -23,11 +23,11 @@ pub struct Now {
     /// The time shown to users.
     pub wall: Timestamp,
     /// The time since an arbitrary start, for measuring durations.
-    pub steady: Duration,
+    pub monotonic: Duration,
 }
 
 /// An alert event for the timeline.
-pub type Happened = (Scope, Timestamp, Rule, AlertEvent);
+pub type TrackerEvent = (Scope, Timestamp, Rule, AlertEvent);
 
 /// The unsettled alerts, and the rules that are about to fire or resolve.
 #[derive(Debug, Default)]
@@ -36,7 +36,7 @@ pub struct Tracker {
     /// The IDs of the alerts that changed since they were last stored.
     pub(super) changed: HashSet<String>,
     /// The events since the caller last drained this list.
-    pub happened: Vec<Happened>,
+    pub events: Vec<TrackerEvent>,
 }
 
 #[derive(Debug, Default)]
@@ -48,65 +48,66 @@ pub(super) struct Subject {
 
 impl Tracker {
     /// Applies one evaluation of a subject's rules, which must be ordered worst first.
-    pub fn look(&mut self, on: &Scope, signs: impl IntoIterator<Item = (Rule, InForce, Sign)>, now: Now) {
-        let mut is_said = false;
-        for (rule, in_force, sign) in signs {
-            let sign = match sign {
-                _ if in_force.is_off => Sign::Clear,
-                Sign::Holds(_) if is_said && rule.is_of_health() && rule != Rule::Unreachable => Sign::Covered,
-                sign => sign,
+    pub fn update(&mut self, scope: &Scope, evaluations: impl IntoIterator<Item = (Rule, RuleSettings, Evaluation)>, now: Now) {
+        let mut has_health_alert = false;
+        for (rule, settings, evaluation) in evaluations {
+            let evaluation = match evaluation {
+                _ if settings.is_off => Evaluation::Clear,
+                Evaluation::Active(_) if has_health_alert && rule.is_health_rule() && rule != Rule::Unreachable => Evaluation::Inhibited,
+                evaluation => evaluation,
             };
-            is_said |= rule.is_of_health() && matches!(sign, Sign::Holds(_));
-            if matches!(sign, Sign::Holds(_) | Sign::Covered) && !self.subjects.contains_key(on) {
-                self.subjects.insert(on.clone(), Subject::default());
+            has_health_alert |= rule.is_health_rule() && matches!(evaluation, Evaluation::Active(_));
+            if matches!(evaluation, Evaluation::Active(_) | Evaluation::Inhibited) && !self.subjects.contains_key(scope) {
+                self.subjects.insert(scope.clone(), Subject::default());
             }
-            is_said |= self.turn(on, rule, in_force, sign, now) && rule.is_of_health();
+            has_health_alert |= self.transition(scope, rule, settings, evaluation, now) && rule.is_health_rule();
         }
     }
 
     /// Fires or resolves a rule's alert if it is due. Returns whether it is firing afterwards.
-    fn turn(&mut self, on: &Scope, rule: Rule, in_force: InForce, sign: Sign, now: Now) -> bool {
-        let Some(subject) = self.subjects.get_mut(on) else { return false };
+    fn transition(&mut self, scope: &Scope, rule: Rule, settings: RuleSettings, evaluation: Evaluation, now: Now) -> bool {
+        let Some(subject) = self.subjects.get_mut(scope) else { return false };
         let is_open = |alert: &Alert| alert.rule == rule && alert.resolved_at.is_none();
-        let (fires, holds) = (subject.alerts.iter().any(is_open), matches!(sign, Sign::Holds(_) | Sign::Covered));
+        let (is_firing, is_active) =
+            (subject.alerts.iter().any(is_open), matches!(evaluation, Evaluation::Active(_) | Evaluation::Inhibited));
         // The cause is often found after the alert has fired. Update the evidence without notifying again.
-        if let Sign::Holds(evidence @ Evidence::Finding(_)) = &sign
+        if let Evaluation::Active(evidence @ Evidence::Finding(_)) = &evaluation
             && let Some(alert) = subject.alerts.iter_mut().find(|alert| is_open(alert))
             && alert.evidence != *evidence
         {
             alert.evidence = evidence.clone();
             self.changed.insert(alert.id.clone());
         }
-        if sign == Sign::Undecided || fires == holds {
+        if evaluation == Evaluation::Undecided || is_firing == is_active {
             subject.streaks.remove(&rule);
-            return fires;
+            return is_firing;
         }
-        let streak = subject.streaks.entry(rule).or_insert((holds, now.steady));
-        if streak.0 != holds {
-            *streak = (holds, now.steady);
+        let streak = subject.streaks.entry(rule).or_insert((is_active, now.monotonic));
+        if streak.0 != is_active {
+            *streak = (is_active, now.monotonic);
         }
-        let lasted = now.steady.saturating_sub(streak.1);
-        if lasted.as_secs() < if holds { in_force.for_s } else { in_force.for_s.min(CLEARS_S) }.into() {
-            return fires;
+        let elapsed = now.monotonic.saturating_sub(streak.1);
+        if elapsed.as_secs() < if is_active { settings.for_s } else { settings.for_s.min(MAX_RESOLVE_DELAY_S) }.into() {
+            return is_firing;
         }
-        let since = now.wall.plus_ms(-i64::try_from(lasted.as_millis()).unwrap_or_default());
-        match sign {
-            Sign::Holds(evidence) => {
-                let alert = fired(on, rule, since, evidence);
+        let since = now.wall.plus_ms(-i64::try_from(elapsed.as_millis()).unwrap_or_default());
+        match evaluation {
+            Evaluation::Active(evidence) => {
+                let alert = new_alert(scope, rule, since, evidence);
                 self.changed.insert(alert.id.clone());
                 subject.alerts.push(alert);
             }
-            Sign::Clear => {
+            Evaluation::Clear => {
                 for alert in subject.alerts.iter_mut().filter(|alert| is_open(alert)) {
                     alert.resolved_at = Some(since.max(alert.since));
                     self.changed.insert(alert.id.clone());
                 }
             }
-            Sign::Covered | Sign::Undecided => return fires,
+            Evaluation::Inhibited | Evaluation::Undecided => return is_firing,
         }
         subject.streaks.remove(&rule);
-        self.happened.push((on.clone(), now.wall, rule, if holds { AlertEvent::Fired } else { AlertEvent::Resolved }));
-        holds
+        self.events.push((scope.clone(), now.wall, rule, if is_active { AlertEvent::Fired } else { AlertEvent::Resolved }));
+        is_active
     }
 
     /// Returns every scope that has an alert or is about to get one.
@@ -125,8 +126,8 @@ impl Tracker {
     }
 
     /// Marks alerts as stored, except those that have changed again since.
-    pub fn stored(&mut self, alerts: &[Alert]) {
-        for alert in alerts.iter().filter(|alert| self.subjects.get(&alert.on).is_some_and(|subject| subject.alerts.contains(alert))) {
+    pub fn mark_stored(&mut self, alerts: &[Alert]) {
+        for alert in alerts.iter().filter(|alert| self.subjects.get(&alert.scope).is_some_and(|subject| subject.alerts.contains(alert))) {
             self.changed.remove(&alert.id);
         }
     }
@@ -147,16 +148,16 @@ impl Tracker {
             !subject.alerts.is_empty() || !subject.streaks.is_empty()
         });
         for alert in stored {
-            let alerts = &mut self.subjects.entry(alert.on.clone()).or_default().alerts;
-            match alerts.iter_mut().find(|known| known.id == alert.id) {
-                Some(known) => known.acknowledged_by.clone_from(&alert.acknowledged_by),
+            let alerts = &mut self.subjects.entry(alert.scope.clone()).or_default().alerts;
+            match alerts.iter_mut().find(|tracked| tracked.id == alert.id) {
+                Some(tracked) => tracked.acknowledged_by.clone_from(&alert.acknowledged_by),
                 None => alerts.push(alert.clone()),
             }
         }
     }
 }
 
-fn fired(on: &Scope, rule: Rule, since: Timestamp, evidence: Evidence) -> Alert {
+fn new_alert(scope: &Scope, rule: Rule, since: Timestamp, evidence: Evidence) -> Alert {
     let id = Uuid::now_v7().to_string();
-    Alert { id, on: on.clone(), rule, since, resolved_at: None, evidence, acknowledged_by: None, told: Default::default() }
+    Alert { id, scope: scope.clone(), rule, since, resolved_at: None, evidence, acknowledged_by: None, notified: Default::default() }
 }

@@ -1,69 +1,71 @@
 //! Explains from their logs why members aren't serving. Members with the same fault share one finding.
 
-use menagerie_core::observed::{LastWords, ObservedEnsemble, ObservedMember, Unreached};
+use menagerie_core::observed::{CrashLog, ObservedEnsemble, ObservedMember, UnreachablePeer};
 use menagerie_model::{Member, MemberState, MyId, ServerFault, Timestamp, ensemble::finding::Finding};
 
-use crate::projection::Sight;
+use crate::projection::MemberView;
 
 /// The time within which DNS names catch up with their pods.
-const SETTLES_MS: i64 = 60_000;
+const DNS_SETTLE_MS: i64 = 60_000;
 /// How long a serving member's log entries about its peers stay relevant.
-const FRESH_MS: i64 = 180_000;
+const MAX_LOG_AGE_MS: i64 = 180_000;
 
 /// Reports the faults found in the members' logs.
-pub fn of(observed: &ObservedEnsemble, sights: &[Sight<'_>], now: Timestamp) -> Vec<Finding> {
-    let mut found: Vec<(ServerFault, Vec<MyId>)> = Vec::new();
-    for (fault, myid) in sights.iter().filter_map(|sight| Some((fault(observed, sights, sight, now)?, sight.member.myid))) {
-        match found.iter_mut().find_map(|(known, members)| merge(known, &fault).then_some(members)) {
+pub fn check(observed: &ObservedEnsemble, views: &[MemberView<'_>], now: Timestamp) -> Vec<Finding> {
+    let mut groups: Vec<(ServerFault, Vec<MyId>)> = Vec::new();
+    for (fault, myid) in views.iter().filter_map(|view| Some((diagnose(observed, views, view, now)?, view.member.myid))) {
+        match groups.iter_mut().find_map(|(existing, members)| merge(existing, &fault).then_some(members)) {
             Some(members) => members.push(myid),
-            None => found.push((fault, vec![myid])),
+            None => groups.push((fault, vec![myid])),
         }
     }
-    found.into_iter().map(|(fault, members)| Finding::Faulty { members, fault }).collect()
+    groups.into_iter().map(|(fault, members)| Finding::Faulty { members, fault }).collect()
 }
 
 /// Merges `other` into `existing` if they are the same fault, and returns whether they were.
-fn merge(known: &mut ServerFault, other: &ServerFault) -> bool {
-    match (known, other) {
+fn merge(existing: &mut ServerFault, other: &ServerFault) -> bool {
+    match (existing, other) {
         (ServerFault::DiskFull { volumes: all }, ServerFault::DiskFull { volumes: more })
         | (ServerFault::HostsUnknown { hosts: all }, ServerFault::HostsUnknown { hosts: more }) => {
-            let new = more.iter().filter(|one| !all.contains(one)).cloned().collect::<Vec<_>>();
+            let new = more.iter().filter(|item| !all.contains(item)).cloned().collect::<Vec<_>>();
             all.extend(new);
             true
         }
         // Swapped IDs.
-        (ServerFault::IdOfAnother { address }, ServerFault::IdOfAnother { address: other }) => {
+        (ServerFault::IdAddressMismatch { address }, ServerFault::IdAddressMismatch { address: other }) => {
             *address = address.take().filter(|address| Some(address) == other.as_ref());
             true
         }
-        (known, other) => known == other,
+        (existing, other) => existing == other,
     }
 }
 
-fn fault(observed: &ObservedEnsemble, sights: &[Sight<'_>], sight: &Sight<'_>, now: Timestamp) -> Option<ServerFault> {
-    let member = &sight.member;
-    if member.state.serves() {
-        let told = sight.memory.last_words.as_ref().filter(|(at, _)| at.plus_ms(FRESH_MS) > now)?;
-        return unreached(observed, sights, told).filter(|fault| matches!(fault, ServerFault::AddressOutdated { .. }));
+fn diagnose(observed: &ObservedEnsemble, views: &[MemberView<'_>], view: &MemberView<'_>, now: Timestamp) -> Option<ServerFault> {
+    let member = &view.member;
+    if member.state.is_serving() {
+        let log = view.probe.crash_log.as_ref().filter(|(at, _)| at.plus_ms(MAX_LOG_AGE_MS) > now)?;
+        return peer_fault(observed, views, log).filter(|fault| matches!(fault, ServerFault::AddressOutdated { .. }));
     }
     if !matches!(member.state, MemberState::Down | MemberState::NotServing | MemberState::Starting) || member.facts.is_none() {
         return None;
     }
-    let own = own_fault(sight).filter(|fault| !fault.may_pass() || is_long_out(member, now));
-    own.map(|fault| with_volume(with_owner(fault, observed, member), member)).or_else(|| unreached(observed, sights, since_out(sight)?))
+    let local = local_fault(view).filter(|fault| !fault.may_be_transient() || is_stuck(member, now));
+    local
+        .map(|fault| with_volume(detect_swapped_id(fault, observed, member), member))
+        .or_else(|| peer_fault(observed, views, log_since_outage(view)?))
 }
 
 /// Returns the member's log if it was read after the member stopped serving. An older log can't explain the outage.
-fn since_out<'a>(sight: &'a Sight<'_>) -> Option<&'a (Timestamp, LastWords)> {
-    sight.memory.last_words.as_ref().filter(|(at, _)| sight.member.since.is_some_and(|since| *at >= since))
+fn log_since_outage<'a>(view: &'a MemberView<'_>) -> Option<&'a (Timestamp, CrashLog)> {
+    view.probe.crash_log.as_ref().filter(|(at, _)| view.member.since.is_some_and(|since| *at >= since))
 }
 
-fn own_fault(sight: &Sight<'_>) -> Option<ServerFault> {
-    since_out(sight).and_then(|(_, words)| words.fault.clone()).or_else(|| by_code(&sight.member))
+fn local_fault(view: &MemberView<'_>) -> Option<ServerFault> {
+    log_since_outage(view).and_then(|(_, log)| log.fault.clone()).or_else(|| fault_from_exit_code(&view.member))
 }
 
 /// Maps the exit codes that are specific to ZooKeeper and can't come from a shell.
-fn by_code(member: &Member) -> Option<ServerFault> {
+fn fault_from_exit_code(member: &Member) -> Option<ServerFault> {
     match member.facts.as_ref()?.exit_code? {
         3 => Some(ServerFault::DataForbidden),
         4 => Some(ServerFault::AdminPortTaken),
@@ -73,7 +75,7 @@ fn by_code(member: &Member) -> Option<ServerFault> {
 }
 
 /// Reports swapped IDs if the address that a member can't listen on belongs to another member.
-fn with_owner(fault: ServerFault, observed: &ObservedEnsemble, member: &Member) -> ServerFault {
+fn detect_swapped_id(fault: ServerFault, observed: &ObservedEnsemble, member: &Member) -> ServerFault {
     let ServerFault::CannotListen { address: Some(address) } = &fault else { return fault };
     let host = address.rsplit_once(':').map_or(address.as_str(), |(host, _)| host);
     let name = host.split('.').next().unwrap_or_default();
@@ -81,43 +83,43 @@ fn with_owner(fault: ServerFault, observed: &ObservedEnsemble, member: &Member) 
         let ip = other.facts.as_ref().and_then(|facts| facts.ip.as_deref());
         other.names.host == name || other.names.services.iter().any(|service| service == name) || ip == Some(host)
     };
-    let is_anothers = observed.members.iter().any(|other| other.pod != member.pod && has_address(other));
-    if is_anothers { ServerFault::IdOfAnother { address: Some(address.clone()) } } else { fault }
+    let is_peer_address = observed.members.iter().any(|other| other.pod != member.pod && has_address(other));
+    if is_peer_address { ServerFault::IdAddressMismatch { address: Some(address.clone()) } } else { fault }
 }
 
 fn with_volume(fault: ServerFault, member: &Member) -> ServerFault {
     let ServerFault::DiskFull { .. } = fault else { return fault };
-    let named = member.volume.as_ref().map(|volume| {
+    let label = member.volume.as_ref().map(|volume| {
         let size = volume.size.as_ref().map_or_else(String::new, |size| format!(" ({size})"));
         format!("{}{size}", volume.claim)
     });
-    ServerFault::DiskFull { volumes: named.into_iter().collect() }
+    ServerFault::DiskFull { volumes: label.into_iter().collect() }
 }
 
 /// Explains why a member can't reach a peer whose pod is running. Ignores peers with a fault of their own, which are unreachable regardless
 /// of DNS.
-fn unreached(observed: &ObservedEnsemble, sights: &[Sight<'_>], (read_at, words): &(Timestamp, LastWords)) -> Option<ServerFault> {
-    let is_there = |sight: &Sight<'_>| is_long_out(&sight.member, *read_at) && own_fault(sight).is_none();
-    let runs = |tried: &&Unreached| sights.iter().any(|sight| sight.member.myid == tried.myid && is_there(sight));
-    let unreached: Vec<&Unreached> = words.unreached.iter().filter(runs).collect();
-    let unresolved: Vec<String> = unreached.iter().filter(|tried| tried.address.is_none()).map(|tried| tried.host.clone()).collect();
+fn peer_fault(observed: &ObservedEnsemble, views: &[MemberView<'_>], (read_at, log): &(Timestamp, CrashLog)) -> Option<ServerFault> {
+    let is_waiting = |view: &MemberView<'_>| is_stuck(&view.member, *read_at) && local_fault(view).is_none();
+    let is_running = |peer: &&UnreachablePeer| views.iter().any(|view| view.member.myid == peer.myid && is_waiting(view));
+    let peers: Vec<&UnreachablePeer> = log.unreachable.iter().filter(is_running).collect();
+    let unresolved: Vec<String> = peers.iter().filter(|peer| peer.address.is_none()).map(|peer| peer.host.clone()).collect();
     if !unresolved.is_empty() {
         return Some(ServerFault::HostsUnknown { hosts: unresolved });
     }
-    let outdated = |tried: &&Unreached| {
-        let member = observed.members.iter().find(|member| member.myid == tried.myid)?;
-        let (address, ip) = (tried.address.clone()?, member.facts.as_ref()?.ip.as_deref()?);
+    let outdated = |peer: &&UnreachablePeer| {
+        let member = observed.members.iter().find(|member| member.myid == peer.myid)?;
+        let (address, ip) = (peer.address.clone()?, member.facts.as_ref()?.ip.as_deref()?);
         // A Service's address differs from the pod's by design.
-        let is_pods_own = tried.host.split('.').next() == Some(member.names.host.as_str());
-        let fault = ServerFault::AddressOutdated { myid: tried.myid, host: tried.host.clone(), address: address.clone() };
-        (is_pods_own && address != ip).then_some(fault)
+        let is_pod_host = peer.host.split('.').next() == Some(member.names.host.as_str());
+        let fault = ServerFault::AddressOutdated { myid: peer.myid, host: peer.host.clone(), address: address.clone() };
+        (is_pod_host && address != ip).then_some(fault)
     };
-    unreached.iter().find_map(outdated)
+    peers.iter().find_map(outdated)
 }
 
 /// Returns whether the member's pod is running but has not served for a long time.
-fn is_long_out(member: &Member, now: Timestamp) -> bool {
-    let long = |at: Option<Timestamp>| at.is_some_and(|at| at.plus_ms(SETTLES_MS) < now);
+fn is_stuck(member: &Member, now: Timestamp) -> bool {
+    let is_old = |at: Option<Timestamp>| at.is_some_and(|at| at.plus_ms(DNS_SETTLE_MS) < now);
     let has_pod = member.facts.as_ref().is_some_and(|facts| !facts.terminating && facts.phase == "Running");
-    has_pod && !member.state.serves() && long(member.since)
+    has_pod && !member.state.is_serving() && is_old(member.since)
 }

@@ -7,11 +7,11 @@ use menagerie_model::{EnsembleName, EnsembleStatus, Health, ensemble::driver::Dr
 use super::Operations;
 
 /// The minimum Jaro-Winkler similarity (0 to 1) for suggesting a name.
-const LIKENESS: f64 = 0.75;
+const MIN_SIMILARITY: f64 = 0.75;
 
 /// The conditions that a row must meet.
 pub struct Filter<'a> {
-    words: Vec<String>,
+    terms: Vec<String>,
     health: Option<Health>,
     cluster: &'a str,
     namespace: &'a str,
@@ -22,9 +22,9 @@ pub struct Filter<'a> {
 }
 
 impl<'a> Filter<'a> {
-    pub fn read(query: &'a FleetQuery) -> Self {
+    pub fn from_query(query: &'a FleetQuery) -> Self {
         Self {
-            words: query.q.to_lowercase().split_whitespace().map(str::to_owned).collect(),
+            terms: query.q.to_lowercase().split_whitespace().map(str::to_owned).collect(),
             health: Health::from_key(&query.health),
             cluster: &query.cluster,
             namespace: &query.namespace,
@@ -36,43 +36,43 @@ impl<'a> Filter<'a> {
     }
 
     /// Returns whether an ensemble matches. Reads only the fields being filtered, because most of a thousand rows aren't in the CPU cache.
-    pub fn takes(&self, status: &EnsembleStatus, operations: Operations<'_>) -> bool {
-        let named = |wanted: &str, value: &str| wanted.is_empty() || wanted == value;
+    pub fn matches(&self, status: &EnsembleStatus, operations: Operations<'_>) -> bool {
+        let field_matches = |expected: &str, value: &str| expected.is_empty() || expected == value;
         self.health.is_none_or(|health| health == status.health)
-            && named(self.cluster, &status.name.cluster)
-            && named(self.namespace, &status.name.namespace)
+            && field_matches(self.cluster, &status.name.cluster)
+            && field_matches(self.namespace, &status.name.namespace)
             && self.driver.is_none_or(|driver| driver == status.driver)
             && (self.version.is_empty() || status.version.as_deref() == Some(self.version))
             && self.size.is_none_or(|size| size == status.quorum.voters)
-            && (!self.running || super::changes(status, operations))
-            && self.words.iter().all(|word| has_word(status, word))
+            && (!self.running || super::is_changing(status, operations))
+            && self.terms.iter().all(|term| contains_term(status, term))
     }
 
     /// Returns whether an ensemble matches on the fleet page, whose health filter excludes ensembles in maintenance.
-    pub fn shows(&self, status: &EnsembleStatus, operations: Operations<'_>) -> bool {
-        (self.health.is_none() || status.underway.is_none()) && self.takes(status, operations)
+    pub fn matches_on_page(&self, status: &EnsembleStatus, operations: Operations<'_>) -> bool {
+        (self.health.is_none() || status.maintenance.is_none()) && self.matches(status, operations)
     }
 
     /// Returns the name most similar to the search terms, if any is similar enough.
     pub fn nearest(&self, statuses: &[Arc<EnsembleStatus>]) -> Option<EnsembleName> {
-        let likeness = |name: &EnsembleName| {
-            let of = |word: &String| {
-                [name.name.as_str(), name.namespace.as_str()].into_iter().map(|part| strsim::jaro_winkler(word, part)).fold(0.0, f64::max)
+        let similarity = |name: &EnsembleName| {
+            let score = |term: &String| {
+                [name.name.as_str(), name.namespace.as_str()].into_iter().map(|part| strsim::jaro_winkler(term, part)).fold(0.0, f64::max)
             };
-            self.words.iter().map(of).fold(0.0, f64::max)
+            self.terms.iter().map(score).fold(0.0, f64::max)
         };
         statuses
             .iter()
-            .map(|status| (likeness(&status.name), &status.name))
-            .filter(|(likeness, _)| *likeness >= LIKENESS)
+            .map(|status| (similarity(&status.name), &status.name))
+            .filter(|(similarity, _)| *similarity >= MIN_SIMILARITY)
             .max_by(|(a, _), (b, _)| a.total_cmp(b))
             .map(|(_, name)| name.clone())
     }
 }
 
 /// Returns whether a lower-case term occurs in the name of the ensemble, its namespace, a pod or a node.
-fn has_word(status: &EnsembleStatus, word: &str) -> bool {
-    let has = |text: &str| text.to_lowercase().contains(word);
+fn contains_term(status: &EnsembleStatus, term: &str) -> bool {
+    let has = |text: &str| text.to_lowercase().contains(term);
     has(&status.name.name)
         || has(&status.name.namespace)
         || status.members.iter().any(|m| has(&m.pod) || m.facts.as_ref().and_then(|f| f.node.as_deref()).is_some_and(has))

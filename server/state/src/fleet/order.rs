@@ -10,46 +10,46 @@ use menagerie_model::{
 /// Sorts by the column and direction in the query.
 pub fn sort(rows: &mut [&EnsembleStatus], query: &FleetQuery) {
     let column = Sort::from_key(&query.sort);
-    let down = match query.dir.as_str() {
+    let descending = match query.dir.as_str() {
         "asc" => false,
         "desc" => true,
-        _ => column.descends(),
+        _ => column.is_descending(),
     };
-    rows.sort_by(|a, b| by_column(column, down, a, b).then_with(|| a.name.cmp(&b.name)));
+    rows.sort_by(|a, b| cmp_column(column, descending, a, b).then_with(|| a.name.cmp(&b.name)));
 }
 
-fn by_column(column: Sort, down: bool, a: &EnsembleStatus, b: &EnsembleStatus) -> Ordering {
-    let known = |a: Option<u64>, b: Option<u64>| match (a, b) {
-        (Some(a), Some(b)) => turned(a.cmp(&b), down),
+fn cmp_column(column: Sort, descending: bool, a: &EnsembleStatus, b: &EnsembleStatus) -> Ordering {
+    let cmp_optional = |a: Option<u64>, b: Option<u64>| match (a, b) {
+        (Some(a), Some(b)) => reverse_if(a.cmp(&b), descending),
         (a, b) => b.is_some().cmp(&a.is_some()),
     };
     match column {
-        Sort::Health => turned(weight(a).cmp(&weight(b)), down),
-        Sort::Name => turned(a.name.cmp(&b.name), down),
-        Sort::Survives => known(super::survives(a).map(u64::from), super::survives(b).map(u64::from)),
-        Sort::Lag => known(a.lag.map(u64::from), b.lag.map(u64::from)),
-        Sort::Cluster => turned(a.name.cluster.cmp(&b.name.cluster), down),
+        Sort::Health => reverse_if(health_rank(a).cmp(&health_rank(b)), descending),
+        Sort::Name => reverse_if(a.name.cmp(&b.name), descending),
+        Sort::Survives => cmp_optional(super::fault_tolerance(a).map(u64::from), super::fault_tolerance(b).map(u64::from)),
+        Sort::Lag => cmp_optional(a.lag.map(u64::from), b.lag.map(u64::from)),
+        Sort::Cluster => reverse_if(a.name.cluster.cmp(&b.name.cluster), descending),
         Sort::Version => match (&a.version, &b.version) {
-            (Some(a), Some(b)) => turned(by_number_and_word(a, b), down),
+            (Some(a), Some(b)) => reverse_if(cmp_natural(a, b), descending),
             (a, b) => b.is_some().cmp(&a.is_some()),
         },
-        Sort::Znodes => known(a.znodes, b.znodes),
-        Sort::Clients => known(a.clients.map(u64::from), b.clients.map(u64::from)),
-        Sort::Since => turned(a.since.cmp(&b.since), down),
+        Sort::Znodes => cmp_optional(a.znodes, b.znodes),
+        Sort::Clients => cmp_optional(a.clients.map(u64::from), b.clients.map(u64::from)),
+        Sort::Since => reverse_if(a.since.cmp(&b.since), descending),
     }
 }
 
 /// Returns the sort key for health. Ensembles in maintenance come just before healthy ones.
-fn weight(status: &EnsembleStatus) -> (Health, bool) {
-    if status.underway.is_some() { (Health::Serves, false) } else { (status.health, true) }
+fn health_rank(status: &EnsembleStatus) -> (Health, bool) {
+    if status.maintenance.is_some() { (Health::Healthy, false) } else { (status.health, true) }
 }
 
-fn turned(order: Ordering, down: bool) -> Ordering {
-    if down { order.reverse() } else { order }
+fn reverse_if(order: Ordering, descending: bool) -> Ordering {
+    if descending { order.reverse() } else { order }
 }
 
 /// Compares dot-separated parts, numerically where possible: `3.9.4` before `3.10.0`, and `3` before `11`.
-pub fn by_number_and_word(a: &str, b: &str) -> Ordering {
+pub fn cmp_natural(a: &str, b: &str) -> Ordering {
     let parts =
         |text: &str| -> Vec<(u64, String)> { text.split('.').map(|part| (part.parse().unwrap_or(u64::MAX), part.to_owned())).collect() };
     parts(a).cmp(&parts(b))

@@ -3,24 +3,24 @@
 use menagerie_model::{
     MyId,
     ensemble::{
+        diagnostics::REPORTED_SETTINGS,
         finding::Finding,
         past::{PastMember, PastState},
-        survey::REPORTED_SETTINGS,
         timeline::{Event, MemberEvent},
     },
 };
 
 /// Returns an event for each difference between two states, with causes before their effects.
-pub fn between(before: Option<&PastState>, after: &PastState) -> Vec<Event> {
+pub fn events_between(before: Option<&PastState>, after: &PastState) -> Vec<Event> {
     let mut events = Vec::new();
     events.extend((after.is_first || before.is_none()).then_some(Event::Recording { resumed: before.is_some() }));
     if let Some(before) = before {
-        events.extend(of_spec(before, after));
-        events.extend(of_members(&before.members, &after.members));
+        events.extend(spec_events(before, after));
+        events.extend(membership_events(&before.members, &after.members));
     }
-    events.extend(of_findings(before.map_or(&[], |before| &before.findings), &after.findings));
-    if before.is_none_or(|before| (before.health, before.underway) != (after.health, after.underway)) {
-        events.push(Event::Health { health: after.health, underway: after.underway });
+    events.extend(finding_events(before.map_or(&[], |before| &before.findings), &after.findings));
+    if before.is_none_or(|before| (before.health, before.maintenance) != (after.health, after.maintenance)) {
+        events.push(Event::Health { health: after.health, maintenance: after.maintenance });
     }
     events
 }
@@ -30,27 +30,27 @@ fn changed<'a, T: PartialEq>(before: &'a Option<T>, after: &'a Option<T>) -> Opt
     before.as_ref().zip(after.as_ref()).filter(|(before, after)| before != after)
 }
 
-fn of_spec(before: &PastState, after: &PastState) -> impl Iterator<Item = Event> {
+fn spec_events(before: &PastState, after: &PastState) -> impl Iterator<Item = Event> {
     let image = changed(&before.image, &after.image).map(|(_, image)| image.clone());
     let size = (before.replicas != after.replicas).then_some(Event::Size { from: before.replicas, to: after.replicas });
     let template = (image.is_some() || changed(&before.template, &after.template).is_some()).then_some(Event::Template { image });
     [size, template, (after.settings_at > before.settings_at).then_some(Event::Settings)].into_iter().flatten()
 }
 
-fn of_members(before: &[PastMember], after: &[PastMember]) -> Vec<Event> {
-    let event = |member: &PastMember, what| Event::Member { pod: member.pod.clone(), what };
-    let gone = before.iter().filter(|old| after.iter().all(|new| new.myid != old.myid));
-    let mut events: Vec<Event> = gone.map(|old| event(old, MemberEvent::Removed)).collect();
+fn membership_events(before: &[PastMember], after: &[PastMember]) -> Vec<Event> {
+    let event = |member: &PastMember, change| Event::Member { pod: member.pod.clone(), event: change };
+    let removed = before.iter().filter(|old| after.iter().all(|new| new.myid != old.myid));
+    let mut events: Vec<Event> = removed.map(|old| event(old, MemberEvent::Removed)).collect();
     for new in after {
         match before.iter().find(|old| old.myid == new.myid) {
-            Some(old) => events.extend(of_member(old, new).map(|what| event(new, what))),
+            Some(old) => events.extend(member_events(old, new).map(|change| event(new, change))),
             None => events.push(event(new, MemberEvent::Added)),
         }
     }
     events
 }
 
-fn of_member(old: &PastMember, new: &PastMember) -> impl Iterator<Item = MemberEvent> {
+fn member_events(old: &PastMember, new: &PastMember) -> impl Iterator<Item = MemberEvent> {
     let is_same_pod = old.uid == new.uid;
     let events = [
         (!is_same_pod && old.uid.is_some()).then_some(MemberEvent::PodDeleted),
@@ -66,24 +66,24 @@ fn of_member(old: &PastMember, new: &PastMember) -> impl Iterator<Item = MemberE
     events.into_iter().chain(values.map(setting)).flatten()
 }
 
-fn of_findings(before: &[Finding], after: &[Finding]) -> Vec<Event> {
+fn finding_events(before: &[Finding], after: &[Finding]) -> Vec<Event> {
     // These only repeat a member's state.
-    let is_told = |finding: &&Finding| {
+    let is_reported = |finding: &&Finding| {
         !matches!(finding, Finding::MemberNotServing { .. } | Finding::MemberUnreachable { .. } | Finding::MemberDown { .. })
     };
-    let mut gone: Vec<&str> =
-        before.iter().filter(is_told).map(Finding::kind).filter(|kind| after.iter().all(|new| new.kind() != *kind)).collect();
-    gone.dedup();
-    let new = after.iter().filter(is_told).filter(|new| before.iter().all(|old| identity(old) != identity(new)));
-    gone.into_iter().map(|kind| Event::Resolved(kind.into())).chain(new.cloned().map(Event::Found)).collect()
+    let mut resolved: Vec<&str> =
+        before.iter().filter(is_reported).map(Finding::kind).filter(|kind| after.iter().all(|new| new.kind() != *kind)).collect();
+    resolved.dedup();
+    let new = after.iter().filter(is_reported).filter(|new| before.iter().all(|old| identity(old) != identity(new)));
+    resolved.into_iter().map(|kind| Event::Resolved(kind.into())).chain(new.cloned().map(Event::Found)).collect()
 }
 
 /// Returns a key that identifies a finding even when its counters change.
 fn identity(finding: &Finding) -> (&'static str, Vec<MyId>) {
     match finding {
-        Finding::MemberLags { myid, .. } | Finding::MemberStaysOut { myid, .. } | Finding::VolumeLeaves { myid, .. } => {
+        Finding::MemberLags { myid, .. } | Finding::MemberCannotJoin { myid, .. } | Finding::VolumeDeleted { myid, .. } => {
             (finding.kind(), vec![*myid])
         }
-        _ => (finding.kind(), finding.faulty()),
+        _ => (finding.kind(), finding.faulty_members()),
     }
 }

@@ -12,44 +12,45 @@ use menagerie_model::{
     timestamp::HOUR,
 };
 
-use super::between;
+use super::events_between;
 
 /// The last recorded state and Kubernetes events of an ensemble.
 #[derive(Debug)]
 pub struct Recorder {
     state: Option<PastState>,
-    has_looked: bool,
+    has_run: bool,
     /// Hashes of the Kubernetes events.
     events: Vec<u64>,
 }
 
 impl Recorder {
     /// Creates a recorder that resumes from the last stored state.
-    pub const fn after(state: Option<PastState>) -> Self {
-        Self { state, has_looked: false, events: Vec::new() }
+    pub const fn new(state: Option<PastState>) -> Self {
+        Self { state, has_run: false, events: Vec::new() }
     }
 
     /// Returns the current state if it differs from the last one. States keep their order when the clock goes back.
     pub fn new_state(&mut self, status: &EnsembleStatus, observed: &ObservedEnsemble, now: Timestamp) -> Option<PastState> {
-        let (before, is_first) = (self.state.as_ref(), !std::mem::replace(&mut self.has_looked, true));
+        let (before, is_first) = (self.state.as_ref(), !std::mem::replace(&mut self.has_run, true));
         // If the clock was far ahead, the correct time matters more than the order.
         let earliest = before.map(|before| before.at.plus_ms(1_000)).filter(|earliest| *earliest < now.plus_ms(HOUR));
         let state = PastState {
-            at: earliest.map_or(now, |earliest| now.max(earliest)).whole_second(),
+            at: earliest.map_or(now, |earliest| now.max(earliest)).floor_to_second(),
             is_first: false,
             health: status.health,
-            underway: status.underway,
-            strip: status.strip.clone(),
+            maintenance: status.maintenance,
+            quorum_bar: status.quorum_bar.clone(),
             replicas: status.replicas,
             image: status.image.clone(),
-            template: observed.served.newest.clone(),
+            template: observed.last_known_good.newest.clone(),
             settings_at: observed.settings_written,
-            members: status.members.iter().map(|member| past(member, before)).collect(),
+            members: status.members.iter().map(|member| snapshot_member(member, before)).collect(),
             findings: status.findings.clone(),
         };
-        let is_alike =
-            |before: &PastState| (&before.members, &before.strip, &before.template) == (&state.members, &state.strip, &state.template);
-        if before.is_some_and(is_alike) && between(before, &state).is_empty() {
+        let is_unchanged = |before: &PastState| {
+            (&before.members, &before.quorum_bar, &before.template) == (&state.members, &state.quorum_bar, &state.template)
+        };
+        if before.is_some_and(is_unchanged) && events_between(before, &state).is_empty() {
             return None;
         }
         Some(self.state.insert(PastState { is_first, ..state }).clone())
@@ -57,13 +58,13 @@ impl Recorder {
 
     /// Returns the Kubernetes events that have appeared since the last call.
     pub fn new_events(&mut self, status: &EnsembleStatus) -> Vec<KubeEvent> {
-        let hash = |event: &KubeEvent| BuildHasherDefault::<DefaultHasher>::new().hash_one(event.occurrence());
-        let known = std::mem::replace(&mut self.events, status.events.iter().map(hash).collect());
-        status.events.iter().zip(&self.events).filter(|(_, hash)| !known.contains(hash)).map(|(event, _)| event.clone()).collect()
+        let hash = |event: &KubeEvent| BuildHasherDefault::<DefaultHasher>::new().hash_one(event.dedup_key());
+        let previous = std::mem::replace(&mut self.events, status.events.iter().map(hash).collect());
+        status.events.iter().zip(&self.events).filter(|(_, hash)| !previous.contains(hash)).map(|(event, _)| event.clone()).collect()
     }
 }
 
-fn past(member: &Member, before: Option<&PastState>) -> PastMember {
+fn snapshot_member(member: &Member, before: Option<&PastState>) -> PastMember {
     let facts = member.facts.as_ref();
     let before = before.and_then(|before| before.members.iter().find(|old| old.myid == member.myid));
     PastMember {
@@ -76,7 +77,7 @@ fn past(member: &Member, before: Option<&PastState>) -> PastMember {
         node: facts.and_then(|facts| facts.node.clone()),
         restarts: facts.map_or(0, |facts| facts.restarts),
         exit_code: facts.and_then(|facts| facts.exit_code),
-        version: member.srvr.as_ref().map(|seen| seen.value.version.clone()).or_else(|| before?.version.clone()),
-        settings: std::array::from_fn(|index| member.survey.settings[index].or_else(|| before?.settings[index])),
+        version: member.srvr.as_ref().map(|sample| sample.value.version.clone()).or_else(|| before?.version.clone()),
+        settings: std::array::from_fn(|index| member.diagnostics.settings[index].or_else(|| before?.settings[index])),
     }
 }

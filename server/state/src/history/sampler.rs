@@ -3,7 +3,7 @@
 use menagerie_model::{
     EnsembleStatus, Member, Timestamp,
     ensemble::{
-        member::{Mntr, Seen},
+        member::{Mntr, Observation},
         series::{Metric, ROLES, Series},
     },
     timestamp::MINUTE,
@@ -20,34 +20,34 @@ impl Sampler {
     pub const STEP_MS: i64 = 10_000;
 
     /// Samples `status`, and returns the previous minute once it is complete. Ignores `mntr` responses older than `stale_before`.
-    pub fn sample(&mut self, status: &EnsembleStatus, now: Timestamp, stale: Timestamp) -> Option<Series> {
-        let over = self.minute.take_if(|minute| !minute.span().contains(&now));
+    pub fn sample(&mut self, status: &EnsembleStatus, now: Timestamp, stale_before: Timestamp) -> Option<Series> {
+        let completed = self.minute.take_if(|minute| !minute.span().contains(&now));
         let minute = self.minute.get_or_insert_with(|| Series::new(now.floor(MINUTE), MINUTE, Self::STEP_MS));
         for member in &status.members {
-            let mntr = member.mntr.as_ref().filter(|seen| member.fresh().is_some() && seen.at >= stale);
+            let mntr = member.mntr.as_ref().filter(|response| member.current_srvr().is_some() && response.at >= stale_before);
             for metric in Metric::ALL {
-                if let Some(value) = value(metric, member, mntr) {
-                    minute.note(metric, member.myid, now, u32::try_from(value).unwrap_or(u32::MAX));
+                if let Some(value) = metric_value(metric, member, mntr) {
+                    minute.record(metric, member.myid, now, u32::try_from(value).unwrap_or(u32::MAX));
                 }
             }
         }
-        over
+        completed
     }
 
     /// Returns the last, possibly incomplete minute.
-    pub fn end(self) -> Option<Series> {
+    pub fn finish(self) -> Option<Series> {
         self.minute
     }
 }
 
-fn value(metric: Metric, member: &Member, mntr: Option<&Seen<Mntr>>) -> Option<u64> {
+fn metric_value(metric: Metric, member: &Member, mntr: Option<&Observation<Mntr>>) -> Option<u64> {
     Some(match metric {
         Metric::Role => ROLES.iter().position(|role| *role == member.cell)? as u64,
         Metric::Latency => mntr?.value.load.latency?,
-        Metric::Outstanding => member.fresh()?.value.outstanding,
-        Metric::Lag => member.fresh().and(member.behind)?.into(),
+        Metric::Outstanding => member.current_srvr()?.value.outstanding,
+        Metric::Lag => member.current_srvr().and(member.behind)?.into(),
         Metric::Connections => member.clients()?.into(),
-        Metric::Znodes => member.fresh()?.value.znodes,
+        Metric::Znodes => member.current_srvr()?.value.znodes,
         Metric::Bytes => mntr?.value.data_size?.div_ceil(1_000),
         Metric::Fsync => mntr?.value.load.fsync?,
         Metric::Heap => mntr?.value.load.heap?.div_ceil(1_000_000),

@@ -8,11 +8,11 @@ use menagerie_model::{
 };
 use serde_json::{Value, json};
 
-use super::members::named;
+use super::members::describe;
 
-const ENSEMBLE: &str = "cluster, namespace, ensemble";
+const ENSEMBLE_LABELS: &str = "cluster, namespace, ensemble";
 /// The one rule that Menagerie can't evaluate itself.
-const DOWN: &str = r#"      - alert: MenagerieDown
+const DOWN_ALERT: &str = r#"      - alert: MenagerieDown
         expr: 'absent(menagerie_can_record)'
         for: 300s
         labels: {severity: warning}
@@ -21,39 +21,40 @@ const DOWN: &str = r#"      - alert: MenagerieDown
 
 /// Returns the PromQL for a rule. Every replica exports every series, so each expression aggregates with `max` or `min`.
 fn expression(rule: Rule) -> String {
-    let verdict = |health: &str| format!(r#"max by ({ENSEMBLE}) (menagerie_ensemble_verdict{{health=~"{health}"}})"#);
-    let out = format!("min by ({ENSEMBLE}) (menagerie_member_serving) == 0");
+    let verdict = |health: &str| format!(r#"max by ({ENSEMBLE_LABELS}) (menagerie_ensemble_verdict{{health=~"{health}"}})"#);
+    let not_serving = format!("min by ({ENSEMBLE_LABELS}) (menagerie_member_serving) == 0");
     let count = |health: &str| format!("count by (cluster) ({})", verdict(health));
-    let (silent, network) = (
+    let (unreachable, network) = (
         "max by (cluster) (menagerie_cluster_silent) == 1 or max by (cluster) (menagerie_cluster_ready) == 0",
         format!("{0} > 1 and {0} * 2 > {1}", count("unknown"), count("no_quorum|at_risk|degraded|unknown|serves")),
     );
-    let holds = match (rule, rule.gauge().zip(rule.limit())) {
+    let condition = match (rule, rule.gauge().zip(rule.limit())) {
         (_, Some((gauge, limit))) => {
-            let (worst, beyond) = if gauge.runs_out() { ("min", '<') } else { ("max", '>') };
-            format!("{worst} by ({ENSEMBLE}) ({}) {beyond} {}", named(gauge).0, gauge.unit().in_base(limit.into()))
+            let (aggregation, comparison) = if gauge.is_lower_worse() { ("min", '<') } else { ("max", '>') };
+            format!("{aggregation} by ({ENSEMBLE_LABELS}) ({}) {comparison} {}", describe(gauge).0, gauge.unit().to_base_unit(limit.into()))
         }
         (Rule::NoQuorum, _) => verdict("no_quorum"),
         (Rule::AtRisk, _) => verdict("no_quorum|at_risk"),
-        (Rule::MemberDown, _) => format!("{} and {out}", verdict("degraded")),
-        (Rule::Degraded, _) => format!("{} unless {out}", verdict("degraded")),
-        (Rule::Unreachable, _) => format!("{} unless on (cluster) ({silent} or {network})", verdict("unknown")),
-        (Rule::ClusterSilent, _) => silent.into(),
-        (Rule::Network, _) => format!("({network}) unless ({silent})"),
+        (Rule::MemberDown, _) => format!("{} and {not_serving}", verdict("degraded")),
+        (Rule::Degraded, _) => format!("{} unless {not_serving}", verdict("degraded")),
+        (Rule::Unreachable, _) => format!("{} unless on (cluster) ({unreachable} or {network})", verdict("unknown")),
+        (Rule::ClusterSilent, _) => unreachable.into(),
+        (Rule::Network, _) => format!("({network}) unless ({unreachable})"),
         _ => "max(menagerie_can_record) == 0".into(),
     };
-    if rule.is_of_ensemble() { format!("({holds}) unless on ({ENSEMBLE}) menagerie_ensemble_underway") } else { holds }
+    if rule.is_ensemble_rule() { format!("({condition}) unless on ({ENSEMBLE_LABELS}) menagerie_ensemble_underway") } else { condition }
 }
 
 fn rules() -> String {
     let rule = |rule: Rule| {
         let subject = match rule {
             Rule::Database => "",
-            _ if rule.is_of_ensemble() => "{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: ",
+            _ if rule.is_ensemble_rule() => "{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: ",
             _ => "{{ $labels.cluster }}: ",
         };
         let (title, advice) = ((ENGLISH.alerts.rule)(rule), (ENGLISH.alerts.advice)(rule));
-        let annotations = json!({ "summary": format!("{subject}{title}"), "description": format!("{} {advice}", ENGLISH.finding.doing) });
+        let annotations =
+            json!({ "summary": format!("{subject}{title}"), "description": format!("{} {advice}", ENGLISH.finding.advice_label) });
         let (name, expression, severity) = (rule.alert_name(), expression(rule), rule.severity().key());
         format!(
             "      - alert: {name}\n        expr: '{expression}'\n        for: {}s\n        labels: {{severity: {severity}}}\n        annotations: {annotations}\n",
@@ -61,20 +62,20 @@ fn rules() -> String {
         )
     };
     format!(
-        "# Written by server/state/src/metrics/chart.rs.\ngroups:\n  - name: menagerie\n    rules:\n{}{DOWN}",
+        "# Written by server/state/src/metrics/chart.rs.\ngroups:\n  - name: menagerie\n    rules:\n{}{DOWN_ALERT}",
         Rule::ALL.map(rule).concat()
     )
 }
 
-fn panel((index, gauge): (usize, Gauge)) -> Value {
-    let (metric, title) = named(gauge);
+fn grafana_panel((index, gauge): (usize, Gauge)) -> Value {
+    let (metric, title) = describe(gauge);
     let unit = match gauge.unit() {
         Unit::Count => "short",
         Unit::Percent => "percentunit",
         Unit::Milliseconds | Unit::Seconds | Unit::Days => "s",
     };
     let limit = Rule::ALL.into_iter().find(|rule| rule.gauge() == Some(gauge)).and_then(Rule::limit);
-    let limit = limit.map(|limit| json!({ "color": "red", "value": gauge.unit().in_base(limit.into()) }));
+    let limit = limit.map(|limit| json!({ "color": "red", "value": gauge.unit().to_base_unit(limit.into()) }));
     let steps = Value::from_iter([json!({ "color": "green", "value": null })].into_iter().chain(limit));
     let series = format!(r#"max by (pod) ({metric}{{cluster="$cluster", namespace="$namespace", ensemble="$ensemble"}})"#);
     json!({
@@ -87,14 +88,14 @@ fn panel((index, gauge): (usize, Gauge)) -> Value {
 
 /// Renders the dashboard as JSON, with one line per variable and per Grafana panel.
 fn dashboard() -> String {
-    let variable = |(name, within): (&str, &str)| {
-        let query = format!("label_values(menagerie_ensemble_verdict{{{within}}}, {name})");
+    let variable = |(name, selector): (&str, &str)| {
+        let query = format!("label_values(menagerie_ensemble_verdict{{{selector}}}, {name})");
         json!({ "name": name, "type": "query", "datasource": { "uid": "$source" }, "query": query, "refresh": 2, "sort": 1 })
     };
     let names = [("cluster", ""), ("namespace", r#"cluster="$cluster""#), ("ensemble", r#"cluster="$cluster", namespace="$namespace""#)];
     let variables = [json!({ "name": "source", "type": "datasource", "query": "prometheus" })].into_iter().chain(names.map(variable));
-    let lines = |all: Vec<Value>| all.iter().map(|one| format!("  {one}")).collect::<Vec<_>>().join(",\n");
-    let (variables, panels) = (lines(variables.collect()), lines(Gauge::ALL.into_iter().enumerate().map(panel).collect()));
+    let lines = |values: Vec<Value>| values.iter().map(|value| format!("  {value}")).collect::<Vec<_>>().join(",\n");
+    let (variables, panels) = (lines(variables.collect()), lines(Gauge::ALL.into_iter().enumerate().map(grafana_panel).collect()));
     let head = r#""uid":"menagerie-ensemble","title":"ZooKeeper ensemble","schemaVersion":39,"graphTooltip":1,"refresh":"30s","time":{"from":"now-6h","to":"now"}"#;
     format!("{{{head},\n\"templating\":{{\"list\":[\n{variables}\n]}},\n\"panels\":[\n{panels}\n]}}\n")
 }

@@ -5,10 +5,10 @@ use std::{fmt::Write, sync::Arc};
 use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, ensemble::gauge::Gauge};
 
 /// Returns the metric name and help text of a gauge.
-pub(super) fn named(gauge: Gauge) -> (String, &'static str) {
+pub(super) fn describe(gauge: Gauge) -> (String, &'static str) {
     let (name, help) = match gauge {
         Gauge::Serving => ("serving", "1 while it serves"),
-        Gauge::AnswerAge => ("answer_age_seconds", "Age of its last answer as a serving member"),
+        Gauge::ResponseAge => ("answer_age_seconds", "Age of its last answer as a serving member"),
         Gauge::Latency => ("latency_seconds", "Mean request time between two polls"),
         Gauge::Outstanding => ("outstanding_requests", "Outstanding requests"),
         Gauge::PendingSyncs => ("pending_syncs", "Pending syncs of the leader"),
@@ -31,12 +31,12 @@ pub(super) fn named(gauge: Gauge) -> (String, &'static str) {
 /// Appends the gauges of all members. Names of clusters and Kubernetes objects never need escaping.
 pub(super) fn write(text: &mut String, statuses: &[Arc<EnsembleStatus>], now: Timestamp) -> std::fmt::Result {
     for gauge in Gauge::ALL {
-        let (metric, help) = named(gauge);
+        let (metric, help) = describe(gauge);
         writeln!(text, "# HELP {metric} {help}.\n# TYPE {metric} gauge")?;
         for status in statuses {
             let EnsembleName { cluster, namespace, name } = &status.name;
             for (pod, value) in status.members.iter().filter_map(|member| Some((&member.pod, gauge.read(member, now)?))) {
-                let value = gauge.unit().in_base(value);
+                let value = gauge.unit().to_base_unit(value);
                 writeln!(text, r#"{metric}{{cluster="{cluster}",namespace="{namespace}",ensemble="{name}",pod="{pod}"}} {value}"#)?;
             }
         }

@@ -1,11 +1,11 @@
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Health, Permission, Timestamp, Underway,
+    EnsembleName, EnsembleStatus, Health, Maintenance, Permission, Timestamp,
     action::ActionKind,
     ensemble::{
+        diagnostics::{ConnectionUsage, Diagnostics, Usage, Validity, VolumeGrowth},
         member::{Load, Mntr, Source},
-        survey::{Crowd, Filling, Survey, Usage, Validity},
     },
     fleet::ClusterState,
     operation::OperationState,
@@ -17,52 +17,52 @@ use crate::ensembles::ensemble;
 const DOCUMENT: &str = include_str!("../../../../docs/permissions.md");
 
 /// Returns metrics with one sample in every family.
-fn busy() -> Metrics {
+fn sample_metrics() -> Metrics {
     let metrics = Metrics::default();
-    metrics.request("GET", "/ensembles/{cluster}/{namespace}/{name}", 200, Duration::from_millis(7));
-    metrics.probe("srvr", true, Duration::from_millis(2));
-    metrics.operation_begun(ActionKind::Scale);
-    metrics.operation_ended(ActionKind::Scale, OperationState::Succeeded);
-    drop(metrics.stream("page"));
+    metrics.record_request("GET", "/ensembles/{cluster}/{namespace}/{name}", 200, Duration::from_millis(7));
+    metrics.record_probe("srvr", true, Duration::from_millis(2));
+    metrics.record_operation_start(ActionKind::Scale);
+    metrics.record_operation_end(ActionKind::Scale, OperationState::Succeeded);
+    drop(metrics.track_stream("page"));
     metrics
 }
 
-const AT: Timestamp = Timestamp::from_ms(1_795_442_540_000);
+const NOW: Timestamp = Timestamp::from_ms(1_795_442_540_000);
 
 /// Returns an ensemble whose leader has a value for every gauge.
-fn orders(health: Health, underway: Option<Underway>) -> Arc<EnsembleStatus> {
-    let load = Load { pending_syncs: Some(0), most_fds: Some(1_000), ..Load::default() };
+fn orders(health: Health, underway: Option<Maintenance>) -> Arc<EnsembleStatus> {
+    let load = Load { pending_syncs: Some(0), max_fds: Some(1_000), ..Load::default() };
     // With its 400 znodes, the tree takes 1 MiB.
     let mntr = Mntr { data_size: Some((1 << 20) - 400 * 300), open_fds: Some(250), load, ..Mntr::default() };
     let mut status = ensemble("orders").voters(3).leader(1).mntr(1, mntr, Source::Mntr).status();
     status.members[0].behind = Some(0);
     status.members[0].mntr.as_mut().unwrap().value.load.latency = Some(25);
-    status.members[0].survey = Survey {
+    status.members[0].diagnostics = Diagnostics {
         clock_offset_s: Some(-2),
-        crowd: Some(Crowd { all: 1, busiest: 1, limit: 60 }),
-        certificate: Some(Validity { from: Timestamp::from_ms(0), until: AT }),
-        usage: Usage { cpu: Some(0.5), memory: Some(0.5), volume: Some(0.5), filling: Some(Filling { free: 3, per_day: 2 }) },
+        connections: Some(ConnectionUsage { total: 1, busiest: 1, limit: 60 }),
+        certificate: Some(Validity { from: Timestamp::from_ms(0), until: NOW }),
+        usage: Usage { cpu: Some(0.5), memory: Some(0.5), volume: Some(0.5), growth: Some(VolumeGrowth { free: 3, per_day: 2 }) },
         heap_mb: Some(8),
-        ..Survey::default()
+        ..Diagnostics::default()
     };
-    Arc::new(EnsembleStatus { health, underway, ..status })
+    Arc::new(EnsembleStatus { health, maintenance: underway, ..status })
 }
 
 fn snapshot() -> Snapshot {
-    let forbidden = vec![Permission::of("watch", "", "events")];
+    let forbidden = vec![Permission::new("watch", "", "events")];
     let cluster = ClusterState {
         name: "alpha".into(),
         ensembles: 1,
-        silent_since: Some(Timestamp::from_ms(1)),
+        unreachable_since: Some(Timestamp::from_ms(1)),
         no_access: None,
         ready: true,
         forbidden,
     };
     Snapshot {
-        statuses: vec![orders(Health::AtRisk, Some(Underway::Restarting))],
+        statuses: vec![orders(Health::AtRisk, Some(Maintenance::Restarting))],
         clusters: vec![cluster],
         open_operations: Some(2),
-        backed_up: vec![LastBackup {
+        last_backups: vec![LastBackup {
             ensemble: EnsembleName::new("alpha", "prod", "orders"),
             is_complete: true,
             complete_at: Some(Timestamp::from_ms(1_795_442_537_250)),
@@ -94,50 +94,50 @@ fn documented() -> BTreeMap<String, (String, String)> {
 
 #[test]
 fn exported_metrics_match_documentation() {
-    assert_eq!(exported(&busy().exposition(&snapshot(), AT)), documented());
+    assert_eq!(exported(&sample_metrics().encode(&snapshot(), NOW)), documented());
 }
 
 #[test]
 fn stale_verdict_series_are_removed() {
-    let metrics = busy();
-    let mut now = snapshot();
+    let metrics = sample_metrics();
+    let mut state = snapshot();
     let row = r#"menagerie_ensemble_verdict{cluster="alpha",namespace="prod",ensemble="orders",health="at_risk"} 1"#;
-    assert!(metrics.exposition(&now, AT).lines().any(|line| line == row));
-    assert!(metrics.exposition(&now, AT).contains("menagerie_ensemble_underway{"));
-    now.statuses = vec![orders(Health::Serves, None)];
-    let later = metrics.exposition(&now, AT);
+    assert!(metrics.encode(&state, NOW).lines().any(|line| line == row));
+    assert!(metrics.encode(&state, NOW).contains("menagerie_ensemble_underway{"));
+    state.statuses = vec![orders(Health::Healthy, None)];
+    let later = metrics.encode(&state, NOW);
     assert!(!later.contains("menagerie_ensemble_underway{"), "a stale series would suppress alerts");
     assert!(later.contains(r#"health="serves""#) && !later.contains(r#"health="at_risk""#));
-    now.statuses.clear();
-    assert!(!metrics.exposition(&now, AT).contains("menagerie_ensemble_verdict"));
+    state.statuses.clear();
+    assert!(!metrics.encode(&state, NOW).contains("menagerie_ensemble_verdict"));
 }
 
 #[test]
 fn open_operations_are_omitted_without_postgres() {
-    let text = busy().exposition(&Snapshot { open_operations: None, ..snapshot() }, AT);
+    let text = sample_metrics().encode(&Snapshot { open_operations: None, ..snapshot() }, NOW);
     assert!(!text.contains("menagerie_operations_open") && text.contains("menagerie_can_record 0"));
 }
 
 #[test]
 fn unknown_http_method_is_labelled_other() {
-    let metrics = busy();
-    metrics.request("BREW", "(none)", 405, Duration::ZERO);
-    let text = metrics.exposition(&snapshot(), AT);
+    let metrics = sample_metrics();
+    metrics.record_request("BREW", "(none)", 405, Duration::ZERO);
+    let text = metrics.encode(&snapshot(), NOW);
     assert!(text.contains(r#"method="other",route="(none)",class="4xx""#) && !text.contains("BREW"));
 }
 
 #[test]
 fn stream_counts_as_open_until_dropped() {
-    let metrics = busy();
-    let stream = metrics.stream("page");
-    assert!(metrics.exposition(&snapshot(), AT).contains(r#"menagerie_streams_open{door="page"} 1"#));
+    let metrics = sample_metrics();
+    let stream = metrics.track_stream("page");
+    assert!(metrics.encode(&snapshot(), NOW).contains(r#"menagerie_streams_open{door="page"} 1"#));
     drop(stream);
-    assert!(metrics.exposition(&snapshot(), AT).contains(r#"menagerie_streams_open{door="page"} 0"#));
+    assert!(metrics.encode(&snapshot(), NOW).contains(r#"menagerie_streams_open{door="page"} 0"#));
 }
 
 #[test]
 fn member_gauges_use_base_units_and_omit_unknowns() {
-    let text = busy().exposition(&snapshot(), AT);
+    let text = sample_metrics().encode(&snapshot(), NOW);
     let values = |name: &str| -> Vec<&str> {
         text.lines().filter_map(|line| line.strip_prefix("menagerie_member_")?.strip_prefix(name)?.rsplit(' ').next()).collect()
     };

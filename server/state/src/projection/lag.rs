@@ -5,30 +5,30 @@
 
 use menagerie_model::{MemberState, Timestamp, Zxid};
 
-use super::Sight;
+use super::MemberView;
 
 /// The age below which missing transactions don't count as lag.
 const GRACE_MS: i64 = 5_000;
 
 /// Fills in how far each serving member is behind. The lag is unknown without a leader or across epochs.
-pub fn fill(sights: &mut [Sight<'_>], leader: Option<usize>) {
+pub fn fill(views: &mut [MemberView<'_>], leader: Option<usize>) {
     let Some(leader) = leader else { return };
-    let led = sights[leader].memory;
-    for (index, sight) in sights.iter_mut().enumerate() {
-        sight.member.behind = match sight.member.state {
+    let leader_probe = views[leader].probe;
+    for (index, view) in views.iter_mut().enumerate() {
+        view.member.behind = match view.member.state {
             _ if index == leader => Some(0),
-            MemberState::Follower | MemberState::Observer => behind(&led.trail, &sight.memory.trail),
+            MemberState::Follower | MemberState::Observer => transactions_behind(&leader_probe.zxid_history, &view.probe.zxid_history),
             _ => None,
         };
     }
 }
 
-fn behind(leader: &[(Timestamp, Zxid)], member: &[(Timestamp, Zxid)]) -> Option<u32> {
-    let (answered_at, zxid) = *member.last()?;
+fn transactions_behind(leader: &[(Timestamp, Zxid)], member: &[(Timestamp, Zxid)]) -> Option<u32> {
+    let (responded_at, zxid) = *member.last()?;
     let (_, newest) = *leader.last()?;
     if zxid.behind(newest) == Some(0) {
         return Some(0);
     }
-    let (_, before) = leader.iter().rev().find(|(at, _)| at.plus_ms(GRACE_MS) <= answered_at)?;
+    let (_, before) = leader.iter().rev().find(|(at, _)| at.plus_ms(GRACE_MS) <= responded_at)?;
     zxid.behind(*before)
 }

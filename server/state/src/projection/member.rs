@@ -1,47 +1,47 @@
 //! Derives a member's state from its own response first, and from its pod second. A Ready pod isn't necessarily serving.
 
-use menagerie_core::observed::{Answer, Mode, ObservedMember, ProbeMemory};
+use menagerie_core::observed::{Mode, ObservedMember, ProbeOutcome, ProbeState};
 use menagerie_model::{
-    Cell, Member, MemberState, MyId, Timestamp,
+    Member, MemberState, MyId, Timestamp, VoterState,
     ensemble::{
+        diagnostics::Diagnostics,
         finding::DownCause,
         member::{PeerType, PodFacts},
         storage::Storage,
-        survey::Survey,
     },
 };
 
 /// How long a pod that has never responded counts as starting. A server with a lot of data first has to load its snapshot.
-const STARTING_MS: i64 = 60_000;
+const STARTUP_GRACE_MS: i64 = 60_000;
 
 /// How long after a "not serving" response a refused or unanswered connection still means "not serving". A server that can't keep up with
 /// the quorum closes its port between attempts, about once a second (seen on 3.9.4 with a full volume).
-const BETWEEN_TRIES_MS: i64 = 30_000;
+const REJOIN_GRACE_MS: i64 = 30_000;
 
 /// How long an uncontradicted response stays valid when the next poll is late, which isn't the member's fault.
-const UNASKED_MS: i64 = 60_000;
+const LATE_POLL_GRACE_MS: i64 = 60_000;
 
 /// Builds a member's status. Its vote, `since`, lag and displayed state depend on the other members and are filled in later.
-pub fn fold(observed: &ObservedMember, memory: Option<&ProbeMemory>, heap_mb: Option<u32>, now: Timestamp) -> Member {
+pub fn project(observed: &ObservedMember, probe: Option<&ProbeState>, heap_mb: Option<u32>, now: Timestamp) -> Member {
     // Without a pod, the last responses are still shown with their age. Responses from an earlier pod of the same name are ignored.
     let uid = observed.facts.as_ref().map(|facts| facts.uid.as_str());
-    let memory = memory.filter(|memory| uid.is_none() || memory.pod_uid.as_deref() == uid);
-    let conf = memory.and_then(|memory| memory.conf.as_ref());
+    let probe = probe.filter(|probe| uid.is_none() || probe.pod_uid.as_deref() == uid);
+    let conf = probe.and_then(|probe| probe.conf.as_ref());
     let settings = conf.map(|conf| conf.settings).unwrap_or_default();
     Member {
         myid: observed.myid,
         pod: observed.pod.clone(),
         peer_type: observed.peer_type,
-        state: state(observed, memory, now),
+        state: state(observed, probe, now),
         since: None,
-        cell: Cell::Unknown,
+        cell: VoterState::Unknown,
         behind: None,
-        srvr: memory.and_then(|memory| memory.srvr.clone()),
-        mntr: memory.and_then(|memory| memory.mntr.clone()),
+        srvr: probe.and_then(|probe| probe.srvr.clone()),
+        mntr: probe.and_then(|probe| probe.mntr.clone()),
         facts: observed.facts.clone(),
         volume: observed.volume.clone(),
         storage: observed.mounts.storage(conf.map(|conf| &conf.directories)),
-        survey: Survey { heap_mb, settings, ..memory.map(|memory| memory.survey).unwrap_or_default() },
+        diagnostics: Diagnostics { heap_mb, settings, ..probe.map(|probe| probe.diagnostics).unwrap_or_default() },
     }
 }
 
@@ -53,14 +53,14 @@ pub fn absent(myid: MyId, ensemble: &str) -> Member {
         peer_type: PeerType::Participant,
         state: MemberState::Down,
         since: None,
-        cell: Cell::Down,
+        cell: VoterState::Down,
         behind: None,
         srvr: None,
         mntr: None,
         facts: None,
         volume: None,
         storage: Storage::default(),
-        survey: Survey::default(),
+        diagnostics: Diagnostics::default(),
     }
 }
 
@@ -68,22 +68,22 @@ pub fn absent(myid: MyId, ensemble: &str) -> Member {
 ///
 /// A member that is up but not serving is electing if there is no leader, and syncing otherwise. A member with a terminating pod shows as
 /// syncing although it still responds, because it is about to restart.
-pub fn cell(member: &Member, led: bool) -> Cell {
+pub fn voter_state(member: &Member, has_leader: bool) -> VoterState {
     match member.state {
-        state if state.serves() && !member.serves_on() => Cell::Syncing,
-        MemberState::Leader | MemberState::Standalone => Cell::Leader,
-        MemberState::Follower | MemberState::Observer if member.behind.is_some_and(|behind| behind > 0) => Cell::Lagging,
-        MemberState::Follower | MemberState::Observer => Cell::Follower,
-        MemberState::NotServing | MemberState::ReadOnly if !led => Cell::Electing,
-        MemberState::NotServing | MemberState::ReadOnly | MemberState::Starting => Cell::Syncing,
-        MemberState::Down => Cell::Down,
-        MemberState::Unknown => Cell::Unknown,
-        MemberState::Stopped => Cell::Stopped,
+        state if state.is_serving() && !member.keeps_serving() => VoterState::Syncing,
+        MemberState::Leader | MemberState::Standalone => VoterState::Leader,
+        MemberState::Follower | MemberState::Observer if member.behind.is_some_and(|behind| behind > 0) => VoterState::Lagging,
+        MemberState::Follower | MemberState::Observer => VoterState::Follower,
+        MemberState::NotServing | MemberState::ReadOnly if !has_leader => VoterState::Electing,
+        MemberState::NotServing | MemberState::ReadOnly | MemberState::Starting => VoterState::Syncing,
+        MemberState::Down => VoterState::Down,
+        MemberState::Unknown => VoterState::Unknown,
+        MemberState::Stopped => VoterState::Stopped,
     }
 }
 
 /// Returns why a member is down, according to Kubernetes.
-pub fn cause(facts: Option<&PodFacts>) -> DownCause {
+pub fn down_cause(facts: Option<&PodFacts>) -> DownCause {
     let Some(facts) = facts else { return DownCause::PodMissing };
     let (reason, message) = (facts.reason.clone(), facts.message.clone());
     match (facts.phase.as_str(), reason) {
@@ -95,47 +95,49 @@ pub fn cause(facts: Option<&PodFacts>) -> DownCause {
     }
 }
 
-fn state(observed: &ObservedMember, memory: Option<&ProbeMemory>, now: Timestamp) -> MemberState {
+fn state(observed: &ObservedMember, probe: Option<&ProbeState>, now: Timestamp) -> MemberState {
     let Some(facts) = &observed.facts else {
-        return if observed.wanted { MemberState::Down } else { MemberState::Stopped };
+        return if observed.is_desired { MemberState::Down } else { MemberState::Stopped };
     };
     if matches!(facts.phase.as_str(), "Pending" | "Failed" | "Succeeded") {
         return MemberState::Down;
     }
-    let starting = starts(facts, memory, now);
-    match memory.and_then(|memory| newest(memory, now)) {
-        Some(Answer::Serving { mode, .. }) => role(*mode),
-        Some(Answer::NotServing) => MemberState::NotServing,
-        Some(Answer::Refused) if starting => MemberState::Starting,
-        Some(Answer::Refused | Answer::Silent) if memory.is_some_and(|memory| between_tries(memory, now)) => MemberState::NotServing,
-        Some(Answer::Refused) => MemberState::Down,
-        Some(Answer::Silent | Answer::NoWay(_)) | None => memory
+    let starting = is_starting(facts, probe, now);
+    match probe.and_then(|probe| current_response(probe, now)) {
+        Some(ProbeOutcome::Serving { mode, .. }) => role(*mode),
+        Some(ProbeOutcome::NotServing) => MemberState::NotServing,
+        Some(ProbeOutcome::Refused) if starting => MemberState::Starting,
+        Some(ProbeOutcome::Refused | ProbeOutcome::TimedOut) if probe.is_some_and(|probe| is_rejoining(probe, now)) => {
+            MemberState::NotServing
+        }
+        Some(ProbeOutcome::Refused) => MemberState::Down,
+        Some(ProbeOutcome::TimedOut | ProbeOutcome::NoRoute(_)) | None => probe
             .filter(|_| facts.ready && !facts.terminating)
-            .and_then(|memory| served_just_now(memory, now))
+            .and_then(|probe| recent_serving_state(probe, now))
             .unwrap_or(if starting { MemberState::Starting } else { MemberState::Unknown }),
     }
 }
 
 /// Returns the latest response, unless it has expired.
-fn newest(memory: &ProbeMemory, now: Timestamp) -> Option<&Answer> {
-    memory.last.as_ref().filter(|(at, _)| at.plus_ms(memory.patience_ms) > now).map(|(_, answer)| answer)
+fn current_response(probe: &ProbeState, now: Timestamp) -> Option<&ProbeOutcome> {
+    probe.last.as_ref().filter(|(at, _)| at.plus_ms(probe.max_age_ms) > now).map(|(_, response)| response)
 }
 
 /// Returns the state from the last good response, if that is recent. One missed poll of a Ready pod doesn't invalidate it, because a busy
 /// machine misses some.
-fn served_just_now(memory: &ProbeMemory, now: Timestamp) -> Option<MemberState> {
-    let stands_ms = if memory.is_undoubted { memory.patience_ms.max(UNASKED_MS) } else { memory.patience_ms };
-    let seen = memory.srvr.as_ref().filter(|seen| seen.at.plus_ms(stands_ms) > now)?;
-    memory.mode.filter(|_| memory.last.as_ref().is_some_and(|(at, _)| *at >= seen.at)).map(role)
+fn recent_serving_state(probe: &ProbeState, now: Timestamp) -> Option<MemberState> {
+    let ttl_ms = if probe.is_presumed_serving { probe.max_age_ms.max(LATE_POLL_GRACE_MS) } else { probe.max_age_ms };
+    let srvr = probe.srvr.as_ref().filter(|srvr| srvr.at.plus_ms(ttl_ms) > now)?;
+    probe.mode.filter(|_| probe.last.as_ref().is_some_and(|(at, _)| *at >= srvr.at)).map(role)
 }
 
-fn between_tries(memory: &ProbeMemory, now: Timestamp) -> bool {
-    memory.not_serving_at.is_some_and(|at| at.plus_ms(BETWEEN_TRIES_MS) > now)
+fn is_rejoining(probe: &ProbeState, now: Timestamp) -> bool {
+    probe.not_serving_at.is_some_and(|at| at.plus_ms(REJOIN_GRACE_MS) > now)
 }
 
-fn starts(facts: &PodFacts, memory: Option<&ProbeMemory>, now: Timestamp) -> bool {
-    let young = facts.started_at.is_some_and(|at| at.plus_ms(STARTING_MS) > now);
-    young && !facts.terminating && facts.reason.is_none() && memory.is_none_or(|memory| memory.srvr.is_none())
+fn is_starting(facts: &PodFacts, probe: Option<&ProbeState>, now: Timestamp) -> bool {
+    let is_new = facts.started_at.is_some_and(|at| at.plus_ms(STARTUP_GRACE_MS) > now);
+    is_new && !facts.terminating && facts.reason.is_none() && probe.is_none_or(|probe| probe.srvr.is_none())
 }
 
 fn role(mode: Mode) -> MemberState {

@@ -2,63 +2,66 @@
 
 use menagerie_model::{Member, MemberState, MyId, Quorum, Votes};
 
-use super::Sight;
+use super::MemberView;
 
 /// Returns the leader's value, or else the largest among the members that respond.
-pub fn told(sights: &[Sight<'_>], leader: Option<usize>, figure: impl Fn(&Sight<'_>) -> Option<u64>) -> Option<u64> {
-    leader.and_then(|index| figure(&sights[index])).or_else(|| sights.iter().filter_map(&figure).max())
+pub fn leader_or_max(views: &[MemberView<'_>], leader: Option<usize>, value: impl Fn(&MemberView<'_>) -> Option<u64>) -> Option<u64> {
+    leader.and_then(|index| value(&views[index])).or_else(|| views.iter().filter_map(&value).max())
 }
 
 /// Totals over the voters.
-pub struct Standing {
+pub struct QuorumStatus {
     /// The number of voters, and how many of them are serving and not terminating.
     pub quorum: Quorum,
     /// Whether an observed voter is the leader.
-    pub led: bool,
-    pub led_unseen: bool,
+    pub has_leader: bool,
+    pub has_unseen_leader: bool,
     /// Whether the serving voters form a quorum, including those whose pods are terminating.
-    pub holds: bool,
+    pub has_quorum: bool,
     /// Whether they might form a quorum together with the voters that couldn't be polled.
-    pub may_hold: bool,
+    pub may_have_quorum: bool,
     /// How many more voters may fail, in the worst case.
-    pub survives: Option<u16>,
+    pub fault_tolerance: Option<u16>,
 }
 
-impl Standing {
+impl QuorumStatus {
     /// Counts by weight where the committed configuration has weights.
-    pub fn of(sights: &[Sight<'_>], (led, led_unseen): (bool, bool), weights: Option<&Votes>) -> Self {
-        let ids = |which: fn(&Member) -> bool| -> Vec<MyId> {
-            sights.iter().map(|sight| &sight.member).filter(|member| member.votes() && which(member)).map(|member| member.myid).collect()
+    pub fn new(views: &[MemberView<'_>], (has_leader, has_unseen_leader): (bool, bool), weights: Option<&Votes>) -> Self {
+        let ids = |predicate: fn(&Member) -> bool| -> Vec<MyId> {
+            views.iter().map(|view| &view.member).filter(|member| member.votes() && predicate(member)).map(|member| member.myid).collect()
         };
-        let (all, go_on, answer) = (ids(|_| true), ids(Member::serves_on), ids(|member| member.state.serves()));
-        let maybe = ids(|member| member.state.serves() || member.state == MemberState::Unknown);
+        let (all, staying, serving) = (ids(|_| true), ids(Member::keeps_serving), ids(|member| member.state.is_serving()));
+        let serving_or_unknown = ids(|member| member.state.is_serving() || member.state == MemberState::Unknown);
         let equal = Votes::equal(all.iter().copied());
         let votes = weights.unwrap_or(&equal);
         Self {
-            quorum: Quorum { voters: all.len() as u16, serving: go_on.len() as u16 },
-            led,
-            led_unseen,
-            holds: votes.hold(&answer),
-            may_hold: maybe.len() > answer.len() && votes.hold(&maybe),
-            survives: votes.survive(&go_on),
+            quorum: Quorum { voters: all.len() as u16, serving: staying.len() as u16 },
+            has_leader,
+            has_unseen_leader,
+            has_quorum: votes.has_quorum(&serving),
+            may_have_quorum: serving_or_unknown.len() > serving.len() && votes.has_quorum(&serving_or_unknown),
+            fault_tolerance: votes.fault_tolerance(&staying),
         }
     }
 }
 
 /// Sums the clients of all members that respond.
-pub fn clients(sights: &[Sight<'_>]) -> Option<u32> {
-    let counts: Vec<u32> = sights.iter().filter_map(|sight| sight.member.clients()).collect();
+pub fn clients(views: &[MemberView<'_>]) -> Option<u32> {
+    let counts: Vec<u32> = views.iter().filter_map(|view| view.member.clients()).collect();
     (!counts.is_empty()).then(|| counts.iter().sum())
 }
 
 /// Returns the leader's version, or else that of any member that has ever responded, or else the one in the image tag.
-pub fn version(sights: &[Sight<'_>], leader: Option<usize>, image: Option<&str>) -> Option<String> {
-    let of = |sight: &Sight<'_>| sight.member.srvr.as_ref().map(|seen| seen.value.version.clone());
-    leader.and_then(|index| of(&sights[index])).or_else(|| sights.iter().find_map(of)).or_else(|| image.and_then(tag))
+pub fn version(views: &[MemberView<'_>], leader: Option<usize>, image: Option<&str>) -> Option<String> {
+    let member_version = |view: &MemberView<'_>| view.member.srvr.as_ref().map(|srvr| srvr.value.version.clone());
+    leader
+        .and_then(|index| member_version(&views[index]))
+        .or_else(|| views.iter().find_map(member_version))
+        .or_else(|| image.and_then(image_version))
 }
 
 /// Extracts the version from an image tag: `registry:5000/zookeeper:3.9.4-jre-17@sha256:…` gives `3.9.4`.
-fn tag(image: &str) -> Option<String> {
+fn image_version(image: &str) -> Option<String> {
     let name = image.rsplit('/').next()?.split('@').next()?;
     let tag = name.split_once(':')?.1.split('-').next()?;
     tag.starts_with(|c: char| c.is_ascii_digit()).then(|| tag.to_owned())
@@ -70,9 +73,9 @@ mod tests {
 
     #[test]
     fn image_version_is_numeric_part_of_tag() {
-        assert_eq!(tag("registry:5000/library/zookeeper:3.9.4-jre-17@sha256:00").as_deref(), Some("3.9.4"));
-        assert_eq!(tag("zookeeper:3.8").as_deref(), Some("3.8"));
-        assert_eq!(tag("registry:5000/zookeeper@sha256:00"), None);
-        assert_eq!(tag("zookeeper:latest"), None);
+        assert_eq!(image_version("registry:5000/library/zookeeper:3.9.4-jre-17@sha256:00").as_deref(), Some("3.9.4"));
+        assert_eq!(image_version("zookeeper:3.8").as_deref(), Some("3.8"));
+        assert_eq!(image_version("registry:5000/zookeeper@sha256:00"), None);
+        assert_eq!(image_version("zookeeper:latest"), None);
     }
 }

@@ -4,88 +4,88 @@
 use menagerie_model::Timestamp;
 use sqlx::{PgConnection, types::Uuid};
 
-use super::{AccessChange, Changed};
-use crate::{AuditIntent, Result, Store, audit::append_done, error::ask};
+use super::{AccessChange, ChangeOutcome};
+use crate::{AuditIntent, Result, Store, audit::append_done, error::run_query};
 
 impl Store {
     /// Applies a change and writes its audit rows. Any outcome other than `Done` rolls back.
-    pub async fn change_access(&self, change: &AccessChange, intent: &AuditIntent, now: Timestamp) -> Result<Changed> {
-        ask("change access", async {
+    pub async fn change_access(&self, change: &AccessChange, intent: &AuditIntent, now: Timestamp) -> Result<ChangeOutcome> {
+        run_query("change access", async {
             let mut tx = self.begin().await?;
             sqlx::query!("lock table access_binding in share row exclusive mode").execute(&mut *tx).await?;
-            let mut changed = apply(&mut tx, change, now).await?;
-            if changed == Changed::Done && takes_rights(change) && !has_admin(&mut tx).await? {
-                changed = Changed::LastAdmin;
+            let mut outcome = apply(&mut tx, change, now).await?;
+            if outcome == ChangeOutcome::Done && can_remove_admin(change) && !has_admin(&mut tx).await? {
+                outcome = ChangeOutcome::LastAdmin;
             }
-            if changed == Changed::Done {
+            if outcome == ChangeOutcome::Done {
                 append_done(&mut tx, intent).await?;
                 tx.commit().await?;
             }
-            Ok(changed)
+            Ok(outcome)
         })
         .await
     }
 }
 
-async fn apply(tx: &mut PgConnection, change: &AccessChange, now: Timestamp) -> sqlx::Result<Changed> {
+async fn apply(tx: &mut PgConnection, change: &AccessChange, now: Timestamp) -> sqlx::Result<ChangeOutcome> {
     match change {
         AccessChange::AddAccount { id, name, kind, password_hash, binding } => {
             let added = super::insert::account(tx, *id, name, *kind, password_hash.as_deref(), now).await?;
             match binding {
-                Some(binding) if added == Changed::Done => super::insert::binding(tx, Uuid::now_v7(), *id, binding, now).await,
+                Some(binding) if added == ChangeOutcome::Done => super::insert::binding(tx, Uuid::now_v7(), *id, binding, now).await,
                 _ => Ok(added),
             }
         }
         AccessChange::SetPassword { account, password_hash } => {
-            let set = sqlx::query!("update account set password_hash = $2 where id = $1 and kind = 'person'", account, password_hash);
-            let set = set.execute(&mut *tx).await?.rows_affected();
+            let updated = sqlx::query!("update account set password_hash = $2 where id = $1 and kind = 'person'", account, password_hash);
+            let updated = updated.execute(&mut *tx).await?.rows_affected();
             end_sessions(tx, *account).await?;
-            Ok(one(set))
+            Ok(done_or_not_found(updated))
         }
         AccessChange::Disable { account } => {
             let disabled =
                 sqlx::query!("update account set disabled_at = $2 where id = $1 and disabled_at is null", account, now.to_datetime());
             let disabled = disabled.execute(&mut *tx).await?.rows_affected();
             end_sessions(tx, *account).await?;
-            Ok(one(disabled))
+            Ok(done_or_not_found(disabled))
         }
         AccessChange::Enable { account } => {
             let enabled = sqlx::query!("update account set disabled_at = null where id = $1 and disabled_at is not null", account);
-            Ok(one(enabled.execute(tx).await?.rows_affected()))
+            Ok(done_or_not_found(enabled.execute(tx).await?.rows_affected()))
         }
         AccessChange::Bind { id, account, binding } => super::insert::binding(tx, *id, *account, binding, now).await,
         AccessChange::Unbind { id } => {
-            Ok(one(sqlx::query!("delete from access_binding where id = $1", id).execute(tx).await?.rows_affected()))
+            Ok(done_or_not_found(sqlx::query!("delete from access_binding where id = $1", id).execute(tx).await?.rows_affected()))
         }
         AccessChange::EndSession { account, key } => {
             let ended = sqlx::query!("delete from web_session where id_hash = $1 and account = $2", &key[..], account);
-            Ok(one(ended.execute(tx).await?.rows_affected()))
+            Ok(done_or_not_found(ended.execute(tx).await?.rows_affected()))
         }
         AccessChange::AddRule { id, group, binding } => super::insert::rule(tx, *id, group, binding, now).await,
-        AccessChange::EnforceRule { id, in_force } => {
-            let set = sqlx::query!("update group_rule set in_force = $2 where id = $1 and in_force <> $2", id, in_force);
-            Ok(one(set.execute(tx).await?.rows_affected()))
+        AccessChange::SetRuleEnabled { id, is_enabled } => {
+            let updated = sqlx::query!("update group_rule set in_force = $2 where id = $1 and in_force <> $2", id, is_enabled);
+            Ok(done_or_not_found(updated.execute(tx).await?.rows_affected()))
         }
         AccessChange::RemoveRule { id } => {
-            Ok(one(sqlx::query!("delete from group_rule where id = $1", id).execute(tx).await?.rows_affected()))
+            Ok(done_or_not_found(sqlx::query!("delete from group_rule where id = $1", id).execute(tx).await?.rows_affected()))
         }
-        AccessChange::CreateToken(new) => super::insert::token(tx, new, now).await,
+        AccessChange::CreateToken(token) => super::insert::token(tx, token, now).await,
         AccessChange::RevokeToken { id } => {
             let revoked = sqlx::query!(
                 "update access_token set revoked_at = greatest($2, created_at) where id = $1 and revoked_at is null and expires_at > $2",
                 id,
                 now.to_datetime()
             );
-            Ok(one(revoked.execute(tx).await?.rows_affected()))
+            Ok(done_or_not_found(revoked.execute(tx).await?.rows_affected()))
         }
     }
 }
 
-const fn one(rows: u64) -> Changed {
-    if rows == 1 { Changed::Done } else { Changed::Missing }
+const fn done_or_not_found(rows: u64) -> ChangeOutcome {
+    if rows == 1 { ChangeOutcome::Done } else { ChangeOutcome::NotFound }
 }
 
-const fn takes_rights(change: &AccessChange) -> bool {
+const fn can_remove_admin(change: &AccessChange) -> bool {
     matches!(change, AccessChange::Disable { .. } | AccessChange::Unbind { .. })
 }
 

@@ -7,8 +7,8 @@ use menagerie_model::{
 };
 use sqlx::{PgConnection, types::Uuid};
 
-use super::{Changed, NewToken};
-use crate::storable;
+use super::{ChangeOutcome, NewToken};
+use crate::sanitize_text;
 
 pub(super) async fn account(
     tx: &mut PgConnection,
@@ -17,25 +17,25 @@ pub(super) async fn account(
     kind: AccountKind,
     password_hash: Option<&str>,
     now: Timestamp,
-) -> sqlx::Result<Changed> {
-    let added = sqlx::query!(
+) -> sqlx::Result<ChangeOutcome> {
+    let query = sqlx::query!(
         "insert into account (id, name, kind, password_hash, created_at) values ($1, $2, $3, $4, $5) on conflict do nothing",
         id,
-        storable(name.trim(), 100),
+        sanitize_text(name.trim(), 100),
         kind.key(),
         password_hash,
         now.to_datetime(),
     );
-    Ok(taken(added.execute(tx).await?.rows_affected()))
+    Ok(done_or_exists(query.execute(tx).await?.rows_affected()))
 }
 
-pub(super) async fn binding(tx: &mut PgConnection, id: Uuid, account: Uuid, new: &Binding, now: Timestamp) -> sqlx::Result<Changed> {
-    let known = sqlx::query_scalar!(r#"select exists(select 1 from account where id = $1) as "known!""#, account);
-    if !known.fetch_one(&mut *tx).await? {
-        return Ok(Changed::Missing);
+pub(super) async fn binding(tx: &mut PgConnection, id: Uuid, account: Uuid, new: &Binding, now: Timestamp) -> sqlx::Result<ChangeOutcome> {
+    let account_exists = sqlx::query_scalar!(r#"select exists(select 1 from account where id = $1) as "known!""#, account);
+    if !account_exists.fetch_one(&mut *tx).await? {
+        return Ok(ChangeOutcome::NotFound);
     }
     let [cluster, namespace, ensemble] = new.scope.parts();
-    let added = sqlx::query!(
+    let query = sqlx::query!(
         "insert into access_binding (id, account, role, cluster, namespace, ensemble, path, created_at)
          values ($1, $2, $3, $4, $5, $6, $7, $8) on conflict do nothing",
         id,
@@ -47,16 +47,16 @@ pub(super) async fn binding(tx: &mut PgConnection, id: Uuid, account: Uuid, new:
         path(&new.scope),
         now.to_datetime(),
     );
-    Ok(taken(added.execute(tx).await?.rows_affected()))
+    Ok(done_or_exists(query.execute(tx).await?.rows_affected()))
 }
 
-pub(super) async fn rule(tx: &mut PgConnection, id: Uuid, group: &str, new: &Binding, now: Timestamp) -> sqlx::Result<Changed> {
+pub(super) async fn rule(tx: &mut PgConnection, id: Uuid, group: &str, new: &Binding, now: Timestamp) -> sqlx::Result<ChangeOutcome> {
     let [cluster, namespace, ensemble] = new.scope.parts();
-    let added = sqlx::query!(
+    let query = sqlx::query!(
         "insert into group_rule (id, group_name, role, cluster, namespace, ensemble, path, in_force, created_at)
          values ($1, $2, $3, $4, $5, $6, $7, false, $8) on conflict do nothing",
         id,
-        storable(group, 300),
+        sanitize_text(group, 300),
         new.role.key(),
         cluster,
         namespace,
@@ -64,12 +64,12 @@ pub(super) async fn rule(tx: &mut PgConnection, id: Uuid, group: &str, new: &Bin
         path(&new.scope),
         now.to_datetime(),
     );
-    Ok(taken(added.execute(tx).await?.rows_affected()))
+    Ok(done_or_exists(query.execute(tx).await?.rows_affected()))
 }
 
-pub(super) async fn token(tx: &mut PgConnection, new: &NewToken, now: Timestamp) -> sqlx::Result<Changed> {
+pub(super) async fn token(tx: &mut PgConnection, new: &NewToken, now: Timestamp) -> sqlx::Result<ChangeOutcome> {
     let [cluster, namespace, ensemble] = new.limit.scope.parts();
-    let added = sqlx::query!(
+    let query = sqlx::query!(
         "insert into access_token (id, account, name, secret_hash, hint, role, cluster, namespace, ensemble, path, created_at, expires_at)
          select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12
          where not exists (
@@ -77,7 +77,7 @@ pub(super) async fn token(tx: &mut PgConnection, new: &NewToken, now: Timestamp)
          )",
         new.id,
         new.account,
-        storable(new.name.trim(), 100),
+        sanitize_text(new.name.trim(), 100),
         &new.secret_hash[..],
         new.hint,
         new.limit.role.key(),
@@ -88,13 +88,13 @@ pub(super) async fn token(tx: &mut PgConnection, new: &NewToken, now: Timestamp)
         now.to_datetime(),
         new.expires_at.to_datetime(),
     );
-    Ok(taken(added.execute(tx).await?.rows_affected()))
+    Ok(done_or_exists(query.execute(tx).await?.rows_affected()))
 }
 
 fn path(scope: &Scope) -> Option<&str> {
     scope.path().map(ZnodePath::as_str)
 }
 
-const fn taken(rows: u64) -> Changed {
-    if rows == 1 { Changed::Done } else { Changed::Taken }
+const fn done_or_exists(rows: u64) -> ChangeOutcome {
+    if rows == 1 { ChangeOutcome::Done } else { ChangeOutcome::AlreadyExists }
 }

@@ -8,10 +8,10 @@ use menagerie_model::{
 };
 use sqlx::types::{Uuid, time::OffsetDateTime};
 
-use super::{binding, role_table};
-use crate::{Error, Result, Store, error::ask, storable};
+use super::{parse_binding, role_table};
+use crate::{Error, Result, Store, error::run_query, sanitize_text};
 
-const PAGE: i64 = 50;
+const PAGE_SIZE: i64 = 50;
 
 struct ListedAccount {
     id: Uuid,
@@ -25,24 +25,24 @@ struct ListedAccount {
 
 impl Store {
     /// Returns a page of the accounts whose name contains `search`, sorted by name, then the number of matches and the page number.
-    pub async fn list_accounts(&self, q: &str, page: &str, now: Timestamp) -> Result<(Vec<AccountRow>, u32, u32)> {
-        let q = storable(&q.trim().to_lowercase(), 100);
-        let count = sqlx::query_scalar!(r#"select count(*) as "count!" from account where position($1 in lower(name)) > 0"#, q);
-        let matched = ask("count the accounts", count.fetch_one(&self.pool)).await?;
-        let last = ((matched + PAGE - 1) / PAGE).max(1);
-        let page = page.trim().parse::<i64>().unwrap_or(1).clamp(1, last);
+    pub async fn list_accounts(&self, search: &str, page: &str, now: Timestamp) -> Result<(Vec<AccountRow>, u32, u32)> {
+        let search = sanitize_text(&search.trim().to_lowercase(), 100);
+        let count = sqlx::query_scalar!(r#"select count(*) as "count!" from account where position($1 in lower(name)) > 0"#, search);
+        let matched = run_query("count the accounts", count.fetch_one(&self.pool)).await?;
+        let last_page = ((matched + PAGE_SIZE - 1) / PAGE_SIZE).max(1);
+        let page = page.trim().parse::<i64>().unwrap_or(1).clamp(1, last_page);
         let rows = sqlx::query_as!(
             ListedAccount,
             r#"select id, name, kind, disabled_at, seen_at,
                       (select count(*) from web_session s where s.account = a.id and s.expires_at > $4) as "sessions!",
                       (select count(*) from access_token t where t.account = a.id and t.revoked_at is null and t.expires_at > $4) as "tokens!"
                from account a where position($1 in lower(name)) > 0 order by lower(name) limit $2 offset $3"#,
-            q,
-            PAGE,
-            (page - 1) * PAGE,
+            search,
+            PAGE_SIZE,
+            (page - 1) * PAGE_SIZE,
             now.to_datetime(),
         );
-        let rows = ask("read a page of accounts", rows.fetch_all(&self.pool)).await?;
+        let rows = run_query("read a page of accounts", rows.fetch_all(&self.pool)).await?;
         Ok((self.with_bindings(rows).await?, matched as u32, page as u32))
     }
 
@@ -57,22 +57,22 @@ impl Store {
             id,
             now.to_datetime(),
         );
-        let row = ask("read an account", row.fetch_optional(&self.pool)).await?;
+        let row = run_query("read an account", row.fetch_optional(&self.pool)).await?;
         Ok(self.with_bindings(row.into_iter().collect()).await?.pop())
     }
 
     /// Returns an account's name and whether it is disabled. Unlike [`Self::account_row`], this works if its roles can't be read.
     pub async fn account_status(&self, id: Uuid) -> Result<Option<(String, bool)>> {
         let row = sqlx::query!("select name, disabled_at from account where id = $1", id);
-        Ok(ask("read an account", row.fetch_optional(&self.pool)).await?.map(|row| (row.name, row.disabled_at.is_some())))
+        Ok(run_query("read an account", row.fetch_optional(&self.pool)).await?.map(|row| (row.name, row.disabled_at.is_some())))
     }
 
     /// Returns a binding and the ID of its account.
     pub async fn find_binding(&self, id: Uuid) -> Result<Option<(Uuid, menagerie_model::access::Binding)>> {
         let row = sqlx::query!("select account, role, cluster, namespace, ensemble, path from access_binding where id = $1", id);
-        let row = ask("read a role binding", row.fetch_optional(&self.pool)).await?;
+        let row = run_query("read a role binding", row.fetch_optional(&self.pool)).await?;
         let Some(row) = row else { return Ok(None) };
-        let binding = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+        let binding = parse_binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
         Ok(Some((row.account, self.unreadable.check("access_binding", id, binding)?)))
     }
 
@@ -83,19 +83,19 @@ impl Store {
                from account_role where account = any($1) order by group_name nulls first, id"#,
             &ids
         );
-        let mut of: HashMap<Uuid, Vec<BindingRow>> = HashMap::new();
-        for row in ask("read role bindings", bindings.fetch_all(&self.pool)).await? {
-            let binding = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
-            of.entry(row.account).or_default().push(BindingRow {
+        let mut by_account: HashMap<Uuid, Vec<BindingRow>> = HashMap::new();
+        for row in run_query("read role bindings", bindings.fetch_all(&self.pool)).await? {
+            let binding = parse_binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+            by_account.entry(row.account).or_default().push(BindingRow {
                 id: BindingId(row.id.to_string()),
                 binding: self.unreadable.check(role_table(row.group_name.as_deref()), row.id, binding)?,
                 group: row.group_name,
                 removable: false,
             });
         }
-        let whole = |row: ListedAccount| {
+        let to_account_row = |row: ListedAccount| {
             Ok::<_, Error>(AccountRow {
-                bindings: of.remove(&row.id).unwrap_or_default(),
+                bindings: by_account.remove(&row.id).unwrap_or_default(),
                 id: AccountId(row.id.to_string()),
                 name: row.name,
                 kind: self.account_kind(row.id, &row.kind)?,
@@ -105,6 +105,6 @@ impl Store {
                 tokens: row.tokens as u32,
             })
         };
-        rows.into_iter().map(whole).collect()
+        rows.into_iter().map(to_account_row).collect()
     }
 }

@@ -6,13 +6,13 @@ use menagerie_model::{
 };
 use sqlx::types::Uuid;
 
-use super::binding;
-use crate::{Result, Store, error::ask, storable};
+use super::parse_binding;
+use crate::{Result, Store, error::run_query, sanitize_text};
 
 /// The maximum number of tokens to list. A longer list wouldn't be useful.
-const PAGE: i64 = 200;
+const MAX_LISTED: i64 = 200;
 /// How long an expired or revoked token stays listed.
-const SHOWN_MS: i64 = 30 * 86_400_000;
+const LIST_ENDED_FOR_MS: i64 = 30 * 86_400_000;
 
 impl Store {
     /// Lists the tokens of one account or of all accounts, newest first.
@@ -24,12 +24,12 @@ impl Store {
              where ($1::uuid is null or t.account = $1) and coalesce(t.revoked_at, t.expires_at) > $2
              order by t.created_at desc limit $3",
             account,
-            now.plus_ms(-SHOWN_MS).to_datetime(),
-            PAGE,
+            now.plus_ms(-LIST_ENDED_FOR_MS).to_datetime(),
+            MAX_LISTED,
         );
-        let rows = ask("read the tokens", rows.fetch_all(&self.pool)).await?;
-        let read = rows.into_iter().map(|row| {
-            let limit = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+        let rows = run_query("read the tokens", rows.fetch_all(&self.pool)).await?;
+        let tokens = rows.into_iter().map(|row| {
+            let limit = parse_binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
             Ok(TokenRow {
                 id: TokenId(row.id.to_string()),
                 name: row.name,
@@ -44,30 +44,30 @@ impl Store {
                 last_used_origin: row.last_used_origin,
             })
         });
-        read.collect()
+        tokens.collect()
     }
 
     /// Returns a token's account and name.
     pub async fn find_token(&self, id: Uuid) -> Result<Option<(Uuid, String)>> {
         let row = sqlx::query!("select account, name from access_token where id = $1", id);
-        Ok(ask("read a token", row.fetch_optional(&self.pool)).await?.map(|row| (row.account, row.name)))
+        Ok(run_query("read a token", row.fetch_optional(&self.pool)).await?.map(|row| (row.account, row.name)))
     }
 
     /// Lists the enabled service accounts, sorted by name.
     pub async fn service_accounts(&self) -> Result<Vec<(AccountId, String)>> {
         let rows =
             sqlx::query!("select id, name from account where kind = 'service' and disabled_at is null order by lower(name) limit 500");
-        let rows = ask("read the service accounts", rows.fetch_all(&self.pool)).await?;
+        let rows = run_query("read the service accounts", rows.fetch_all(&self.pool)).await?;
         Ok(rows.into_iter().map(|row| (AccountId(row.id.to_string()), row.name)).collect())
     }
 
-    pub async fn note_token_used(&self, id: Uuid, origin: &str, at: Timestamp) -> Result<()> {
-        let noted = sqlx::query!(
+    pub async fn record_token_use(&self, id: Uuid, origin: &str, at: Timestamp) -> Result<()> {
+        let query = sqlx::query!(
             "update access_token set last_used_at = greatest(last_used_at, $2), last_used_origin = $3 where id = $1",
             id,
             at.to_datetime(),
-            storable(origin, 100),
+            sanitize_text(origin, 100),
         );
-        ask("record a token's use", noted.execute(&self.pool)).await.map(drop)
+        run_query("record a token's use", query.execute(&self.pool)).await.map(drop)
     }
 }

@@ -10,7 +10,7 @@ use sha2::{Digest, Sha256};
 pub(super) type Hash = [u8; 32];
 
 /// The hash before the first row.
-pub(super) const BEFORE_FIRST: Hash = [0; 32];
+pub(super) const GENESIS_HASH: Hash = [0; 32];
 
 /// A row as it is hashed and stored.
 #[derive(Debug, PartialEq)]
@@ -99,16 +99,16 @@ mod tests {
     fn row_hash_matches_documented_format() {
         let entry = Entry::Outcome(outcome());
         assert_eq!(entry.content(2), r#"["outcome",2,1795442537250,1,"refused","busy",null]"#);
-        let by_hand = Sha256::digest([&[7u8; 32][..], entry.content(2).as_bytes()].concat());
-        assert_eq!(entry.hash(2, &[7; 32])[..], by_hand[..]);
+        let expected = Sha256::digest([&[7u8; 32][..], entry.content(2).as_bytes()].concat());
+        assert_eq!(entry.hash(2, &[7; 32])[..], expected[..]);
     }
 
     #[test]
     fn hash_covers_number_content_and_previous_hash() {
         let entry = Entry::Outcome(outcome());
-        let hash = entry.hash(2, &BEFORE_FIRST);
-        assert_ne!(hash, entry.hash(3, &BEFORE_FIRST));
+        let hash = entry.hash(2, &GENESIS_HASH);
+        assert_ne!(hash, entry.hash(3, &GENESIS_HASH));
         assert_ne!(hash, entry.hash(2, &[1; 32]));
-        assert_ne!(hash, Entry::Outcome(OutcomeEntry { result: "done".into(), ..outcome() }).hash(2, &BEFORE_FIRST));
+        assert_ne!(hash, Entry::Outcome(OutcomeEntry { result: "done".into(), ..outcome() }).hash(2, &GENESIS_HASH));
     }
 }

@@ -6,7 +6,7 @@ use menagerie_model::{
 };
 use time::{Date, Duration, OffsetDateTime, PrimitiveDateTime, format_description::well_known::Rfc3339, macros::format_description};
 
-use crate::storable;
+use crate::sanitize_text;
 
 /// SQL parameters. `None` matches everything.
 #[derive(Debug, Default, PartialEq)]
@@ -20,50 +20,52 @@ pub(super) struct Filter {
     pub until: Option<OffsetDateTime>,
     pub below: Option<i64>,
     /// The name of the first invalid field.
-    pub fault: Option<String>,
+    pub invalid_field: Option<String>,
 }
 
-pub(super) fn read(query: &AuditQuery) -> Filter {
-    let mut fault = None;
-    let until = read_field("until", &query.until, &mut fault, |text| moment(text).map(|(at, unit)| at.checked_add(unit).unwrap_or(at)));
+pub(super) fn parse(query: &AuditQuery) -> Filter {
+    let mut invalid_field = None;
+    let until = parse_field("until", &query.until, &mut invalid_field, |text| {
+        parse_time(text).map(|(at, precision)| at.checked_add(precision).unwrap_or(at))
+    });
     Filter {
-        actor: text(&query.actor),
-        ensemble: text(&query.ensemble),
-        action: read_field("action", &query.action, &mut fault, |key| AuditAction::from_key(key).map(AuditAction::key)),
-        result: read_field("result", &query.result, &mut fault, |key| AuditResult::from_key(key).map(AuditResult::key)),
-        since: read_field("since", &query.since, &mut fault, |text| moment(text).map(|(at, _)| at)),
+        actor: search_text(&query.actor),
+        ensemble: search_text(&query.ensemble),
+        action: parse_field("action", &query.action, &mut invalid_field, |key| AuditAction::from_key(key).map(AuditAction::key)),
+        result: parse_field("result", &query.result, &mut invalid_field, |key| AuditResult::from_key(key).map(AuditResult::key)),
+        since: parse_field("since", &query.since, &mut invalid_field, |text| parse_time(text).map(|(at, _)| at)),
         until,
-        below: read_field("before", &query.before, &mut fault, |text| text.parse().ok()),
-        fault,
+        below: parse_field("before", &query.before, &mut invalid_field, |text| text.parse().ok()),
+        invalid_field,
     }
 }
 
-fn text(typed: &str) -> Option<String> {
-    Some(typed.trim()).filter(|typed| !typed.is_empty()).map(|typed| storable(&typed.to_lowercase(), 300))
+fn search_text(input: &str) -> Option<String> {
+    Some(input.trim()).filter(|input| !input.is_empty()).map(|input| sanitize_text(&input.to_lowercase(), 300))
 }
 
-fn read_field<T>(name: &str, typed: &str, fault: &mut Option<String>, read: impl Fn(&str) -> Option<T>) -> Option<T> {
-    let typed = typed.trim();
-    if typed.is_empty() {
+fn parse_field<T>(name: &str, input: &str, invalid_field: &mut Option<String>, parser: impl Fn(&str) -> Option<T>) -> Option<T> {
+    let input = input.trim();
+    if input.is_empty() {
         return None;
     }
-    let value = read(typed);
-    if value.is_none() && fault.is_none() {
-        *fault = Some(name.to_owned());
+    let value = parser(input);
+    if value.is_none() && invalid_field.is_none() {
+        *invalid_field = Some(name.to_owned());
     }
     value
 }
 
 /// Parses RFC 3339, the value of a browser's `datetime-local` field (as UTC), or a date. Also returns the precision, which the caller adds
 /// to an end time to make it inclusive.
-fn moment(typed: &str) -> Option<(OffsetDateTime, Duration)> {
+fn parse_time(input: &str) -> Option<(OffsetDateTime, Duration)> {
     let minutes = format_description!("[year]-[month]-[day]T[hour]:[minute]");
     let day = format_description!("[year]-[month]-[day]");
-    let exact = || Some((OffsetDateTime::parse(typed, &Rfc3339).ok()?, Duration::SECOND));
-    let minute = || Some((PrimitiveDateTime::parse(typed, minutes).ok()?.assume_utc(), Duration::MINUTE));
-    let day = || Some((Date::parse(typed, day).ok()?.midnight().assume_utc(), Duration::DAY));
-    let (at, unit) = exact().or_else(minute).or_else(day)?;
-    Some((storable_time(at)?, unit))
+    let exact = || Some((OffsetDateTime::parse(input, &Rfc3339).ok()?, Duration::SECOND));
+    let minute = || Some((PrimitiveDateTime::parse(input, minutes).ok()?.assume_utc(), Duration::MINUTE));
+    let day = || Some((Date::parse(input, day).ok()?.midnight().assume_utc(), Duration::DAY));
+    let (at, precision) = exact().or_else(minute).or_else(day)?;
+    Some((storable_time(at)?, precision))
 }
 
 /// Rejects times before 1970. They are never needed, and Postgres can't store times before 4713 BC.
@@ -81,27 +83,27 @@ mod tests {
 
     #[test]
     fn empty_query_matches_everything() {
-        assert_eq!(read(&query()), Filter::default());
+        assert_eq!(parse(&query()), Filter::default());
     }
 
     #[test]
     fn date_range_includes_whole_day() {
-        let filter = read(&AuditQuery { since: "2026-11-23".into(), until: "2026-11-23".into(), ..query() });
+        let filter = parse(&AuditQuery { since: "2026-11-23".into(), until: "2026-11-23".into(), ..query() });
         assert_eq!(filter.until.unwrap() - filter.since.unwrap(), Duration::DAY);
     }
 
     #[test]
     fn time_range_includes_last_minute() {
-        let filter = read(&AuditQuery { since: "2026-11-23T14:00".into(), until: "2026-11-23T14:00".into(), ..query() });
+        let filter = parse(&AuditQuery { since: "2026-11-23T14:00".into(), until: "2026-11-23T14:00".into(), ..query() });
         assert_eq!(filter.until.unwrap() - filter.since.unwrap(), Duration::MINUTE);
     }
 
     #[test]
     fn invalid_field_is_reported_and_ignored() {
-        let filter = read(&AuditQuery { action: "explode".into(), actor: " Mei ".into(), ..query() });
-        assert_eq!((filter.fault.as_deref(), filter.action, filter.actor.as_deref()), (Some("action"), None, Some("mei")));
-        for typed in ["yesterday", "2026-13-01", "-9999-01-01", "2026-11-23T25:00"] {
-            assert_eq!(read(&AuditQuery { since: typed.into(), ..query() }).fault.as_deref(), Some("since"), "{typed}");
+        let filter = parse(&AuditQuery { action: "explode".into(), actor: " Mei ".into(), ..query() });
+        assert_eq!((filter.invalid_field.as_deref(), filter.action, filter.actor.as_deref()), (Some("action"), None, Some("mei")));
+        for input in ["yesterday", "2026-13-01", "-9999-01-01", "2026-11-23T25:00"] {
+            assert_eq!(parse(&AuditQuery { since: input.into(), ..query() }).invalid_field.as_deref(), Some("since"), "{input}");
         }
     }
 }

@@ -8,11 +8,11 @@ use menagerie_model::{
 use sqlx::types::{Uuid, time::OffsetDateTime};
 
 use super::filter::{self, Filter};
-use crate::{Error, Result, Store, error::ask, scopes::ScopeColumns};
+use crate::{Error, Result, Store, error::run_query, scopes::ScopeColumns};
 
-const PAGE: usize = 50;
+const PAGE_SIZE: usize = 50;
 /// The cap on the match count, so that a page never counts millions of rows.
-const COUNTED: i64 = 100_000;
+const MAX_COUNT: i64 = 100_000;
 
 struct EventRow {
     number: i64,
@@ -38,27 +38,27 @@ struct EventRow {
 impl Store {
     /// Returns one page of audit events within `scopes`, newest first.
     pub async fn list_audit(&self, query: &AuditQuery, scopes: &[Scope], now: Timestamp) -> Result<AuditPage> {
-        let filter = filter::read(query);
-        let scopes = ScopeColumns::of(scopes);
-        let (events, next_before) = self.audit_events(&filter, &scopes, PAGE).await?;
+        let filter = filter::parse(query);
+        let scopes = ScopeColumns::new(scopes);
+        let (events, next_before) = self.audit_events(&filter, &scopes, PAGE_SIZE).await?;
         let matched = self.count_audit(&filter, &scopes).await?;
-        Ok(AuditPage { events, next_before, matched, fault: filter.fault, chain: None, can_check: false, now })
+        Ok(AuditPage { events, next_before, matched, invalid_field: filter.invalid_field, chain: None, can_check: false, now })
     }
 
     /// Returns up to `limit` events, newest first, and the `before` cursor of the next batch. Doesn't count the matches.
-    pub async fn audit_piece(&self, query: &AuditQuery, scopes: &[Scope], most: usize) -> Result<(Vec<AuditEvent>, Option<i64>)> {
-        self.audit_events(&filter::read(query), &ScopeColumns::of(scopes), most).await
+    pub async fn audit_batch(&self, query: &AuditQuery, scopes: &[Scope], limit: usize) -> Result<(Vec<AuditEvent>, Option<i64>)> {
+        self.audit_events(&filter::parse(query), &ScopeColumns::new(scopes), limit).await
     }
 
-    async fn audit_events(&self, filter: &Filter, scopes: &ScopeColumns, most: usize) -> Result<(Vec<AuditEvent>, Option<i64>)> {
-        let mut rows = self.audit_rows(filter, scopes, most).await?;
-        let more = rows.len() > most;
-        rows.truncate(most);
-        let next_before = if more { rows.last().map(|row| row.number) } else { None };
+    async fn audit_events(&self, filter: &Filter, scopes: &ScopeColumns, limit: usize) -> Result<(Vec<AuditEvent>, Option<i64>)> {
+        let mut rows = self.audit_rows(filter, scopes, limit).await?;
+        let has_more = rows.len() > limit;
+        rows.truncate(limit);
+        let next_before = if has_more { rows.last().map(|row| row.number) } else { None };
         Ok((rows.into_iter().map(|row| self.read_audit_row(row)).collect::<Result<_>>()?, next_before))
     }
 
-    async fn audit_rows(&self, f: &Filter, scopes: &ScopeColumns, most: usize) -> Result<Vec<EventRow>> {
+    async fn audit_rows(&self, filter: &Filter, scopes: &ScopeColumns, limit: usize) -> Result<Vec<EventRow>> {
         let rows = sqlx::query_as!(
             EventRow,
             r#"select i.number, i.at, o.at as "ended_at?", i.actor as "actor!", i.action as "action!",
@@ -80,22 +80,22 @@ impl Store {
                      and (s.ensemble is null or s.ensemble = i.ensemble)
                  )
                order by i.number desc limit $8"#,
-            f.actor,
-            f.ensemble,
-            f.action,
-            f.result,
-            f.since,
-            f.until,
-            f.below,
-            most as i64 + 1,
+            filter.actor,
+            filter.ensemble,
+            filter.action,
+            filter.result,
+            filter.since,
+            filter.until,
+            filter.below,
+            limit as i64 + 1,
             &scopes.clusters as _,
             &scopes.namespaces as _,
             &scopes.ensembles as _,
         );
-        ask("read the audit log", rows.fetch_all(&self.pool)).await
+        run_query("read the audit log", rows.fetch_all(&self.pool)).await
     }
 
-    async fn count_audit(&self, f: &Filter, scopes: &ScopeColumns) -> Result<u32> {
+    async fn count_audit(&self, filter: &Filter, scopes: &ScopeColumns) -> Result<u32> {
         let count = sqlx::query_scalar!(
             r#"select count(*) as "count!" from (
                select 1 from audit_event i left join audit_event o on o.intent = i.number and o.kind = 'outcome'
@@ -112,18 +112,18 @@ impl Store {
                      and (s.ensemble is null or s.ensemble = i.ensemble)
                  )
                limit $7) as matching"#,
-            f.actor,
-            f.ensemble,
-            f.action,
-            f.result,
-            f.since,
-            f.until,
-            COUNTED,
+            filter.actor,
+            filter.ensemble,
+            filter.action,
+            filter.result,
+            filter.since,
+            filter.until,
+            MAX_COUNT,
             &scopes.clusters as _,
             &scopes.namespaces as _,
             &scopes.ensembles as _,
         );
-        Ok(ask("count audit events", count.fetch_one(&self.pool)).await? as u32)
+        Ok(run_query("count audit events", count.fetch_one(&self.pool)).await? as u32)
     }
 
     /// Converts a row to an event. An action that this version doesn't know is shown as unreadable, with the rest of its row.

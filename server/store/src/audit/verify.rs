@@ -3,11 +3,11 @@
 use menagerie_model::Timestamp;
 use sqlx::types::{Uuid, time::OffsetDateTime};
 
-use super::chain::{BEFORE_FIRST, Entry, Hash, IntentEntry, OutcomeEntry};
-use crate::{Result, Store, error::ask};
+use super::chain::{Entry, GENESIS_HASH, Hash, IntentEntry, OutcomeEntry};
+use crate::{Result, Store, error::run_query};
 
 /// Rows held in memory at once.
-const BATCH: i64 = 1_000;
+const BATCH_SIZE: i64 = 1_000;
 
 /// The result of verifying the chain.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,15 +44,15 @@ struct StoredRow {
 impl Store {
     /// Checks the whole chain.
     pub async fn verify_chain(&self) -> Result<ChainState> {
-        let (mut last, mut previous): (i64, Hash) = (0, BEFORE_FIRST);
+        let (mut last, mut previous): (i64, Hash) = (0, GENESIS_HASH);
         loop {
-            let rows = self.stored_rows(last).await?;
+            let rows = self.chain_rows_after(last).await?;
             if rows.is_empty() {
                 return Ok(ChainState::Verified { rows: last, last_hash: hex::encode(previous) });
             }
             for row in rows {
                 let number = last + 1;
-                let Some(hash) = follows(row, number, &previous) else {
+                let Some(hash) = verify_row(row, number, &previous) else {
                     return Ok(ChainState::Broken { number });
                 };
                 (last, previous) = (number, hash);
@@ -60,29 +60,29 @@ impl Store {
         }
     }
 
-    async fn stored_rows(&self, after: i64) -> Result<Vec<StoredRow>> {
+    async fn chain_rows_after(&self, after: i64) -> Result<Vec<StoredRow>> {
         let rows = sqlx::query_as!(
             StoredRow,
             "select number, kind, at, actor, action, cluster, namespace, ensemble, reason, origin, request_id, operation, before_state,
                     intent, result, refusal, after_state, previous_hash, hash, token
              from audit_event where number > $1 order by number limit $2",
             after,
-            BATCH,
+            BATCH_SIZE,
         );
-        ask("read the audit chain", rows.fetch_all(&self.pool)).await
+        run_query("read the audit chain", rows.fetch_all(&self.pool)).await
     }
 }
 
 /// Returns the row's hash if the row is unchanged and has the expected number and previous hash.
-fn follows(row: StoredRow, number: i64, previous: &Hash) -> Option<Hash> {
+fn verify_row(row: StoredRow, number: i64, previous: &Hash) -> Option<Hash> {
     let stored: Hash = row.hash.as_slice().try_into().ok()?;
     if row.number != number || row.previous_hash != previous {
         return None;
     }
-    (entry(row)?.hash(number, previous) == stored).then_some(stored)
+    (to_entry(row)?.hash(number, previous) == stored).then_some(stored)
 }
 
-fn entry(row: StoredRow) -> Option<Entry> {
+fn to_entry(row: StoredRow) -> Option<Entry> {
     let at_ms = exact_ms(row.at)?;
     match row.kind.as_str() {
         "intent" => Some(Entry::Intent(Box::new(IntentEntry {

@@ -24,13 +24,13 @@ pub struct PackedSeries {
 
 impl PackedSeries {
     /// Packs a series. Returns `None` if it has no values.
-    pub fn of(series: &Series) -> Option<Self> {
+    pub fn pack(series: &Series) -> Option<Self> {
         series.lines.first()?;
         let line = |line: &Line| {
             let mut last = 0;
-            let differences =
+            let deltas =
                 line.values.iter().map(|value| value.map(|value| i64::from(value) - std::mem::replace(&mut last, i64::from(value))));
-            (line.metric as u8, line.myid, differences.collect())
+            (line.metric as u8, line.myid, deltas.collect())
         };
         let stored: Stored = (series.step_ms, series.lines.iter().map(line).collect());
         let mut bytes = Vec::new();
@@ -40,9 +40,9 @@ impl PackedSeries {
 
     /// Returns the series and whether it is complete, or `None` if it is corrupt. Metrics of a later release are skipped.
     pub(super) fn unpack(&self) -> Option<(Series, bool)> {
-        let mut plain = Vec::new();
-        DeflateDecoder::new(&self.bytes[..]).read_to_end(&mut plain).ok()?;
-        let rest = &mut &plain[..];
+        let mut inflated = Vec::new();
+        DeflateDecoder::new(&self.bytes[..]).read_to_end(&mut inflated).ok()?;
+        let rest = &mut &inflated[..];
         read_array_len(rest).ok().filter(|fields| *fields == 2)?;
         let step_ms = read_int(rest).ok().filter(|step_ms| *step_ms >= 1_000)?;
         let mut series = Series::new(self.span.start, self.span.end.ms() - self.span.start.ms(), step_ms);
@@ -64,7 +64,7 @@ fn read_values(rest: &mut &[u8]) -> Option<Vec<Option<u32>>> {
     let (mut values, mut last) = (vec![None; count], 0_i64);
     for value in &mut values {
         let (first, after) = rest.split_first()?;
-        let difference = match first.cast_signed() {
+        let delta = match first.cast_signed() {
             NIL => {
                 *rest = after;
                 continue;
@@ -76,7 +76,7 @@ fn read_values(rest: &mut &[u8]) -> Option<Vec<Option<u32>>> {
             }
             _ => read_int(rest).ok()?,
         };
-        last = last.saturating_add(difference);
+        last = last.saturating_add(delta);
         *value = u32::try_from(last).ok();
     }
     Some(values)
@@ -90,14 +90,14 @@ mod tests {
 
     #[test]
     fn series_round_trips_and_truncation_is_detected() {
-        let mut random = StdRng::seed_from_u64(20);
+        let mut rng = StdRng::seed_from_u64(20);
         for _ in 0..200 {
             let mut series = Series::new(Timestamp::from_ms(0), 60_000, 10_000);
-            for _ in 0..random.random_range(1..150) {
-                let (metric, at) = (Metric::ALL[random.random_range(0..9)], Timestamp::from_ms(random.random_range(0..60_000)));
-                series.note(metric, random.random_range(0..3), at, [0, u32::MAX, random.random()][random.random_range(0..3)]);
+            for _ in 0..rng.random_range(1..150) {
+                let (metric, at) = (Metric::ALL[rng.random_range(0..9)], Timestamp::from_ms(rng.random_range(0..60_000)));
+                series.record(metric, rng.random_range(0..3), at, [0, u32::MAX, rng.random()][rng.random_range(0..3)]);
             }
-            let mut packed = PackedSeries::of(&series).unwrap();
+            let mut packed = PackedSeries::pack(&series).unwrap();
             assert_eq!(packed.unpack(), Some((series, true)));
             packed.bytes.truncate(packed.bytes.len() / 2);
             assert_eq!(packed.unpack(), None);

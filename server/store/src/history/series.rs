@@ -11,24 +11,24 @@ use menagerie_model::{
 use time::OffsetDateTime;
 
 use super::PackedSeries;
-use crate::{Result, Store, error::ask, storable};
+use crate::{Result, Store, error::run_query, sanitize_text};
 
 /// The compaction rule of a tier: once a span has been over for `age_ms`, its rows become one row with a point every `step_ms`.
-struct Merge {
+struct MergeRule {
     tier: i16,
-    span: i64,
-    step: i64,
-    age: i64,
+    span_ms: i64,
+    step_ms: i64,
+    age_ms: i64,
 }
 
-const MERGES: [Merge; 3] = [
-    Merge { tier: 0, span: HOUR, step: 10_000, age: 2 * MINUTE },
-    Merge { tier: 1, span: DAY, step: MINUTE, age: DAY },
-    Merge { tier: 2, span: DAY, step: 10 * MINUTE, age: 7 * DAY },
+const MERGE_RULES: [MergeRule; 3] = [
+    MergeRule { tier: 0, span_ms: HOUR, step_ms: 10_000, age_ms: 2 * MINUTE },
+    MergeRule { tier: 1, span_ms: DAY, step_ms: MINUTE, age_ms: DAY },
+    MergeRule { tier: 2, span_ms: DAY, step_ms: 10 * MINUTE, age_ms: 7 * DAY },
 ];
 const LAST_TIER: i16 = 3;
-const KEPT: i64 = 366 * DAY;
-const AT_ONCE: i64 = 2_000;
+const RETENTION_MS: i64 = 366 * DAY;
+const DELETE_BATCH_SIZE: i64 = 2_000;
 
 struct Row {
     starts_at: OffsetDateTime,
@@ -38,7 +38,7 @@ struct Row {
 
 impl Store {
     /// Stores one-minute series of ensembles.
-    pub async fn keep_series(&self, minutes: &[(EnsembleName, PackedSeries)]) -> Result<()> {
+    pub async fn save_series(&self, minutes: &[(EnsembleName, PackedSeries)]) -> Result<()> {
         let columns = |(name, row): &(EnsembleName, PackedSeries)| {
             (name.to_string(), row.span.start.to_datetime(), row.span.end.to_datetime(), row.bytes.clone())
         };
@@ -50,7 +50,7 @@ impl Store {
             &ends,
             &bytes,
         );
-        ask("save member metrics", rows.execute(&self.pool)).await.map(drop)
+        run_query("save member metrics", rows.execute(&self.pool)).await.map(drop)
     }
 
     /// Fills an empty series with the stored values for its time range.
@@ -58,59 +58,59 @@ impl Store {
         let rows = sqlx::query_as!(
             Row,
             "select starts_at, ends_at, packed from series where ensemble = $1 and ends_at > $2 and starts_at > $2 - interval '24 hours' and starts_at < $3",
-            storable(&name.to_string(), 900),
+            sanitize_text(&name.to_string(), 900),
             empty.from.to_datetime(),
             empty.span().end.to_datetime(),
         );
-        Ok(self.merged(name, empty, ask("read member metrics", rows.fetch_all(&self.pool)).await?).await.0)
+        Ok(self.merge_series_rows(name, empty, run_query("read member metrics", rows.fetch_all(&self.pool)).await?).await.0)
     }
 
     /// Merges aged rows and deletes history that is over a year old. Both are irreversible, so it uses the earlier of `now` and the
     /// Postgres clock.
-    pub async fn age_history(&self, now: Timestamp) -> Result<()> {
-        let theirs = ask("read the clock", sqlx::query_scalar!(r#"select now() as "now!""#).fetch_one(&self.pool)).await?;
-        let now = now.min(theirs.into());
-        for merge in &MERGES {
-            while self.merge_oldest(merge, now).await? {}
+    pub async fn compact_history(&self, now: Timestamp) -> Result<()> {
+        let db_now = run_query("read the clock", sqlx::query_scalar!(r#"select now() as "now!""#).fetch_one(&self.pool)).await?;
+        let now = now.min(db_now.into());
+        for rule in &MERGE_RULES {
+            while self.merge_oldest(rule, now).await? {}
         }
         loop {
-            let deleted = sqlx::query_scalar!(
+            let query = sqlx::query_scalar!(
                 r#"with numbers as (
                      delete from series where tier = 3 and starts_at < $1 and id in (select id from series where tier = 3 and starts_at < $1 limit $2) returning 1
                    ), events as (delete from timeline where ctid in (select ctid from timeline where at < $1 limit $2) returning 1)
                    select exists (select from numbers) or exists (select from events) as "any!""#,
-                now.plus_ms(-KEPT).to_datetime(),
-                AT_ONCE,
+                now.plus_ms(-RETENTION_MS).to_datetime(),
+                DELETE_BATCH_SIZE,
             );
-            if !ask("delete old history", deleted.fetch_one(&self.pool)).await? {
+            if !run_query("delete old history", query.fetch_one(&self.pool)).await? {
                 return Ok(());
             }
         }
     }
 
     /// Merges the oldest span that is due. Returns false if there is none, or another replica is merging.
-    async fn merge_oldest(&self, merge: &Merge, now: Timestamp) -> Result<bool> {
-        ask("merge member metrics", async {
+    async fn merge_oldest(&self, rule: &MergeRule, now: Timestamp) -> Result<bool> {
+        run_query("merge member metrics", async {
             let mut tx = self.begin().await?;
             let oldest = sqlx::query!(
                 "select ensemble, starts_at from series where (select pg_try_advisory_xact_lock(hashtextextended('series', 1))) and tier = $1 and starts_at < $2
                  order by starts_at limit 1",
-                merge.tier,
-                now.plus_ms(-merge.age).floor(merge.span).to_datetime(),
+                rule.tier,
+                now.plus_ms(-rule.age_ms).floor(rule.span_ms).to_datetime(),
             );
             let Some(oldest) = oldest.fetch_optional(&mut *tx).await? else { return tx.commit().await.map(|()| false) };
-            let empty = Series::new(Timestamp::from(oldest.starts_at).floor(merge.span), merge.span, merge.step);
+            let empty = Series::new(Timestamp::from(oldest.starts_at).floor(rule.span_ms), rule.span_ms, rule.step_ms);
             let (from, to) = (empty.from.to_datetime(), empty.span().end.to_datetime());
             let rows = sqlx::query_as!(
                 Row,
                 "delete from series where tier = $1 and ensemble = $2 and starts_at >= $3 and starts_at < $4 returning starts_at, ends_at, packed",
-                merge.tier,
+                rule.tier,
                 oldest.ensemble,
                 from,
                 to,
             );
-            let (series, unreadable) = self.merged(&oldest.ensemble, empty, rows.fetch_all(&mut *tx).await?).await;
-            let merged = PackedSeries::of(&series).map(|packed| (merge.tier + 1, packed));
+            let (series, unreadable) = self.merge_series_rows(&oldest.ensemble, empty, rows.fetch_all(&mut *tx).await?).await;
+            let merged = PackedSeries::pack(&series).map(|packed| (rule.tier + 1, packed));
             // Rows that this version can't read move unchanged to the last tier, which is never merged.
             for (tier, packed) in merged.into_iter().chain(unreadable.into_iter().map(|packed| (LAST_TIER, packed))) {
                 let row = sqlx::query!(
@@ -129,7 +129,7 @@ impl Store {
     }
 
     /// Merges rows into a series. Also returns those that could not be read completely, which leave a gap.
-    async fn merged(&self, ensemble: impl Display, mut series: Series, rows: Vec<Row>) -> (Series, Vec<PackedSeries>) {
+    async fn merge_series_rows(&self, ensemble: impl Display, mut series: Series, rows: Vec<Row>) -> (Series, Vec<PackedSeries>) {
         let mut unreadable = Vec::new();
         for Row { starts_at, ends_at, packed } in rows {
             let packed = PackedSeries { span: starts_at.into()..ends_at.into(), bytes: packed };

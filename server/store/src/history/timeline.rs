@@ -17,10 +17,10 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use crate::{Result, Store, error::ask, storable};
+use crate::{Result, Store, error::run_query, sanitize_text};
 
 /// The limit per ensemble, so that one that crash-loops for months can't fill the disk.
-const MOST: i64 = 10_000;
+const MAX_ROWS_PER_KIND: i64 = 10_000;
 
 /// A timeline row to insert.
 #[derive(Clone, Debug)]
@@ -38,14 +38,14 @@ impl TimelineRow {
     }
 
     pub fn event(name: &EnsembleName, event: KubeEvent) -> Self {
-        let (key, at) = (json!(event.occurrence()).to_string(), event.at.whole_second().max(Timestamp::from_ms(0)));
+        let (key, at) = (json!(event.dedup_key()).to_string(), event.at.floor_to_second().max(Timestamp::from_ms(0)));
         Self { ensemble: name.to_string(), kind: "event", key, at, body: json!(Event::Kubernetes(event)).to_string() }
     }
 
     /// Creates an alert event, which appears on the timeline of every ensemble in `scope`.
-    pub fn alert(on: &Scope, at: Timestamp, rule: Option<Rule>, what: AlertEvent) -> Self {
-        let body = json!(Event::Alert { rule, what }).to_string();
-        Self { ensemble: on.to_string(), kind: "event", key: format!("{}{body}", at.ms()), at: at.whole_second(), body }
+    pub fn alert(scope: &Scope, at: Timestamp, rule: Option<Rule>, event: AlertEvent) -> Self {
+        let body = json!(Event::Alert { rule, event }).to_string();
+        Self { ensemble: scope.to_string(), kind: "event", key: format!("{}{body}", at.ms()), at: at.floor_to_second(), body }
     }
 }
 
@@ -61,7 +61,7 @@ pub struct StoredState {
 
 impl Store {
     /// Inserts rows, skipping duplicates, and deletes the oldest rows beyond the limit.
-    pub async fn keep_timeline(&self, rows: &[TimelineRow]) -> Result<()> {
+    pub async fn save_timeline(&self, rows: &[TimelineRow]) -> Result<()> {
         let columns = |row: TimelineRow| (row.ensemble, row.kind.to_owned(), row.key.into_bytes(), row.at.to_datetime(), row.body);
         let (names, kinds, keys, times, bodies): (Vec<_>, Vec<_>, Vec<_>, Vec<_>, Vec<_>) = rows.iter().cloned().map(columns).collect();
         let rows = sqlx::query!(
@@ -78,31 +78,31 @@ impl Store {
             &keys,
             &times,
             &bodies,
-            MOST,
+            MAX_ROWS_PER_KIND,
         );
-        ask("save the timeline", rows.execute(&self.pool)).await.map(drop)
+        run_query("save the timeline", rows.execute(&self.pool)).await.map(drop)
     }
 
     /// Returns the last state of each ensemble before a time.
     pub async fn states_before(&self, names: &[EnsembleName], before: Timestamp) -> Result<HashMap<EnsembleName, PastState>> {
-        let keys: Vec<String> = names.iter().map(|name| storable(&name.to_string(), 900)).collect();
+        let keys: Vec<String> = names.iter().map(|name| sanitize_text(&name.to_string(), 900)).collect();
         let rows = sqlx::query_scalar!(
             "select (select body from timeline where ensemble = name and kind = 'state' and at < $2 order by at desc limit 1)
              from unnest($1::text[]) with ordinality as asked (name, place) order by place",
             &keys,
             before.to_datetime(),
         );
-        let bodies = ask("read the last states", rows.fetch_all(&self.pool)).await?;
+        let bodies = run_query("read the last states", rows.fetch_all(&self.pool)).await?;
         Ok(names.iter().zip(bodies).filter_map(|(name, body)| Some((name.clone(), self.read_state(name, &body?).0?))).collect())
     }
 
     /// Returns the latest states in a time range, newest first.
-    pub async fn states_within(&self, name: &EnsembleName, within: &Range<Timestamp>, limit: u32) -> Result<Vec<StoredState>> {
-        let read = |(at, body): (Timestamp, String)| {
+    pub async fn states_within(&self, name: &EnsembleName, range: &Range<Timestamp>, limit: u32) -> Result<Vec<StoredState>> {
+        let parse = |(at, body): (Timestamp, String)| {
             let (state, is_complete) = self.read_state(name, &body);
             StoredState { at, state, is_complete }
         };
-        Ok(self.newest_rows(name, "state", within, limit).await?.into_iter().map(read).collect())
+        Ok(self.newest_rows(name, "state", range, limit).await?.into_iter().map(parse).collect())
     }
 
     /// Returns the readable part of a state, and whether it is complete.
@@ -117,36 +117,30 @@ impl Store {
     }
 
     /// Returns the latest events in a time range, newest first. Includes all events of the oldest returned second, even beyond `limit`.
-    pub async fn events_within(&self, name: &EnsembleName, within: &Range<Timestamp>, limit: u32) -> Result<Vec<Entry>> {
-        let rows = self.newest_rows(name, "event", within, limit).await?;
-        let read = |body: &str| {
+    pub async fn events_within(&self, name: &EnsembleName, range: &Range<Timestamp>, limit: u32) -> Result<Vec<Entry>> {
+        let rows = self.newest_rows(name, "event", range, limit).await?;
+        let parse = |body: &str| {
             serde_json::from_str(body).unwrap_or_else(|error| {
                 self.unreadable.record("timeline", describe_row(name, "event", body), error);
                 Event::Unreadable
             })
         };
-        Ok(rows.iter().map(|(at, body)| (*at, read(body))).collect())
+        Ok(rows.iter().map(|(at, body)| (*at, parse(body))).collect())
     }
 
-    async fn newest_rows(
-        &self,
-        name: &EnsembleName,
-        kind: &str,
-        within: &Range<Timestamp>,
-        limit: u32,
-    ) -> Result<Vec<(Timestamp, String)>> {
-        let around = ["*".into(), name.cluster.clone(), format!("{}/{}", name.cluster, name.namespace), name.to_string()];
+    async fn newest_rows(&self, name: &EnsembleName, kind: &str, range: &Range<Timestamp>, limit: u32) -> Result<Vec<(Timestamp, String)>> {
+        let scopes = ["*".into(), name.cluster.clone(), format!("{}/{}", name.cluster, name.namespace), name.to_string()];
         let rows = sqlx::query!(
             r#"select at as "at!", body as "body!" from unnest($1::text[]) as scope, lateral (
                  select at, body from timeline where ensemble = scope and kind = $2 and at >= $3 and at < $4 order by at desc fetch first $5 rows with ties
                ) as newest order by at desc fetch first $5 rows with ties"#,
-            &around.map(|scope| storable(&scope, 900)),
+            &scopes.map(|scope| sanitize_text(&scope, 900)),
             kind,
-            within.start.to_datetime(),
-            within.end.to_datetime(),
+            range.start.to_datetime(),
+            range.end.to_datetime(),
             i64::from(limit),
         );
-        Ok(ask("read the timeline", rows.fetch_all(&self.pool)).await?.into_iter().map(|row| (row.at.into(), row.body)).collect())
+        Ok(run_query("read the timeline", rows.fetch_all(&self.pool)).await?.into_iter().map(|row| (row.at.into(), row.body)).collect())
     }
 }
 

@@ -11,61 +11,61 @@ use sqlx::{
 };
 
 use super::{BeginError, NewOperation};
-use crate::{AuditIntent, Error, Result, Store, audit::append_intent, error::ask, storable};
+use crate::{AuditIntent, Error, Result, Store, audit::append_intent, error::run_query, sanitize_text};
 
 /// The number of attempts. The insert is retried if the conflicting operation ends before it can be identified.
-const TRIES: usize = 3;
+const MAX_ATTEMPTS: usize = 3;
 
 impl Store {
     /// Queues an operation with its audit row. Fails if another operation is open on the ensemble.
     pub async fn begin_operation(&self, new: &NewOperation, intent: &AuditIntent) -> Result<OperationId, BeginError> {
-        let id = id_at(new);
-        for _ in 0..TRIES {
-            match ask("record an operation", self.try_begin(id, new, intent)).await? {
-                Begun::Yes => return Ok(OperationId(id.to_string())),
-                Begun::Busy(other) => return Err(BeginError::Busy(OperationId(other.to_string()))),
-                Begun::Unclear => {}
+        let id = new_id(new);
+        for _ in 0..MAX_ATTEMPTS {
+            match run_query("record an operation", self.try_begin(id, new, intent)).await? {
+                InsertOutcome::Inserted => return Ok(OperationId(id.to_string())),
+                InsertOutcome::Busy(other) => return Err(BeginError::Busy(OperationId(other.to_string()))),
+                InsertOutcome::Retry => {}
             }
         }
         Err(BeginError::Database(Error::failed("record an operation", sqlx::Error::RowNotFound)))
     }
 
-    async fn try_begin(&self, id: Uuid, new: &NewOperation, intent: &AuditIntent) -> sqlx::Result<Begun> {
+    async fn try_begin(&self, id: Uuid, new: &NewOperation, intent: &AuditIntent) -> sqlx::Result<InsertOutcome> {
         let mut tx = self.begin().await?;
         if !insert(&mut tx, id, new).await? {
-            let other = holder(&mut tx, new).await?;
-            return Ok(other.map_or(Begun::Unclear, Begun::Busy));
+            let other = find_open_operation(&mut tx, new).await?;
+            return Ok(other.map_or(InsertOutcome::Retry, InsertOutcome::Busy));
         }
         let intent = AuditIntent { operation: Some(OperationId(id.to_string())), ..intent.clone() };
         append_intent(&mut tx, &intent).await?;
         tx.commit().await?;
-        Ok(Begun::Yes)
+        Ok(InsertOutcome::Inserted)
     }
 }
 
-enum Begun {
-    Yes,
+enum InsertOutcome {
+    Inserted,
     Busy(Uuid),
     /// The conflicting operation has ended in the meantime.
-    Unclear,
+    Retry,
 }
 
 /// Generates a UUIDv7 from the request time, so that IDs sort chronologically.
-fn id_at(new: &NewOperation) -> Uuid {
-    let ms = new.asked_at.ms().max(0).unsigned_abs();
+fn new_id(new: &NewOperation) -> Uuid {
+    let ms = new.requested_at.ms().max(0).unsigned_abs();
     uuid::Builder::from_unix_timestamp_millis(ms, &rand::random()).into_uuid()
 }
 
 /// Returns a waiting record for every step of a plan.
-fn waiting(plan: &Plan) -> Vec<StepRecord> {
+fn initial_steps(plan: &Plan) -> Vec<StepRecord> {
     let record = |step: &menagerie_model::plan::Step| StepRecord {
         step: step.clone(),
         state: StepState::Waiting,
         started_at: None,
         ended_at: None,
         checks: Vec::new(),
-        held: None,
-        made: None,
+        watermark: None,
+        created_uid: None,
     };
     plan.steps.iter().map(|planned| record(&planned.step)).collect()
 }
@@ -80,9 +80,9 @@ fn sizes(plan: &Plan) -> (Option<i16>, Option<i16>) {
 
 /// Returns whether the row was inserted. A partial unique index allows one open operation per ensemble.
 async fn insert(tx: &mut PgConnection, id: Uuid, new: &NewOperation) -> sqlx::Result<bool> {
-    let steps = waiting(&new.plan);
+    let steps = initial_steps(&new.plan);
     let (from, to) = sizes(&new.plan);
-    let inserted = sqlx::query!(
+    let query = sqlx::query!(
         "insert into operation
             (id, cluster, namespace, ensemble, action, size_from, size_to, state, plan, steps, steps_total, reason, request_id, asked_by, asked_at)
          values ($1, $2, $3, $4, $5, $6, $7, 'queued', $8, $9, $10, $11, $12, $13, $14)
@@ -97,21 +97,21 @@ async fn insert(tx: &mut PgConnection, id: Uuid, new: &NewOperation) -> sqlx::Re
         Json(&new.plan) as _,
         Json(&steps) as _,
         steps.len() as i16,
-        storable(&new.reason, 2_000),
+        sanitize_text(&new.reason, 2_000),
         new.request_id,
-        storable(&new.asked_by, 200),
-        new.asked_at.to_datetime(),
+        sanitize_text(&new.requested_by, 200),
+        new.requested_at.to_datetime(),
     );
-    Ok(inserted.execute(tx).await?.rows_affected() == 1)
+    Ok(query.execute(tx).await?.rows_affected() == 1)
 }
 
-async fn holder(tx: &mut PgConnection, new: &NewOperation) -> sqlx::Result<Option<Uuid>> {
-    let held = sqlx::query_scalar!(
+async fn find_open_operation(tx: &mut PgConnection, new: &NewOperation) -> sqlx::Result<Option<Uuid>> {
+    let query = sqlx::query_scalar!(
         "select id from operation
          where cluster = $1 and namespace = $2 and ensemble = $3 and state in ('queued', 'running', 'paused')",
         new.ensemble.cluster,
         new.ensemble.namespace,
         new.ensemble.name,
     );
-    held.fetch_optional(tx).await
+    query.fetch_optional(tx).await
 }

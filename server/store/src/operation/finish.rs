@@ -6,75 +6,91 @@ use sqlx::{
     types::{Json, Uuid},
 };
 
-use super::{Ending, Lease, Progress, lease::uuid};
-use crate::{AuditOutcome, Result, Store, audit::outcome_of_operation, error::ask};
+use super::{Lease, OperationOutcome, Progress, lease::parse_uuid};
+use crate::{AuditOutcome, Result, Store, audit::append_operation_outcome, error::run_query};
 
 impl Store {
     /// Finishes an operation that this engine holds. An aborted operation didn't do what was requested, so it is audited as `failed` with
     /// the kind `aborted`.
-    pub async fn finish(&self, id: &OperationId, holder: &str, ending: &Ending, progress: &Progress, now: Timestamp) -> Result<Lease> {
-        let Some(id) = uuid(id) else { return Ok(Lease::Lost) };
-        ask("end an operation", async {
+    pub async fn finish(
+        &self,
+        id: &OperationId,
+        holder: &str,
+        outcome: &OperationOutcome,
+        progress: &Progress,
+        now: Timestamp,
+    ) -> Result<Lease> {
+        let Some(id) = parse_uuid(id) else { return Ok(Lease::Lost) };
+        run_query("end an operation", async {
             let mut tx = self.begin().await?;
-            if !end(&mut tx, id, holder, ending, progress, now).await? {
+            if !write_final_state(&mut tx, id, holder, outcome, progress, now).await? {
                 return Ok(Lease::Lost);
             }
-            outcome_of_operation(&mut tx, id, &outcome(ending, now)).await?;
+            append_operation_outcome(&mut tx, id, &audit_outcome(outcome, now)).await?;
             tx.commit().await?;
-            Ok(Lease::Held { wish: None })
+            Ok(Lease::Held { control_request: None })
         })
         .await
     }
 }
 
-fn outcome(ending: &Ending, now: Timestamp) -> AuditOutcome {
-    match ending {
-        Ending::Succeeded => AuditOutcome::done(now),
-        Ending::Aborted => AuditOutcome::failed(now, "aborted"),
-        Ending::Failed(trouble) => AuditOutcome { after: serde_json::to_string(trouble).ok(), ..AuditOutcome::failed(now, word(trouble)) },
+fn audit_outcome(outcome: &OperationOutcome, now: Timestamp) -> AuditOutcome {
+    match outcome {
+        OperationOutcome::Succeeded => AuditOutcome::done(now),
+        OperationOutcome::Aborted => AuditOutcome::failed(now, "aborted"),
+        OperationOutcome::Failed(failure) => {
+            AuditOutcome { after: serde_json::to_string(failure).ok(), ..AuditOutcome::failed(now, failure_key(failure)) }
+        }
     }
 }
 
 /// Returns the key of a failure reason in the audit log.
-fn word(trouble: &menagerie_model::operation::Trouble) -> &'static str {
-    use menagerie_model::operation::Trouble;
-    match trouble {
-        Trouble::KubernetesRefused { .. } => "kubernetes_refused",
-        Trouble::Conflict { .. } => "conflict",
-        Trouble::ReconfigRefused { .. } => "reconfig_refused",
-        Trouble::TimedOut { .. } => "timed_out",
-        Trouble::GuardFailed { .. } => "guard_failed",
-        Trouble::DataLost { .. } => "data_lost",
-        Trouble::EnsembleGone => "ensemble_gone",
-        Trouble::DeletionHangs { .. } => "deletion_hangs",
-        Trouble::ImageNotPulled { .. } => "image_not_pulled",
-        Trouble::OwnerIdle { .. } => "owner_idle",
-        Trouble::TriggerUnheard { .. } => "trigger_unheard",
-        Trouble::PodNotPlaced { .. } => "pod_not_placed",
-        Trouble::PodNotAsWritten { .. } => "pod_not_as_written",
+fn failure_key(failure: &menagerie_model::operation::FailureReason) -> &'static str {
+    use menagerie_model::operation::FailureReason;
+    match failure {
+        FailureReason::KubernetesRefused { .. } => "kubernetes_refused",
+        FailureReason::Conflict { .. } => "conflict",
+        FailureReason::ReconfigRefused { .. } => "reconfig_refused",
+        FailureReason::TimedOut { .. } => "timed_out",
+        FailureReason::GuardFailed { .. } => "guard_failed",
+        FailureReason::DataLost { .. } => "data_lost",
+        FailureReason::EnsembleGone => "ensemble_gone",
+        FailureReason::DeletionHangs { .. } => "deletion_hangs",
+        FailureReason::ImageNotPulled { .. } => "image_not_pulled",
+        FailureReason::OwnerIdle { .. } => "owner_idle",
+        FailureReason::TriggerIgnored { .. } => "trigger_unheard",
+        FailureReason::PodUnschedulable { .. } => "pod_not_placed",
+        FailureReason::PodNotAsWritten { .. } => "pod_not_as_written",
     }
 }
 
-async fn end(tx: &mut PgConnection, id: Uuid, holder: &str, ending: &Ending, progress: &Progress, now: Timestamp) -> sqlx::Result<bool> {
-    let trouble = match ending {
-        Ending::Failed(trouble) => Some(Json(trouble)),
+async fn write_final_state(
+    tx: &mut PgConnection,
+    id: Uuid,
+    holder: &str,
+    outcome: &OperationOutcome,
+    progress: &Progress,
+    now: Timestamp,
+) -> sqlx::Result<bool> {
+    let failure = match outcome {
+        OperationOutcome::Failed(failure) => Some(Json(failure)),
         _ => None,
     };
-    let ended = sqlx::query!(
+    let query = sqlx::query!(
         "update operation
          set state = $3, ended_at = greatest($4, asked_at), trouble = $5, wish = null, lease_holder = null, lease_until = null,
              steps = $6, steps_done = $7, steps_total = $8, longest_leaderless_ms = $9, elections = $10
          where id = $1 and lease_holder = $2 and state = 'running'",
         id,
         holder,
-        ending.state().key(),
+        outcome.state().key(),
         now.to_datetime(),
-        trouble as _,
+        failure as _,
         Json(&progress.steps) as _,
-        progress.done(),
+        progress.steps_done(),
         progress.steps.len() as i16,
         progress.longest_leaderless_ms.map(|ms| ms as i64),
         i32::from(progress.elections),
     );
-    Ok(ended.execute(tx).await?.rows_affected() == 1)
+    Ok(query.execute(tx).await?.rows_affected() == 1)
 }

@@ -5,11 +5,11 @@
 
 use std::time::Duration;
 
-use menagerie_model::{Operation, OperationId, Timestamp, operation::Trouble};
+use menagerie_model::{Operation, OperationId, Timestamp, operation::FailureReason};
 use sqlx::types::{Json, Uuid};
 
 use super::{Lease, Progress, record};
-use crate::{Error, Result, Store, error::ask};
+use crate::{Error, Result, Store, error::run_query};
 
 impl Store {
     /// Leases the oldest operation that needs an engine, and marks it as running.
@@ -19,7 +19,7 @@ impl Store {
     ///
     /// Operations outside `clusters` are left to a replica that knows their cluster, unless an abort was requested. An operation that this
     /// version can't read is left unchanged, for a replica that can.
-    pub async fn lease_next(&self, holder: &str, now: Timestamp, lease_for: Duration, clusters: &[String]) -> Result<Option<Operation>> {
+    pub async fn lease_next(&self, holder: &str, now: Timestamp, ttl: Duration, clusters: &[String]) -> Result<Option<Operation>> {
         let waiting = sqlx::query_scalar!(
             "select id from operation
              where (cluster = any($1) or wish = 'abort')
@@ -29,7 +29,7 @@ impl Store {
              order by asked_at",
             clusters,
         );
-        for id in ask("list the waiting operations", waiting.fetch_all(&self.pool)).await? {
+        for id in run_query("list the waiting operations", waiting.fetch_all(&self.pool)).await? {
             match record::find(self, id).await {
                 Ok(_) => {}
                 Err(Error::Unreadable { .. }) => continue,
@@ -50,11 +50,11 @@ impl Store {
                     for update skip locked)",
                 holder,
                 now.to_datetime(),
-                lease_for.as_secs_f64(),
+                ttl.as_secs_f64(),
                 clusters,
                 id,
             );
-            if ask("lease an operation", lease.execute(&self.pool)).await?.rows_affected() == 1 {
+            if run_query("lease an operation", lease.execute(&self.pool)).await?.rows_affected() == 1 {
                 return record::find(self, id).await;
             }
         }
@@ -62,23 +62,23 @@ impl Store {
     }
 
     /// Renews the lease for `ttl` from now.
-    pub async fn renew_lease(&self, id: &OperationId, holder: &str, lease_for: Duration) -> Result<Lease> {
-        let Some(id) = uuid(id) else { return Ok(Lease::Lost) };
+    pub async fn renew_lease(&self, id: &OperationId, holder: &str, ttl: Duration) -> Result<Lease> {
+        let Some(id) = parse_uuid(id) else { return Ok(Lease::Lost) };
         let renewed = sqlx::query!(
             "update operation set lease_until = now() + make_interval(secs => $3)
              where id = $1 and lease_holder = $2 and state = 'running'
              returning wish",
             id,
             holder,
-            lease_for.as_secs_f64(),
+            ttl.as_secs_f64(),
         );
-        let renewed = ask("renew the lease of an operation", renewed.fetch_optional(&self.pool)).await?;
-        Ok(renewed.map_or(Lease::Lost, |row| held(self, id, row.wish)))
+        let renewed = run_query("renew the lease of an operation", renewed.fetch_optional(&self.pool)).await?;
+        Ok(renewed.map_or(Lease::Lost, |row| held_lease(self, id, row.wish)))
     }
 
     /// Saves the progress if the lease is still held.
     pub async fn save_progress(&self, id: &OperationId, holder: &str, progress: &Progress) -> Result<Lease> {
-        let Some(id) = uuid(id) else { return Ok(Lease::Lost) };
+        let Some(id) = parse_uuid(id) else { return Ok(Lease::Lost) };
         let saved = sqlx::query!(
             "update operation
              set steps = $3, steps_done = $4, steps_total = $5, longest_leaderless_ms = $6, elections = $7
@@ -87,19 +87,19 @@ impl Store {
             id,
             holder,
             Json(&progress.steps) as _,
-            progress.done(),
+            progress.steps_done(),
             progress.steps.len() as i16,
             progress.longest_leaderless_ms.map(|ms| ms as i64),
             i32::from(progress.elections),
         );
-        let saved = ask("save the progress of an operation", saved.fetch_optional(&self.pool)).await?;
-        Ok(saved.map_or(Lease::Lost, |row| held(self, id, row.wish)))
+        let saved = run_query("save the progress of an operation", saved.fetch_optional(&self.pool)).await?;
+        Ok(saved.map_or(Lease::Lost, |row| held_lease(self, id, row.wish)))
     }
 
     /// Pauses between steps, at a user's request (`failure` is `None`) or because a guard no longer passes. Releases the lease and clears
     /// the pause request.
-    pub async fn pause_operation(&self, id: &OperationId, holder: &str, trouble: Option<&Trouble>) -> Result<Lease> {
-        let Some(id) = uuid(id) else { return Ok(Lease::Lost) };
+    pub async fn pause_operation(&self, id: &OperationId, holder: &str, failure: Option<&FailureReason>) -> Result<Lease> {
+        let Some(id) = parse_uuid(id) else { return Ok(Lease::Lost) };
         let paused = sqlx::query!(
             "update operation
              set state = 'paused', lease_holder = null, lease_until = null, trouble = $3, wish = nullif(wish, 'pause')
@@ -107,28 +107,28 @@ impl Store {
              returning wish",
             id,
             holder,
-            trouble.map(Json) as _,
+            failure.map(Json) as _,
         );
-        let paused = ask("pause an operation", paused.fetch_optional(&self.pool)).await?;
-        Ok(paused.map_or(Lease::Lost, |row| held(self, id, row.wish)))
+        let paused = run_query("pause an operation", paused.fetch_optional(&self.pool)).await?;
+        Ok(paused.map_or(Lease::Lost, |row| held_lease(self, id, row.wish)))
     }
 
     /// Releases a lease on shutdown, so that the next engine needn't wait for it to expire.
     pub async fn release_lease(&self, id: &OperationId, holder: &str) -> Result<()> {
-        let Some(id) = uuid(id) else { return Ok(()) };
-        let released = sqlx::query!(
+        let Some(id) = parse_uuid(id) else { return Ok(()) };
+        let query = sqlx::query!(
             "update operation set lease_holder = null, lease_until = null where id = $1 and lease_holder = $2 and state = 'running'",
             id,
             holder,
         );
-        ask("release an operation's lease", released.execute(&self.pool)).await.map(drop)
+        run_query("release an operation's lease", query.execute(&self.pool)).await.map(drop)
     }
 }
 
-fn held(store: &Store, id: Uuid, request: Option<String>) -> Lease {
-    Lease::Held { wish: request.map(|key| record::parse_control_request(store, id, &key)) }
+fn held_lease(store: &Store, id: Uuid, request: Option<String>) -> Lease {
+    Lease::Held { control_request: request.map(|key| record::parse_control_request(store, id, &key)) }
 }
 
-pub(super) fn uuid(id: &OperationId) -> Option<Uuid> {
+pub(super) fn parse_uuid(id: &OperationId) -> Option<Uuid> {
     Uuid::parse_str(&id.0).ok()
 }

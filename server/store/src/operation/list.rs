@@ -12,9 +12,9 @@ use menagerie_model::{
 use sqlx::types::Uuid;
 
 use super::record::ListedRow;
-use crate::{Result, Store, error::ask, scopes::ScopeColumns, storable};
+use crate::{Result, Store, error::run_query, sanitize_text, scopes::ScopeColumns};
 
-const PAGE: i64 = 50;
+const PAGE_SIZE: i64 = 50;
 
 impl Store {
     /// Lists the open operations of the whole fleet in one query.
@@ -24,54 +24,54 @@ impl Store {
             "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
              from operation where state in ('queued', 'running', 'paused') order by asked_at"
         );
-        let rows = ask("read the open operations", rows.fetch_all(&self.pool)).await?;
+        let rows = run_query("read the open operations", rows.fetch_all(&self.pool)).await?;
         // No row may be skipped, or its ensemble would appear free for another operation.
         rows.into_iter().map(|row| self.read_operation_row(row)).collect()
     }
 
     /// Lists an ensemble's latest operations, newest first.
-    pub async fn operations_of(&self, ensemble: &EnsembleName, limit: u32) -> Result<Vec<OperationRow>> {
+    pub async fn recent_operations(&self, ensemble: &EnsembleName, limit: u32) -> Result<Vec<OperationRow>> {
         let rows = sqlx::query_as!(
             ListedRow,
             "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
              from operation where cluster = $1 and namespace = $2 and ensemble = $3 order by asked_at desc limit $4",
-            storable(&ensemble.cluster, 300),
-            storable(&ensemble.namespace, 300),
-            storable(&ensemble.name, 300),
+            sanitize_text(&ensemble.cluster, 300),
+            sanitize_text(&ensemble.namespace, 300),
+            sanitize_text(&ensemble.name, 300),
             i64::from(limit),
         );
-        Ok(self.readable_operations(ask("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?))
+        Ok(self.readable_operations(run_query("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?))
     }
 
     /// Returns the operations that were requested in a time range, as timeline entries.
-    pub async fn operations_within(&self, ensemble: &EnsembleName, within: &std::ops::Range<Timestamp>, limit: u32) -> Result<Vec<Entry>> {
+    pub async fn operations_within(&self, ensemble: &EnsembleName, range: &std::ops::Range<Timestamp>, limit: u32) -> Result<Vec<Entry>> {
         let rows = sqlx::query_as!(
             ListedRow,
             "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
              from operation where cluster = $1 and namespace = $2 and ensemble = $3 and asked_at >= $4 and asked_at < $5 order by asked_at desc limit $6",
-            storable(&ensemble.cluster, 300),
-            storable(&ensemble.namespace, 300),
-            storable(&ensemble.name, 300),
-            within.start.to_datetime(),
-            within.end.to_datetime(),
+            sanitize_text(&ensemble.cluster, 300),
+            sanitize_text(&ensemble.namespace, 300),
+            sanitize_text(&ensemble.name, 300),
+            range.start.to_datetime(),
+            range.end.to_datetime(),
             i64::from(limit),
         );
         let entry = |row: ListedRow| {
-            let at = Timestamp::from(row.asked_at).whole_second();
+            let at = Timestamp::from(row.asked_at).floor_to_second();
             (at, self.read_operation_row(row).map_or(Event::Unreadable, Event::Operation))
         };
-        Ok(ask("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?.into_iter().map(entry).collect())
+        Ok(run_query("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?.into_iter().map(entry).collect())
     }
 
     /// Returns one page of the operations within `scopes`, newest first. An invalid state filter is ignored, and the page number is clamped
     /// to the last page.
     pub async fn list_operations(&self, query: &OperationQuery, scopes: &[Scope], now: Timestamp) -> Result<OperationsPage> {
         let state = OperationState::from_key(query.state.trim()).map(OperationState::key);
-        let ensemble = Some(query.ensemble.trim()).filter(|typed| !typed.is_empty()).map(|typed| storable(&typed.to_lowercase(), 300));
-        let scopes = ScopeColumns::of(scopes);
+        let ensemble = Some(query.ensemble.trim()).filter(|input| !input.is_empty()).map(|input| sanitize_text(&input.to_lowercase(), 300));
+        let scopes = ScopeColumns::new(scopes);
         let matched = self.count_operations(state, ensemble.as_deref(), &scopes).await?;
-        let last = ((matched + PAGE - 1) / PAGE).max(1);
-        let page = query.page.trim().parse::<i64>().unwrap_or(1).clamp(1, last);
+        let last_page = ((matched + PAGE_SIZE - 1) / PAGE_SIZE).max(1);
+        let page = query.page.trim().parse::<i64>().unwrap_or(1).clamp(1, last_page);
         let rows = sqlx::query_as!(
             ListedRow,
             "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
@@ -86,50 +86,50 @@ impl Store {
              order by asked_at desc, id desc limit $3 offset $4",
             state,
             ensemble,
-            PAGE,
-            (page - 1) * PAGE,
+            PAGE_SIZE,
+            (page - 1) * PAGE_SIZE,
             &scopes.clusters as _,
             &scopes.namespaces as _,
             &scopes.ensembles as _,
         );
-        let rows = self.readable_operations(ask("read a page of operations", rows.fetch_all(&self.pool)).await?);
+        let rows = self.readable_operations(run_query("read a page of operations", rows.fetch_all(&self.pool)).await?);
         Ok(OperationsPage { rows, matched: matched as u32, page: page as u32, now })
     }
 
     /// Lists the operations before an ID, newest first. IDs sort by request time, so pages neither skip nor repeat an operation.
-    pub async fn operations_below(
+    pub async fn operations_before(
         &self,
         query: &OperationQuery,
         scopes: &[Scope],
-        below: Option<&OperationId>,
+        before: Option<&OperationId>,
         limit: u32,
     ) -> Result<Vec<OperationRow>> {
-        let mut below = below.and_then(|id| Uuid::parse_str(&id.0).ok());
-        let mut found = Vec::new();
+        let mut before = before.and_then(|id| Uuid::parse_str(&id.0).ok());
+        let mut operations = Vec::new();
         // Callers take a short result for the end of the list, so fetch more rows to replace unreadable ones.
-        while found.len() < limit as usize {
-            let wanted = limit as usize - found.len();
-            let rows = self.operation_rows_below(query, scopes, below, wanted).await?;
-            let is_end = rows.len() < wanted;
-            below = rows.last().map(|row| row.id);
-            found.extend(self.readable_operations(rows));
+        while operations.len() < limit as usize {
+            let remaining = limit as usize - operations.len();
+            let rows = self.operation_rows_before(query, scopes, before, remaining).await?;
+            let is_end = rows.len() < remaining;
+            before = rows.last().map(|row| row.id);
+            operations.extend(self.readable_operations(rows));
             if is_end {
                 break;
             }
         }
-        Ok(found)
+        Ok(operations)
     }
 
-    async fn operation_rows_below(
+    async fn operation_rows_before(
         &self,
         query: &OperationQuery,
         scopes: &[Scope],
-        below: Option<Uuid>,
+        before: Option<Uuid>,
         limit: usize,
     ) -> Result<Vec<ListedRow>> {
         let state = OperationState::from_key(query.state.trim()).map(OperationState::key);
-        let ensemble = Some(query.ensemble.trim()).filter(|typed| !typed.is_empty()).map(|typed| storable(&typed.to_lowercase(), 300));
-        let scopes = ScopeColumns::of(scopes);
+        let ensemble = Some(query.ensemble.trim()).filter(|input| !input.is_empty()).map(|input| sanitize_text(&input.to_lowercase(), 300));
+        let scopes = ScopeColumns::new(scopes);
         let rows = sqlx::query_as!(
             ListedRow,
             "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
@@ -148,10 +148,10 @@ impl Store {
             &scopes.clusters as _,
             &scopes.namespaces as _,
             &scopes.ensembles as _,
-            below,
+            before,
             limit as i64,
         );
-        ask("read operations", rows.fetch_all(&self.pool)).await
+        run_query("read operations", rows.fetch_all(&self.pool)).await
     }
 
     async fn count_operations(&self, state: Option<&str>, ensemble: Option<&str>, scopes: &ScopeColumns) -> Result<i64> {
@@ -170,7 +170,7 @@ impl Store {
             &scopes.namespaces as _,
             &scopes.ensembles as _,
         );
-        ask("count operations", count.fetch_one(&self.pool)).await
+        run_query("count operations", count.fetch_one(&self.pool)).await
     }
 
     pub(super) fn read_operation_row(&self, row: ListedRow) -> Result<OperationRow> {

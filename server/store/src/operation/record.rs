@@ -3,13 +3,13 @@
 use menagerie_model::{
     EnsembleName, Operation, OperationId, Timestamp,
     action::ActionKind,
-    operation::{OperationRow, OperationState, OperationWish, StepRecord, Trouble},
+    operation::{ControlRequest, FailureReason, OperationRow, OperationState, StepRecord},
     plan::Plan,
 };
 use sqlx::types::{Json, Uuid, time::OffsetDateTime};
 
-use super::lease::uuid;
-use crate::{Error, Result, Store, error::ask};
+use super::lease::parse_uuid;
+use crate::{Error, Result, Store, error::run_query};
 
 /// The columns that lists of operations need.
 pub(super) struct ListedRow {
@@ -41,8 +41,8 @@ impl TryFrom<ListedRow> for OperationRow {
             state: OperationState::from_key(&row.state).ok_or_else(|| unreadable("an operation's state", &row.state))?,
             done: row.steps_done.unsigned_abs(),
             steps: row.steps_total.unsigned_abs(),
-            asked_by: row.asked_by,
-            asked_at: row.asked_at.into(),
+            requested_by: row.asked_by,
+            requested_at: row.asked_at.into(),
             ended_at: row.ended_at.map(Timestamp::from),
         })
     }
@@ -55,7 +55,7 @@ struct Details {
     plan: Json<Plan>,
     steps: Json<Vec<StepRecord>>,
     wish: Option<String>,
-    trouble: Option<Json<Trouble>>,
+    trouble: Option<Json<FailureReason>>,
     started_at: Option<OffsetDateTime>,
     longest_leaderless_ms: Option<i64>,
     elections: i32,
@@ -64,7 +64,7 @@ struct Details {
 impl Store {
     /// Returns an operation with its plan and steps.
     pub async fn find_operation(&self, id: &OperationId) -> Result<Option<Operation>> {
-        match uuid(id) {
+        match parse_uuid(id) {
             Some(id) => find(self, id).await,
             None => Ok(None),
         }
@@ -73,9 +73,9 @@ impl Store {
 
 /// Reads the summary and the details in one transaction, from the same snapshot.
 pub(super) async fn find(store: &Store, id: Uuid) -> Result<Option<Operation>> {
-    let found = ask("read an operation", async {
-        let mut tx = store.begin_reading().await?;
-        let listed = sqlx::query_as!(
+    let result = run_query("read an operation", async {
+        let mut tx = store.begin_read_only().await?;
+        let summary = sqlx::query_as!(
             ListedRow,
             "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
              from operation where id = $1",
@@ -86,28 +86,28 @@ pub(super) async fn find(store: &Store, id: Uuid) -> Result<Option<Operation>> {
         let details = sqlx::query_as!(
             Details,
             r#"select reason, request_id, plan as "plan: Json<Plan>", steps as "steps: Json<Vec<StepRecord>>", wish,
-                      trouble as "trouble: Json<Trouble>", started_at, longest_leaderless_ms, elections
+                      trouble as "trouble: Json<FailureReason>", started_at, longest_leaderless_ms, elections
                from operation where id = $1"#,
             id
         )
         .fetch_optional(&mut *tx)
         .await?;
-        Ok(listed.zip(details))
+        Ok(summary.zip(details))
     })
     .await;
-    if let Err(Error::Failed { source: error @ sqlx::Error::ColumnDecode { .. }, .. }) = &found {
+    if let Err(Error::Failed { source: error @ sqlx::Error::ColumnDecode { .. }, .. }) = &result {
         store.unreadable.record("operation", id, error);
         return Err(Error::Unreadable { what: "an operation", value: id.to_string() });
     }
-    let Some((listed, details)) = found? else { return Ok(None) };
+    let Some((summary, details)) = result? else { return Ok(None) };
     Ok(Some(Operation {
-        row: store.read_operation_row(listed)?,
+        row: store.read_operation_row(summary)?,
         reason: details.reason,
         request_id: details.request_id,
         plan: details.plan.0,
         steps: details.steps.0,
-        wish: details.wish.map(|key| parse_control_request(store, id, &key)),
-        trouble: details.trouble.map(|trouble| trouble.0),
+        control_request: details.wish.map(|key| parse_control_request(store, id, &key)),
+        failure: details.trouble.map(|failure| failure.0),
         started_at: details.started_at.map(Timestamp::from),
         longest_leaderless_ms: details.longest_leaderless_ms.map(i64::unsigned_abs),
         elections: u16::try_from(details.elections).unwrap_or(u16::MAX),
@@ -118,9 +118,9 @@ pub(super) async fn find(store: &Store, id: Uuid) -> Result<Option<Operation>> {
 ///
 /// An unknown one is recorded and counts as a pause, because it may be meant to stop the operation. After an error, no engine could lease
 /// the operation to bring it to a safe step.
-pub(super) fn parse_control_request(store: &Store, id: Uuid, key: &str) -> OperationWish {
-    OperationWish::from_key(key).unwrap_or_else(|| {
+pub(super) fn parse_control_request(store: &Store, id: Uuid, key: &str) -> ControlRequest {
+    ControlRequest::from_key(key).unwrap_or_else(|| {
         store.unreadable.record("operation", id, format_args!("unknown request {key:?}"));
-        OperationWish::Pause
+        ControlRequest::Pause
     })
 }

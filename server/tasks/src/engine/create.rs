@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use menagerie_model::{
     ensemble::driver::DriverKind,
-    operation::{Check, Condition, Trouble},
+    operation::{Check, Condition, FailureReason},
     plan::Intent,
 };
 use menagerie_zookeeper::reconfig::{ReconfigError, SuperUser};
@@ -12,14 +12,14 @@ use tokio::time::{Instant, sleep};
 use tracing::warn;
 
 use super::{
-    by_owner,
-    conditions::{self, Wanted, check},
+    conditions::{self, ExpectedVoters, check},
     halt::Halt,
+    operator_scale,
     run::Run,
 };
 
 /// How often to check whether OpenSaola has created the object beneath its own.
-const LOOK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Applies every object of the bundle. With server-side apply, objects written before a crash stay as they are.
 ///
@@ -27,13 +27,13 @@ const LOOK: Duration = Duration::from_secs(1);
 pub(super) async fn write_objects(run: &mut Run<'_>, count: u16) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let Intent::Create(spec) = run.plan.intent.clone() else {
-        return Err(Halt::Failed(Trouble::EnsembleGone));
+        return Err(Halt::Failed(FailureReason::EnsembleGone));
     };
     let name = run.name.clone();
-    let uid = run.answered(|| cluster.apply_bundle(&name, &spec, false)).await?;
-    run.made(uid);
+    let uid = run.with_retry(|| cluster.apply_bundle(&name, &spec, false)).await?;
+    run.record_created_uid(uid);
     let now = run.services.clock.now();
-    run.keep(vec![check(Condition::ObjectsWritten, true, format!("{count} of {count}"), now)]).await
+    run.save_checks(vec![check(Condition::ObjectsWritten, true, format!("{count} of {count}"), now)]).await
 }
 
 /// Waits until all voters are serving under one leader, and ensures that the ensemble is marked as formed.
@@ -42,22 +42,23 @@ pub(super) async fn write_objects(run: &mut Run<'_>, count: u16) -> Result<(), H
 /// forms its own ensemble.
 pub(super) async fn await_serving(run: &mut Run<'_>, voters: u16) -> Result<(), Halt> {
     let steady_s = run.services.config.operation.steady_s;
-    let ours = is_ours(run);
+    let is_native = uses_own_bundle(run);
     let refused_record = adopt_record(run, voters).await?;
-    run.until(steady_s, |look| {
-        let pods = look.status.members.iter().filter(|member| member.facts.as_ref().is_some_and(|facts| facts.phase == "Running")).count();
-        let mut checks = vec![check(Condition::PodsStarted, pods as u16 >= voters, format!("{pods} of {voters}"), look.at)];
-        checks.extend(conditions::whole(look, Wanted { voters, out: 0 }));
-        checks.extend((!ours).then(|| by_owner::caught_up(look)));
+    run.wait_until(steady_s, |snapshot| {
+        let pods =
+            snapshot.status.members.iter().filter(|member| member.facts.as_ref().is_some_and(|facts| facts.phase == "Running")).count();
+        let mut checks = vec![check(Condition::PodsStarted, pods as u16 >= voters, format!("{pods} of {voters}"), snapshot.at)];
+        checks.extend(conditions::ensemble_checks(snapshot, ExpectedVoters { voters, down: 0 }));
+        checks.extend((!is_native).then(|| operator_scale::caught_up(snapshot)));
         checks
     })
     .await?;
-    run.progress.steps[run.at].checks.extend(refused_record);
-    if !ours {
+    run.progress.steps[run.step_index].checks.extend(refused_record);
+    if !is_native {
         return Ok(());
     }
     let (cluster, name, uid) = (run.cluster()?, run.name.clone(), run.plan.uid.clone());
-    run.answered(|| cluster.mark_formed(&name, &uid)).await
+    run.with_retry(|| cluster.mark_formed(&name, &uid)).await
 }
 
 /// Tells the pravega operator that its record exists in the adopted data, and sets that record to the new size.
@@ -65,39 +66,39 @@ pub(super) async fn await_serving(run: &mut Run<'_>, voters: u16) -> Result<(), 
 /// Returns an unmet check if the members refuse the write. The step continues, because waiting wouldn't help and the ensemble is serving.
 async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<Option<Check>, Halt> {
     let Intent::Create(spec) = &run.plan.intent else { return Ok(None) };
-    if !spec.takes_over || !matches!(spec.driver, DriverKind::Pravega | DriverKind::OpenSaola) {
+    if !spec.reuses_volumes || !matches!(spec.driver, DriverKind::Pravega | DriverKind::OpenSaola) {
         return Ok(None);
     }
     let (cluster, name) = (run.cluster()?, run.name.clone());
-    while !run.answered(|| cluster.note_root(&name.namespace, &name.name)).await? && Instant::now() < run.deadline {
-        sleep(LOOK).await;
+    while !run.with_retry(|| cluster.mark_meta_root_created(&name.namespace, &name.name)).await? && Instant::now() < run.deadline {
+        sleep(POLL_INTERVAL).await;
     }
     // The operator writes the record only when the size changes. It is set as soon as a quorum serves, before any member may stop.
-    run.until(0, |look| vec![check(Condition::OneLeader, look.leader().is_some(), "", look.at)]).await?;
+    run.wait_until(0, |snapshot| vec![check(Condition::OneLeader, snapshot.leader().is_some(), "", snapshot.at)]).await?;
     loop {
-        let through = run.services.hosts_of(&name).await;
-        let addresses: Vec<_> = through.hosts.iter().map(|host| host.address).collect();
-        let written = async { SuperUser::anybody(&addresses).await?.record_size(&name.name, voters).await }.await;
-        let Err(error) = written else { return Ok(None) };
-        let evidence = format!("/zookeeper-operator/{} CLUSTER_SIZE={voters}: {}", name.name, error.word());
+        let targets = run.services.hosts_of(&name).await;
+        let addresses: Vec<_> = targets.hosts.iter().map(|host| host.address).collect();
+        let result = async { SuperUser::connect_anonymously(&addresses).await?.record_size(&name.name, voters).await }.await;
+        let Err(error) = result else { return Ok(None) };
+        let evidence = format!("/zookeeper-operator/{} CLUSTER_SIZE={voters}: {}", name.name, error.code());
         let unmet = check(Condition::OwnerCaughtUp, false, evidence, run.services.clock.now());
         if matches!(error, ReconfigError::NoAuth) {
             warn!(ensemble = %name, voters, "could not set the operator's CLUSTER_SIZE: the members require sign-in or an ACL refuses");
             return Ok(Some(unmet));
         }
-        run.keep(vec![unmet]).await?;
-        run.in_time(Condition::OwnerCaughtUp)?;
-        run.pause().await?;
+        run.save_checks(vec![unmet]).await?;
+        run.check_deadline(Condition::OwnerCaughtUp)?;
+        run.tick().await?;
     }
 }
 
 /// Returns whether the ensemble is created from Menagerie's own bundle. Only those members read the formed mark.
-fn is_ours(run: &Run<'_>) -> bool {
+fn uses_own_bundle(run: &Run<'_>) -> bool {
     matches!(&run.plan.intent, Intent::Create(spec) if spec.driver == DriverKind::StatefulSet)
 }
 
 /// Waits until the ensemble has stayed healthy for `seconds`.
 pub(super) async fn watch(run: &mut Run<'_>, seconds: u16) -> Result<(), Halt> {
-    let wanted = Wanted { voters: run.plan.after.voters.len() as u16, out: run.known_out() };
-    run.until(seconds, |look| conditions::whole(look, wanted).into()).await
+    let expected = ExpectedVoters { voters: run.plan.after.voters.len() as u16, down: run.planned_down_voters() };
+    run.wait_until(seconds, |snapshot| conditions::ensemble_checks(snapshot, expected).into()).await
 }

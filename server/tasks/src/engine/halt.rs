@@ -3,7 +3,7 @@
 use std::fmt;
 
 use menagerie_kubernetes::WriteError;
-use menagerie_model::operation::Trouble;
+use menagerie_model::operation::FailureReason;
 
 /// The reason why the engine stops working on an operation.
 #[derive(Debug)]
@@ -15,11 +15,11 @@ pub(super) enum Halt {
     /// A user paused the operation.
     Paused,
     /// A guard no longer passes. The operation is paused until a user continues it.
-    Guarded(Trouble),
+    Blocked(FailureReason),
     /// A step failed.
-    Failed(Trouble),
+    Failed(FailureReason),
     /// This replica is shutting down. The next engine resumes the operation.
-    Stopping,
+    ShuttingDown,
     /// Another engine may hold the lease.
     LeaseLost,
 }
@@ -30,9 +30,9 @@ impl fmt::Display for Halt {
             Halt::Succeeded => f.write_str("succeeded"),
             Halt::Aborted => f.write_str("was aborted"),
             Halt::Paused => f.write_str("was paused"),
-            Halt::Guarded(trouble) => write!(f, "was paused automatically: {trouble:?}"),
-            Halt::Failed(trouble) => write!(f, "failed: {trouble:?}"),
-            Halt::Stopping => f.write_str("was released for shutdown"),
+            Halt::Blocked(failure) => write!(f, "was paused automatically: {failure:?}"),
+            Halt::Failed(failure) => write!(f, "failed: {failure:?}"),
+            Halt::ShuttingDown => f.write_str("was released for shutdown"),
             Halt::LeaseLost => f.write_str("lost its lease"),
         }
     }
@@ -42,10 +42,12 @@ impl fmt::Display for Halt {
 impl From<WriteError> for Halt {
     fn from(error: WriteError) -> Self {
         Halt::Failed(match error {
-            WriteError::Conflict { object, .. } => Trouble::Conflict { object },
-            WriteError::Gone { .. } => Trouble::EnsembleGone,
-            WriteError::Refused { message, .. } => Trouble::KubernetesRefused { message },
-            error @ (WriteError::Owned { .. } | WriteError::Silent { .. }) => Trouble::KubernetesRefused { message: error.to_string() },
+            WriteError::Conflict { object, .. } => FailureReason::Conflict { object },
+            WriteError::NotFound { .. } => FailureReason::EnsembleGone,
+            WriteError::Refused { message, .. } => FailureReason::KubernetesRefused { message },
+            error @ (WriteError::FieldConflict { .. } | WriteError::Unreachable { .. }) => {
+                FailureReason::KubernetesRefused { message: error.to_string() }
+            }
         })
     }
 }

@@ -4,86 +4,87 @@
 //! With Menagerie's layout, each member is restarted in its own step (`restart`). If the owner replaces the pods, `await_pods` watches
 //! them.
 
-mod own;
+mod direct;
 mod rollout;
 
-use menagerie_kubernetes::{SeenPodTemplate, WriteError};
+pub(super) use direct::{is_up_to_date, skip_restart, verify_new_pod};
+use menagerie_kubernetes::{LivePodTemplate, WriteError};
 use menagerie_model::{
-    action::pod_template::{PodChange, PodHome, PodObject, PodValues},
-    operation::{Condition, Trouble},
+    action::pod_template::{PodChange, PodObject, PodTemplateSource, PodValues},
+    operation::{Condition, FailureReason},
     plan::Intent,
 };
-pub(super) use own::{has_all_already, left_alone, read_the_new_one};
 pub(super) use rollout::await_pods;
 
 use super::{
     conditions::check,
     guard::{self, Target},
     halt::Halt,
+    last_known_good,
     run::Run,
-    served,
 };
 
 /// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the changed fields.
-const TRIES: usize = 8;
+const MAX_ATTEMPTS: usize = 8;
 
 /// Writes the planned template and waits until new pods would use it. A pod deleted earlier would come back with the old template.
 pub(super) async fn write(run: &mut Run<'_>, object: &PodObject) -> Result<(), Halt> {
     let changes = changes(run);
-    served::note(run).await?;
-    tell(run, object, &changes).await?;
+    last_known_good::record(run).await?;
+    apply_changes(run, object, &changes).await?;
     loop {
-        let seen = read(run, object).await?;
-        let met = all_in(&changes, &seen.values) && seen.is_in_force;
-        run.keep(vec![check(Condition::TemplateWritten, met, figures(&changes, &seen.values), run.services.clock.now())]).await?;
+        let current = read_template(run, object).await?;
+        let met = all_applied(&changes, &current.values) && current.is_effective;
+        run.save_checks(vec![check(Condition::TemplateWritten, met, format_evidence(&changes, &current.values), run.services.clock.now())])
+            .await?;
         if met {
             return Ok(());
         }
-        run.in_time(Condition::TemplateWritten)?;
-        run.pause().await?;
+        run.check_deadline(Condition::TemplateWritten)?;
+        run.tick().await?;
     }
 }
 
 /// Rechecks the guards and writes the changes, unless they are already applied.
-async fn tell(run: &mut Run<'_>, object: &PodObject, changes: &[PodChange]) -> Result<(), Halt> {
+async fn apply_changes(run: &mut Run<'_>, object: &PodObject, changes: &[PodChange]) -> Result<(), Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    let conflict = || Halt::Failed(Trouble::Conflict { object: object.title() });
-    let mut guarded = false;
-    for _ in 0..TRIES {
-        let seen = read(run, object).await?;
-        if all_in(changes, &seen.values) {
+    let conflict = || Halt::Failed(FailureReason::Conflict { object: object.title() });
+    let mut guards_passed = false;
+    for _ in 0..MAX_ATTEMPTS {
+        let current = read_template(run, object).await?;
+        if all_applied(changes, &current.values) {
             return Ok(());
         }
         // Don't overwrite a concurrent change: the user who confirmed the plan hasn't seen it.
-        if changes.iter().any(|change| !change.is_in(&seen.values) && !change.is_untouched(&seen.values)) {
+        if changes.iter().any(|change| !change.is_applied(&current.values) && !change.is_untouched(&current.values)) {
             return Err(conflict());
         }
-        if !guarded {
-            guard::pass(run, Target::First).await?;
-            guarded = true;
+        if !guards_passed {
+            guard::await_pass(run, Target::First).await?;
+            guards_passed = true;
             continue;
         }
-        match cluster.write_pod_template(&namespace, object, &seen, changes, false).await {
+        match cluster.write_pod_template(&namespace, object, &current, changes, false).await {
             Ok(()) => return Ok(()),
             // Read the object again: the conflict matters only if these fields changed.
-            Err(WriteError::Conflict { .. }) => run.pause().await?,
-            Err(error) => run.later(error).await?,
+            Err(WriteError::Conflict { .. }) => run.tick().await?,
+            Err(error) => run.wait_to_retry(error).await?,
         }
     }
     Err(conflict())
 }
 
-async fn read(run: &mut Run<'_>, object: &PodObject) -> Result<SeenPodTemplate, Halt> {
+async fn read_template(run: &mut Run<'_>, object: &PodObject) -> Result<LivePodTemplate, Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    let seen = run.answered(|| cluster.pod_template(&namespace, object)).await?;
+    let current = run.with_retry(|| cluster.pod_template(&namespace, object)).await?;
     // An object recreated under the same name belongs to a different ensemble.
-    seen.filter(|seen| seen.uid == run.plan.uid).ok_or(Halt::Failed(Trouble::EnsembleGone))
+    current.filter(|current| current.uid == run.plan.uid).ok_or(Halt::Failed(FailureReason::EnsembleGone))
 }
 
 /// Reads the values from the pod itself. Returns `None` if there is no pod with this UID.
 async fn pod_values(run: &mut Run<'_>, object: &PodObject, pod: &str, uid: &str) -> Result<Option<PodValues>, Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    run.answered(|| cluster.pod_values(&namespace, object, (pod, uid))).await
+    run.with_retry(|| cluster.pod_values(&namespace, object, (pod, uid))).await
 }
 
 fn changes(run: &Run<'_>) -> Vec<PodChange> {
@@ -94,23 +95,23 @@ fn changes(run: &Run<'_>) -> Vec<PodChange> {
 }
 
 /// Returns the object that holds the changed template, if Menagerie restarts the members itself.
-fn own_object(run: &Run<'_>) -> Option<PodObject> {
+fn direct_template(run: &Run<'_>) -> Option<PodObject> {
     let written = run.plan.steps.iter().find_map(|planned| match &planned.step {
         menagerie_model::plan::Step::WritePodTemplate { object } => Some(object.clone()),
         _ => None,
     });
-    written.filter(|object| object.home == PodHome::StatefulSet)
+    written.filter(|object| object.source == PodTemplateSource::StatefulSet)
 }
 
-fn all_in(changes: &[PodChange], values: &PodValues) -> bool {
-    changes.iter().all(|change| change.is_in(values))
+fn all_applied(changes: &[PodChange], values: &PodValues) -> bool {
+    changes.iter().all(|change| change.is_applied(values))
 }
 
 /// Formats the current values of the changed fields on one line.
-fn figures(changes: &[PodChange], values: &PodValues) -> String {
-    let figure = |change: &PodChange| {
+fn format_evidence(changes: &[PodChange], values: &PodValues) -> String {
+    let format_field = |change: &PodChange| {
         let value = values.get(&change.key).map_or_else(|| "–".to_owned(), |value| value.replace('\n', " "));
         format!("{}: {value}", change.key.key())
     };
-    changes.iter().map(figure).collect::<Vec<_>>().join(", ")
+    changes.iter().map(format_field).collect::<Vec<_>>().join(", ")
 }

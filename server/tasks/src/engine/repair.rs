@@ -3,75 +3,75 @@
 //! The StatefulSet then names that image again within one reconciliation. Replacing the pod that can't start is a separate step
 //! (`restart`).
 
-use menagerie_kubernetes::{ImagePlace, WriteError};
-use menagerie_model::operation::{Condition, Trouble};
+use menagerie_kubernetes::{ImageTarget, WriteError};
+use menagerie_model::operation::{Condition, FailureReason};
 
 use super::{conditions::check, guard, halt::Halt, run::Run};
 
 /// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the image.
-const TRIES: usize = 8;
+const MAX_ATTEMPTS: usize = 8;
 
 /// Writes the image, unless it is already set.
-pub(super) async fn put_image_back(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
-    let name = object(run).await?;
+pub(super) async fn restore_image(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
+    let name = object_name(run).await?;
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    let place = ImagePlace::Pravega(name);
-    let mut guarded = false;
-    for _ in 0..TRIES {
-        let seen = run.answered(|| cluster.image_at(&namespace, &place, image)).await?;
-        let seen = seen.filter(|seen| seen.uid == run.plan.uid).ok_or(Halt::Failed(Trouble::EnsembleGone))?;
-        if seen.is_written {
-            return run.keep(vec![check(Condition::ImageWritten, true, image, run.services.clock.now())]).await;
+    let source = ImageTarget::Pravega(name);
+    let mut guards_passed = false;
+    for _ in 0..MAX_ATTEMPTS {
+        let current = run.with_retry(|| cluster.fetch_image(&namespace, &source, image)).await?;
+        let current = current.filter(|current| current.uid == run.plan.uid).ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
+        if current.is_written {
+            return run.save_checks(vec![check(Condition::ImageWritten, true, image, run.services.clock.now())]).await;
         }
-        if !guarded {
-            guard::allows(run).await?;
-            guarded = true;
+        if !guards_passed {
+            guard::ensure_allowed(run).await?;
+            guards_passed = true;
             continue;
         }
-        match cluster.set_image(&namespace, &place, (image, ""), &seen.resource_version, false).await {
+        match cluster.set_image(&namespace, &source, (image, ""), &current.resource_version, false).await {
             // Either way, read the object again to see which image it has.
-            Ok(()) | Err(WriteError::Conflict { .. }) => run.pause().await?,
-            Err(error) => run.later(error).await?,
+            Ok(()) | Err(WriteError::Conflict { .. }) => run.tick().await?,
+            Err(error) => run.wait_to_retry(error).await?,
         }
     }
-    Err(Halt::Failed(Trouble::Conflict { object: place.object() }))
+    Err(Halt::Failed(FailureReason::Conflict { object: source.title() }))
 }
 
 /// Resets the operator's status as often as necessary, and waits until the StatefulSet names the image.
 pub(super) async fn clear_upgrade(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
-    let name = object(run).await?;
+    let name = object_name(run).await?;
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     loop {
-        let seen = run.answered(|| cluster.upgrade_at(&namespace, &name)).await?;
-        let seen = seen.filter(|seen| seen.uid == run.plan.uid).ok_or(Halt::Failed(Trouble::EnsembleGone))?;
-        if seen.hangs {
-            guard::allows(run).await?;
-            match cluster.clear_upgrade(&namespace, &name, &seen, false).await {
+        let current = run.with_retry(|| cluster.fetch_upgrade(&namespace, &name)).await?;
+        let current = current.filter(|current| current.uid == run.plan.uid).ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
+        if current.is_blocked {
+            guard::ensure_allowed(run).await?;
+            match cluster.clear_upgrade(&namespace, &name, &current, false).await {
                 // The operator writes its status while it checks the image. The next pass then resets it again.
                 Ok(()) | Err(WriteError::Conflict { .. }) => {}
-                Err(error) => run.later(error).await?,
+                Err(error) => run.wait_to_retry(error).await?,
             }
         }
-        let look = run.look().await?;
-        let named = look.as_ref().and_then(|look| look.observed.image.clone());
-        let (met, now) = (named.as_deref() == Some(image), run.services.clock.now());
-        let status = check(Condition::StatusCleared, !seen.hangs, if seen.hangs { "Error, Upgrading" } else { "" }, now);
-        run.keep(vec![status, check(Condition::ImageWritten, met, named.unwrap_or_default(), now)]).await?;
-        if met && !seen.hangs {
+        let snapshot = run.snapshot().await?;
+        let observed_image = snapshot.as_ref().and_then(|snapshot| snapshot.observed.image.clone());
+        let (met, now) = (observed_image.as_deref() == Some(image), run.services.clock.now());
+        let status = check(Condition::StatusCleared, !current.is_blocked, if current.is_blocked { "Error, Upgrading" } else { "" }, now);
+        run.save_checks(vec![status, check(Condition::ImageWritten, met, observed_image.unwrap_or_default(), now)]).await?;
+        if met && !current.is_blocked {
             return Ok(());
         }
-        run.in_time(Condition::StatusCleared)?;
-        run.pause().await?;
+        run.check_deadline(Condition::StatusCleared)?;
+        run.tick().await?;
     }
 }
 
 /// Returns the name of the operator's object, as last observed.
-async fn object(run: &mut Run<'_>) -> Result<String, Halt> {
+async fn object_name(run: &mut Run<'_>) -> Result<String, Halt> {
     loop {
-        if let Some(look) = run.look().await? {
-            return look.observed.size.as_ref().map(|size| size.name.clone()).ok_or(Halt::Failed(Trouble::EnsembleGone));
+        if let Some(snapshot) = run.snapshot().await? {
+            return snapshot.observed.size.as_ref().map(|size| size.name.clone()).ok_or(Halt::Failed(FailureReason::EnsembleGone));
         }
-        run.in_time(Condition::ImageWritten)?;
-        run.pause().await?;
+        run.check_deadline(Condition::ImageWritten)?;
+        run.tick().await?;
     }
 }

@@ -5,39 +5,43 @@
 
 use menagerie_model::{
     Member, MyId, Zxid,
-    ensemble::driver::{DriverKind, Layout},
-    operation::{Condition, Trouble},
+    ensemble::driver::{DriverKind, ScalingMethod},
+    operation::{Condition, FailureReason},
     plan::LostMember,
 };
 
 use super::{
-    conditions::{self, Wanted, check},
+    conditions::{self, ExpectedVoters, check},
     guard::{self, Target},
     halt::Halt,
-    look::Look,
     restart,
     run::Run,
+    snapshot::Snapshot,
 };
 
 /// Deletes the planned claims and pod, but no newer ones, and waits until the replacement is serving like the others.
 pub(super) async fn replace_member(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
-    if is_there(run, lost).await? {
-        guard::pass(run, Target::Member(lost.myid)).await?;
-        fill_the_empty(run).await?;
-        take_away(run, lost).await?;
+    if old_objects_exist(run, lost).await? {
+        guard::await_pass(run, Target::Member(lost.myid)).await?;
+        ensure_formed(run).await?;
+        delete_old_objects(run, lost).await?;
     }
     await_gone(run, lost).await?;
     run.renew_deadline();
-    let (planned, out) = (run.plan.now.voters.len() as u16, run.known_out());
+    let (planned, down) = (run.plan.now.voters.len() as u16, run.planned_down_voters());
     let steady_s = run.services.config.operation.steady_s;
     let uid = lost.uid.as_deref().unwrap_or_default();
-    let mut mark: Option<Zxid> = None;
-    run.until(steady_s, |look| {
-        mark = mark.or_else(|| restart::came_up(look, lost.myid, uid));
-        let has_vote = look.member(lost.myid).is_some_and(Member::votes);
-        let voters = if look.status.driver.members_take_their_vote() { promoted(planned, look.voters().0, has_vote) } else { planned };
-        let wanted = Wanted { voters, out };
-        conditions::six(look, lost.myid, uid, mark, wanted)
+    let mut target_zxid: Option<Zxid> = None;
+    run.wait_until(steady_s, |snapshot| {
+        target_zxid = target_zxid.or_else(|| restart::catch_up_target(snapshot, lost.myid, uid));
+        let has_vote = snapshot.member(lost.myid).is_some_and(Member::votes);
+        let voters = if snapshot.status.driver.members_promote_themselves() {
+            final_voter_count(planned, snapshot.voters().0, has_vote)
+        } else {
+            planned
+        };
+        let expected = ExpectedVoters { voters, down };
+        conditions::restart_checks(snapshot, lost.myid, uid, target_zxid, expected)
     })
     .await
 }
@@ -45,29 +49,29 @@ pub(super) async fn replace_member(run: &mut Run<'_>, lost: &LostMember) -> Resu
 /// Returns the number of voters to expect if an operator promotes the members.
 ///
 /// It includes the replacement, whether or not its predecessor had a vote yet, and any other members that were joining.
-fn promoted(planned: u16, now: u16, has_vote: bool) -> u16 {
-    planned.max(if has_vote { now } else { now + 1 })
+fn final_voter_count(planned: u16, current: u16, has_vote: bool) -> u16 {
+    planned.max(if has_vote { current } else { current + 1 })
 }
 
 /// Returns whether a planned claim or the planned pod still exists.
-async fn is_there(run: &mut Run<'_>, lost: &LostMember) -> Result<bool, Halt> {
+async fn old_objects_exist(run: &mut Run<'_>, lost: &LostMember) -> Result<bool, Halt> {
     let has_pod = loop {
-        match run.look().await? {
-            Some(look) => break lost.uid.is_some() && uid_of(&look, lost.myid) == lost.uid,
-            None => run.pause().await?,
+        match run.snapshot().await? {
+            Some(snapshot) => break lost.uid.is_some() && pod_uid(&snapshot, lost.myid) == lost.uid,
+            None => run.tick().await?,
         }
     };
-    Ok(has_pod || claim_is_there(run, lost).await?)
+    Ok(has_pod || claim_exists(run, lost).await?)
 }
 
-fn uid_of(look: &Look, myid: MyId) -> Option<String> {
-    look.member(myid).and_then(|member| member.facts.as_ref()).map(|facts| facts.uid.clone())
+fn pod_uid(snapshot: &Snapshot, myid: MyId) -> Option<String> {
+    snapshot.member(myid).and_then(|member| member.facts.as_ref()).map(|facts| facts.uid.clone())
 }
 
-async fn claim_is_there(run: &mut Run<'_>, lost: &LostMember) -> Result<bool, Halt> {
+async fn claim_exists(run: &mut Run<'_>, lost: &LostMember) -> Result<bool, Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     for claim in lost.claims() {
-        if run.answered(|| cluster.claim_uid(&namespace, &claim.name)).await?.as_ref() == Some(&claim.uid) {
+        if run.with_retry(|| cluster.claim_uid(&namespace, &claim.name)).await?.as_ref() == Some(&claim.uid) {
             return Ok(true);
         }
     }
@@ -76,43 +80,43 @@ async fn claim_is_there(run: &mut Run<'_>, lost: &LostMember) -> Result<bool, Ha
 
 /// Marks an ensemble with Menagerie's layout as formed, because only then does a member with an empty volume join the others. Call it while
 /// a quorum is serving.
-pub(super) async fn fill_the_empty(run: &mut Run<'_>) -> Result<(), Halt> {
-    let Some(look) = run.look().await? else { return Ok(()) };
-    if (look.status.driver, look.status.layout) != (DriverKind::StatefulSet, Layout::Menagerie) {
+pub(super) async fn ensure_formed(run: &mut Run<'_>) -> Result<(), Halt> {
+    let Some(snapshot) = run.snapshot().await? else { return Ok(()) };
+    if (snapshot.status.driver, snapshot.status.scaling) != (DriverKind::StatefulSet, ScalingMethod::Menagerie) {
         return Ok(());
     }
     let (cluster, name) = (run.cluster()?, run.name.clone());
-    run.answered(|| cluster.mark_formed(&name, &look.status.uid)).await
+    run.with_retry(|| cluster.mark_formed(&name, &snapshot.status.uid)).await
 }
 
-async fn take_away(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
+async fn delete_old_objects(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     for claim in lost.claims() {
-        run.answered(|| cluster.delete_claim(&namespace, &claim.name, &claim.uid)).await?;
+        run.with_retry(|| cluster.delete_claim(&namespace, &claim.name, &claim.uid)).await?;
     }
     let Some(uid) = &lost.uid else { return Ok(()) };
     // A node that has recovered terminates the pod itself.
-    let now = lost.node.as_deref().is_some_and(|node| cluster.node_is_lost(node) == Some(true));
-    run.answered(|| cluster.end_pod(&namespace, &lost.pod, uid, now)).await.map(drop)
+    let force = lost.node.as_deref().is_some_and(|node| cluster.is_node_lost(node) == Some(true));
+    run.with_retry(|| cluster.terminate_pod(&namespace, &lost.pod, uid, force)).await.map(drop)
 }
 
 /// Waits until the planned claims and pod are gone. The new pod can't be created while the old claim exists.
 async fn await_gone(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
     loop {
-        let has_claim = claim_is_there(run, lost).await?;
-        let left = run.look().await?.is_none_or(|look| lost.uid.is_some() && uid_of(&look, lost.myid) == lost.uid);
+        let has_claim = claim_exists(run, lost).await?;
+        let has_pod = run.snapshot().await?.is_none_or(|snapshot| lost.uid.is_some() && pod_uid(&snapshot, lost.myid) == lost.uid);
         let now = run.services.clock.now();
         let names = lost.claims().map(|claim| claim.name.clone()).reduce(|all, next| format!("{all}, {next}"));
         let claim = names.map(|names| check(Condition::VolumeGone, !has_claim, names, now));
-        run.keep([check(Condition::PodGone, !left, lost.pod.clone(), now)].into_iter().chain(claim).collect()).await?;
-        if !left && !has_claim {
+        run.save_checks([check(Condition::PodGone, !has_pod, lost.pod.clone(), now)].into_iter().chain(claim).collect()).await?;
+        if !has_pod && !has_claim {
             return Ok(());
         }
-        if run.in_time(Condition::PodGone).is_err() {
-            let condition = if left { Condition::PodGone } else { Condition::VolumeGone };
-            return Err(Halt::Failed(Trouble::TimedOut { condition, after_s: run.services.config.operation.step_timeout_s }));
+        if run.check_deadline(Condition::PodGone).is_err() {
+            let condition = if has_pod { Condition::PodGone } else { Condition::VolumeGone };
+            return Err(Halt::Failed(FailureReason::TimedOut { condition, after_s: run.services.config.operation.step_timeout_s }));
         }
-        run.pause().await?;
+        run.tick().await?;
     }
 }
 
@@ -122,10 +126,10 @@ mod tests {
 
     #[test]
     fn final_voter_count_includes_replacement() {
-        assert_eq!(promoted(3, 3, true), 3);
-        assert_eq!(promoted(3, 2, false), 3, "the replacement must regain the vote");
-        assert_eq!(promoted(2, 2, false), 3, "it must vote although its predecessor didn't yet");
-        assert_eq!(promoted(2, 3, true), 3);
-        assert_eq!(promoted(1, 3, true), 3, "another member was joining too");
+        assert_eq!(final_voter_count(3, 3, true), 3);
+        assert_eq!(final_voter_count(3, 2, false), 3, "the replacement must regain the vote");
+        assert_eq!(final_voter_count(2, 2, false), 3, "it must vote although its predecessor didn't yet");
+        assert_eq!(final_voter_count(2, 3, true), 3);
+        assert_eq!(final_voter_count(1, 3, true), 3, "another member was joining too");
     }
 }

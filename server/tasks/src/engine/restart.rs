@@ -10,77 +10,79 @@ use menagerie_model::{
 };
 
 use super::{
-    away, before,
-    conditions::{self, Wanted},
+    conditions::{self, ExpectedVoters},
+    data_loss, eviction,
     halt::Halt,
-    held,
-    look::{Look, serving},
-    pods,
+    last_known_good, pods, preflight,
     run::Run,
-    served, upgrade,
+    snapshot::{Snapshot, serving_srvr},
+    upgrade,
 };
 
 /// Moves the current leader's restart after all other pending restarts.
 pub(super) fn put_leader_last(run: &mut Run<'_>) {
-    if !matches!(run.progress.steps[run.at].step, Step::RestartMember { .. }) {
+    if !matches!(run.progress.steps[run.step_index].step, Step::RestartMember { .. }) {
         return;
     }
-    let leader = Look::take(run.services, &run.name).and_then(|look| look.leader().map(|leader| leader.myid));
+    let leader = Snapshot::take(run.services, &run.name).and_then(|snapshot| snapshot.leader().map(|leader| leader.myid));
     if let Some(leader) = leader {
-        operation::leader_last(&mut run.progress.steps[run.at..], leader);
+        operation::move_leader_last(&mut run.progress.steps[run.step_index..], leader);
     }
 }
 
 /// Removes the pod if it is still the planned one, and waits until its replacement is serving like the others.
 pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &str) -> Result<(), Halt> {
-    if pods::has_all_already(run, pod, uid).await? {
-        return pods::left_alone(run, myid).await;
+    if pods::is_up_to_date(run, pod, uid).await? {
+        return pods::skip_restart(run, myid).await;
     }
-    let old = still_to_go(run, pod, uid).await?;
-    if let Some(old) = &old {
-        before::pass(run, pod).await?;
-        held::note(run, Some(myid)).await?;
-        away::take(run, myid, (pod, old)).await?;
+    let old_uid = uid_to_remove(run, pod, uid).await?;
+    if let Some(old_uid) = &old_uid {
+        preflight::await_pass(run, pod).await?;
+        data_loss::record_watermark(run, Some(myid)).await?;
+        eviction::remove_pod(run, myid, (pod, old_uid)).await?;
     }
-    let before = run.progress.steps[run.at].held;
-    let uid = old.as_deref().unwrap_or(uid);
-    let wanted = Wanted { voters: run.plan.now.voters.len() as u16, out: run.known_out() };
+    let watermark = run.progress.steps[run.step_index].watermark;
+    let uid = old_uid.as_deref().unwrap_or(uid);
+    let expected = ExpectedVoters { voters: run.plan.now.voters.len() as u16, down: run.planned_down_voters() };
     let steady_s = run.services.config.operation.steady_s;
     let version = match &run.plan.intent {
         Intent::Upgrade { version, .. } => Some(version.clone()),
         _ => None,
     };
-    let mut mark: Option<Zxid> = None;
-    run.until(steady_s, |look| {
-        mark = mark.or_else(|| came_up(look, myid, uid));
-        let mut checks = conditions::six(look, myid, uid, mark, wanted);
-        checks.extend(look.member(myid).zip(before).map(|(member, before)| held::kept(look, member, before)));
-        checks.extend(version.as_deref().zip(look.member(myid)).map(|(version, member)| upgrade::version_answered(look, member, version)));
+    let mut target_zxid: Option<Zxid> = None;
+    run.wait_until(steady_s, |snapshot| {
+        target_zxid = target_zxid.or_else(|| catch_up_target(snapshot, myid, uid));
+        let mut checks = conditions::restart_checks(snapshot, myid, uid, target_zxid, expected);
+        checks
+            .extend(snapshot.member(myid).zip(watermark).map(|(member, watermark)| data_loss::data_preserved(snapshot, member, watermark)));
+        checks.extend(
+            version.as_deref().zip(snapshot.member(myid)).map(|(version, member)| upgrade::version_reported(snapshot, member, version)),
+        );
         checks
     })
     .await?;
-    served::note(run).await?;
-    pods::read_the_new_one(run, pod).await
+    last_known_good::record(run).await?;
+    pods::verify_new_pod(run, pod).await
 }
 
 /// Returns the pod's UID if it still needs a restart.
 ///
 /// A pod with another UID than planned has already been restarted, externally or by this operation before a crash. It needs another restart
 /// only if it doesn't run the upgrade's image.
-async fn still_to_go(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<Option<String>, Halt> {
+async fn uid_to_remove(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<Option<String>, Halt> {
     loop {
-        if let Some(look) = run.look().await? {
+        if let Some(snapshot) = run.snapshot().await? {
             let is_old = |facts: &&PodFacts| !facts.terminating && (facts.uid == uid || upgrade::runs_another_image(run, facts));
-            return Ok(look.pod(pod).filter(is_old).map(|facts| facts.uid.clone()));
+            return Ok(snapshot.pod(pod).filter(is_old).map(|facts| facts.uid.clone()));
         }
-        run.pause().await?;
+        run.tick().await?;
     }
 }
 
 /// Returns the leader's zxid once the new pod is serving. Callers keep the first value as the zxid that the member must reach.
-pub(super) fn came_up(look: &Look, myid: MyId, old_uid: &str) -> Option<Zxid> {
-    let member = look.member(myid)?;
+pub(super) fn catch_up_target(snapshot: &Snapshot, myid: MyId, old_uid: &str) -> Option<Zxid> {
+    let member = snapshot.member(myid)?;
     let is_new = member.facts.as_ref().is_some_and(|facts| facts.uid != old_uid);
-    serving(member).filter(|_| is_new)?;
-    look.leader().and_then(serving).map(|srvr| srvr.zxid)
+    serving_srvr(member).filter(|_| is_new)?;
+    snapshot.leader().and_then(serving_srvr).map(|srvr| srvr.zxid)
 }

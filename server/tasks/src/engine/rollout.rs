@@ -4,46 +4,46 @@
 
 use menagerie_model::{
     Member,
-    operation::{Check, Condition, Trouble},
+    operation::{Check, Condition, FailureReason},
     plan::Intent,
 };
 
 use super::{
-    by_owner,
     conditions::{self, check},
     halt::Halt,
-    look::{Look, serving},
+    operator_scale,
     run::Run,
-    upgrade::is_the_same,
+    snapshot::{Snapshot, serving_srvr},
+    upgrade::is_same_version,
 };
 
 /// Waits until every pod runs the new image and reports the new version, and the operator has caught up. Each member gets a full step
 /// timeout.
 pub(super) async fn await_rollout(run: &mut Run<'_>, version: &str) -> Result<(), Halt> {
-    let Intent::Upgrade { image, .. } = run.plan.intent.clone() else { return Err(Halt::Failed(Trouble::EnsembleGone)) };
+    let Intent::Upgrade { image, .. } = run.plan.intent.clone() else { return Err(Halt::Failed(FailureReason::EnsembleGone)) };
     let (voters, members) = (run.plan.now.voters.len() as u16, run.plan.now.voters.len() + run.plan.now.observers.len());
-    for wanted in 1..=members {
+    for required in 1..=members {
         run.renew_deadline();
-        run.until(0, |look| renewed(look, &image, version, (wanted, members))).await?;
+        run.wait_until(0, |snapshot| rollout_checks(snapshot, &image, version, (required, members))).await?;
     }
     run.renew_deadline();
-    run.until(0, |look| {
-        let mut checks = renewed(look, &image, version, (members, members));
-        checks.extend([conditions::one_leader(look, voters), conditions::synced(look), by_owner::caught_up(look)]);
+    run.wait_until(0, |snapshot| {
+        let mut checks = rollout_checks(snapshot, &image, version, (members, members));
+        checks.extend([conditions::one_leader(snapshot, voters), conditions::synced(snapshot), operator_scale::caught_up(snapshot)]);
         checks
     })
     .await
 }
 
-fn renewed(look: &Look, image: &str, version: &str, (wanted, of): (usize, usize)) -> Vec<Check> {
+fn rollout_checks(snapshot: &Snapshot, image: &str, version: &str, (required, total): (usize, usize)) -> Vec<Check> {
     let is_new = |member: &&Member| {
         member.facts.as_ref().is_some_and(|facts| facts.image.as_deref() == Some(image) && facts.ready && !facts.terminating)
     };
-    let answers = |member: &&Member| serving(member).is_some_and(|srvr| is_the_same(&srvr.version, version));
-    let pods = look.status.members.iter().filter(is_new);
-    let (new, answering) = (pods.clone().count(), pods.filter(answers).count());
+    let reports_version = |member: &&Member| serving_srvr(member).is_some_and(|srvr| is_same_version(&srvr.version, version));
+    let pods = snapshot.status.members.iter().filter(is_new);
+    let (updated, reporting) = (pods.clone().count(), pods.filter(reports_version).count());
     vec![
-        check(Condition::PodsRenewed, new >= wanted, format!("{new} of {of}"), look.at),
-        check(Condition::VersionAnswered, answering >= wanted, format!("{answering} of {of}"), look.at),
+        check(Condition::PodsUpgraded, updated >= required, format!("{updated} of {total}"), snapshot.at),
+        check(Condition::VersionReported, reporting >= required, format!("{reporting} of {total}"), snapshot.at),
     ]
 }

@@ -5,7 +5,7 @@ use std::{sync::Arc, time::Duration};
 use menagerie_kubernetes::Cluster;
 use menagerie_model::{
     EnsembleName, Operation, OperationId, Timestamp,
-    operation::{Condition, OperationWish, StepState, Trouble},
+    operation::{Condition, ControlRequest, FailureReason, StepState},
     plan::{Plan, Step},
 };
 use menagerie_service::Services;
@@ -15,12 +15,12 @@ use tokio_util::sync::CancellationToken;
 use tracing::warn;
 
 use super::{
-    alone, back, by_owner, create, delete, halt::Halt, held, observe::Leaders, pods, repair, replace, restart, rollout, scale, settings,
-    stop, trigger, upgrade, votes,
+    cluster_lease, create, data_loss, delete, halt::Halt, leader_stats::LeaderStats, operator_scale, pods, repair, replace, restart,
+    rollback, rollout, scale, settings, stop, trigger, upgrade, votes,
 };
 
 /// The delay between attempts to reach Postgres. The heartbeat decides when the outage has lasted too long.
-pub(super) const RETRY: Duration = Duration::from_secs(1);
+pub(super) const RETRY_DELAY: Duration = Duration::from_secs(1);
 
 const ABORT_CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
@@ -32,78 +32,78 @@ pub(super) struct Run<'a> {
     pub stop: &'a CancellationToken,
     pub progress: Progress,
     /// The index of the current step.
-    pub at: usize,
+    pub step_index: usize,
     /// The deadline of the current step.
     pub deadline: Instant,
     /// The time since which the ensemble has been missing from memory. `lost_since` is the same for a voter that should be serving.
     pub absent_since: Option<Instant>,
     pub lost_since: Option<Instant>,
     /// How long a member can be partitioned before ZooKeeper notices; `None` until it has been read.
-    pub notices_after_s: Option<u16>,
+    pub sync_timeout_s: Option<u16>,
     /// The time since which a new pod has been waiting for a node.
-    pub unplaced_since: Option<Timestamp>,
+    pub unschedulable_since: Option<Timestamp>,
     pub holder: &'a str,
     pub id: OperationId,
-    pub asked_by: String,
-    pub asked_at: Timestamp,
-    leaders: Leaders,
+    pub requested_by: String,
+    pub requested_at: Timestamp,
+    leader_stats: LeaderStats,
     abort_checked_at: Instant,
 }
 
 impl<'a> Run<'a> {
     /// Resumes an operation from its stored progress.
     pub fn new(services: &'a Services, holder: &'a str, operation: Operation, stop: &'a CancellationToken) -> Self {
-        let leaders = Leaders::from(&operation, services.clock.now());
-        let made = operation.steps.iter().find_map(|record| record.made.clone());
+        let leader_stats = LeaderStats::resume(&operation, services.clock.now());
+        let created_uid = operation.steps.iter().find_map(|record| record.created_uid.clone());
         Self {
             services,
             name: operation.row.ensemble,
-            plan: Plan { uid: made.unwrap_or(operation.plan.uid), ..operation.plan },
+            plan: Plan { uid: created_uid.unwrap_or(operation.plan.uid), ..operation.plan },
             stop,
             progress: Progress {
                 steps: operation.steps,
                 longest_leaderless_ms: operation.longest_leaderless_ms,
                 elections: operation.elections,
             },
-            at: 0,
+            step_index: 0,
             deadline: Instant::now(),
             absent_since: None,
             lost_since: None,
-            notices_after_s: None,
-            unplaced_since: None,
-            leaders,
+            sync_timeout_s: None,
+            unschedulable_since: None,
+            leader_stats,
             abort_checked_at: Instant::now(),
             holder,
             id: operation.row.id,
-            asked_by: operation.row.asked_by,
-            asked_at: operation.row.asked_at,
+            requested_by: operation.row.requested_by,
+            requested_at: operation.row.requested_at,
         }
     }
 
     /// Runs the remaining steps and records the outcome.
     pub async fn finish(&mut self) -> Halt {
-        let halt = self.steps().await;
-        if !matches!(halt, Halt::Stopping | Halt::LeaseLost) {
-            alone::leave(self).await;
+        let halt = self.run_steps().await;
+        if !matches!(halt, Halt::ShuttingDown | Halt::LeaseLost) {
+            cluster_lease::release(self).await;
         }
-        self.settle(halt).await
+        self.record_outcome(halt).await
     }
 
-    async fn steps(&mut self) -> Halt {
-        let mut is_alone = false;
-        for at in 0..self.progress.steps.len() {
-            self.at = at;
-            if matches!(self.progress.steps[at].state, StepState::Done | StepState::Skipped) {
+    async fn run_steps(&mut self) -> Halt {
+        let mut has_cluster_lease = false;
+        for step_index in 0..self.progress.steps.len() {
+            self.step_index = step_index;
+            if matches!(self.progress.steps[step_index].state, StepState::Done | StepState::Skipped) {
                 continue;
             }
-            if let Err(halt) = self.between().await {
+            if let Err(halt) = self.handle_control_request().await {
                 return halt;
             }
-            if !is_alone && let Err(halt) = alone::take(self).await {
+            if !has_cluster_lease && let Err(halt) = cluster_lease::acquire(self).await {
                 return halt;
             }
-            is_alone = true;
-            if let Err(halt) = self.step().await {
+            has_cluster_lease = true;
+            if let Err(halt) = self.run_step().await {
                 return halt;
             }
         }
@@ -111,12 +111,12 @@ impl<'a> Run<'a> {
     }
 
     /// Saves the progress and honours a pause or abort request, unless that would leave the ensemble with two voters.
-    async fn between(&mut self) -> Result<(), Halt> {
-        let wish = self.save().await?;
-        let may_rest = self.at == 0 || self.plan.may_rest_after(self.at - 1);
-        match wish {
-            Some(OperationWish::Pause) if may_rest => Err(Halt::Paused),
-            Some(OperationWish::Abort) if may_rest => Err(Halt::Aborted),
+    async fn handle_control_request(&mut self) -> Result<(), Halt> {
+        let request = self.save().await?;
+        let can_stop = self.step_index == 0 || self.plan.can_pause_after(self.step_index - 1);
+        match request {
+            Some(ControlRequest::Pause) if can_stop => Err(Halt::Paused),
+            Some(ControlRequest::Abort) if can_stop => Err(Halt::Aborted),
             _ => Ok(()),
         }
     }
@@ -125,7 +125,7 @@ impl<'a> Run<'a> {
     ///
     /// A wait for an operator's rollout continues, because the operator would continue too, and the next operation must not overlap it.
     pub async fn check_abort(&mut self) -> Result<(), Halt> {
-        let record = &self.progress.steps[self.at];
+        let record = &self.progress.steps[self.step_index];
         let waits_for_members = matches!(
             record.step,
             Step::RestartMember { .. }
@@ -135,39 +135,39 @@ impl<'a> Run<'a> {
                 | Step::AwaitServing { .. }
                 | Step::Watch { .. }
         );
-        let may_end = waits_for_members && record.state == StepState::Running && self.plan.may_rest_after(self.at);
-        if may_end && self.abort_checked_at.elapsed() >= ABORT_CHECK_INTERVAL {
+        let can_abort = waits_for_members && record.state == StepState::Running && self.plan.can_pause_after(self.step_index);
+        if can_abort && self.abort_checked_at.elapsed() >= ABORT_CHECK_INTERVAL {
             self.abort_checked_at = Instant::now();
-            if self.save().await? == Some(OperationWish::Abort) {
+            if self.save().await? == Some(ControlRequest::Abort) {
                 return Err(Halt::Aborted);
             }
         }
         Ok(())
     }
 
-    async fn step(&mut self) -> Result<(), Halt> {
+    async fn run_step(&mut self) -> Result<(), Halt> {
         restart::put_leader_last(self);
         let now = self.services.clock.now();
-        let record = &mut self.progress.steps[self.at];
+        let record = &mut self.progress.steps[self.step_index];
         record.state = StepState::Running;
         record.started_at.get_or_insert(now);
         let step = record.step.clone();
-        (self.lost_since, self.unplaced_since) = (None, None);
+        (self.lost_since, self.unschedulable_since) = (None, None);
         self.renew_deadline();
         self.save().await?;
         match step {
-            Step::CheckAgain => held::check_again(self).await,
+            Step::Recheck => data_loss::recheck_and_record(self).await,
             Step::RestartMember { myid, pod, uid, .. } => restart::restart_member(self, myid, &pod, &uid).await,
             Step::StartMember { myid, .. } => scale::start_member(self, myid).await,
-            Step::GiveVote { .. } => votes::give(self).await,
-            Step::TakeVote { .. } => votes::take(self).await,
+            Step::GiveVote { .. } => votes::promote(self).await,
+            Step::TakeVote { .. } => votes::demote(self).await,
             Step::StopMember { myid, pod } => scale::stop_member(self, myid, &pod).await,
-            Step::GrowByOwner { myid, members, .. } => by_owner::grow(self, myid, members).await,
-            Step::ShrinkByOwner { myid, pod, members, .. } => by_owner::shrink(self, myid, &pod, members).await,
+            Step::GrowByOwner { myid, members, .. } => operator_scale::grow(self, myid, members).await,
+            Step::ShrinkByOwner { myid, pod, members, .. } => operator_scale::shrink(self, myid, &pod, members).await,
             Step::DeleteVolume { claim } => scale::delete_volume(self, &claim).await,
             Step::DeleteObject { object, stateful_sets } => delete::delete_object(self, &object, &stateful_sets).await,
             Step::RemoveFinalizer { object, finalizer } => delete::remove_finalizer(self, &object, &finalizer).await,
-            Step::DeleteBeside { secret } => delete::delete_beside(self, secret).await,
+            Step::DeleteAuxiliary { secret } => delete::delete_related(self, secret).await,
             Step::WriteObjects { count } => create::write_objects(self, count).await,
             Step::AwaitServing { voters } => create::await_serving(self, voters).await,
             Step::WriteSettings { object } => settings::write(self, &object).await,
@@ -177,30 +177,30 @@ impl<'a> Run<'a> {
             Step::StartAll { members, .. } => stop::start_all(self, members).await,
             Step::Watch { seconds } => create::watch(self, seconds).await,
             Step::WriteImage { image, .. } => upgrade::write_image(self, &image).await,
-            Step::PutImageBack { image, .. } => repair::put_image_back(self, &image).await,
+            Step::RestoreImage { image, .. } => repair::restore_image(self, &image).await,
             Step::ClearUpgrade { image, .. } => repair::clear_upgrade(self, &image).await,
-            Step::PutTemplateBack { revision, .. } => back::put_template_back(self, &revision).await,
-            Step::PutSettingsBack { object, changes } => back::put_settings_back(self, &object, &changes).await,
-            Step::ReplacePods { pods } => back::replace_pods(self, &pods).await,
+            Step::RestoreTemplate { revision, .. } => rollback::restore_template(self, &revision).await,
+            Step::RestoreSettings { object, changes } => rollback::restore_settings(self, &object, &changes).await,
+            Step::ReplacePods { pods } => rollback::replace_pods(self, &pods).await,
             Step::ReplaceMember { lost } => replace::replace_member(self, &lost).await,
             Step::TriggerRestart { trigger, pods } => trigger::trigger(self, &trigger, &pods).await,
             Step::AwaitRestart { pods, .. } => trigger::await_restart(self, &pods).await,
             Step::AwaitRollout { version, .. } => rollout::await_rollout(self, &version).await,
         }?;
         let now = self.services.clock.now();
-        let record = &mut self.progress.steps[self.at];
+        let record = &mut self.progress.steps[self.step_index];
         (record.state, record.ended_at) = (StepState::Done, Some(now));
         Ok(())
     }
 
     /// Returns the ensemble's Kubernetes cluster. If the cluster is no longer configured, the ensemble counts as gone.
     pub fn cluster(&self) -> Result<Arc<Cluster>, Halt> {
-        self.services.clusters.find(&self.name.cluster).cloned().ok_or(Halt::Failed(Trouble::EnsembleGone))
+        self.services.clusters.find(&self.name.cluster).cloned().ok_or(Halt::Failed(FailureReason::EnsembleGone))
     }
 
     /// Records the UID of the created ensemble, for this engine and any later one.
-    pub fn made(&mut self, uid: String) {
-        self.progress.steps[self.at].made = Some(uid.clone());
+    pub fn record_created_uid(&mut self, uid: String) {
+        self.progress.steps[self.step_index].created_uid = Some(uid.clone());
         self.plan.uid = uid;
     }
 
@@ -210,28 +210,28 @@ impl<'a> Run<'a> {
     }
 
     /// Fails the step if its deadline has passed.
-    pub fn in_time(&self, condition: Condition) -> Result<(), Halt> {
+    pub fn check_deadline(&self, condition: Condition) -> Result<(), Halt> {
         let after_s = self.services.config.operation.step_timeout_s;
-        if Instant::now() < self.deadline { Ok(()) } else { Err(Halt::Failed(Trouble::TimedOut { condition, after_s })) }
+        if Instant::now() < self.deadline { Ok(()) } else { Err(Halt::Failed(FailureReason::TimedOut { condition, after_s })) }
     }
 
     /// Saves the progress and returns any pending control request. Waits while Postgres is unavailable, because nothing may be done without
     /// a record.
-    pub async fn save(&mut self) -> Result<Option<OperationWish>, Halt> {
-        self.leaders.tell(&self.services.present, self.services.clock, &mut self.progress);
+    pub async fn save(&mut self) -> Result<Option<ControlRequest>, Halt> {
+        self.leader_stats.update(&self.services.state, self.services.clock, &mut self.progress);
         loop {
             match self.services.store.save_progress(&self.id, self.holder, &self.progress).await {
-                Ok(Lease::Held { wish }) => {
-                    self.services.operations_changed();
-                    return Ok(wish);
+                Ok(Lease::Held { control_request: request }) => {
+                    self.services.notify_operations_changed();
+                    return Ok(request);
                 }
                 Ok(Lease::Lost) => return Err(Halt::LeaseLost),
                 Err(error) => warn!(operation.id = %self.id, error = %error, "could not save the progress of operation {}", self.id),
             }
             if self.stop.is_cancelled() {
-                return Err(Halt::Stopping);
+                return Err(Halt::ShuttingDown);
             }
-            sleep(RETRY).await;
+            sleep(RETRY_DELAY).await;
         }
     }
 }

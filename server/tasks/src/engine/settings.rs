@@ -3,12 +3,12 @@
 //! They are written once, and only over the values that the plan saw. The step then waits for the ConfigMap that members read, which an
 //! operator updates itself. Restarting the members is a separate step.
 
-use menagerie_kubernetes::{SeenSettings, WriteError};
+use menagerie_kubernetes::{LiveSettings, WriteError};
 use menagerie_model::{
     Timestamp,
-    action::setting::{SettingChange, SettingsHome, SettingsObject, Values},
-    ensemble::owner_trouble::{OwnerTrouble, UnheededChange},
-    operation::{Check, Condition, Trouble},
+    action::setting::{SettingChange, SettingValues, SettingsObject, SettingsSource},
+    ensemble::operator_problem::{OperatorProblem, UnappliedChange},
+    operation::{Check, Condition, FailureReason},
     plan::Intent,
 };
 
@@ -16,14 +16,14 @@ use super::{
     conditions::check,
     guard::{self, Target},
     halt::Halt,
+    last_known_good,
     run::Run,
     scale::stateful_set,
-    served,
-    wait::{idle_owner, owner_acts},
+    wait::{idle_owner, idle_owner_check},
 };
 
 /// The limit on write attempts. Operators write back defaults and status, which causes conflicts that are unrelated to these settings.
-const TRIES: usize = 8;
+const MAX_ATTEMPTS: usize = 8;
 
 /// Writes the planned settings, and waits until they are in the ConfigMap that members read.
 pub(super) async fn write(run: &mut Run<'_>, object: &SettingsObject) -> Result<(), Halt> {
@@ -31,103 +31,108 @@ pub(super) async fn write(run: &mut Run<'_>, object: &SettingsObject) -> Result<
         Intent::Configure { changes, .. } => changes.clone(),
         _ => Vec::new(),
     };
-    write_these(run, object, &changes).await?;
-    note(run, object).await
+    write_changes(run, object, &changes).await?;
+    record_write_time(run, object).await
 }
 
 /// Writes these changes and waits for the ConfigMap, without recording the time of the write.
-pub(super) async fn write_these(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
-    tell(run, object, changes).await?;
+pub(super) async fn write_changes(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
+    apply_changes(run, object, changes).await?;
     loop {
-        let values = to_read(run, object).await?;
-        let met = values.as_ref().is_some_and(|values| changes.iter().all(|change| change.is_in(values, object.home)));
-        let evidence = values.map(|values| figures(changes, &values)).unwrap_or_default();
+        let values = read_effective(run, object).await?;
+        let met = values.as_ref().is_some_and(|values| changes.iter().all(|change| change.is_applied(values, object.source)));
+        let evidence = values.map(|values| format_evidence(changes, &values)).unwrap_or_default();
         let written = check(Condition::SettingsWritten, met, evidence, run.services.clock.now());
-        let idle = if met { None } else { idle(run, object, &written).await? };
-        let acts = idle.as_ref().map(|(trouble, since)| owner_acts(trouble, *since, run.services.clock.now()));
-        run.keep([written].into_iter().chain(acts).collect()).await?;
+        let idle = if met { None } else { find_idle_owner(run, object, &written).await? };
+        let owner_check = idle.as_ref().map(|(problem, since)| idle_owner_check(problem, *since, run.services.clock.now()));
+        run.save_checks([written].into_iter().chain(owner_check).collect()).await?;
         if met {
             return Ok(());
         }
-        run.in_time_or_idle(Condition::SettingsWritten, idle)?;
-        run.pause().await?;
+        run.check_deadline_with_owner(Condition::SettingsWritten, idle)?;
+        run.tick().await?;
     }
 }
 
 /// Returns the problem of an operator that hasn't propagated the settings for a minute. No watched object shows this, because only the
 /// operator deals with the ConfigMap.
-async fn idle(run: &mut Run<'_>, object: &SettingsObject, written: &Check) -> Result<Option<(OwnerTrouble, Timestamp)>, Halt> {
-    let Some(look) = run.look().await?.filter(|_| object.home != SettingsHome::ConfigMap) else { return Ok(None) };
-    let writer = look.status.chain.iter().rev().find(|layer| layer.kind == SettingsHome::Pravega.kind());
-    let named = writer.map(|writer| {
-        let change = UnheededChange::Settings { config_map: object.config_map.clone() };
-        OwnerTrouble::NobodyActs { object: format!("{} {}", writer.kind, writer.name), change }
+async fn find_idle_owner(
+    run: &mut Run<'_>,
+    object: &SettingsObject,
+    written: &Check,
+) -> Result<Option<(OperatorProblem, Timestamp)>, Halt> {
+    let Some(snapshot) = run.snapshot().await?.filter(|_| object.source != SettingsSource::ConfigMap) else { return Ok(None) };
+    let writer = snapshot.status.chain.iter().rev().find(|layer| layer.kind == SettingsSource::Pravega.kind());
+    let suspected = writer.map(|writer| {
+        let change = UnappliedChange::Settings { config_map: object.config_map.clone() };
+        OperatorProblem::NotReconciled { object: format!("{} {}", writer.kind, writer.name), change }
     });
-    let since = run.said_since(written);
-    Ok(idle_owner(&look).or(named.filter(|trouble| since.seconds_until(look.at) >= trouble.patience_s()).map(|trouble| (trouble, since))))
+    let since = run.unchanged_since(written);
+    Ok(idle_owner(&snapshot)
+        .or(suspected.filter(|problem| since.seconds_until(snapshot.at) >= problem.grace_period_s()).map(|problem| (problem, since))))
 }
 
 /// Rechecks the guards and writes the changes, unless they are already applied.
-async fn tell(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
+async fn apply_changes(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
-    let conflict = || Halt::Failed(Trouble::Conflict { object: object.title() });
-    let mut guarded = false;
-    for _ in 0..TRIES {
-        let seen = read(run, object).await?;
-        if changes.iter().all(|change| change.is_in(&seen.values, object.home)) {
+    let conflict = || Halt::Failed(FailureReason::Conflict { object: object.title() });
+    let mut guards_passed = false;
+    for _ in 0..MAX_ATTEMPTS {
+        let current = read(run, object).await?;
+        if changes.iter().all(|change| change.is_applied(&current.values, object.source)) {
             return Ok(());
         }
         // Don't overwrite a concurrent change: the user who confirmed the plan hasn't seen it.
-        if changes.iter().any(|change| !change.is_in(&seen.values, object.home) && !change.is_untouched(&seen.values)) {
+        if changes.iter().any(|change| !change.is_applied(&current.values, object.source) && !change.is_untouched(&current.values)) {
             return Err(conflict());
         }
-        if !guarded {
-            ready(run, changes).await?;
-            guarded = true;
+        if !guards_passed {
+            prepare_write(run, changes).await?;
+            guards_passed = true;
             continue;
         }
-        match cluster.write_settings(&namespace, object, &seen, changes, false).await {
+        match cluster.write_settings(&namespace, object, &current, changes, false).await {
             Ok(()) => return Ok(()),
             // Read the object again: the conflict matters only if these settings changed.
-            Err(WriteError::Conflict { .. }) => run.pause().await?,
-            Err(error) => run.later(error).await?,
+            Err(WriteError::Conflict { .. }) => run.tick().await?,
+            Err(error) => run.wait_to_retry(error).await?,
         }
     }
     Err(conflict())
 }
 
 /// Records the time of the write, so that any replica can tell, however much later, that members started before it have the old values.
-async fn note(run: &mut Run<'_>, object: &SettingsObject) -> Result<(), Halt> {
+async fn record_write_time(run: &mut Run<'_>, object: &SettingsObject) -> Result<(), Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     let (set, clock) = (stateful_set(run), run.services.clock);
-    run.answered(|| cluster.note_settings(&namespace, object, &set, clock.now())).await
+    run.with_retry(|| cluster.record_settings_written(&namespace, object, &set, clock.now())).await
 }
 
 /// Rechecks the guards and records the current values. A rollback touches no serving member, so it only needs the plan to still be allowed.
-async fn ready(run: &mut Run<'_>, changes: &[SettingChange]) -> Result<(), Halt> {
+async fn prepare_write(run: &mut Run<'_>, changes: &[SettingChange]) -> Result<(), Halt> {
     if matches!(run.plan.intent, Intent::Repair) {
-        return guard::allows(run).await;
+        return guard::ensure_allowed(run).await;
     }
-    guard::pass(run, Target::First).await?;
-    served::note_settings(run, changes).await
+    guard::await_pass(run, Target::First).await?;
+    last_known_good::record_settings(run, changes).await
 }
 
-async fn read(run: &mut Run<'_>, object: &SettingsObject) -> Result<SeenSettings, Halt> {
+async fn read(run: &mut Run<'_>, object: &SettingsObject) -> Result<LiveSettings, Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    let seen = run.answered(|| cluster.settings(&namespace, object)).await?;
+    let current = run.with_retry(|| cluster.settings(&namespace, object)).await?;
     // An object recreated under the same name belongs to a different ensemble.
-    let same = seen.filter(|seen| object.home == SettingsHome::ConfigMap || seen.uid == run.plan.uid);
-    same.ok_or(Halt::Failed(Trouble::EnsembleGone))
+    let matching = current.filter(|current| object.source == SettingsSource::ConfigMap || current.uid == run.plan.uid);
+    matching.ok_or(Halt::Failed(FailureReason::EnsembleGone))
 }
 
-async fn to_read(run: &mut Run<'_>, object: &SettingsObject) -> Result<Option<Values>, Halt> {
+async fn read_effective(run: &mut Run<'_>, object: &SettingsObject) -> Result<Option<SettingValues>, Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    run.answered(|| cluster.settings_to_read(&namespace, object)).await
+    run.with_retry(|| cluster.rendered_settings(&namespace, object)).await
 }
 
 /// Formats the changed settings as members read them.
-fn figures(changes: &[SettingChange], values: &Values) -> String {
+fn format_evidence(changes: &[SettingChange], values: &SettingValues) -> String {
     let line = |change: &SettingChange| {
         let value = values.get(&change.key).map_or("–", String::as_str);
         format!("{}={value}", change.key.key())

@@ -2,100 +2,101 @@
 //!
 //! Then waits for the pods and, after a stop, verifies every claim. Waiting for the members to serve again is a separate step (`create`).
 
-use menagerie_kubernetes::{SeenStop, StopOrder, StopPlace, WriteError};
+use menagerie_kubernetes::{LiveStopState, StopCommand, StopTarget, WriteError};
 use menagerie_model::{
     ensemble::member::Volume,
-    operation::{Check, Condition, Trouble},
+    operation::{Check, Condition, FailureReason},
 };
 
-use super::{conditions::check, guard, halt::Halt, held, look::Look, run::Run, served};
+use super::{conditions::check, data_loss, guard, halt::Halt, last_known_good, run::Run, snapshot::Snapshot};
 
 /// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the replica count.
-const TRIES: usize = 8;
+const MAX_ATTEMPTS: usize = 8;
 
 /// Stops all members, and waits until their pods are gone while their claims remain.
 pub(super) async fn stop_all(run: &mut Run<'_>, members: u16) -> Result<(), Halt> {
-    served::note(run).await?;
-    held::note(run, None).await?;
-    let order = StopOrder::Stop { members, at: run.services.clock.now(), by: run.asked_by.clone() };
+    last_known_good::record(run).await?;
+    data_loss::record_watermark(run, None).await?;
+    let request = StopCommand::Stop { members, at: run.services.clock.now(), by: run.requested_by.clone() };
     // Members beyond the planned number wouldn't be started again. Fewer means that some were removed outside Menagerie.
-    write(run, &order, |seen| seen.is_stopped, |seen| seen.replicas.is_none_or(|now| now <= members)).await?;
-    run.until(0, |look| vec![written(look, true), pods_gone(look), volumes_stay(look, members)]).await
+    write(run, &request, |current| current.is_stopped, |current| current.replicas.is_none_or(|replicas| replicas <= members)).await?;
+    run.wait_until(0, |snapshot| vec![request_written(snapshot, true), pods_gone(snapshot), volumes_retained(snapshot, members)]).await
 }
 
 /// Starts as many members as there were before the stop.
 pub(super) async fn start_all(run: &mut Run<'_>, members: u16) -> Result<(), Halt> {
-    held::recall(run).await?;
-    let order = StopOrder::Start { members };
-    let done = |seen: &SeenStop| !seen.is_stopped && seen.replicas.is_none_or(|now| now == members);
-    write(run, &order, done, |seen| seen.is_stopped).await?;
-    run.until(0, |look| vec![written(look, false)]).await
+    data_loss::load_stop_watermark(run).await?;
+    let request = StopCommand::Start { members };
+    let is_done = |current: &LiveStopState| !current.is_stopped && current.replicas.is_none_or(|replicas| replicas == members);
+    write(run, &request, is_done, |current| current.is_stopped).await?;
+    run.wait_until(0, |snapshot| vec![request_written(snapshot, false)]).await
 }
 
-fn written(look: &Look, stopped: bool) -> Check {
-    let met = look.observed.stopped.is_some() == stopped;
-    check(Condition::OrderWritten, met, format!("{} wanted", look.observed.replicas), look.at)
+fn request_written(snapshot: &Snapshot, stopped: bool) -> Check {
+    let met = snapshot.observed.stopped.is_some() == stopped;
+    check(Condition::RunStateWritten, met, format!("{} wanted", snapshot.observed.replicas), snapshot.at)
 }
 
-fn pods_gone(look: &Look) -> Check {
-    let left: Vec<&str> = look.status.members.iter().filter(|member| member.facts.is_some()).map(|member| member.pod.as_str()).collect();
-    check(Condition::PodsGone, left.is_empty() && look.status.replicas == 0, left.join(", "), look.at)
+fn pods_gone(snapshot: &Snapshot) -> Check {
+    let remaining: Vec<&str> =
+        snapshot.status.members.iter().filter(|member| member.facts.is_some()).map(|member| member.pod.as_str()).collect();
+    check(Condition::PodsGone, remaining.is_empty() && snapshot.status.replicas == 0, remaining.join(", "), snapshot.at)
 }
 
-fn volumes_stay(look: &Look, members: u16) -> Check {
-    let stays = |volume: &Volume| !volume.deleting;
-    let there = look.status.members.iter().filter(|member| member.volume.as_ref().is_some_and(stays)).count();
-    check(Condition::VolumesStay, there == usize::from(members), format!("{there} of {members}"), look.at)
+fn volumes_retained(snapshot: &Snapshot, members: u16) -> Check {
+    let is_retained = |volume: &Volume| !volume.deleting;
+    let retained = snapshot.status.members.iter().filter(|member| member.volume.as_ref().is_some_and(is_retained)).count();
+    check(Condition::VolumesRetained, retained == usize::from(members), format!("{retained} of {members}"), snapshot.at)
 }
 
 /// Rechecks the guards and writes the request, unless `is_done` holds. A state that is neither done nor as planned is a conflicting change.
 async fn write(
     run: &mut Run<'_>,
-    order: &StopOrder,
-    done: impl Fn(&SeenStop) -> bool,
-    as_planned: impl Fn(&SeenStop) -> bool,
+    request: &StopCommand,
+    is_done: impl Fn(&LiveStopState) -> bool,
+    is_as_planned: impl Fn(&LiveStopState) -> bool,
 ) -> Result<(), Halt> {
-    let place = place(run).await?;
+    let target = find_target(run).await?;
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    let conflict = || Halt::Failed(Trouble::Conflict { object: place.object() });
-    let mut guarded = false;
-    for _ in 0..TRIES {
-        let seen = read(run, &place).await?;
-        if seen.uid != run.plan.uid {
-            return Err(Halt::Failed(Trouble::EnsembleGone));
+    let conflict = || Halt::Failed(FailureReason::Conflict { object: target.title() });
+    let mut guards_passed = false;
+    for _ in 0..MAX_ATTEMPTS {
+        let current = read(run, &target).await?;
+        if current.uid != run.plan.uid {
+            return Err(Halt::Failed(FailureReason::EnsembleGone));
         }
-        if done(&seen) {
+        if is_done(&current) {
             return Ok(());
         }
-        if !as_planned(&seen) {
+        if !is_as_planned(&current) {
             return Err(conflict());
         }
-        if !guarded {
-            guard::allows(run).await?;
-            guarded = true;
+        if !guards_passed {
+            guard::ensure_allowed(run).await?;
+            guards_passed = true;
             continue;
         }
-        match cluster.set_stop(&namespace, &place, order, &seen.resource_version, false).await {
+        match cluster.set_stop_state(&namespace, &target, request, &current.resource_version, false).await {
             Ok(()) => return Ok(()),
             // Read the object again: the conflict matters only if the replica count changed.
-            Err(WriteError::Conflict { .. }) => run.pause().await?,
-            Err(error) => run.later(error).await?,
+            Err(WriteError::Conflict { .. }) => run.tick().await?,
+            Err(error) => run.wait_to_retry(error).await?,
         }
     }
     Err(conflict())
 }
 
-async fn place(run: &mut Run<'_>) -> Result<StopPlace, Halt> {
+async fn find_target(run: &mut Run<'_>) -> Result<StopTarget, Halt> {
     loop {
-        if let Some(look) = run.look().await? {
-            return StopPlace::of(&look.observed).ok_or(Halt::Failed(Trouble::EnsembleGone));
+        if let Some(snapshot) = run.snapshot().await? {
+            return StopTarget::from_ensemble(&snapshot.observed).ok_or(Halt::Failed(FailureReason::EnsembleGone));
         }
-        run.in_time(Condition::OrderWritten)?;
-        run.pause().await?;
+        run.check_deadline(Condition::RunStateWritten)?;
+        run.tick().await?;
     }
 }
 
-async fn read(run: &mut Run<'_>, place: &StopPlace) -> Result<SeenStop, Halt> {
+async fn read(run: &mut Run<'_>, target: &StopTarget) -> Result<LiveStopState, Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    run.answered(|| cluster.stop_at(&namespace, place)).await?.ok_or(Halt::Failed(Trouble::EnsembleGone))
+    run.with_retry(|| cluster.fetch_stop_state(&namespace, target)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))
 }

@@ -3,136 +3,136 @@
 //! The trigger is written once, even if another engine resumes the operation. If the owner doesn't begin within a minute, the trigger is
 //! removed and the step fails. Progress is judged by the pods and members, because an operator's status doesn't report restarts.
 
-use menagerie_kubernetes::{RestartOrder, SeenTrigger, WriteError};
+use menagerie_kubernetes::{LiveTrigger, RestartRequest, WriteError};
 use menagerie_model::{
     Member, Timestamp,
-    ensemble::owner_trouble::OwnerTrouble,
-    operation::{Check, Condition, Trouble},
+    ensemble::operator_problem::OperatorProblem,
+    operation::{Check, Condition, FailureReason},
     plan::{PlannedPod, RestartTrigger},
 };
 
 use super::{
-    conditions::{self, Wanted, check},
+    conditions::{self, ExpectedVoters, check},
     guard::{self, Target},
     halt::Halt,
-    look::{Look, serving},
     run::Run,
+    snapshot::{Snapshot, serving_srvr},
 };
 
 /// The limit on write attempts. Operators update their status constantly, which causes conflicts that are unrelated to the trigger.
-const TRIES: usize = 8;
+const MAX_ATTEMPTS: usize = 8;
 /// How long the owner has to begin. A working operator begins within a second, and the pravega operator reconciles everything every 30 s.
-const PATIENCE_S: i64 = 60;
+const START_TIMEOUT_S: i64 = 60;
 
 /// Writes the trigger, unless this operation already has, and waits until a pod or a revision has changed.
 pub(super) async fn trigger(run: &mut Run<'_>, trigger: &RestartTrigger, pods: &[PlannedPod]) -> Result<(), Halt> {
-    let order = RestartOrder { id: run.id.0.clone(), at: run.asked_at };
-    write(run, trigger, &order).await?;
-    let told = check(Condition::TriggerWritten, true, trigger.object(), run.services.clock.now());
+    let request = RestartRequest { id: run.id.0.clone(), at: run.requested_at };
+    write(run, trigger, &request).await?;
+    let written = check(Condition::TriggerWritten, true, trigger.object(), run.services.clock.now());
     // If a previous engine wrote the trigger, its saved check has the time.
-    let kept = &run.progress.steps[run.at].checks;
-    let told = kept.iter().find(|kept| kept.condition == told.condition && kept.met).cloned().unwrap_or(told);
+    let saved = &run.progress.steps[run.step_index].checks;
+    let written = saved.iter().find(|saved| saved.condition == written.condition && saved.met).cloned().unwrap_or(written);
     loop {
-        let look = run.look().await?;
-        let begun = look.as_ref().and_then(|look| sign(look, trigger, pods));
-        let seen = check(Condition::RestartBegun, begun.is_some(), begun.clone().unwrap_or_default(), run.services.clock.now());
-        run.keep(vec![told.clone(), seen]).await?;
-        if begun.is_some() {
+        let snapshot = run.snapshot().await?;
+        let evidence = snapshot.as_ref().and_then(|snapshot| restart_evidence(snapshot, trigger, pods));
+        let started = check(Condition::RestartBegun, evidence.is_some(), evidence.clone().unwrap_or_default(), run.services.clock.now());
+        run.save_checks(vec![written.clone(), started]).await?;
+        if evidence.is_some() {
             return Ok(());
         }
-        if let Some(reason) = refused(run, trigger, &order).await? {
-            return Err(Halt::Failed(Trouble::OwnerIdle { trouble: OwnerTrouble::Refused { object: trigger.object(), reason } }));
+        if let Some(reason) = refusal_reason(run, trigger, &request).await? {
+            return Err(Halt::Failed(FailureReason::OwnerIdle { problem: OperatorProblem::Refused { object: trigger.object(), reason } }));
         }
-        if told.at.seconds_until(run.services.clock.now()) >= PATIENCE_S {
-            return Err(take_back(run, trigger, &order, &told).await?);
+        if written.at.seconds_until(run.services.clock.now()) >= START_TIMEOUT_S {
+            return Err(withdraw(run, trigger, &request, &written).await?);
         }
-        run.pause().await?;
+        run.tick().await?;
     }
 }
 
 /// Waits until each pod has a serving replacement, and then until all are steady under one leader. Each pod gets a full step timeout.
 pub(super) async fn await_restart(run: &mut Run<'_>, pods: &[PlannedPod]) -> Result<(), Halt> {
-    for wanted in 1..=pods.len() {
+    for required in 1..=pods.len() {
         run.renew_deadline();
-        run.until(0, |look| vec![replaced(look, pods, wanted)]).await?;
+        run.wait_until(0, |snapshot| vec![pods_replaced(snapshot, pods, required)]).await?;
     }
     run.renew_deadline();
     let (voters, steady_s) = (run.plan.now.voters.len() as u16, run.services.config.operation.steady_s);
-    run.until(steady_s, |look| {
-        let all = replaced(look, pods, pods.len());
-        let ended = Check { met: all.met && !look.observed.rolling_out, ..all };
-        [ended].into_iter().chain(conditions::whole(look, Wanted { voters, out: 0 })).collect()
+    run.wait_until(steady_s, |snapshot| {
+        let all = pods_replaced(snapshot, pods, pods.len());
+        let ended = Check { met: all.met && !snapshot.observed.rolling_out, ..all };
+        [ended].into_iter().chain(conditions::ensemble_checks(snapshot, ExpectedVoters { voters, down: 0 })).collect()
     })
     .await
 }
 
 /// Returns evidence that the restart has begun: a planned pod that is terminating or replaced, or a template that an operator changed.
 /// Menagerie's own template change doesn't count.
-fn sign(look: &Look, trigger: &RestartTrigger, pods: &[PlannedPod]) -> Option<String> {
-    let gone = |planned: &&PlannedPod| look.pod(&planned.pod).is_none_or(|facts| facts.terminating || facts.uid != planned.uid);
+fn restart_evidence(snapshot: &Snapshot, trigger: &RestartTrigger, pods: &[PlannedPod]) -> Option<String> {
+    let is_gone = |planned: &&PlannedPod| snapshot.pod(&planned.pod).is_none_or(|facts| facts.terminating || facts.uid != planned.uid);
     let by_owner = !matches!(trigger, RestartTrigger::Template { .. });
-    let revision = || (by_owner && look.observed.rolling_out).then(|| "revision".to_owned());
-    pods.iter().find(gone).map(|planned| planned.pod.clone()).or_else(revision)
+    let revision = || (by_owner && snapshot.observed.rolling_out).then(|| "revision".to_owned());
+    pods.iter().find(is_gone).map(|planned| planned.pod.clone()).or_else(revision)
 }
 
-fn replaced(look: &Look, pods: &[PlannedPod], wanted: usize) -> Check {
+fn pods_replaced(snapshot: &Snapshot, pods: &[PlannedPod], required: usize) -> Check {
     let is_new = |planned: &&PlannedPod| {
-        let member = look.status.members.iter().find(|member| member.pod == planned.pod);
-        let another =
+        let member = snapshot.status.members.iter().find(|member| member.pod == planned.pod);
+        let is_replacement =
             |member: &&Member| member.facts.as_ref().is_some_and(|facts| facts.uid != planned.uid && facts.ready && !facts.terminating);
-        member.filter(another).is_some_and(|member| serving(member).is_some())
+        member.filter(is_replacement).is_some_and(|member| serving_srvr(member).is_some())
     };
-    let new = pods.iter().filter(is_new).count();
-    check(Condition::PodsReplaced, new >= wanted, format!("{new} of {}", pods.len()), look.at)
+    let count = pods.iter().filter(is_new).count();
+    check(Condition::PodsReplaced, count >= required, format!("{count} of {}", pods.len()), snapshot.at)
 }
 
 /// Rechecks the guards and writes the trigger, unless it is already set.
-async fn write(run: &mut Run<'_>, trigger: &RestartTrigger, order: &RestartOrder) -> Result<(), Halt> {
+async fn write(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartRequest) -> Result<(), Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    let mut guarded = false;
-    for _ in 0..TRIES {
-        let seen = read(run, trigger, order).await?;
-        if seen.is_written {
+    let mut guards_passed = false;
+    for _ in 0..MAX_ATTEMPTS {
+        let current = read(run, trigger, request).await?;
+        if current.is_written {
             return Ok(());
         }
-        if !guarded {
-            guard::pass(run, Target::Nobody).await?;
-            guarded = true;
+        if !guards_passed {
+            guard::await_pass(run, Target::NoMember).await?;
+            guards_passed = true;
             continue;
         }
-        match cluster.set_trigger(&namespace, trigger, order, &seen, false).await {
+        match cluster.set_trigger(&namespace, trigger, request, &current, false).await {
             Ok(()) => return Ok(()),
             // Read the object again: the conflict matters only if a restart was requested, and the read shows that.
-            Err(WriteError::Conflict { .. }) => run.pause().await?,
-            Err(error) => run.later(error).await?,
+            Err(WriteError::Conflict { .. }) => run.tick().await?,
+            Err(error) => run.wait_to_retry(error).await?,
         }
     }
-    Err(Halt::Failed(Trouble::Conflict { object: trigger.object() }))
+    Err(Halt::Failed(FailureReason::Conflict { object: trigger.object() }))
 }
 
-async fn read(run: &mut Run<'_>, trigger: &RestartTrigger, order: &RestartOrder) -> Result<SeenTrigger, Halt> {
+async fn read(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartRequest) -> Result<LiveTrigger, Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    run.answered(|| cluster.trigger_at(&namespace, trigger, order)).await?.ok_or(Halt::Failed(Trouble::EnsembleGone))
+    run.with_retry(|| cluster.fetch_trigger(&namespace, trigger, request)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))
 }
 
-async fn refused(run: &mut Run<'_>, trigger: &RestartTrigger, order: &RestartOrder) -> Result<Option<String>, Halt> {
+async fn refusal_reason(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartRequest) -> Result<Option<String>, Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    run.answered(|| cluster.action_refused(&namespace, trigger, order)).await
+    run.with_retry(|| cluster.restart_action_error(&namespace, trigger, request)).await
 }
 
 /// Removes the trigger, records that as evidence, and returns the step's failure.
-async fn take_back(run: &mut Run<'_>, trigger: &RestartTrigger, order: &RestartOrder, told: &Check) -> Result<Halt, Halt> {
+async fn withdraw(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartRequest, written: &Check) -> Result<Halt, Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     let removed = loop {
-        match cluster.take_trigger_back(&namespace, trigger, order).await {
+        match cluster.withdraw_trigger(&namespace, trigger, request).await {
             Ok(removed) => break removed,
-            Err(WriteError::Conflict { .. }) => run.pause().await?,
-            Err(error) => run.later(error).await?,
+            Err(WriteError::Conflict { .. }) => run.tick().await?,
+            Err(error) => run.wait_to_retry(error).await?,
         }
     };
     let now: Timestamp = run.services.clock.now();
-    let unheard = check(Condition::RestartBegun, false, format!("nothing in {PATIENCE_S} s"), now);
-    let back = (!removed.is_empty()).then(|| check(Condition::TriggerTakenBack, true, removed.join(", "), now));
-    run.keep([told.clone(), unheard].into_iter().chain(back).collect()).await?;
-    Ok(Halt::Failed(Trouble::TriggerUnheard { object: trigger.object(), after_s: PATIENCE_S as u32, removed }))
+    let not_started = check(Condition::RestartBegun, false, format!("nothing in {START_TIMEOUT_S} s"), now);
+    let withdrawn = (!removed.is_empty()).then(|| check(Condition::TriggerRemoved, true, removed.join(", "), now));
+    run.save_checks([written.clone(), not_started].into_iter().chain(withdrawn).collect()).await?;
+    Ok(Halt::Failed(FailureReason::TriggerIgnored { object: trigger.object(), after_s: START_TIMEOUT_S as u32, removed }))
 }

@@ -3,11 +3,11 @@
 //! With Menagerie's layout, each member is restarted in its own step (`restart`). If the pravega operator replaces the pods, `rollout`
 //! watches them.
 
-use menagerie_kubernetes::{ImagePlace, SeenImage, WriteError};
+use menagerie_kubernetes::{ImageTarget, LiveImage, WriteError};
 use menagerie_model::{
     Member,
     ensemble::member::PodFacts,
-    operation::{Check, Condition, Trouble},
+    operation::{Check, Condition, FailureReason},
     plan::Intent,
 };
 
@@ -15,41 +15,41 @@ use super::{
     conditions::check,
     guard::{self, Target},
     halt::Halt,
-    look::{Look, serving},
+    last_known_good,
     run::Run,
-    served,
+    snapshot::{Snapshot, serving_srvr},
 };
 
 /// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the image.
-const TRIES: usize = 8;
+const MAX_ATTEMPTS: usize = 8;
 /// The kubelet's reasons for an image pull that it retries forever, or not at all. `ErrImagePull` alone may be transient.
-const CANNOT_PULL: [&str; 3] = ["ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"];
+const PULL_FAILURES: [&str; 3] = ["ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"];
 
 /// Rechecks the guards and writes the image, unless it is already set.
 ///
 /// Then waits until the controller has seen it, because a pod deleted earlier would come back with the old image.
 pub(super) async fn write_image(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
-    let place = place(run).await?;
-    served::note(run).await?;
-    write(run, &place, image).await?;
-    let at_owner = matches!(place, ImagePlace::Pravega(_));
+    let source = image_source(run).await?;
+    last_known_good::record(run).await?;
+    write(run, &source, image).await?;
+    let is_operator_managed = matches!(source, ImageTarget::Pravega(_));
     let now = run.services.clock.now();
-    if at_owner {
-        return run.keep(vec![check(Condition::ImageWritten, true, image, now)]).await;
+    if is_operator_managed {
+        return run.save_checks(vec![check(Condition::ImageWritten, true, image, now)]).await;
     }
-    run.until(0, |look| {
-        let seen = look.observed.image.as_deref() == Some(image) && !look.observed.rolling_out;
-        let evidence = look.observed.image.clone().unwrap_or_default();
-        vec![check(Condition::ImageWritten, seen, evidence, look.at)]
+    run.wait_until(0, |snapshot| {
+        let met = snapshot.observed.image.as_deref() == Some(image) && !snapshot.observed.rolling_out;
+        let evidence = snapshot.observed.image.clone().unwrap_or_default();
+        vec![check(Condition::ImageWritten, met, evidence, snapshot.at)]
     })
     .await
 }
 
 /// Checks that the member reports the new version. An upgrade adds this to the restart checks.
-pub(super) fn version_answered(look: &Look, member: &Member, version: &str) -> Check {
-    let answered = serving(member).map(|srvr| srvr.version.clone());
-    let met = answered.as_deref().is_some_and(|answered| is_the_same(answered, version));
-    check(Condition::VersionAnswered, met, answered.unwrap_or_else(|| "–".to_owned()), look.at)
+pub(super) fn version_reported(snapshot: &Snapshot, member: &Member, version: &str) -> Check {
+    let reported = serving_srvr(member).map(|srvr| srvr.version.clone());
+    let met = reported.as_deref().is_some_and(|reported| is_same_version(reported, version));
+    check(Condition::VersionReported, met, reported.unwrap_or_else(|| "–".to_owned()), snapshot.at)
 }
 
 /// Returns whether the pod lacks the upgrade's image. If it was replaced externally before the image was written, it needs a restart
@@ -60,86 +60,86 @@ pub(super) fn runs_another_image(run: &Run<'_>, facts: &PodFacts) -> bool {
 
 impl Run<'_> {
     /// Fails the operation if a pod can't pull the new image, since waiting won't help. The failure names the pod and the reason.
-    pub fn notice_image(&self, look: &Look) -> Result<(), Halt> {
+    pub fn check_image_pull(&self, snapshot: &Snapshot) -> Result<(), Halt> {
         let Intent::Upgrade { image, .. } = &self.plan.intent else { return Ok(()) };
-        let Some((pod, reason)) = stuck(look, image) else { return Ok(()) };
-        let object = match (&look.observed.size, &look.observed.stateful_set) {
+        let Some((pod, reason)) = find_pull_failure(snapshot, image) else { return Ok(()) };
+        let object = match (&snapshot.observed.size, &snapshot.observed.stateful_set) {
             (Some(size), _) => size.object.clone(),
             (None, Some(set)) => format!("StatefulSet {set}"),
             (None, None) => self.name.name.clone(),
         };
-        Err(Halt::Failed(Trouble::ImageNotPulled { driver: look.observed.driver, object, pod, image: image.clone(), reason }))
+        Err(Halt::Failed(FailureReason::ImageNotPulled { driver: snapshot.observed.driver, object, pod, image: image.clone(), reason }))
     }
 }
 
-fn stuck(look: &Look, image: &str) -> Option<(String, String)> {
-    look.status.members.iter().find_map(|member| {
+fn find_pull_failure(snapshot: &Snapshot, image: &str) -> Option<(String, String)> {
+    snapshot.status.members.iter().find_map(|member| {
         let facts = member.facts.as_ref().filter(|facts| facts.image.as_deref() == Some(image) && !facts.terminating)?;
-        let reason = facts.reason.as_ref().filter(|reason| CANNOT_PULL.contains(&reason.as_str()))?;
+        let reason = facts.reason.as_ref().filter(|reason| PULL_FAILURES.contains(&reason.as_str()))?;
         Some((member.pod.clone(), reason.clone()))
     })
 }
 
 /// Compares versions without their suffixes. `srvr` reports the base version, while an offered version may name a build of it.
-pub(super) fn is_the_same(answered: &str, version: &str) -> bool {
-    let plain = |version: &str| version.split(['-', ',']).next().unwrap_or_default().trim().to_owned();
-    plain(answered) == plain(version)
+pub(super) fn is_same_version(reported: &str, version: &str) -> bool {
+    let base = |version: &str| version.split(['-', ',']).next().unwrap_or_default().trim().to_owned();
+    base(reported) == base(version)
 }
 
-async fn place(run: &mut Run<'_>) -> Result<ImagePlace, Halt> {
+async fn image_source(run: &mut Run<'_>) -> Result<ImageTarget, Halt> {
     loop {
-        if let Some(look) = run.look().await? {
-            return ImagePlace::of(&look.observed).ok_or(Halt::Failed(Trouble::EnsembleGone));
+        if let Some(snapshot) = run.snapshot().await? {
+            return ImageTarget::from_ensemble(&snapshot.observed).ok_or(Halt::Failed(FailureReason::EnsembleGone));
         }
-        run.in_time(Condition::ImageWritten)?;
-        run.pause().await?;
+        run.check_deadline(Condition::ImageWritten)?;
+        run.tick().await?;
     }
 }
 
-async fn write(run: &mut Run<'_>, place: &ImagePlace, image: &str) -> Result<(), Halt> {
-    let Intent::Upgrade { version, .. } = run.plan.intent.clone() else { return Err(Halt::Failed(Trouble::EnsembleGone)) };
+async fn write(run: &mut Run<'_>, source: &ImageTarget, image: &str) -> Result<(), Halt> {
+    let Intent::Upgrade { version, .. } = run.plan.intent.clone() else { return Err(Halt::Failed(FailureReason::EnsembleGone)) };
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
-    let mut guarded = false;
-    for _ in 0..TRIES {
-        let seen = read(run, place, image).await?;
-        if seen.uid != run.plan.uid {
-            return Err(Halt::Failed(Trouble::EnsembleGone));
+    let mut guards_passed = false;
+    for _ in 0..MAX_ATTEMPTS {
+        let current = read(run, source, image).await?;
+        if current.uid != run.plan.uid {
+            return Err(Halt::Failed(FailureReason::EnsembleGone));
         }
-        if seen.is_written {
+        if current.is_written {
             return Ok(());
         }
-        if !guarded {
-            guard::pass(run, Target::First).await?;
-            guarded = true;
+        if !guards_passed {
+            guard::await_pass(run, Target::First).await?;
+            guards_passed = true;
             continue;
         }
-        match cluster.set_image(&namespace, place, (image, &version), &seen.resource_version, false).await {
+        match cluster.set_image(&namespace, source, (image, &version), &current.resource_version, false).await {
             Ok(()) => return Ok(()),
             // Probably just a status update, so read the object again.
-            Err(WriteError::Conflict { .. }) => run.pause().await?,
-            Err(error) => run.later(error).await?,
+            Err(WriteError::Conflict { .. }) => run.tick().await?,
+            Err(error) => run.wait_to_retry(error).await?,
         }
     }
-    Err(Halt::Failed(Trouble::Conflict { object: place.object() }))
+    Err(Halt::Failed(FailureReason::Conflict { object: source.title() }))
 }
 
-async fn read(run: &mut Run<'_>, place: &ImagePlace, image: &str) -> Result<SeenImage, Halt> {
+async fn read(run: &mut Run<'_>, source: &ImageTarget, image: &str) -> Result<LiveImage, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
-    run.answered(|| cluster.image_at(&namespace, place, image)).await?.ok_or(Halt::Failed(Trouble::EnsembleGone))
+    run.with_retry(|| cluster.fetch_image(&namespace, source, image)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::is_the_same;
+    use super::is_same_version;
 
     #[test]
     fn version_comparison_ignores_build_suffix() {
-        for (answered, offered, same) in
+        for (reported, offered, same) in
             [("3.9.4", "3.9.4", true), ("3.9.4", "3.9.4-jre-17", true), ("3.9.3", "3.9.4", false), ("3.9", "3.9.4", false)]
         {
-            assert_eq!(is_the_same(answered, offered), same, "{answered}, {offered}");
+            assert_eq!(is_same_version(reported, offered), same, "{reported}, {offered}");
         }
     }
 }

@@ -4,98 +4,98 @@
 //! is promoted only once it is synced; ZooKeeper itself would accept one that isn't running. After a lost response the configuration is
 //! read again. Only a refusal by ZooKeeper ends the step.
 
-mod signed;
+mod session;
 
 use menagerie_model::{
     MyId,
-    operation::{Check, Condition, StepRecord, Trouble},
+    operation::{Check, Condition, FailureReason, StepRecord},
 };
 use menagerie_zookeeper::{
     config::EnsembleConfig,
     reconfig::{ReconfigError, SuperUser},
 };
 
-use self::signed::{Key, Signed, key, read};
+use self::session::{Credentials, ReconfigSession, connect, load_credentials};
 use super::{
     conditions::{self, check},
     halt::Halt,
-    look::Look,
     run::Run,
     scale,
+    snapshot::Snapshot,
 };
 
 /// Promotes joining members to voters once they are synced.
-pub(super) async fn give(run: &mut Run<'_>) -> Result<(), Halt> {
-    let wish = Wish { myids: together(&run.progress.steps, run.at), to_vote: true };
-    let key = key(run).await?;
-    if !is_so(run, &key, &wish).await? {
-        run.until(0, |look| scale::all_joined(look, &wish.myids)).await?;
+pub(super) async fn promote(run: &mut Run<'_>) -> Result<(), Halt> {
+    let change = VoteChange { myids: batched_members(&run.progress.steps, run.step_index), should_vote: true };
+    let credentials = load_credentials(run).await?;
+    if !is_applied(run, &credentials, &change).await? {
+        run.wait_until(0, |snapshot| scale::all_joined(snapshot, &change.myids)).await?;
     }
-    change(run, &key, &wish).await
+    apply(run, &credentials, &change).await
 }
 
 /// Removes the members' votes. They run as non-voters until their pods are stopped. A leader among them hands over first.
-pub(super) async fn take(run: &mut Run<'_>) -> Result<(), Halt> {
-    let wish = Wish { myids: together(&run.progress.steps, run.at), to_vote: false };
-    let key = key(run).await?;
-    change(run, &key, &wish).await
+pub(super) async fn demote(run: &mut Run<'_>) -> Result<(), Halt> {
+    let change = VoteChange { myids: batched_members(&run.progress.steps, run.step_index), should_vote: false };
+    let credentials = load_credentials(run).await?;
+    apply(run, &credentials, &change).await
 }
 
 /// Removes any votes that these members still have, because their operator left them behind or they were restored after the plan's own
 /// step.
-pub(super) async fn take_left(run: &mut Run<'_>, myids: Vec<MyId>) -> Result<(), Halt> {
-    let key = key(run).await?;
-    change(run, &key, &Wish { myids, to_vote: false }).await
+pub(super) async fn demote_remaining(run: &mut Run<'_>, myids: Vec<MyId>) -> Result<(), Halt> {
+    let credentials = load_credentials(run).await?;
+    apply(run, &credentials, &VoteChange { myids, should_vote: false }).await
 }
 
 /// Returns the voters in the ensemble's committed configuration, which is world-readable.
-pub(super) async fn committed(run: &mut Run<'_>) -> Result<Vec<MyId>, Halt> {
+pub(super) async fn committed_voters(run: &mut Run<'_>) -> Result<Vec<MyId>, Halt> {
     loop {
-        match read(run, &Key::Nothing).await {
-            Ok(signed) => return Ok(signed.config.voters()),
-            Err(error) => look_later(run, error).await?,
+        match connect(run, &Credentials::Anonymous).await {
+            Ok(session) => return Ok(session.config.voters()),
+            Err(error) => wait_to_retry(run, error).await?,
         }
     }
 }
 
 /// The members to promote or demote.
-struct Wish {
+struct VoteChange {
     myids: Vec<MyId>,
-    to_vote: bool,
+    should_vote: bool,
 }
 
-impl Wish {
+impl VoteChange {
     fn is_met_by(&self, config: &EnsembleConfig) -> bool {
         let voters = config.voters();
-        self.myids.iter().all(|myid| voters.contains(myid) == self.to_vote)
+        self.myids.iter().all(|myid| voters.contains(myid) == self.should_vote)
     }
 
     /// Applies the outstanding part of the change in one `reconfig`.
     async fn write(&self, user: &SuperUser, config: &EnsembleConfig, ensemble: &str) -> Result<EnsembleConfig, ReconfigError> {
         let voters = config.voters();
-        let left: Vec<MyId> = self.myids.iter().copied().filter(|myid| voters.contains(myid) != self.to_vote).collect();
-        if !self.to_vote {
-            return user.remove_voters(&left, config.version).await;
+        let pending: Vec<MyId> = self.myids.iter().copied().filter(|myid| voters.contains(myid) != self.should_vote).collect();
+        if !self.should_vote {
+            return user.remove_voters(&pending, config.version).await;
         }
-        let lines: Option<Vec<String>> = left.iter().map(|myid| line(config, ensemble, *myid)).collect();
+        let lines: Option<Vec<String>> = pending.iter().map(|myid| server_line(config, ensemble, *myid)).collect();
         user.add_voters(&lines.ok_or(ReconfigError::NoConfig)?, config.version).await
     }
 }
 
 /// Returns the members of a step and of the directly following steps of the same kind. Plans from an earlier release have one step per
 /// vote.
-fn together(steps: &[StepRecord], at: usize) -> Vec<MyId> {
-    let gives = steps.get(at).and_then(|record| record.step.votes()).map(|(gives, _)| gives);
-    let same = steps.iter().skip(at).map_while(|record| record.step.votes().filter(|(kind, _)| Some(*kind) == gives));
-    same.flat_map(|(_, myids)| myids).collect()
+fn batched_members(steps: &[StepRecord], index: usize) -> Vec<MyId> {
+    let promotes = steps.get(index).and_then(|record| record.step.vote_change()).map(|(promotes, _)| promotes);
+    let same_kind = steps.iter().skip(index).map_while(|record| record.step.vote_change().filter(|(kind, _)| Some(*kind) == promotes));
+    same_kind.flat_map(|(_, myids)| myids).collect()
 }
 
 /// Returns whether the committed configuration already includes the change.
-async fn is_so(run: &mut Run<'_>, key: &Key, wish: &Wish) -> Result<bool, Halt> {
+async fn is_applied(run: &mut Run<'_>, credentials: &Credentials, change: &VoteChange) -> Result<bool, Halt> {
     loop {
-        match read(run, key).await {
-            Ok(signed) => return Ok(wish.is_met_by(&signed.config)),
-            Err(error) => look_later(run, error).await?,
+        match connect(run, credentials).await {
+            Ok(session) => return Ok(change.is_met_by(&session.config)),
+            Err(error) => wait_to_retry(run, error).await?,
         }
     }
 }
@@ -103,48 +103,48 @@ async fn is_so(run: &mut Run<'_>, key: &Key, wish: &Wish) -> Result<bool, Halt> 
 /// Applies the change if necessary, and waits until the members agree with it.
 ///
 /// Each round first reads the configuration, because the change may have been committed despite a lost response or a refusal.
-async fn change(run: &mut Run<'_>, key: &Key, wish: &Wish) -> Result<(), Halt> {
-    let (mut guarded, mut refused) = (false, None);
+async fn apply(run: &mut Run<'_>, credentials: &Credentials, change: &VoteChange) -> Result<(), Halt> {
+    let (mut guards_passed, mut last_error) = (false, None);
     let voters = loop {
-        let Signed { user, config, through } = match read(run, key).await {
-            Ok(signed) => signed,
+        let ReconfigSession { user, config, targets } = match connect(run, credentials).await {
+            Ok(session) => session,
             Err(error) => {
-                look_later(run, error).await?;
+                wait_to_retry(run, error).await?;
                 continue;
             }
         };
-        if wish.is_met_by(&config) {
-            run.keep(vec![view(&config, run)]).await?;
+        if change.is_met_by(&config) {
+            run.save_checks(vec![voting_view_check(&config, run)]).await?;
             break config.voters().len() as u16;
         }
-        match refused.take() {
-            Some(error) => look_later(run, error).await?,
+        match last_error.take() {
+            Some(error) => wait_to_retry(run, error).await?,
             // Don't hold the session during a possibly long wait. The next round reconnects and reads the configuration again.
-            None if !guarded => {
-                drop((user, through));
-                scale::pass(run).await?;
-                if wish.to_vote {
+            None if !guards_passed => {
+                drop((user, targets));
+                scale::await_guards(run).await?;
+                if change.should_vote {
                     // Waiting for the guards may have taken a long time.
-                    run.until(0, |look| scale::all_joined(look, &wish.myids)).await?;
+                    run.wait_until(0, |snapshot| scale::all_joined(snapshot, &change.myids)).await?;
                 }
-                guarded = true;
+                guards_passed = true;
             }
-            None => refused = wish.write(&user, &config, &run.name.name).await.err(),
+            None => last_error = change.write(&user, &config, &run.name.name).await.err(),
         }
     };
-    settle(run, wish, voters).await
+    await_agreement(run, change, voters).await
 }
 
 /// Waits until the members report the new voters, all synced under one leader.
-async fn settle(run: &mut Run<'_>, wish: &Wish, voters: u16) -> Result<(), Halt> {
-    run.until(0, |look: &Look| {
-        let votes = |myid: &MyId| look.member(*myid).is_some_and(menagerie_model::Member::votes);
-        let agrees = wish.myids.iter().all(|myid| votes(myid) == wish.to_vote);
-        let view = look.status.members.iter().filter(|member| member.votes()).map(|member| member.myid.to_string());
+async fn await_agreement(run: &mut Run<'_>, change: &VoteChange, voters: u16) -> Result<(), Halt> {
+    run.wait_until(0, |snapshot: &Snapshot| {
+        let votes = |myid: &MyId| snapshot.member(*myid).is_some_and(menagerie_model::Member::votes);
+        let agrees = change.myids.iter().all(|myid| votes(myid) == change.should_vote);
+        let view = snapshot.status.members.iter().filter(|member| member.votes()).map(|member| member.myid.to_string());
         vec![
-            check(Condition::VotingView, agrees, view.collect::<Vec<_>>().join(", "), look.at),
-            conditions::one_leader(look, voters),
-            conditions::synced(look),
+            check(Condition::VotingView, agrees, view.collect::<Vec<_>>().join(", "), snapshot.at),
+            conditions::one_leader(snapshot, voters),
+            conditions::synced(snapshot),
         ]
     })
     .await
@@ -152,23 +152,23 @@ async fn settle(run: &mut Run<'_>, wish: &Wish, voters: u16) -> Result<(), Halt>
 
 /// Waits briefly after a lost response or another client's concurrent `reconfig`. Fails the step if its deadline has passed or ZooKeeper
 /// refused.
-async fn look_later(run: &mut Run<'_>, error: ReconfigError) -> Result<(), Halt> {
-    let refused = || Halt::Failed(Trouble::ReconfigRefused { error: error.word().to_owned() });
-    if !error.passes() {
+async fn wait_to_retry(run: &mut Run<'_>, error: ReconfigError) -> Result<(), Halt> {
+    let refused = || Halt::Failed(FailureReason::ReconfigRefused { error: error.code().to_owned() });
+    if !error.is_retryable() {
         return Err(refused());
     }
-    run.in_time(Condition::VotingView).map_err(|late| if error.is_answer() { refused() } else { late })?;
+    run.check_deadline(Condition::VotingView).map_err(|timeout_error| if error.is_from_server() { refused() } else { timeout_error })?;
     tracing::info!(ensemble.name = %run.name, error = %error, "will read the configuration again");
-    run.pause().await
+    run.tick().await
 }
 
-fn view(config: &EnsembleConfig, run: &Run<'_>) -> Check {
+fn voting_view_check(config: &EnsembleConfig, run: &Run<'_>) -> Check {
     let voters: Vec<String> = config.voters().iter().map(ToString::to_string).collect();
     check(Condition::VotingView, true, voters.join(", "), run.services.clock.now())
 }
 
 /// Builds a joining member's `server.N` line from that of an existing member. Their hosts differ only in the pod name.
-fn line(config: &EnsembleConfig, ensemble: &str, myid: MyId) -> Option<String> {
+fn server_line(config: &EnsembleConfig, ensemble: &str, myid: MyId) -> Option<String> {
     let host = |myid: MyId| format!("{ensemble}-{}.", myid.saturating_sub(1));
     let rest = config.servers.iter().find_map(|server| server.address.strip_prefix(&host(server.myid)))?;
     let rest = rest.replacen(":observer", ":participant", 1);

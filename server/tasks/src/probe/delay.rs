@@ -5,27 +5,27 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// The minimum time between warnings.
-const AGAIN: Duration = Duration::from_secs(300);
+const WARNING_INTERVAL: Duration = Duration::from_secs(300);
 
 /// Decides when a delay is worth a warning.
-pub struct Delays {
-    tolerated: Duration,
+pub struct DelayMonitor {
+    threshold: Duration,
     warned_at: Option<Instant>,
 }
 
-impl Delays {
+impl DelayMonitor {
     /// Creates a monitor for the given poll interval.
     pub fn new(interval: Duration) -> Self {
-        Self { tolerated: (interval * 4).max(Duration::from_secs(5)), warned_at: None }
+        Self { threshold: (interval * 4).max(Duration::from_secs(5)), warned_at: None }
     }
 
     /// Returns whether to warn about this delay, and records the time if so.
-    pub fn is_news(&mut self, delay: Duration, now: Instant) -> bool {
-        let is_news = delay > self.tolerated && self.warned_at.is_none_or(|at| at + AGAIN <= now);
-        if is_news {
+    pub fn should_warn(&mut self, delay: Duration, now: Instant) -> bool {
+        let should_warn = delay > self.threshold && self.warned_at.is_none_or(|at| at + WARNING_INTERVAL <= now);
+        if should_warn {
             self.warned_at = Some(now);
         }
-        is_news
+        should_warn
     }
 }
 
@@ -35,8 +35,9 @@ mod tests {
 
     #[test]
     fn long_delay_warns_once_per_five_minutes() {
-        let (mut delays, began, seconds) = (Delays::new(Duration::from_secs(2)), Instant::now(), Duration::from_secs);
-        let told = [(0, 8), (1, 9), (2, 20), (300, 9), (301, 9)].map(|(at, delay)| delays.is_news(seconds(delay), began + seconds(at)));
-        assert_eq!(told, [false, true, false, false, true]);
+        let (mut delays, start, seconds) = (DelayMonitor::new(Duration::from_secs(2)), Instant::now(), Duration::from_secs);
+        let warnings =
+            [(0, 8), (1, 9), (2, 20), (300, 9), (301, 9)].map(|(at, delay)| delays.should_warn(seconds(delay), start + seconds(at)));
+        assert_eq!(warnings, [false, true, false, false, true]);
     }
 }

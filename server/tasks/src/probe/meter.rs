@@ -20,13 +20,13 @@ pub struct Meter {
 
 impl Meter {
     /// Counts a request on a new connection.
-    pub fn on<S>(&self, stream: S) -> Metered<'_, S> {
+    pub fn track_new<S>(&self, stream: S) -> Metered<'_, S> {
         self.connections.fetch_add(1, Relaxed);
-        self.again(stream)
+        self.track_reused(stream)
     }
 
     /// Counts another request on an existing connection.
-    pub fn again<S>(&self, stream: S) -> Metered<'_, S> {
+    pub fn track_reused<S>(&self, stream: S) -> Metered<'_, S> {
         self.requests.fetch_add(1, Relaxed);
         Metered { stream, meter: self }
     }

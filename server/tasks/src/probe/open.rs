@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use futures::{FutureExt, future::BoxFuture};
-use menagerie_core::observed::Answer;
-use menagerie_kubernetes::{Clusters, DoorError, MemberStream, Place};
+use menagerie_core::observed::ProbeOutcome;
+use menagerie_kubernetes::{Clusters, ConnectError, MemberStream, PodPort};
 use menagerie_model::EnsembleName;
 use rustls::ClientConfig;
 
@@ -12,19 +12,19 @@ use rustls::ClientConfig;
 pub type Stream = Box<dyn MemberStream>;
 
 /// Opens a stream to a pod's port in the named cluster.
-pub type Open = Arc<dyn Fn(String, Place) -> BoxFuture<'static, Result<Stream, DoorError>> + Send + Sync>;
+pub type Connector = Arc<dyn Fn(String, PodPort) -> BoxFuture<'static, Result<Stream, ConnectError>> + Send + Sync>;
 
 /// Returns the stored TLS certificates for an ensemble.
 pub type Certificates = Arc<dyn Fn(&EnsembleName) -> Option<Arc<ClientConfig>> + Send + Sync>;
 
 /// Returns a connector that uses each cluster's own transport.
-pub fn through(clusters: Clusters) -> Open {
-    Arc::new(move |cluster, place| {
+pub fn via_clusters(clusters: Clusters) -> Connector {
+    Arc::new(move |cluster, target| {
         let found = clusters.find(&cluster).cloned();
         async move {
             match found {
-                Some(cluster) => cluster.open(&place).await,
-                None => Err(DoorError::NoWay(format!("there is no cluster `{cluster}`"))),
+                Some(cluster) => cluster.open_stream(&target).await,
+                None => Err(ConnectError::NoRoute(format!("there is no cluster `{cluster}`"))),
             }
         }
         .boxed()
@@ -32,10 +32,10 @@ pub fn through(clusters: Clusters) -> Open {
 }
 
 /// Converts a connection error into a poll result.
-pub fn answer(error: DoorError) -> Answer {
+pub fn map_error(error: ConnectError) -> ProbeOutcome {
     match error {
-        DoorError::Refused => Answer::Refused,
-        DoorError::Silent => Answer::Silent,
-        DoorError::NoWay(cause) => Answer::NoWay(cause),
+        ConnectError::Refused => ProbeOutcome::Refused,
+        ConnectError::TimedOut => ProbeOutcome::TimedOut,
+        ConnectError::NoRoute(cause) => ProbeOutcome::NoRoute(cause),
     }
 }

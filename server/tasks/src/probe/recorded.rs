@@ -1,6 +1,6 @@
 //! Tests the findings for recorded responses of real members, using the production parsers and aggregation.
 
-use menagerie_core::observed::{Answer, Mode, Startup};
+use menagerie_core::observed::{Mode, ProbeOutcome, Startup};
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     EnsembleStatus, Health,
@@ -9,7 +9,7 @@ use menagerie_model::{
         member::Source,
     },
 };
-use menagerie_state::ensembles::{Example, ensemble};
+use menagerie_state::ensembles::{EnsembleFixture, ensemble};
 use menagerie_zookeeper::{mntr, srvr};
 
 const SRVR: &str = include_str!("../../../zookeeper/src/fixtures/3.9.4-leader.srvr.txt");
@@ -18,12 +18,12 @@ const SRVR_3_8: &str = include_str!("../../../zookeeper/src/fixtures/3.8.0-leade
 const MNTR_3_8: &str = include_str!("../../../zookeeper/src/fixtures/3.8.0-leader.mntr.txt");
 
 /// Builds three members that all report one leader's recorded values. `source` is the origin of the `mntr` response.
-fn three((srvr, mntr): (&str, &str), from: Source, startup: Startup) -> Example {
+fn three_members((srvr, mntr): (&str, &str), source: Source, startup: Startup) -> EnsembleFixture {
     let Ok(srvr::Reply::Serving(Mode::Leader, srvr)) = srvr::parse(srvr) else { panic!("{srvr}") };
     let Ok(mntr::Reply::Mntr(mntr)) = mntr::parse(mntr) else { panic!("{mntr}") };
     let modes = [(1, Mode::Leader), (2, Mode::Follower), (3, Mode::Follower)];
-    modes.into_iter().fold(ensemble("orders").voters(3).started(startup), |example, (myid, mode)| {
-        example.answers(myid, Answer::Serving { mode, srvr: srvr.clone() }).mntr(myid, (*mntr).clone(), from)
+    modes.into_iter().fold(ensemble("orders").voters(3).startup(startup), |example, (myid, mode)| {
+        example.responds(myid, ProbeOutcome::Serving { mode, srvr: srvr.clone() }).mntr(myid, (*mntr).clone(), source)
     })
 }
 
@@ -34,25 +34,25 @@ fn with_release(mut findings: Vec<Finding>) -> Vec<Finding> {
 }
 
 fn status(startup: Startup) -> EnsembleStatus {
-    three((SRVR, MNTR), Source::Mntr, startup).status()
+    three_members((SRVR, MNTR), Source::Mntr, startup).status()
 }
 
 #[test]
 fn heap_use_warns_above_third_and_degrades_above_half() {
     // 214 MiB of paths and data, and 57 MiB for 200,020 znodes.
-    let crowded = |heap_mb| vec![Finding::HeapCrowded { data_mb: 271, heap_mb }];
+    let crowded = |heap_mb| vec![Finding::HeapPressure { data_mb: 271, heap_mb }];
     for (heap_mb, health, findings) in [
-        (None, Health::Serves, vec![]),
-        (Some(815), Health::Serves, vec![]),
-        (Some(814), Health::Serves, crowded(814)),
-        (Some(542), Health::Serves, crowded(542)),
+        (None, Health::Healthy, vec![]),
+        (Some(815), Health::Healthy, vec![]),
+        (Some(814), Health::Healthy, crowded(814)),
+        (Some(542), Health::Healthy, crowded(542)),
         (Some(541), Health::Degraded, crowded(541)),
     ] {
         let status = status(Startup { heap_mb, ..Startup::default() });
-        assert_eq!((status.health, status.lacks_heap()), (health, health == Health::Degraded), "{heap_mb:?}");
+        assert_eq!((status.health, status.is_low_on_heap()), (health, health == Health::Degraded), "{heap_mb:?}");
         assert_eq!(status.findings, with_release(findings), "{heap_mb:?}");
-        let said = (ENGLISH.verdict)(&status, status.since);
-        assert_eq!(said.safe == "raise the heap in the pod template.", health == Health::Degraded, "{}", said.safe);
+        let verdict = (ENGLISH.verdict)(&status, status.since);
+        assert_eq!(verdict.advice == "raise the heap in the pod template.", health == Health::Degraded, "{}", verdict.advice);
     }
 }
 
@@ -61,12 +61,12 @@ fn epoch_end_is_reported_at_ninety_percent() {
     for (zxid, findings) in [
         ("0x100030d70", vec![]),
         ("0x1e6666666", vec![]),
-        ("0x1e6666667", vec![Finding::EpochEnds { percent: 90 }]),
-        ("0x1fffffff0", vec![Finding::EpochEnds { percent: 99 }]),
+        ("0x1e6666667", vec![Finding::ZxidRollover { percent: 90 }]),
+        ("0x1fffffff0", vec![Finding::ZxidRollover { percent: 99 }]),
     ] {
         let srvr = SRVR.replace("0x100030d70", zxid);
-        let status = three((&srvr, MNTR), Source::Mntr, Startup::default()).status();
-        assert_eq!((status.health, status.findings), (Health::Serves, with_release(findings)), "{zxid}");
+        let status = three_members((&srvr, MNTR), Source::Mntr, Startup::default()).status();
+        assert_eq!((status.health, status.findings), (Health::Healthy, with_release(findings)), "{zxid}");
     }
 }
 
@@ -74,22 +74,25 @@ fn epoch_end_is_reported_at_ninety_percent() {
 fn skipped_acls_are_reported_without_degrading() {
     for by in [SkippedBy::Operator, SkippedBy::Settings] {
         let status = status(Startup { acls_skipped: Some(by), ..Startup::default() });
-        assert_eq!((status.health, status.findings), (Health::Serves, with_release(vec![Finding::AclsSkipped { by }])));
+        assert_eq!((status.health, status.findings), (Health::Healthy, with_release(vec![Finding::AclsSkipped { by }])));
     }
 }
 
 #[test]
 fn open_snapshots_need_reachable_admin_server() {
-    let startup = |copies_open| Startup { copies_open, ..Startup::default() };
-    let is_named = |example: Example| {
+    let startup = |snapshots_open| Startup { snapshots_open, ..Startup::default() };
+    let is_reported = |example: EnsembleFixture| {
         let status = example.status();
-        assert_eq!(status.health, Health::Serves);
-        status.findings.contains(&Finding::CopiesOpen { port: 8080 })
+        assert_eq!(status.health, Health::Healthy);
+        status.findings.contains(&Finding::SnapshotsOpen { port: 8080 })
     };
     let (newer, older) = ((SRVR, MNTR), (SRVR_3_8, MNTR_3_8));
-    assert!(is_named(three(newer, Source::Mntr, startup(true))), "the AdminServer reported the voting view");
-    assert!(is_named(three(newer, Source::AdminServer, startup(true)).without_an_admin_server()), "the AdminServer reported the metrics");
-    assert!(!is_named(three(newer, Source::Mntr, startup(true)).without_an_admin_server()), "the AdminServer never responded");
-    assert!(!is_named(three(newer, Source::AdminServer, startup(false))), "the commands may be disabled");
-    assert!(!is_named(three(older, Source::AdminServer, startup(true))), "3.8 has no such commands");
+    assert!(is_reported(three_members(newer, Source::Mntr, startup(true))), "the AdminServer reported the voting view");
+    assert!(
+        is_reported(three_members(newer, Source::AdminServer, startup(true)).without_admin_server()),
+        "the AdminServer reported the metrics"
+    );
+    assert!(!is_reported(three_members(newer, Source::Mntr, startup(true)).without_admin_server()), "the AdminServer never responded");
+    assert!(!is_reported(three_members(newer, Source::AdminServer, startup(false))), "the commands may be disabled");
+    assert!(!is_reported(three_members(older, Source::AdminServer, startup(true))), "3.8 has no such commands");
 }

@@ -9,10 +9,10 @@ use menagerie_model::{
 
 use crate::support::{
     ensemble::TestEnsemble,
-    node::Refused,
-    operations::{ask, ended, read, serves, succeeded, until},
-    panel::{TestPanel, config, test_cluster},
+    node::RejectConnections,
+    operations::{assert_succeeded, get_operation, start_operation, wait_for_end, wait_until, wait_until_healthy},
     postgres::TestDatabase,
+    test_server::{TestServer, config, test_cluster},
     writer::Writer,
 };
 
@@ -20,29 +20,29 @@ use crate::support::{
 async fn restart_keeps_quorum_and_takes_leader_last() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    serves(services, &name).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    wait_until_healthy(services, &name).await;
     let before = ensemble.pod_uids().await;
     let writer = Writer::start(&ensemble.client_address().await).await;
 
-    let id = ask(services, &name, Intent::RESTART).await.expect("the plan is not blocked");
-    let leader_planned = leader_of(services, &name);
-    let watched = tokio::spawn(fewest_serving(panel.panel.services.clone(), name.clone()));
-    let operation = ended(services, &id, 180).await;
-    assert!(!watched.is_finished(), "{:?}", watched.await);
-    watched.abort();
-    succeeded(&operation);
+    let id = start_operation(services, &name, Intent::RESTART).await.expect("the plan is not blocked");
+    let leader = leader_id(services, &name);
+    let monitor = tokio::spawn(assert_two_pods_stay_ready(server.app.services.clone(), name.clone()));
+    let operation = wait_for_end(services, &id, 180).await;
+    assert!(!monitor.is_finished(), "{:?}", monitor.await);
+    monitor.abort();
+    assert_succeeded(&operation);
 
-    let order: Vec<(MyId, bool)> = operation.steps.iter().filter_map(|record| restarted(&record.step)).collect();
+    let order: Vec<(MyId, bool)> = operation.steps.iter().filter_map(|record| restart_target(&record.step)).collect();
     assert_eq!(order.len(), 3);
-    assert_eq!(order[2], (leader_planned, true), "the leader restarts last");
+    assert_eq!(order[2], (leader, true), "the leader restarts last");
     let after = ensemble.pod_uids().await;
     assert!(before.iter().all(|uid| !after.contains(uid)), "every pod was replaced");
     assert_eq!(operation.elections, 1, "one election, for the leader");
     assert_eq!(writer.sessions(), 1, "the client kept its session");
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
-    assert_eq!(read(services, &id).await.row.done, operation.row.steps);
+    assert_eq!(get_operation(services, &id).await.row.done, operation.row.steps);
 }
 
 /// A follower that cannot reach the leader responds but doesn't serve. Its new pod has a different IP, which is not blocked.
@@ -50,39 +50,39 @@ async fn restart_keeps_quorum_and_takes_leader_last() {
 async fn restart_heals_non_serving_member_first() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    serves(services, &name).await;
-    let members = || services.present.board.find(&name).expect("the ensemble is known").status.members.clone();
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    wait_until_healthy(services, &name).await;
+    let members = || services.state.statuses.find(&name).expect("the ensemble is known").status.members.clone();
     let follower = members().into_iter().find(|member| member.state == MemberState::Follower).expect("a follower");
-    let _cut = Refused::to(follower.facts.and_then(|facts| facts.ip).as_deref().expect("a pod IP"), 2888);
+    let _partition = RejectConnections::new(follower.facts.and_then(|facts| facts.ip).as_deref().expect("a pod IP"), 2888);
     let state = || members().into_iter().find(|member| member.myid == follower.myid).map(|member| member.state);
-    until("the follower does not serve", 60, async || state() == Some(MemberState::NotServing)).await;
+    wait_until("the follower does not serve", 60, async || state() == Some(MemberState::NotServing)).await;
 
-    let id = ask(services, &name, Intent::RESTART).await.expect("a restart may heal it");
-    let operation = ended(services, &id, 180).await;
-    succeeded(&operation);
-    let first = operation.steps.iter().find_map(|record| restarted(&record.step)).expect("members were restarted");
+    let id = start_operation(services, &name, Intent::RESTART).await.expect("a restart may heal it");
+    let operation = wait_for_end(services, &id, 180).await;
+    assert_succeeded(&operation);
+    let first = operation.steps.iter().find_map(|record| restart_target(&record.step)).expect("members were restarted");
     assert_eq!(first, (follower.myid, false));
-    serves(services, &name).await;
+    wait_until_healthy(services, &name).await;
 }
 
-fn restarted(step: &Step) -> Option<(MyId, bool)> {
+fn restart_target(step: &Step) -> Option<(MyId, bool)> {
     match step {
-        Step::RestartMember { myid, leads, .. } => Some((*myid, *leads)),
+        Step::RestartMember { myid, leads: is_leader, .. } => Some((*myid, *is_leader)),
         _ => None,
     }
 }
 
-fn leader_of(services: &menagerie_service::Services, name: &menagerie_model::EnsembleName) -> MyId {
-    let status = services.present.board.find(name).expect("the ensemble is known").status;
+fn leader_id(services: &menagerie_service::Services, name: &menagerie_model::EnsembleName) -> MyId {
+    let status = services.state.statuses.find(name).expect("the ensemble is known").status;
     status.members[usize::from(status.leader.expect("it has a leader"))].myid
 }
 
 /// Panics if fewer than two of the three pods are ever Ready.
-async fn fewest_serving(services: std::sync::Arc<menagerie_service::Services>, name: menagerie_model::EnsembleName) {
+async fn assert_two_pods_stay_ready(services: std::sync::Arc<menagerie_service::Services>, name: menagerie_model::EnsembleName) {
     loop {
-        let status = services.present.board.find(&name).expect("the ensemble is known").status;
+        let status = services.state.statuses.find(&name).expect("the ensemble is known").status;
         let ready =
             status.members.iter().filter(|member| member.facts.as_ref().is_some_and(|facts| facts.ready && !facts.terminating)).count();
         assert!(ready >= 2, "{ready} pods are ready");

@@ -5,19 +5,19 @@ use std::collections::BTreeSet;
 use menagerie_model::access::Verb;
 use serde_json::{Value, json};
 
-use super::{Needs, REST};
+use super::{REST_OPERATIONS, Requirement};
 use crate::{
     rest_document::operations,
     support::{
         kazoo::kazoo,
         members::Members,
-        panel::{known, signed_in},
-        people::program,
+        test_server::{shared_ensemble_path, signed_in},
+        users::api_client,
     },
 };
 
 /// Each operation on a znode, with its query or body for the znode `{p}`.
-const ON_A_ZNODE: &[(&str, &str)] = &[
+const ZNODE_OPERATIONS: &[(&str, &str)] = &[
     ("getZnode", "path={p}"),
     ("listChildren", "path={p}"),
     ("compareZnodes", "path={own}&other={p}"),
@@ -43,67 +43,69 @@ const ON_A_ZNODE: &[(&str, &str)] = &[
 
 #[tokio::test(flavor = "multi_thread")]
 async fn path_scoped_role_applies_only_to_its_subtree() {
-    let mut expected: BTreeSet<&str> = REST
+    let mut expected: BTreeSet<&str> = REST_OPERATIONS
         .iter()
-        .filter(|(_, needs, _)| matches!(needs, Needs::On(Verb::ZnodeRead | Verb::ZnodeWrite | Verb::ZnodeDelete)))
+        .filter(|(_, requirement, _)| {
+            matches!(requirement, Requirement::OnEnsemble(Verb::ZnodeRead | Verb::ZnodeWrite | Verb::ZnodeDelete))
+        })
         .map(|row| row.0)
         .collect();
     expected.retain(|id| !["listClients", "undoZnodeChange"].contains(id));
-    assert_eq!(ON_A_ZNODE.iter().map(|row| row.0).collect::<BTreeSet<_>>(), expected, "add the new operation above");
+    assert_eq!(ZNODE_OPERATIONS.iter().map(|row| row.0).collect::<BTreeSet<_>>(), expected, "add the new operation above");
 
-    let (panel, _database) = signed_in().await;
-    let address = known(&panel).await;
-    let server = Members::shared().await.addresses[0].to_string();
+    let (server, _database) = signed_in().await;
+    let ensemble_url = shared_ensemble_path(&server).await;
+    let zk_address = Members::shared().await.addresses[0].to_string();
     // One path is a string prefix of the other.
     let own = format!("/team-{:08x}", rand::random::<u32>());
     let other = format!("{own}-other");
     for root in [&own, &other] {
-        kazoo(&server, root, &["for name in ['a', 'b', 'c', 'queue/item']: zk.create(f'{root}/{name}', makepath=True)"]).await;
+        kazoo(&zk_address, root, &["for name in ['a', 'b', 'c', 'queue/item']: zk.create(f'{root}/{name}', makepath=True)"]).await;
     }
-    let everywhere = program(&panel, "editor", "*").await;
+    let global_editor = api_client(&server, "editor", "*").await;
     let (status, change) =
-        everywhere.post(&format!("{address}/znode/create"), &json!({ "path": format!("{other}/new"), "reason": "x" })).await;
+        global_editor.post(&format!("{ensemble_url}/znode/create"), &json!({ "path": format!("{other}/new"), "reason": "x" })).await;
     assert_eq!(status, 200, "{change}");
     let read_other = ["result = [repr(zk.get(root + below)) for below in ['', '/a', '/queue']]"];
-    let before = kazoo(&server, &other, &read_other).await;
+    let before = kazoo(&zk_address, &other, &read_other).await;
 
-    let editor = program(&panel, "editor", &format!("{}:{own}", address.trim_start_matches("/ensembles/"))).await;
+    let editor = api_client(&server, "editor", &format!("{}:{own}", ensemble_url.trim_start_matches("/ensembles/"))).await;
     let documented = operations();
-    for (id, input) in ON_A_ZNODE {
+    for (id, input) in ZNODE_OPERATIONS {
         let operation = documented.iter().find(|operation| operation.id == *id).unwrap();
-        let url = operation.path.replacen("/ensembles/nothing/nothing/nothing", &address, 1);
+        let url = operation.path.replacen("/ensembles/nothing/nothing/nothing", &ensemble_url, 1);
         for (path, expected) in [(&other, 404), (&own, 200)] {
             let input = input.replace("{p}", path).replace("{own}", &own);
             let request = match operation.method.as_str() {
-                "GET" => editor.ask("GET", &format!("{url}?{input}")),
-                method => editor.ask(method, &url).header("content-type", "application/json").body(input.clone()),
+                "GET" => editor.request("GET", &format!("{url}?{input}")),
+                method => editor.request(method, &url).header("content-type", "application/json").body(input.clone()),
             };
-            let answer = request.send().await.unwrap();
-            let status = answer.status();
-            assert_eq!(status, expected, "{id} {input}: {}", answer.text().await.unwrap());
+            let response = request.send().await.unwrap();
+            let status = response.status();
+            assert_eq!(status, expected, "{id} {input}: {}", response.text().await.unwrap());
         }
     }
-    assert_eq!(editor.post(&format!("{address}/znode/undo"), &json!({ "number": change["number"] })).await.0, 404);
-    assert_eq!(kazoo(&server, &other, &read_other).await, before);
+    assert_eq!(editor.post(&format!("{ensemble_url}/znode/undo"), &json!({ "number": change["number"] })).await.0, 404);
+    assert_eq!(kazoo(&zk_address, &other, &read_other).await, before);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn removing_mute_or_threshold_needs_configure_on_scope() {
-    let (panel, _database) = signed_in().await;
-    let owner = program(&panel, "admin", "test/shop").await;
-    let strangers = [program(&panel, "viewer", "test/shop").await, program(&panel, "admin", "test/lab").await];
+    let (server, _database) = signed_in().await;
+    let owner = api_client(&server, "admin", "test/shop").await;
+    let outsiders = [api_client(&server, "viewer", "test/shop").await, api_client(&server, "admin", "test/lab").await];
     let settings: [(&str, Value); 2] = [
         ("/alert-mutes", json!({ "scope": "test/shop", "hours": 1, "reason": "x" })),
         ("/alert-thresholds", json!({ "scope": "test/shop", "rule": "latency", "limit": 100 })),
     ];
-    for (list, setting) in settings {
-        let (status, created) = owner.post(list, &setting).await;
+    for (list_url, setting) in settings {
+        let (status, created) = owner.post(list_url, &setting).await;
         assert_eq!(status, 201, "{created}");
-        let address = format!("{list}/{}", created["id"].as_str().unwrap());
-        for stranger in &strangers {
-            let status = stranger.ask("DELETE", &address).send().await.unwrap().status().as_u16();
-            assert!([403, 404].contains(&status), "{address}: {status}");
+        let url = format!("{list_url}/{}", created["id"].as_str().unwrap());
+        for outsider in &outsiders {
+            let status = outsider.request("DELETE", &url).send().await.unwrap().status().as_u16();
+            assert!([403, 404].contains(&status), "{url}: {status}");
         }
-        assert_eq!(owner.ask("DELETE", &address).send().await.unwrap().status(), 204);
+        assert_eq!(owner.request("DELETE", &url).send().await.unwrap().status(), 204);
     }
 }

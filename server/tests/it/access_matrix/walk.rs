@@ -9,68 +9,67 @@ use menagerie_model::{
     plan::Intent,
 };
 use reqwest::Response;
-use server::http::ui::addresses;
+use server::http::ui::page_routes;
 
 use super::{
-    DECIDED,
-    Needs::{self, Nothing, On, OnCluster, Somewhere, Whole},
-    REST,
+    REST_OPERATIONS, ROUTES,
+    Requirement::{self, Anywhere, Global, OnCluster, OnEnsemble, SignedIn},
 };
 use crate::{
-    rest_document::{Operation, operations as operations_of_the_document},
+    rest_document::{Operation, operations as documented_operations},
     support::{
         members::Members,
-        operations::{self, serves},
-        panel::{TestPanel, config, test_cluster},
-        people::{Program, Somebody, program, somebody},
+        operations::{self, wait_until_healthy},
         postgres::TestDatabase,
+        test_server::{TestServer, config, test_cluster},
+        users::{ApiClient, TestUser, api_client, signed_in_user},
     },
 };
 
 /// An access decision as the client sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Seen {
+enum Outcome {
     Allowed,
     Forbidden,
     Hidden,
 }
 
-impl Needs {
+impl Requirement {
     /// Returns the expected outcome for a role bound to one namespace. `role` is `None` for a user without any role.
-    fn expected(self, role: Option<Role>, inside: bool) -> Seen {
-        let gives = |verb| role.is_some_and(|role| role.may(verb));
-        let refused = |allowed| if allowed { Seen::Allowed } else { Seen::Forbidden };
+    fn expected(self, role: Option<Role>, is_inside: bool) -> Outcome {
+        let grants = |verb| role.is_some_and(|role| role.may(verb));
+        let allowed_if = |allowed| if allowed { Outcome::Allowed } else { Outcome::Forbidden };
         match self {
-            Nothing => Seen::Allowed,
-            Somewhere(verb) => refused(gives(verb)),
-            Whole | OnCluster(_) => Seen::Forbidden,
-            On(Verb::Create) => refused(inside && gives(Verb::Create)),
-            On(_) if !inside || role.is_none() => Seen::Hidden,
-            On(verb) => refused(gives(verb)),
+            SignedIn => Outcome::Allowed,
+            Anywhere(verb) => allowed_if(grants(verb)),
+            Global | OnCluster(_) => Outcome::Forbidden,
+            OnEnsemble(Verb::Create) => allowed_if(is_inside && grants(Verb::Create)),
+            OnEnsemble(_) if !is_inside || role.is_none() => Outcome::Hidden,
+            OnEnsemble(verb) => allowed_if(grants(verb)),
         }
     }
 }
 
 /// Classifies a response by its status or, for a form, by the problem in its redirect URL.
-fn seen(answer: &Response) -> Seen {
-    let back = TestPanel::leads_to(answer);
-    match answer.status().as_u16() {
-        403 => Seen::Forbidden,
-        404 => Seen::Hidden,
-        303 if back.contains("problem=forbidden") => Seen::Forbidden,
-        303 if back.contains("problem=no_ensemble") || back.contains("problem=no_operation") => Seen::Hidden,
-        _ => Seen::Allowed,
+fn classify(response: &Response) -> Outcome {
+    let redirect = TestServer::location(response);
+    match response.status().as_u16() {
+        403 => Outcome::Forbidden,
+        404 => Outcome::Hidden,
+        303 if redirect.contains("problem=forbidden") => Outcome::Forbidden,
+        303 if redirect.contains("problem=no_ensemble") || redirect.contains("problem=no_operation") => Outcome::Hidden,
+        _ => Outcome::Allowed,
     }
 }
 
 /// Values for the placeholders in a URL.
-struct Place<'a> {
+struct Placeholders<'a> {
     namespace: &'a str,
     operation: &'a OperationId,
     admin: &'a str,
 }
 
-impl Place<'_> {
+impl Placeholders<'_> {
     fn fill(&self, path: &str) -> String {
         let namespace = self.namespace;
         let name = format!("name%5Bcluster%5D=test&name%5Bnamespace%5D={namespace}&name%5Bname%5D=zk");
@@ -83,15 +82,15 @@ impl Place<'_> {
     }
 }
 
-async fn ask(who: &Somebody, method: &str, path: &str, place: &Place<'_>) -> Response {
+async fn request_route(user: &TestUser, method: &str, path: &str, target: &Placeholders<'_>) -> Response {
     match method {
-        "GET" => who.get(&place.fill(path)).await,
-        _ => who.post(&place.fill(path), &[("cluster", "test"), ("namespace", place.namespace), ("name", "zk-new"), ("to", "3")]).await,
+        "GET" => user.get(&target.fill(path)).await,
+        _ => user.post(&target.fill(path), &[("cluster", "test"), ("namespace", target.namespace), ("name", "zk-new"), ("to", "3")]).await,
     }
 }
 
-async fn ask_rest(who: &Program, operation: &Operation, body: &str, place: &Place<'_>) -> Response {
-    let named = [
+async fn request_rest(client: &ApiClient, operation: &Operation, body: &str, target: &Placeholders<'_>) -> Response {
+    let replacement = [
         ("/ensembles/nothing/nothing/nothing", "/ensembles/{e}"),
         ("/clusters/nothing/packages/nothing/nothing", "/clusters/test/packages/nothing/remove"),
         ("/clusters/nothing/packages", "/clusters/test/packages"),
@@ -101,21 +100,21 @@ async fn ask_rest(who: &Program, operation: &Operation, body: &str, place: &Plac
         ("/operations/nothing", "/operations/{o}"),
         ("/people/nothing", "/people/{admin}"),
     ];
-    let path = named.iter().fold(operation.path.clone(), |path, (nothing, named)| path.replacen(nothing, named, 1));
-    let dry = if ["createEnsemble", "scaleEnsemble", "restartEnsemble", "upgradeEnsemble"].contains(&operation.id.as_str()) {
+    let path = replacement.iter().fold(operation.path.clone(), |path, (pattern, replacement)| path.replacen(pattern, replacement, 1));
+    let dry_run = if ["createEnsemble", "scaleEnsemble", "restartEnsemble", "upgradeEnsemble"].contains(&operation.id.as_str()) {
         "?dryRun=true"
     } else {
         ""
     };
-    let request = who.ask(&operation.method, &format!("{}{dry}", place.fill(&path)));
+    let request = client.request(&operation.method, &format!("{}{dry_run}", target.fill(&path)));
     match body {
         "" => request.send().await.unwrap(),
-        body => request.header("content-type", "application/json").body(body.replace("{ns}", place.namespace)).send().await.unwrap(),
+        body => request.header("content-type", "application/json").body(body.replace("{ns}", target.namespace)).send().await.unwrap(),
     }
 }
 
 /// Returns the method and path with every parameter replaced by `x`, so that routes can be compared.
-fn shape(method: &str, path: &str) -> String {
+fn normalize_route(method: &str, path: &str) -> String {
     let path = path.split('?').next().unwrap_or_default().replace("{e}", "x/x/x");
     let parts = path.split('/').map(|part| {
         if part.starts_with(['{', ':']) || ["nothing", "pause", "test", "remove", "hide", "write", "1"].contains(&part) {
@@ -139,9 +138,9 @@ fn routes() -> impl Iterator<Item = (String, String)> {
 
 #[test]
 fn matrix_lists_every_route() {
-    let pages = addresses().iter().map(|route| ("GET".to_owned(), route.path().to_owned()));
-    let calls = server_fn_paths().map(|(path, method)| (method.to_string(), path.to_owned()));
-    let open = [
+    let pages = page_routes().iter().map(|route| ("GET".to_owned(), route.path().to_owned()));
+    let server_fns = server_fn_paths().map(|(path, method)| (method.to_string(), path.to_owned()));
+    let public = [
         "/login",
         "/logout",
         "/language",
@@ -153,26 +152,26 @@ fn matrix_lists_every_route() {
         "/login/company/back",
         "/login/company/leave",
     ];
-    let known: BTreeSet<String> = routes()
+    let actual: BTreeSet<String> = routes()
         .chain(pages)
-        .chain(calls)
-        .filter(|(_, path)| !open.contains(&path.as_str()))
-        .map(|(method, path)| shape(&method, &path))
+        .chain(server_fns)
+        .filter(|(_, path)| !public.contains(&path.as_str()))
+        .map(|(method, path)| normalize_route(&method, &path))
         .collect();
-    let decided: BTreeSet<String> = DECIDED.iter().map(|(method, path, _)| shape(method, path)).collect();
-    assert_eq!(decided, known, "add the new route and its requirement to access_matrix.rs");
-    let known: BTreeSet<String> = operations_of_the_document().into_iter().map(|operation| operation.id).collect();
-    let decided: BTreeSet<String> = REST.iter().map(|(id, ..)| id.to_string()).collect();
-    assert_eq!(decided, known, "add the new operation and its requirement to access_matrix.rs");
+    let listed: BTreeSet<String> = ROUTES.iter().map(|(method, path, _)| normalize_route(method, path)).collect();
+    assert_eq!(listed, actual, "add the new route and its requirement to access_matrix.rs");
+    let actual: BTreeSet<String> = documented_operations().into_iter().map(|operation| operation.id).collect();
+    let listed: BTreeSet<String> = REST_OPERATIONS.iter().map(|(id, ..)| id.to_string()).collect();
+    assert_eq!(listed, actual, "add the new operation and its requirement to access_matrix.rs");
 }
 
 /// Runs a restart of the single-member ensemble to its end, and returns the operation's ID.
-async fn restarted(panel: &TestPanel, namespace: &str) -> OperationId {
-    let (services, name) = (&panel.panel.services, EnsembleName::new("test", namespace, "zk"));
-    serves(services, &name).await;
-    let id = operations::ask(services, &name, Intent::RESTART).await.unwrap();
-    operations::ended(services, &id, 120).await;
-    serves(services, &name).await;
+async fn run_restart(server: &TestServer, namespace: &str) -> OperationId {
+    let (services, name) = (&server.app.services, EnsembleName::new("test", namespace, "zk"));
+    wait_until_healthy(services, &name).await;
+    let id = operations::start_operation(services, &name, Intent::RESTART).await.unwrap();
+    operations::wait_for_end(services, &id, 120).await;
+    wait_until_healthy(services, &name).await;
     id
 }
 
@@ -180,14 +179,14 @@ async fn restarted(panel: &TestPanel, namespace: &str) -> OperationId {
 async fn every_role_gets_expected_outcome_on_every_route() {
     let (inside, outside) = tokio::join!(Members::start("inside", 1, "3.9.4"), Members::start("outside", 1, "3.9.4"));
     let database = TestDatabase::new().await;
-    let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
-    panel.sign_in().await;
-    panel
-        .until("both ensembles are known", async || {
-            panel
-                .panel
+    let server = TestServer::start(config(&database.url(), vec![test_cluster()])).await;
+    server.sign_in().await;
+    server
+        .wait_until("both ensembles are known", async || {
+            server
+                .app
                 .services
-                .present
+                .state
                 .names()
                 .iter()
                 .filter(|name| [&inside.namespace, &outside.namespace].contains(&&name.namespace))
@@ -196,67 +195,76 @@ async fn every_role_gets_expected_outcome_on_every_route() {
         })
         .await;
     let scope = format!("test/{}", inside.namespace);
-    let (ours, theirs) = tokio::join!(restarted(&panel, &inside.namespace), restarted(&panel, &outside.namespace));
-    let people = panel.panel.services.list_people(&operations::admin(), &Default::default()).await.unwrap();
-    let admin = people.rows[0].id.0.as_str();
-    let places = [
-        (Place { namespace: &inside.namespace, operation: &ours, admin }, true),
-        (Place { namespace: &outside.namespace, operation: &theirs, admin }, false),
+    let (inside_operation, outside_operation) =
+        tokio::join!(run_restart(&server, &inside.namespace), run_restart(&server, &outside.namespace));
+    let users = server.app.services.list_users(&operations::admin(), &Default::default()).await.unwrap();
+    let admin = users.rows[0].id.0.as_str();
+    let targets = [
+        (Placeholders { namespace: &inside.namespace, operation: &inside_operation, admin }, true),
+        (Placeholders { namespace: &outside.namespace, operation: &outside_operation, admin }, false),
     ];
-    let rest = operations_of_the_document();
-    let (mut cells, mut wrong) = (0, Vec::new());
+    let rest_operations = documented_operations();
+    let (mut cells, mut mismatches) = (0, Vec::new());
     for role in [None].into_iter().chain(Role::ALL.map(Some)) {
-        let word = role.map_or("", Role::key);
-        let mut judge = |what: String, answer: &Response, needs: Needs, expected: Seen| {
+        let role_key = role.map_or("", Role::key);
+        let mut check = |label: String, response: &Response, requirement: Requirement, expected: Outcome| {
             cells += 1;
             // The ID `nothing` doesn't exist, so even an authorized caller gets a 404.
-            let is_missing = what.contains("revokeStatusLink") && expected == Seen::Allowed;
-            let found =
-                if (matches!(needs, On(_)) && !is_missing) || seen(answer) == Seen::Forbidden { seen(answer) } else { Seen::Allowed };
-            if found != expected || answer.status().is_server_error() {
-                wrong.push(format!("{word:?} {what}: {}, {found:?} instead of {expected:?}", answer.status()));
+            let is_missing = label.contains("revokeStatusLink") && expected == Outcome::Allowed;
+            let actual = if (matches!(requirement, OnEnsemble(_)) && !is_missing) || classify(response) == Outcome::Forbidden {
+                classify(response)
+            } else {
+                Outcome::Allowed
+            };
+            if actual != expected || response.status().is_server_error() {
+                mismatches.push(format!("{role_key:?} {label}: {}, {actual:?} instead of {expected:?}", response.status()));
             }
         };
-        let who = somebody(&panel, &format!("some {word}"), word, &scope).await;
-        for (method, path, needs) in DECIDED {
-            for (place, is_inside) in &places {
-                let answer = ask(&who, method, path, place).await;
-                judge(format!("{method} {path} inside={is_inside}"), &answer, *needs, needs.expected(role, *is_inside));
+        let user = signed_in_user(&server, &format!("some {role_key}"), role_key, &scope).await;
+        for (method, path, requirement) in ROUTES {
+            for (target, is_inside) in &targets {
+                let response = request_route(&user, method, path, target).await;
+                check(format!("{method} {path} inside={is_inside}"), &response, *requirement, requirement.expected(role, *is_inside));
             }
         }
-        let of_cluster = somebody(&panel, &format!("{word} of the cluster"), word, "test").await;
-        for (method, path, needs) in DECIDED {
-            let OnCluster(verb) = needs else { continue };
-            let gives = role.is_some_and(|role| role.may(*verb));
-            let answer = ask(&of_cluster, method, path, &places[0].0).await;
-            judge(format!("{method} {path} on the cluster"), &answer, *needs, if gives { Seen::Allowed } else { Seen::Forbidden });
+        let cluster_user = signed_in_user(&server, &format!("{role_key} of the cluster"), role_key, "test").await;
+        for (method, path, requirement) in ROUTES {
+            let OnCluster(verb) = requirement else { continue };
+            let grants = role.is_some_and(|role| role.may(*verb));
+            let response = request_route(&cluster_user, method, path, &targets[0].0).await;
+            check(
+                format!("{method} {path} on the cluster"),
+                &response,
+                *requirement,
+                if grants { Outcome::Allowed } else { Outcome::Forbidden },
+            );
         }
         if role.is_none() {
             continue; // A token always has a role, so a user without one has no use for it.
         }
-        let program = program(&panel, word, &scope).await;
-        for (id, needs, body) in REST {
-            let operation = rest.iter().find(|operation| operation.id == *id).unwrap();
-            for (place, is_inside) in &places {
-                let answer = ask_rest(&program, operation, body, place).await;
+        let client = api_client(&server, role_key, &scope).await;
+        for (id, requirement, body) in REST_OPERATIONS {
+            let operation = rest_operations.iter().find(|operation| operation.id == *id).unwrap();
+            for (target, is_inside) in &targets {
+                let response = request_rest(&client, operation, body, target).await;
                 // A scope in the request body is authorized separately.
-                let expected = match needs.expected(role, *is_inside) {
-                    Seen::Allowed
+                let expected = match requirement.expected(role, *is_inside) {
+                    Outcome::Allowed
                         if ["bindRole", "addGroupRule", "addCredential", "muteAlerts", "setThreshold"].contains(id) && !is_inside =>
                     {
-                        Seen::Forbidden
+                        Outcome::Forbidden
                     }
                     expected => expected,
                 };
-                judge(format!("REST {id} inside={is_inside}"), &answer, *needs, expected);
+                check(format!("REST {id} inside={is_inside}"), &response, *requirement, expected);
             }
         }
     }
-    assert!(wrong.is_empty(), "{} of {cells} cells:\n{}", wrong.len(), wrong.join("\n"));
-    let of_clusters = DECIDED.iter().filter(|(.., needs)| matches!(needs, OnCluster(_))).count();
+    assert!(mismatches.is_empty(), "{} of {cells} cells:\n{}", mismatches.len(), mismatches.join("\n"));
+    let cluster_routes = ROUTES.iter().filter(|(.., requirement)| matches!(requirement, OnCluster(_))).count();
     let roles = Role::ALL.len();
-    assert_eq!(cells, (roles + 1) * (2 * DECIDED.len() + of_clusters) + roles * 2 * REST.len());
+    assert_eq!(cells, (roles + 1) * (2 * ROUTES.len() + cluster_routes) + roles * 2 * REST_OPERATIONS.len());
     println!("{cells} cells");
-    inside.end().await;
-    outside.end().await;
+    inside.remove().await;
+    outside.remove().await;
 }

@@ -9,85 +9,86 @@ use super::*;
 use crate::support::{
     actor,
     kazoo::kazoo,
-    people::{Program, somebody},
+    users::{ApiClient, signed_in_user},
 };
 
 /// An ensemble that is backed up only on request, keeping one backup.
 struct Source {
     ensemble: TestEnsemble,
-    panel: TestPanel,
-    admin: Program,
+    server: TestServer,
+    admin: ApiClient,
     folder: TempDir,
     database: TestDatabase,
 }
 
 impl Source {
-    async fn with(tree: &[&str], shape: &Shape) -> Self {
+    async fn start(tree: &[&str], shape: &EnsembleOptions) -> Self {
         let (database, folder) = (TestDatabase::new().await, tempfile::tempdir().unwrap());
-        let ensemble = TestEnsemble::shaped(&test_cluster(), 1, shape).await;
+        let ensemble = TestEnsemble::with_options(&test_cluster(), 1, shape).await;
         let mut config = config(&database.url(), vec![test_cluster()]);
         let ensembles = vec![ensemble.name().to_string().parse().unwrap()];
         config.backup =
             BackupConfig { folder: Some(folder.path().into()), keep: 1, every_hours: u16::MAX, ensembles, ..BackupConfig::default() };
-        let panel = TestPanel::start(config).await;
-        panel.sign_in().await;
-        serves(&panel.panel.services, &ensemble.name()).await;
+        let server = TestServer::start(config).await;
+        server.sign_in().await;
+        wait_until_healthy(&server.app.services, &ensemble.name()).await;
         kazoo(&ensemble.client_address().await, "/", tree).await;
-        let admin = program(&panel, "admin", "*").await;
-        Self { ensemble, panel, admin, folder, database }
+        let admin = api_client(&server, "admin", "*").await;
+        Self { ensemble, server, admin, folder, database }
     }
 
-    fn address(&self) -> String {
+    fn backups_url(&self) -> String {
         format!("/ensembles/{}/backups", self.ensemble.name())
     }
 
     async fn backups(&self) -> Vec<Value> {
-        self.admin.get(&self.address()).await.1["items"].as_array().unwrap().clone()
+        self.admin.get(&self.backups_url()).await.1["items"].as_array().unwrap().clone()
     }
 
     async fn back_up(&self) -> Value {
-        until("a backup begins", 120, async || self.admin.post(&self.address(), &json!({})).await.0 == 201).await;
-        until("the backup ends", 120, async || self.backups().await[0]["state"] != "running").await;
+        wait_until("a backup begins", 120, async || self.admin.post(&self.backups_url(), &json!({})).await.0 == 201).await;
+        wait_until("the backup ends", 120, async || self.backups().await[0]["state"] != "running").await;
         self.backups().await.remove(0)
     }
 
-    async fn command(&self, verb: &str, arguments: &[&str]) -> (i32, String) {
+    async fn run_cli(&self, verb: &str, arguments: &[&str]) -> (i32, String) {
         let name = self.ensemble.name().to_string();
-        Shell::new(&self.panel.url, &self.admin.secret).says(&[&["znodes", verb, &name], arguments].concat()).await
+        Shell::new(&self.server.url, &self.admin.secret).run(&[&["znodes", verb, &name], arguments].concat()).await
     }
 
     /// Starts an empty ensemble, and returns it with its name.
-    async fn target(&self) -> (TestEnsemble, String) {
+    async fn start_target(&self) -> (TestEnsemble, String) {
         let target = TestEnsemble::plain(&test_cluster(), 1).await;
-        serves(&self.panel.panel.services, &target.name()).await;
+        wait_until_healthy(&self.server.app.services, &target.name()).await;
         let name = target.name().to_string();
         (target, name)
     }
 
     async fn page(&self) -> String {
-        self.panel.get(&self.address()).await.text().await.unwrap()
+        self.server.get(&self.backups_url()).await.text().await.unwrap()
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn empty_backups_do_not_evict_last_with_data() {
-    let source = Source::with(&["for n in range(9): zk.create(f'/app/{n}', makepath=True)"], &Shape::default()).await;
+    let source = Source::start(&["for n in range(9): zk.create(f'/app/{n}', makepath=True)"], &EnsembleOptions::default()).await;
     let good = source.back_up().await;
     kazoo(&source.ensemble.client_address().await, "/", &["zk.delete('/app', recursive=True)"]).await;
     for _ in 0..3 {
         assert_eq!(source.back_up().await["znodes"], 1);
     }
-    until("the old empty backups are gone", 60, async || source.backups().await.len() == 2).await;
-    let kept = source.backups().await.remove(1);
-    assert_eq!([&kept["at"], &kept["znodes"], &kept["precedesDrop"]], [&good["at"], &json!(11), &json!(true)]);
+    wait_until("the old empty backups are gone", 60, async || source.backups().await.len() == 2).await;
+    let retained = source.backups().await.remove(1);
+    assert_eq!([&retained["at"], &retained["znodes"], &retained["precedesDrop"]], [&good["at"], &json!(11), &json!(true)]);
     assert_eq!(fs::read_dir(source.folder.path().join(source.ensemble.name().to_string())).unwrap().count(), 2);
 
     // The emptied ensemble is a target like any other.
-    let own = source.ensemble.name().to_string();
-    let (code, output) = source.command("restore", &[&own, "--reason", "x"]).await;
+    let name = source.ensemble.name().to_string();
+    let (code, output) = source.run_cli("restore", &[&name, "--reason", "x"]).await;
     assert!(code == 5 && output.contains("--at"), "{code} {output}");
-    until("the page offers the backup with data", 60, async || source.page().await.contains("the last one with data is selected")).await;
-    assert_eq!(source.command("restore", &[&own, "--at", good["at"].as_str().unwrap(), "--reason", "x"]).await.0, 0);
+    wait_until("the page offers the backup with data", 60, async || source.page().await.contains("the last one with data is selected"))
+        .await;
+    assert_eq!(source.run_cli("restore", &[&name, "--at", good["at"].as_str().unwrap(), "--reason", "x"]).await.0, 0);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -96,12 +97,12 @@ async fn incomplete_backup_is_flagged_and_needs_substitute_acl() {
         "zk.create('/shared', b'x', acl=[make_acl('world', 'anyone', read=True), make_digest_acl('app', 'pw', all=True)])",
         "zk.create('/closed', acl=[make_digest_acl('app', 'pw', all=True)])",
     ];
-    let source = Source::with(&tree, &Shape::default()).await;
+    let source = Source::start(&tree, &EnsembleOptions::default()).await;
     let backup = source.back_up().await;
     assert_eq!([&backup["complete"], &backup["denied"], &backup["hiddenDigests"]], [&json!(false), &json!(1), &json!(1)]);
-    assert!(source.command("backups", &[]).await.1.contains("incomplete"));
+    assert!(source.run_cli("backups", &[]).await.1.contains("incomplete"));
     assert!(source.page().await.contains("digests are hidden in 1 ACL"));
-    let services = &source.panel.panel.services;
+    let services = &source.server.app.services;
     services.refresh_backups().await.unwrap();
     assert!(matches!(&services.last_backups()[..], [last] if !last.is_complete && last.complete_at.is_none()));
 
@@ -112,13 +113,13 @@ async fn incomplete_backup_is_flagged_and_needs_substitute_acl() {
     assert_eq!([&checked["complete"], &checked["hiddenDigests"]], [&json!(false), &json!(1)]);
     sqlx::query("update backup set denied = 1").execute(&source.database.pool).await.unwrap();
 
-    let (target, into) = source.target().await;
-    let (code, said) = source.command("restore", &[&into, "--reason", "x"]).await;
-    assert!(code == 5 && said.contains("substitute ACL"), "{code} {said}");
-    let (code, said) = source.command("restore", &[&into, "--substitute-acl", "ip:10.0.0.0/8:cdrwa", "--reason", "x"]).await;
-    assert!(code == 1 && said.contains("denied access to 1 branch"), "{code} {said}");
-    let read = "result = [zk.get('/shared')[0].decode()] + [f'{entry.id.id} {entry.perms}' for entry in zk.get_acls('/shared')[0]]";
-    assert_eq!(kazoo(&target.client_address().await, "/", &[read]).await, json!(["x", "anyone 1", "10.0.0.0/8 31"]));
+    let (target, into) = source.start_target().await;
+    let (code, output) = source.run_cli("restore", &[&into, "--reason", "x"]).await;
+    assert!(code == 5 && output.contains("substitute ACL"), "{code} {output}");
+    let (code, output) = source.run_cli("restore", &[&into, "--substitute-acl", "ip:10.0.0.0/8:cdrwa", "--reason", "x"]).await;
+    assert!(code == 1 && output.contains("denied access to 1 branch"), "{code} {output}");
+    let read_script = "result = [zk.get('/shared')[0].decode()] + [f'{entry.id.id} {entry.perms}' for entry in zk.get_acls('/shared')[0]]";
+    assert_eq!(kazoo(&target.client_address().await, "/", &[read_script]).await, json!(["x", "anyone 1", "10.0.0.0/8 31"]));
     let page = source.page().await;
     assert!(page.contains("1 znode got the substitute ACL") && !page.contains("Identical") && !page.contains("To switch"), "{page}");
 }
@@ -131,19 +132,19 @@ async fn restore_keeps_counters_null_data_and_narrow_acls() {
         "zk.create('/fixed/a/b ', b'x', makepath=True)",
         "for path in ['/fixed/a', '/fixed']: zk.set_acls(path, [make_acl('world', 'anyone', read=True), make_acl('ip', '10.0.0.1')])",
     ];
-    let source = Source::with(&tree, &Shape::default()).await;
+    let source = Source::start(&tree, &EnsembleOptions::default()).await;
     assert_eq!(source.back_up().await["complete"], true);
-    let (target, into) = source.target().await;
+    let (target, into) = source.start_target().await;
     assert_eq!(
-        source.command("restore", &[&into, "--reason", "x"]).await,
+        source.run_cli("restore", &[&into, "--reason", "x"]).await,
         (0, format!("{into}: 6 znodes as in the backup, 0 different\n"))
     );
-    let read = [
+    let read_script = [
         "result = [repr((zk.get(path)[0], zk.get_acls(path)[0], sorted(zk.get_children(path)))) for path in ['/', '/null', '/fixed', '/fixed/a', '/fixed/a/b ']]",
         "result.append(zk.create('/blocks/block-', sequence=True))",
     ];
-    let restored = kazoo(&target.client_address().await, "/", &read).await;
-    assert_eq!(restored, kazoo(&source.ensemble.client_address().await, "/", &read).await);
+    let restored = kazoo(&target.client_address().await, "/", &read_script).await;
+    assert_eq!(restored, kazoo(&source.ensemble.client_address().await, "/", &read_script).await);
     assert_eq!(restored[5], "/blocks/block-0000000040");
     assert!(source.page().await.contains("Identical to the backup: 6 znodes."));
 }
@@ -151,88 +152,92 @@ async fn restore_keeps_counters_null_data_and_narrow_acls() {
 #[tokio::test(flavor = "multi_thread")]
 async fn restore_writes_nothing_to_incompatible_target() {
     let zoo_cfg = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n";
-    let shape = Shape { zoo_cfg, max_buffer: Some(4_000_000), ..Shape::default() };
-    let source = Source::with(&["zk.create('/a')", "zk.create('/large', bytes(1_400_000))"], &shape).await;
-    let (target, into) = source.target().await;
+    let shape = EnsembleOptions { zoo_cfg, max_buffer: Some(4_000_000), ..EnsembleOptions::default() };
+    let source = Source::start(&["zk.create('/a')", "zk.create('/large', bytes(1_400_000))"], &shape).await;
+    let (target, into) = source.start_target().await;
     let secure =
         ["zk.set('/large', b'')", "zk.create('/kafka', acl=[make_acl('world', 'anyone', read=True), make_acl('sasl', 'kafka', all=True)])"];
     for (change, cause) in [(&[][..], "/large takes 1400"), (&secure[..], "rejects `sasl` ACLs")] {
         kazoo(&source.ensemble.client_address().await, "/", change).await;
         source.back_up().await;
-        let (code, said) = source.command("restore", &[&into, "--reason", "x"]).await;
-        assert!(code == 1 && said.contains(cause), "{code} {said}");
+        let (code, output) = source.run_cli("restore", &[&into, "--reason", "x"]).await;
+        assert!(code == 1 && output.contains(cause), "{code} {output}");
         assert_eq!(kazoo(&target.client_address().await, "/", &["result = zk.get_children('/')"]).await, json!(["zookeeper"]));
     }
     // Those attempts wrote nothing, so what is there now belongs to clients.
     kazoo(&target.client_address().await, "/", &["zk.create('/in-use')"]).await;
-    let (code, output) = source.command("restore", &[&into, "--reason", "x"]).await;
+    let (code, output) = source.run_cli("restore", &[&into, "--reason", "x"]).await;
     assert!(code == 5 && output.contains("empty"), "{code} {output}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn restore_interrupted_after_acls_resumes_as_identical() {
-    let source = Source::with(&["zk.create('/closed', b'x', acl=[make_digest_acl('app', 'sesame', all=True)])"], &Shape::default()).await;
+    let source =
+        Source::start(&["zk.create('/closed', b'x', acl=[make_digest_acl('app', 'sesame', all=True)])"], &EnsembleOptions::default()).await;
     let scope = source.ensemble.name().to_string();
     let credential = json!({"kind": "digest", "name": "app", "password": "sesame", "scope": scope, "usedFor": "admin"});
     assert_eq!(source.admin.post("/credentials", &credential).await.0, 201);
     assert_eq!(source.back_up().await["complete"], true);
-    let (target, into) = source.target().await;
+    let (target, into) = source.start_target().await;
     let identical = (0, format!("{into}: 2 znodes as in the backup, 0 different\n"));
-    assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await, identical);
+    assert_eq!(source.run_cli("restore", &[&into, "--reason", "x"]).await, identical);
 
     let address = target.client_address().await;
-    for meanwhile in [&[][..], &["zk.delete('/closed')", "zk.create('/other')"]] {
+    for interim_changes in [&[][..], &["zk.delete('/closed')", "zk.create('/other')"]] {
         sqlx::query("update restore set state = 'failed', why = 'stopped'").execute(&source.database.pool).await.unwrap();
-        kazoo(&address, "/", meanwhile).await;
-        assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await, identical);
+        kazoo(&address, "/", interim_changes).await;
+        assert_eq!(source.run_cli("restore", &[&into, "--reason", "x"]).await, identical);
         assert_eq!(kazoo(&address, "/", &["zk.add_auth('digest', 'app:sesame')", "result = zk.get('/closed')[0].decode()"]).await, "x");
     }
     // The same failure, but in an earlier ensemble that had the target's name.
     sqlx::query("update restore set state = 'failed', why = 'stopped', target_uid = 'other'").execute(&source.database.pool).await.unwrap();
-    assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await.0, 5);
+    assert_eq!(source.run_cli("restore", &[&into, "--reason", "x"]).await.0, 5);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn restore_excludes_target_that_requires_sign_in() {
-    let source = Source::with(&["for n in range(9): zk.create(f'/{n}')"], &Shape::default()).await;
+    let source = Source::start(&["for n in range(9): zk.create(f'/{n}')"], &EnsembleOptions::default()).await;
     source.back_up().await;
     let zoo_cfg = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\nsessionRequireClientSASLAuth=true\n";
     let jaas = r#"Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_app="sesame"; };"#;
-    let target = TestEnsemble::shaped(&test_cluster(), 1, &Shape { zoo_cfg, jaas, ..Shape::default() }).await;
-    serves(&source.panel.panel.services, &target.name()).await;
+    let target = TestEnsemble::with_options(&test_cluster(), 1, &EnsembleOptions { zoo_cfg, jaas, ..EnsembleOptions::default() }).await;
+    wait_until_healthy(&source.server.app.services, &target.name()).await;
     let into = target.name().to_string();
-    let (code, output) = source.command("restore", &[&into, "--reason", "x"]).await;
+    let (code, output) = source.run_cli("restore", &[&into, "--reason", "x"]).await;
     assert!(code == 5 && output.contains("requires sign-in"), "{code} {output}");
 
-    let own = somebody(&source.panel, "team", "admin", &source.ensemble.name().to_string()).await;
-    let services = &source.panel.panel.services;
-    until("the target looks empty", 120, async || {
-        services.present.board.find(&target.name()).is_some_and(|row| row.status.znodes.is_some())
+    let team_admin = signed_in_user(&source.server, "team", "admin", &source.ensemble.name().to_string()).await;
+    let services = &source.server.app.services;
+    wait_until("the target looks empty", 120, async || {
+        services.state.statuses.find(&target.name()).is_some_and(|row| row.status.znodes.is_some())
     })
     .await;
-    services.bind_role(&actor::admin("admin"), &own.id, "admin", &into).await.unwrap();
+    services.bind_role(&actor::admin("admin"), &team_admin.id, "admin", &into).await.unwrap();
     // Retry, because the page still offers an ensemble that is slow to respond.
-    until("no target is offered", 60, async || own.read(&source.address()).await.contains("There is no empty ensemble")).await;
+    wait_until("no target is offered", 60, async || {
+        team_admin.get_text(&source.backups_url()).await.contains("There is no empty ensemble")
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn refused_restore_does_not_resume_into_live_data() {
-    let source = Source::with(&["zk.create('/a')"], &Shape::default()).await;
+    let source = Source::start(&["zk.create('/a')"], &EnsembleOptions::default()).await;
     source.back_up().await;
-    let (target, into) = source.target().await;
+    let (target, into) = source.start_target().await;
     let address = target.client_address().await;
     kazoo(&address, "/", &["zk.set_acls('/', [make_acl('world', 'anyone', read=True, admin=True)])"]).await;
-    assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await.0, 1);
+    assert_eq!(source.run_cli("restore", &[&into, "--reason", "x"]).await.0, 1);
     kazoo(&address, "/", &["zk.set_acls('/', [make_acl('world', 'anyone', all=True)])", "zk.create('/in-use')"]).await;
-    let (code, output) = source.command("restore", &[&into, "--reason", "x"]).await;
+    let (code, output) = source.run_cli("restore", &[&into, "--reason", "x"]).await;
     assert!(code == 5 && output.contains("empty"), "{code} {output}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn refused_restore_does_not_resume_after_concurrent_write() {
-    let source = Source::with(&["zk.create('/a')"], &Shape::default()).await;
+    let source = Source::start(&["zk.create('/a')"], &EnsembleOptions::default()).await;
     source.back_up().await;
-    let (target, into) = source.target().await;
+    let (target, into) = source.start_target().await;
     let client = connector().connect(&target.client_address().await).await.unwrap();
     let (open, pool) = (Acls::anyone_all(), source.database.pool.clone());
 
@@ -252,20 +257,20 @@ async fn refused_restore_does_not_resume_after_concurrent_write() {
         client
     });
     let arguments = [into.as_str(), "--reason", "x"];
-    let (code, output) = source.command("restore", &arguments).await;
+    let (code, output) = source.run_cli("restore", &arguments).await;
     assert_eq!(code, 1, "{output}");
 
     interference.await.unwrap().set_acl("/", &open, None).await.unwrap();
-    let (code, output) = source.command("restore", &arguments).await;
+    let (code, output) = source.run_cli("restore", &arguments).await;
     assert!(code == 5 && output.contains("empty"), "{code} {output}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn failed_restore_does_not_resume_into_refilled_target() {
-    let source = Source::with(&["for n in range(9): zk.create(f'/{n}')"], &Shape::default()).await;
+    let source = Source::start(&["for n in range(9): zk.create(f'/{n}')"], &EnsembleOptions::default()).await;
     source.back_up().await;
-    let (target, into) = source.target().await;
-    let restore = async || source.command("restore", &[&into, "--reason", "x"]).await;
+    let (target, into) = source.start_target().await;
+    let restore = async || source.run_cli("restore", &[&into, "--reason", "x"]).await;
     let execute = async |sql: &'static str| sqlx::query(sql).execute(&source.database.pool).await.unwrap();
     assert_eq!(restore().await.0, 0);
     execute("update restore set state = 'failed', why = 'stopped'").await;

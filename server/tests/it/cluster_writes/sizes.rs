@@ -7,24 +7,24 @@ use serde_json::json;
 
 use crate::support::{
     ensemble::TestEnsemble,
-    operations::{planned, serves},
-    panel::{TestPanel, config, test_cluster},
+    operations::{wait_for_plan, wait_until_healthy},
     postgres::TestDatabase,
+    test_server::{TestServer, config, test_cluster},
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn restart_warns_of_pod_resized_in_place() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    serves(services, &name).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    wait_until_healthy(services, &name).await;
     let warning = Guard::warns(GuardFact::PodsResized { pods: vec!["zk-0".into()] });
-    assert!(!planned(services, &name, &Intent::RESTART).await.guards.contains(&warning));
+    assert!(!wait_for_plan(services, &name, &Intent::RESTART).await.guards.contains(&warning));
 
     let resize = json!({"spec": {"containers": [{"name": "zookeeper", "resources": {"requests": {"cpu": "50m"}}}]}});
     ensemble.pods().patch_subresource("resize", "zk-0", &PatchParams::default(), &Patch::Strategic(resize)).await.unwrap();
-    let guards = planned(services, &name, &Intent::RESTART).await.guards;
+    let guards = wait_for_plan(services, &name, &Intent::RESTART).await.guards;
     assert!(guards.contains(&warning), "{guards:?}");
 }
 
@@ -32,11 +32,11 @@ async fn restart_warns_of_pod_resized_in_place() {
 async fn operator_record_is_created_and_then_corrected() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let database = TestDatabase::new().await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    serves(&panel.panel.services, &ensemble.name()).await;
-    let hosts = panel.panel.services.hosts_of(&ensemble.name()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    wait_until_healthy(&server.app.services, &ensemble.name()).await;
+    let hosts = server.app.services.hosts_of(&ensemble.name()).await;
     let address = hosts.hosts[0].address;
-    let session = SuperUser::anybody(&[address]).await.unwrap();
+    let session = SuperUser::connect_anonymously(&[address]).await.unwrap();
     let reader = zookeeper_client::Client::connect(&address.to_string()).await.unwrap();
     for (members, record) in [(3, b"CLUSTER_SIZE=3"), (5, b"CLUSTER_SIZE=5")] {
         session.record_size("zk", members).await.unwrap();

@@ -8,22 +8,22 @@ use serde_json::json;
 use tokio::{process::Command, time::sleep};
 
 use crate::support::{
-    alerts::{calm, items, limit, replica},
-    operations::until,
-    panel::known,
-    people::program,
+    alerts::{items, set_file_threshold, start_replica, start_with_rules_off},
+    operations::wait_until,
     postgres::TestDatabase,
-    process::free,
-    receivers::{Hook, SECRET, Tool, receiver},
+    process::free_address,
+    receivers::{SECRET, Tool, Webhook, receiver},
+    test_server::shared_ensemble_path,
+    users::api_client,
 };
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Alertmanager: `make test-external`"]
 async fn receivers_are_notified_once_across_replica_change() {
-    let (database, smtp) = (TestDatabase::new().await, free());
+    let (database, smtp) = (TestDatabase::new().await, free_address());
     let (alertmanager, mail) = tokio::join!(Tool::alertmanager(), Tool::mailpit(smtp));
-    let (hook, chat, others) = (Hook::answering(204).await, Hook::answering(200).await, Hook::answering(200).await);
-    let other = |name| receiver(name, ReceiverKind::Webhook, &others.url);
+    let (hook, chat, unmatched_hook) = (Webhook::start(204).await, Webhook::start(200).await, Webhook::start(200).await);
+    let unmatched_receiver = |name| receiver(name, ReceiverKind::Webhook, &unmatched_hook.url);
     let receivers = [
         ReceiverConfig {
             severity: Severity::Critical,
@@ -38,51 +38,52 @@ async fn receivers_are_notified_once_across_replica_change() {
             secret: Some(SECRET.replace(' ', "-").into()),
             ..receiver("mail", ReceiverKind::Email, &format!("smtp://menagerie@{smtp}?tls=opportunistic"))
         },
-        ReceiverConfig { ensembles: vec!["test/shop".parse().unwrap()], ..other("another-namespace") },
-        ReceiverConfig { labels: "team=shop".parse().unwrap(), ..other("another-team") },
+        ReceiverConfig { ensembles: vec!["test/shop".parse().unwrap()], ..unmatched_receiver("another-namespace") },
+        ReceiverConfig { labels: "team=shop".parse().unwrap(), ..unmatched_receiver("another-team") },
     ];
-    let (first, admin) = calm(&database, &receivers).await;
-    let ensemble = known(&first).await;
+    let (first, admin) = start_with_rules_off(&database, &receivers).await;
+    let ensemble = shared_ensemble_path(&first).await;
     let (_, mute) = admin.post("/alert-mutes", &json!({"scope": "test", "hours": 1, "reason": "CHG-1"})).await;
-    limit(&admin, 0).await;
-    until("the alert fires", 180, async || items(&admin, "/alerts").await.len() == 1).await;
+    set_file_threshold(&admin, 0).await;
+    wait_until("the alert fires", 180, async || items(&admin, "/alerts").await.len() == 1).await;
     sleep(Duration::from_secs(6)).await;
     let alert = items(&admin, "/alerts").await.remove(0);
-    assert!(alert["mutedUntil"].is_string() && hook.heard().is_empty(), "{alert}");
-    assert_eq!(admin.ask("DELETE", &format!("/alert-mutes/{}", mute["id"].as_str().unwrap())).send().await.unwrap().status(), 204);
-    let all = json!(["alertmanager", "chat", "hook", "mail"]);
-    until("all receivers have the alert", 120, async || items(&admin, "/alerts").await[0]["sentTo"] == all).await;
+    assert!(alert["mutedUntil"].is_string() && hook.requests().is_empty(), "{alert}");
+    assert_eq!(admin.request("DELETE", &format!("/alert-mutes/{}", mute["id"].as_str().unwrap())).send().await.unwrap().status(), 204);
+    let expected_receivers = json!(["alertmanager", "chat", "hook", "mail"]);
+    wait_until("all receivers have the alert", 120, async || items(&admin, "/alerts").await[0]["sentTo"] == expected_receivers).await;
     assert_eq!(alertmanager.get("/api/v2/alerts").await[0]["labels"]["alertname"], "ZooKeeperFileDescriptors");
 
     let acknowledge = format!("/alerts/{}/acknowledge", alert["id"].as_str().unwrap());
-    let stranger = program(&first, "operator", "test/shop").await;
-    assert_eq!((stranger.post(&acknowledge, &json!({})).await.0, items(&stranger, "/alerts").await.len()), (404, 0));
-    assert_eq!(program(&first, "viewer", "*").await.post(&acknowledge, &json!({})).await.0, 403);
+    let outsider = api_client(&first, "operator", "test/shop").await;
+    assert_eq!((outsider.post(&acknowledge, &json!({})).await.0, items(&outsider, "/alerts").await.len()), (404, 0));
+    assert_eq!(api_client(&first, "viewer", "*").await.post(&acknowledge, &json!({})).await.0, 403);
     assert_eq!(admin.post(&acknowledge, &json!({})).await.0, 204);
-    let second = replica(&database, &receivers).await;
-    let (admin, stranger) = (admin.at(&second.url), stranger.at(&second.url));
+    let second = start_replica(&database, &receivers).await;
+    let (admin, outsider) = (admin.with_url(&second.url), outsider.with_url(&second.url));
     drop(first);
-    limit(&admin, 99).await;
-    until("the resolution is delivered", 120, async || database.store.unsettled_alerts().await.unwrap().is_empty()).await;
+    set_file_threshold(&admin, 99).await;
+    wait_until("the resolution is delivered", 120, async || database.store.unsettled_alerts().await.unwrap().is_empty()).await;
 
-    assert_eq!((hook.states(), others.heard().len()), (["firing", "resolved"].map(String::from).into(), 0));
+    assert_eq!((hook.states(), unmatched_hook.requests().len()), (["firing", "resolved"].map(String::from).into(), 0));
     assert!(alertmanager.get("/api/v2/alerts").await.as_array().unwrap().is_empty());
-    assert!(chat.heard().len() == 2 && chat.heard()[0].1.contains("[严重]"), "{:?}", chat.heard());
+    assert!(chat.requests().len() == 2 && chat.requests()[0].1.contains("[严重]"), "{:?}", chat.requests());
     let (mails, title) = (mail.get("/api/v1/messages").await, format!("{}: File descriptors", alert["scope"].as_str().unwrap()));
     let subjects: Vec<_> = mails["messages"].as_array().unwrap().iter().map(|mail| mail["Subject"].as_str().unwrap()).collect();
     assert_eq!(subjects, [format!("[Resolved] {title}"), format!("[Critical] {title}")]);
-    let (headers, body) = hook.heard().remove(0);
-    let [id, at, signature] = ["webhook-id", "webhook-timestamp", "webhook-signature"].map(|name| headers[name].to_str().unwrap());
+    let (headers, body) = hook.requests().remove(0);
+    let [id, timestamp, signature] = ["webhook-id", "webhook-timestamp", "webhook-signature"].map(|name| headers[name].to_str().unwrap());
     let sign = r#"printf %s "$0" | openssl dgst -sha256 -hmac "$1" -binary | base64"#;
-    let theirs = Command::new("sh").args(["-c", sign, &format!("{id}.{at}.{body}"), SECRET]).output().await.unwrap().stdout;
-    assert_eq!(signature, format!("v1,{}", String::from_utf8(theirs).unwrap().trim()));
+    let openssl_signature =
+        Command::new("sh").args(["-c", sign, &format!("{id}.{timestamp}.{body}"), SECRET]).output().await.unwrap().stdout;
+    assert_eq!(signature, format!("v1,{}", String::from_utf8(openssl_signature).unwrap().trim()));
     assert_eq!(items(&admin, "/alerts/resolved").await[0]["acknowledgedBy"], "admin");
-    assert!(items(&stranger, "/alerts/resolved").await.is_empty());
+    assert!(items(&outsider, "/alerts/resolved").await.is_empty());
     let timeline = async || admin.get(&format!("{ensemble}/timeline")).await.1.to_string();
-    until("the resolution is on the timeline", 60, async || timeline().await.contains("reported as resolved to hook")).await;
-    let told = timeline().await;
+    wait_until("the resolution is on the timeline", 60, async || timeline().await.contains("reported as resolved to hook")).await;
+    let entries = timeline().await;
     for entry in ["muted by admin", "unmuted by admin", "” fired", "” sent to mail", "acknowledged by admin", "” resolved"] {
-        assert!(told.contains(entry), "no {entry} in {told}");
+        assert!(entries.contains(entry), "no {entry} in {entries}");
     }
 }
 
@@ -91,16 +92,16 @@ async fn receivers_are_notified_once_across_replica_change() {
 async fn mute_resolves_alert_in_all_alertmanagers_until_lifted() {
     let database = TestDatabase::new().await;
     let (first, second) = tokio::join!(Tool::alertmanager(), Tool::alertmanager());
-    let both = ReceiverConfig { more_urls: vec![second.url.clone().into()], ..receiver("pager", ReceiverKind::Alertmanager, &first.url) };
-    let (_panel, admin) = calm(&database, &[both]).await;
+    let pager = ReceiverConfig { more_urls: vec![second.url.clone().into()], ..receiver("pager", ReceiverKind::Alertmanager, &first.url) };
+    let (_server, admin) = start_with_rules_off(&database, &[pager]).await;
     let firing = async || {
         let count = async |tool: &Tool| tool.get("/api/v2/alerts").await.as_array().unwrap().len();
         [count(&first).await, count(&second).await]
     };
-    limit(&admin, 0).await;
-    until("the alert fires in both", 180, async || firing().await == [1, 1]).await;
+    set_file_threshold(&admin, 0).await;
+    wait_until("the alert fires in both", 180, async || firing().await == [1, 1]).await;
     let (_, mute) = admin.post("/alert-mutes", &json!({"scope": "test", "hours": 1, "reason": "CHG-1"})).await;
-    until("the alert is resolved in both", 60, async || firing().await == [0, 0]).await;
-    assert_eq!(admin.ask("DELETE", &format!("/alert-mutes/{}", mute["id"].as_str().unwrap())).send().await.unwrap().status(), 204);
-    until("the alert fires in both again", 60, async || firing().await == [1, 1]).await;
+    wait_until("the alert is resolved in both", 60, async || firing().await == [0, 0]).await;
+    assert_eq!(admin.request("DELETE", &format!("/alert-mutes/{}", mute["id"].as_str().unwrap())).send().await.unwrap().status(), 204);
+    wait_until("the alert fires in both again", 60, async || firing().await == [1, 1]).await;
 }

@@ -12,12 +12,12 @@ use menagerie_model::{
 
 use crate::support::{
     authority::Authority,
-    ensemble::{Shape, TestEnsemble},
+    ensemble::{EnsembleOptions, TestEnsemble},
     members::connector,
-    operations::{admin, serves, until},
-    panel::{TestPanel, config, test_cluster},
+    operations::{admin, wait_until, wait_until_healthy},
     postgres::TestDatabase,
     receivers::Tool,
+    test_server::{TestServer, config, test_cluster},
 };
 
 const SETTINGS: &str = "maxClientCnxns=20\nserverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory\n\
@@ -25,7 +25,7 @@ const SETTINGS: &str = "maxClientCnxns=20\nserverCnxnFactory=org.apache.zookeepe
 
 /// Generates three days of samples for a pod and its 10 GB volume, which grows by 1 GB a day with a sawtooth from autopurge. A second
 /// cluster uses the same names.
-fn past(namespace: &str) -> String {
+fn sample_history(namespace: &str) -> String {
     type Value<'a> = &'a dyn Fn(i64) -> f64;
     const POINTS: i64 = 3 * DAY / (2 * MINUTE);
     let used = |point: i64| 5e9 + point as f64 * 1e9 / 720.0 + (point % 30) as f64 * 1e6;
@@ -43,15 +43,15 @@ fn past(namespace: &str) -> String {
         ("fsynctime_count", pod.into(), &|point| point as f64 * 10.0),
     ];
     // The last samples are in the future, so that a rate can be computed however long the test takes.
-    let (first, mut text) = (Clock.now().plus_ms(-3 * DAY).ms() / 1_000, String::new());
+    let (start_s, mut text) = (Clock.now().plus_ms(-3 * DAY).ms() / 1_000, String::new());
     for (name, labels, value) in series {
-        for (cluster, times) in [("test", 1.0), ("other", if name.contains("capacity") { 1.0 } else { 9.0 })] {
+        for (cluster, factor) in [("test", 1.0), ("other", if name.contains("capacity") { 1.0 } else { 9.0 })] {
             for point in 0..POINTS + 10 {
                 writeln!(
                     text,
                     r#"{name}{{cluster="{cluster}",namespace="{namespace}",{labels}}} {} {}"#,
-                    value(point) * times,
-                    first + point * 120
+                    value(point) * factor,
+                    start_s + point * 120
                 )
                 .unwrap();
             }
@@ -65,48 +65,51 @@ fn past(namespace: &str) -> String {
 async fn prometheus_feeds_forecasts_and_backfills_timeline() {
     let (database, authority) = (TestDatabase::new().await, Authority::new());
     let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
-    let shape = Shape { zoo_cfg: SETTINGS, secure_port: Some(2281), files, ..Shape::default() };
-    let ensemble = TestEnsemble::shaped(&test_cluster(), 1, &shape).await;
-    let prometheus = Tool::prometheus(&past(&ensemble.namespace)).await;
+    let shape = EnsembleOptions { zoo_cfg: SETTINGS, secure_port: Some(2281), files, ..EnsembleOptions::default() };
+    let ensemble = TestEnsemble::with_options(&test_cluster(), 1, &shape).await;
+    let prometheus = Tool::prometheus(&sample_history(&ensemble.namespace)).await;
     let mut config = config(&database.url(), vec![ensemble.cluster()]);
     config.probe.survey_interval_s = 3;
     let (url, matchers) = (prometheus.url.clone().into(), r#"cluster="test""#.into());
     config.prometheus = vec![PrometheusConfig { cluster: "test".into(), url, matchers, token_file: None, tenant: None }];
-    let panel = TestPanel::start(config).await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    serves(services, &name).await;
+    let server = TestServer::start(config).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    wait_until_healthy(services, &name).await;
     let (address, mut clients) = (ensemble.client_address().await, Vec::new());
-    until("one address has 17 sessions", 120, async || {
+    wait_until("one address has 17 sessions", 120, async || {
         clients.extend(connector().connect(&address).await);
         clients.len() == 17
     })
     .await;
 
     let status = || services.status_of(&name).unwrap();
-    let has = |wanted: fn(&Finding) -> bool| status().findings.iter().any(wanted);
-    let crowded = |finding: &Finding| matches!(finding, Finding::ConnectionsNearLimit { connections: 17.., limit: 20, .. });
-    let fills = |finding: &Finding| matches!(finding, Finding::VolumeFills { days: 2, per_day_mb: 950..=1_050, .. });
-    until("both findings appear", 240, async || has(crowded) && has(fills) && status().health == Health::Serves).await;
-    until("the member's certificate is read", 120, async || status().members[0].survey.certificate.is_some()).await;
-    let survey = status().members[0].survey;
-    assert_eq!(survey.certificate.map(|one| one.until.ms() - one.from.ms()), Some(30 * DAY));
-    assert_eq!((survey.clock_offset_s, survey.usage.memory), (Some(0), Some(0.75)));
-    assert!(survey.usage.cpu.is_some_and(|used| (used - 0.5).abs() < 1e-9), "{survey:?}");
-    assert!(survey.usage.volume.is_some_and(|used| (0.79..0.81).contains(&used)), "{survey:?}");
+    let has_finding = |predicate: fn(&Finding) -> bool| status().findings.iter().any(predicate);
+    let is_near_limit = |finding: &Finding| matches!(finding, Finding::ConnectionsNearLimit { connections: 17.., limit: 20, .. });
+    let is_volume_filling = |finding: &Finding| matches!(finding, Finding::VolumeFills { days: 2, per_day_mb: 950..=1_050, .. });
+    wait_until("both findings appear", 240, async || {
+        has_finding(is_near_limit) && has_finding(is_volume_filling) && status().health == Health::Healthy
+    })
+    .await;
+    wait_until("the member's certificate is read", 120, async || status().members[0].diagnostics.certificate.is_some()).await;
+    let diagnostics = status().members[0].diagnostics;
+    assert_eq!(diagnostics.certificate.map(|certificate| certificate.until.ms() - certificate.from.ms()), Some(30 * DAY));
+    assert_eq!((diagnostics.clock_offset_s, diagnostics.usage.memory), (Some(0), Some(0.75)));
+    assert!(diagnostics.usage.cpu.is_some_and(|used| (used - 0.5).abs() < 1e-9), "{diagnostics:?}");
+    assert!(diagnostics.usage.volume.is_some_and(|used| (0.79..0.81).contains(&used)), "{diagnostics:?}");
 
     let week = TimelineQuery { range: "7d".into(), ..TimelineQuery::default() };
-    until("Prometheus responds in time", 120, async || {
-        let page = services.open_timeline(&admin(), &name, &week).await.unwrap();
+    wait_until("Prometheus responds in time", 120, async || {
+        let page = services.get_timeline_page(&admin(), &name, &week).await.unwrap();
         let (znodes, fsync) = (page.series.peaks(Metric::Znodes), page.series.peaks(Metric::Fsync));
         let spike = page.series.point(Clock.now().plus_ms(-3 * DAY + 200 * MINUTE)).unwrap();
-        assert!(page.lacks_prometheus || (znodes[spike - 1..=spike].contains(&Some(777)) && znodes[50].is_none()), "{znodes:?}");
-        assert!(page.lacks_prometheus || matches!(fsync[150], Some(40 | 41)), "{fsync:?}");
-        !page.lacks_prometheus
+        assert!(page.prometheus_failed || (znodes[spike - 1..=spike].contains(&Some(777)) && znodes[50].is_none()), "{znodes:?}");
+        assert!(page.prometheus_failed || matches!(fsync[150], Some(40 | 41)), "{fsync:?}");
+        !page.prometheus_failed
     })
     .await;
     let rules = prometheus.get("/api/v1/rules").await["data"]["groups"][0]["rules"].take();
     assert_eq!(rules.as_array().unwrap().len(), Rule::ALL.len() + 1);
     assert_eq!(rules[Rule::ALL.len()]["name"], "MenagerieDown");
     drop(prometheus);
-    assert!(services.open_timeline(&admin(), &name, &week).await.unwrap().lacks_prometheus);
+    assert!(services.get_timeline_page(&admin(), &name, &week).await.unwrap().prometheus_failed);
 }

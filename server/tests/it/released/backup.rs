@@ -9,7 +9,7 @@ use menagerie_model::{
     EnsembleName,
     backup::{Backup, BackupState},
 };
-use menagerie_store::Claim;
+use menagerie_store::BackupClaim;
 use serde_json::Value;
 use zookeeper_client::{Acl, AuthId, Permission};
 
@@ -17,18 +17,18 @@ use crate::support::{
     ensemble::TestEnsemble,
     environment::repository,
     members::connector,
-    operations::serves,
-    panel::{TestPanel, config, test_cluster},
-    people::program,
+    operations::wait_until_healthy,
     postgres::TestDatabase,
     shell::Shell,
+    test_server::{TestServer, config, test_cluster},
+    users::api_client,
 };
 
 const FILE: &str = "end2end/released/backup-8ac5f9c.jsonl.gz";
 const ZNODES: usize = 331;
 
 /// Checks every line of the backup against the ensemble, using an independent client.
-async fn assert_holds_the_file(ensemble: &TestEnsemble) {
+async fn assert_matches_backup(ensemble: &TestEnsemble) {
     let mut text = String::new();
     GzDecoder::new(fs::File::open(repository(FILE)).unwrap()).read_to_string(&mut text).unwrap();
     assert_eq!(text.lines().count(), ZNODES);
@@ -55,41 +55,41 @@ async fn released_backup_is_restored_from_the_archive() {
     // Match no ensemble, so that no new backup replaces the old one.
     let ensembles = vec!["test/none".parse().unwrap()];
     config.backup = BackupConfig { folder: Some(folder.path().into()), ensembles, ..BackupConfig::default() };
-    let panel = TestPanel::start(config).await;
-    panel.sign_in().await;
+    let server = TestServer::start(config).await;
+    server.sign_in().await;
     for name in [old.name(), new.name()] {
-        serves(&panel.panel.services, &name).await;
+        wait_until_healthy(&server.app.services, &name).await;
     }
 
-    let shell = Shell::new(&panel.url, &program(&panel, "admin", "*").await.secret);
-    let (code, output) = shell.says(&["znodes", "restore", &old.name().to_string(), &new.name().to_string(), "--reason", "test"]).await;
+    let shell = Shell::new(&server.url, &api_client(&server, "admin", "*").await.secret);
+    let (code, output) = shell.run(&["znodes", "restore", &old.name().to_string(), &new.name().to_string(), "--reason", "test"]).await;
     assert!(code == 0 && output.contains("has no sequence counters"), "{code} {output}");
-    assert_holds_the_file(&new).await;
+    assert_matches_backup(&new).await;
 }
 
 /// Copies the backup to where that release stored it, and inserts its database row.
 async fn place_backup(database: &TestDatabase, folder: &std::path::Path, name: &EnsembleName) {
-    let at = Clock.now().whole_second();
-    let file = folder.join(name.to_string()).join(Backup::file(at));
+    let at = Clock.now().floor_to_second();
+    let file = folder.join(name.to_string()).join(Backup::file_name(at));
     fs::create_dir_all(file.parent().unwrap()).unwrap();
     let bytes = fs::copy(repository(FILE), file).unwrap();
-    let claim = Claim { name: name.clone(), uid: String::new(), span: 0, at };
+    let claim = BackupClaim { name: name.clone(), uid: String::new(), slot_ms: 0, at };
     assert!(database.store.begin_backup(&claim, at).await.unwrap());
-    let backup = Backup { state: BackupState::Done, znodes: ZNODES as u64, bytes, ..Backup::begun(at) };
-    assert!(database.store.note_backup(&claim, at, &backup).await.unwrap());
+    let backup = Backup { state: BackupState::Done, znodes: ZNODES as u64, bytes, ..Backup::started(at) };
+    assert!(database.store.update_backup(&claim, at, &backup).await.unwrap());
     sqlx::query("update backup set ensemble_uid = null").execute(&database.pool).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn released_backup_is_imported_by_the_command() {
     let (database, ensemble) = (TestDatabase::new().await, TestEnsemble::plain(&test_cluster(), 1).await);
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    panel.sign_in().await;
-    serves(&panel.panel.services, &ensemble.name()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    server.sign_in().await;
+    wait_until_healthy(&server.app.services, &ensemble.name()).await;
 
-    let shell = Shell::new(&panel.url, &program(&panel, "editor", "*").await.secret);
+    let shell = Shell::new(&server.url, &api_client(&server, "editor", "*").await.secret);
     let file = repository(FILE);
-    let (code, output) = shell.says(&["znodes", "import", &ensemble.name().to_string(), file.to_str().unwrap(), "--reason", "test"]).await;
+    let (code, output) = shell.run(&["znodes", "import", &ensemble.name().to_string(), file.to_str().unwrap(), "--reason", "test"]).await;
     assert_eq!(code, 0, "{output}");
-    assert_holds_the_file(&ensemble).await;
+    assert_matches_backup(&ensemble).await;
 }

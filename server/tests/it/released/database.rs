@@ -15,22 +15,22 @@ use menagerie_store::Incarnation;
 use menagerie_zookeeper::znodes::Write;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use server::maintain::verify_audit;
+use server::admin::verify_audit;
 use sqlx::Executor;
 
 use super::{differences, restore_dump};
 use crate::support::{
-    credentials::{guarded, read},
+    credentials::{create_protected, read},
     ensemble::TestEnsemble,
     environment::repository,
-    operations::{self, serves},
-    panel::{TestPanel, config, test_cluster},
-    people::Program,
+    operations::{self, wait_until_healthy},
     postgres::TestDatabase,
+    test_server::{TestServer, config, test_cluster},
+    users::ApiClient,
 };
 
 pub const DUMP: &str = "database-0037.sql.gz";
-pub const ANSWERS: &str = "answers-8ac5f9c.json.gz";
+pub const RESPONSES: &str = "answers-8ac5f9c.json.gz";
 pub const TIMELINE: &str = "timeline?range=24h";
 pub const VIEW: &str = "Ensembles of the test cluster";
 pub const BOOKMARK: &str = "/config/orders";
@@ -38,7 +38,7 @@ pub const BOOKMARK: &str = "/config/orders";
 /// Fields that change when they are read, and messages, whose wording isn't guaranteed.
 pub const VOLATILE: &[&str] = &["lastUsedAt", "seenAt", "advice", "fact", "headline", "note", "quorum", "says", "text", "why"];
 /// Fields that `extend_lifetimes` changes, or that depend on a row's age or on an object in the cluster where the recording was made.
-const BY_AGE: &[&str] = &["collected", "createdAt", "expiresAt", "revokedAt", "until", "undoable"];
+const AGE_DEPENDENT: &[&str] = &["collected", "createdAt", "expiresAt", "revokedAt", "until", "undoable"];
 
 /// The released build's responses, and the secrets that it issued.
 #[derive(Serialize, Deserialize)]
@@ -53,16 +53,16 @@ pub struct Recording {
 }
 
 /// Returns the body of the request that added the user `ada`.
-pub fn ada() -> Value {
+pub fn add_ada_request() -> Value {
     json!({"kind": "person", "name": "ada", "role": "admin", "scope": "*"})
 }
 
 /// Sorts the list of tokens, whose order is arbitrary within a second.
-pub fn in_stable_order(address: &str, mut answer: Value) -> Value {
-    if let Some(tokens) = answer.get_mut("items").and_then(Value::as_array_mut).filter(|_| address == "/tokens") {
+pub fn in_stable_order(path: &str, mut response: Value) -> Value {
+    if let Some(tokens) = response.get_mut("items").and_then(Value::as_array_mut).filter(|_| path == "/tokens") {
         tokens.sort_by_key(|token| token["id"].to_string());
     }
-    answer
+    response
 }
 
 /// Counts the rows of every table.
@@ -77,10 +77,10 @@ pub async fn row_counts(database: &TestDatabase) -> BTreeMap<String, i64> {
 }
 
 fn recording() -> Recording {
-    serde_json::from_reader(GzDecoder::new(File::open(repository("end2end/released").join(ANSWERS)).unwrap())).unwrap()
+    serde_json::from_reader(GzDecoder::new(File::open(repository("end2end/released").join(RESPONSES)).unwrap())).unwrap()
 }
 
-async fn restored() -> (TestDatabase, Recording) {
+async fn restore_and_migrate() -> (TestDatabase, Recording) {
     let database = TestDatabase::without_schema().await;
     restore_dump(&database, DUMP);
     let before = row_counts(&database).await;
@@ -125,59 +125,59 @@ async fn stop_aging(database: &TestDatabase) {
 async fn released_database_gives_recorded_responses() {
     // As in a real upgrade, the ensemble exists before the migrations run.
     let (ensemble, backups) = (TestEnsemble::plain_in(&recording().namespace, &test_cluster(), 1).await, tempfile::tempdir().unwrap());
-    let (database, recording) = restored().await;
+    let (database, recording) = restore_and_migrate().await;
     extend_lifetimes(&database, &recording).await;
     stop_aging(&database).await;
     let mut config = config(&database.url(), vec![test_cluster()]);
     config.backup =
         BackupConfig { folder: Some(backups.path().into()), ensembles: vec!["test/none".parse().unwrap()], ..BackupConfig::default() };
-    let panel = TestPanel::start(config).await;
-    serves(&panel.panel.services, &ensemble.name()).await;
-    panel.panel.services.refresh_alerts().await.unwrap();
-    let (admin, address) = (Program::with(&panel.url, &recording.token), format!("/ensembles/{}", ensemble.name()));
+    let server = TestServer::start(config).await;
+    wait_until_healthy(&server.app.services, &ensemble.name()).await;
+    server.app.services.refresh_alerts().await.unwrap();
+    let (admin, ensemble_url) = (ApiClient::new(&server.url, &recording.token), format!("/ensembles/{}", ensemble.name()));
 
-    let ignored = [VOLATILE, BY_AGE].concat();
-    let mut faults = Vec::new();
+    let ignored = [VOLATILE, AGE_DEPENDENT].concat();
+    let mut mismatches = Vec::new();
     for (path, released) in recording.answers.iter().filter(|(path, _)| !path.ends_with(TIMELINE)) {
-        let today = admin.get(path).await.1;
-        faults.extend(
-            differences(&in_stable_order(path, released.clone()), &in_stable_order(path, today), &ignored)
+        let current = admin.get(path).await.1;
+        mismatches.extend(
+            differences(&in_stable_order(path, released.clone()), &in_stable_order(path, current), &ignored)
                 .into_iter()
-                .map(|fault| format!("{path}: {fault}")),
+                .map(|difference| format!("{path}: {difference}")),
         );
     }
-    assert!(faults.is_empty(), "{faults:#?}");
+    assert!(mismatches.is_empty(), "{mismatches:#?}");
 
-    let revoked = |tokens: &Value| tokens["items"].as_array().unwrap().iter().filter(|token| token["revokedAt"].is_string()).count();
-    assert_eq!(revoked(&admin.get("/tokens").await.1), revoked(&recording.answers["/tokens"]));
+    let count_revoked = |tokens: &Value| tokens["items"].as_array().unwrap().iter().filter(|token| token["revokedAt"].is_string()).count();
+    assert_eq!(count_revoked(&admin.get("/tokens").await.1), count_revoked(&recording.answers["/tokens"]));
 
     // REST lists only ranges that end now.
     let query = TimelineQuery { range: "24h".into(), at: recording.at.rfc3339(), ..TimelineQuery::default() };
-    let entries = panel.panel.services.list_timeline(&operations::admin(), &ensemble.name(), &query).await.unwrap().items;
-    let released = recording.answers[&format!("{address}/{TIMELINE}")]["items"].as_array().unwrap();
+    let entries = server.app.services.list_timeline(&operations::admin(), &ensemble.name(), &query).await.unwrap().items;
+    let released = recording.answers[&format!("{ensemble_url}/{TIMELINE}")]["items"].as_array().unwrap();
     let times: Vec<_> = released.iter().map(|entry| entry["at"].as_str().unwrap()).collect();
     assert_eq!(entries.iter().map(|(at, _)| at.rfc3339()).collect::<Vec<_>>(), times);
 
     let page = async |path: &str| {
-        let request = panel.client.get(format!("{}{path}", panel.url)).header("cookie", &recording.cookie);
+        let request = server.client.get(format!("{}{path}", server.url)).header("cookie", &recording.cookie);
         request.send().await.unwrap().text().await.unwrap()
     };
     assert!(page("/views").await.contains(VIEW), "the session is valid, and the saved view is shown");
-    assert!(page(&format!("{address}/znodes")).await.contains(BOOKMARK));
-    assert!(page(&address).await.contains("CHG-5"), "the finding is still accepted");
-    let replayed = admin.ask("POST", "/people").header("idempotency-key", "add-ada").json(&ada()).send().await.unwrap();
+    assert!(page(&format!("{ensemble_url}/znodes")).await.contains(BOOKMARK));
+    assert!(page(&ensemble_url).await.contains("CHG-5"), "the finding is still accepted");
+    let replayed = admin.request("POST", "/people").header("idempotency-key", "add-ada").json(&add_ada_request()).send().await.unwrap();
     assert!(replayed.headers().contains_key("idempotency-replayed"), "{replayed:?}");
-    let secret = guarded(&ensemble.client_address().await, "app:open sesame").await;
-    assert_eq!(read(&admin, &address, &secret).await.0, 200, "the stored password is decrypted");
-    let signed_in = panel.post("/login", &[("name", "ada"), ("password", &recording.password), ("next", "/")]).await;
-    assert_eq!(TestPanel::leads_to(&signed_in), "/");
-    assert_eq!(panel.panel.services.store.unreadable.counts(), []);
+    let protected_path = create_protected(&ensemble.client_address().await, "app:open sesame").await;
+    assert_eq!(read(&admin, &ensemble_url, &protected_path).await.0, 200, "the stored password is decrypted");
+    let signed_in = server.post("/login", &[("name", "ada"), ("password", &recording.password), ("next", "/")]).await;
+    assert_eq!(TestServer::location(&signed_in), "/");
+    assert_eq!(server.app.services.store.unreadable.counts(), []);
 }
 
 /// Covers the rows that a running server would delete as expired, and those that no endpoint returns.
 #[tokio::test]
 async fn store_reads_all_of_released_database() {
-    let (database, recording) = restored().await;
+    let (database, recording) = restore_and_migrate().await;
     let (store, counts) = (&database.store, row_counts(&database).await);
     let name = EnsembleName::new("test", &recording.namespace, "zk");
 
@@ -188,11 +188,11 @@ async fn store_reads_all_of_released_database() {
     let last_hour = store.read_series(&name, Series::new(recording.at.plus_ms(-HOUR).floor(10_000), HOUR, 10_000)).await.unwrap();
     assert!(!last_hour.lines.is_empty());
     store.unsettled_alerts().await.unwrap();
-    let any = Incarnation { uid: String::new(), since: Timestamp::from_ms(0) };
-    let changes = store.znode_changes(&name, &any, &ZnodePath::root(), 100).await.unwrap();
+    let any_incarnation = Incarnation { uid: String::new(), since: Timestamp::from_ms(0) };
+    let changes = store.znode_changes(&name, &any_incarnation, &ZnodePath::root(), 100).await.unwrap();
     assert_eq!(changes.len(), 2);
     for change in changes {
-        let undo = store.find_undo(&name, &any, change.number).await.unwrap().unwrap();
+        let undo = store.find_undo(&name, &any_incarnation, change.number).await.unwrap().unwrap();
         assert_eq!(serde_json::from_str::<Vec<Write>>(&undo.writes.unwrap()).unwrap().len(), 1);
     }
     assert_eq!(store.unreadable.counts(), []);

@@ -5,7 +5,7 @@ use std::{
     fs,
 };
 
-use menagerie_core::observed::Committed;
+use menagerie_core::observed::CommittedConfig;
 use menagerie_model::{
     Role, Verb,
     access::{AccountKind, Scheme},
@@ -18,7 +18,7 @@ use menagerie_model::{
         series::{Metric, ROLES},
         timeline::Event,
     },
-    operation::{OperationState, OperationWish, StepRecord, Trouble},
+    operation::{ControlRequest, FailureReason, OperationState, StepRecord},
     plan::Plan,
     znode::usage::Usage,
 };
@@ -41,8 +41,8 @@ const FORMATS: [(&str, RoundTrip); 12] = [
     ("alert-delivery", round_trip::<Delivery>),
     ("alert-mute", round_trip::<Mute>),
     ("alert-threshold", round_trip::<Threshold>),
-    ("ensemble-configuration", round_trip::<Committed>),
-    ("operation-failure", round_trip::<Trouble>),
+    ("ensemble-configuration", round_trip::<CommittedConfig>),
+    ("operation-failure", round_trip::<FailureReason>),
     ("operation-plan", round_trip::<Plan>),
     ("operation-step", round_trip::<StepRecord>),
     ("timeline-event", round_trip::<Event>),
@@ -51,7 +51,7 @@ const FORMATS: [(&str, RoundTrip); 12] = [
     ("znode-usage", round_trip::<Usage>),
 ];
 
-const BACKUP_STATES: [BackupState; 3] = [BackupState::Running, BackupState::Done, BackupState::Failed { why: String::new() }];
+const BACKUP_STATES: [BackupState; 3] = [BackupState::Running, BackupState::Done, BackupState::Failed { reason: String::new() }];
 
 struct Sample {
     /// The sample's file name and line number.
@@ -72,14 +72,14 @@ fn samples() -> Vec<Sample> {
         let lines: Vec<(String, Value)> =
             read_golden(&format!("{name}.jsonl")).lines().map(|line| serde_json::from_str(line).unwrap()).collect();
         for (index, (pointer, part)) in lines.iter().enumerate() {
-            let value = replaced(&lines[0].1, pointer, part.clone());
+            let value = with_replacement(&lines[0].1, pointer, part.clone());
             samples.push(Sample { origin: format!("{name}.jsonl:{}", index + 1), value, pointer: pointer.clone(), round_trip });
         }
     }
     samples
 }
 
-fn replaced(value: &Value, pointer: &str, part: Value) -> Value {
+fn with_replacement(value: &Value, pointer: &str, part: Value) -> Value {
     let mut value = value.clone();
     *value.pointer_mut(pointer).unwrap() = part;
     value
@@ -91,22 +91,24 @@ struct Name {
     /// JSON pointer to the string or object.
     pointer: String,
     /// The root value, with this name replaced by `?`.
-    without: Value,
+    masked: Value,
 }
 
 /// Lists the names at and below a pointer.
-fn names(whole: &Value, pointer: &str) -> Vec<Name> {
-    match whole.pointer(pointer).unwrap() {
-        Value::String(text) => vec![Name { text: text.clone(), pointer: pointer.into(), without: replaced(whole, pointer, json!("?")) }],
-        Value::Array(items) => (0..items.len()).flat_map(|index| names(whole, &format!("{pointer}/{index}"))).collect(),
+fn names(root: &Value, pointer: &str) -> Vec<Name> {
+    match root.pointer(pointer).unwrap() {
+        Value::String(text) => {
+            vec![Name { text: text.clone(), pointer: pointer.into(), masked: with_replacement(root, pointer, json!("?")) }]
+        }
+        Value::Array(items) => (0..items.len()).flat_map(|index| names(root, &format!("{pointer}/{index}"))).collect(),
         Value::Object(fields) => {
             let mut found = Vec::new();
             for (key, value) in fields {
                 let mut renamed = fields.clone();
                 renamed.remove(key);
                 renamed.insert("?".into(), value.clone());
-                found.push(Name { text: key.clone(), pointer: pointer.into(), without: replaced(whole, pointer, renamed.into()) });
-                found.extend(names(whole, &format!("{pointer}/{key}")));
+                found.push(Name { text: key.clone(), pointer: pointer.into(), masked: with_replacement(root, pointer, renamed.into()) });
+                found.extend(names(root, &format!("{pointer}/{key}")));
             }
             found
         }
@@ -137,9 +139,9 @@ fn variants_without_sample(samples: &[Sample]) -> Vec<String> {
     for sample in samples {
         let error_of = |value: &Value| (sample.round_trip)(value).err().map(|error| error.to_string()).unwrap_or_default();
         for name in names(&sample.value, &sample.pointer) {
-            if let Some(variants) = expected_variants(&error_of(&name.without)) {
+            if let Some(variants) = expected_variants(&error_of(&name.masked)) {
                 // Distinguishes `Intent` from `ActionKind`, which have the same variants.
-                let is_tag = error_of(&replaced(&sample.value, &name.pointer, json!(true))).contains("variant identifier");
+                let is_tag = error_of(&with_replacement(&sample.value, &name.pointer, json!(true))).contains("variant identifier");
                 covered.entry((variants, is_tag)).or_default().insert(name.text);
             }
         }
@@ -149,14 +151,16 @@ fn variants_without_sample(samples: &[Sample]) -> Vec<String> {
 
 #[test]
 fn every_sample_round_trips_unchanged() {
-    let mut faults = Vec::new();
+    let mut errors = Vec::new();
     for Sample { origin, value, round_trip, .. } in samples() {
         match round_trip(&value) {
-            Ok(written) => faults.extend(differences(&value, &written, &[]).into_iter().map(|fault| format!("{origin}: {fault}"))),
-            Err(error) => faults.push(format!("{origin}: {error}")),
+            Ok(written) => {
+                errors.extend(differences(&value, &written, &[]).into_iter().map(|difference| format!("{origin}: {difference}")))
+            }
+            Err(error) => errors.push(format!("{origin}: {error}")),
         }
     }
-    assert!(faults.is_empty(), "{faults:#?}");
+    assert!(errors.is_empty(), "{errors:#?}");
 }
 
 #[test]
@@ -167,12 +171,12 @@ fn every_stored_variant_has_a_sample() {
 #[test]
 fn variant_without_sample_is_detected() {
     // One variant of an externally tagged enum, and one of an internally tagged enum.
-    let is_left_out = |sample: &Sample| {
+    let is_excluded = |sample: &Sample| {
         let part = sample.value.pointer(&sample.pointer).unwrap();
         part == "SingleMember" || part["action"] == "scale"
     };
-    let fewer: Vec<_> = samples().into_iter().filter(|sample| !is_left_out(sample)).collect();
-    assert_eq!(BTreeSet::from_iter(variants_without_sample(&fewer)), BTreeSet::from(["SingleMember".into(), "scale".into()]));
+    let remaining: Vec<_> = samples().into_iter().filter(|sample| !is_excluded(sample)).collect();
+    assert_eq!(BTreeSet::from_iter(variants_without_sample(&remaining)), BTreeSet::from(["SingleMember".into(), "scale".into()]));
 }
 
 #[test]
@@ -195,7 +199,7 @@ fn stored_enum_lists_have_every_variant() {
         missing_variants(&BACKUP_STATES),
         missing_variants(&Metric::ALL),
         missing_variants(&OperationState::ALL),
-        missing_variants(&OperationWish::ALL),
+        missing_variants(&ControlRequest::ALL),
         missing_variants(&Role::ALL),
         missing_variants(&Scheme::ALL),
         missing_variants(&Verb::ALL),
@@ -208,21 +212,21 @@ fn stored_enum_lists_have_every_variant() {
 
 #[test]
 fn column_keys_match_released_values() {
-    let mut today = BTreeSet::new();
-    let mut add = |column: &str, keys: &[&str]| today.extend(keys.iter().map(|key| format!("{column} {key}")));
+    let mut current = BTreeSet::new();
+    let mut add = |column: &str, keys: &[&str]| current.extend(keys.iter().map(|key| format!("{column} {key}")));
     add("account.kind", &AccountKind::ALL.map(AccountKind::key));
     add("audit_event.action", &AuditAction::ALL.map(AuditAction::key));
     add("audit_event.result", &AuditResult::ALL.map(AuditResult::key));
     add("backup.state", &BACKUP_STATES.map(|state| state.key()));
     add("operation.action", &ActionKind::ALL.map(ActionKind::key));
     add("operation.state", &OperationState::ALL.map(OperationState::key));
-    add("operation.wish", &OperationWish::ALL.map(OperationWish::key));
+    add("operation.wish", &ControlRequest::ALL.map(ControlRequest::key));
     add("role_binding.role", &Role::ALL.map(Role::key));
     add("zookeeper_credential.scheme", &Scheme::ALL.map(Scheme::key));
     add("zookeeper_credential.used_for", &Verb::ALL.map(Verb::key));
-    today.extend(Metric::ALL.map(|metric| format!("series.metric {} {}", metric as u8, json!(metric))));
-    today.extend(ROLES.iter().enumerate().map(|(number, role)| format!("series.role {number} {}", json!(role))));
+    current.extend(Metric::ALL.map(|metric| format!("series.metric {} {}", metric as u8, json!(metric))));
+    current.extend(ROLES.iter().enumerate().map(|(number, role)| format!("series.role {number} {}", json!(role))));
     let golden: BTreeSet<_> = read_golden("keys.txt").lines().map(str::to_owned).collect();
-    assert_eq!(golden.difference(&today).collect::<Vec<_>>(), [""; 0], "released keys were removed");
-    assert_eq!(today.difference(&golden).collect::<Vec<_>>(), [""; 0], "new: add them to tests/golden/stored/keys.txt");
+    assert_eq!(golden.difference(&current).collect::<Vec<_>>(), [""; 0], "released keys were removed");
+    assert_eq!(current.difference(&golden).collect::<Vec<_>>(), [""; 0], "new: add them to tests/golden/stored/keys.txt");
 }

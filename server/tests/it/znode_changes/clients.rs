@@ -4,87 +4,97 @@ use super::*;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn ephemeral_znode_shows_owning_client() {
-    let desk = Desk::new("clients").await;
-    let other = desk.other().await;
-    other.create(&desk.at("/held"), b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
-    let _watch = other.get_and_watch_data(&desk.root).await.unwrap();
-    let session = other.session_id().to_string();
-    let (_, clients) = desk.editor.get(&format!("{}/clients", desk.address)).await;
-    let own = clients["items"]
+    let fixture = Fixture::new("clients").await;
+    let zk_client = fixture.zk_client().await;
+    zk_client.create(&fixture.path("/held"), b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
+    let _watch = zk_client.get_and_watch_data(&fixture.root).await.unwrap();
+    let session = zk_client.session_id().to_string();
+    let (_, clients) = fixture.editor.get(&format!("{}/clients", fixture.ensemble_url)).await;
+    let owner = clients["items"]
         .as_array()
         .unwrap()
         .iter()
         .find(|client| client["session"] == session.as_str())
         .unwrap_or_else(|| panic!("{clients}"));
-    assert_eq!(own["znodes"], json!([desk.at("/held")]));
-    assert_eq!(own["watches"], 1);
-    let over = desk.done("import", json!({ "znodes": [{ "path": desk.at("/held"), "text": "mine" }], "replace": true })).await;
-    assert_eq!((&over["conflicts"], desk.text("/held").await.as_str()), (&json!(1), ""), "an import must not overwrite an ephemeral");
-    edits(&desk.panel).await;
-    let page = desk.panel.get(&format!("{}/znodes?path={}", desk.address, desk.at("/held"))).await.text().await.unwrap();
+    assert_eq!(owner["znodes"], json!([fixture.path("/held")]));
+    assert_eq!(owner["watches"], 1);
+    let import = fixture.apply("import", json!({ "znodes": [{ "path": fixture.path("/held"), "text": "mine" }], "replace": true })).await;
+    assert_eq!((&import["conflicts"], fixture.text("/held").await.as_str()), (&json!(1), ""), "an import must not overwrite an ephemeral");
+    grant_editor_role(&fixture.server).await;
+    let page = fixture.server.get(&format!("{}/znodes?path={}", fixture.ensemble_url, fixture.path("/held"))).await.text().await.unwrap();
     assert!(page.contains(&session) && page.contains("If this client stops, "), "{page}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn page_is_notified_of_znode_change_and_deletion() {
-    let desk = Desk::new("followed").await;
-    let address = format!("{}/events/znodes{}?path={}", desk.panel.url, desk.address.trim_start_matches("/ensembles"), desk.root);
-    let mut stream = Events::of(desk.panel.client.get(address).send().await.unwrap());
-    let mut until = async |wanted: fn(&Value) -> bool| {
-        while !wanted(&stream.next(Duration::from_secs(30)).await.expect("an event").data["news"]["page"]["now"]) {}
+    let fixture = Fixture::new("followed").await;
+    let url =
+        format!("{}/events/znodes{}?path={}", fixture.server.url, fixture.ensemble_url.trim_start_matches("/ensembles"), fixture.root);
+    let mut stream = Events::from_response(fixture.server.client.get(url).send().await.unwrap());
+    let mut wait_until = async |condition: fn(&Value) -> bool| {
+        while !condition(&stream.next(Duration::from_secs(30)).await.expect("an event").data["news"]["page"]["now"]) {}
     };
-    until(|now| now["there"]["version"] == 0).await;
-    desk.done("write", json!({ "path": desk.root, "version": 0, "text": "changed" })).await;
-    until(|now| now["there"]["version"] == 1).await;
-    desk.done("delete", json!({ "path": desk.root })).await;
-    until(|now| now == "gone").await;
+    wait_until(|current| current["there"]["version"] == 0).await;
+    fixture.apply("write", json!({ "path": fixture.root, "version": 0, "text": "changed" })).await;
+    wait_until(|current| current["there"]["version"] == 1).await;
+    fixture.apply("delete", json!({ "path": fixture.root })).await;
+    wait_until(|current| current == "gone").await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn lock_shows_holder_and_waiters() {
-    let desk = Desk::new("queue").await;
-    let (first, second) = (desk.other().await, desk.other().await);
-    first.create(&desk.at("/lock"), b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+    let fixture = Fixture::new("queue").await;
+    let (first, second) = (fixture.zk_client().await, fixture.zk_client().await);
+    first.create(&fixture.path("/lock"), b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
     let options = CreateMode::EphemeralSequential.with_acls(Acls::anyone_all());
     // The names sort by their prefix, but the queue is ordered by sequence number.
-    first.create(&desk.at("/lock/_c_f-lock-"), b"", &options).await.unwrap();
-    second.create(&desk.at("/lock/_c_a-lock-"), b"", &options).await.unwrap();
-    edits(&desk.panel).await;
+    first.create(&fixture.path("/lock/_c_f-lock-"), b"", &options).await.unwrap();
+    second.create(&fixture.path("/lock/_c_a-lock-"), b"", &options).await.unwrap();
+    grant_editor_role(&fixture.server).await;
     let queue = async || {
-        let page = desk.panel.get(&format!("{}/znodes?path={}", desk.address, desk.at("/lock"))).await.text().await.unwrap();
+        let page =
+            fixture.server.get(&format!("{}/znodes?path={}", fixture.ensemble_url, fixture.path("/lock"))).await.text().await.unwrap();
         page.split_once("id=\"queue\"").expect("a panel for the queue").1.to_owned()
     };
-    let both = queue().await;
-    let at = |text: &str| both.find(text).unwrap_or_else(|| panic!("no {text} in {both}"));
-    assert!(at("Holder") < at("_c_f-lock-") && at("_c_f-lock-") < at("Waiting") && at("Waiting") < at("_c_a-lock-"), "{both}");
+    let html = queue().await;
+    let position = |text: &str| html.find(text).unwrap_or_else(|| panic!("no {text} in {html}"));
+    assert!(
+        position("Holder") < position("_c_f-lock-")
+            && position("_c_f-lock-") < position("Waiting")
+            && position("Waiting") < position("_c_a-lock-"),
+        "{html}"
+    );
     drop(first);
-    let is_next = async || !queue().await.contains("_c_f-lock-");
-    desk.panel.until("the next client holds the lock", is_next).await;
+    let is_handed_over = async || !queue().await.contains("_c_f-lock-");
+    fixture.server.wait_until("the next client holds the lock", is_handed_over).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn rows_are_watched_while_page_is_open() {
-    let desk = Desk::new("watched").await;
-    for below in ["/a", "/b", "/c", "/c/not-shown"] {
-        desk.done("create", json!({ "path": desk.at(below) })).await;
+    let fixture = Fixture::new("watched").await;
+    for subpath in ["/a", "/b", "/c", "/c/not-shown"] {
+        fixture.apply("create", json!({ "path": fixture.path(subpath) })).await;
     }
-    let ensemble = desk.address.trim_start_matches("/ensembles/");
-    let mut stream = Events::of(desk.panel.get(&format!("/events/znodes/{ensemble}?path={}", desk.root)).await);
+    let ensemble = fixture.ensemble_url.trim_start_matches("/ensembles/");
+    let mut stream = Events::from_response(fixture.server.get(&format!("/events/znodes/{ensemble}?path={}", fixture.root)).await);
     // A client that may read only one subtree sees the watches within it.
-    let reader = program(&desk.panel, "viewer", &format!("{ensemble}:{}", desk.at("/c"))).await;
+    let reader = api_client(&fixture.server, "viewer", &format!("{ensemble}:{}", fixture.path("/c"))).await;
     let watches = async || {
-        let (_, clients) = reader.get(&format!("{}/clients", desk.address)).await;
+        let (_, clients) = reader.get(&format!("{}/clients", fixture.ensemble_url)).await;
         clients["items"].as_array().unwrap().iter().filter_map(|client| client["watches"].as_u64()).sum::<u64>()
     };
-    let mut news = async || stream.next(Duration::from_secs(30)).await.expect("an event").data["news"]["page"].take();
-    while news().await["now"]["there"].is_null() {}
-    desk.panel.until("one row has one watch", async || watches().await == 1).await;
-    desk.done("write", json!({ "path": desk.at("/a"), "version": 0, "text": "new" })).await;
-    desk.done("delete", json!({ "path": desk.at("/b") })).await;
-    let both = [json!([desk.at("/a"), "changed"]), json!([desk.at("/b"), "gone"])];
-    desk.panel
-        .until("both are marked", async || news().await["moved"].as_array().is_some_and(|moved| both.iter().all(|one| moved.contains(one))))
+    let mut next_update = async || stream.next(Duration::from_secs(30)).await.expect("an event").data["news"]["page"].take();
+    while next_update().await["now"]["there"].is_null() {}
+    fixture.server.wait_until("one row has one watch", async || watches().await == 1).await;
+    fixture.apply("write", json!({ "path": fixture.path("/a"), "version": 0, "text": "new" })).await;
+    fixture.apply("delete", json!({ "path": fixture.path("/b") })).await;
+    let expected = [json!([fixture.path("/a"), "changed"]), json!([fixture.path("/b"), "gone"])];
+    fixture
+        .server
+        .wait_until("both are marked", async || {
+            next_update().await["moved"].as_array().is_some_and(|moved| expected.iter().all(|change| moved.contains(change)))
+        })
         .await;
     drop(stream);
-    desk.panel.until("all watches are removed", async || watches().await == 0).await;
+    fixture.server.wait_until("all watches are removed", async || watches().await == 0).await;
 }

@@ -15,8 +15,8 @@ use tokio::sync::oneshot;
 use super::*;
 use crate::support::{
     ensemble::TestEnsemble,
-    operations::{serves, until},
-    panel::{config, test_cluster},
+    operations::{wait_until, wait_until_healthy},
+    test_server::{config, test_cluster},
 };
 
 const SEED: u64 = 36;
@@ -46,7 +46,7 @@ enum Action {
     Undo,
     ExportAndImport,
     /// Another client writes.
-    Foreign,
+    ExternalWrite,
     /// Another client deletes a leaf and creates its own, which has version 0 again.
     Recreate,
 }
@@ -60,12 +60,26 @@ struct Step {
     acl: &'static [&'static str],
 }
 
-fn steps(seed: u64) -> Vec<Step> {
+fn generate_steps(seed: u64) -> Vec<Step> {
     use Action::*;
     let texts = prop::sample::select(&["", "2", "\n2", "a\r\nb\r", " ", "\u{feff}词"][..]).prop_map(|text| text.as_bytes().to_vec());
     let data = prop::option::weighted(0.85, prop_oneof![texts, prop::collection::vec(any::<u8>(), 0..20)]);
-    let actions =
-        prop::sample::select(vec![Create, Create, Create, Write, Delete, Copy, Move, Acl, Undo, Undo, Undo, Foreign, Recreate, Recreate]);
+    let actions = prop::sample::select(vec![
+        Create,
+        Create,
+        Create,
+        Write,
+        Delete,
+        Copy,
+        Move,
+        Acl,
+        Undo,
+        Undo,
+        Undo,
+        ExternalWrite,
+        Recreate,
+        Recreate,
+    ]);
     let actions = prop_oneof![40 => actions, 1 => Just(ExportAndImport)];
     let step = (actions, any::<prop::sample::Index>(), prop::sample::select(&NAMES[..]), data, prop::sample::select(&ACLS[..]))
         .prop_map(|(action, znode, name, data, acl)| Step { action, znode, name, data, acl });
@@ -83,10 +97,10 @@ fn subtree(model: &Model, root: &str) -> Model {
 
 /// The last change, with the model before and after it.
 struct Change {
-    answer: Value,
+    response: Value,
     before: Model,
     after: Model,
-    is_of_acl: bool,
+    is_acl_change: bool,
 }
 
 impl Change {
@@ -96,12 +110,12 @@ impl Change {
 }
 
 struct Machine {
-    desk: Desk,
-    other: Client,
+    fixture: Fixture,
+    other_client: Client,
     model: Model,
     last: Option<Change>,
     /// The paths that the other client has written since the last change.
-    foreign: Vec<String>,
+    external_writes: Vec<String>,
     /// Whether the other client has recreated a znode that the last change touched.
     has_recreated: bool,
     undone: u32,
@@ -110,35 +124,35 @@ struct Machine {
 }
 
 impl Machine {
-    async fn take(&mut self, step: &Step) {
+    async fn apply(&mut self, step: &Step) {
         let path = self.model.keys().nth(step.znode.index(self.model.len())).unwrap().clone();
         let before = self.model.clone();
         let data = step.data.as_ref().map(|bytes| STANDARD.encode(bytes));
         let mut body = data.as_ref().map_or_else(|| json!({ "null": true }), |base64| json!({ "base64": base64 }));
-        body["path"] = self.desk.at(&path).into();
-        let new = format!("{}/{}", if matches!(step.action, Action::Create) { &path } else { "/t" }, step.name);
+        body["path"] = self.fixture.path(&path).into();
+        let new_path = format!("{}/{}", if matches!(step.action, Action::Create) { &path } else { "/t" }, step.name);
         let tree = subtree(&self.model, &path);
         let verb = match step.action {
             Action::Undo => return self.undo().await,
-            Action::Foreign => return self.write_as_other(path).await,
+            Action::ExternalWrite => return self.write_as_other(path).await,
             Action::Recreate => return self.recreate_as_other().await,
             Action::ExportAndImport => return self.export_and_import().await,
             Action::Acl if self.model[&path].1 != step.acl => {
-                self.other.sync("/").await.unwrap();
-                let version = self.other.check_stat(&self.desk.at(&path)).await.unwrap().unwrap().aversion;
+                self.other_client.sync("/").await.unwrap();
+                let version = self.other_client.check_stat(&self.fixture.path(&path)).await.unwrap().unwrap().aversion;
                 body = json!({ "path": body["path"], "acl": step.acl, "version": version });
                 self.model.get_mut(&path).unwrap().1 = step.acl;
                 "acl"
             }
-            Action::Create if !self.model.contains_key(&new) => {
-                body["path"] = self.desk.at(&new).into();
+            Action::Create if !self.model.contains_key(&new_path) => {
+                body["path"] = self.fixture.path(&new_path).into();
                 body["acl"] = json!(step.acl);
-                self.model.insert(new, (data, step.acl));
+                self.model.insert(new_path, (data, step.acl));
                 "create"
             }
             Action::Write if data.is_some() && self.model[&path].0 != data => {
-                self.other.sync("/").await.unwrap();
-                body["version"] = self.other.check_stat(&self.desk.at(&path)).await.unwrap().unwrap().version.into();
+                self.other_client.sync("/").await.unwrap();
+                body["version"] = self.other_client.check_stat(&self.fixture.path(&path)).await.unwrap().unwrap().version.into();
                 self.model.get_mut(&path).unwrap().0 = data;
                 "write"
             }
@@ -147,25 +161,30 @@ impl Machine {
                 self.model.retain(|path, _| !tree.contains_key(path));
                 "delete"
             }
-            Action::Copy | Action::Move if path != "/t" && !self.model.contains_key(&new) => {
-                body = json!({ "path": body["path"], "to": self.desk.at(&new) });
+            Action::Copy | Action::Move if path != "/t" && !self.model.contains_key(&new_path) => {
+                body = json!({ "path": body["path"], "to": self.fixture.path(&new_path) });
                 let is_move = matches!(step.action, Action::Move);
                 self.model.retain(|path, _| !is_move || !tree.contains_key(path));
-                self.model.extend(tree.into_iter().map(|(old, znode)| (old.replacen(&path, &new, 1), znode)));
+                self.model.extend(tree.into_iter().map(|(old, znode)| (old.replacen(&path, &new_path, 1), znode)));
                 if is_move { "move" } else { "copy" }
             }
             _ => return,
         };
-        self.last = Some(Change { answer: self.desk.done(verb, body).await, before, after: self.model.clone(), is_of_acl: verb == "acl" });
-        self.foreign.clear();
+        self.last = Some(Change {
+            response: self.fixture.apply(verb, body).await,
+            before,
+            after: self.model.clone(),
+            is_acl_change: verb == "acl",
+        });
+        self.external_writes.clear();
         self.has_recreated = false;
     }
 
     async fn write_as_other(&mut self, path: String) {
-        self.other.sync("/").await.unwrap();
-        self.other.set_data(&self.desk.at(&path), b"theirs", None).await.unwrap();
+        self.other_client.sync("/").await.unwrap();
+        self.other_client.set_data(&self.fixture.path(&path), b"theirs", None).await.unwrap();
         self.model.get_mut(&path).unwrap().0 = Some(STANDARD.encode("theirs"));
-        self.foreign.push(path);
+        self.external_writes.push(path);
     }
 
     /// Recreates a leaf that the last change touched, so that only its `czxid` distinguishes it from the original.
@@ -173,9 +192,12 @@ impl Machine {
         let Some(last) = &self.last else { return };
         let is_leaf = |path: &str| path != "/t" && subtree(&self.model, path).len() == 1;
         let Some(path) = self.model.keys().find(|path| last.touches(path) && is_leaf(path)).cloned() else { return };
-        self.other.sync("/").await.unwrap();
-        self.other.delete(&self.desk.at(&path), None).await.unwrap();
-        self.other.create(&self.desk.at(&path), b"theirs", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+        self.other_client.sync("/").await.unwrap();
+        self.other_client.delete(&self.fixture.path(&path), None).await.unwrap();
+        self.other_client
+            .create(&self.fixture.path(&path), b"theirs", &CreateMode::Persistent.with_acls(Acls::anyone_all()))
+            .await
+            .unwrap();
         self.model.insert(path, (Some(STANDARD.encode("theirs")), ACLS[0]));
         self.has_recreated = true;
     }
@@ -183,10 +205,10 @@ impl Machine {
     /// Undoes the last change. The undo must succeed, unless the other client has changed an affected znode; then it must change nothing.
     async fn undo(&mut self) {
         let Some(last) = self.last.take() else { return };
-        let is_overwritten = !last.is_of_acl && self.foreign.iter().any(|path| last.touches(path));
+        let is_overwritten = !last.is_acl_change && self.external_writes.iter().any(|path| last.touches(path));
         let is_superseded = is_overwritten || self.has_recreated;
-        let (status, said) = self.desk.undo(&last.answer).await;
-        assert_eq!(status, if is_superseded { 409 } else { 200 }, "{said}");
+        let (status, response) = self.fixture.undo(&last.response).await;
+        assert_eq!(status, if is_superseded { 409 } else { 200 }, "{response}");
         if is_superseded {
             self.refused_as_recreated += u32::from(!is_overwritten);
             return;
@@ -194,7 +216,7 @@ impl Machine {
         self.undone += 1;
         self.model.retain(|path, _| last.before.contains_key(path));
         for (path, (data, acl)) in last.before.iter().filter(|(path, _)| last.touches(path)) {
-            let data = if last.is_of_acl { self.model[path].0.clone() } else { data.clone() };
+            let data = if last.is_acl_change { self.model[path].0.clone() } else { data.clone() };
             self.model.insert(path.clone(), (data, *acl));
         }
     }
@@ -202,24 +224,24 @@ impl Machine {
     /// Exports the tree and imports it again, alternating between a file and a folder.
     async fn export_and_import(&mut self) {
         self.imports += 1;
-        let (desk, folder) = (&self.desk, tempfile::tempdir().unwrap());
+        let (fixture, folder) = (&self.fixture, tempfile::tempdir().unwrap());
         let (source, copy) = (folder.path().join("export"), format!("/copy-{}", self.imports));
         let source_path = source.to_str().unwrap();
         let through_disk = async {
             if self.imports % 2 == 1 {
-                std::fs::write(&source, desk.command("export", &[&desk.at("/t")]).await.1).unwrap();
+                std::fs::write(&source, fixture.command("export", &[&fixture.path("/t")]).await.1).unwrap();
             } else {
-                assert_eq!(desk.command("export", &[&desk.at("/t"), "--to", source_path]).await.0, 0);
+                assert_eq!(fixture.command("export", &[&fixture.path("/t"), "--to", source_path]).await.0, 0);
             }
-            let (code, said) = desk.command("import", &[source_path, "--under", &desk.at(&copy), "--reason", "x"]).await;
-            assert_eq!(code, 0, "{said}");
+            let (code, output) = fixture.command("import", &[source_path, "--under", &fixture.path(&copy), "--reason", "x"]).await;
+            assert_eq!(code, 0, "{output}");
         };
-        while_locking(&self.other, &desk.at("/t"), through_disk).await;
+        while_locking(&self.other_client, &fixture.path("/t"), through_disk).await;
         self.assert_tree(&copy).await;
     }
 
-    async fn assert_tree(&self, at: &str) {
-        self.assert_model(self.desk.kazoo(&[READ_TREE]).await, at);
+    async fn assert_tree(&self, root: &str) {
+        self.assert_model(self.fixture.kazoo(&[READ_TREE]).await, root);
     }
 
     /// Checks that the tree survives a backup and restore. Uses dedicated ensembles, because other tests write to the shared one.
@@ -231,29 +253,29 @@ impl Machine {
         let mut config = config(&database.url(), vec![cluster]);
         let ensembles = vec![from.parse().unwrap()];
         config.backup = BackupConfig { folder: Some(folder.path().into()), ensembles, ..BackupConfig::default() };
-        let panel = TestPanel::start(config).await;
-        panel.sign_in().await;
-        serves(&self.desk.panel.panel.services, &source.name()).await;
-        repeat_while_silent(async || self.desk.command("transfer", &[&self.desk.root, &from, "--reason", "x"]).await).await;
+        let server = TestServer::start(config).await;
+        server.sign_in().await;
+        wait_until_healthy(&self.fixture.server.app.services, &source.name()).await;
+        retry_while_unreachable(async || self.fixture.command("transfer", &[&self.fixture.root, &from, "--reason", "x"]).await).await;
 
         for ensemble in [&source, &target] {
-            serves(&panel.panel.services, &ensemble.name()).await;
+            wait_until_healthy(&server.app.services, &ensemble.name()).await;
         }
-        let (admin, backups) = (program(&panel, "admin", "*").await, format!("/ensembles/{from}/backups"));
+        let (admin, backups) = (api_client(&server, "admin", "*").await, format!("/ensembles/{from}/backups"));
         let back_up = async {
-            until("a backup begins", 120, async || admin.post(&backups, &json!({})).await.0 == 201).await;
-            until("the backup is done", 120, async || admin.get(&backups).await.1["items"][0]["state"] == "done").await;
+            wait_until("a backup begins", 120, async || admin.post(&backups, &json!({})).await.0 == 201).await;
+            wait_until("the backup is done", 120, async || admin.get(&backups).await.1["items"][0]["state"] == "done").await;
         };
         let client = connector().connect(&source.client_address().await).await.unwrap();
-        while_locking(&client, &self.desk.at("/t"), back_up).await;
-        let shell = Shell::new(&panel.url, &admin.secret);
-        repeat_while_silent(async || shell.says(&["znodes", "restore", &from, &into, "--reason", "x"]).await).await;
-        self.assert_model(kazoo(&target.client_address().await, &self.desk.root, &[READ_TREE]).await, "/t");
+        while_locking(&client, &self.fixture.path("/t"), back_up).await;
+        let shell = Shell::new(&server.url, &admin.secret);
+        retry_while_unreachable(async || shell.run(&["znodes", "restore", &from, &into, "--reason", "x"]).await).await;
+        self.assert_model(kazoo(&target.client_address().await, &self.fixture.root, &[READ_TREE]).await, "/t");
     }
 
-    fn assert_model(&self, mut tree: Value, at: &str) {
-        tree.as_object_mut().unwrap().retain(|path, _| format!("{path}/").starts_with(&format!("{at}/")));
-        let expected: Model = self.model.iter().map(|(path, znode)| (path.replacen("/t", at, 1), znode.clone())).collect();
+    fn assert_model(&self, mut tree: Value, root: &str) {
+        tree.as_object_mut().unwrap().retain(|path, _| format!("{path}/").starts_with(&format!("{root}/")));
+        let expected: Model = self.model.iter().map(|(path, znode)| (path.replacen("/t", root, 1), znode.clone())).collect();
         assert_eq!(tree, json!(expected));
     }
 }
@@ -262,7 +284,7 @@ impl Machine {
 async fn while_locking(client: &Client, parent: &str, work: impl Future<Output = ()>) {
     let (client, path) = (client.clone(), format!("{parent}/lock"));
     let (running, stopped) = oneshot::channel::<()>();
-    let locking = tokio::spawn(async move {
+    let lock_task = tokio::spawn(async move {
         client.sync("/").await.unwrap();
         while !running.is_closed() {
             client.create(&path, b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
@@ -272,16 +294,16 @@ async fn while_locking(client: &Client, parent: &str, work: impl Future<Output =
     });
     work.await;
     drop(stopped);
-    locking.await.unwrap();
+    lock_task.await.unwrap();
 }
 
 /// Retries an idempotent command while the ensemble is unreachable. On a busy machine, opening a session on a new server may time out.
-async fn repeat_while_silent(command: impl AsyncFn() -> (i32, String)) {
-    until("the server responds", 120, async || {
+async fn retry_while_unreachable(command: impl AsyncFn() -> (i32, String)) {
+    wait_until("the server responds", 120, async || {
         let (code, output) = command().await;
-        let is_silent =
+        let is_unreachable =
             ["ensemble_silent", "can't be read", "no member accepted", "no response", "no answer"].iter().any(|text| output.contains(text));
-        assert!(code == 0 || is_silent, "{code} {output}");
+        assert!(code == 0 || is_unreachable, "{code} {output}");
         code == 0
     })
     .await;
@@ -289,24 +311,24 @@ async fn repeat_while_silent(command: impl AsyncFn() -> (i32, String)) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn random_changes_match_model() {
-    let desk = Desk::watching(test_cluster(), "machine").await;
-    desk.plant("/t", b"").await;
+    let fixture = Fixture::with_cluster(test_cluster(), "machine").await;
+    fixture.seed("/t", b"").await;
     let model = Model::from([("/t".into(), (Some(String::new()), ACLS[0]))]);
     let mut machine = Machine {
-        other: desk.other().await,
-        desk,
+        other_client: fixture.zk_client().await,
+        fixture,
         model,
         last: None,
-        foreign: Vec::new(),
+        external_writes: Vec::new(),
         has_recreated: false,
         undone: 0,
         refused_as_recreated: 0,
         imports: 0,
     };
 
-    for steps in steps(SEED).chunks(40) {
+    for steps in generate_steps(SEED).chunks(40) {
         for step in steps {
-            machine.take(step).await;
+            machine.apply(step).await;
         }
         machine.assert_tree("/t").await;
     }

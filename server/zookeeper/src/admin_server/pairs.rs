@@ -19,8 +19,8 @@ struct Key<'a>(#[serde(borrow)] Cow<'a, str>);
 impl<'a> Pairs<'a> {
     /// Iterates over the pairs, without the quotes around string values.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&str, &str)> {
-        let bare = |raw: &&'a RawValue| raw.get().strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(raw.get());
-        self.0.iter().map(move |(key, value)| (&*key.0, bare(value)))
+        let unquote = |raw: &&'a RawValue| raw.get().strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(raw.get());
+        self.0.iter().map(move |(key, value)| (&*key.0, unquote(value)))
     }
 }
 

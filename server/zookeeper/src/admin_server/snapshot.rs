@@ -18,7 +18,7 @@ use tokio_stream::StreamExt;
 use super::{AdminError, Stream, exchange};
 
 /// The timeout for writing the snapshot, and between two chunks.
-const LIMIT: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// A snapshot that is being downloaded.
 pub struct Snapshot {
@@ -33,30 +33,32 @@ pub enum SnapshotError {
     /// The root's ACL doesn't grant this user all permissions.
     Denied,
     /// `admin.snapshot.enabled` is false.
-    Off,
-    TooSoon,
+    Disabled,
+    RateLimited,
     Failed(AdminError),
 }
 
 /// Requests a snapshot with `digest` credentials.
 pub async fn snapshot(stream: impl Stream + 'static, user: &str, password: &SecretString) -> Result<Snapshot, SnapshotError> {
-    let answer =
-        timeout(LIMIT, ask(stream, user, password)).await.unwrap_or(Err(AdminError::Silent(LIMIT))).map_err(SnapshotError::Failed)?;
-    let number = |name, radix| u64::from_str_radix(answer.headers().get(name)?.to_str().ok()?.trim_start_matches("0x"), radix).ok();
+    let response = timeout(TIMEOUT, send_request(stream, user, password))
+        .await
+        .unwrap_or(Err(AdminError::Timeout(TIMEOUT)))
+        .map_err(SnapshotError::Failed)?;
+    let number = |name, radix| u64::from_str_radix(response.headers().get(name)?.to_str().ok()?.trim_start_matches("0x"), radix).ok();
     let bytes = number("snapshot_size", 10);
-    match (answer.status(), number("last_zxid", 16)) {
+    match (response.status(), number("last_zxid", 16)) {
         (StatusCode::OK, Some(zxid)) => {
-            let content = answer.into_body().into_data_stream().timeout(LIMIT).map(|piece| piece?.map_err(io::Error::other));
+            let content = response.into_body().into_data_stream().timeout(TIMEOUT).map(|chunk| chunk?.map_err(io::Error::other));
             Ok(Snapshot { zxid, bytes, content: Box::pin(content) })
         }
         (StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN, _) => Err(SnapshotError::Denied),
-        (StatusCode::SERVICE_UNAVAILABLE, _) => Err(SnapshotError::Off),
-        (StatusCode::TOO_MANY_REQUESTS, _) => Err(SnapshotError::TooSoon),
-        (status, _) => Err(SnapshotError::Failed(AdminError::Said(status.to_string()))),
+        (StatusCode::SERVICE_UNAVAILABLE, _) => Err(SnapshotError::Disabled),
+        (StatusCode::TOO_MANY_REQUESTS, _) => Err(SnapshotError::RateLimited),
+        (status, _) => Err(SnapshotError::Failed(AdminError::Reported(status.to_string()))),
     }
 }
 
-async fn ask(stream: impl Stream + 'static, user: &str, password: &SecretString) -> Result<Response<Incoming>, AdminError> {
+async fn send_request(stream: impl Stream + 'static, user: &str, password: &SecretString) -> Result<Response<Incoming>, AdminError> {
     let request =
         exchange::request("snapshot?streaming=true").header(header::AUTHORIZATION, format!("digest {user}:{}", password.expose_secret()));
     let request = request.body(Empty::<Bytes>::new()).map_err(|error| AdminError::Body(error.to_string()))?;

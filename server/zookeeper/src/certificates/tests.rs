@@ -5,9 +5,9 @@ const AUTHORITY: &str = include_str!("fixtures/authority.pem");
 const CLIENT: &str = include_str!("fixtures/client.pem");
 const ENCRYPTED: &str = include_str!("fixtures/encrypted.pem");
 
-fn read(text: &str) -> Result<bool, PemFault> {
+fn read(text: &str) -> Result<bool, PemError> {
     drop(ring::default_provider().install_default());
-    Certificates::read(text).map(|read| read.signs_in)
+    Certificates::parse(text).map(|read| read.has_client_certificate)
 }
 
 #[test]
@@ -22,13 +22,13 @@ fn client_certificate_is_detected_by_its_key() {
 #[test]
 fn unusable_pem_reports_the_cause() {
     let (certificates, key) = CLIENT.split_at(CLIENT.rfind("Bag Attributes").unwrap());
-    let own = &certificates[..certificates.rfind("Bag Attributes").unwrap_or_default()];
-    assert_eq!(read(""), Err(PemFault::NoAuthority));
-    assert_eq!(read("open sesame"), Err(PemFault::NoAuthority));
-    assert_eq!(read(key), Err(PemFault::OtherKey));
-    assert_eq!(read(&format!("{AUTHORITY}{key}")), Err(PemFault::OtherKey));
-    assert_eq!(read(&format!("{certificates}{ENCRYPTED}")), Err(PemFault::EncryptedKey));
-    assert_eq!(read(&format!("{own}{key}")), Err(PemFault::NoAuthority), "the client certificate is not a CA");
+    let client_only = &certificates[..certificates.rfind("Bag Attributes").unwrap_or_default()];
+    assert_eq!(read(""), Err(PemError::NoAuthority));
+    assert_eq!(read("open sesame"), Err(PemError::NoAuthority));
+    assert_eq!(read(key), Err(PemError::OtherKey));
+    assert_eq!(read(&format!("{AUTHORITY}{key}")), Err(PemError::OtherKey));
+    assert_eq!(read(&format!("{certificates}{ENCRYPTED}")), Err(PemError::EncryptedKey));
+    assert_eq!(read(&format!("{client_only}{key}")), Err(PemError::NoAuthority), "the client certificate is not a CA");
     let broken = "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n";
-    assert_eq!(read(&format!("{AUTHORITY}{broken}")), Err(PemFault::BadKey));
+    assert_eq!(read(&format!("{AUTHORITY}{broken}")), Err(PemError::BadKey));
 }

@@ -11,14 +11,14 @@ use super::{EnsembleConfig, parse};
 use crate::session::Hosts;
 
 /// The timeout for connecting to one member and reading.
-const LIMIT: Duration = Duration::from_secs(3);
+const MEMBER_TIMEOUT: Duration = Duration::from_secs(3);
 /// Short, so that the ensemble soon drops the session if this process dies.
 const SESSION_TIMEOUT: Duration = Duration::from_secs(6);
 
 /// Returns `None` if no member responded, and `Some(None)` if there is no readable configuration.
-pub async fn committed(hosts: &Hosts) -> Option<Option<EnsembleConfig>> {
+pub async fn read_committed(hosts: &Hosts) -> Option<Option<EnsembleConfig>> {
     for host in &hosts.hosts {
-        match timeout(LIMIT, read(&host.address.to_string())).await {
+        match timeout(MEMBER_TIMEOUT, read(&host.address.to_string())).await {
             Ok(Ok(text)) => return Some(str::from_utf8(&text).ok().and_then(parse)),
             // Standalone servers and those before 3.5 have no such znode. Before 3.5.3 only the super-user may read it.
             Ok(Err(Error::NoNode | Error::NoAuth)) => return Some(None),

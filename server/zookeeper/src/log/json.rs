@@ -27,13 +27,13 @@ pub fn parse(line: &str) -> Option<(Option<LogLevel>, String)> {
     if let Some(trace) = field(&TRACES).map(str::to_owned).or_else(thrown) {
         text.extend(["\n", trace.trim_end()]);
     }
-    Some((field(&LEVELS).and_then(|word| super::entries::level(&word.to_uppercase())), text))
+    Some((field(&LEVELS).and_then(|word| super::entries::parse_level(&word.to_uppercase())), text))
 }
 
 /// Finds the level of a truncated line.
 pub fn level_of_fragment(line: &str) -> Option<LogLevel> {
     let (_, rest) = line.strip_prefix('{')?.split_once(r#""level":"#)?;
-    super::entries::level(&rest.split(',').next()?.to_uppercase())
+    super::entries::parse_level(&rest.split(',').next()?.to_uppercase())
 }
 
 /// Replaces each JSON line with its message and stack trace.

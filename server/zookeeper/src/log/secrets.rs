@@ -8,7 +8,7 @@ use regex::Regex;
 pub const MASK: &str = "[masked]";
 
 /// Pairs of regular expressions: the prefix to keep, and the secret that follows it.
-const FORMS: [(&str, &str); 12] = [
+const PATTERNS: [(&str, &str); 12] = [
     // A value can contain spaces, so mask the rest of the line.
     (
         r#"(?:passw(?:or)?d|passphrase|storepass|keypass|[_.]pass\b|_pass|[_.]pwd|secret|token|superdigest|super_digest|credential|(?:private|access|api)[_.-]?key)[a-z0-9_.-]*\\?["']?\s*[=:]\s*"#,
@@ -31,16 +31,17 @@ const FORMS: [(&str, &str); 12] = [
 ];
 
 static SECRET: LazyLock<Result<Regex, regex::Error>> =
-    LazyLock::new(|| Regex::new(&format!("(?i){}", FORMS.map(|(before, secret)| format!("({before}){secret}")).join("|"))));
+    LazyLock::new(|| Regex::new(&format!("(?i){}", PATTERNS.map(|(prefix, secret)| format!("({prefix}){secret}")).join("|"))));
 
 /// Replaces each secret in a line with [`MASK`].
-pub fn masked(line: &str) -> String {
+pub fn mask_secrets(line: &str) -> String {
     let Ok(secret) = &*SECRET else { return MASK.into() };
     if !secret.is_match(line) {
         return line.into();
     }
-    let before = |found: &regex::Captures<'_>| found.iter().skip(1).flatten().map(|before| before.as_str()).collect::<String>() + MASK;
-    secret.replace_all(line, before).into_owned()
+    let prefix =
+        |captures: &regex::Captures<'_>| captures.iter().skip(1).flatten().map(|prefix| prefix.as_str()).collect::<String>() + MASK;
+    secret.replace_all(line, prefix).into_owned()
 }
 
 #[cfg(test)]
@@ -74,8 +75,8 @@ mod tests {
             "-Dssl.keyStorePass=hunter2",
             "sent eyJhbGciOiJSUzI1.eyJzdWIi.hunter2",
         ] {
-            let shown = masked(line);
-            assert!(!shown.contains("hunter2") && shown.contains(MASK) && shown.starts_with(&line[..5]), "{shown}");
+            let output = mask_secrets(line);
+            assert!(!output.contains("hunter2") && output.contains(MASK) && output.starts_with(&line[..5]), "{output}");
         }
         let plain = [
             "zookeeper.digest.enabled = true",
@@ -86,7 +87,7 @@ mod tests {
             "peer zk-0:3888->zk-1:3888",
         ];
         for line in include_str!("../fixtures/log/others-away.txt").lines().chain(plain) {
-            assert_eq!(masked(line), line);
+            assert_eq!(mask_secrets(line), line);
         }
     }
 }

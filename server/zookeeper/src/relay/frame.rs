@@ -8,7 +8,7 @@ use super::{DataBudget, ERROR, GET_CHILDREN, GET_DATA, NULL, REPLY_HEADER_BYTES,
 
 /// Each result in a multi starts with operation, end flag and error code.
 const MULTI_HEADER_BYTES: usize = 9;
-const DATA_LENGTH_IN_STAT: usize = 52;
+const DATA_LENGTH_OFFSET: usize = 52;
 
 /// The rest of a reply, as it streams through.
 pub struct Frame<R, W> {
@@ -18,56 +18,56 @@ pub struct Frame<R, W> {
 
 impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
     /// Forwards the reply to a read, omitting what exceeds a [`DataBudget`]. A reply within the budget keeps its length.
-    pub async fn pass_limited(&mut self, operation: i32) -> io::Result<()> {
+    pub async fn forward_limited(&mut self, operation: i32) -> io::Result<()> {
         let mut budget = DataBudget::default();
-        let header = self.pass_array::<{ REPLY_HEADER_BYTES - 4 }>().await?;
+        let header = self.forward_array::<{ REPLY_HEADER_BYTES - 4 }>().await?;
         match operation {
             // An error has no body.
             _ if int_at(&header, 8) != Some(0) => {}
-            GET_DATA => self.pass_data_and_stat(&mut budget).await?,
-            GET_CHILDREN => self.pass_names(&mut budget).await?,
-            _ => self.pass_results(&mut budget).await?,
+            GET_DATA => self.forward_data_and_stat(&mut budget).await?,
+            GET_CHILDREN => self.forward_names(&mut budget).await?,
+            _ => self.forward_results(&mut budget).await?,
         }
-        self.pass(u64::MAX).await
+        self.forward(u64::MAX).await
     }
 
-    async fn pass_results(&mut self, budget: &mut DataBudget) -> io::Result<()> {
+    async fn forward_results(&mut self, budget: &mut DataBudget) -> io::Result<()> {
         loop {
-            let header = self.pass_array::<MULTI_HEADER_BYTES>().await?;
+            let header = self.forward_array::<MULTI_HEADER_BYTES>().await?;
             match int_at(&header, 0) {
                 _ if header[4] != 0 => return Ok(()),
-                Some(GET_DATA) => self.pass_data_and_stat(budget).await?,
-                Some(GET_CHILDREN) => self.pass_names(budget).await?,
-                Some(ERROR) => drop(self.pass_array::<4>().await?),
+                Some(GET_DATA) => self.forward_data_and_stat(budget).await?,
+                Some(GET_CHILDREN) => self.forward_names(budget).await?,
+                Some(ERROR) => drop(self.forward_array::<4>().await?),
                 _ => return Err(io::ErrorKind::InvalidData.into()),
             }
         }
     }
 
-    async fn pass_names(&mut self, budget: &mut DataBudget) -> io::Result<()> {
-        for _ in 0..i32::from_be_bytes(self.pass_array().await?) {
-            self.pass_buffer(budget).await?;
+    async fn forward_names(&mut self, budget: &mut DataBudget) -> io::Result<()> {
+        for _ in 0..i32::from_be_bytes(self.forward_array().await?) {
+            self.forward_buffer(budget).await?;
         }
         Ok(())
     }
 
-    async fn pass_data_and_stat(&mut self, budget: &mut DataBudget) -> io::Result<()> {
-        let length = self.pass_buffer(budget).await?;
+    async fn forward_data_and_stat(&mut self, budget: &mut DataBudget) -> io::Result<()> {
+        let length = self.forward_buffer(budget).await?;
         let mut stat = [0; STAT_BYTES];
         self.from.read_exact(&mut stat).await?;
         if length == NULL {
-            stat[DATA_LENGTH_IN_STAT..][..4].copy_from_slice(&NULL.to_be_bytes());
+            stat[DATA_LENGTH_OFFSET..][..4].copy_from_slice(&NULL.to_be_bytes());
         }
         self.to.write_all(&stat).await
     }
 
     /// Forwards a length-prefixed buffer, or an empty one if it exceeds the budget. Returns the original length.
-    async fn pass_buffer(&mut self, budget: &mut DataBudget) -> io::Result<i32> {
+    async fn forward_buffer(&mut self, budget: &mut DataBudget) -> io::Result<i32> {
         let length = self.from.read_i32().await?;
         let bytes = u64::try_from(length).unwrap_or(0);
-        if budget.admits(length) {
+        if budget.try_take(length) {
             self.to.write_i32(length).await?;
-            self.pass(bytes).await?;
+            self.forward(bytes).await?;
         } else {
             self.to.write_i32(0).await?;
             copy_buf(&mut (&mut self.from).take(bytes), &mut sink()).await?;
@@ -75,7 +75,7 @@ impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
         Ok(length)
     }
 
-    async fn pass_array<const N: usize>(&mut self) -> io::Result<[u8; N]> {
+    async fn forward_array<const N: usize>(&mut self) -> io::Result<[u8; N]> {
         let mut bytes = [0; N];
         self.from.read_exact(&mut bytes).await?;
         self.to.write_all(&bytes).await?;
@@ -83,7 +83,7 @@ impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
     }
 
     /// Forwards up to `bytes` bytes. Unlike `copy_buf`, it doesn't flush.
-    pub async fn pass(&mut self, bytes: u64) -> io::Result<()> {
+    pub async fn forward(&mut self, bytes: u64) -> io::Result<()> {
         let mut from = (&mut self.from).take(bytes);
         loop {
             let available = from.fill_buf().await?;

@@ -69,7 +69,7 @@ impl<S> Drop for Ticket<'_, S> {
 /// Forwards the reply to a ticket's request. `from` holds everything after the xid.
 ///
 /// The library drops a connection that stays idle, so instead of the names it receives one empty name for each buffer that has arrived.
-pub async fn pass_reply(
+pub async fn forward_reply(
     xid: i32,
     mut from: Take<impl AsyncBufRead + Unpin>,
     to: &mut (impl AsyncWrite + Unpin),
@@ -90,7 +90,7 @@ pub async fn pass_reply(
     to.write_u32(fillers as u32).await?;
     let mut names_left = from.read_i32().await?;
     while names_left > 0 {
-        names_left -= read_some_names(&mut from, names_left, &mut on_name).await?;
+        names_left -= read_buffered_names(&mut from, names_left, &mut on_name).await?;
         while fillers > buffers_left(&from) {
             fillers -= 1;
             to.write_i32(0).await?;
@@ -106,7 +106,7 @@ pub async fn pass_reply(
 }
 
 /// Reads the names that are buffered, at least one and at most `max`, and returns their number.
-async fn read_some_names(from: &mut (impl AsyncBufRead + Unpin), max: i32, on_name: &mut OnName) -> io::Result<i32> {
+async fn read_buffered_names(from: &mut (impl AsyncBufRead + Unpin), max: i32, on_name: &mut OnName) -> io::Result<i32> {
     let buffered = from.fill_buf().await?;
     let (mut rest, mut count) = (buffered, 0);
     while count < max

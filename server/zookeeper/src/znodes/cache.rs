@@ -8,53 +8,53 @@ use moka::future::Cache;
 use super::{ReadError, Session, Stat};
 use crate::{
     name_list::{NameList, NameRange, Selection},
-    session::KnownAs,
+    session::CredentialIds,
 };
 
 /// The capacity for all ensembles together.
-const KEPT_BYTES: u64 = 64 * 1024 * 1024;
+const CACHE_BYTES: u64 = 64 * 1024 * 1024;
 /// The memory limit for the child names of one parent.
-pub const MAX_SHOWN_NAME_BYTES: usize = 24 << 20;
-const KEPT_FOR: std::time::Duration = std::time::Duration::from_secs(30);
+pub const MAX_CHILD_LIST_BYTES: usize = 24 << 20;
+const CACHE_TTL: std::time::Duration = std::time::Duration::from_secs(30);
 
 /// The result of listing a znode's children.
 #[derive(Clone, Debug)]
-struct Names {
-    listed: Listed,
+struct CacheEntry {
+    listing: Listing,
     pzxid: Zxid,
     czxid: Zxid,
 }
 
 #[derive(Clone, Debug)]
-enum Listed {
-    Whole(Arc<NameList>),
+enum Listing {
+    Complete(Arc<NameList>),
     /// The names take more than this many bytes.
     Exceeds(usize),
 }
 
-impl Names {
+impl CacheEntry {
     /// Returns whether the entry is still valid. Creating or deleting a child changes `pzxid`, and recreating the parent changes `czxid`.
-    fn hold(&self, stat: &Stat) -> bool {
+    fn is_current(&self, stat: &Stat) -> bool {
         (self.pzxid, self.czxid) == (stat.pzxid, stat.czxid)
     }
 
     fn memory_bytes(&self) -> usize {
-        size_of::<Self>() + if let Listed::Whole(list) = &self.listed { list.memory_bytes() } else { 0 }
+        size_of::<Self>() + if let Listing::Complete(list) = &self.listing { list.memory_bytes() } else { 0 }
     }
 }
 
 /// Child names by ensemble, session credentials and path.
 #[derive(Debug)]
 pub struct NamesCache {
-    lists: Cache<(EnsembleName, KnownAs, ZnodePath), Names>,
+    lists: Cache<(EnsembleName, CredentialIds, ZnodePath), CacheEntry>,
 }
 
 impl Default for NamesCache {
     fn default() -> Self {
         let lists = Cache::builder()
-            .weigher(|(_, _, path): &(_, _, ZnodePath), names: &Names| (path.as_str().len() + names.memory_bytes()) as u32)
-            .max_capacity(KEPT_BYTES)
-            .time_to_live(KEPT_FOR)
+            .weigher(|(_, _, path): &(_, _, ZnodePath), entry: &CacheEntry| (path.as_str().len() + entry.memory_bytes()) as u32)
+            .max_capacity(CACHE_BYTES)
+            .time_to_live(CACHE_TTL)
             .build();
         Self { lists }
     }
@@ -70,16 +70,16 @@ impl NamesCache {
         stat: &Stat,
         max_bytes: usize,
     ) -> Result<Option<Arc<NameList>>, ReadError> {
-        let key = (ensemble.clone(), session.known_as.clone(), path.clone());
-        match self.lists.get(&key).await.filter(|names| names.hold(stat)).map(|names| names.listed) {
-            Some(Listed::Whole(list)) => return Ok((list.memory_bytes() <= max_bytes).then_some(list)),
-            Some(Listed::Exceeds(bytes)) if bytes >= max_bytes => return Ok(None),
+        let key = (ensemble.clone(), session.credential_ids.clone(), path.clone());
+        match self.lists.get(&key).await.filter(|entry| entry.is_current(stat)).map(|entry| entry.listing) {
+            Some(Listing::Complete(list)) => return Ok((list.memory_bytes() <= max_bytes).then_some(list)),
+            Some(Listing::Exceeds(bytes)) if bytes >= max_bytes => return Ok(None),
             _ => {}
         }
         let (selection, stat) = session.list_into(path, Selection::new(NameRange::default(), max_bytes)).await?;
         let list = Some(selection.finish()).filter(|list| list.rest().is_none() && list.memory_bytes() <= max_bytes).map(Arc::new);
-        let listed = list.clone().map_or(Listed::Exceeds(max_bytes), Listed::Whole);
-        self.lists.insert(key, Names { listed, pzxid: stat.pzxid, czxid: stat.czxid }).await;
+        let listing = list.clone().map_or(Listing::Exceeds(max_bytes), Listing::Complete);
+        self.lists.insert(key, CacheEntry { listing, pzxid: stat.pzxid, czxid: stat.czxid }).await;
         Ok(list)
     }
 }

@@ -38,15 +38,15 @@ pub fn acl(acl: &ClientAcl) -> Acl {
 }
 
 pub fn client_acl(acl: &Acl) -> ClientAcl {
-    let given = [
+    let granted = [
         (acl.read, Permission::READ),
         (acl.write, Permission::WRITE),
         (acl.create, Permission::CREATE),
         (acl.delete, Permission::DELETE),
         (acl.admin, Permission::ADMIN),
     ];
-    let given = given.into_iter().filter(|(given, _)| *given).fold(Permission::NONE, |all, (_, one)| all | one);
-    ClientAcl::new(given, AuthId::new(&acl.scheme, &acl.id))
+    let granted = granted.into_iter().filter(|(granted, _)| *granted).fold(Permission::NONE, |all, (_, permission)| all | permission);
+    ClientAcl::new(granted, AuthId::new(&acl.scheme, &acl.id))
 }
 
 #[cfg(test)]

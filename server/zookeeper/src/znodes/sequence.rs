@@ -7,7 +7,7 @@ use menagerie_model::znode::ZnodePath;
 use tokio::time::timeout;
 use zookeeper_client::{Acls, CreateMode, Error};
 
-use super::{ReadError, Told, meaning};
+use super::{ReadError, StatResult, map_error};
 use crate::session::Session;
 
 const TIMEOUT: Duration = Duration::from_secs(15);
@@ -26,9 +26,9 @@ impl Session {
     /// Returns how many steps each counter is behind. A missing or unreadable parent counts as being at zero.
     pub async fn missing_steps(&self, counters: &[Counter]) -> Result<Vec<u32>, ReadError> {
         let parents: Vec<ZnodePath> = counters.iter().map(|counter| counter.parent.clone()).collect();
-        let missing = |(counter, told): (&Counter, Told)| match told {
-            Told::Stat(stat) => counter.next.saturating_sub(stat.sequence()),
-            Told::Denied | Told::Gone => counter.next,
+        let missing = |(counter, result): (&Counter, StatResult)| match result {
+            StatResult::Stat(stat) => counter.next.saturating_sub(stat.next_sequence()),
+            StatResult::Denied | StatResult::NotFound => counter.next,
         };
         Ok(counters.iter().zip(self.stats(&parents).await?).map(missing).collect())
     }
@@ -38,15 +38,16 @@ impl Session {
         let child = counter.parent.child(&format!("menagerie-{:08x}", rand::random::<u32>()));
         let step_bytes = STEP_BYTES + 2 * child.as_str().len();
         let per_transaction = (self.request_limit.accepted_bytes() / step_bytes).saturating_sub(1).clamp(1, STEPS_PER_TRANSACTION);
-        let mut left = steps as usize;
-        while left > 0 {
-            let steps = left.min(per_transaction);
-            match timeout(TIMEOUT, self.create_and_delete(&child, steps)).await.map_err(|_| ReadError::Lost(None))?.map_err(meaning) {
-                Ok(()) => left -= steps,
-                Err(lost @ ReadError::Lost(_)) => return Err(lost),
+        let mut remaining = steps as usize;
+        while remaining > 0 {
+            let steps = remaining.min(per_transaction);
+            match timeout(TIMEOUT, self.create_and_delete(&child, steps)).await.map_err(|_| ReadError::NoResponse(None))?.map_err(map_error)
+            {
+                Ok(()) => remaining -= steps,
+                Err(error @ ReadError::NoResponse(_)) => return Err(error),
                 Err(_) => return Ok(false),
             }
-            self.give_way().await?;
+            self.pause_if_busy().await?;
         }
         Ok(self.missing_steps(std::slice::from_ref(counter)).await? == [0])
     }

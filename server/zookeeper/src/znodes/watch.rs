@@ -9,66 +9,66 @@ use futures::{
     FutureExt,
     future::{BoxFuture, join_all},
 };
-use menagerie_model::{Zxid, live::Moved, znode::ZnodePath};
+use menagerie_model::{Zxid, live::ZnodeRowChange, znode::ZnodePath};
 use tokio::task::unconstrained;
 use zookeeper_client::SessionId;
 
-use super::{ReadError, answer, convert};
+use super::{ReadError, convert, with_timeout};
 use crate::session::Session;
 
 /// The watches of one page.
 pub struct Watches {
     session: Option<SessionId>,
-    znodes: BTreeMap<ZnodePath, Watched>,
+    znodes: BTreeMap<ZnodePath, WatchState>,
 }
 
 #[derive(Default)]
-struct Watched {
+struct WatchState {
     /// The `mzxid` at the first poll.
-    first: Option<Zxid>,
-    moved: Option<Moved>,
-    fired: Option<BoxFuture<'static, ()>>,
+    initial_mzxid: Option<Zxid>,
+    change: Option<ZnodeRowChange>,
+    event: Option<BoxFuture<'static, ()>>,
 }
 
 impl Watches {
     /// Creates the set. No watch is registered until the first poll.
-    pub fn of(paths: Vec<ZnodePath>) -> Self {
-        Self { session: None, znodes: paths.into_iter().map(|path| (path, Watched::default())).collect() }
+    pub fn new(paths: Vec<ZnodePath>) -> Self {
+        Self { session: None, znodes: paths.into_iter().map(|path| (path, WatchState::default())).collect() }
     }
 
     /// Returns the changes since the first poll. Sets no watches on servers before 3.6, because the oldest of them close a session that
     /// removes one.
-    pub async fn look(&mut self, session: &Session) -> Result<Vec<(ZnodePath, Moved)>, ReadError> {
-        if !session.reads_many {
+    pub async fn poll(&mut self, session: &Session) -> Result<Vec<(ZnodePath, ZnodeRowChange)>, ReadError> {
+        if !session.supports_multi_read {
             return Ok(Vec::new());
         }
         let id = session.client.session_id();
-        let is_same = self.session.replace(id) == Some(id);
-        let mut due = Vec::new();
+        let is_same_session = self.session.replace(id) == Some(id);
+        let mut requests = Vec::new();
         for (path, znode) in &mut self.znodes {
-            znode.fired.take_if(|fired| !is_same || unconstrained(fired).now_or_never().is_some());
-            if znode.fired.is_none() {
-                due.push(znode.watch(session, path));
+            znode.event.take_if(|event| !is_same_session || unconstrained(event).now_or_never().is_some());
+            if znode.event.is_none() {
+                requests.push(znode.watch(session, path));
             }
         }
-        join_all(due).await.into_iter().collect::<Result<(), _>>()?;
-        Ok(self.znodes.iter().filter_map(|(path, znode)| Some((path.clone(), znode.moved?))).collect())
+        join_all(requests).await.into_iter().collect::<Result<(), _>>()?;
+        Ok(self.znodes.iter().filter_map(|(path, znode)| Some((path.clone(), znode.change?))).collect())
     }
 }
 
-impl Watched {
+impl WatchState {
     async fn watch(&mut self, session: &Session, path: &ZnodePath) -> Result<(), ReadError> {
-        let (stat, watcher) = match answer(session.client.check_and_watch_stat(path.as_str())).await {
+        let (stat, watcher) = match with_timeout(session.client.check_and_watch_stat(path.as_str())).await {
             Err(ReadError::NoAuth) => {
-                self.fired = Some(std::future::pending().boxed());
+                self.event = Some(std::future::pending().boxed());
                 return Ok(());
             }
-            told => told?,
+            result => result?,
         };
-        self.fired = Some(watcher.changed().map(drop).boxed());
-        self.moved = match stat.map(|stat| convert::stat(&stat).mzxid) {
-            Some(written) => (*self.first.get_or_insert(written) != written).then_some(Moved::Changed),
-            None => Some(Moved::Gone),
+        self.event = Some(watcher.changed().map(drop).boxed());
+        self.change = match stat.map(|stat| convert::stat(&stat).mzxid) {
+            Some(mzxid) => (*self.initial_mzxid.get_or_insert(mzxid) != mzxid).then_some(ZnodeRowChange::Changed),
+            None => Some(ZnodeRowChange::Gone),
         };
         Ok(())
     }

@@ -1,7 +1,7 @@
 //! Writes znodes. Related writes are sent as one transaction if they fit, and otherwise as several in sequence.
 
 mod clear;
-mod made;
+mod verify;
 
 use std::{iter::once, sync::Arc, time::Duration};
 
@@ -13,14 +13,14 @@ use serde::{Deserialize, Serialize};
 use tokio::time::timeout;
 use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError, MultiWriteResult};
 
-pub use self::clear::Missed;
-use super::{ReadError, base64_text, convert, meaning};
+pub use self::clear::SkippedDelete;
+use super::{ReadError, base64_text, convert, map_error};
 use crate::{relay::to_wire, session::Session};
 
-const LIMIT: Duration = Duration::from_secs(15);
+const WRITE_TIMEOUT: Duration = Duration::from_secs(15);
 /// The limits of one transaction, even if the ensemble accepts more.
-const MOST_BYTES: usize = 900_000;
-const MOST_WRITES: usize = 1_000;
+const MAX_TRANSACTION_BYTES: usize = 900_000;
+const MAX_TRANSACTION_WRITES: usize = 1_000;
 /// The overhead of each write in a transaction compared with a separate request, and the overhead of the transaction itself.
 const PER_WRITE_BYTES: usize = 1;
 const PER_TRANSACTION_BYTES: usize = 17;
@@ -98,12 +98,12 @@ impl Write {
     /// Returns the request's size, as a server counts it against `jute.maxbuffer`.
     pub fn bytes(&self) -> usize {
         // Each string and list has a 4-byte length prefix, and each ACL entry has 4 bytes of permissions.
-        let of_data = |data: &Option<Vec<u8>>| 4 + data.as_ref().map_or(0, Vec::len);
-        let of_acl = |acl: &[Acl]| 4 + acl.iter().map(|entry| 12 + entry.scheme.len() + entry.id.len()).sum::<usize>();
+        let data_bytes = |data: &Option<Vec<u8>>| 4 + data.as_ref().map_or(0, Vec::len);
+        let acl_bytes = |acl: &[Acl]| 4 + acl.iter().map(|entry| 12 + entry.scheme.len() + entry.id.len()).sum::<usize>();
         let body = match self {
-            Write::Create { data, acl, ttl_s, .. } => of_data(data) + of_acl(acl) + ttl_s.map_or(0, |_| 8),
-            Write::Set { data, .. } => of_data(data),
-            Write::Acl { acl, .. } => of_acl(acl),
+            Write::Create { data, acl, ttl_s, .. } => data_bytes(data) + acl_bytes(acl) + ttl_s.map_or(0, |_| 8),
+            Write::Set { data, .. } => data_bytes(data),
+            Write::Acl { acl, .. } => acl_bytes(acl),
             Write::Delete { .. } => 0,
         };
         // The header, the path, and the version or the flags.
@@ -112,7 +112,7 @@ impl Write {
 
     /// Returns the size of the largest transaction that these writes should be sent in.
     pub fn transaction_bytes(writes: &[Write]) -> usize {
-        MOST_BYTES.min(PER_TRANSACTION_BYTES + writes.iter().map(|write| write.bytes() + PER_WRITE_BYTES).sum::<usize>())
+        MAX_TRANSACTION_BYTES.min(PER_TRANSACTION_BYTES + writes.iter().map(|write| write.bytes() + PER_WRITE_BYTES).sum::<usize>())
     }
 }
 
@@ -145,16 +145,19 @@ impl Session {
     /// Fails with [`Error::BadVersion`] if a znode has been recreated.
     pub async fn write(&self, writes: &[Write], created: &mut Vec<Created>) -> Result<(), WriteError> {
         let mut done = 0;
-        for part in parts(writes, self.request_limit.accepted_bytes()) {
-            let failed = |sent: usize, (index, cause): (usize, Error)| WriteError { path: part[index].path().clone(), done, sent, cause };
-            let checked = timeout(LIMIT, check_identities(&self.client, part)).await.unwrap_or(Err((0, Error::Timeout)));
-            checked.map_err(|failure| failed(0, failure))?;
-            let sent = match part {
-                [one] => timeout(LIMIT, alone(&self.client, one)).await.unwrap_or(Err(Error::Timeout)).map_err(|cause| (0, cause)),
-                together => timeout(LIMIT, transaction(&self.client, together)).await.unwrap_or(Err((0, Error::Timeout))),
+        for batch in split_batches(writes, self.request_limit.accepted_bytes()) {
+            let to_error =
+                |sent: usize, (index, cause): (usize, Error)| WriteError { path: batch[index].path().clone(), done, sent, cause };
+            let checked = timeout(WRITE_TIMEOUT, check_czxids(&self.client, batch)).await.unwrap_or(Err((0, Error::Timeout)));
+            checked.map_err(|failure| to_error(0, failure))?;
+            let sent = match batch {
+                [write] => {
+                    timeout(WRITE_TIMEOUT, write_one(&self.client, write)).await.unwrap_or(Err(Error::Timeout)).map_err(|cause| (0, cause))
+                }
+                multiple => timeout(WRITE_TIMEOUT, write_transaction(&self.client, multiple)).await.unwrap_or(Err((0, Error::Timeout))),
             };
-            created.extend(sent.map_err(|failure| failed(part.len(), failure))?);
-            done += part.len();
+            created.extend(sent.map_err(|failure| to_error(batch.len(), failure))?);
+            done += batch.len();
         }
         Ok(())
     }
@@ -171,31 +174,31 @@ impl Session {
             sequence: None,
         };
         let writes = [create, Write::Delete { path, version: 0, czxid: None }];
-        let tried = timeout(LIMIT, transaction(&self.client, &writes)).await.map_err(|_| ReadError::Lost(None))?;
+        let result = timeout(WRITE_TIMEOUT, write_transaction(&self.client, &writes)).await.map_err(|_| ReadError::NoResponse(None))?;
         // Ignore other errors, because the real writes will hit them too.
-        Ok(!matches!(tried, Err((_, Error::InvalidAcl))))
+        Ok(!matches!(result, Err((_, Error::InvalidAcl))))
     }
 
     /// Waits until this session's member has everything that the leader has committed.
     pub async fn catch_up(&self) -> Result<(), ReadError> {
-        timeout(LIMIT, self.client.sync("/")).await.map_err(|_| ReadError::Lost(None))?.map_err(meaning)
+        timeout(WRITE_TIMEOUT, self.client.sync("/")).await.map_err(|_| ReadError::NoResponse(None))?.map_err(map_error)
     }
 }
 
 /// Checks that no target znode has been deleted or recreated. Fails with the index of the first affected write.
-async fn check_identities(client: &Client, writes: &[Write]) -> Result<(), (usize, Error)> {
+async fn check_czxids(client: &Client, writes: &[Write]) -> Result<(), (usize, Error)> {
     if writes.iter().all(|write| write.czxid().is_none()) {
         return Ok(());
     }
     // A follower may lag. The server answers the reads after the sync.
     let synced = client.sync("/");
-    let mut asked = Vec::new();
+    let mut requests = Vec::new();
     for (index, write) in writes.iter().enumerate() {
-        asked.extend(write.czxid().map(|czxid| (index, czxid, client.check_stat(write.path().as_str()))));
+        requests.extend(write.czxid().map(|czxid| (index, czxid, client.check_stat(write.path().as_str()))));
     }
     synced.await.map_err(|cause| (0, cause))?;
-    for (index, czxid, answer) in asked {
-        match answer.await.map_err(|cause| (index, cause))? {
+    for (index, czxid, response) in requests {
+        match response.await.map_err(|cause| (index, cause))? {
             Some(stat) if convert::stat(&stat).czxid == czxid => {}
             Some(_) => return Err((index, Error::BadVersion)),
             None => return Err((index, Error::NoNode)),
@@ -204,17 +207,17 @@ async fn check_identities(client: &Client, writes: &[Write]) -> Result<(), (usiz
     Ok(())
 }
 
-fn created(path: ZnodePath, stat: &zookeeper_client::Stat) -> Created {
+fn to_created(path: ZnodePath, stat: &zookeeper_client::Stat) -> Created {
     Created { path, czxid: (!stat.is_invalid()).then(|| convert::stat(stat).czxid) }
 }
 
-async fn alone(client: &Client, write: &Write) -> Result<Vec<Created>, Error> {
+async fn write_one(client: &Client, write: &Write) -> Result<Vec<Created>, Error> {
     match write {
         Write::Create { path, data, acl, mode, ttl_s, .. } => {
             let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
-            let (stat, number) = client.create(path.as_str(), to_wire(data.as_deref()), &options(&acl, *mode, *ttl_s)).await?;
+            let (stat, number) = client.create(path.as_str(), to_wire(data.as_deref()), &create_options(&acl, *mode, *ttl_s)).await?;
             let numbered = ZnodePath::parse(&format!("{path}{number}")).ok().filter(|_| *mode == ZnodeMode::Sequential);
-            return Ok(vec![created(numbered.unwrap_or_else(|| path.clone()), &stat)]);
+            return Ok(vec![to_created(numbered.unwrap_or_else(|| path.clone()), &stat)]);
         }
         Write::Set { path, data, version, .. } => {
             client.set_data(path.as_str(), to_wire(data.as_deref()), Some(*version)).await?;
@@ -228,13 +231,13 @@ async fn alone(client: &Client, write: &Write) -> Result<Vec<Created>, Error> {
     Ok(Vec::new())
 }
 
-async fn transaction(client: &Client, writes: &[Write]) -> Result<Vec<Created>, (usize, Error)> {
+async fn write_transaction(client: &Client, writes: &[Write]) -> Result<Vec<Created>, (usize, Error)> {
     let mut writer = client.new_multi_writer();
     for (index, write) in writes.iter().enumerate() {
         let added = match write {
             Write::Create { path, data, acl, mode, ttl_s, .. } => {
                 let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
-                writer.add_create(path.as_str(), to_wire(data.as_deref()), &options(&acl, *mode, *ttl_s))
+                writer.add_create(path.as_str(), to_wire(data.as_deref()), &create_options(&acl, *mode, *ttl_s))
             }
             Write::Set { path, data, version, .. } => writer.add_set_data(path.as_str(), to_wire(data.as_deref()), Some(*version)),
             Write::Delete { path, version, .. } => writer.add_delete(path.as_str(), Some(*version)),
@@ -248,13 +251,13 @@ async fn transaction(client: &Client, writes: &[Write]) -> Result<Vec<Created>, 
         MultiWriteError::RequestFailed { source } => (0, source),
     })?;
     let creations = writes.iter().zip(results).filter_map(|(write, result)| match result {
-        MultiWriteResult::Create { stat, .. } => Some(created(write.path().clone(), &stat)),
+        MultiWriteResult::Create { stat, .. } => Some(to_created(write.path().clone(), &stat)),
         _ => None,
     });
     Ok(creations.collect())
 }
 
-fn options(acl: &[zookeeper_client::Acl], mode: ZnodeMode, ttl_s: Option<u32>) -> CreateOptions<'_> {
+fn create_options(acl: &[zookeeper_client::Acl], mode: ZnodeMode, ttl_s: Option<u32>) -> CreateOptions<'_> {
     let mode = match mode {
         ZnodeMode::Persistent => CreateMode::Persistent,
         ZnodeMode::Sequential => CreateMode::PersistentSequential,
@@ -268,22 +271,22 @@ fn options(acl: &[zookeeper_client::Acl], mode: ZnodeMode, ttl_s: Option<u32>) -
 }
 
 /// Splits writes into batches of one request each. An ACL write gets its own, because ZooKeeper doesn't allow it in a transaction.
-fn parts(writes: &[Write], accepted_bytes: usize) -> Vec<&[Write]> {
-    let most_bytes = accepted_bytes.min(MOST_BYTES) - PER_TRANSACTION_BYTES;
-    let (mut parts, mut from, mut bytes) = (Vec::new(), 0, 0);
+fn split_batches(writes: &[Write], accepted_bytes: usize) -> Vec<&[Write]> {
+    let max_bytes = accepted_bytes.min(MAX_TRANSACTION_BYTES) - PER_TRANSACTION_BYTES;
+    let (mut starts, mut start, mut bytes) = (Vec::new(), 0, 0);
     let is_acl = |write: &Write| matches!(write, Write::Acl { .. });
     for (index, write) in writes.iter().enumerate() {
-        let is_full = bytes + write.bytes() + PER_WRITE_BYTES > most_bytes || index - from == MOST_WRITES;
-        let stands_apart = is_acl(write) || index > from && is_acl(&writes[index - 1]);
-        if index > from && (is_full || stands_apart) {
-            parts.push(from);
-            (from, bytes) = (index, 0);
+        let is_full = bytes + write.bytes() + PER_WRITE_BYTES > max_bytes || index - start == MAX_TRANSACTION_WRITES;
+        let is_acl_boundary = is_acl(write) || index > start && is_acl(&writes[index - 1]);
+        if index > start && (is_full || is_acl_boundary) {
+            starts.push(start);
+            (start, bytes) = (index, 0);
         }
         bytes += write.bytes() + PER_WRITE_BYTES;
     }
-    parts.push(from);
-    let ends = parts.iter().copied().skip(1).chain(once(writes.len()));
-    parts.iter().zip(ends).map(|(from, end)| &writes[*from..end]).filter(|part| !part.is_empty()).collect()
+    starts.push(start);
+    let ends = starts.iter().copied().skip(1).chain(once(writes.len()));
+    starts.iter().zip(ends).map(|(start, end)| &writes[*start..end]).filter(|batch| !batch.is_empty()).collect()
 }
 
 #[cfg(test)]

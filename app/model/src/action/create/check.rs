@@ -1,36 +1,36 @@
 //! Validates the create form. All errors are reported at once, each with its field.
 
 mod names;
-mod placing;
+mod placement;
 
 use self::{
-    names::{limit, names_of, storage_class, text},
-    placing::placing,
+    names::{check_name_syntax, check_storage_class, max_name_len, required_names},
+    placement::check_placement,
 };
 use super::{
-    ClusterOffer, CreateFault, CreateForm, CreateOffer, CreateSpec, Field, FieldFault, VersionOffer, Volumes,
+    ClusterOffer, CreateForm, CreateOffer, CreateSpec, Field, FieldError, InvalidField, VersionOffer, VolumePolicy,
     platform::{Package, is_watched},
     stackable,
 };
 use crate::{
     EnsembleName,
     action::{
-        pod_template::{PodChange, PodHome, PodValues},
-        size::SizeFault,
+        pod_template::{PodChange, PodTemplateSource, PodValues},
+        size::SizeError,
     },
-    ensemble::driver::{DriverKind, Layout},
+    ensemble::driver::{DriverKind, ScalingMethod},
     kubernetes::{node::Node, quantity::Quantity},
     name::check_label,
 };
 
-const NAMESPACE_LIMIT: u8 = 63;
+const MAX_NAMESPACE_LEN: u8 = 63;
 /// The heap can use at most three quarters of the memory limit, because the JVM needs memory outside it.
-const HEAP_SHARE: (u64, u64) = (3, 4);
+const MAX_HEAP_SHARE: (u64, u64) = (3, 4);
 /// The minimum with which a server of an empty ensemble starts and responds in time.
-pub(crate) const LEAST_CPU: (&str, Quantity) = ("20m", Quantity::of_milli(20));
-pub(crate) const LEAST_MEMORY: (&str, Quantity) = ("192Mi", Quantity::of_mib(192));
-const LEAST_STORAGE: (&str, Quantity) = ("64Mi", Quantity::of_mib(64));
-pub(crate) const LEAST_HEAP_MB: u32 = 64;
+pub(crate) const MIN_CPU: (&str, Quantity) = ("20m", Quantity::from_milli(20));
+pub(crate) const MIN_MEMORY: (&str, Quantity) = ("192Mi", Quantity::from_mib(192));
+const MIN_STORAGE: (&str, Quantity) = ("64Mi", Quantity::from_mib(64));
+pub(crate) const MIN_HEAP_MB: u32 = 64;
 
 /// Validates the form against the cluster's options.
 ///
@@ -38,35 +38,37 @@ pub(crate) const LEAST_HEAP_MB: u32 = 64;
 pub fn check(
     form: &CreateForm,
     offer: &CreateOffer,
-    taken: impl Fn(&EnsembleName) -> Option<String>,
+    taken_by: impl Fn(&EnsembleName) -> Option<String>,
     nodes: impl Fn(&str) -> Option<Vec<Node>>,
-) -> Result<(EnsembleName, CreateSpec), Vec<CreateFault>> {
-    let mut faults = Faults::default();
-    let cluster = faults.take(Field::Cluster, cluster(form, offer));
-    let driver = faults.take(Field::Driver, driver(form, cluster));
+) -> Result<(EnsembleName, CreateSpec), Vec<InvalidField>> {
+    let mut errors = Errors::default();
+    let cluster = errors.record(Field::Cluster, check_cluster(form, offer));
+    let driver = errors.record(Field::Driver, check_driver(form, cluster));
     let name = EnsembleName::new(form.cluster.trim(), form.namespace.trim(), form.name.trim());
-    faults.take(Field::Namespace, label(&name.namespace, NAMESPACE_LIMIT).and_then(|()| looked_after(&name.namespace, cluster)));
-    let named = faults.take(Field::Name, label(&name.name, limit(driver)).and_then(|()| text(&name.name, driver)));
-    if let Some(by) = named.and_then(|()| names_of(&name, driver).iter().find_map(&taken)) {
-        faults.add(Field::Name, FieldFault::Taken { by });
+    errors
+        .record(Field::Namespace, check_name(&name.namespace, MAX_NAMESPACE_LEN).and_then(|()| check_namespace(&name.namespace, cluster)));
+    let valid_name =
+        errors.record(Field::Name, check_name(&name.name, max_name_len(driver)).and_then(|()| check_name_syntax(&name.name, driver)));
+    if let Some(by) = valid_name.and_then(|()| required_names(&name, driver).iter().find_map(&taken_by)) {
+        errors.add(Field::Name, FieldError::Taken { by });
     }
-    let members = faults.take(Field::Members, SizeFault::check(&form.members).map_err(FieldFault::Members));
-    let version = faults.take(Field::Version, version(form, offer, driver));
-    let cpu = faults.take(Field::Cpu, amount(&form.cpu, LEAST_CPU));
-    let memory = faults.take(Field::Memory, amount(&form.memory, LEAST_MEMORY));
-    let heap_mb = faults.take(Field::HeapMb, heap(&form.heap_mb, memory.as_ref().map(|(_, memory)| *memory), driver));
-    let storage = faults.take(Field::Storage, amount(&form.storage, LEAST_STORAGE));
-    let storage_class = faults.take(Field::StorageClass, storage_class(form, cluster, driver));
-    let volumes = faults.take(Field::Volumes, volumes(&form.volumes, driver));
+    let members = errors.record(Field::Members, SizeError::check(&form.members).map_err(FieldError::Members));
+    let version = errors.record(Field::Version, check_version(form, offer, driver));
+    let cpu = errors.record(Field::Cpu, check_quantity(&form.cpu, MIN_CPU));
+    let memory = errors.record(Field::Memory, check_quantity(&form.memory, MIN_MEMORY));
+    let heap_mb = errors.record(Field::HeapMb, check_heap(&form.heap_mb, memory.as_ref().map(|(_, memory)| *memory), driver));
+    let storage = errors.record(Field::Storage, check_quantity(&form.storage, MIN_STORAGE));
+    let storage_class = errors.record(Field::StorageClass, check_storage_class(form, cluster, driver));
+    let volumes = errors.record(Field::Volumes, check_volumes(&form.volumes, driver));
     let network_policy = match form.network_policy.as_str() {
         super::REQUIRED if driver.is_some_and(|driver| driver != DriverKind::StatefulSet) => {
-            Err(FieldFault::NotOffered { value: "true".into() })
+            Err(FieldError::NotOffered { value: "true".into() })
         }
         super::REQUIRED => Ok(true),
-        typed => yes_or_no(typed),
+        input => parse_yes_no(input),
     };
-    let network_policy = faults.take(Field::NetworkPolicy, network_policy);
-    let pods = faults.pods(form, driver);
+    let network_policy = errors.record(Field::NetworkPolicy, network_policy);
+    let pods = errors.check_pods(form, driver);
     let spec = || {
         let version = version?;
         Some(CreateSpec {
@@ -81,136 +83,136 @@ pub fn check(
             storage_class: storage_class?,
             volumes: volumes?,
             pods: pods?,
-            package: package(&name, driver, cluster?),
+            package: select_package(&name, driver, cluster?),
             network_policy: network_policy? && driver? == DriverKind::StatefulSet,
-            takes_over: form.takes_over(),
+            reuses_volumes: form.reuses_volumes(),
         })
     };
     match spec() {
-        Some(spec) if faults.0.is_empty() => match nodes(&name.cluster).and_then(|nodes| placing(&spec, &nodes)) {
+        Some(spec) if errors.0.is_empty() => match nodes(&name.cluster).and_then(|nodes| check_placement(&spec, &nodes)) {
             None => Ok((name, spec)),
-            Some(fault) => Err(vec![fault]),
+            Some(error) => Err(vec![error]),
         },
-        _ => Err(faults.0),
+        _ => Err(errors.0),
     }
 }
 
 /// The errors found so far, in form order.
 #[derive(Default)]
-struct Faults(Vec<CreateFault>);
+struct Errors(Vec<InvalidField>);
 
-impl Faults {
-    fn add(&mut self, field: Field, fault: FieldFault) {
-        self.0.push(CreateFault { field, fault });
+impl Errors {
+    fn add(&mut self, field: Field, error: FieldError) {
+        self.0.push(InvalidField { field, error });
     }
 
     /// Validates the pod template fields by the rules of the object that would store them.
-    fn pods(&mut self, form: &CreateForm, driver: Option<DriverKind>) -> Option<Vec<PodChange>> {
-        let home = PodHome::of(driver?, Layout::Menagerie)?;
-        let checked = form.pods().changes(home, &PodValues::new(), &[]);
-        checked.map_err(|faults| self.0.extend(faults)).ok()
+    fn check_pods(&mut self, form: &CreateForm, driver: Option<DriverKind>) -> Option<Vec<PodChange>> {
+        let source = PodTemplateSource::for_driver(driver?, ScalingMethod::Menagerie)?;
+        let result = form.pod_form().changes(source, &PodValues::new(), &[]);
+        result.map_err(|errors| self.0.extend(errors)).ok()
     }
 
-    fn take<T>(&mut self, field: Field, checked: Result<T, FieldFault>) -> Option<T> {
-        checked.map_err(|fault| self.add(field, fault)).ok()
+    fn record<T>(&mut self, field: Field, result: Result<T, FieldError>) -> Option<T> {
+        result.map_err(|error| self.add(field, error)).ok()
     }
 }
 
 /// Trims the input. Fails if nothing remains.
-fn typed(text: &str) -> Result<&str, FieldFault> {
+fn required(text: &str) -> Result<&str, FieldError> {
     match text.trim() {
-        "" => Err(FieldFault::Missing),
+        "" => Err(FieldError::Missing),
         text => Ok(text),
     }
 }
 
-fn not_offered(value: &str) -> FieldFault {
-    FieldFault::NotOffered { value: value.to_owned() }
+fn not_offered(value: &str) -> FieldError {
+    FieldError::NotOffered { value: value.to_owned() }
 }
 
-fn cluster<'a>(form: &CreateForm, offer: &'a CreateOffer) -> Result<&'a ClusterOffer, FieldFault> {
-    let name = typed(&form.cluster)?;
+fn check_cluster<'a>(form: &CreateForm, offer: &'a CreateOffer) -> Result<&'a ClusterOffer, FieldError> {
+    let name = required(&form.cluster)?;
     offer.clusters.iter().find(|cluster| cluster.name == name).ok_or_else(|| not_offered(name))
 }
 
-fn label(text: &str, limit: u8) -> Result<(), FieldFault> {
-    check_label(typed(text)?, limit).map_err(FieldFault::Label)
+fn check_name(text: &str, limit: u8) -> Result<(), FieldError> {
+    check_label(required(text)?, limit).map_err(FieldError::Label)
 }
 
-fn yes_or_no(text: &str) -> Result<bool, FieldFault> {
-    match typed(text)? {
+fn parse_yes_no(text: &str) -> Result<bool, FieldError> {
+    match required(text)? {
         "yes" => Ok(true),
         "no" => Ok(false),
-        word => Err(not_offered(word)),
+        value => Err(not_offered(value)),
     }
 }
 
 /// Accepts a driver that can create ensembles and whose resource types the cluster serves.
-fn driver(form: &CreateForm, cluster: Option<&ClusterOffer>) -> Result<DriverKind, FieldFault> {
-    let word = typed(&form.driver)?;
-    let driver = DriverKind::MADE.into_iter().find(|driver| driver.key() == word).ok_or_else(|| not_offered(word))?;
+fn check_driver(form: &CreateForm, cluster: Option<&ClusterOffer>) -> Result<DriverKind, FieldError> {
+    let value = required(&form.driver)?;
+    let driver = DriverKind::CREATABLE.into_iter().find(|driver| driver.key() == value).ok_or_else(|| not_offered(value))?;
     let Some(cluster) = cluster else { return Ok(driver) };
     match cluster.package {
-        Err(lacks) if driver == DriverKind::OpenSaola => Err(FieldFault::Platform { lacks }),
-        _ if !cluster.drivers.contains(&driver) => Err(FieldFault::NoOperator { driver }),
+        Err(missing) if driver == DriverKind::OpenSaola => Err(FieldError::Platform { missing }),
+        _ if !cluster.drivers.contains(&driver) => Err(FieldError::NoOperator { driver }),
         _ => Ok(driver),
     }
 }
 
 /// Rejects a namespace that Menagerie doesn't watch, because the new ensemble would be invisible.
-fn looked_after(namespace: &str, cluster: Option<&ClusterOffer>) -> Result<(), FieldFault> {
+fn check_namespace(namespace: &str, cluster: Option<&ClusterOffer>) -> Result<(), FieldError> {
     match cluster.and_then(|cluster| cluster.only_namespace.as_ref()) {
-        Some(only) if only != namespace => Err(FieldFault::OtherNamespace { only: only.clone() }),
+        Some(only) if only != namespace => Err(FieldError::OtherNamespace { only: only.clone() }),
         _ => Ok(()),
     }
 }
 
 /// Returns the OpenSaola package and its operator, preferring an operator that watches the namespace.
-fn package(name: &EnsembleName, driver: Option<DriverKind>, cluster: &ClusterOffer) -> Option<Package> {
+fn select_package(name: &EnsembleName, driver: Option<DriverKind>, cluster: &ClusterOffer) -> Option<Package> {
     let package = cluster.package.clone().ok().filter(|_| driver == Some(DriverKind::OpenSaola))?;
-    let acting = cluster.operators.iter().find(|operator| is_watched(&operator.watches, &name.namespace));
-    Some(Package { operator: acting.map_or(package.operator, |acting| acting.baseline.clone()), ..package })
+    let watching = cluster.operators.iter().find(|operator| is_watched(&operator.watches, &name.namespace));
+    Some(Package { operator: watching.map_or(package.operator, |watching| watching.baseline.clone()), ..package })
 }
 
 /// Finds the offered version. Accepts any driver's version if the driver is unknown.
-fn version<'a>(form: &CreateForm, offer: &'a CreateOffer, driver: Option<DriverKind>) -> Result<&'a VersionOffer, FieldFault> {
-    let version = typed(&form.version)?;
+fn check_version<'a>(form: &CreateForm, offer: &'a CreateOffer, driver: Option<DriverKind>) -> Result<&'a VersionOffer, FieldError> {
+    let version = required(&form.version)?;
     let fits = |offered: &&VersionOffer| offered.version == version && driver.is_none_or(|driver| driver == offered.driver);
     offer.versions.iter().find(fits).ok_or_else(|| not_offered(version))
 }
 
 /// Accepts a volume policy that the driver supports, or any policy if the driver is unknown.
-fn volumes(text: &str, driver: Option<DriverKind>) -> Result<Volumes, FieldFault> {
-    let word = typed(text)?;
-    let fits = |volumes: &Volumes| driver.is_none_or(|driver| Volumes::offered(driver).contains(volumes));
-    Volumes::from_key(word).filter(fits).ok_or_else(|| not_offered(word))
+fn check_volumes(text: &str, driver: Option<DriverKind>) -> Result<VolumePolicy, FieldError> {
+    let value = required(text)?;
+    let fits = |volumes: &VolumePolicy| driver.is_none_or(|driver| VolumePolicy::supported_by(driver).contains(volumes));
+    VolumePolicy::from_key(value).filter(fits).ok_or_else(|| not_offered(value))
 }
 
-fn amount(text: &str, (least, at_least): (&str, Quantity)) -> Result<(String, Quantity), FieldFault> {
-    let text = typed(text)?;
-    let quantity = Quantity::parse(text).ok_or_else(|| FieldFault::NotAQuantity { value: text.to_owned() })?;
-    if quantity < at_least { Err(FieldFault::TooSmall { least: least.to_owned() }) } else { Ok((text.to_owned(), quantity)) }
+fn check_quantity(text: &str, (min_text, min): (&str, Quantity)) -> Result<(String, Quantity), FieldError> {
+    let text = required(text)?;
+    let quantity = Quantity::parse(text).ok_or_else(|| FieldError::NotAQuantity { value: text.to_owned() })?;
+    if quantity < min { Err(FieldError::TooSmall { min: min_text.to_owned() }) } else { Ok((text.to_owned(), quantity)) }
 }
 
 /// Validates the heap, and compares it with the memory limit if that is valid.
 ///
 /// Ignores the input for Stackable, whose operator always derives the heap from the memory.
-fn heap(text: &str, memory: Option<Quantity>, driver: Option<DriverKind>) -> Result<u32, FieldFault> {
+fn check_heap(text: &str, memory: Option<Quantity>, driver: Option<DriverKind>) -> Result<u32, FieldError> {
     if let (Some(DriverKind::Stackable), Some(memory)) = (driver, memory) {
         return Ok(stackable::heap_mb(memory));
     }
-    let text = typed(text)?;
-    let heap_mb: u32 = text.parse().map_err(|_| FieldFault::NotANumber { value: text.to_owned() })?;
-    if heap_mb < LEAST_HEAP_MB {
-        return Err(FieldFault::TooSmall { least: LEAST_HEAP_MB.to_string() });
+    let text = required(text)?;
+    let heap_mb: u32 = text.parse().map_err(|_| FieldError::NotANumber { value: text.to_owned() })?;
+    if heap_mb < MIN_HEAP_MB {
+        return Err(FieldError::TooSmall { min: MIN_HEAP_MB.to_string() });
     }
-    memory.map_or(Ok(()), |memory| heap_fits(heap_mb, memory)).map(|()| heap_mb)
+    memory.map_or(Ok(()), |memory| check_heap_share(heap_mb, memory)).map(|()| heap_mb)
 }
 
 /// Checks that the heap leaves enough of the memory limit free.
-pub(crate) fn heap_fits(heap_mb: u32, memory: Quantity) -> Result<(), FieldFault> {
-    let most_mb = memory.mib().saturating_mul(HEAP_SHARE.0) / HEAP_SHARE.1;
-    if u64::from(heap_mb) > most_mb { Err(FieldFault::HeapTooLarge { most_mb }) } else { Ok(()) }
+pub(crate) fn check_heap_share(heap_mb: u32, memory: Quantity) -> Result<(), FieldError> {
+    let max_mb = memory.mib().saturating_mul(MAX_HEAP_SHARE.0) / MAX_HEAP_SHARE.1;
+    if u64::from(heap_mb) > max_mb { Err(FieldError::HeapTooLarge { max_mb }) } else { Ok(()) }
 }
 
 #[cfg(test)]

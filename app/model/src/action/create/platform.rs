@@ -10,7 +10,7 @@ use crate::kubernetes::quantity::Quantity;
 /// The package baseline that ensembles are created from.
 pub const BASELINE: &str = "zookeeper-cluster";
 /// One core, as in the package's own form. A limit below the request would be rejected, which only shows in the ZooKeeper operator's log.
-const LEAST_CPU_LIMIT: Quantity = Quantity::of(1);
+const MIN_CPU_LIMIT: Quantity = Quantity::from_units(1);
 /// The image tag of each version that the package supports. For any other version it renders an empty tag without an error.
 const TAGS: [(&str, &str); 2] = [("3.7.2", "3.7.2"), ("3.7.1", "3.7.1-2")];
 
@@ -35,7 +35,7 @@ pub struct ReadyOperator {
 /// A component that a cluster still needs before OpenSaola can create ensembles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum PlatformLack {
+pub enum MissingPrerequisite {
     /// OpenSaola itself.
     Platform,
     /// An enabled ZooKeeper package.
@@ -44,13 +44,13 @@ pub enum PlatformLack {
     Operator,
 }
 
-impl PlatformLack {
+impl MissingPrerequisite {
     /// Returns the key used in the REST API.
     pub const fn key(self) -> &'static str {
         match self {
-            PlatformLack::Platform => "platform",
-            PlatformLack::Package => "package",
-            PlatformLack::Operator => "operator",
+            MissingPrerequisite::Platform => "platform",
+            MissingPrerequisite::Package => "package",
+            MissingPrerequisite::Operator => "operator",
         }
     }
 }
@@ -59,11 +59,11 @@ impl PlatformLack {
 pub fn repository<'a>(version: &str, image: &'a str) -> Option<&'a str> {
     let (_, tag) = TAGS.iter().find(|(known, _)| *known == version)?;
     let repository = image.strip_suffix(tag)?.strip_suffix("/zookeeper:")?;
-    let plain = |part: &str| {
+    let is_valid_part = |part: &str| {
         let allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "._-:".contains(c);
         part.starts_with(|c: char| c.is_ascii_alphanumeric()) && part.chars().all(allowed)
     };
-    (repository.contains('/') && repository.split('/').all(plain)).then_some(repository)
+    (repository.contains('/') && repository.split('/').all(is_valid_part)).then_some(repository)
 }
 
 /// Returns whether `tag` is `version`, with or without a build suffix.
@@ -72,16 +72,18 @@ pub fn is_tag_of(tag: &str, version: &str) -> bool {
 }
 
 /// Returns whether YAML parses the unquoted name as that string, rather than as a number, a boolean or null.
-pub fn reads_as_text(name: &str) -> bool {
-    const WORDS: [&str; 9] = ["null", "true", "false", "yes", "no", "on", "off", "y", "n"];
+pub fn is_yaml_string(name: &str) -> bool {
+    const YAML_KEYWORDS: [&str; 9] = ["null", "true", "false", "yes", "no", "on", "off", "y", "n"];
     let allowed = |c: char| c.is_ascii_alphanumeric() || "-.".contains(c);
-    name.starts_with(|c: char| c.is_ascii_alphabetic()) && name.chars().all(allowed) && !WORDS.contains(&name.to_ascii_lowercase().as_str())
+    name.starts_with(|c: char| c.is_ascii_alphabetic())
+        && name.chars().all(allowed)
+        && !YAML_KEYWORDS.contains(&name.to_ascii_lowercase().as_str())
 }
 
 /// Formats a quantity as digits and an optional unit.
 ///
 /// YAML would parse a fraction or an exponent as a number that Kubernetes rejects, and a leading zero as octal.
-pub fn plain_amount(text: &str) -> String {
+pub fn normalize_quantity(text: &str) -> String {
     let unit = text.trim_start_matches(|c: char| c.is_ascii_digit());
     let is_plain = unit.len() < text.len() && unit.chars().all(|c| c.is_ascii_alphabetic()) && !text.starts_with('0');
     match Quantity::parse(text) {
@@ -92,8 +94,8 @@ pub fn plain_amount(text: &str) -> String {
 
 /// Returns the CPU limit for a CPU request.
 pub fn cpu_limit(request: &str) -> String {
-    let request = Quantity::parse(request).unwrap_or(LEAST_CPU_LIMIT);
-    request.max(LEAST_CPU_LIMIT).to_string()
+    let request = Quantity::parse(request).unwrap_or(MIN_CPU_LIMIT);
+    request.max(MIN_CPU_LIMIT).to_string()
 }
 
 /// Returns whether `namespace` is watched. An empty list means all namespaces.
@@ -125,16 +127,16 @@ mod tests {
     #[test]
     fn names_that_yaml_misreads_are_detected() {
         for name in ["orders-zk", "standard", "a.b", "e3"] {
-            assert!(reads_as_text(name), "{name}");
+            assert!(is_yaml_string(name), "{name}");
         }
         for name in ["3", "1e3", "true", "no", "Null", "0x1f", "", "a: b", "a\nb", "{{a}}"] {
-            assert!(!reads_as_text(name), "{name}");
+            assert!(!is_yaml_string(name), "{name}");
         }
     }
 
     #[test]
     fn quantity_is_normalized_to_digits_and_unit() {
-        for (typed, sent) in [
+        for (input, expected) in [
             ("1Gi", "1Gi"),
             ("20m", "20m"),
             ("2", "2"),
@@ -144,7 +146,7 @@ mod tests {
             ("1.", "1"),
             ("010", "10"),
         ] {
-            assert_eq!(plain_amount(typed), sent);
+            assert_eq!(normalize_quantity(input), expected);
         }
     }
 

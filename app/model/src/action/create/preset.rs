@@ -36,15 +36,15 @@ impl Preset {
 impl CreateForm {
     /// Returns a form for a small first ensemble, filled in from `offer`. Fields without an option are left for the user.
     #[must_use]
-    pub fn first(offer: &CreateOffer) -> Self {
-        let has_volumes = |cluster: &&ClusterOffer| cluster.storage_classes.iter().any(|class| class.default);
-        let cluster = offer.clusters.iter().find(has_volumes).or_else(|| offer.clusters.first());
-        let plain = |version: &&VersionOffer| version.driver == DriverKind::StatefulSet;
+    pub fn first_ensemble(offer: &CreateOffer) -> Self {
+        let has_default_class = |cluster: &&ClusterOffer| cluster.storage_classes.iter().any(|class| class.default);
+        let cluster = offer.clusters.iter().find(has_default_class).or_else(|| offer.clusters.first());
+        let is_stateful_set = |version: &&VersionOffer| version.driver == DriverKind::StatefulSet;
         Self {
             cluster: cluster.map(|cluster| cluster.name.clone()).unwrap_or_default(),
             namespace: cluster.and_then(|cluster| cluster.only_namespace.clone()).unwrap_or_else(|| "zookeeper".into()),
             name: "zookeeper".into(),
-            version: offer.versions.iter().find(plain).map(|version| version.version.clone()).unwrap_or_default(),
+            version: offer.versions.iter().find(is_stateful_set).map(|version| version.version.clone()).unwrap_or_default(),
             review: "yes".into(),
             ..Self::default()
         }
@@ -52,14 +52,14 @@ impl CreateForm {
 
     /// Fills in the sizes of the requested preset, if any. Clears `review` so that the user sees the values first.
     #[must_use]
-    pub fn preset(self) -> Self {
+    pub fn apply_preset(self) -> Self {
         let Some(preset) = Preset::ALL.into_iter().find(|preset| preset.key() == self.preset) else { return self };
         let [members, cpu, memory, heap_mb, storage] = preset.sizes().map(str::to_owned);
         Self { members, cpu, memory, heap_mb, storage, preset: String::new(), review: String::new(), ..self }
     }
 
     /// Returns whether the form's sizes equal the preset's.
-    pub fn is(&self, preset: Preset) -> bool {
+    pub fn matches_preset(&self, preset: Preset) -> bool {
         [&self.members, &self.cpu, &self.memory, &self.heap_mb, &self.storage].map(|value| value.trim()) == preset.sizes()
     }
 }
@@ -67,15 +67,15 @@ impl CreateForm {
 #[cfg(test)]
 mod tests {
     use super::{
-        super::{StorageClass, platform::PlatformLack},
+        super::{StorageClass, platform::MissingPrerequisite},
         *,
     };
 
     #[test]
     fn preset_fills_only_sizes_and_clears_review() {
-        let typed = CreateForm { name: "zk-shop".into(), preset: "production".into(), review: "yes".into(), ..CreateForm::default() };
-        let form = typed.preset();
-        assert!(form.is(Preset::Production) && !form.is(Preset::Development));
+        let input = CreateForm { name: "zk-shop".into(), preset: "production".into(), review: "yes".into(), ..CreateForm::default() };
+        let form = input.apply_preset();
+        assert!(form.matches_preset(Preset::Production) && !form.matches_preset(Preset::Development));
         assert_eq!((form.name.as_str(), form.review.as_str(), form.preset.as_str()), ("zk-shop", "", ""));
     }
 
@@ -87,24 +87,24 @@ mod tests {
             only_namespace: None,
             drivers: vec![DriverKind::StatefulSet],
             operators: vec![],
-            package: Err(PlatformLack::Platform),
+            package: Err(MissingPrerequisite::Platform),
             storage_classes: vec![StorageClass { name: "standard".into(), default }],
-            sees_classes: true,
+            can_list_classes: true,
         };
         let version = |version: &str, driver| VersionOffer { version: version.into(), image: String::new(), driver };
         let offer = CreateOffer {
             clusters: vec![cluster("old", false), cluster("kind", true)],
             versions: vec![version("3.9.5", DriverKind::Pravega), version("3.9.4", DriverKind::StatefulSet)],
         };
-        let first = CreateForm::first(&offer);
+        let first = CreateForm::first_ensemble(&offer);
         assert_eq!([&*first.cluster, &*first.namespace, &*first.name, &*first.version], ["kind", "zookeeper", "zookeeper", "3.9.4"]);
-        let nothing = CreateForm::first(&CreateOffer { clusters: vec![], versions: vec![] });
-        assert_eq!((nothing.cluster.as_str(), nothing.version.as_str()), ("", ""));
+        let empty = CreateForm::first_ensemble(&CreateOffer { clusters: vec![], versions: vec![] });
+        assert_eq!((empty.cluster.as_str(), empty.version.as_str()), ("", ""));
     }
 
     #[test]
     fn unknown_preset_changes_nothing() {
-        let typed = CreateForm { preset: "huge".into(), ..CreateForm::default() };
-        assert_eq!(typed.clone().preset(), typed);
+        let input = CreateForm { preset: "huge".into(), ..CreateForm::default() };
+        assert_eq!(input.clone().apply_preset(), input);
     }
 }

@@ -7,18 +7,18 @@ use crate::kubernetes::quantity::Quantity;
 /// The only role group. Scaling needs its name.
 pub const ROLE_GROUP: &str = "default";
 /// The operator accepts 40 characters, but from 38 on it truncates the StatefulSet's name, which is needed to find the volumes.
-pub const NAME_LIMIT: u8 = 37;
+pub const MAX_NAME_LEN: u8 = 37;
 /// The operator always sets the heap to four fifths of the memory.
 const HEAP_SHARE: (u64, u64) = (4, 5);
 
 /// Returns the name of the StatefulSet that the operator creates. Services and claims are named after it.
-pub fn stateful_set(cluster: &str) -> String {
+pub fn stateful_set_name(cluster: &str) -> String {
     format!("{cluster}-server-{ROLE_GROUP}")
 }
 
 /// Formats memory in whole MiB, because the operator only parses numbers with a binary unit.
-pub fn memory(typed: &str) -> String {
-    Quantity::parse(typed).map_or_else(|| typed.to_owned(), |amount| format!("{}Mi", amount.mib()))
+pub fn format_memory(input: &str) -> String {
+    Quantity::parse(input).map_or_else(|| input.to_owned(), |amount| format!("{}Mi", amount.mib()))
 }
 
 /// Returns the heap of a member in MiB.
@@ -32,8 +32,8 @@ mod tests {
 
     #[test]
     fn memory_is_sent_with_a_binary_unit() {
-        for (typed, sent) in [("1Gi", "1024Mi"), ("512Mi", "512Mi"), ("500M", "476Mi"), ("1e9", "953Mi"), ("0.5Gi", "512Mi")] {
-            assert_eq!(memory(typed), sent);
+        for (input, expected) in [("1Gi", "1024Mi"), ("512Mi", "512Mi"), ("500M", "476Mi"), ("1e9", "953Mi"), ("0.5Gi", "512Mi")] {
+            assert_eq!(format_memory(input), expected);
         }
     }
 

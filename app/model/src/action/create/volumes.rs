@@ -7,7 +7,7 @@ use crate::ensemble::driver::DriverKind;
 /// Where an ensemble's data is stored, and for how long.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Volumes {
+pub enum VolumePolicy {
     /// On volumes that stay when the ensemble is deleted.
     #[default]
     Retain,
@@ -17,11 +17,11 @@ pub enum Volumes {
     Ephemeral,
 }
 
-use Volumes as V;
+use VolumePolicy as V;
 
-impl Volumes {
+impl VolumePolicy {
     /// All policies, safest first.
-    pub const ALL: [Volumes; 3] = [V::Retain, V::Delete, V::Ephemeral];
+    pub const ALL: [VolumePolicy; 3] = [V::Retain, V::Delete, V::Ephemeral];
 
     /// Returns the key used in forms and in the REST API.
     pub const fn key(self) -> &'static str {
@@ -38,7 +38,7 @@ impl Volumes {
 
     /// Returns the policies that `driver` supports. The OpenSaola package always uses volumes, and the Stackable operator never deletes
     /// one.
-    pub const fn offered(driver: DriverKind) -> &'static [Volumes] {
+    pub const fn supported_by(driver: DriverKind) -> &'static [VolumePolicy] {
         match driver {
             DriverKind::Pravega => &Self::ALL,
             DriverKind::StatefulSet | DriverKind::OpenSaola => &[V::Retain, V::Delete],
@@ -47,7 +47,7 @@ impl Volumes {
     }
 
     /// Returns the name of the policy in the pravega operator and in StatefulSets.
-    pub const fn policy(self) -> &'static str {
+    pub const fn reclaim_policy(self) -> &'static str {
         match self {
             V::Retain => "Retain",
             V::Delete | V::Ephemeral => "Delete",

@@ -3,13 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use super::{PodFault, PodHome, PodKey};
-use crate::kubernetes::pod::{is_key, is_label_value};
+use super::{PodFieldError, PodKey, PodTemplateSource};
+use crate::kubernetes::pod::{is_label_value, is_qualified_name};
 
 /// Domains whose labels and annotations belong to Kubernetes, Menagerie or an operator.
-const DOMAINS: [&str; 5] = ["kubernetes.io", "k8s.io", "menagerie.dev", "stackable.tech", "middleware.cn"];
+const RESERVED_DOMAINS: [&str; 5] = ["kubernetes.io", "k8s.io", "menagerie.dev", "stackable.tech", "middleware.cn"];
 /// Keys that operators select by or write themselves.
-const WORDS: [&str; 9] = [
+const RESERVED_KEYS: [&str; 9] = [
     "app",
     "release",
     "kind",
@@ -21,7 +21,7 @@ const WORDS: [&str; 9] = [
     "pod-template-generation",
 ];
 /// Annotation values are limited because the form is sent in a URL.
-const ANNOTATION: usize = 1024;
+const MAX_ANNOTATION_LEN: usize = 1024;
 
 /// Parses text that was already validated.
 pub fn pairs(text: &str) -> BTreeMap<&str, &str> {
@@ -31,41 +31,41 @@ pub fn pairs(text: &str) -> BTreeMap<&str, &str> {
 /// Returns whether a pod label or annotation key is reserved. Node selectors can use any key.
 pub fn is_reserved(key: &str) -> bool {
     let domain = key.split_once('/').map(|(domain, _)| domain);
-    let within = |known: &str| domain.is_some_and(|domain| domain == known || domain.ends_with(&format!(".{known}")));
-    WORDS.contains(&key) || DOMAINS.iter().any(|known| within(known))
+    let is_in_domain = |reserved: &str| domain.is_some_and(|domain| domain == reserved || domain.ends_with(&format!(".{reserved}")));
+    RESERVED_KEYS.contains(&key) || RESERVED_DOMAINS.iter().any(|reserved| is_in_domain(reserved))
 }
 
 /// Returns the pairs as lines sorted by key, or the first error.
-pub(super) fn check(home: PodHome, key: PodKey, typed: &str) -> Result<String, PodFault> {
-    let mut found: BTreeMap<&str, &str> = BTreeMap::new();
-    for line in typed.lines().map(str::trim).filter(|line| !line.is_empty()) {
-        let (name, value) = line.split_once('=').ok_or_else(|| PodFault::NotAPair { line: line.to_owned() })?;
+pub(super) fn check(source: PodTemplateSource, key: PodKey, input: &str) -> Result<String, PodFieldError> {
+    let mut entries: BTreeMap<&str, &str> = BTreeMap::new();
+    for line in input.lines().map(str::trim).filter(|line| !line.is_empty()) {
+        let (name, value) = line.split_once('=').ok_or_else(|| PodFieldError::NotAPair { line: line.to_owned() })?;
         let (name, value) = (name.trim(), value.trim());
-        if !is_key(name) {
-            return Err(PodFault::NotAKey { key: name.to_owned() });
+        if !is_qualified_name(name) {
+            return Err(PodFieldError::NotAKey { key: name.to_owned() });
         }
         if key != PodKey::NodeSelector && is_reserved(name) {
-            return Err(PodFault::Reserved { key: name.to_owned() });
+            return Err(PodFieldError::Reserved { key: name.to_owned() });
         }
-        let fits = if key == PodKey::Annotations { is_annotation(value) } else { is_label_value(value) };
-        if !fits {
-            return Err(PodFault::NotALabelValue { value: value.to_owned() });
+        let is_valid = if key == PodKey::Annotations { is_annotation(value) } else { is_label_value(value) };
+        if !is_valid {
+            return Err(PodFieldError::NotALabelValue { value: value.to_owned() });
         }
-        if home.has_templates() && !is_for_templates(value) {
-            return Err(PodFault::NotForTemplates { value: value.to_owned() });
+        if source.has_templates() && !is_template_safe(value) {
+            return Err(PodFieldError::TemplateUnsafe { value: value.to_owned() });
         }
-        if found.insert(name, value).is_some() {
-            return Err(PodFault::Twice { key: name.to_owned() });
+        if entries.insert(name, value).is_some() {
+            return Err(PodFieldError::Duplicate { key: name.to_owned() });
         }
     }
-    Ok(found.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("\n"))
+    Ok(entries.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("\n"))
 }
 
 fn is_annotation(value: &str) -> bool {
-    value.len() <= ANNOTATION && !value.chars().any(char::is_control)
+    value.len() <= MAX_ANNOTATION_LEN && !value.chars().any(char::is_control)
 }
 
 /// Returns whether the value contains nothing that a template or YAML treats as syntax.
-pub(super) fn is_for_templates(value: &str) -> bool {
+pub(super) fn is_template_safe(value: &str) -> bool {
     value.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:,=@+ ".contains(c))
 }

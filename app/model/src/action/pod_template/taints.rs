@@ -1,17 +1,17 @@
 //! Validates tolerations, written one per line.
 
-use super::{PodFault, Toleration};
+use super::{PodFieldError, Toleration};
 
 /// Returns the tolerations as sorted lines, or the first error.
-pub(super) fn check(typed: &str) -> Result<String, PodFault> {
+pub(super) fn check(input: &str) -> Result<String, PodFieldError> {
     let mut lines: Vec<String> = Vec::new();
-    for line in typed.lines().map(str::trim).filter(|line| !line.is_empty()) {
-        let toleration = Toleration::parse(line).ok_or_else(|| PodFault::NotAToleration { line: line.to_owned() })?;
-        let plain = toleration.to_string();
-        if lines.contains(&plain) {
-            return Err(PodFault::Twice { key: plain });
+    for line in input.lines().map(str::trim).filter(|line| !line.is_empty()) {
+        let toleration = Toleration::parse(line).ok_or_else(|| PodFieldError::NotAToleration { line: line.to_owned() })?;
+        let normalized = toleration.to_string();
+        if lines.contains(&normalized) {
+            return Err(PodFieldError::Duplicate { key: normalized });
         }
-        lines.push(plain);
+        lines.push(normalized);
     }
     lines.sort();
     Ok(lines.join("\n"))

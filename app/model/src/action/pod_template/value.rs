@@ -2,39 +2,39 @@
 
 use std::collections::BTreeSet;
 
-use super::{PodFault, PodHome, PodKey, PodShape, pairs, taints};
+use super::{PodFieldError, PodKey, PodTemplateSource, PodValueFormat, pairs, taints};
 use crate::{
-    action::create::{FieldFault, LEAST_CPU, LEAST_HEAP_MB, LEAST_MEMORY, heap_fits, plain_amount, stackable},
+    action::create::{FieldError, MIN_CPU, MIN_HEAP_MB, MIN_MEMORY, check_heap_share, normalize_quantity, stackable},
     kubernetes::quantity::Quantity,
 };
 
 impl PodKey {
     /// Returns whether two values mean the same.
-    pub fn same(self, one: &str, other: &str) -> bool {
-        let amount = |text: &str| Quantity::parse(text);
-        match self.shape() {
-            PodShape::Quantity if amount(one).is_some() => amount(one) == amount(other),
+    pub fn is_equivalent(self, one: &str, other: &str) -> bool {
+        let quantity = |text: &str| Quantity::parse(text);
+        match self.format() {
+            PodValueFormat::Quantity if quantity(one).is_some() => quantity(one) == quantity(other),
             _ => one == other,
         }
     }
 
     /// Returns whether the actual value satisfies the declared one. Extra lines are ignored, and an undeclared field can have any value.
-    pub fn is_followed(self, declared: Option<&str>, has: Option<&str>) -> bool {
+    pub fn is_satisfied(self, declared: Option<&str>, actual: Option<&str>) -> bool {
         let lines = |text: Option<&str>| text.unwrap_or_default().lines().map(str::to_owned).collect::<BTreeSet<_>>();
         // Memory can be two quantities separated by a slash.
         let same = |one: &str, other: &str| {
             let (one, other): (Vec<_>, Vec<_>) = (one.split('/').collect(), other.split('/').collect());
-            one.len() == other.len() && one.into_iter().zip(other).all(|(one, other)| self.same(one, other))
+            one.len() == other.len() && one.into_iter().zip(other).all(|(one, other)| self.is_equivalent(one, other))
         };
         match declared {
-            _ if self.has_lines() => lines(declared).is_subset(&lines(has)),
-            Some(declared) => has.is_some_and(|has| same(declared, has)),
+            _ if self.is_multiline() => lines(declared).is_subset(&lines(actual)),
+            Some(declared) => actual.is_some_and(|actual| same(declared, actual)),
             None => true,
         }
     }
 
     /// Returns whether quantity `one` exceeds `other`. A known quantity counts as exceeding an unknown one.
-    pub fn is_more(self, one: Option<&str>, other: Option<&str>) -> bool {
+    pub fn may_exceed(self, one: Option<&str>, other: Option<&str>) -> bool {
         match (one.and_then(Quantity::parse), other.and_then(Quantity::parse)) {
             (Some(one), Some(other)) => one > other,
             (one, _) => one.is_some(),
@@ -42,46 +42,46 @@ impl PodKey {
     }
 
     /// Validates and normalises the input.
-    pub(super) fn check(self, home: PodHome, typed: &str) -> Result<String, FieldFault> {
-        match self.shape() {
-            PodShape::Quantity => self.check_amount(home, typed.trim()),
-            PodShape::Mebibytes => check_heap(typed.trim()),
-            PodShape::Pairs => pairs::check(home, self, typed).map_err(FieldFault::Pod),
-            PodShape::Taints => taints::check(typed).map_err(FieldFault::Pod),
-            PodShape::OneOf(words) => match words.iter().find(|word| **word == typed.trim()) {
-                Some(word) => Ok((*word).to_owned()),
-                None => Err(FieldFault::NotOffered { value: typed.trim().to_owned() }),
+    pub(super) fn check(self, source: PodTemplateSource, input: &str) -> Result<String, FieldError> {
+        match self.format() {
+            PodValueFormat::Quantity => self.check_quantity(source, input.trim()),
+            PodValueFormat::Mebibytes => check_heap(input.trim()),
+            PodValueFormat::Pairs => pairs::check(source, self, input).map_err(FieldError::Pod),
+            PodValueFormat::Taints => taints::check(input).map_err(FieldError::Pod),
+            PodValueFormat::OneOf(choices) => match choices.iter().find(|choice| **choice == input.trim()) {
+                Some(choice) => Ok((*choice).to_owned()),
+                None => Err(FieldError::NotOffered { value: input.trim().to_owned() }),
             },
         }
     }
 
-    fn check_amount(self, home: PodHome, typed: &str) -> Result<String, FieldFault> {
-        let (least, at_least) = if self == PodKey::Cpu { LEAST_CPU } else { LEAST_MEMORY };
-        match Quantity::parse(typed) {
-            None => Err(FieldFault::NotAQuantity { value: typed.to_owned() }),
-            Some(amount) if amount < at_least => Err(FieldFault::TooSmall { least: least.to_owned() }),
+    fn check_quantity(self, source: PodTemplateSource, input: &str) -> Result<String, FieldError> {
+        let (min_text, min) = if self == PodKey::Cpu { MIN_CPU } else { MIN_MEMORY };
+        match Quantity::parse(input) {
+            None => Err(FieldError::NotAQuantity { value: input.to_owned() }),
+            Some(quantity) if quantity < min => Err(FieldError::TooSmall { min: min_text.to_owned() }),
             // The Stackable operator only parses memory with a binary unit.
-            Some(_) if (home, self) == (PodHome::Stackable, PodKey::Memory) => Ok(stackable::memory(typed)),
-            Some(_) => Ok(plain_amount(typed)),
+            Some(_) if (source, self) == (PodTemplateSource::Stackable, PodKey::Memory) => Ok(stackable::format_memory(input)),
+            Some(_) => Ok(normalize_quantity(input)),
         }
     }
 }
 
-fn check_heap(typed: &str) -> Result<String, FieldFault> {
-    let number = Some(typed).filter(|typed| typed.bytes().all(|byte| byte.is_ascii_digit())).and_then(|typed| typed.parse::<u32>().ok());
+fn check_heap(input: &str) -> Result<String, FieldError> {
+    let number = Some(input).filter(|input| input.bytes().all(|byte| byte.is_ascii_digit())).and_then(|input| input.parse::<u32>().ok());
     match number {
-        None => Err(FieldFault::NotANumber { value: typed.to_owned() }),
-        Some(heap_mb) if heap_mb < LEAST_HEAP_MB => Err(FieldFault::TooSmall { least: LEAST_HEAP_MB.to_string() }),
+        None => Err(FieldError::NotANumber { value: input.to_owned() }),
+        Some(heap_mb) if heap_mb < MIN_HEAP_MB => Err(FieldError::TooSmall { min: MIN_HEAP_MB.to_string() }),
         Some(heap_mb) => Ok(heap_mb.to_string()),
     }
 }
 
 /// Checks that the heap leaves enough of the memory limit free. Passes if either is unknown.
-pub(super) fn check_room(memory: Option<&str>, heap_mb: Option<&str>) -> Result<(), FieldFault> {
-    let known = memory.and_then(Quantity::parse).zip(heap_mb.and_then(|heap_mb| heap_mb.parse().ok()));
-    known.map_or(Ok(()), |(memory, heap_mb)| heap_fits(heap_mb, memory))
+pub(super) fn check_heap_fits(memory: Option<&str>, heap_mb: Option<&str>) -> Result<(), FieldError> {
+    let parsed = memory.and_then(Quantity::parse).zip(heap_mb.and_then(|heap_mb| heap_mb.parse().ok()));
+    parsed.map_or(Ok(()), |(memory, heap_mb)| check_heap_share(heap_mb, memory))
 }
 
-pub(super) const fn needed() -> FieldFault {
-    FieldFault::Pod(PodFault::Needed)
+pub(super) const fn required_error() -> FieldError {
+    FieldError::Pod(PodFieldError::Required)
 }

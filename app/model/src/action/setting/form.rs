@@ -4,14 +4,15 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{SettingChange, SettingFault, SettingKey, SettingsHome, Values};
-use crate::action::create::{CreateFault, Field, FieldFault};
+use super::{SettingChange, SettingError, SettingKey, SettingValues, SettingsSource};
+use crate::action::create::{Field, FieldError, InvalidField};
 
 /// The raw form input. It is sent in the URL, so it must contain no secrets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ConfigureForm {
     #[serde(default)]
-    pub typed: Vec<TypedSetting>,
+    #[serde(rename = "typed")]
+    pub inputs: Vec<SettingInput>,
     /// `yes` to apply the change without restarting the members.
     #[serde(default)]
     pub later: String,
@@ -22,7 +23,7 @@ pub struct ConfigureForm {
 
 /// The raw input for one setting.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct TypedSetting {
+pub struct SettingInput {
     pub key: SettingKey,
     /// Empty for the default.
     pub value: String,
@@ -34,7 +35,7 @@ impl ConfigureForm {
         let mut form = Self::default();
         for (name, value) in pairs {
             match (name.as_str(), SettingKey::from_key(&name)) {
-                (_, Some(key)) => form.typed.push(TypedSetting { key, value }),
+                (_, Some(key)) => form.inputs.push(SettingInput { key, value }),
                 ("later", _) => form.later = value,
                 ("review", _) => form.review = value,
                 _ => {}
@@ -44,15 +45,15 @@ impl ConfigureForm {
     }
 
     /// Builds the form that requests exactly these changes.
-    pub fn of(changes: &[SettingChange], later: bool) -> Self {
-        let typed = |change: &SettingChange| TypedSetting { key: change.key, value: change.after.clone().unwrap_or_default() };
-        Self { typed: changes.iter().map(typed).collect(), later: yes(later), review: yes(true) }
+    pub fn from_changes(changes: &[SettingChange], defer_restart: bool) -> Self {
+        let input = |change: &SettingChange| SettingInput { key: change.key, value: change.after.clone().unwrap_or_default() };
+        Self { inputs: changes.iter().map(input).collect(), later: flag(defer_restart), review: flag(true) }
     }
 
     /// Returns each field's name and value.
     pub fn pairs(&self) -> Vec<(&'static str, String)> {
-        let typed = self.typed.iter().map(|typed| (typed.key.key(), typed.value.clone()));
-        typed.chain([("later", self.later.clone()), ("review", self.review.clone())]).collect()
+        let input = self.inputs.iter().map(|input| (input.key.key(), input.value.clone()));
+        input.chain([("later", self.later.clone()), ("review", self.review.clone())]).collect()
     }
 
     /// Returns whether the user requested the review.
@@ -60,50 +61,50 @@ impl ConfigureForm {
         self.review == "yes"
     }
 
-    pub fn is_later(&self) -> bool {
+    pub fn defers_restart(&self) -> bool {
         self.later == "yes"
     }
 
     /// Returns the last input for `key`.
     pub fn value(&self, key: SettingKey) -> Option<&str> {
-        self.typed.iter().rev().find(|typed| typed.key == key).map(|typed| typed.value.as_str())
+        self.inputs.iter().rev().find(|input| input.key == key).map(|input| input.value.as_str())
     }
 
     /// Returns the requested changes, or all validation errors.
-    pub fn changes(&self, home: SettingsHome, present: &Values) -> Result<Vec<SettingChange>, Vec<CreateFault>> {
-        let (mut changes, mut faults) = (Vec::new(), Vec::new());
+    pub fn changes(&self, source: SettingsSource, current: &SettingValues) -> Result<Vec<SettingChange>, Vec<InvalidField>> {
+        let (mut changes, mut errors) = (Vec::new(), Vec::new());
         for key in SettingKey::ALL {
-            let Some(typed) = self.value(key) else { continue };
-            let before = present.get(&key);
-            match after(home, key, typed, before) {
-                Ok(after) if after.as_deref() == before.map(|value| key.tidy(value)).as_deref() => {}
+            let Some(input) = self.value(key) else { continue };
+            let before = current.get(&key);
+            match new_value(source, key, input, before) {
+                Ok(after) if after.as_deref() == before.map(|value| key.normalize(value)).as_deref() => {}
                 Ok(after) => changes.push(SettingChange { key, before: before.cloned(), after }),
-                Err(fault) => faults.push(CreateFault { field: Field::Setting(key), fault: FieldFault::Setting(fault) }),
+                Err(error) => errors.push(InvalidField { field: Field::Setting(key), error: FieldError::Setting(error) }),
             }
         }
-        if faults.is_empty() { Ok(changes) } else { Err(faults) }
+        if errors.is_empty() { Ok(changes) } else { Err(errors) }
     }
 }
 
 /// Returns the setting's new value. An unchanged value is accepted without validation.
-fn after(home: SettingsHome, key: SettingKey, typed: &str, before: Option<&String>) -> Result<Option<String>, SettingFault> {
-    let same = before.map_or_else(String::new, |before| key.tidy(before));
-    if key.tidy(typed) == same {
-        return Ok(before.map(|_| same));
+fn new_value(source: SettingsSource, key: SettingKey, input: &str, before: Option<&String>) -> Result<Option<String>, SettingError> {
+    let old_value = before.map_or_else(String::new, |before| key.normalize(before));
+    if key.normalize(input) == old_value {
+        return Ok(before.map(|_| old_value));
     }
-    if home.field(key).is_none() {
-        return Err(SettingFault::Ignored);
+    if source.field(key).is_none() {
+        return Err(SettingError::Ignored);
     }
-    match typed.trim() {
+    match input.trim() {
         "" if key == SettingKey::Whitelist => key.check("", (0, 0)).map(Some),
-        "" if home.default(key).is_none() => Err(SettingFault::Needed),
+        "" if source.default(key).is_none() => Err(SettingError::Required),
         // An operator gets the default explicitly, and it already has that value.
-        "" if home != SettingsHome::ConfigMap && home.default(key) == Some(same.as_str()) => Ok(Some(same)),
+        "" if source != SettingsSource::ConfigMap && source.default(key) == Some(old_value.as_str()) => Ok(Some(old_value)),
         "" => Ok(None),
-        typed => key.check(typed, home.bounds(key).unwrap_or_default()).map(Some),
+        input => key.check(input, source.bounds(key).unwrap_or_default()).map(Some),
     }
 }
 
-fn yes(is: bool) -> String {
-    if is { "yes".to_owned() } else { String::new() }
+fn flag(is_set: bool) -> String {
+    if is_set { "yes".to_owned() } else { String::new() }
 }

@@ -55,7 +55,7 @@ pub enum SettingUnit {
 
 impl SettingUnit {
     /// Returns the allowed values. Empty unless the setting is an enumeration.
-    pub const fn words(self) -> &'static [&'static str] {
+    pub const fn choices(self) -> &'static [&'static str] {
         match self {
             SettingUnit::YesOrNo => &["yes", "no"],
             SettingUnit::TrueOrFalse => &["true", "false"],
@@ -77,7 +77,7 @@ pub struct Setting {
     pub default: Option<&'static str>,
 }
 
-const fn number(key: SettingKey, name: &'static str, unit: SettingUnit, bounds: (u32, u32), default: Option<&'static str>) -> Setting {
+const fn row(key: SettingKey, name: &'static str, unit: SettingUnit, bounds: (u32, u32), default: Option<&'static str>) -> Setting {
     Setting { key, name, unit, bounds, default }
 }
 
@@ -86,19 +86,19 @@ use SettingUnit as U;
 
 /// ZooKeeper itself raises `commitLogCount` to at least 500 and `autopurge.snapRetainCount` to at least 3.
 const TABLE: [Setting; 13] = [
-    number(K::TickTime, "tickTime", U::Milliseconds, (100, 60_000), Some("3000")),
-    number(K::InitLimit, "initLimit", U::Ticks, (1, 1_000), None),
-    number(K::SyncLimit, "syncLimit", U::Ticks, (1, 1_000), None),
-    number(K::MaxClientCnxns, "maxClientCnxns", U::Connections, (0, 100_000), Some("60")),
-    number(K::SnapCount, "snapCount", U::Transactions, (100, 100_000_000), Some("100000")),
-    number(K::SnapRetainCount, "autopurge.snapRetainCount", U::Snapshots, (3, 1_000), Some("3")),
-    number(K::PurgeInterval, "autopurge.purgeInterval", U::Hours, (0, 8_760), Some("0")),
-    number(K::GlobalOutstandingLimit, "globalOutstandingLimit", U::Requests, (10, 1_000_000), Some("1000")),
-    number(K::PreAllocSize, "preAllocSize", U::Kibibytes, (64, 1_048_576), Some("65536")),
-    number(K::CommitLogCount, "commitLogCount", U::Transactions, (500, 1_000_000), Some("500")),
-    number(K::Whitelist, "4lw.commands.whitelist", U::Commands, (0, 0), Some("srvr")),
-    number(K::SkipAcl, "skipACL", U::YesOrNo, (0, 0), Some("no")),
-    number(K::ListenOnAllIps, "quorumListenOnAllIPs", U::TrueOrFalse, (0, 0), Some("false")),
+    row(K::TickTime, "tickTime", U::Milliseconds, (100, 60_000), Some("3000")),
+    row(K::InitLimit, "initLimit", U::Ticks, (1, 1_000), None),
+    row(K::SyncLimit, "syncLimit", U::Ticks, (1, 1_000), None),
+    row(K::MaxClientCnxns, "maxClientCnxns", U::Connections, (0, 100_000), Some("60")),
+    row(K::SnapCount, "snapCount", U::Transactions, (100, 100_000_000), Some("100000")),
+    row(K::SnapRetainCount, "autopurge.snapRetainCount", U::Snapshots, (3, 1_000), Some("3")),
+    row(K::PurgeInterval, "autopurge.purgeInterval", U::Hours, (0, 8_760), Some("0")),
+    row(K::GlobalOutstandingLimit, "globalOutstandingLimit", U::Requests, (10, 1_000_000), Some("1000")),
+    row(K::PreAllocSize, "preAllocSize", U::Kibibytes, (64, 1_048_576), Some("65536")),
+    row(K::CommitLogCount, "commitLogCount", U::Transactions, (500, 1_000_000), Some("500")),
+    row(K::Whitelist, "4lw.commands.whitelist", U::Commands, (0, 0), Some("srvr")),
+    row(K::SkipAcl, "skipACL", U::YesOrNo, (0, 0), Some("no")),
+    row(K::ListenOnAllIps, "quorumListenOnAllIPs", U::TrueOrFalse, (0, 0), Some("false")),
 ];
 
 impl SettingKey {

@@ -11,44 +11,45 @@ impl EnsembleStatus {
 
     /// Returns how many more voters can fail in the worst case, or `None` without a quorum. Returns 0 if the quorum depends on terminating
     /// members.
-    pub fn survives(&self) -> Option<u16> {
+    pub fn fault_tolerance(&self) -> Option<u16> {
         let votes = self.votes();
-        let ending = || votes.hold(&self.voters(|member| member.state.serves())) && self.health != Health::NoQuorum;
-        votes.survive(&self.voters(Member::serves_on)).or_else(|| ending().then_some(0))
+        let holds_with_terminating =
+            || votes.has_quorum(&self.voters(|member| member.state.is_serving())) && self.health != Health::NoQuorum;
+        votes.fault_tolerance(&self.voters(Member::keeps_serving)).or_else(|| holds_with_terminating().then_some(0))
     }
 
     /// Returns whether losing this member would lose the quorum.
-    pub fn needs(&self, myid: MyId) -> bool {
-        self.votes().need(&self.voters(Member::serves_on), myid)
+    pub fn is_critical(&self, myid: MyId) -> bool {
+        self.votes().is_critical(&self.voters(Member::keeps_serving), myid)
     }
 
     /// Returns whether the other members form a quorum, whether or not this one is serving.
-    pub fn holds_without(&self, myid: MyId) -> bool {
-        self.votes().hold(&self.voters(|member| member.serves_on() && member.myid != myid))
+    pub fn has_quorum_without(&self, myid: MyId) -> bool {
+        self.votes().has_quorum(&self.voters(|member| member.keeps_serving() && member.myid != myid))
     }
 
     /// Returns the voters whose loss alone would lose the quorum.
-    pub fn decisive(&self) -> Vec<MyId> {
-        let (votes, there) = (self.votes(), self.voters(Member::serves_on));
-        there.iter().copied().filter(|myid| votes.need(&there, *myid)).collect()
+    pub fn critical_voters(&self) -> Vec<MyId> {
+        let (votes, serving) = (self.votes(), self.voters(Member::keeps_serving));
+        serving.iter().copied().filter(|myid| votes.is_critical(&serving, *myid)).collect()
     }
 
     /// Returns the configured number of voters and the object to scale back up, if scaling it down has cost the quorum.
-    pub fn unwanted(&self) -> Option<(u16, &str)> {
+    pub fn scaled_below_quorum(&self) -> Option<(u16, &str)> {
         self.findings.iter().filter(|_| self.health == Health::NoQuorum).find_map(|finding| match finding {
-            Finding::VotersUnwanted { voters, object, .. } => Some((*voters, object.as_str())),
+            Finding::VotersScaledAway { voters, object, .. } => Some((*voters, object.as_str())),
             _ => None,
         })
     }
 
     /// Returns whether the worst problem is that the data uses more than half of the heap. Waiting doesn't fix that.
-    pub fn lacks_heap(&self) -> bool {
+    pub fn is_low_on_heap(&self) -> bool {
         let worst = self.findings.first().filter(|_| self.health == Health::Degraded);
-        worst.is_some_and(|worst| matches!(worst, Finding::HeapCrowded { .. }) && worst.severity() == Health::Degraded)
+        worst.is_some_and(|worst| matches!(worst, Finding::HeapPressure { .. }) && worst.severity() == Health::Degraded)
     }
 
     /// Returns the voters that match `predicate`.
-    pub(super) fn voters(&self, which: impl Fn(&Member) -> bool) -> Vec<MyId> {
-        self.members.iter().filter(|member| member.votes() && which(member)).map(|member| member.myid).collect()
+    pub(super) fn voters(&self, predicate: impl Fn(&Member) -> bool) -> Vec<MyId> {
+        self.members.iter().filter(|member| member.votes() && predicate(member)).map(|member| member.myid).collect()
     }
 }

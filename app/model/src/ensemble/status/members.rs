@@ -6,31 +6,31 @@ use crate::{Member, MyId, ensemble::finding::Finding};
 impl EnsembleStatus {
     /// Returns the leader, or `None` while several members claim to lead.
     pub fn single_leader(&self) -> Option<MyId> {
-        let two = self.findings.iter().any(|finding| matches!(finding, Finding::TwoLeaders { .. }));
+        let has_two_leaders = self.findings.iter().any(|finding| matches!(finding, Finding::TwoLeaders { .. }));
         let member = self.leader.and_then(|index| self.members.get(usize::from(index)));
-        member.filter(|_| !two).map(|member| member.myid)
+        member.filter(|_| !has_two_leaders).map(|member| member.myid)
     }
 
     /// Returns whether the member has no pod and is beyond the desired size. Either the ensemble was scaled down outside Menagerie, or an
     /// operator left a voter in the configuration.
-    pub fn is_unwanted(&self, member: &Member) -> bool {
+    pub fn is_scaled_away(&self, member: &Member) -> bool {
         member.facts.is_none() && u16::from(member.myid) > self.replicas
     }
 
     /// Returns the only voter whose data differs, if the others form a quorum without it.
     ///
     /// Data is compared with the leader's, so the leader is the outlier if every other voter differs from it in the same way.
-    pub fn odd_one(&self) -> Option<MyId> {
-        self.voters(|_| true).into_iter().find(|myid| self.differs_alone(*myid) && self.holds_without(*myid))
+    pub fn sole_diverged_voter(&self) -> Option<MyId> {
+        self.voters(|_| true).into_iter().find(|myid| self.is_only_diverged(*myid) && self.has_quorum_without(*myid))
     }
 
-    fn differs_alone(&self, myid: MyId) -> bool {
-        let found = |voter: MyId| self.findings.iter().find(|finding| finding.data_differs() == Some(voter));
-        let others: Vec<_> = self.voters(|voter| voter.myid != myid).into_iter().map(found).collect();
+    fn is_only_diverged(&self, myid: MyId) -> bool {
+        let divergence = |voter: MyId| self.findings.iter().find(|finding| finding.diverged_member() == Some(voter));
+        let others: Vec<_> = self.voters(|voter| voter.myid != myid).into_iter().map(divergence).collect();
         if self.single_leader() != Some(myid) {
-            return found(myid).is_some() && others.iter().all(Option::is_none);
+            return divergence(myid).is_some() && others.iter().all(Option::is_none);
         }
         let first = others.first().copied().flatten();
-        first.is_some_and(|first| others.iter().all(|finding| finding.is_some_and(|finding| finding.is_same_difference(first))))
+        first.is_some_and(|first| others.iter().all(|finding| finding.is_some_and(|finding| finding.is_same_divergence(first))))
     }
 }

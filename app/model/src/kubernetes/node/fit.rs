@@ -4,25 +4,26 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use super::{CORDONED, Node, NodeTerms, PodAsks, Taint};
+use super::{CORDONED, Node, NodeTerms, PodRequirements, Taint};
 use crate::kubernetes::{pod::TolerationEffect, quantity::Quantity};
 
 /// The built-in taints of nodes that aren't ready.
 const NOT_READY: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 
 /// The node pool labels of Karpenter, GKE, EKS and AKS.
-const OF_POOLS: [&str; 4] =
+const NODE_POOL_LABELS: [&str; 4] =
     ["karpenter.sh/nodepool", "cloud.google.com/gke-nodepool", "eks.amazonaws.com/nodegroup", "kubernetes.azure.com/agentpool"];
 
 /// The reason that a node can't run a pod.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Misfit {
+pub enum Unschedulable {
     /// One of the pod's volumes isn't accessible from the node.
     Volume,
     /// The template's node affinity excludes the node.
     Affinity,
     /// Anti-affinity is required, and another member runs on the node or in its zone.
-    Taken,
+    #[serde(rename = "Taken")]
+    AntiAffinity,
     /// The node lacks a label, given as `key=value`.
     Label {
         pair: String,
@@ -33,11 +34,13 @@ pub enum Misfit {
     },
     /// The request exceeds the allocatable CPU.
     Cpu {
-        asked: String,
+        #[serde(rename = "asked")]
+        requested: String,
     },
     /// The request exceeds the allocatable memory.
     Memory {
-        asked: String,
+        #[serde(rename = "asked")]
+        requested: String,
     },
     Cordoned,
     NotReady,
@@ -53,20 +56,21 @@ pub struct NodeFit {
     /// Number of zones among those nodes. `None` if any of them has no zone label.
     pub zones: Option<u16>,
     /// The reasons for the other nodes with their counts, most frequent first.
-    pub misfits: Vec<(Misfit, u16)>,
+    #[serde(rename = "misfits")]
+    pub reasons: Vec<(Unschedulable, u16)>,
     /// Whether there are node pools, so that an autoscaler might add a suitable node. The result is then not definitive.
     pub may_grow: bool,
 }
 
 impl NodeFit {
     /// Checks every node against the requirements.
-    pub fn of(nodes: &[Node], asks: &PodAsks) -> Self {
-        let mut misfits: BTreeMap<Misfit, u16> = BTreeMap::new();
+    pub fn evaluate(nodes: &[Node], requirements: &PodRequirements) -> Self {
+        let mut reasons: BTreeMap<Unschedulable, u16> = BTreeMap::new();
         let mut zones: Option<BTreeSet<&String>> = Some(BTreeSet::new());
         let mut fit = 0;
         for node in nodes {
-            match misfit(node, asks) {
-                Some(why) => *misfits.entry(why).or_default() += 1,
+            match first_reason(node, requirements) {
+                Some(reason) => *reasons.entry(reason).or_default() += 1,
                 None => {
                     fit += 1;
                     zones = zones.zip(node.zone()).map(|(mut zones, zone)| {
@@ -76,21 +80,21 @@ impl NodeFit {
                 }
             }
         }
-        let mut misfits: Vec<(Misfit, u16)> = misfits.into_iter().collect();
-        misfits.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
-        let is_bound = asks.volumes.iter().any(NodeTerms::name_nodes);
-        let may_grow = !is_bound && nodes.iter().any(|node| OF_POOLS.iter().any(|label| node.labels.contains_key(*label)));
-        Self { nodes: count(nodes.len()), fit, zones: zones.map(|zones| count(zones.len())), misfits, may_grow }
+        let mut reasons: Vec<(Unschedulable, u16)> = reasons.into_iter().collect();
+        reasons.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+        let is_pinned = requirements.volumes.iter().any(NodeTerms::pins_nodes);
+        let may_grow = !is_pinned && nodes.iter().any(|node| NODE_POOL_LABELS.iter().any(|label| node.labels.contains_key(*label)));
+        Self { nodes: count(nodes.len()), fit, zones: zones.map(|zones| count(zones.len())), reasons, may_grow }
     }
 
     /// Returns whether `node` can run the pod.
-    pub fn takes(node: &Node, asks: &PodAsks) -> bool {
-        misfit(node, asks).is_none()
+    pub fn accepts(node: &Node, requirements: &PodRequirements) -> bool {
+        first_reason(node, requirements).is_none()
     }
 
     /// Returns how many pods fit under required anti-affinity: one per node, or one per zone if the zones are known.
-    pub fn places(&self, zones: bool) -> Option<u16> {
-        if zones { self.zones } else { Some(self.fit) }
+    pub fn domain_count(&self, by_zone: bool) -> Option<u16> {
+        if by_zone { self.zones } else { Some(self.fit) }
     }
 }
 
@@ -98,29 +102,30 @@ fn count(number: usize) -> u16 {
     u16::try_from(number).unwrap_or(u16::MAX)
 }
 
-fn misfit(node: &Node, asks: &PodAsks) -> Option<Misfit> {
-    let lacks = asks.selector.iter().find(|(key, value)| node.labels.get(*key) != Some(value));
-    let label = || lacks.map(|(key, value)| Misfit::Label { pair: format!("{key}={value}") });
-    let taint = || node.taints.iter().find(|taint| repels(taint, asks)).map(told);
-    let cpu = || is_less(node.cpu.as_deref(), asks.cpu.as_deref()).map(|asked| Misfit::Cpu { asked });
-    let memory = || is_less(node.memory.as_deref(), asks.memory.as_deref()).map(|asked| Misfit::Memory { asked });
-    let volume = || asks.volumes.iter().any(|terms| !terms.pick(node)).then_some(Misfit::Volume);
-    let affinity = || asks.within.iter().any(|terms| !terms.pick(node)).then_some(Misfit::Affinity);
-    let taken = || asks.taken.contains(&node.name).then_some(Misfit::Taken);
-    volume().or_else(label).or_else(affinity).or_else(taken).or_else(taint).or_else(cpu).or_else(memory)
+fn first_reason(node: &Node, requirements: &PodRequirements) -> Option<Unschedulable> {
+    let missing = requirements.selector.iter().find(|(key, value)| node.labels.get(*key) != Some(value));
+    let label = || missing.map(|(key, value)| Unschedulable::Label { pair: format!("{key}={value}") });
+    let taint = || node.taints.iter().find(|taint| is_untolerated(taint, requirements)).map(taint_reason);
+    let cpu = || excess_request(node.cpu.as_deref(), requirements.cpu.as_deref()).map(|requested| Unschedulable::Cpu { requested });
+    let memory =
+        || excess_request(node.memory.as_deref(), requirements.memory.as_deref()).map(|requested| Unschedulable::Memory { requested });
+    let volume = || requirements.volumes.iter().any(|terms| !terms.matches(node)).then_some(Unschedulable::Volume);
+    let affinity = || requirements.affinity.iter().any(|terms| !terms.matches(node)).then_some(Unschedulable::Affinity);
+    let occupied = || requirements.occupied.contains(&node.name).then_some(Unschedulable::AntiAffinity);
+    volume().or_else(label).or_else(affinity).or_else(occupied).or_else(taint).or_else(cpu).or_else(memory)
 }
 
-fn told(taint: &Taint) -> Misfit {
+fn taint_reason(taint: &Taint) -> Unschedulable {
     match taint.key.as_str() {
-        CORDONED => Misfit::Cordoned,
-        key if NOT_READY.contains(&key) => Misfit::NotReady,
-        _ => Misfit::Taint { taint: taint.to_string() },
+        CORDONED => Unschedulable::Cordoned,
+        key if NOT_READY.contains(&key) => Unschedulable::NotReady,
+        _ => Unschedulable::Taint { taint: taint.to_string() },
     }
 }
 
 /// Applies the scheduler's rules: an omitted toleration field matches anything, and `PreferNoSchedule` never excludes a node.
-fn repels(taint: &Taint, asks: &PodAsks) -> bool {
-    let tolerates = asks.tolerations.iter().any(|toleration| {
+fn is_untolerated(taint: &Taint, requirements: &PodRequirements) -> bool {
+    let tolerates = requirements.tolerations.iter().any(|toleration| {
         let key = toleration.key.as_ref().is_none_or(|key| *key == taint.key);
         let value = toleration.value.as_deref().is_none_or(|value| value == taint.value.as_deref().unwrap_or_default());
         let effect = toleration.effect.is_none_or(|effect| effect == taint.effect);
@@ -130,7 +135,7 @@ fn repels(taint: &Taint, asks: &PodAsks) -> bool {
 }
 
 /// Returns the request if it definitely exceeds the allocatable amount.
-fn is_less(has: Option<&str>, asked: Option<&str>) -> Option<String> {
-    let amounts = has.and_then(Quantity::parse).zip(asked.and_then(Quantity::parse));
-    amounts.is_some_and(|(has, asked)| has < asked).then(|| asked.unwrap_or_default().to_owned())
+fn excess_request(allocatable: Option<&str>, requested: Option<&str>) -> Option<String> {
+    let amounts = allocatable.and_then(Quantity::parse).zip(requested.and_then(Quantity::parse));
+    amounts.is_some_and(|(allocatable, requested)| allocatable < requested).then(|| requested.unwrap_or_default().to_owned())
 }

@@ -21,34 +21,35 @@ pub struct Requirement {
 
 impl NodeTerms {
     /// Returns whether any term matches the node. As in Kubernetes, an empty term matches nothing.
-    pub fn pick(&self, node: &Node) -> bool {
-        self.0.is_empty() || self.0.iter().any(|term| !term.is_empty() && term.iter().all(|requirement| requirement.holds(node)))
+    pub fn matches(&self, node: &Node) -> bool {
+        self.0.is_empty() || self.0.iter().any(|term| !term.is_empty() && term.iter().all(|requirement| requirement.matches(node)))
     }
 }
 
 impl NodeTerms {
     /// Returns whether the terms name individual nodes, so that a node added later can never match.
-    pub fn name_nodes(&self) -> bool {
-        let names = |asked: &Requirement| asked.operator == "In" && asked.label.as_deref().is_none_or(|label| label == HOSTNAME);
-        !self.0.is_empty() && self.0.iter().all(|term| term.iter().any(names))
+    pub fn pins_nodes(&self) -> bool {
+        let names_node =
+            |requirement: &Requirement| requirement.operator == "In" && requirement.label.as_deref().is_none_or(|label| label == HOSTNAME);
+        !self.0.is_empty() && self.0.iter().all(|term| term.iter().any(names_node))
     }
 }
 
 impl Requirement {
     /// Returns whether the node meets the requirement. An unknown operator from a newer Kubernetes matches every node.
-    fn holds(&self, node: &Node) -> bool {
+    fn matches(&self, node: &Node) -> bool {
         let value = match &self.label {
             Some(label) => node.labels.get(label),
             None => Some(&node.name),
         };
-        let compared = || value?.parse::<i64>().ok().zip(self.values.first()?.parse::<i64>().ok());
+        let operands = || value?.parse::<i64>().ok().zip(self.values.first()?.parse::<i64>().ok());
         match self.operator.as_str() {
             "In" => value.is_some_and(|value| self.values.contains(value)),
             "NotIn" => value.is_none_or(|value| !self.values.contains(value)),
             "Exists" => value.is_some(),
             "DoesNotExist" => value.is_none(),
-            "Gt" => compared().is_some_and(|(value, than)| value > than),
-            "Lt" => compared().is_some_and(|(value, than)| value < than),
+            "Gt" => operands().is_some_and(|(value, bound)| value > bound),
+            "Lt" => operands().is_some_and(|(value, bound)| value < bound),
             _ => true,
         }
     }
@@ -58,7 +59,7 @@ impl Requirement {
 mod tests {
     use super::*;
 
-    fn needs(label: Option<&str>, operator: &str, values: &[&str]) -> Requirement {
+    fn requirement(label: Option<&str>, operator: &str, values: &[&str]) -> Requirement {
         Requirement {
             label: label.map(str::to_owned),
             operator: operator.into(),
@@ -69,32 +70,32 @@ mod tests {
     #[test]
     fn terms_match_by_kubernetes_rules() {
         let node = Node { name: "node-a".into(), ..Node::labelled(&[("zone", "a"), ("slots", "4")]) };
-        for (terms, picked) in [
+        for (terms, expected) in [
             (vec![], true),
             (vec![vec![]], false),
-            (vec![vec![needs(Some("zone"), "In", &["a", "b"])]], true),
-            (vec![vec![needs(Some("zone"), "In", &["b"])]], false),
-            (vec![vec![needs(Some("zone"), "In", &["b"])], vec![needs(None, "In", &["node-a"])]], true),
-            (vec![vec![needs(Some("zone"), "In", &["a"]), needs(None, "In", &["node-b"])]], false),
-            (vec![vec![needs(Some("disk"), "NotIn", &["hdd"])]], true),
-            (vec![vec![needs(Some("disk"), "Exists", &[])]], false),
-            (vec![vec![needs(Some("disk"), "DoesNotExist", &[])]], true),
-            (vec![vec![needs(Some("slots"), "Gt", &["3"])]], true),
-            (vec![vec![needs(Some("slots"), "Lt", &["3"])]], false),
-            (vec![vec![needs(Some("slots"), "Near", &["3"])]], true),
+            (vec![vec![requirement(Some("zone"), "In", &["a", "b"])]], true),
+            (vec![vec![requirement(Some("zone"), "In", &["b"])]], false),
+            (vec![vec![requirement(Some("zone"), "In", &["b"])], vec![requirement(None, "In", &["node-a"])]], true),
+            (vec![vec![requirement(Some("zone"), "In", &["a"]), requirement(None, "In", &["node-b"])]], false),
+            (vec![vec![requirement(Some("disk"), "NotIn", &["hdd"])]], true),
+            (vec![vec![requirement(Some("disk"), "Exists", &[])]], false),
+            (vec![vec![requirement(Some("disk"), "DoesNotExist", &[])]], true),
+            (vec![vec![requirement(Some("slots"), "Gt", &["3"])]], true),
+            (vec![vec![requirement(Some("slots"), "Lt", &["3"])]], false),
+            (vec![vec![requirement(Some("slots"), "Near", &["3"])]], true),
         ] {
-            assert_eq!(NodeTerms(terms.clone()).pick(&node), picked, "{terms:?}");
+            assert_eq!(NodeTerms(terms.clone()).matches(&node), expected, "{terms:?}");
         }
     }
 
     #[test]
     fn local_volume_pins_node_but_zonal_does_not() {
-        let of = |label: Option<&str>| NodeTerms(vec![vec![needs(label, "In", &["a"])]]).name_nodes();
+        let pins = |label: Option<&str>| NodeTerms(vec![vec![requirement(label, "In", &["a"])]]).pins_nodes();
         assert!(
-            of(Some("kubernetes.io/hostname"))
-                && of(None)
-                && !of(Some("topology.kubernetes.io/zone"))
-                && !NodeTerms::default().name_nodes()
+            pins(Some("kubernetes.io/hostname"))
+                && pins(None)
+                && !pins(Some("topology.kubernetes.io/zone"))
+                && !NodeTerms::default().pins_nodes()
         );
     }
 }

@@ -54,7 +54,7 @@ impl AntiAffinity {
     }
 
     /// Returns `Some(true)` if members require separate zones, `Some(false)` for separate nodes, and `None` if neither is required.
-    pub const fn must_by_zones(self) -> Option<bool> {
+    pub const fn required_by_zone(self) -> Option<bool> {
         match self {
             AntiAffinity::RequiredHostname => Some(false),
             AntiAffinity::RequiredZone => Some(true),
@@ -63,7 +63,7 @@ impl AntiAffinity {
     }
 
     /// Returns the rule with exactly these topology keys.
-    pub fn of(required: &[&str], preferred: &[&str]) -> Option<Self> {
+    pub fn from_topologies(required: &[&str], preferred: &[&str]) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.topologies() == (required, preferred))
     }
 }

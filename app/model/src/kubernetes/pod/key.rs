@@ -25,7 +25,7 @@ pub enum PodKey {
 
 /// The format of a field's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PodShape {
+pub enum PodValueFormat {
     /// A Kubernetes quantity.
     Quantity,
     /// A whole number of MiB.
@@ -74,19 +74,19 @@ impl PodKey {
         Self::ALL.into_iter().find(|field| field.key() == key)
     }
 
-    pub const fn shape(self) -> PodShape {
+    pub const fn format(self) -> PodValueFormat {
         match self {
-            PodKey::Cpu | PodKey::Memory => PodShape::Quantity,
-            PodKey::HeapMb => PodShape::Mebibytes,
-            PodKey::NodeSelector | PodKey::Labels | PodKey::Annotations => PodShape::Pairs,
-            PodKey::Tolerations => PodShape::Taints,
-            PodKey::AntiAffinity => PodShape::OneOf(&ANTI_AFFINITIES),
-            PodKey::LogLevel => PodShape::OneOf(&LOG_LEVELS),
+            PodKey::Cpu | PodKey::Memory => PodValueFormat::Quantity,
+            PodKey::HeapMb => PodValueFormat::Mebibytes,
+            PodKey::NodeSelector | PodKey::Labels | PodKey::Annotations => PodValueFormat::Pairs,
+            PodKey::Tolerations => PodValueFormat::Taints,
+            PodKey::AntiAffinity => PodValueFormat::OneOf(&ANTI_AFFINITIES),
+            PodKey::LogLevel => PodValueFormat::OneOf(&LOG_LEVELS),
         }
     }
 
     /// Returns whether the value consists of independent lines.
-    pub const fn has_lines(self) -> bool {
-        matches!(self.shape(), PodShape::Pairs | PodShape::Taints)
+    pub const fn is_multiline(self) -> bool {
+        matches!(self.format(), PodValueFormat::Pairs | PodValueFormat::Taints)
     }
 }

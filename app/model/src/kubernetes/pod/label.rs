@@ -1,29 +1,32 @@
 //! Validates label keys and values by the Kubernetes rules.
 
 /// Maximum length of a key's segment and of a label value.
-const PART: usize = 63;
-const DOMAIN: usize = 253;
+const MAX_SEGMENT_LEN: usize = 63;
+const MAX_DOMAIN_LEN: usize = 253;
 
 /// Returns whether `key` is a valid `name` or `domain/name`.
-pub fn is_key(key: &str) -> bool {
+pub fn is_qualified_name(key: &str) -> bool {
     match key.split_once('/') {
-        None => is_part(key),
-        Some((domain, name)) => is_domain(domain) && is_part(name),
+        None => is_segment(key),
+        Some((domain, name)) => is_domain(domain) && is_segment(name),
     }
 }
 
 /// Returns whether `value` is a valid label value, which can be empty.
 pub fn is_label_value(value: &str) -> bool {
-    value.is_empty() || is_part(value)
+    value.is_empty() || is_segment(value)
 }
 
-fn is_part(text: &str) -> bool {
-    let edge = |byte: Option<u8>| byte.is_some_and(|byte| byte.is_ascii_alphanumeric());
-    let inside = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte);
-    text.len() <= PART && text.bytes().all(inside) && edge(text.bytes().next()) && edge(text.bytes().last())
+fn is_segment(text: &str) -> bool {
+    let is_valid_edge = |byte: Option<u8>| byte.is_some_and(|byte| byte.is_ascii_alphanumeric());
+    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte);
+    text.len() <= MAX_SEGMENT_LEN
+        && text.bytes().all(is_allowed)
+        && is_valid_edge(text.bytes().next())
+        && is_valid_edge(text.bytes().last())
 }
 
 fn is_domain(text: &str) -> bool {
-    let label = |part: &str| crate::name::check_label(part, PART as u8).is_ok();
-    text.len() <= DOMAIN && text.split('.').all(label)
+    let label = |part: &str| crate::name::check_label(part, MAX_SEGMENT_LEN as u8).is_ok();
+    text.len() <= MAX_DOMAIN_LEN && text.split('.').all(label)
 }

@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{is_key, is_label_value};
+use super::{is_label_value, is_qualified_name};
 
 /// The effect of a taint on pods that don't tolerate it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -76,10 +76,15 @@ impl Toleration {
         };
         let key = match key {
             "*" => None,
-            key => Some(key).filter(|key| is_key(key)).map(|key| Some(key.to_owned()))?,
+            key => Some(key).filter(|key| is_qualified_name(key)).map(|key| Some(key.to_owned()))?,
         };
-        let fits = value.is_none_or(|value| key.is_some() && is_label_value(value));
-        let timed = seconds.is_none() || effect == Some(TolerationEffect::NoExecute);
-        (fits && timed).then(|| Self { key, value: value.map(str::to_owned), effect, seconds: seconds.map(i64::from) })
+        let has_valid_value = value.is_none_or(|value| key.is_some() && is_label_value(value));
+        let has_valid_duration = seconds.is_none() || effect == Some(TolerationEffect::NoExecute);
+        (has_valid_value && has_valid_duration).then(|| Self {
+            key,
+            value: value.map(str::to_owned),
+            effect,
+            seconds: seconds.map(i64::from),
+        })
     }
 }

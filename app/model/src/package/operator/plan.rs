@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{ActsToo, OperatorDeed, OperatorFacts, OperatorObstacle, OperatorRow, OperatorSpec};
+use super::{OperatorAction, OperatorBlocker, OperatorFacts, OperatorOverlap, OperatorRow, OperatorSpec};
 
 /// The writes that a change to an operator would make, and its blocker, if any.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -10,7 +10,8 @@ pub struct OperatorPlan {
     pub cluster: String,
     pub namespace: String,
     pub name: String,
-    pub deed: OperatorDeed,
+    #[serde(rename = "deed")]
+    pub action: OperatorAction,
     pub baseline: String,
     /// The current package. Empty for a new operator.
     pub from: String,
@@ -19,17 +20,21 @@ pub struct OperatorPlan {
     /// The writes, in order.
     pub writes: Vec<OperatorWrite>,
     /// Fields that override the baseline. An upgrade drops them, so they are written again.
-    pub own: Vec<OwnField>,
+    #[serde(rename = "own")]
+    pub overrides: Vec<FieldOverride>,
     /// Existing operators that overlap with a new one.
-    pub beside: Vec<ActsToo>,
-    pub obstacle: Option<OperatorObstacle>,
+    #[serde(rename = "beside")]
+    pub overlaps: Vec<OperatorOverlap>,
+    #[serde(rename = "obstacle")]
+    pub blocker: Option<OperatorBlocker>,
     /// The version on which the plan is based. The plan is stale once that changes.
-    pub seen: String,
+    #[serde(rename = "seen")]
+    pub observed_version: String,
 }
 
 /// A field in which an operator overrides its baseline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct OwnField {
+pub struct FieldOverride {
     pub path: String,
     /// Redacted if it may hold a secret.
     pub value: String,
@@ -40,26 +45,18 @@ pub struct OwnField {
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum OperatorWrite {
     /// Creates the object. OpenSaola creates the rest, and overwrites the cluster's CRD with the package's.
-    Make {
-        object: String,
-    },
+    #[serde(rename = "make")]
+    Create { object: String },
     /// Sets the annotation that requests the upgrade, and saves a copy of the overrides that OpenSaola will drop.
-    Ask {
-        object: String,
-        version: String,
-    },
+    #[serde(rename = "ask")]
+    RequestUpgrade { object: String, version: String },
     /// Removes that annotation and the copy.
-    TakeBack {
-        object: String,
-        version: String,
-    },
-    WriteBack {
-        object: String,
-    },
+    #[serde(rename = "take_back")]
+    CancelUpgrade { object: String, version: String },
+    #[serde(rename = "write_back")]
+    RestoreOverrides { object: String },
     /// Deletes the object. OpenSaola removes its RBAC objects and pods, but leaves the CRD.
-    Delete {
-        object: String,
-    },
+    Delete { object: String },
 }
 
 impl OperatorPlan {
@@ -70,52 +67,58 @@ impl OperatorPlan {
             cluster: facts.cluster.clone(),
             namespace: spec.namespace.clone(),
             name: spec.name.clone(),
-            deed: OperatorDeed::Create,
+            action: OperatorAction::Create,
             baseline: spec.topology.baseline().to_owned(),
             from: String::new(),
-            writes: vec![OperatorWrite::Make { object: format!("{}/{}", spec.namespace, spec.name) }],
-            own: Vec::new(),
-            beside: facts.beside(spec),
-            obstacle: facts.against_new(spec),
-            seen: enabled.clone(),
+            writes: vec![OperatorWrite::Create { object: format!("{}/{}", spec.namespace, spec.name) }],
+            overrides: Vec::new(),
+            overlaps: facts.overlaps(spec),
+            blocker: facts.create_blocker(spec),
+            observed_version: enabled.clone(),
             to: enabled,
         }
     }
 
     /// Plans an action for an existing operator, given its overrides and the version that was just read.
-    pub fn change(facts: &OperatorFacts, row: &OperatorRow, deed: OperatorDeed, own: Vec<OwnField>, seen: String) -> Self {
-        let (object, enabled) = (row.full(), facts.enabled.clone());
-        let write_back = || (!own.is_empty()).then(|| OperatorWrite::WriteBack { object: object.clone() });
+    pub fn change(
+        facts: &OperatorFacts,
+        row: &OperatorRow,
+        action: OperatorAction,
+        overrides: Vec<FieldOverride>,
+        observed_version: String,
+    ) -> Self {
+        let (object, enabled) = (row.qualified_name(), facts.enabled.clone());
+        let restore = || (!overrides.is_empty()).then(|| OperatorWrite::RestoreOverrides { object: object.clone() });
         let version = || enabled.as_ref().map(|enabled| enabled.version.clone()).unwrap_or_default();
-        let writes = match deed {
-            OperatorDeed::Create => Vec::new(),
-            OperatorDeed::Upgrade => {
-                [OperatorWrite::Ask { object: object.clone(), version: version() }].into_iter().chain(write_back()).collect()
+        let writes = match action {
+            OperatorAction::Create => Vec::new(),
+            OperatorAction::Upgrade => {
+                [OperatorWrite::RequestUpgrade { object: object.clone(), version: version() }].into_iter().chain(restore()).collect()
             }
-            OperatorDeed::Restore => {
-                let back = row.asked.clone().map(|version| OperatorWrite::TakeBack { object: object.clone(), version });
-                back.into_iter().chain(write_back().filter(|_| row.is_unfinished)).collect()
+            OperatorAction::Restore => {
+                let cancel = row.pending_version.clone().map(|version| OperatorWrite::CancelUpgrade { object: object.clone(), version });
+                cancel.into_iter().chain(restore().filter(|_| row.is_unfinished)).collect()
             }
-            OperatorDeed::Remove => vec![OperatorWrite::Delete { object: object.clone() }],
+            OperatorAction::Remove => vec![OperatorWrite::Delete { object: object.clone() }],
         };
-        let to = match deed {
-            OperatorDeed::Upgrade => enabled.map(|enabled| enabled.name).unwrap_or_default(),
-            OperatorDeed::Remove => String::new(),
-            OperatorDeed::Create | OperatorDeed::Restore => row.package.clone(),
+        let to = match action {
+            OperatorAction::Upgrade => enabled.map(|enabled| enabled.name).unwrap_or_default(),
+            OperatorAction::Remove => String::new(),
+            OperatorAction::Create | OperatorAction::Restore => row.package.clone(),
         };
         Self {
             cluster: facts.cluster.clone(),
             namespace: row.namespace.clone(),
             name: row.name.clone(),
-            deed,
+            action,
             baseline: row.baseline.clone(),
             from: row.package.clone(),
             to,
             writes,
-            own: if deed == OperatorDeed::Remove { Vec::new() } else { own },
-            beside: Vec::new(),
-            obstacle: facts.against(row, deed),
-            seen,
+            overrides: if action == OperatorAction::Remove { Vec::new() } else { overrides },
+            overlaps: Vec::new(),
+            blocker: facts.action_blocker(row, action),
+            observed_version,
         }
     }
 }

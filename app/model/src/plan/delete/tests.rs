@@ -1,14 +1,14 @@
 use crate::{
-    ensemble::owner_trouble::OwnerTrouble,
+    ensemble::operator_problem::OperatorProblem,
     plan::{
         DiffLine, GuardFact, GuardOutcome, PlanVerdict,
-        example::{ensemble, words},
+        example::{ensemble, step_labels},
     },
 };
 
 #[test]
 fn volumes_are_deleted_only_on_request() {
-    assert_eq!(words(&ensemble(3).delete(false)), ["end StatefulSet orders", "beside"]);
+    assert_eq!(step_labels(&ensemble(3).delete(false)), ["end StatefulSet orders", "beside"]);
     let with_data = ensemble(3).spare_claim("data-orders-4").delete(true);
     let steps = [
         "end StatefulSet orders",
@@ -18,7 +18,7 @@ fn volumes_are_deleted_only_on_request() {
         "delete data-orders-2",
         "delete data-orders-4",
     ];
-    assert_eq!(words(&with_data), steps);
+    assert_eq!(step_labels(&with_data), steps);
     assert_eq!(with_data.verdict, PlanVerdict::Warned);
 }
 
@@ -31,22 +31,22 @@ fn no_voters_remain() {
 
 #[test]
 fn foreign_ensemble_deletes_only_top_object() {
-    assert_eq!(words(&ensemble(3).other_layout().delete(false)), ["end StatefulSet orders"]);
-    assert_eq!(words(&ensemble(3).run_by_an_operator().delete(false)), ["end ZookeeperCluster orders"]);
+    assert_eq!(step_labels(&ensemble(3).other_layout().delete(false)), ["end StatefulSet orders"]);
+    assert_eq!(step_labels(&ensemble(3).run_by_pravega().delete(false)), ["end ZookeeperCluster orders"]);
 }
 
 #[test]
 fn broken_ensemble_can_be_deleted() {
     let plan = ensemble(3).down(1).down(2).delete(false);
-    assert_eq!(plan.obstacle(), None);
-    assert_eq!(ensemble(3).unreachable(1).delete(false).obstacle(), None);
+    assert_eq!(plan.blocker(), None);
+    assert_eq!(ensemble(3).unreachable(1).delete(false).blocker(), None);
 }
 
 #[test]
 fn unrequested_volume_deletion_blocks() {
-    let taken = ensemble(3).run_by_an_operator().taking_volumes("ZookeeperCluster orders");
-    assert_eq!(taken.delete(false).obstacle(), Some(&GuardFact::VolumesNotKept { object: "ZookeeperCluster orders".into() }));
-    assert_eq!(taken.delete(true).obstacle(), None);
+    let example = ensemble(3).run_by_pravega().deleting_volumes_on_delete("ZookeeperCluster orders");
+    assert_eq!(example.delete(false).blocker(), Some(&GuardFact::VolumesNotRetained { object: "ZookeeperCluster orders".into() }));
+    assert_eq!(example.delete(true).blocker(), None);
 }
 
 #[test]
@@ -59,29 +59,29 @@ fn client_count_warns_but_is_not_fingerprinted() {
     assert!(
         few.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == GuardFact::ClientsConnected { clients: 12 })
     );
-    assert_eq!(serde_json::to_string(&few.essence()).unwrap(), serde_json::to_string(&more.essence()).unwrap());
+    assert_eq!(serde_json::to_string(&few.fingerprint_input()).unwrap(), serde_json::to_string(&more.fingerprint_input()).unwrap());
 }
 
 #[test]
 fn each_blocker_is_reported() {
     let managed = GuardFact::ManagedByOther { kind: "ZookeeperCluster".into(), name: "x".into() };
-    assert_eq!(ensemble(3).owned_by("ZookeeperCluster").delete(false).obstacle(), Some(&managed));
-    assert!(matches!(ensemble(3).busy().delete(true).obstacle(), Some(GuardFact::NoOtherOperation { running: Some(_) })));
+    assert_eq!(ensemble(3).owned_by("ZookeeperCluster").delete(false).blocker(), Some(&managed));
+    assert!(matches!(ensemble(3).busy().delete(true).blocker(), Some(GuardFact::NoOtherOperation { running: Some(_) })));
 }
 
 #[test]
 fn missing_package_blocks_deletion() {
-    let gone = OwnerTrouble::PackageGone { object: "Middleware orders".into(), package: "zookeeper-1".into() };
-    let plan = ensemble(3).run_by_an_operator().troubled(gone.clone()).delete(true);
-    assert_eq!(plan.obstacle(), Some(&GuardFact::OwnerTroubled { trouble: gone }));
-    let broken = OwnerTrouble::NoStatefulSet { object: "Middleware orders".into() };
-    assert_eq!(ensemble(3).run_by_an_operator().troubled(broken).delete(true).obstacle(), None, "other problems don't block");
+    let gone = OperatorProblem::PackageGone { object: "Middleware orders".into(), package: "zookeeper-1".into() };
+    let plan = ensemble(3).run_by_pravega().with_problem(gone.clone()).delete(true);
+    assert_eq!(plan.blocker(), Some(&GuardFact::OperatorProblem { problem: gone }));
+    let broken = OperatorProblem::NoStatefulSet { object: "Middleware orders".into() };
+    assert_eq!(ensemble(3).run_by_pravega().with_problem(broken).delete(true).blocker(), None, "other problems don't block");
 }
 
 #[test]
 fn orphaned_finalizer_is_removed_first() {
-    let plan = ensemble(3).run_by_an_operator().with_an_idle_finalizer("cleanUpZookeeperPVC").delete(false);
-    assert_eq!(words(&plan)[..2], ["without cleanUpZookeeperPVC", "end ZookeeperCluster orders"]);
+    let plan = ensemble(3).run_by_pravega().with_orphaned_finalizer("cleanUpZookeeperPVC").delete(false);
+    assert_eq!(step_labels(&plan)[..2], ["without cleanUpZookeeperPVC", "end ZookeeperCluster orders"]);
     assert_eq!(plan.writes[0].lines.last(), Some(&DiffLine::Removed("    - cleanUpZookeeperPVC".into())));
-    assert_eq!(words(&ensemble(3).run_by_an_operator().delete(false))[0], "end ZookeeperCluster orders");
+    assert_eq!(step_labels(&ensemble(3).run_by_pravega().delete(false))[0], "end ZookeeperCluster orders");
 }

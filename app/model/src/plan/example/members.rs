@@ -1,66 +1,69 @@
 //! Builder methods for the members' state, placement and storage.
 
-use super::{AT, Example};
+use super::{Example, NOW};
 use crate::{
-    Cell, MemberState, MyId, Votes, Zxid,
+    MemberState, MyId, VoterState, Votes, Zxid,
     ensemble::{
         finding::{DownCause, Finding},
-        member::{PeerType, Seen, Source, SpareVolume, Srvr, Volume},
-        storage::Place,
+        member::{Observation, PeerType, Source, SpareVolume, Srvr, Volume},
+        storage::StorageLocation,
     },
 };
 
 impl Example {
     pub fn led_by(self, leader: MyId) -> Self {
-        self.each(|m| m.state != MemberState::Leader || m.myid == leader, |_| {})
-            .each(|m| m.state == MemberState::Leader && m.myid != leader, |m| (m.state, m.cell) = (MemberState::Follower, Cell::Follower))
-            .each(|m| m.myid == leader, |m| (m.state, m.cell) = (MemberState::Leader, Cell::Leader))
-            .settled()
+        self.update_members(|m| m.state != MemberState::Leader || m.myid == leader, |_| {})
+            .update_members(
+                |m| m.state == MemberState::Leader && m.myid != leader,
+                |m| (m.state, m.cell) = (MemberState::Follower, VoterState::Follower),
+            )
+            .update_members(|m| m.myid == leader, |m| (m.state, m.cell) = (MemberState::Leader, VoterState::Leader))
+            .recompute()
     }
 
     pub fn down(self, myid: MyId) -> Self {
         let cause = DownCause::Crashing { reason: "CrashLoopBackOff".into(), message: None, restarts: 4 };
-        let mut this = self.each(|m| m.myid == myid, |m| (m.state, m.cell) = (MemberState::Down, Cell::Down));
+        let mut this = self.update_members(|m| m.myid == myid, |m| (m.state, m.cell) = (MemberState::Down, VoterState::Down));
         let pod = format!("orders-{}", myid - 1);
         this.status.findings.push(Finding::MemberDown { myid, pod, votes: true, since: None, cause });
-        this.settled()
+        this.recompute()
     }
 
     /// Marks the pod as terminating while its server still responds.
-    pub fn ending(self, myid: MyId) -> Self {
-        self.each(
+    pub fn terminating(self, myid: MyId) -> Self {
+        self.update_members(
             |m| m.myid == myid,
             |m| {
-                m.cell = Cell::Syncing;
+                m.cell = VoterState::Syncing;
                 m.facts.as_mut().unwrap().terminating = true;
             },
         )
-        .settled()
+        .recompute()
     }
 
     /// Sets the voter weights of the committed configuration.
-    pub fn weighing(mut self, weights: Votes) -> Self {
+    pub fn with_weights(mut self, weights: Votes) -> Self {
         self.status.weights = Some(weights);
-        self.settled()
+        self.recompute()
     }
 
     pub fn not_serving(self, myid: MyId) -> Self {
-        self.each(|m| m.myid == myid, |m| (m.state, m.cell) = (MemberState::NotServing, Cell::Electing)).settled()
+        self.update_members(|m| m.myid == myid, |m| (m.state, m.cell) = (MemberState::NotServing, VoterState::Electing)).recompute()
     }
 
     pub fn unreachable(self, myid: MyId) -> Self {
-        self.each(|m| m.myid == myid, |m| (m.state, m.cell) = (MemberState::Unknown, Cell::Unknown)).settled()
+        self.update_members(|m| m.myid == myid, |m| (m.state, m.cell) = (MemberState::Unknown, VoterState::Unknown)).recompute()
     }
 
-    pub fn without_a_vote(self, myid: MyId) -> Self {
-        self.each(|m| m.myid == myid, |m| (m.peer_type, m.state) = (PeerType::Observer, MemberState::Observer)).settled()
+    pub fn observer(self, myid: MyId) -> Self {
+        self.update_members(|m| m.myid == myid, |m| (m.peer_type, m.state) = (PeerType::Observer, MemberState::Observer)).recompute()
     }
 
     pub fn standalone(self) -> Self {
-        self.each(|_| true, |m| m.state = MemberState::Standalone)
+        self.update_members(|_| true, |m| m.state = MemberState::Standalone)
     }
 
-    pub fn answering(self, myid: MyId, version: &str) -> Self {
+    pub fn reporting_version(self, myid: MyId, version: &str) -> Self {
         let srvr = Srvr {
             version: version.into(),
             zxid: Zxid(1),
@@ -70,11 +73,11 @@ impl Example {
             outstanding: 0,
             znodes: 5,
         };
-        self.each(|m| m.myid == myid, |m| m.srvr = Some(Seen { value: srvr.clone(), at: AT, from: Source::Srvr }))
+        self.update_members(|m| m.myid == myid, |m| m.srvr = Some(Observation { value: srvr.clone(), at: NOW, from: Source::Srvr }))
     }
 
-    pub fn unplaced(self, myid: MyId) -> Self {
-        self.down(myid).each(
+    pub fn unschedulable(self, myid: MyId) -> Self {
+        self.down(myid).update_members(
             |m| m.myid == myid,
             |m| {
                 if let Some(facts) = &mut m.facts {
@@ -86,7 +89,7 @@ impl Example {
 
     /// Spreads the members over this many nodes.
     pub fn on_nodes(self, nodes: MyId) -> Self {
-        self.each(
+        self.update_members(
             |_| true,
             |m| {
                 if let Some(facts) = &mut m.facts {
@@ -96,17 +99,17 @@ impl Example {
         )
     }
 
-    pub fn without_a_volume(self, myid: MyId) -> Self {
-        self.each(|m| m.myid == myid, |m| m.volume = None).keeping(myid, &Place::Pod)
+    pub fn without_volume(self, myid: MyId) -> Self {
+        self.update_members(|m| m.myid == myid, |m| m.volume = None).with_storage(myid, &StorageLocation::Pod)
     }
 
-    pub fn keeping(self, myid: MyId, place: &Place) -> Self {
-        self.each(|m| m.myid == myid, |m| (m.storage.data, m.storage.log) = (place.clone(), place.clone()))
+    pub fn with_storage(self, myid: MyId, location: &StorageLocation) -> Self {
+        self.update_members(|m| m.myid == myid, |m| (m.storage.data, m.storage.log) = (location.clone(), location.clone()))
     }
 
     pub fn spare_claim(mut self, claim: &str) -> Self {
         let volume = Volume { claim: claim.into(), phase: "Bound".into(), size: None, storage_class: None, deleting: false };
-        self.status.spare_volumes.push(SpareVolume { volume, pod: String::new(), members: None, made: None, of_earlier: false });
+        self.status.spare_volumes.push(SpareVolume { volume, pod: String::new(), members: None, created_at: None, is_inherited: false });
         self
     }
 }

@@ -2,8 +2,8 @@
 
 use super::{
     super::{
-        Plan, RestartBy, configure, delete, pod_template, repair, repair::Before, replace, replace::Remains, restart, scale, start, stop,
-        upgrade, upgrade::Target,
+        Plan, RestartBy, configure, delete, pod_template, repair, repair::RollbackTarget, replace, replace::MemberResources, restart,
+        scale, start, stop, upgrade, upgrade::Target,
     },
     Example,
 };
@@ -14,52 +14,55 @@ use crate::{
 
 impl Example {
     pub fn restart(&self) -> Plan {
-        self.restart_by(RestartBy::Panel)
+        self.restart_by(RestartBy::Menagerie)
     }
 
     pub fn restart_by(&self, by: RestartBy) -> Plan {
-        restart::plan(&self.situation(), by)
+        restart::plan(&self.context(), by)
     }
 
     pub fn repair(&self) -> Plan {
-        self.repair_to(&Before { revision: self.served.last_revision(&self.status.members).map(str::to_owned), ..Before::default() })
+        self.repair_to(&RollbackTarget {
+            revision: self.last_good.last_revision(&self.status.members).map(str::to_owned),
+            ..RollbackTarget::default()
+        })
     }
 
-    pub fn repair_to(&self, before: &Before) -> Plan {
-        repair::plan(&self.situation(), before)
+    pub fn repair_to(&self, target: &RollbackTarget) -> Plan {
+        repair::plan(&self.context(), target)
     }
 
     /// Plans the replacement of a member whose claim and pod still exist.
     pub fn replace(&self, myid: MyId) -> Plan {
-        replace::plan(&self.situation(), myid, &Remains { claim_uid: Some("claim".into()), ..Remains::default() })
+        replace::plan(&self.context(), myid, &MemberResources { claim_uid: Some("claim".into()), ..MemberResources::default() })
     }
 
     pub fn scale(&self, to: u16) -> Plan {
-        scale::plan(&self.situation(), to)
+        scale::plan(&self.context(), to)
     }
 
     pub fn delete(&self, volumes: bool) -> Plan {
-        delete::plan(&self.situation(), volumes)
+        delete::plan(&self.context(), volumes)
     }
 
     pub fn stop(&self) -> Plan {
-        stop::plan(&self.situation())
+        stop::plan(&self.context())
     }
 
     pub fn start(&self) -> Plan {
-        start::plan(&self.situation())
+        start::plan(&self.context())
     }
 
     pub fn upgrade(&self, version: &str) -> Plan {
         let image = format!("docker.io/library/zookeeper:{version}");
-        upgrade::plan(&self.situation(), &Target { version: version.into(), image: Some(image), image_seen: true })
+        upgrade::plan(&self.context(), &Target { version: version.into(), image: Some(image), image_seen: true })
     }
 
     pub fn configure(&self, changes: &[SettingChange], later: bool) -> Plan {
-        configure::plan(&self.situation(), changes, later)
+        configure::plan(&self.context(), changes, later)
     }
 
     pub fn pod_template(&self, changes: &[PodChange]) -> Plan {
-        pod_template::plan(&self.situation(), changes, self.nodes.as_deref())
+        pod_template::plan(&self.context(), changes, self.nodes.as_deref())
     }
 }

@@ -1,30 +1,30 @@
 use crate::{
     action::setting::{SettingChange, SettingKey},
-    ensemble::{driver::RolloutHold, owner_trouble::OwnerTrouble},
+    ensemble::{driver::RolloutBlocker, operator_problem::OperatorProblem},
     plan::{
-        GuardFact, GuardOutcome, NoTrigger, PlanVerdict, RestartBy,
+        GuardFact, GuardOutcome, PlanVerdict, RestartBy, TriggerBlocker,
         example::{Example, ensemble},
     },
 };
 
 #[test]
 fn unfinished_operator_scaling_blocks_changes() {
-    let settled = || ensemble(5).run_by_an_operator();
+    let settled = || ensemble(5).run_by_pravega();
     let cases: [(Example, (u16, u16, u16)); 5] = [
         // Five are declared, but the StatefulSet still has three replicas.
-        (ensemble(3).run_by_an_operator().declaring(5), (5, 3, 3)),
+        (ensemble(3).run_by_pravega().with_declared_size(5), (5, 3, 3)),
         // Three are declared, but five still exist.
-        (settled().declaring(3), (3, 5, 5)),
+        (settled().with_declared_size(3), (3, 5, 5)),
         // All pods exist, but one has no vote yet.
-        (settled().without_a_vote(5), (5, 5, 4)),
+        (settled().observer(5), (5, 5, 4)),
         // The first member of a new ensemble of three is the only voter.
-        (ensemble(3).run_by_an_operator().without_a_vote(2).without_a_vote(3), (3, 3, 1)),
+        (ensemble(3).run_by_pravega().observer(2).observer(3), (3, 3, 1)),
         // A pod beyond the replicas hasn't terminated yet.
-        (settled().declaring(4).wanting(4), (4, 4, 5)),
+        (settled().with_declared_size(4).with_replicas(4), (4, 4, 5)),
     ];
-    for (example, (declared, wanted, voters)) in cases {
+    for (example, (declared, replicas, voters)) in cases {
         let object = "ZookeeperCluster orders".to_owned();
-        let fact = GuardFact::SizeUnsettled { object, declared, wanted, voters };
+        let fact = GuardFact::SizeUnsettled { object, declared, replicas, voters };
         let change = [SettingChange { key: SettingKey::TickTime, before: None, after: Some("3000".into()) }];
         let plans = [
             example.restart(),
@@ -45,39 +45,41 @@ fn unfinished_operator_scaling_blocks_changes() {
         }
     }
     for plan in [settled().restart(), settled().restart_by(RestartBy::Owner), settled().scale(7)] {
-        assert_eq!(plan.obstacle(), None);
+        assert_eq!(plan.blocker(), None);
     }
-    assert_eq!(ensemble(5).without_a_vote(5).restart().obstacle(), None, "without an operator, an observer doesn't block");
+    assert_eq!(ensemble(5).observer(5).restart().blocker(), None, "without an operator, an observer doesn't block");
 }
 
 #[test]
 fn missing_operator_record_blocks_scaling() {
-    let missing = OwnerTrouble::RecordMissing { object: "ZookeeperCluster orders".into() };
-    let example = ensemble(3).run_by_an_operator().troubled(missing.clone());
-    assert_eq!(example.scale(5).obstacle(), Some(&GuardFact::OwnerTroubled { trouble: missing.clone() }));
-    assert_eq!(example.restart().obstacle(), None, "pods are deleted without the operator");
-    assert_eq!(example.restart_by(RestartBy::Owner).obstacle(), Some(&GuardFact::OwnerTroubled { trouble: missing }));
+    let missing = OperatorProblem::RecordMissing { object: "ZookeeperCluster orders".into() };
+    let example = ensemble(3).run_by_pravega().with_problem(missing.clone());
+    assert_eq!(example.scale(5).blocker(), Some(&GuardFact::OperatorProblem { problem: missing.clone() }));
+    assert_eq!(example.restart().blocker(), None, "pods are deleted without the operator");
+    assert_eq!(example.restart_by(RestartBy::Owner).blocker(), Some(&GuardFact::OperatorProblem { problem: missing }));
 }
 
 #[test]
 fn parent_object_blocks_changes_but_not_restart() {
-    let below = || ensemble(3).run_by_an_operator().below("SolrCloud");
+    let with_parent = || ensemble(3).run_by_pravega().with_parent("SolrCloud");
     let managed = GuardFact::ManagedByOther { kind: "SolrCloud".into(), name: "umber".into() };
     let change = [SettingChange { key: SettingKey::TickTime, before: None, after: Some("3000".into()) }];
-    for plan in [below().scale(5), below().upgrade("3.9.4"), below().configure(&change, false), below().delete(false)] {
+    for plan in
+        [with_parent().scale(5), with_parent().upgrade("3.9.4"), with_parent().configure(&change, false), with_parent().delete(false)]
+    {
         assert_eq!((plan.verdict, plan.guards[0].outcome), (PlanVerdict::Blocked, GuardOutcome::Blocks));
         assert!(plan.guards.iter().any(|guard| guard.fact == managed), "{:?}", plan.guards);
     }
-    assert_ne!(below().restart().verdict, PlanVerdict::Blocked);
+    assert_ne!(with_parent().restart().verdict, PlanVerdict::Blocked);
 }
 
 #[test]
 fn several_stateful_sets_only_restart_directly() {
     let several = || ensemble(3).in_stateful_sets(3);
     assert_ne!(several().restart().verdict, PlanVerdict::Blocked);
-    let at_once = GuardFact::NoTrigger { why: NoTrigger::Held(RolloutHold::Several { at_once: "3".into() }) };
-    assert_eq!(several().restart_by(RestartBy::Owner).obstacle(), Some(&at_once));
+    let at_once = GuardFact::NoTrigger { why: TriggerBlocker::Rollout(RolloutBlocker::Parallel { at_once: "3".into() }) };
+    assert_eq!(several().restart_by(RestartBy::Owner).blocker(), Some(&at_once));
     let objects = ["StatefulSet orders-1", "StatefulSet orders-2", "StatefulSet orders-3"].map(str::to_owned).to_vec();
-    assert_eq!(several().delete(false).obstacle(), Some(&GuardFact::SeveralObjects { objects }));
+    assert_eq!(several().delete(false).blocker(), Some(&GuardFact::SeveralObjects { objects }));
     assert_ne!(ensemble(3).in_stateful_sets(1).delete(false).verdict, PlanVerdict::Blocked);
 }

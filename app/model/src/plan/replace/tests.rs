@@ -3,16 +3,16 @@ use crate::{
     ensemble::finding::Finding,
     plan::{
         PlanVerdict,
-        example::{Example, ensemble, words},
+        example::{Example, ensemble, step_labels},
     },
 };
 
 #[test]
 fn replace_deletes_claim_then_pod() {
     let plan = ensemble(3).down(2).replace(2);
-    assert_eq!(words(&plan), ["check", "replace 2", "watch"]);
-    let gone: Vec<&str> = plan.writes.iter().map(|write| write.object.as_str()).collect();
-    assert_eq!(gone, ["PersistentVolumeClaim prod/data-orders-1", "Pod prod/orders-1"], "the new pod must not get the old claim");
+    assert_eq!(step_labels(&plan), ["check", "replace 2", "watch"]);
+    let deleted: Vec<&str> = plan.writes.iter().map(|write| write.object.as_str()).collect();
+    assert_eq!(deleted, ["PersistentVolumeClaim prod/data-orders-1", "Pod prod/orders-1"], "the new pod must not get the old claim");
     assert!(plan.steps.iter().all(|planned| planned.during.quorum().holds()));
     assert_eq!(plan.verdict, PlanVerdict::Warned, "its data is deleted");
 }
@@ -25,53 +25,53 @@ fn other_voters_must_form_quorum() {
         (ensemble(2).down(2), 2, Some(GuardFact::OthersServe { serving: 1, needed: 2 })),
         (ensemble(3), 2, Some(GuardFact::MemberServes { myid: 2 })),
         (ensemble(3).down(2), 4, Some(GuardFact::NoSuchMember { myid: 4 })),
-        (ensemble(3).scaled_beside(2), 3, Some(GuardFact::MemberUnwanted { myid: 3, replicas: 2 })),
-        (ensemble(3).by_template("a").tried(2, "b"), 2, Some(GuardFact::NeverServed { what: Untried::Template })),
+        (ensemble(3).scaled_externally(2), 3, Some(GuardFact::MemberScaledAway { myid: 3, replicas: 2 })),
+        (ensemble(3).with_revision("a").failing_on_revision(2, "b"), 2, Some(GuardFact::Unverified { what: Unverified::Template })),
         (ensemble(3).down(2).owned_by("Kafka"), 2, Some(GuardFact::ManagedByOther { kind: "Kafka".into(), name: "x".into() })),
     ];
     for (example, myid, fact) in cases {
-        assert_eq!(example.replace(myid).obstacle().cloned(), fact, "{:?}", example.replace(myid).guards);
-        assert_eq!(obstacle(&example.situation(), myid), fact);
+        assert_eq!(example.replace(myid).blocker().cloned(), fact, "{:?}", example.replace(myid).guards);
+        assert_eq!(blocker(&example.context(), myid), fact);
     }
-    let alone = ensemble(1).down(1).replace(1);
-    assert!(alone.guards.contains(&Guard::blocks(GuardFact::OthersServe { serving: 0, needed: 1 })), "no other copy exists");
+    let single = ensemble(1).down(1).replace(1);
+    assert!(single.guards.contains(&Guard::blocks(GuardFact::OthersServe { serving: 0, needed: 1 })), "no other copy exists");
     let differs = Finding::ZnodeCountDiffers { myid: 3, znodes: 1, leader_znodes: 900 };
-    assert!(matches!(ensemble(3).down(2).finding(differs).replace(2).obstacle(), Some(GuardFact::DataDiffers { .. })));
+    assert!(matches!(ensemble(3).down(2).with_finding(differs).replace(2).blocker(), Some(GuardFact::DataDiffers { .. })));
 }
 
 #[test]
 fn diverged_member_is_replaceable_while_serving() {
     let differs = |myid| Finding::DigestDiffers { myid, transactions: 7 };
-    let odd = ensemble(3).led_by(1).finding(differs(3));
-    let plan = odd.replace(3);
-    assert_eq!(plan.obstacle(), None, "{:?}", plan.guards);
+    let diverged = ensemble(3).led_by(1).with_finding(differs(3));
+    let plan = diverged.replace(3);
+    assert_eq!(plan.blocker(), None, "{:?}", plan.guards);
     assert!(plan.guards.contains(&Guard::warns(GuardFact::OneDiffers { myid: 3 })));
-    assert_eq!(candidate(&odd.situation()), Some(3));
-    assert!(matches!(odd.replace(2).obstacle(), Some(GuardFact::DataDiffers { myid: 3 })), "a good copy is protected");
+    assert_eq!(candidate(&diverged.context()), Some(3));
+    assert!(matches!(diverged.replace(2).blocker(), Some(GuardFact::DataDiffers { myid: 3 })), "a good copy is protected");
     // The leader has diverged if all others differ from it in the same way.
-    let leader = ensemble(3).led_by(1).finding(differs(2)).finding(differs(3));
-    assert_eq!((leader.replace(1).obstacle(), candidate(&leader.situation())), (None, Some(1)));
-    assert!(matches!(leader.replace(3).obstacle(), Some(GuardFact::DataDiffers { .. })));
+    let leader = ensemble(3).led_by(1).with_finding(differs(2)).with_finding(differs(3));
+    assert_eq!((leader.replace(1).blocker(), candidate(&leader.context())), (None, Some(1)));
+    assert!(matches!(leader.replace(3).blocker(), Some(GuardFact::DataDiffers { .. })));
     let count = |myid, znodes| Finding::ZnodeCountDiffers { myid, znodes, leader_znodes: 900 };
-    let three = ensemble(3).led_by(1).finding(count(2, 5)).finding(count(3, 6));
-    assert!((1..=3).all(|myid| three.replace(myid).obstacle().is_some()), "no two members agree");
+    let all_differ = ensemble(3).led_by(1).with_finding(count(2, 5)).with_finding(count(3, 6));
+    assert!((1..=3).all(|myid| all_differ.replace(myid).blocker().is_some()), "no two members agree");
     // The remaining voter has no quorum on its own.
-    assert!(ensemble(2).led_by(1).finding(differs(2)).replace(2).obstacle().is_some());
+    assert!(ensemble(2).led_by(1).with_finding(differs(2)).replace(2).blocker().is_some());
 }
 
 #[test]
 fn unverified_member_is_replaceable_without_repair() {
-    let tried = || ensemble(3).by_template("a").tried(2, "b");
-    for example in [tried().other_layout(), tried().run_by_an_operator(), tried().run_by_stackable()] {
-        assert_eq!(example.replace(2).obstacle(), None, "its volume may have gone with its node");
+    let failed = || ensemble(3).with_revision("a").failing_on_revision(2, "b");
+    for example in [failed().other_layout(), failed().run_by_pravega(), failed().run_by_stackable()] {
+        assert_eq!(example.replace(2).blocker(), None, "its volume may have gone with its node");
     }
 }
 
 #[test]
 fn observer_is_replaceable_while_sole_voter_serves() {
-    let shrinking = ensemble(3).without_a_vote(2).without_a_vote(3).down(2);
-    assert_eq!(shrinking.replace(2).obstacle(), None);
-    assert_eq!(shrinking.down(1).replace(1).obstacle(), Some(&GuardFact::OneLeader { leader: None }));
+    let shrinking = ensemble(3).observer(2).observer(3).down(2);
+    assert_eq!(shrinking.replace(2).blocker(), None);
+    assert_eq!(shrinking.down(1).replace(1).blocker(), Some(&GuardFact::OneLeader { leader: None }));
 }
 
 #[test]
@@ -80,24 +80,28 @@ fn member_with_lost_volume_is_replaceable() {
     if let Some(volume) = &mut lost.status.members[2].volume {
         volume.phase = "Lost".into();
     }
-    assert_eq!(lost.replace(3).obstacle(), None);
-    assert_eq!(candidate(&lost.situation()), Some(3));
-    assert_eq!(candidate(&ensemble(3).situation()), None, "a healthy ensemble has no candidate");
-    assert_eq!(candidate(&ensemble(3).by_template("a").tried(2, "b").situation()), None, "a failed template needs a repair instead");
+    assert_eq!(lost.replace(3).blocker(), None);
+    assert_eq!(candidate(&lost.context()), Some(3));
+    assert_eq!(candidate(&ensemble(3).context()), None, "a healthy ensemble has no candidate");
+    assert_eq!(
+        candidate(&ensemble(3).with_revision("a").failing_on_revision(2, "b").context()),
+        None,
+        "a failed template needs a repair instead"
+    );
 }
 
 #[test]
 fn replace_supports_operators_and_foreign_sets() {
     for example in
-        [ensemble(3).run_by_an_operator(), ensemble(3).run_by_opensaola(), ensemble(3).run_by_stackable(), ensemble(3).other_layout()]
+        [ensemble(3).run_by_pravega(), ensemble(3).run_by_opensaola(), ensemble(3).run_by_stackable(), ensemble(3).other_layout()]
     {
-        assert_eq!(example.down(3).replace(3).obstacle(), None);
+        assert_eq!(example.down(3).replace(3).blocker(), None);
     }
 }
 
 #[test]
 fn replaced_member_is_tolerated_on_recheck() {
-    assert_eq!(super::super::restart::first(&ensemble(3).down(2).replace(2)), Some(2));
+    assert_eq!(super::super::restart::first_member(&ensemble(3).down(2).replace(2)), Some(2));
 }
 
 #[test]
@@ -105,12 +109,12 @@ fn log_claim_is_found_by_use_or_name() {
     let mut member = ensemble(3).status.members.remove(0);
     let claim = |template: &str| format!("{template}-{}", member.pod);
     let (backups, txn_log) = (claim("backup-data"), claim("datalogdir"));
-    member.storage.beside = vec![backups, txn_log.clone()];
-    member.storage.log = Place::Claim { claim: txn_log.clone(), deleting: false };
+    member.storage.other_claims = vec![backups, txn_log.clone()];
+    member.storage.log = StorageLocation::Claim { claim: txn_log.clone(), deleting: false };
     assert_eq!(log_claim(&member), Some(&txn_log));
-    member.storage.log = Place::Unknown;
+    member.storage.log = StorageLocation::Unknown;
     assert_eq!(log_claim(&member), Some(&txn_log));
-    member.storage.data = Place::Outside;
-    member.storage.log = Place::Outside;
+    member.storage.data = StorageLocation::External;
+    member.storage.log = StorageLocation::External;
     assert_eq!(log_claim(&member), None);
 }

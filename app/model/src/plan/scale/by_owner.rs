@@ -5,12 +5,12 @@
 
 mod limits;
 
-pub use limits::StaticList;
-pub(super) use limits::{short_grace, static_lists};
+pub use limits::StaticListRisk;
+pub(super) use limits::{check_grace_period, check_static_lists};
 
 use super::{
-    super::{DiffLine, Situation, Step, rehearsal::Rehearsal},
-    member,
+    super::{DiffLine, PlanContext, Step, simulation::QuorumSimulation},
+    find_member,
 };
 use crate::{MyId, ensemble::driver::OwnerSize};
 
@@ -20,44 +20,44 @@ const GROW_S: u16 = 35;
 /// The equivalent for scaling down, where a member waits half a minute for its clients before it gives up its vote.
 const SHRINK_S: u16 = 70;
 
-pub(super) fn route(thought: &mut Rehearsal, s: &Situation<'_>, size: &OwnerSize, to: u16) {
+pub(super) fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, size: &OwnerSize, to: u16) {
     let Some(from) = size.declared else { return };
     // Two voters tolerate no failure, so go from one to three in a single write. The operator still adds them one by one.
-    let together = if from == 1 && to > 2 { 2 } else { 1 };
-    let mut at = from;
-    while at < to {
-        let next = if at == from { at + together } else { at + 1 };
-        grow(thought, s, size, at, next);
-        at = next;
+    let first_increment = if from == 1 && to > 2 { 2 } else { 1 };
+    let mut current = from;
+    while current < to {
+        let next = if current == from { current + first_increment } else { current + 1 };
+        grow(sim, cx, size, current, next);
+        current = next;
     }
-    while at > to {
-        shrink(thought, s, size, at);
-        at -= 1;
+    while current > to {
+        shrink(sim, cx, size, current);
+        current -= 1;
     }
 }
 
-fn grow(thought: &mut Rehearsal, s: &Situation<'_>, size: &OwnerSize, from: u16, to: u16) {
+fn grow(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, size: &OwnerSize, from: u16, to: u16) {
     let joiners: Vec<MyId> = (from + 1..=to).filter_map(|id| MyId::try_from(id).ok()).collect();
     let Some(last) = joiners.last() else { return };
-    thought.join(Step::GrowByOwner { object: size.object.clone(), myid: *last, members: to }, &joiners, GROW_S);
-    write(thought, s, size, from, to);
+    sim.join(Step::GrowByOwner { object: size.object.clone(), myid: *last, members: to }, &joiners, GROW_S);
+    record_size_write(sim, cx, size, from, to);
 }
 
-fn shrink(thought: &mut Rehearsal, s: &Situation<'_>, size: &OwnerSize, from: u16) {
+fn shrink(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, size: &OwnerSize, from: u16) {
     let Ok(myid) = MyId::try_from(from) else { return };
-    let pod = member(s, myid).map_or_else(|| format!("{}-{}", s.stateful_set, myid.saturating_sub(1)), |member| member.pod.clone());
+    let pod = find_member(cx, myid).map_or_else(|| format!("{}-{}", cx.stateful_set, myid.saturating_sub(1)), |member| member.pod.clone());
     let step = Step::ShrinkByOwner { object: size.object.clone(), myid, pod, members: from - 1 };
-    thought.leave(step, myid, SHRINK_S);
-    write(thought, s, size, from, from - 1);
+    sim.leave(step, myid, SHRINK_S);
+    record_size_write(sim, cx, size, from, from - 1);
 }
 
-fn write(thought: &mut Rehearsal, s: &Situation<'_>, size: &OwnerSize, from: u16, to: u16) {
+fn record_size_write(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, size: &OwnerSize, from: u16, to: u16) {
     let (kind, name) = size.object.split_once(' ').unwrap_or((size.object.as_str(), ""));
-    let (last, above) = size.path.split_last().map_or(("replicas", &[][..]), |(last, above)| (last.as_str(), above));
+    let (last, parents) = size.path.split_last().map_or(("replicas", &[][..]), |(last, parents)| (last.as_str(), parents));
     let mut lines: Vec<DiffLine> =
-        above.iter().enumerate().map(|(depth, key)| DiffLine::Same(format!("{}{key}:", "  ".repeat(depth)))).collect();
-    let indent = "  ".repeat(above.len());
+        parents.iter().enumerate().map(|(depth, key)| DiffLine::Same(format!("{}{key}:", "  ".repeat(depth)))).collect();
+    let indent = "  ".repeat(parents.len());
     lines.push(DiffLine::Removed(format!("{indent}{last}: {from}")));
     lines.push(DiffLine::Added(format!("{indent}{last}: {to}")));
-    thought.writes(format!("{kind} {}/{name}", s.status.name.namespace), lines);
+    sim.record_write(format!("{kind} {}/{name}", cx.status.name.namespace), lines);
 }

@@ -1,72 +1,72 @@
-mod beside;
 mod by_owner;
+mod recovery;
 
 use crate::{
     MyId,
-    action::size::{SIZES, SizeFault},
+    action::size::{SIZES, SizeError},
     plan::{
         GuardFact, GuardOutcome, Plan, PlanVerdict,
-        example::{Example, ensemble, words},
+        example::{Example, ensemble, step_labels},
     },
 };
 
-fn warned(plan: &Plan) -> Vec<&GuardFact> {
+fn warnings(plan: &Plan) -> Vec<&GuardFact> {
     plan.guards.iter().filter(|g| g.outcome == GuardOutcome::Warns).map(|g| &g.fact).collect()
 }
 
 #[test]
 fn scale_up_promotes_all_in_one_reconfig() {
     let plan = ensemble(3).scale(5);
-    assert_eq!(words(&plan), ["check", "start 4", "start 5", "give 4+5", "watch"]);
-    assert_eq!(warned(&plan), [&GuardFact::EvenOnTheWay { voters: 0 }; 0]);
-    assert_eq!(plan.after.quorum().survives(), Some(2));
-    assert_eq!(words(&ensemble(1).scale(3)), ["check", "start 2", "start 3", "give 2+3", "watch"]);
-    assert_eq!(words(&ensemble(1).scale(5)), ["check", "start 2", "start 3", "start 4", "start 5", "give 2+3+4+5", "watch"]);
+    assert_eq!(step_labels(&plan), ["check", "start 4", "start 5", "give 4+5", "watch"]);
+    assert_eq!(warnings(&plan), [&GuardFact::TemporarilyEven { voters: 0 }; 0]);
+    assert_eq!(plan.after.quorum().fault_tolerance(), Some(2));
+    assert_eq!(step_labels(&ensemble(1).scale(3)), ["check", "start 2", "start 3", "give 2+3", "watch"]);
+    assert_eq!(step_labels(&ensemble(1).scale(5)), ["check", "start 2", "start 3", "start 4", "start 5", "give 2+3+4+5", "watch"]);
 }
 
 #[test]
 fn scale_down_removes_votes_then_pods_then_volumes() {
     let steps = ["check", "take 5+4", "stop 5", "delete data-orders-4", "stop 4", "delete data-orders-3", "watch"];
-    assert_eq!(words(&ensemble(5).scale(3)), steps);
+    assert_eq!(step_labels(&ensemble(5).scale(3)), steps);
     let plan = ensemble(3).scale(1);
     let steps = ["check", "take 3+2", "stop 3", "delete data-orders-2", "stop 2", "delete data-orders-1", "watch"];
-    assert_eq!(words(&plan), steps);
+    assert_eq!(step_labels(&plan), steps);
     let claims = vec!["data-orders-2".into(), "data-orders-1".into()];
-    assert_eq!(warned(&plan), [&GuardFact::RedundancyFalls { from: 1, to: 0 }, &GuardFact::MemberVolumesDeleted { claims }]);
+    assert_eq!(warnings(&plan), [&GuardFact::RedundancyFalls { from: 1, to: 0 }, &GuardFact::MemberVolumesDeleted { claims }]);
 }
 
 #[test]
 fn removing_leader_warns_of_handover() {
     let plan = ensemble(5).led_by(4).scale(3);
-    assert_eq!(words(&plan)[1], "take 5+4 with the leader");
-    assert!(warned(&plan).contains(&&GuardFact::WritesPause { seconds: 1 }));
+    assert_eq!(step_labels(&plan)[1], "take 5+4 with the leader");
+    assert!(warnings(&plan).contains(&&GuardFact::WritesPause { seconds: 1 }));
 }
 
 #[test]
 fn only_reused_stale_volumes_are_deleted() {
     let plan = ensemble(3).spare_claim("data-orders-3").spare_claim("data-orders-6").scale(5);
-    assert_eq!(words(&plan)[..3], ["check", "delete data-orders-3", "start 4"]);
-    assert!(warned(&plan).contains(&&GuardFact::StaleVolumes { claims: vec!["data-orders-3".into()] }));
+    assert_eq!(step_labels(&plan)[..3], ["check", "delete data-orders-3", "start 4"]);
+    assert!(warnings(&plan).contains(&&GuardFact::StaleVolumes { claims: vec!["data-orders-3".into()] }));
 }
 
 #[test]
 fn interrupted_scaling_is_resumed() {
     // Member 4 runs and follows, but has no vote yet.
-    let joined = ensemble(4).without_a_vote(4);
-    assert_eq!(words(&joined.scale(5)), ["check", "start 4", "start 5", "give 4+5", "watch"]);
-    assert_eq!(words(&joined.scale(3)), ["check", "stop 4", "delete data-orders-3", "watch"]);
+    let joined = ensemble(4).observer(4);
+    assert_eq!(step_labels(&joined.scale(5)), ["check", "start 4", "start 5", "give 4+5", "watch"]);
+    assert_eq!(step_labels(&joined.scale(3)), ["check", "stop 4", "delete data-orders-3", "watch"]);
     assert!(joined.scale(5).writes.iter().all(|write| !write.lines.iter().any(|line| format!("{line:?}").contains("replicas: 3"))));
     // Only earlier releases leave two or four voters.
-    assert_eq!(words(&ensemble(4).scale(3)), ["check", "take 4", "stop 4", "delete data-orders-3", "watch"]);
-    assert_eq!(words(&ensemble(2).scale(3)), ["check", "start 3", "give 3", "watch"]);
+    assert_eq!(step_labels(&ensemble(4).scale(3)), ["check", "take 4", "stop 4", "delete data-orders-3", "watch"]);
+    assert_eq!(step_labels(&ensemble(2).scale(3)), ["check", "start 3", "give 3", "watch"]);
 }
 
 #[test]
 fn invalid_size_is_blocked() {
-    let cases = [(0, SizeFault::TooFew), (2, SizeFault::Even), (4, SizeFault::Even), (11, SizeFault::TooMany), (3, SizeFault::Same)];
-    for (to, fault) in cases {
+    let cases = [(0, SizeError::TooFew), (2, SizeError::Even), (4, SizeError::Even), (11, SizeError::TooMany), (3, SizeError::Same)];
+    for (to, error) in cases {
         let plan = ensemble(3).scale(to);
-        assert_eq!(plan.obstacle(), Some(&GuardFact::TargetSize { to, fault: Some(fault) }));
+        assert_eq!(plan.blocker(), Some(&GuardFact::TargetSize { to, error: Some(error) }));
         assert!(plan.steps.is_empty());
     }
 }
@@ -80,22 +80,22 @@ fn each_blocker_is_reported() {
         (ensemble(3).owned_by("ZookeeperCluster"), GuardFact::ManagedByOther { kind: "ZookeeperCluster".into(), name: "x".into() }),
     ];
     for (example, fact) in cases {
-        assert_eq!(example.scale(5).obstacle(), Some(&fact));
-        assert_eq!(crate::plan::scale::obstacle(&example.situation()), Some(fact));
+        assert_eq!(example.scale(5).blocker(), Some(&fact));
+        assert_eq!(crate::plan::scale::blocker(&example.context()), Some(fact));
     }
-    assert_eq!(ensemble(1).standalone().scale(3).obstacle(), Some(&GuardFact::ReconfigPossible { possible: false }));
-    assert_eq!(crate::plan::scale::obstacle(&ensemble(3).situation()), None);
+    assert_eq!(ensemble(1).standalone().scale(3).blocker(), Some(&GuardFact::ReconfigPossible { possible: false }));
+    assert_eq!(crate::plan::scale::blocker(&ensemble(3).context()), None);
 }
 
 /// Returns every pair of sizes under every leader, with and without a leftover member that has no vote.
-fn ways() -> Vec<(Example, u16)> {
+fn transitions() -> Vec<(Example, u16)> {
     let mut all = Vec::new();
     for voters in 1..=9 as MyId {
         for leader in 1..=voters {
             for to in SIZES {
                 all.push((ensemble(voters).led_by(leader), to));
                 if voters > 1 && leader != voters {
-                    all.push((ensemble(voters).led_by(leader).without_a_vote(voters), to));
+                    all.push((ensemble(voters).led_by(leader).observer(voters), to));
                 }
             }
         }
@@ -105,33 +105,33 @@ fn ways() -> Vec<(Example, u16)> {
 
 #[test]
 fn steps_keep_quorum_and_skip_intermediate_sizes() {
-    let mut asked = 0;
-    for (start, to) in ways() {
-        let plan = start.scale(to);
+    let mut checked = 0;
+    for (example, to) in transitions() {
+        let plan = example.scale(to);
         if plan.verdict == PlanVerdict::Blocked {
-            assert_eq!(plan.obstacle(), Some(&GuardFact::TargetSize { to, fault: Some(SizeFault::Same) }));
+            assert_eq!(plan.blocker(), Some(&GuardFact::TargetSize { to, error: Some(SizeError::Same) }));
             continue;
         }
-        asked += 1;
+        checked += 1;
         let from = plan.now.voters.len();
         let mut changes = 0;
         for (index, planned) in plan.steps.iter().enumerate() {
             let voters = planned.during.voters.len();
             assert!(planned.during.quorum().holds(), "{:?} leaves {:?}", planned.step, planned.during);
             assert!(voters == from || voters == usize::from(to), "{voters} voters between {from} and {to}, in {:?}", planned.step);
-            assert!(from == 2 || plan.may_rest_after(index), "can't pause after {:?}", planned.step);
-            changes += usize::from(planned.step.votes().is_some());
+            assert!(from == 2 || plan.can_pause_after(index), "can't pause after {:?}", planned.step);
+            changes += usize::from(planned.step.vote_change().is_some());
         }
         assert!(changes <= 1, "{changes} reconfigs from {from} to {to}");
         assert_eq!(plan.after.voters.len(), usize::from(to));
         assert_eq!(plan.after.observers.len(), 0);
-        assert_eq!(plan.after.voters.iter().filter(|cell| **cell == crate::Cell::Leader).count(), 1);
+        assert_eq!(plan.after.voters.iter().filter(|state| **state == crate::VoterState::Leader).count(), 1);
     }
-    assert!(asked > 300, "{asked} plans were checked");
+    assert!(checked > 300, "{checked} plans were checked");
 }
 
 #[test]
 fn only_valid_scale_down_needs_typed_name() {
-    let now = ensemble(5).status.strip;
+    let now = ensemble(5).status.quorum_bar;
     assert_eq!([0, 1, 2, 3, 5, 7].map(|to| super::needs_typed_name(&now, to)), [false, true, false, true, false, false]);
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{VersionChange, change};
+use super::{VersionChange, classify_change};
 use crate::{EnsembleStatus, action::create::VersionOffer};
 
 /// An offered version, and the kind of change that it would be.
@@ -15,8 +15,8 @@ pub struct UpgradeChoice {
 
 impl UpgradeChoice {
     /// Classifies an offer for an ensemble that runs version `from`.
-    pub fn of(status: &EnsembleStatus, from: Option<&str>, offer: &VersionOffer) -> Self {
-        let change = change(status, from, &offer.version, &offer.image);
+    pub fn new(status: &EnsembleStatus, from: Option<&str>, offer: &VersionOffer) -> Self {
+        let change = classify_change(status, from, &offer.version, &offer.image);
         Self { version: offer.version.clone(), image: offer.image.clone(), change }
     }
 }

@@ -3,13 +3,13 @@ use crate::{
     ensemble::finding::Finding,
     plan::{
         DiffLine, GuardOutcome, PlanVerdict,
-        example::{Example, ensemble, words},
+        example::{Example, ensemble, step_labels},
     },
 };
 
-const NEW: &str = "image docker.io/library/zookeeper:3.9.4";
+const WRITE_IMAGE: &str = "image docker.io/library/zookeeper:3.9.4";
 
-fn target_of(plan: &Plan) -> Option<(GuardOutcome, VersionChange)> {
+fn version_guard(plan: &Plan) -> Option<(GuardOutcome, VersionChange)> {
     plan.guards.iter().find_map(|guard| match &guard.fact {
         GuardFact::TargetVersion { change, .. } => Some((guard.outcome, *change)),
         _ => None,
@@ -18,8 +18,8 @@ fn target_of(plan: &Plan) -> Option<(GuardOutcome, VersionChange)> {
 
 #[test]
 fn image_is_written_before_rolling_restart() {
-    let plan = ensemble(3).on("3.8.4").led_by(2).upgrade("3.9.4");
-    assert_eq!(words(&plan), ["check", NEW, "restart 1", "restart 3", "restart 2 leader", "watch"]);
+    let plan = ensemble(3).with_version("3.8.4").led_by(2).upgrade("3.9.4");
+    assert_eq!(step_labels(&plan), ["check", WRITE_IMAGE, "restart 1", "restart 3", "restart 2 leader", "watch"]);
     assert_eq!(plan.verdict, PlanVerdict::Warned, "the election causes a warning");
     assert!(plan.writes[0].lines.contains(&DiffLine::Added("    type: OnDelete".into())));
     assert!(plan.steps.iter().all(|planned| planned.during.quorum().holds()));
@@ -27,14 +27,14 @@ fn image_is_written_before_rolling_restart() {
 
 #[test]
 fn existing_on_delete_strategy_is_not_rewritten() {
-    let plan = ensemble(3).on("3.8.4").on_delete().upgrade("3.9.4");
+    let plan = ensemble(3).with_version("3.8.4").on_delete().upgrade("3.9.4");
     assert!(!format!("{:?}", plan.writes[0]).contains("OnDelete"));
 }
 
 #[test]
 fn pravega_gets_tag_and_rolls_pods() {
-    let plan = ensemble(3).run_by_an_operator().on("3.8.4").upgrade("3.9.4");
-    assert_eq!(words(&plan), ["check", NEW, "rollout 3.9.4", "watch"]);
+    let plan = ensemble(3).run_by_pravega().with_version("3.8.4").upgrade("3.9.4");
+    assert_eq!(step_labels(&plan), ["check", WRITE_IMAGE, "rollout 3.9.4", "watch"]);
     let object = (plan.writes[0].object.as_str(), &plan.writes[0].lines[2..]);
     let lines = [DiffLine::Removed("    tag: 3.8.4".into()), DiffLine::Added("    tag: 3.9.4".into())];
     assert_eq!(object, ("ZookeeperCluster prod/orders", &lines[..]));
@@ -52,81 +52,86 @@ fn version_change_determines_outcome() {
         ("3.4.5", "3.9.4", GuardOutcome::Blocks),
         ("3.9.4", "3.9.4", GuardOutcome::Blocks),
     ] {
-        assert_eq!(target_of(&ensemble(3).on(from).upgrade(to)).unwrap().0, outcome, "{from} to {to}");
+        assert_eq!(version_guard(&ensemble(3).with_version(from).upgrade(to)).unwrap().0, outcome, "{from} to {to}");
     }
-    assert_eq!(target_of(&ensemble(3).upgrade("3.9.4")), Some((GuardOutcome::Warns, VersionChange::Unknown)));
+    assert_eq!(version_guard(&ensemble(3).upgrade("3.9.4")), Some((GuardOutcome::Warns, VersionChange::Unknown)));
 }
 
 #[test]
 fn unoffered_version_is_blocked() {
-    let example = ensemble(3).on("3.8.4");
-    let plan = plan(&example.situation(), &Target { version: "3.9.9".into(), image: None, image_seen: false });
-    assert_eq!(plan.obstacle(), Some(&GuardFact::VersionOffered { version: "3.9.9".into(), offered: false }));
+    let example = ensemble(3).with_version("3.8.4");
+    let plan = plan(&example.context(), &Target { version: "3.9.9".into(), image: None, image_seen: false });
+    assert_eq!(plan.blocker(), Some(&GuardFact::VersionOffered { version: "3.9.9".into(), offered: false }));
     assert!(plan.steps.is_empty());
 }
 
 #[test]
 fn unseen_image_warns() {
-    let example = ensemble(3).on("3.8.4");
+    let example = ensemble(3).with_version("3.8.4");
     let image = "docker.io/library/zookeeper:3.9.4".to_owned();
-    let plan = plan(&example.situation(), &Target { version: "3.9.4".into(), image: Some(image.clone()), image_seen: false });
+    let plan = plan(&example.context(), &Target { version: "3.9.4".into(), image: Some(image.clone()), image_seen: false });
     assert!(plan.guards.contains(&Guard::warns(GuardFact::ImagePull { image })));
 }
 
 #[test]
 fn each_blocker_is_reported() {
-    let upgrading = OwnerTrouble::Upgrading { object: "ZookeeperCluster orders".into(), to: None };
-    let failed = OwnerTrouble::UpgradeFailed { object: "ZookeeperCluster orders".into(), reason: "UpgradeFailed".into() };
-    let missing = OwnerTrouble::RecordMissing { object: "ZookeeperCluster orders".into() };
-    let troubled = |trouble: &OwnerTrouble| ensemble(3).run_by_an_operator().troubled(trouble.clone());
-    let told = |trouble: &OwnerTrouble| GuardFact::OwnerTroubled { trouble: trouble.clone() };
+    let upgrading = OperatorProblem::Upgrading { object: "ZookeeperCluster orders".into(), to: None };
+    let failed = OperatorProblem::UpgradeFailed { object: "ZookeeperCluster orders".into(), reason: "UpgradeFailed".into() };
+    let missing = OperatorProblem::RecordMissing { object: "ZookeeperCluster orders".into() };
+    let with_problem = |problem: &OperatorProblem| ensemble(3).run_by_pravega().with_problem(problem.clone());
+    let fact_for = |problem: &OperatorProblem| GuardFact::OperatorProblem { problem: problem.clone() };
     let rollout = Finding::RolloutRunning { updated: 1, replicas: 3 };
     let cases: [(Example, GuardFact); 8] = [
-        (ensemble(3).other_layout(), GuardFact::ImageElsewhere { driver: DriverKind::StatefulSet }),
-        (run_by(DriverKind::OpenSaola), GuardFact::ImageElsewhere { driver: DriverKind::OpenSaola }),
-        (run_by(DriverKind::Stackable), GuardFact::ImageElsewhere { driver: DriverKind::Stackable }),
+        (ensemble(3).other_layout(), GuardFact::UpgradeUnsupported { driver: DriverKind::StatefulSet }),
+        (run_by(DriverKind::OpenSaola), GuardFact::UpgradeUnsupported { driver: DriverKind::OpenSaola }),
+        (run_by(DriverKind::Stackable), GuardFact::UpgradeUnsupported { driver: DriverKind::Stackable }),
         (ensemble(3).owned_by("Kafka"), GuardFact::ManagedByOther { kind: "Kafka".into(), name: "x".into() }),
-        (ensemble(3).finding(rollout), GuardFact::NoRollout { running: true }),
-        (troubled(&upgrading), told(&upgrading)),
-        (troubled(&failed), told(&failed)),
-        (troubled(&missing), told(&missing)),
+        (ensemble(3).with_finding(rollout), GuardFact::NoRollout { running: true }),
+        (with_problem(&upgrading), fact_for(&upgrading)),
+        (with_problem(&failed), fact_for(&failed)),
+        (with_problem(&missing), fact_for(&missing)),
     ];
     for (example, fact) in cases {
-        let example = example.on("3.8.4");
-        assert_eq!(example.upgrade("3.9.4").obstacle(), Some(&fact));
-        assert_eq!(obstacle(&example.situation()), Some(fact));
+        let example = example.with_version("3.8.4");
+        assert_eq!(example.upgrade("3.9.4").blocker(), Some(&fact));
+        assert_eq!(blocker(&example.context()), Some(fact));
     }
-    let lost = ensemble(3).on("3.8.4").not_serving(2).upgrade("3.9.4");
-    assert!(matches!(lost.obstacle(), Some(GuardFact::VoterDown { myid: 2, .. })), "no down voter is tolerated");
-    assert_eq!(obstacle(&ensemble(3).situation()), None);
+    let lost = ensemble(3).with_version("3.8.4").not_serving(2).upgrade("3.9.4");
+    assert!(matches!(lost.blocker(), Some(GuardFact::VoterDown { myid: 2, .. })), "no down voter is tolerated");
+    assert_eq!(blocker(&ensemble(3).context()), None);
 }
 
 #[test]
 fn rollback_restarts_only_failed_member() {
-    let mut half = ensemble(3).led_by(2).by_template("3.8.4").tried(1, "9.9.9");
-    half.status.version = Some("3.8.4".into());
-    let back = half.upgrade("3.8.4");
-    assert_eq!(back.obstacle(), None, "{:?}", back.guards);
-    assert_eq!(words(&back), ["check", "image docker.io/library/zookeeper:3.8.4", "restart 1", "watch"]);
-    let on = half.upgrade("3.9.4");
+    let mut partial = ensemble(3).led_by(2).with_revision("3.8.4").failing_on_revision(1, "9.9.9");
+    partial.status.version = Some("3.8.4".into());
+    let rollback = partial.upgrade("3.8.4");
+    assert_eq!(rollback.blocker(), None, "{:?}", rollback.guards);
+    assert_eq!(step_labels(&rollback), ["check", "image docker.io/library/zookeeper:3.8.4", "restart 1", "watch"]);
+    let forward = partial.upgrade("3.9.4");
     assert_eq!(
-        (on.obstacle(), &words(&on)[2..4]),
+        (forward.blocker(), &step_labels(&forward)[2..4]),
         (None, &["restart 1".to_owned(), "restart 3".to_owned()][..]),
         "a newer version also works"
     );
-    let written = half.by_template_of_others("3.8.4");
-    assert_eq!(obstacle(&written.situation()), None, "allowed after the image is restored but before the pod is");
+    let reverted = partial.with_newest_revision("3.8.4");
+    assert_eq!(blocker(&reverted.context()), None, "allowed after the image is restored but before the pod is");
 }
 
 #[test]
 fn current_version_is_newest_reported() {
-    let half = ensemble(3).on("3.8.4").answering(1, "3.9.4").answering(2, "3.8.4").answering(3, "3.8.4");
-    assert_eq!(target_of(&half.upgrade("3.8.6")), Some((GuardOutcome::Blocks, VersionChange::Back)), "member 1 has written with 3.9");
-    assert_eq!(target_of(&half.upgrade("3.9.5")), Some((GuardOutcome::Passes, VersionChange::Patch)));
+    let partial =
+        ensemble(3).with_version("3.8.4").reporting_version(1, "3.9.4").reporting_version(2, "3.8.4").reporting_version(3, "3.8.4");
+    assert_eq!(
+        version_guard(&partial.upgrade("3.8.6")),
+        Some((GuardOutcome::Blocks, VersionChange::Downgrade)),
+        "member 1 has written with 3.9"
+    );
+    assert_eq!(version_guard(&partial.upgrade("3.9.5")), Some((GuardOutcome::Passes, VersionChange::Patch)));
 }
 
 fn run_by(driver: DriverKind) -> Example {
-    let mut example = ensemble(3).run_by_an_operator();
+    let mut example = ensemble(3).run_by_pravega();
     example.status.driver = driver;
     example
 }

@@ -6,13 +6,13 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    ensemble::release::{Number, number},
+    ensemble::release::{VersionNumber, parse_version},
     plan::GuardOutcome,
 };
 
 /// Older servers can't be upgraded to 3.5 or later, which misreads their snapshots (ZooKeeper's upgrade FAQ).
-const FIRST_TO_LEAVE_3_4: Number = (3, 4, 6);
-const AFTER_3_4: Number = (3, 5, 0);
+const MIN_UPGRADABLE_TO_3_5: VersionNumber = (3, 4, 6);
+const V3_5: VersionNumber = (3, 5, 0);
 
 /// The kind of a version change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,9 +33,11 @@ pub enum VersionChange {
     /// From before 3.4.6 to 3.5 or later.
     TooOld,
     /// An older patch of the same minor release.
-    PatchBack,
+    #[serde(rename = "patch_back")]
+    PatchDowngrade,
     /// An older minor or major release.
-    Back,
+    #[serde(rename = "back")]
+    Downgrade,
     /// One of the versions is missing or can't be parsed.
     Unknown,
 }
@@ -43,20 +45,20 @@ pub enum VersionChange {
 impl VersionChange {
     /// Classifies the change from the running version to `to`.
     pub fn between(from: Option<&str>, to: &str) -> Self {
-        let (Some(from), Some(to)) = (from.and_then(number), number(to)) else { return Self::Unknown };
+        let (Some(from), Some(to)) = (from.and_then(parse_version), parse_version(to)) else { return Self::Unknown };
         match (from, to) {
-            _ if from < FIRST_TO_LEAVE_3_4 && to >= AFTER_3_4 => Self::TooOld,
+            _ if from < MIN_UPGRADABLE_TO_3_5 && to >= V3_5 => Self::TooOld,
             _ if from == to => Self::Same,
-            ((a, b, was), (x, y, will)) if (a, b) == (x, y) => {
-                if will > was {
+            ((from_major, from_minor, from_patch), (to_major, to_minor, to_patch)) if (from_major, from_minor) == (to_major, to_minor) => {
+                if to_patch > from_patch {
                     Self::Patch
                 } else {
-                    Self::PatchBack
+                    Self::PatchDowngrade
                 }
             }
-            _ if to < from => Self::Back,
-            ((a, ..), (x, ..)) if a != x => Self::Major,
-            ((_, b, _), (_, y, _)) if y - b == 1 => Self::Minor,
+            _ if to < from => Self::Downgrade,
+            ((from_major, ..), (to_major, ..)) if from_major != to_major => Self::Major,
+            ((_, from_minor, _), (_, to_minor, _)) if to_minor - from_minor == 1 => Self::Minor,
             _ => Self::Skips,
         }
     }
@@ -64,8 +66,8 @@ impl VersionChange {
     /// Returns the guard outcome for this kind of change.
     pub const fn outcome(self) -> GuardOutcome {
         match self {
-            Self::SameImage | Self::TooOld | Self::Back => GuardOutcome::Blocks,
-            Self::Skips | Self::Major | Self::PatchBack | Self::Unknown => GuardOutcome::Warns,
+            Self::SameImage | Self::TooOld | Self::Downgrade => GuardOutcome::Blocks,
+            Self::Skips | Self::Major | Self::PatchDowngrade | Self::Unknown => GuardOutcome::Warns,
             Self::Same | Self::Patch | Self::Minor => GuardOutcome::Passes,
         }
     }
@@ -77,7 +79,7 @@ mod tests {
 
     #[test]
     fn version_pairs_are_classified() {
-        use VersionChange::{Back, Major, Minor, Patch, PatchBack, Same, Skips, TooOld, Unknown};
+        use VersionChange::{Downgrade, Major, Minor, Patch, PatchDowngrade, Same, Skips, TooOld, Unknown};
         for (from, to, change) in [
             ("3.9.3", "3.9.4", Patch),
             ("3.8.4", "3.9.4", Minor),
@@ -85,11 +87,11 @@ mod tests {
             ("3.9.4", "4.0.0", Major),
             ("3.9.4", "3.9.4", Same),
             ("3.9.4-jre-17", "3.9.4", Same),
-            ("3.9.4", "3.9.3", PatchBack),
-            ("3.9.4", "3.8.4", Back),
-            ("4.0.0", "3.9.4", Back),
+            ("3.9.4", "3.9.3", PatchDowngrade),
+            ("3.9.4", "3.8.4", Downgrade),
+            ("4.0.0", "3.9.4", Downgrade),
             ("3.9.4", "3.10.0", Minor),
-            ("3.9.10", "3.9.4", PatchBack),
+            ("3.9.10", "3.9.4", PatchDowngrade),
             ("3.4.5", "3.5.10", TooOld),
             ("3.4.6", "3.5.10", Minor),
             ("3.4.5", "3.4.14", Patch),

@@ -1,6 +1,6 @@
 //! Parses ACLs from user input.
 
-use super::ZnodeFault;
+use super::ZnodeInputError;
 use crate::znode::Acl;
 
 /// The maximum length of the input.
@@ -10,19 +10,19 @@ const MAX_BYTES: usize = 256_000;
 ///
 /// An ID may contain both separators, as X.509 names do, so a line is only split between a complete entry and another `scheme:`. Errors
 /// never quote text that may be a password.
-pub fn parse_acl(text: &str) -> Result<Vec<Acl>, ZnodeFault> {
+pub fn parse_acl(text: &str) -> Result<Vec<Acl>, ZnodeInputError> {
     if text.len() > MAX_BYTES {
-        return Err(ZnodeFault::TooLong { bytes: text.len() as u64, most: MAX_BYTES as u64 });
+        return Err(ZnodeInputError::TooLong { bytes: text.len() as u64, max: MAX_BYTES as u64 });
     }
     let lines = text.lines().map(|line| line.trim_matches(is_separator)).filter(|line| !line.is_empty());
     lines.flat_map(split_entries).map(parse_entry).collect()
 }
 
-fn parse_entry(text: &str) -> Result<Acl, ZnodeFault> {
+fn parse_entry(text: &str) -> Result<Acl, ZnodeInputError> {
     match text.parse::<Acl>() {
-        Ok(entry) if entry.has_invalid_digest() => Err(ZnodeFault::NotADigest),
+        Ok(entry) if entry.has_invalid_digest() => Err(ZnodeInputError::NotADigest),
         Ok(entry) => Ok(entry),
-        Err(_) => Err(ZnodeFault::bad_acl_entry(text)),
+        Err(_) => Err(ZnodeInputError::bad_acl_entry(text)),
     }
 }
 
@@ -34,8 +34,8 @@ fn split_entries(line: &str) -> Vec<&str> {
     let mut entries = Vec::new();
     let (mut entry_start, mut offset, mut colons) = (0, 0, 0);
     let mut complete_at = None;
-    for piece in line.split_inclusive(is_separator) {
-        let word = piece.trim_end_matches(is_separator);
+    for chunk in line.split_inclusive(is_separator) {
+        let word = chunk.trim_end_matches(is_separator);
         if !word.is_empty() {
             if let Some(end) = complete_at.filter(|_| starts_with_scheme(word)) {
                 entries.push(&line[entry_start..end]);
@@ -45,7 +45,7 @@ fn split_entries(line: &str) -> Vec<&str> {
             colons += word.matches(':').count();
             complete_at = (colons >= 2 && ends_with_permissions(word)).then_some(offset + word.len());
         }
-        offset += piece.len();
+        offset += chunk.len();
     }
     entries.push(&line[entry_start..]);
     entries
@@ -80,7 +80,7 @@ mod tests {
     fn entries_parse_with_any_separator() {
         for separator in ["\n", "\r\n", ",", ", ", " ", ",\n\n"] {
             for number in 0..ENTRIES.len().pow(3) {
-                let entries = [1, ENTRIES.len(), ENTRIES.len().pow(2)].map(|place| ENTRIES[number / place % ENTRIES.len()]);
+                let entries = [1, ENTRIES.len(), ENTRIES.len().pow(2)].map(|divisor| ENTRIES[number / divisor % ENTRIES.len()]);
                 let parsed = parse_acl(&entries.join(separator)).unwrap();
                 assert_eq!(parsed.iter().map(ToString::to_string).collect::<Vec<_>>(), entries, "{separator:?}");
             }
@@ -91,19 +91,19 @@ mod tests {
     fn password_as_digest_is_refused_without_echo() {
         for text in ["digest:app:hunter2:cdrwa", "digest:app:hunter2", "digest:hunter2:r", "digest:app:hunter2 two:r", "Digest:app:hunter2"]
         {
-            let fault = parse_acl(text).unwrap_err();
-            assert!(!format!("{fault:?}").contains("hunter2"), "{text}: {fault:?}");
+            let error = parse_acl(text).unwrap_err();
+            assert!(!format!("{error:?}").contains("hunter2"), "{text}: {error:?}");
         }
     }
 
     #[test]
     fn hash_length_hex_password_is_refused() {
-        assert_eq!(parse_acl(&format!("digest:app:{}:r", "9f".repeat(32))), Err(ZnodeFault::NotADigest));
+        assert_eq!(parse_acl(&format!("digest:app:{}:r", "9f".repeat(32))), Err(ZnodeInputError::NotADigest));
     }
 
     #[test]
     fn password_ending_like_mask_is_refused() {
-        assert_eq!(parse_acl("digest:ann:hunter2:x:r"), Err(ZnodeFault::NotADigest));
+        assert_eq!(parse_acl("digest:ann:hunter2:x:r"), Err(ZnodeInputError::NotADigest));
         assert!(parse_acl("digest:ann:x:r").unwrap()[0].is_masked());
     }
 }

@@ -10,7 +10,8 @@ pub struct Conflict {
     /// The other writer's changes. Empty if the original data is no longer known.
     pub theirs: Vec<DiffLine>,
     /// The changes that saving would make now.
-    pub own: Vec<DiffLine>,
+    #[serde(rename = "own")]
+    pub ours: Vec<DiffLine>,
     /// The text with both changes, if they don't overlap.
     pub merged: Option<String>,
 }

@@ -2,10 +2,12 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{MAX_ZNODES, MOST_BYTES, QuotaLimit, QuotaLimits, Seen, ZnodeChange, ZnodeDeed, ZnodeFault, ZnodeMode, parse_acl};
+use super::{
+    MAX_DATA_BYTES, MAX_ZNODES, ObservedZxids, QuotaLimit, QuotaLimits, ZnodeAction, ZnodeChange, ZnodeInputError, ZnodeMode, parse_acl,
+};
 use crate::{
     Zxid,
-    action::create::{Field, FieldFault},
+    action::create::{Field, FieldError},
     kubernetes::quantity::Quantity,
     znode::{Acl, ZnodePath},
 };
@@ -13,7 +15,7 @@ use crate::{
 /// The format in which the user enters data.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Written {
+pub enum InputFormat {
     /// Text, stored verbatim.
     #[default]
     Text,
@@ -25,28 +27,28 @@ pub enum Written {
     Null,
 }
 
-impl Written {
-    pub const ALL: [Written; 4] = [Written::Text, Written::Json, Written::Hex, Written::Null];
+impl InputFormat {
+    pub const ALL: [InputFormat; 4] = [InputFormat::Text, InputFormat::Json, InputFormat::Hex, InputFormat::Null];
 
     /// Returns the value used in forms.
     pub const fn key(self) -> &'static str {
         match self {
-            Written::Text => "text",
-            Written::Json => "json",
-            Written::Hex => "hex",
-            Written::Null => "null",
+            InputFormat::Text => "text",
+            InputFormat::Json => "json",
+            InputFormat::Hex => "hex",
+            InputFormat::Null => "null",
         }
     }
 
     /// Converts the input to the bytes to store.
-    pub fn read(self, text: &str) -> Result<Vec<u8>, ZnodeFault> {
+    pub fn decode(self, text: &str) -> Result<Vec<u8>, ZnodeInputError> {
         match self {
-            Written::Text | Written::Null => Ok(text.as_bytes().to_vec()),
-            Written::Json => match serde_json::from_str::<serde::de::IgnoredAny>(text) {
+            InputFormat::Text | InputFormat::Null => Ok(text.as_bytes().to_vec()),
+            InputFormat::Json => match serde_json::from_str::<serde::de::IgnoredAny>(text) {
                 Ok(_) => Ok(text.as_bytes().to_vec()),
-                Err(error) => Err(ZnodeFault::Json { line: error.line() as u32, column: error.column() as u32 }),
+                Err(error) => Err(ZnodeInputError::Json { line: error.line() as u32, column: error.column() as u32 }),
             },
-            Written::Hex => hex(text).ok_or(ZnodeFault::Hex),
+            InputFormat::Hex => decode_hex(text).ok_or(ZnodeInputError::Hex),
         }
     }
 }
@@ -65,11 +67,14 @@ pub struct ZnodeForm {
     pub ttl: String,
     pub data: String,
     /// The [`InputFormat`] of `data`.
-    pub written: String,
+    #[serde(rename = "written")]
+    pub format: String,
     /// The data when editing began, used to show concurrent changes.
-    pub was: String,
+    #[serde(rename = "was")]
+    pub original: String,
     /// `crlf` if the znode has CRLF line endings. The input can't show that, because browsers always submit CRLF.
-    pub lines: String,
+    #[serde(rename = "lines")]
+    pub line_endings: String,
     /// ACL entries, one per line, such as `world:anyone:cdrwa`.
     pub acl: String,
     /// [`QuotaLimit::Znodes`]. Empty means no limit, as for the other quota fields.
@@ -91,7 +96,8 @@ pub struct ZnodeForm {
     /// The destination of a copy or a move.
     pub to: String,
     /// `yes` to include the subtree.
-    pub below: String,
+    #[serde(rename = "below")]
+    pub recursive: String,
     /// The maximum number of children to delete.
     pub batch: String,
     /// The number of znodes that were seen in the subtree.
@@ -101,12 +107,13 @@ pub struct ZnodeForm {
     /// `yes` if the page promised an undo.
     pub undoable: String,
     /// The znode's name, typed to confirm a change to a znode that a session or an operator owns.
-    pub typed: String,
+    #[serde(rename = "typed")]
+    pub confirmation: String,
     /// The user's reason for the change.
     pub reason: String,
 }
 
-type Wrong = (Field, FieldFault);
+type InvalidInput = (Field, FieldError);
 
 impl ZnodeForm {
     /// The value of `format` if the data is too large to show.
@@ -114,71 +121,80 @@ impl ZnodeForm {
 
     /// Returns whether only a file can replace the data.
     pub fn needs_file(&self) -> bool {
-        self.written == Self::FILE_ONLY
+        self.format == Self::FILE_ONLY
     }
 
     /// Validates the form and converts it to a change. An uploaded `file` takes the place of `data`.
-    pub fn change(&self, deed: ZnodeDeed, file: Option<Vec<u8>>) -> Result<ZnodeChange, Wrong> {
-        let path = path(Field::Path, &self.path)?;
-        Ok(match deed {
-            ZnodeDeed::Create => {
+    pub fn to_change(&self, action: ZnodeAction, file: Option<Vec<u8>>) -> Result<ZnodeChange, InvalidInput> {
+        let path = parse_path(Field::Path, &self.path)?;
+        Ok(match action {
+            ZnodeAction::Create => {
                 if self.name.is_empty() {
-                    return Err((Field::Name, FieldFault::Missing));
+                    return Err((Field::Name, FieldError::Missing));
                 }
-                let mode = ZnodeMode::from_key(or(&self.mode, "persistent"));
+                let mode = ZnodeMode::from_key(or_default(&self.mode, "persistent"));
                 ZnodeChange::Create {
-                    path: self::path(Field::Name, path.child(&self.name).as_str())?,
+                    path: parse_path(Field::Name, path.child(&self.name).as_str())?,
                     data: self.data(file)?,
                     acl: if self.acl.trim().is_empty() { None } else { Some(self.acl()?) },
-                    mode: mode.ok_or_else(|| (Field::Mode, FieldFault::NotOffered { value: self.mode.clone() }))?,
-                    ttl_s: if self.ttl.trim().is_empty() { None } else { Some(number(Field::Ttl, &self.ttl)?) },
+                    mode: mode.ok_or_else(|| (Field::Mode, FieldError::NotOffered { value: self.mode.clone() }))?,
+                    ttl_s: if self.ttl.trim().is_empty() { None } else { Some(parse_number(Field::Ttl, &self.ttl)?) },
                 }
             }
-            ZnodeDeed::Write => ZnodeChange::Write { path, data: self.data(file)?, version: number(Field::Version, &self.version)? },
-            ZnodeDeed::Acl => {
-                ZnodeChange::Acl { path, acl: self.acl()?, version: number(Field::Version, &self.version)?, below: self.below()? }
+            ZnodeAction::Write => {
+                ZnodeChange::Write { path, data: self.data(file)?, version: parse_number(Field::Version, &self.version)? }
             }
-            ZnodeDeed::Quota => ZnodeChange::Quota { path, limits: self.limits()?, version: self.version()? },
-            ZnodeDeed::Copy => ZnodeChange::Copy { path, to: self::path(Field::To, &self.to)? },
-            ZnodeDeed::Move => ZnodeChange::Move { path, to: self::path(Field::To, &self.to)? },
-            ZnodeDeed::Clear => match number(Field::Batch, &self.batch)? {
-                limit @ 1..=MAX_ZNODES => ZnodeChange::Clear { path, limit },
-                _ => return Err((Field::Batch, FieldFault::Znode(ZnodeFault::BatchSize))),
+            ZnodeAction::Acl => ZnodeChange::Acl {
+                path,
+                acl: self.acl()?,
+                version: parse_number(Field::Version, &self.version)?,
+                subtree_count: self.subtree_count()?,
             },
-            ZnodeDeed::Delete => ZnodeChange::Delete { path, version: self.version()?, below: self.below()? },
+            ZnodeAction::Quota => ZnodeChange::Quota { path, limits: self.limits()?, version: self.version()? },
+            ZnodeAction::Copy => ZnodeChange::Copy { path, to: parse_path(Field::To, &self.to)? },
+            ZnodeAction::Move => ZnodeChange::Move { path, to: parse_path(Field::To, &self.to)? },
+            ZnodeAction::Clear => match parse_number(Field::Batch, &self.batch)? {
+                limit @ 1..=MAX_ZNODES => ZnodeChange::Clear { path, limit },
+                _ => return Err((Field::Batch, FieldError::Znode(ZnodeInputError::BatchSize))),
+            },
+            ZnodeAction::Delete => ZnodeChange::Delete { path, version: self.version()?, subtree_count: self.subtree_count()? },
         })
     }
 
     /// Returns the `czxid`s that were read before the change was requested.
-    pub fn seen(&self) -> Result<Seen, Wrong> {
-        Ok(Seen { czxid: zxid(&self.czxid)?, newest: zxid(&self.newest)? })
+    pub fn observed(&self) -> Result<ObservedZxids, InvalidInput> {
+        Ok(ObservedZxids { czxid: parse_zxid(&self.czxid)?, newest: parse_zxid(&self.newest)? })
     }
 
     /// Converts `text` to the znode's line endings.
-    pub fn lines_of(&self, text: &str) -> String {
+    pub fn restore_line_endings(&self, text: &str) -> String {
         let plain = text.replace("\r\n", "\n");
-        if self.lines == "crlf" { plain.replace('\n', "\r\n") } else { plain }
+        if self.line_endings == "crlf" { plain.replace('\n', "\r\n") } else { plain }
     }
 
-    pub fn written(&self) -> Written {
-        Written::ALL.into_iter().find(|written| written.key() == self.written).unwrap_or_default()
+    pub fn format(&self) -> InputFormat {
+        InputFormat::ALL.into_iter().find(|format| format.key() == self.format).unwrap_or_default()
     }
 
-    fn data(&self, file: Option<Vec<u8>>) -> Result<Option<Vec<u8>>, Wrong> {
-        let wrong = |fault| (Field::Data, FieldFault::Znode(fault));
+    fn data(&self, file: Option<Vec<u8>>) -> Result<Option<Vec<u8>>, InvalidInput> {
+        let invalid = |error| (Field::Data, FieldError::Znode(error));
         let bytes = match file {
             Some(bytes) => bytes,
-            None if self.needs_file() => return Err((Field::Data, FieldFault::Missing)),
-            None if self.written() == Written::Null && self.data.is_empty() => return Ok(None),
-            None => self.written().read(&self.lines_of(&self.data)).map_err(wrong)?,
+            None if self.needs_file() => return Err((Field::Data, FieldError::Missing)),
+            None if self.format() == InputFormat::Null && self.data.is_empty() => return Ok(None),
+            None => self.format().decode(&self.restore_line_endings(&self.data)).map_err(invalid)?,
         };
-        let most = MOST_BYTES as u64;
-        if bytes.len() > MOST_BYTES { Err(wrong(ZnodeFault::TooLong { bytes: bytes.len() as u64, most })) } else { Ok(Some(bytes)) }
+        let max = MAX_DATA_BYTES as u64;
+        if bytes.len() > MAX_DATA_BYTES {
+            Err(invalid(ZnodeInputError::TooLong { bytes: bytes.len() as u64, max }))
+        } else {
+            Ok(Some(bytes))
+        }
     }
 
-    fn acl(&self) -> Result<Vec<Acl>, Wrong> {
-        let acl = parse_acl(&self.acl).map_err(|fault| (Field::Acl, FieldFault::Znode(fault)))?;
-        if acl.is_empty() { Err((Field::Acl, FieldFault::Missing)) } else { Ok(acl) }
+    fn acl(&self) -> Result<Vec<Acl>, InvalidInput> {
+        let acl = parse_acl(&self.acl).map_err(|error| (Field::Acl, FieldError::Znode(error)))?;
+        if acl.is_empty() { Err((Field::Acl, FieldError::Missing)) } else { Ok(acl) }
     }
 
     /// Returns the input for a quota limit.
@@ -191,50 +207,50 @@ impl ZnodeForm {
         }
     }
 
-    fn limits(&self) -> Result<QuotaLimits, Wrong> {
-        let typed = QuotaLimit::ALL.into_iter().map(|limit| (limit, self.limit(limit).trim())).filter(|(_, typed)| !typed.is_empty());
-        let read = |(limit, typed): (QuotaLimit, &str)| {
+    fn limits(&self) -> Result<QuotaLimits, InvalidInput> {
+        let input = QuotaLimit::ALL.into_iter().map(|limit| (limit, self.limit(limit).trim())).filter(|(_, input)| !input.is_empty());
+        let parse = |(limit, input): (QuotaLimit, &str)| {
             let field = Field::Quota(limit);
-            if !limit.is_of_bytes() {
+            if !limit.is_bytes() {
                 // Servers before 3.7 fail on a count that doesn't fit into an `i32`.
-                let znodes = u64::try_from(number::<i32>(field, typed)?);
-                return znodes.map(|znodes| (limit, znodes)).map_err(|_| (field, FieldFault::NotANumber { value: typed.to_owned() }));
+                let znodes = u64::try_from(parse_number::<i32>(field, input)?);
+                return znodes.map(|znodes| (limit, znodes)).map_err(|_| (field, FieldError::NotANumber { value: input.to_owned() }));
             }
-            let bytes = Quantity::parse(typed).map(Quantity::units).filter(|bytes| i64::try_from(*bytes).is_ok());
-            bytes.map(|bytes| (limit, bytes)).ok_or_else(|| (field, FieldFault::NotAQuantity { value: typed.chars().take(200).collect() }))
+            let bytes = Quantity::parse(input).map(Quantity::units).filter(|bytes| i64::try_from(*bytes).is_ok());
+            bytes.map(|bytes| (limit, bytes)).ok_or_else(|| (field, FieldError::NotAQuantity { value: input.chars().take(200).collect() }))
         };
-        typed.map(read).collect()
+        input.map(parse).collect()
     }
 
-    fn version(&self) -> Result<Option<i32>, Wrong> {
-        if self.version.trim().is_empty() { Ok(None) } else { number(Field::Version, &self.version).map(Some) }
+    fn version(&self) -> Result<Option<i32>, InvalidInput> {
+        if self.version.trim().is_empty() { Ok(None) } else { parse_number(Field::Version, &self.version).map(Some) }
     }
 
-    fn below(&self) -> Result<Option<u64>, Wrong> {
-        if self.below == "yes" { number(Field::Members, &self.count).map(Some) } else { Ok(None) }
+    fn subtree_count(&self) -> Result<Option<u64>, InvalidInput> {
+        if self.recursive == "yes" { parse_number(Field::Members, &self.count).map(Some) } else { Ok(None) }
     }
 }
 
-fn path(field: Field, text: &str) -> Result<ZnodePath, Wrong> {
-    ZnodePath::parse_input(or(text, "/")).map_err(|fault| (field, FieldFault::Znode(ZnodeFault::Path(fault))))
+fn parse_path(field: Field, text: &str) -> Result<ZnodePath, InvalidInput> {
+    ZnodePath::parse_input(or_default(text, "/")).map_err(|error| (field, FieldError::Znode(ZnodeInputError::Path(error))))
 }
 
-fn number<N: std::str::FromStr>(field: Field, text: &str) -> Result<N, Wrong> {
-    text.trim().parse().map_err(|_| (field, FieldFault::NotANumber { value: text.chars().take(200).collect() }))
+fn parse_number<N: std::str::FromStr>(field: Field, text: &str) -> Result<N, InvalidInput> {
+    text.trim().parse().map_err(|_| (field, FieldError::NotANumber { value: text.chars().take(200).collect() }))
 }
 
-fn zxid(text: &str) -> Result<Option<Zxid>, Wrong> {
+fn parse_zxid(text: &str) -> Result<Option<Zxid>, InvalidInput> {
     if text.is_empty() {
         return Ok(None);
     }
-    Zxid::parse_hex(text).map(Some).ok_or_else(|| (Field::Czxid, FieldFault::NotANumber { value: text.chars().take(200).collect() }))
+    Zxid::parse_hex(text).map(Some).ok_or_else(|| (Field::Czxid, FieldError::NotANumber { value: text.chars().take(200).collect() }))
 }
 
-const fn or<'a>(text: &'a str, otherwise: &'a str) -> &'a str {
-    if text.is_empty() { otherwise } else { text }
+const fn or_default<'a>(text: &'a str, default: &'a str) -> &'a str {
+    if text.is_empty() { default } else { text }
 }
 
-fn hex(text: &str) -> Option<Vec<u8>> {
+fn decode_hex(text: &str) -> Option<Vec<u8>> {
     let digits: Option<Vec<u8>> = text.chars().filter(|c| !c.is_whitespace()).map(|c| c.to_digit(16).map(|digit| digit as u8)).collect();
     let digits = digits.filter(|digits| digits.len().is_multiple_of(2))?;
     Some(digits.chunks(2).map(|pair| pair[0] << 4 | pair[1]).collect())

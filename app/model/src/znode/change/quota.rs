@@ -32,7 +32,7 @@ impl QuotaLimit {
         }
     }
 
-    pub const fn is_of_bytes(self) -> bool {
+    pub const fn is_bytes(self) -> bool {
         matches!(self, QuotaLimit::Bytes | QuotaLimit::HardBytes)
     }
 }

@@ -3,10 +3,10 @@
 use futures::{StreamExt, stream::FuturesUnordered};
 use zookeeper_client::{Client, MultiReadResult};
 
-use crate::Outcome;
+use crate::BenchResult;
 
-const UNDER_WAY: usize = 4;
-const READS: usize = 200;
+const MAX_IN_FLIGHT: usize = 4;
+const BATCH_SIZE: usize = 200;
 
 enum Read {
     Data(String),
@@ -14,27 +14,27 @@ enum Read {
 }
 
 /// Reads every znode with its data, and returns their number.
-pub async fn walk(client: &Client, root: &str) -> Outcome<usize> {
-    let (mut waiting, mut under_way, mut znodes) = (vec![Read::Data(root.to_owned())], FuturesUnordered::new(), 0);
+pub async fn walk(client: &Client, root: &str) -> BenchResult<usize> {
+    let (mut pending, mut in_flight, mut znodes) = (vec![Read::Data(root.to_owned())], FuturesUnordered::new(), 0);
     loop {
-        while under_way.len() < UNDER_WAY && !waiting.is_empty() {
-            under_way.push(ask(client, waiting.split_off(waiting.len().saturating_sub(READS))));
+        while in_flight.len() < MAX_IN_FLIGHT && !pending.is_empty() {
+            in_flight.push(read_batch(client, pending.split_off(pending.len().saturating_sub(BATCH_SIZE))));
         }
-        let Some(answers) = under_way.next().await else { return Ok(znodes) };
-        for (Read::Data(path) | Read::Children(path), answer) in answers? {
-            match answer {
+        let Some(results) = in_flight.next().await else { return Ok(znodes) };
+        for (Read::Data(path) | Read::Children(path), result) in results? {
+            match result {
                 MultiReadResult::Data { stat, .. } => {
                     znodes += 1;
-                    waiting.extend((stat.num_children > 0).then_some(Read::Children(path)));
+                    pending.extend((stat.num_children > 0).then_some(Read::Children(path)));
                 }
-                MultiReadResult::Children { children } => waiting.extend(children.iter().map(|name| Read::Data(format!("{path}/{name}")))),
+                MultiReadResult::Children { children } => pending.extend(children.iter().map(|name| Read::Data(format!("{path}/{name}")))),
                 other => return Err(format!("{path}: {other:?}").into()),
             }
         }
     }
 }
 
-async fn ask(client: &Client, reads: Vec<Read>) -> Outcome<impl Iterator<Item = (Read, MultiReadResult)>> {
+async fn read_batch(client: &Client, reads: Vec<Read>) -> BenchResult<impl Iterator<Item = (Read, MultiReadResult)>> {
     let mut reader = client.new_multi_reader();
     for read in &reads {
         match read {

@@ -31,7 +31,10 @@ pub struct SpareVolume {
 }
 
 impl SpareVolume {
-    pub(super) fn of(spare: &menagerie_model::ensemble::member::SpareVolume, layout: menagerie_model::ensemble::driver::Layout) -> Self {
+    pub(super) fn new(
+        spare: &menagerie_model::ensemble::member::SpareVolume,
+        scaling_method: menagerie_model::ensemble::driver::ScalingMethod,
+    ) -> Self {
         let volume = spare.volume.clone();
         Self {
             claim: volume.claim,
@@ -40,9 +43,9 @@ impl SpareVolume {
             storage_class: volume.storage_class,
             pod: spare.pod.clone(),
             members: spare.members,
-            made: spare.made.map(menagerie_model::Timestamp::rfc3339),
-            of_earlier: spare.of_earlier,
-            used_again: (ENGLISH.ensemble.spare_volumes.used_again)(spare, layout),
+            made: spare.created_at.map(menagerie_model::Timestamp::rfc3339),
+            of_earlier: spare.is_inherited,
+            used_again: (ENGLISH.ensemble.spare_volumes.reuse_text)(spare, scaling_method),
         }
     }
 }

@@ -41,11 +41,11 @@ pub struct PackageWrite {
 
 impl PackageChange {
     /// Describes a change that has been written.
-    pub fn of(cluster: &str, package: &str, deed: &'static str, is_done: bool) -> Self {
+    pub fn new(cluster: &str, package: &str, action: &'static str, is_done: bool) -> Self {
         Self {
             cluster: cluster.to_owned(),
             package: package.to_owned(),
-            deed,
+            deed: action,
             state: if is_done { "done" } else { "waiting" },
             writes: Vec::new(),
             replaces: None,
@@ -60,20 +60,20 @@ impl From<package::PackagePlan> for PackageChange {
         let write = |write: package::PackageWrite| match write {
             package::PackageWrite::Delete { secret } => PackageWrite { secret, delete: true, annotate: None },
             package::PackageWrite::Annotate { secret, annotation } => PackageWrite { secret, delete: false, annotate: Some(annotation) },
-            package::PackageWrite::TakeBack { secret } => {
+            package::PackageWrite::CancelInstall { secret } => {
                 PackageWrite { secret, delete: false, annotate: Some("middleware.cn/install-".into()) }
             }
         };
-        let blocked_by = plan.obstacle.map(|obstacle| Problem::of(&AppError::PackageBlocked { obstacle }).detail);
+        let blocked_by = plan.blocker.map(|blocker| Problem::new(&AppError::PackageBlocked { blocker }).detail);
         Self {
             cluster: plan.cluster,
             package: plan.package,
-            deed: plan.deed.key(),
+            deed: plan.action.key(),
             state: "planned",
             writes: plan.writes.into_iter().map(write).collect(),
             replaces: plan.replaces,
             blocked_by,
-            plan: Some(plan.seen),
+            plan: Some(plan.resource_version),
         }
     }
 }

@@ -34,7 +34,7 @@ pub struct PackageCheck {
     /// The currently enabled package that would be uninstalled first.
     pub replaces: Option<ReplacedPackage>,
     /// All validation errors.
-    pub faults: Vec<PackageFault>,
+    pub faults: Vec<PackageError>,
     /// Whether it can be published.
     pub clean: bool,
 }
@@ -53,7 +53,8 @@ pub struct ReplacedPackage {
 /// A validation error in a package.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"file": "metadata.yaml", "kind": "field", "detail": "`version` is missing, or is not like `1.3.1-1.0.0`."}))]
-pub struct PackageFault {
+#[schema(as = PackageFault)]
+pub struct PackageError {
     /// The file within the package; empty for the archive itself.
     pub file: String,
     /// A stable identifier.
@@ -64,17 +65,20 @@ pub struct PackageFault {
 
 impl From<package::PackageCheck> for PackageCheck {
     fn from(check: package::PackageCheck) -> Self {
-        let fault = |fault: package::PackageFault| PackageFault {
-            detail: (ENGLISH.publish.wrong)(&fault.wrong),
-            kind: fault.wrong.key(),
-            file: fault.file,
+        let error = |error: package::PackageError| PackageError {
+            detail: (ENGLISH.publish.describe_error)(&error.kind),
+            kind: error.kind.key(),
+            file: error.file,
         };
         let user = |name: menagerie_model::EnsembleName| PackageUser { namespace: name.namespace, name: name.name };
-        let replaced =
-            |old: package::Replaced| ReplacedPackage { name: old.name, users: old.users.into_iter().map(user).collect(), lacks: old.lacks };
+        let replaced = |old: package::PreviousPackage| ReplacedPackage {
+            name: old.name,
+            users: old.users.into_iter().map(user).collect(),
+            lacks: old.missing_baselines,
+        };
         Self {
-            clean: check.faults.is_empty(),
-            faults: check.faults.into_iter().map(fault).collect(),
+            clean: check.errors.is_empty(),
+            faults: check.errors.into_iter().map(error).collect(),
             replaces: check.replaces.map(replaced),
             cluster: check.cluster,
             name: check.name,
@@ -84,7 +88,7 @@ impl From<package::PackageCheck> for PackageCheck {
             files: check.files,
             bytes: check.packed,
             sha256: check.sha256,
-            brings: check.brings,
+            brings: check.objects,
             definitions: check.definitions,
         }
     }

@@ -3,7 +3,7 @@ use menagerie_model::{
     error::AppError,
     package::{
         operator,
-        operator::{OperatorDeed, OperatorForm},
+        operator::{OperatorAction, OperatorForm},
     },
 };
 use serde::{Deserialize, Serialize};
@@ -43,7 +43,7 @@ pub struct NewOperator {
 
 impl NewOperator {
     /// Splits the request into the form, the reason and the plan's fingerprint.
-    pub fn form(self, cluster: &str) -> (OperatorForm, String, Option<String>) {
+    pub fn into_parts(self, cluster: &str) -> (OperatorForm, String, Option<String>) {
         let default = OperatorForm::default();
         let form = OperatorForm {
             cluster: cluster.to_owned(),
@@ -82,7 +82,7 @@ pub struct OperatorChange {
     /// Descriptions of the planned writes, in order.
     pub writes: Vec<String>,
     /// The fields that override the baseline. An upgrade drops them, so Menagerie reapplies them.
-    pub own: Vec<OwnField>,
+    pub own: Vec<FieldOverride>,
     /// Human-readable warnings about operators that already watch the same namespaces.
     pub warnings: Vec<String>,
     /// A human-readable reason why the change is blocked.
@@ -94,7 +94,8 @@ pub struct OperatorChange {
 /// A field in which an operator overrides its baseline.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"path": "spec.replicas", "value": "2"}))]
-pub struct OwnField {
+#[schema(as = OwnField)]
+pub struct FieldOverride {
     pub path: String,
     /// The value. Environment variables other than `WATCH_NAMESPACE` are redacted.
     pub value: String,
@@ -102,12 +103,12 @@ pub struct OwnField {
 
 impl OperatorChange {
     /// Describes a change that has been written.
-    pub fn of(cluster: &str, (namespace, name): (&str, &str), deed: OperatorDeed, is_done: bool) -> Self {
+    pub fn new(cluster: &str, (namespace, name): (&str, &str), action: OperatorAction, is_done: bool) -> Self {
         Self {
             cluster: cluster.to_owned(),
             namespace: namespace.to_owned(),
             name: name.to_owned(),
-            deed: deed.key(),
+            deed: action.key(),
             state: if is_done { "done" } else { "waiting" },
             baseline: None,
             from: None,
@@ -123,23 +124,23 @@ impl OperatorChange {
 
 impl From<operator::OperatorPlan> for OperatorChange {
     fn from(plan: operator::OperatorPlan) -> Self {
-        let named = |text: String| Some(text).filter(|text| !text.is_empty());
-        let own = |field: operator::OwnField| OwnField { path: field.path, value: field.value };
+        let non_empty = |text: String| Some(text).filter(|text| !text.is_empty());
+        let to_override = |field: operator::FieldOverride| FieldOverride { path: field.path, value: field.value };
         Self {
             state: "planned",
-            baseline: named(plan.baseline),
-            from: named(plan.from),
-            to: named(plan.to),
+            baseline: non_empty(plan.baseline),
+            from: non_empty(plan.from),
+            to: non_empty(plan.to),
             writes: plan.writes.iter().map(ENGLISH.operator.write).collect(),
-            own: plan.own.into_iter().map(own).collect(),
+            own: plan.overrides.into_iter().map(to_override).collect(),
             warnings: plan
-                .beside
+                .overlaps
                 .iter()
-                .map(|other| format!("{} {}", (ENGLISH.operator.beside)(other), (ENGLISH.operator.beside_so)(other)))
+                .map(|other| format!("{} {}", (ENGLISH.operator.overlap)(other), (ENGLISH.operator.overlap_advice)(other)))
                 .collect(),
-            blocked_by: plan.obstacle.map(|obstacle| Problem::of(&AppError::OperatorBlocked { obstacle }).detail),
-            plan: Some(plan.seen),
-            ..Self::of(&plan.cluster, (&plan.namespace, &plan.name), plan.deed, false)
+            blocked_by: plan.blocker.map(|blocker| Problem::new(&AppError::OperatorBlocked { blocker }).detail),
+            plan: Some(plan.observed_version),
+            ..Self::new(&plan.cluster, (&plan.namespace, &plan.name), plan.action, false)
         }
     }
 }

@@ -56,7 +56,7 @@ pub struct PlatformAction {
 }
 
 impl PlatformOperator {
-    pub fn of(cluster: &str, row: package::OperatorRow) -> Self {
+    pub fn from_row(cluster: &str, row: package::OperatorRow) -> Self {
         Self {
             cluster: cluster.to_owned(),
             namespace: row.namespace,
@@ -68,15 +68,15 @@ impl PlatformOperator {
             waits_for: row.waits_for,
             available: row.available,
             runtime: row.runtime,
-            trouble: Some(row.trouble).filter(|trouble| !trouble.is_empty()),
-            deeds: row.deeds.iter().map(|deed| deed.key()).collect(),
+            trouble: Some(row.failure).filter(|failure| !failure.is_empty()),
+            deeds: row.actions.iter().map(|action| action.key()).collect(),
         }
     }
 }
 
 impl From<package::ActionRow> for PlatformAction {
     fn from(row: package::ActionRow) -> Self {
-        let package::ActionRow { uid: _, ensemble, name, baseline, at, state, said, is_collected: collected } = row;
+        let package::ActionRow { uid: _, ensemble, name, baseline, at, state, messages, is_collected: collected } = row;
         let at = at.map(|at| at.rfc3339());
         Self {
             cluster: ensemble.cluster,
@@ -86,7 +86,7 @@ impl From<package::ActionRow> for PlatformAction {
             baseline,
             at,
             state,
-            said,
+            said: messages,
             collected,
         }
     }

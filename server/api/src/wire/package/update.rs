@@ -27,8 +27,16 @@ pub struct PackageUpdate {
 }
 
 impl PackageUpdate {
-    pub fn of(update: package::PackageUpdate, state: &'static str) -> Self {
-        let blocked_by = update.obstacle.map(|obstacle| Problem::of(&AppError::PackageBlocked { obstacle }).detail);
-        Self { from: update.from, to: update.to, asked: update.asked, said: update.said, blocked_by, plan: update.seen, state }
+    pub fn new(update: package::PackageUpdate, state: &'static str) -> Self {
+        let blocked_by = update.blocker.map(|blocker| Problem::new(&AppError::PackageBlocked { blocker }).detail);
+        Self {
+            from: update.from,
+            to: update.to,
+            asked: update.pending_version,
+            said: update.message,
+            blocked_by,
+            plan: update.observed_version,
+            state,
+        }
     }
 }

@@ -3,17 +3,17 @@ use figment::{Figment, providers::Format};
 use super::*;
 use crate::config::toml_format::Toml;
 
-fn read(receiver: &str) -> Result<AlertsConfig, String> {
+fn parse(receiver: &str) -> Result<AlertsConfig, String> {
     let config = Figment::from(Toml::string(&format!("[[receivers]]\n{receiver}"))).extract::<AlertsConfig>();
     let config = config.map_err(|error| ConfigError::from(error).to_string())?;
-    config.check().map(|()| config).map_err(|error| error.to_string())
+    config.validate().map(|()| config).map_err(|error| error.to_string())
 }
 
 #[test]
 fn invalid_receiver_error_names_key_but_not_url() {
     let slack = "name = 'chat'\nkind = 'slack'\nurl = 'https://chat.example/hunter2'\n";
     let mail = "name = 'mail'\nkind = 'email'\nurl = 'smtps://mail.example'\nfrom = 'Menagerie <m@example.com>'\n";
-    assert!(read(slack).is_ok() && read(&format!("{mail}to = ['a@example.com']")).is_ok());
+    assert!(parse(slack).is_ok() && parse(&format!("{mail}to = ['a@example.com']")).is_ok());
     for (receiver, key) in [
         (slack.replace("https://", ""), "].url`"),
         (slack.replace("slack", "webhook"), "].secret_file`"),
@@ -25,18 +25,18 @@ fn invalid_receiver_error_names_key_but_not_url() {
         (format!("{slack}quiet = {{ from = '22:00', to = '07:00', time_zone = 'Berlin' }}"), ".quiet.time_zone`"),
         (mail.into(), "].to`"),
     ] {
-        let said = read(&receiver).unwrap_err();
-        assert!(said.contains(key) && !said.contains("hunter2"), "{key}: {said}");
+        let message = parse(&receiver).unwrap_err();
+        assert!(message.contains(key) && !message.contains("hunter2"), "{key}: {message}");
     }
 }
 
 #[test]
 fn quiet_hours_span_midnight_and_follow_dst() {
     let config =
-        read("name = 'a'\nkind = 'slack'\nurl = 'https://a'\nquiet = { from = '22:00', to = '07:00', time_zone = 'Europe/Berlin' }");
+        parse("name = 'a'\nkind = 'slack'\nurl = 'https://a'\nquiet = { from = '22:00', to = '07:00', time_zone = 'Europe/Berlin' }");
     let quiet = config.unwrap().receivers.remove(0).quiet.unwrap();
-    let holds = |at: &str| quiet.holds(Timestamp::from_ms(at.parse::<jiff::Timestamp>().unwrap().as_millisecond()));
-    let moments =
+    let is_quiet = |at: &str| quiet.contains(Timestamp::from_ms(at.parse::<jiff::Timestamp>().unwrap().as_millisecond()));
+    let times =
         ["2026-12-25T20:59Z", "2026-12-25T21:00Z", "2026-12-26T05:59Z", "2026-12-26T06:00Z", "2026-07-01T20:00Z", "2026-07-01T05:00Z"];
-    assert_eq!(moments.map(holds), [false, true, true, false, true, false]);
+    assert_eq!(times.map(is_quiet), [false, true, true, false, true, false]);
 }

@@ -3,19 +3,19 @@
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use menagerie_model::{
     MyId,
-    ensemble::{driver::Layout, member::PeerType},
+    ensemble::{driver::ScalingMethod, member::PeerType},
 };
 
 use super::Container;
 use crate::mark;
 
 /// Returns `Menagerie` if Menagerie created the object with a supported bundle version.
-pub(super) fn layout(meta: &ObjectMeta) -> Layout {
-    if mark::is_ours(meta) { Layout::Menagerie } else { Layout::Other }
+pub(super) fn layout(meta: &ObjectMeta) -> ScalingMethod {
+    if mark::is_managed(meta) { ScalingMethod::Menagerie } else { ScalingMethod::Other }
 }
 
 pub(super) fn super_secret(meta: &ObjectMeta) -> Option<String> {
-    mark::is_ours(meta).then(|| meta.name.as_deref().map(mark::super_secret)).flatten()
+    mark::is_managed(meta).then(|| meta.name.as_deref().map(mark::super_secret)).flatten()
 }
 
 /// Returns a variable's literal value, or `None` if it is unset or uses `valueFrom`.
@@ -36,9 +36,9 @@ pub(super) fn peer_type(container: Option<&Container>, myid: MyId) -> PeerType {
         variables.chain(c.command.iter().chain(&c.args).flatten().cloned()).collect()
     };
     let key = format!("server.{myid}=");
-    let observes = |text: &String| {
+    let lists_as_observer = |text: &String| {
         text.split([' ', '\n', ',', '"'])
             .any(|word| word.strip_prefix(&key).is_some_and(|rest| rest.split(';').next().is_some_and(|r| r.ends_with(":observer"))))
     };
-    if container.is_some_and(|c| lists(c).iter().any(observes)) { PeerType::Observer } else { PeerType::Participant }
+    if container.is_some_and(|c| lists(c).iter().any(lists_as_observer)) { PeerType::Observer } else { PeerType::Participant }
 }

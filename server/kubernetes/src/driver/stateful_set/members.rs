@@ -7,136 +7,140 @@ use k8s_openapi::api::{
     apps::v1::StatefulSetSpec,
     core::v1::{PersistentVolumeClaim, Service},
 };
-use menagerie_core::observed::{Names, ObservedMember};
+use menagerie_core::observed::{HostNames, ObservedMember};
 use menagerie_model::{
     Timestamp,
     ensemble::{
-        driver::{DriverKind, Layout},
+        driver::{DriverKind, ScalingMethod},
         member::{SpareVolume, Volume},
-        storage::Place,
+        storage::StorageLocation,
     },
 };
 
-use super::{Container, GatheredSet, layout, replicas, stopped, storage};
+use super::{Container, StatefulSetObjects, layout, replicas, stopped, storage};
 use crate::{driver::pod_facts, pod::Pod};
 
 /// Member IDs go up to 255.
-const MOST: u16 = 255;
+const MAX_MEMBERS: u16 = 255;
 /// The label with a StatefulSet pod's name, which lets a Service select that pod alone.
 pub const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
 
 /// Returns the members of a StatefulSet managed by `driver`.
 pub(super) fn members(
-    gathered: &GatheredSet,
+    objects: &StatefulSetObjects,
     spec: &StatefulSetSpec,
     container: Option<&Container>,
-    runs: DriverKind,
+    driver: DriverKind,
 ) -> Vec<ObservedMember> {
-    let Some(name) = gathered.stateful_set.metadata.name.as_deref() else { return vec![] };
-    let wanted = wanted(spec);
+    let Some(name) = objects.stateful_set.metadata.name.as_deref() else { return vec![] };
+    let desired = desired_ordinals(spec);
     let pods: Vec<(u16, &Arc<Pod>)> =
-        own_pods(gathered).filter_map(|pod| Some((ordinal(pod.metadata.name.as_deref()?, name)?, pod))).collect();
-    let ordinals: BTreeSet<u16> = wanted.clone().chain(resting(gathered, spec)).chain(pods.iter().map(|(ordinal, _)| *ordinal)).collect();
-    let maker = storage::Maker { runs, is_ours: layout::layout(&gathered.stateful_set.metadata) == Layout::Menagerie };
+        owned_pods(objects).filter_map(|pod| Some((parse_ordinal(pod.metadata.name.as_deref()?, name)?, pod))).collect();
+    let ordinals: BTreeSet<u16> =
+        desired.clone().chain(stopped_ordinals(objects, spec)).chain(pods.iter().map(|(ordinal, _)| *ordinal)).collect();
+    let origin = storage::Origin { driver, is_managed: layout::layout(&objects.stateful_set.metadata) == ScalingMethod::Menagerie };
     let member = |ordinal: u16| {
         let myid = layout::myid(container, ordinal)?;
-        let pod = pods.iter().find(|(of, _)| *of == ordinal).map(|(_, pod)| pod);
-        let claims: Vec<(&str, String)> = templates(spec).map(|template| (template, format!("{template}-{name}-{ordinal}"))).collect();
-        let mut mounts = storage::mounts(gathered, spec, container, pod.map(|pod| &***pod), &claims, maker);
+        let pod = pods.iter().find(|(pod_ordinal, _)| *pod_ordinal == ordinal).map(|(_, pod)| pod);
+        let claims: Vec<(&str, String)> =
+            claim_templates(spec).map(|template| (template, format!("{template}-{name}-{ordinal}"))).collect();
+        let mut mounts = storage::mounts(objects, spec, container, pod.map(|pod| &***pod), &claims, origin);
         // Pick the data volume. Others have different uses, such as holding the address of Stackable's listener.
         let data = mounts.storage(None).data;
-        let has_data = |volume: &Volume| matches!(&data, Place::Claim { claim, .. } if *claim == volume.claim);
-        let mut volumes: Vec<Volume> = claims.iter().filter_map(|(_, claim)| volume(gathered, claim)).collect();
+        let has_data = |volume: &Volume| matches!(&data, StorageLocation::Claim { claim, .. } if *claim == volume.claim);
+        let mut volumes: Vec<Volume> = claims.iter().filter_map(|(_, claim)| find_volume(objects, claim)).collect();
         volumes.sort_by_key(|volume| !has_data(volume));
         let mut volumes = volumes.into_iter();
         let volume = volumes.next();
-        mounts.beside = volumes.map(|volume| volume.claim).collect();
+        mounts.other_claims = volumes.map(|volume| volume.claim).collect();
         Some(ObservedMember {
             myid,
             ordinal,
             pod: format!("{name}-{ordinal}"),
-            wanted: wanted.contains(&ordinal),
+            is_desired: desired.contains(&ordinal),
             peer_type: layout::peer_type(container, myid),
-            facts: pod.map(|pod| pod_facts::facts(pod, container.map(|c| c.name.as_str()), &gathered.events)),
+            facts: pod.map(|pod| pod_facts::from_pod(pod, container.map(|c| c.name.as_str()), &objects.events)),
             volume,
             mounts,
-            names: names(gathered, spec, format!("{name}-{ordinal}")),
+            names: names(objects, spec, format!("{name}-{ordinal}")),
         })
     };
     ordinals.into_iter().filter_map(member).collect()
 }
 
 /// Returns the pod's name and the Services that reach only this pod, either by its label or because it is the only replica.
-fn names(gathered: &GatheredSet, spec: &StatefulSetSpec, pod: String) -> Names {
+fn names(objects: &StatefulSetObjects, spec: &StatefulSetSpec, pod: String) -> HostNames {
     let name = |service: &Arc<Service>| service.metadata.name.clone();
-    let is_own = |service: &&Arc<Service>| service.spec.as_ref().and_then(|spec| spec.selector.as_ref()?.get(POD_NAME)) == Some(&pod);
-    let own = gathered.own_services.iter().filter(is_own).filter_map(name);
-    let of_all = gathered.services.iter().filter(|_| replicas(spec) == 1).filter_map(name);
-    Names { services: own.chain(of_all).collect(), host: pod }
+    let selects_pod = |service: &&Arc<Service>| service.spec.as_ref().and_then(|spec| spec.selector.as_ref()?.get(POD_NAME)) == Some(&pod);
+    let dedicated = objects.pod_services.iter().filter(selects_pod).filter_map(name);
+    let set_wide = objects.services.iter().filter(|_| replicas(spec) == 1).filter_map(name);
+    HostNames { services: dedicated.chain(set_wide).collect(), host: pod }
 }
 
 /// Returns the volumes left over from an earlier, larger ensemble: those of neither a desired nor a stopped member.
-pub(super) fn spare_volumes(gathered: &GatheredSet, spec: &StatefulSetSpec) -> Vec<SpareVolume> {
-    let set = &gathered.stateful_set.metadata;
+pub(super) fn spare_volumes(objects: &StatefulSetObjects, spec: &StatefulSetSpec) -> Vec<SpareVolume> {
+    let set = &objects.stateful_set.metadata;
     let Some(name) = set.name.as_deref() else { return vec![] };
-    let (wanted, resting) = (wanted(spec), resting(gathered, spec));
+    let (desired, reserved) = (desired_ordinals(spec), stopped_ordinals(objects, spec));
     let spare = |claim: &Arc<PersistentVolumeClaim>| {
-        let of = |template: &str| ordinal(claim.metadata.name.as_deref()?, &format!("{template}-{name}"));
-        let ordinal = templates(spec).find_map(of).filter(|ordinal| !wanted.contains(ordinal) && !resting.contains(ordinal))?;
-        let (made, since) = (claim.metadata.creation_timestamp.as_ref(), set.creation_timestamp.as_ref());
+        let claim_ordinal = |template: &str| parse_ordinal(claim.metadata.name.as_deref()?, &format!("{template}-{name}"));
+        let ordinal =
+            claim_templates(spec).find_map(claim_ordinal).filter(|ordinal| !desired.contains(ordinal) && !reserved.contains(ordinal))?;
+        let (created, set_created) = (claim.metadata.creation_timestamp.as_ref(), set.creation_timestamp.as_ref());
         Some(SpareVolume {
-            volume: told(claim)?,
+            volume: to_volume(claim)?,
             pod: format!("{name}-{ordinal}"),
-            members: ordinal.checked_sub(wanted.start).map(|place| place.saturating_add(1)),
-            made: made.map(|at| Timestamp::from_ms(at.0.as_millisecond())),
-            of_earlier: made.zip(since).is_some_and(|(made, since)| made.0 < since.0),
+            members: ordinal.checked_sub(desired.start).map(|index| index.saturating_add(1)),
+            created_at: created.map(|at| Timestamp::from_ms(at.0.as_millisecond())),
+            is_inherited: created.zip(set_created).is_some_and(|(created, set_created)| created.0 < set_created.0),
         })
     };
-    let mut found: Vec<SpareVolume> = gathered.claims.iter().filter_map(spare).collect();
+    let mut found: Vec<SpareVolume> = objects.claims.iter().filter_map(spare).collect();
     found.sort_by(|a, b| a.volume.claim.cmp(&b.volume.claim));
     found
 }
 
 /// Returns the ordinals that should have a pod. `spec.ordinals.start` moves the first one (Kubernetes 1.31).
-fn wanted(spec: &StatefulSetSpec) -> std::ops::Range<u16> {
+fn desired_ordinals(spec: &StatefulSetSpec) -> std::ops::Range<u16> {
     let start = spec.ordinals.as_ref().and_then(|o| o.start).and_then(|start| u16::try_from(start).ok()).unwrap_or_default();
     start..start.saturating_add(replicas(spec))
 }
 
 /// Returns the ordinals of stopped members, which come back when the ensemble is started.
-fn resting(gathered: &GatheredSet, spec: &StatefulSetSpec) -> std::ops::Range<u16> {
-    let wanted = wanted(spec);
-    let members = stopped::stopped(gathered, spec).map_or(0, |stopped| stopped.members.min(MOST));
-    wanted.end..wanted.end.saturating_add(members)
+fn stopped_ordinals(objects: &StatefulSetObjects, spec: &StatefulSetSpec) -> std::ops::Range<u16> {
+    let desired = desired_ordinals(spec);
+    let members = stopped::stopped(objects, spec).map_or(0, |stopped| stopped.members.min(MAX_MEMBERS));
+    desired.end..desired.end.saturating_add(members)
 }
 
 /// Counts the consecutive stopped members, from the first, that have a volume.
-pub(super) fn with_volumes(gathered: &GatheredSet, spec: &StatefulSetSpec) -> u16 {
-    let name = gathered.stateful_set.metadata.name.as_deref().unwrap_or_default();
-    let has = |ordinal: &u16| templates(spec).any(|template| volume(gathered, &format!("{template}-{name}-{ordinal}")).is_some());
-    (wanted(spec).end..).take_while(has).take(usize::from(MOST)).count() as u16
+pub(super) fn count_with_volumes(objects: &StatefulSetObjects, spec: &StatefulSetSpec) -> u16 {
+    let name = objects.stateful_set.metadata.name.as_deref().unwrap_or_default();
+    let has_volume =
+        |ordinal: &u16| claim_templates(spec).any(|template| find_volume(objects, &format!("{template}-{name}-{ordinal}")).is_some());
+    (desired_ordinals(spec).end..).take_while(has_volume).take(usize::from(MAX_MEMBERS)).count() as u16
 }
 
-fn templates(spec: &StatefulSetSpec) -> impl Iterator<Item = &str> {
+fn claim_templates(spec: &StatefulSetSpec) -> impl Iterator<Item = &str> {
     spec.volume_claim_templates.iter().flatten().filter_map(|claim| claim.metadata.name.as_deref())
 }
 
-fn own_pods(gathered: &GatheredSet) -> impl Iterator<Item = &Arc<Pod>> {
-    let uid = gathered.stateful_set.metadata.uid.as_deref();
-    gathered.pods.iter().filter(move |pod| pod.metadata.owner_references.iter().flatten().any(|owner| Some(owner.uid.as_str()) == uid))
+fn owned_pods(objects: &StatefulSetObjects) -> impl Iterator<Item = &Arc<Pod>> {
+    let uid = objects.stateful_set.metadata.uid.as_deref();
+    objects.pods.iter().filter(move |pod| pod.metadata.owner_references.iter().flatten().any(|owner| Some(owner.uid.as_str()) == uid))
 }
 
 /// Parses the ordinal in `<prefix>-<ordinal>`.
-fn ordinal(name: &str, stem: &str) -> Option<u16> {
-    name.strip_prefix(stem)?.strip_prefix('-')?.parse().ok()
+fn parse_ordinal(name: &str, prefix: &str) -> Option<u16> {
+    name.strip_prefix(prefix)?.strip_prefix('-')?.parse().ok()
 }
 
-fn volume(gathered: &GatheredSet, name: &str) -> Option<Volume> {
-    gathered.claims.iter().find(|claim| claim.metadata.name.as_deref() == Some(name)).and_then(|claim| told(claim))
+fn find_volume(objects: &StatefulSetObjects, name: &str) -> Option<Volume> {
+    objects.claims.iter().find(|claim| claim.metadata.name.as_deref() == Some(name)).and_then(|claim| to_volume(claim))
 }
 
 /// Summarises a claim for display.
-pub fn told(claim: &PersistentVolumeClaim) -> Option<Volume> {
+pub fn to_volume(claim: &PersistentVolumeClaim) -> Option<Volume> {
     Some(Volume {
         claim: claim.metadata.name.clone()?,
         phase: claim.status.as_ref().and_then(|status| status.phase.clone()).unwrap_or_else(|| "Unknown".into()),
@@ -148,7 +152,7 @@ pub fn told(claim: &PersistentVolumeClaim) -> Option<Volume> {
 
 /// Returns the claim's capacity, or else its requested size.
 fn size(claim: &PersistentVolumeClaim) -> Option<String> {
-    let has = claim.status.as_ref().and_then(|status| status.capacity.as_ref());
-    let asks = || claim.spec.as_ref()?.resources.as_ref()?.requests.as_ref();
-    has.or_else(asks)?.get("storage").map(|quantity| quantity.0.clone())
+    let capacity = claim.status.as_ref().and_then(|status| status.capacity.as_ref());
+    let requests = || claim.spec.as_ref()?.resources.as_ref()?.requests.as_ref();
+    capacity.or_else(requests)?.get("storage").map(|quantity| quantity.0.clone())
 }

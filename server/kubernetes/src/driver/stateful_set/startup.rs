@@ -7,47 +7,49 @@ use menagerie_model::{
     kubernetes::quantity::Quantity,
 };
 
-use super::{Container, GatheredSet, directories, layout::variable, secure_port, server, server_list, tls_candidates};
+use super::{Container, StatefulSetObjects, directories, layout::variable, secure_port, server_container, server_list, tls_candidates};
 use crate::{
-    custom::HEAP,
+    custom::HEAP_VAR,
     driver::{
-        Gathered, OwnerObject,
-        facts::{at, text},
+        EnsembleObjects, OwnerObject,
+        facts::{str_at, value_at},
     },
     flags, mark,
 };
 
 /// Variables that set the heap in MiB, for ZooKeeper's start script and for Bitnami's.
-const HEAPS: [&str; 2] = [HEAP, "ZOO_HEAP_SIZE"];
+const HEAP_VARS: [&str; 2] = [HEAP_VAR, "ZOO_HEAP_SIZE"];
 
-pub fn startup(gathered: &Gathered) -> Startup {
-    let of = |set: &GatheredSet| Some(of_set(gathered, set, server(&set.stateful_set)?));
-    gathered.sets.iter().filter_map(of).reduce(Startup::with).unwrap_or_default()
+pub fn startup(objects: &EnsembleObjects) -> Startup {
+    let read_set = |set: &StatefulSetObjects| Some(from_stateful_set(objects, set, server_container(&set.stateful_set)?));
+    objects.sets.iter().filter_map(read_set).reduce(Startup::merge).unwrap_or_default()
 }
 
-fn of_set(gathered: &Gathered, set: &GatheredSet, container: &Container) -> Startup {
-    if mark::is_ours(&set.stateful_set.metadata) {
-        let heap_mb = variable(container, flags::OUR_HEAP).and_then(|heap_mb| heap_mb.parse().ok());
+fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, container: &Container) -> Startup {
+    if mark::is_managed(&set.stateful_set.metadata) {
+        let heap_mb = variable(container, flags::HEAP_MB_VAR).and_then(|heap_mb| heap_mb.parse().ok());
         return Startup { heap_mb, heap_above_limit: above_limit(container, heap_mb), ..Startup::default() };
     }
-    let operator = gathered.owners.last().filter(|owner| owner.driver == DriverKind::Pravega);
-    let by_image = directories::are_settings_of_the_image(container);
-    let lines = variable(container, flags::LINES).filter(|_| by_image);
-    let flags = flags::OF_THE_HEAP.iter().chain([&flags::FIRST]).filter_map(|name| variable(container, name));
-    let mut told: Vec<(String, String)> =
-        flags.chain(lines).flat_map(str::split_whitespace).filter_map(flags::setting).map(owned).collect();
-    told.extend(operator.map(added).unwrap_or_default());
-    let configured_port = told.iter().find(|(key, _)| key == flags::SECURE_PORT).and_then(|(_, port)| port.parse().ok());
-    let is_seen = is_plain(container) && (by_image || operator.is_some_and(|operator| is_upstream(gathered, operator)));
-    let heap_mb = heap_mb(container).filter(|_| is_plain(container));
+    let operator = objects.owners.last().filter(|owner| owner.driver == DriverKind::Pravega);
+    let is_official_config = directories::uses_official_config(container);
+    let lines = variable(container, flags::EXTRA_CONFIG_VAR).filter(|_| is_official_config);
+    let flags = flags::JVM_FLAG_VARS.iter().chain([&flags::TOOL_OPTIONS_VAR]).filter_map(|name| variable(container, name));
+    let mut settings: Vec<(String, String)> =
+        flags.chain(lines).flat_map(str::split_whitespace).filter_map(flags::parse_setting).map(to_owned_pair).collect();
+    settings.extend(operator.map(additional_config).unwrap_or_default());
+    let configured_port = settings.iter().find(|(key, _)| key == flags::SECURE_PORT).and_then(|(_, port)| port.parse().ok());
+    let is_config_known =
+        has_literal_env(container) && (is_official_config || operator.is_some_and(|operator| is_upstream(objects, operator)));
+    let heap_mb = heap_mb(container).filter(|_| has_literal_env(container));
     Startup {
         heap_mb,
         heap_above_limit: above_limit(container, heap_mb),
         acls_skipped: match operator {
-            Some(operator) => skips(operator).then_some(SkippedBy::Operator),
-            None => told.contains(&owned((flags::SKIP_ACL, "yes"))).then_some(SkippedBy::Settings),
+            Some(operator) => skips_acls(operator).then_some(SkippedBy::Operator),
+            None => settings.contains(&to_owned_pair((flags::SKIP_ACL, "yes"))).then_some(SkippedBy::Settings),
         },
-        copies_open: is_seen && !flags::are_copies_off(told.iter().map(|(key, value)| (key.as_str(), value.as_str()))),
+        snapshots_open: is_config_known
+            && !flags::are_snapshots_disabled(settings.iter().map(|(key, value)| (key.as_str(), value.as_str()))),
         secure_port: secure_port(container),
         listed_voters: server_list::voters(container, set.stateful_set.metadata.name.as_deref().unwrap_or_default()),
         tls_candidates: tls_candidates(container, configured_port),
@@ -59,27 +61,27 @@ fn above_limit(container: &Container, heap_mb: Option<u32>) -> Option<(u32, u32)
     heap_mb.zip(u32::try_from(limit.mib()).ok()).filter(|(heap_mb, limit_mb)| *limit_mb > 0 && heap_mb >= limit_mb)
 }
 
-fn owned((key, value): (&str, &str)) -> (String, String) {
+fn to_owned_pair((key, value): (&str, &str)) -> (String, String) {
     (key.to_owned(), value.to_owned())
 }
 
 /// Returns whether every relevant variable has a literal value in the template.
-fn is_plain(container: &Container) -> bool {
-    let mut elsewhere = container.env.iter().flatten().filter(|variable| variable.value.is_none()).map(|variable| variable.name.as_str());
-    container.env_from.iter().flatten().next().is_none() && !elsewhere.any(|name| flags::is_read(name) || HEAPS.contains(&name))
+fn has_literal_env(container: &Container) -> bool {
+    let mut indirect = container.env.iter().flatten().filter(|variable| variable.value.is_none()).map(|variable| variable.name.as_str());
+    container.env_from.iter().flatten().next().is_none() && !indirect.any(|name| flags::is_flag_var(name) || HEAP_VARS.contains(&name))
 }
 
 /// Returns the heap size if all sources agree. Otherwise the image decides which one wins, so it is unknown.
 fn heap_mb(container: &Container) -> Option<u32> {
-    let numbers = HEAPS.iter().filter_map(|name| variable(container, name)).map(|heap_mb| heap_mb.parse().ok());
-    let flags = flags::OF_THE_HEAP.iter().filter_map(|name| variable(container, name)).flat_map(str::split_whitespace);
-    let mut told: Vec<Option<u32>> = numbers.chain(flags.filter_map(flags::heap).map(mebibytes)).collect();
-    told.dedup();
-    if let [only] = told[..] { only } else { None }
+    let numbers = HEAP_VARS.iter().filter_map(|name| variable(container, name)).map(|heap_mb| heap_mb.parse().ok());
+    let flags = flags::JVM_FLAG_VARS.iter().filter_map(|name| variable(container, name)).flat_map(str::split_whitespace);
+    let mut sizes: Vec<Option<u32>> = numbers.chain(flags.filter_map(flags::parse_heap).map(parse_mib)).collect();
+    sizes.dedup();
+    if let [only] = sizes[..] { only } else { None }
 }
 
 /// Converts `512m`, `2g`, `524288k` or a number of bytes to MiB.
-fn mebibytes(amount: &str) -> Option<u32> {
+fn parse_mib(amount: &str) -> Option<u32> {
     let number = amount.trim_end_matches(|unit: char| unit.is_ascii_alphabetic());
     let bytes = match amount[number.len()..].to_ascii_lowercase().as_str() {
         "" => 1,
@@ -93,19 +95,21 @@ fn mebibytes(amount: &str) -> Option<u32> {
 
 /// Returns whether ACL checks are off. The pravega operator (v0.2.15) always writes `skipACL=yes`; the fork takes the value from the
 /// resource.
-fn skips(operator: &OwnerObject) -> bool {
+fn skips_acls(operator: &OwnerObject) -> bool {
     // Only the upstream operator reports this condition.
-    let is_pravegas = operator.body.status["conditions"].as_array().is_some_and(|all| all.iter().any(|one| one["type"] == "PodsReady"));
-    is_pravegas || text(&operator.body.spec, &["config", flags::SKIP_ACL]) != Some("no")
+    let is_pravega = operator.body.status["conditions"]
+        .as_array()
+        .is_some_and(|conditions| conditions.iter().any(|condition| condition["type"] == "PodsReady"));
+    is_pravega || str_at(&operator.body.spec, &["config", flags::SKIP_ACL]) != Some("no")
 }
 
 /// Returns the extra entries that the operator writes to `zoo.cfg`.
-fn added(operator: &OwnerObject) -> Vec<(String, String)> {
-    let added = at(&operator.body.spec, &["config", "additionalConfig"]).and_then(|added| added.as_object());
-    added.into_iter().flatten().filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned()))).collect()
+fn additional_config(operator: &OwnerObject) -> Vec<(String, String)> {
+    let config = value_at(&operator.body.spec, &["config", "additionalConfig"]).and_then(|config| config.as_object());
+    config.into_iter().flatten().filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned()))).collect()
 }
 
 /// Returns whether this is the upstream operator, whose `zoo.cfg` is known. That of the fork, which OpenSaola uses, isn't.
-fn is_upstream(gathered: &Gathered, operator: &OwnerObject) -> bool {
-    gathered.owners.len() == 1 && at(&operator.body.spec, &["config", flags::SKIP_ACL]).is_none()
+fn is_upstream(objects: &EnsembleObjects, operator: &OwnerObject) -> bool {
+    objects.owners.len() == 1 && value_at(&operator.body.spec, &["config", flags::SKIP_ACL]).is_none()
 }

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use k8s_openapi::api::{apps::v1::StatefulSetSpec, core::v1::PersistentVolumeClaim};
 use menagerie_core::observed::{Mount, Mounts};
-use menagerie_model::ensemble::{driver::DriverKind, storage::Place};
+use menagerie_model::ensemble::{driver::DriverKind, storage::StorageLocation};
 
-use super::{Container, GatheredSet, directories};
+use super::{Container, StatefulSetObjects, directories};
 use crate::pod::{Pod, VolumeKind};
 
 /// The node label used to pin a pod to one node.
@@ -14,47 +14,52 @@ const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// The StatefulSet's driver, and whether Menagerie created it.
 #[derive(Clone, Copy)]
-pub(super) struct Maker {
-    pub runs: DriverKind,
-    pub is_ours: bool,
+pub(super) struct Origin {
+    pub driver: DriverKind,
+    pub is_managed: bool,
 }
 
 /// Returns one member's mounts. `claims` pairs each claim template's name with the member's claim.
 pub(super) fn mounts(
-    gathered: &GatheredSet,
+    objects: &StatefulSetObjects,
     spec: &StatefulSetSpec,
     container: Option<&Container>,
     pod: Option<&Pod>,
     claims: &[(&str, String)],
-    maker: Maker,
+    origin: Origin,
 ) -> Mounts {
     let Some(container) = container else { return Mounts::default() };
-    let reading = Reading { claims: &gathered.claims, pinned: is_pinned(spec), own: directories::own_volumes(container) };
+    let resolver =
+        MountResolver { claims: &objects.claims, is_pinned: is_pinned(spec), image_volumes: directories::image_volumes(container) };
     let volumes = || spec.template.spec.iter().flat_map(|pod| pod.volumes.iter().flatten());
-    let of_template = |name: &str| {
+    let template_volume = |name: &str| {
         let claim = claims.iter().find(|(template, _)| *template == name).map(|(_, claim)| VolumeKind::Claim(claim.clone()));
-        claim.or_else(|| volumes().find(|volume| volume.name == name).map(VolumeKind::of))
+        claim.or_else(|| volumes().find(|volume| volume.name == name).map(VolumeKind::from_volume))
     };
-    let next = container.volume_mounts.iter().flatten().filter_map(|mount| Some((mount.mount_path.as_str(), of_template(&mount.name)?)));
-    let of_pod = |pod: &Pod| {
-        let container = pod.spec.containers.iter().find(|of| of.name == container.name)?;
+    let next =
+        container.volume_mounts.iter().flatten().filter_map(|mount| Some((mount.mount_path.as_str(), template_volume(&mount.name)?)));
+    let current_mounts = |pod: &Pod| {
+        let container = pod.spec.containers.iter().find(|other| other.name == container.name)?;
         let kind = |name: &str| pod.spec.volumes.iter().find(|volume| volume.name == name).map(|volume| volume.kind.clone());
-        Some(reading.all(container.volume_mounts.iter().filter_map(|mount| Some((mount.mount_path.as_str(), kind(&mount.name)?)))))
+        Some(resolver.resolve(container.volume_mounts.iter().filter_map(|mount| Some((mount.mount_path.as_str(), kind(&mount.name)?)))))
     };
     Mounts {
-        now: pod.and_then(of_pod),
-        next: Some(reading.all(next)),
-        usual: directories::usual(container, maker.runs, maker.is_ours),
-        beside: Vec::new(),
+        current: pod.and_then(current_mounts),
+        next: Some(resolver.resolve(next)),
+        default_dirs: directories::infer(container, origin.driver, origin.is_managed),
+        other_claims: Vec::new(),
     }
 }
 
 /// Returns the mounts of a pod whose template isn't visible.
-pub fn mounts_of_pod(pod: &Pod, container: &Container, claims: &[Arc<PersistentVolumeClaim>]) -> Mounts {
-    let reading = Reading { claims, pinned: false, own: directories::own_volumes(container) };
+pub fn pod_mounts(pod: &Pod, container: &Container, claims: &[Arc<PersistentVolumeClaim>]) -> Mounts {
+    let resolver = MountResolver { claims, is_pinned: false, image_volumes: directories::image_volumes(container) };
     let kind = |name: &str| pod.spec.volumes.iter().find(|volume| volume.name == name).map(|volume| volume.kind.clone());
-    let of = pod.spec.containers.iter().filter(|of| of.name == container.name).flat_map(|of| &of.volume_mounts);
-    Mounts { now: Some(reading.all(of.filter_map(|mount| Some((mount.mount_path.as_str(), kind(&mount.name)?))))), ..Mounts::default() }
+    let spec = pod.spec.containers.iter().filter(|spec| spec.name == container.name).flat_map(|spec| &spec.volume_mounts);
+    Mounts {
+        current: Some(resolver.resolve(spec.filter_map(|mount| Some((mount.mount_path.as_str(), kind(&mount.name)?))))),
+        ..Mounts::default()
+    }
 }
 
 fn is_pinned(spec: &StatefulSetSpec) -> bool {
@@ -63,40 +68,44 @@ fn is_pinned(spec: &StatefulSetSpec) -> bool {
 }
 
 /// Resolves mounts to the storage behind them.
-struct Reading<'a> {
+struct MountResolver<'a> {
     claims: &'a [Arc<PersistentVolumeClaim>],
     /// Whether every pod starts on the same node.
-    pinned: bool,
+    is_pinned: bool,
     /// Volumes that the image declares.
-    own: &'static [&'static str],
+    image_volumes: &'static [&'static str],
 }
 
-impl Reading<'_> {
-    fn all<'a>(&self, mounts: impl Iterator<Item = (&'a str, VolumeKind)>) -> Vec<Mount> {
-        let place = |(path, kind): (&str, VolumeKind)| {
-            (kind != VolumeKind::Given).then(|| Mount { path: path.to_owned(), place: self.place(kind) })
+impl MountResolver<'_> {
+    fn resolve<'a>(&self, mounts: impl Iterator<Item = (&'a str, VolumeKind)>) -> Vec<Mount> {
+        let to_mount = |(path, kind): (&str, VolumeKind)| {
+            (kind != VolumeKind::ReadOnly).then(|| Mount { path: path.to_owned(), location: self.locate(kind) })
         };
-        let mut all: Vec<Mount> = mounts.filter_map(place).collect();
-        let covered = |path: &&&str| all.iter().any(|mount| mount.path.trim_end_matches('/') == **path);
-        let own: Vec<Mount> =
-            self.own.iter().filter(|path| !covered(path)).map(|path| Mount { path: (*path).to_owned(), place: Place::Pod }).collect();
-        all.extend(own);
-        all.shrink_to_fit();
-        all
+        let mut resolved: Vec<Mount> = mounts.filter_map(to_mount).collect();
+        let is_covered = |path: &&&str| resolved.iter().any(|mount| mount.path.trim_end_matches('/') == **path);
+        let image_volumes: Vec<Mount> = self
+            .image_volumes
+            .iter()
+            .filter(|path| !is_covered(path))
+            .map(|path| Mount { path: (*path).to_owned(), location: StorageLocation::Pod })
+            .collect();
+        resolved.extend(image_volumes);
+        resolved.shrink_to_fit();
+        resolved
     }
 
-    fn place(&self, kind: VolumeKind) -> Place {
+    fn locate(&self, kind: VolumeKind) -> StorageLocation {
         match kind {
-            VolumeKind::Claim(claim) => Place::Claim { deleting: self.is_being_deleted(&claim), claim },
-            VolumeKind::OfNode if !self.pinned => Place::Node,
-            VolumeKind::OfNode | VolumeKind::Outside => Place::Outside,
-            VolumeKind::OfPod => Place::Pod,
-            VolumeKind::Given | VolumeKind::Unknown => Place::Unknown,
+            VolumeKind::Claim(claim) => StorageLocation::Claim { deleting: self.is_being_deleted(&claim), claim },
+            VolumeKind::HostPath if !self.is_pinned => StorageLocation::Node,
+            VolumeKind::HostPath | VolumeKind::Network => StorageLocation::External,
+            VolumeKind::Ephemeral => StorageLocation::Pod,
+            VolumeKind::ReadOnly | VolumeKind::Unknown => StorageLocation::Unknown,
         }
     }
 
     fn is_being_deleted(&self, name: &str) -> bool {
-        let named = self.claims.iter().find(|claim| claim.metadata.name.as_deref() == Some(name));
-        named.is_some_and(|claim| claim.metadata.deletion_timestamp.is_some())
+        let found = self.claims.iter().find(|claim| claim.metadata.name.as_deref() == Some(name));
+        found.is_some_and(|claim| claim.metadata.deletion_timestamp.is_some())
     }
 }

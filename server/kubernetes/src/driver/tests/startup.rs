@@ -13,7 +13,7 @@ fn plain_with(env: Value, change: impl FnOnce(&mut Value)) -> Startup {
     let container = &mut value["stateful_set"]["spec"]["template"]["spec"]["containers"][1];
     (container["args"], container["env"]) = (json!(["zkServer.sh", "start-foreground"]), env);
     change(container);
-    seen(&fixture(&value.to_string())).unwrap().startup
+    observe_fixture(&fixture(&value.to_string())).unwrap().startup
 }
 
 fn variable(name: &str, value: &str) -> Value {
@@ -22,7 +22,7 @@ fn variable(name: &str, value: &str) -> Value {
 
 #[test]
 fn heap_is_known_only_if_sources_agree() {
-    let from = |env| plain_with(env, |_| {}).heap_mb;
+    let heap_for = |env| plain_with(env, |_| {}).heap_mb;
     for (env, heap_mb) in [
         (json!([]), None),
         (variable("ZK_SERVER_HEAP", "512"), Some(512)),
@@ -37,7 +37,7 @@ fn heap_is_known_only_if_sources_agree() {
             None,
         ),
     ] {
-        assert_eq!(from(env.clone()), heap_mb, "{env}");
+        assert_eq!(heap_for(env.clone()), heap_mb, "{env}");
     }
 }
 
@@ -53,7 +53,7 @@ fn official_image_leaves_snapshots_open_by_default() {
         (variable("JAVA_TOOL_OPTIONS", flags), false),
         (json!([{"name": "ZOO_CFG_EXTRA", "valueFrom": {"configMapKeyRef": {"name": "a", "key": "b"}}}]), false),
     ] {
-        assert_eq!(plain_with(env.clone(), |_| {}).copies_open, open, "{env}");
+        assert_eq!(plain_with(env.clone(), |_| {}).snapshots_open, open, "{env}");
     }
     type Change = fn(&mut Value);
     let changes: [(&str, Change); 5] = [
@@ -63,31 +63,31 @@ fn official_image_leaves_snapshots_open_by_default() {
         ("variables from elsewhere", |container| container["envFrom"] = json!([{"configMapRef": {"name": "a"}}])),
         ("another image", |container| container["image"] = json!("docker.io/bitnami/zookeeper:3.9.4")),
     ];
-    for (what, change) in changes {
-        assert!(!plain_with(json!([]), change).copies_open, "{what}");
+    for (case, change) in changes {
+        assert!(!plain_with(json!([]), change).snapshots_open, "{case}");
     }
 }
 
 #[test]
 fn skip_acl_is_read_from_effective_settings() {
     let skipped = |env, change: fn(&mut Value)| plain_with(env, change).acls_skipped;
-    let by = Some(SkippedBy::Settings);
+    let by_settings = Some(SkippedBy::Settings);
     assert_eq!(skipped(json!([]), |_| {}), None);
-    assert_eq!(skipped(variable("JVMFLAGS", "-Dzookeeper.skipACL=yes"), |_| {}), by);
+    assert_eq!(skipped(variable("JVMFLAGS", "-Dzookeeper.skipACL=yes"), |_| {}), by_settings);
     assert_eq!(skipped(variable("JVMFLAGS", "-Dzookeeper.skipACL=no"), |_| {}), None);
-    assert_eq!(skipped(variable("ZOO_CFG_EXTRA", "skipACL=yes"), |_| {}), by);
+    assert_eq!(skipped(variable("ZOO_CFG_EXTRA", "skipACL=yes"), |_| {}), by_settings);
     let mounted = |container: &mut Value| container["volumeMounts"] = json!([{"name": "conf", "mountPath": "/conf"}]);
     assert_eq!(skipped(variable("ZOO_CFG_EXTRA", "skipACL=yes"), mounted), None, "the image ignores the variable if /conf is mounted");
 }
 
 #[test]
 fn second_client_port_is_detected_as_tls() {
-    let from = |ports: Value| plain_with(json!([]), |container| container["ports"] = ports).secure_port;
+    let secure_port_for = |ports: Value| plain_with(json!([]), |container| container["ports"] = ports).secure_port;
     let client = json!({"name": "client", "containerPort": 2181});
-    assert_eq!(from(json!([client, {"name": "secure-client", "containerPort": 2281}])), Some(2281));
-    assert_eq!(from(json!([client, {"containerPort": 3181}])), Some(3181), "Bitnami's");
-    assert_eq!(from(json!([client, {"name": "follower", "containerPort": 2888}])), None);
-    assert_eq!(from(json!([{"containerPort": 2282}])), None, "Stackable's only client port");
+    assert_eq!(secure_port_for(json!([client, {"name": "secure-client", "containerPort": 2281}])), Some(2281));
+    assert_eq!(secure_port_for(json!([client, {"containerPort": 3181}])), Some(3181), "Bitnami's");
+    assert_eq!(secure_port_for(json!([client, {"name": "follower", "containerPort": 2888}])), None);
+    assert_eq!(secure_port_for(json!([{"containerPort": 2282}])), None, "Stackable's only client port");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use super::*;
 use crate::prune::Watched as _;
 
 /// The workloads in each file that are recognised without a probe. A Deployment is checked through a pod built from its template.
-const RIGHT: [(&str, &[&str]); 32] = [
+const EXPECTED: [(&str, &[&str]); 32] = [
     ("bare-pods", &["tundra-1", "tundra-2", "tundra-3"]),
     ("clickhouse-keeper", &[]),
     ("company-image", &["maple-zk"]),
@@ -50,22 +50,22 @@ fn objects(file: &Path) -> Vec<Value> {
 }
 
 /// Returns the workload's name if the object is recognised as ZooKeeper.
-fn found(object: &Value) -> Option<String> {
+fn recognised_name(object: &Value) -> Option<String> {
     let name = object["metadata"]["name"].as_str()?.to_owned();
-    let pod = |value: Value| Some(serde_json::from_value::<Pod>(value).unwrap()).filter(is_loose).map(Pod::pruned);
+    let pod = |value: Value| Some(serde_json::from_value::<Pod>(value).unwrap()).filter(is_zookeeper_pod).map(Pod::pruned);
     match object["kind"].as_str()? {
         "StatefulSet" => {
             let set: StatefulSet = serde_json::from_value(object.clone()).unwrap();
             recognise(&set.pruned()).map(|_| name)
         }
-        "Pod" => makers_name(&pod(object.clone())?),
+        "Pod" => workload_name(&pod(object.clone())?),
         "Deployment" => {
-            let mut made = object["spec"]["template"].clone();
-            made["metadata"]["labels"]["pod-template-hash"] = "5d9".into();
-            made["metadata"]["name"] = format!("{name}-5d9-x7").into();
+            let mut template = object["spec"]["template"].clone();
+            template["metadata"]["labels"]["pod-template-hash"] = "5d9".into();
+            template["metadata"]["name"] = format!("{name}-5d9-x7").into();
             let owner = serde_json::json!({ "apiVersion": "apps/v1", "kind": "ReplicaSet", "name": format!("{name}-5d9"), "uid": "rs", "controller": true });
-            made["metadata"]["ownerReferences"] = Value::Array(vec![owner]);
-            makers_name(&pod(made)?)
+            template["metadata"]["ownerReferences"] = Value::Array(vec![owner]);
+            workload_name(&pod(template)?)
         }
         _ => None,
     }
@@ -73,26 +73,26 @@ fn found(object: &Value) -> Option<String> {
 
 fn files() -> Vec<std::path::PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/wild");
-    let mut all: Vec<_> = std::fs::read_dir(folder).unwrap().map(|file| file.unwrap().path()).collect();
-    all.retain(|file| file.extension().is_some_and(|ending| ending == "yaml"));
-    all.sort();
-    all
+    let mut paths: Vec<_> = std::fs::read_dir(folder).unwrap().map(|file| file.unwrap().path()).collect();
+    paths.retain(|file| file.extension().is_some_and(|extension| extension == "yaml"));
+    paths.sort();
+    paths
 }
 
 #[test]
 fn only_inconclusive_workloads_are_candidates() {
     let sets = files().iter().flat_map(|file| objects(file)).filter(|object| object["kind"] == "StatefulSet").collect::<Vec<_>>();
     let sets = sets.into_iter().map(|object| serde_json::from_value::<StatefulSet>(object).unwrap().pruned());
-    let asked: Vec<String> = sets.filter(|set| doubt(set).is_some()).filter_map(|set| set.metadata.name).collect();
-    assert_eq!(asked, ["depot"]);
+    let candidates: Vec<String> = sets.filter(|set| candidate_evidence(set).is_some()).filter_map(|set| set.metadata.name).collect();
+    assert_eq!(candidates, ["depot"]);
     let pods = files().into_iter().flat_map(|file| objects(&file)).filter_map(|object| match object["kind"].as_str()? {
         "Pod" => Some(object),
         "Deployment" => Some(object["spec"]["template"].clone()),
         _ => None,
     });
     let pods = pods.map(|object| serde_json::from_value::<Pod>(object).unwrap());
-    let asked: Vec<_> = pods.filter(is_loose_doubt).map(|pod| pod.metadata.name).collect();
-    assert_eq!(asked, [None; 0], "none of these pods is a candidate");
+    let candidates: Vec<_> = pods.filter(is_candidate_pod).map(|pod| pod.metadata.name).collect();
+    assert_eq!(candidates, [None; 0], "none of these pods is a candidate");
 }
 
 #[test]
@@ -103,26 +103,27 @@ fn image_only_pod_is_shown_after_probe() {
         "status": {"phase": "Running", "podIP": "10.0.0.7"},
     });
     let pod = serde_json::from_value::<Pod>(pod).unwrap();
-    assert!(is_loose_doubt(&pod) && !is_loose(&pod) && pod.matters());
-    let shown = |says_so| {
-        let loose = Loose { name: "den".into(), pods: vec![Arc::new(pod.clone().pruned())], claims: vec![], services: vec![], says_so };
-        observe_loose("alpha", &loose, "den", Timestamp::from_ms(0))
+    assert!(is_candidate_pod(&pod) && !is_zookeeper_pod(&pod) && pod.is_relevant());
+    let observe_pod = |is_confirmed| {
+        let loose =
+            Workload { name: "den".into(), pods: vec![Arc::new(pod.clone().pruned())], claims: vec![], services: vec![], is_confirmed };
+        observe_workload("alpha", &loose, "den", Timestamp::from_ms(0))
     };
-    assert_eq!(shown(false), None);
-    let evidence: Vec<String> = shown(true).unwrap().evidence.into_iter().map(|evidence| evidence.fact).collect();
+    assert_eq!(observe_pod(false), None);
+    let evidence: Vec<String> = observe_pod(true).unwrap().evidence.into_iter().map(|evidence| evidence.fact).collect();
     assert_eq!(evidence, ["answers srvr", "image registry.example/zookeeper:3.9"]);
 }
 
 #[test]
 fn recognition_finds_exactly_the_servers() {
-    let seen: Vec<(String, Vec<String>)> = files()
+    let actual: Vec<(String, Vec<String>)> = files()
         .iter()
         .map(|file| {
-            let found: BTreeSet<String> = objects(file).iter().filter_map(found).collect();
-            (file.file_stem().unwrap().to_string_lossy().into_owned(), found.into_iter().collect())
+            let names: BTreeSet<String> = objects(file).iter().filter_map(recognised_name).collect();
+            (file.file_stem().unwrap().to_string_lossy().into_owned(), names.into_iter().collect())
         })
         .collect();
-    let right: Vec<(String, Vec<String>)> =
-        RIGHT.iter().map(|(file, names)| ((*file).to_owned(), names.iter().map(|name| (*name).to_owned()).collect())).collect();
-    assert_eq!(seen, right);
+    let expected: Vec<(String, Vec<String>)> =
+        EXPECTED.iter().map(|(file, names)| ((*file).to_owned(), names.iter().map(|name| (*name).to_owned()).collect())).collect();
+    assert_eq!(actual, expected);
 }

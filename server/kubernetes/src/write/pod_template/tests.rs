@@ -1,24 +1,24 @@
-use menagerie_model::action::pod_template::{PodForm, TypedPod};
+use menagerie_model::action::pod_template::{PodFieldInput, PodForm};
 use serde_json::json;
 
 use super::*;
 
-fn object(home: PodHome) -> PodObject {
-    PodObject { home, name: "zk".into(), group: if home == PodHome::Stackable { "default".into() } else { String::new() } }
+fn object(source: PodTemplateSource) -> PodObject {
+    PodObject { source, name: "zk".into(), group: if source == PodTemplateSource::Stackable { "default".into() } else { String::new() } }
 }
 
 /// Returns the patch that this form input produces for `body`.
-fn patched(home: PodHome, body: &Value, typed: &[(PodKey, &str)]) -> Value {
-    let object = object(home);
-    let present = kept(&object, &body["spec"]);
-    let typed = typed.iter().map(|(key, value)| TypedPod { key: *key, value: (*value).to_owned() }).collect();
-    let form = PodForm { typed, review: "yes".into() };
-    patch::of(&object, body, &form.changes(home, &present, &[]).expect("the input is valid"))
+fn patch_for(source: PodTemplateSource, body: &Value, input: &[(PodKey, &str)]) -> Value {
+    let object = object(source);
+    let current = declared_values(&object, &body["spec"]);
+    let input = input.iter().map(|(key, value)| PodFieldInput { key: *key, value: (*value).to_owned() }).collect();
+    let form = PodForm { inputs: input, review: "yes".into() };
+    patch::build(&object, body, &form.changes(source, &current, &[]).expect("the input is valid"))
 }
 
-fn own() -> Value {
+fn managed_set() -> Value {
     let selector = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk"});
-    let away = |weight: u8, key: &str| json!({"weight": weight, "podAffinityTerm": {"topologyKey": key, "labelSelector": {"matchLabels": selector}}});
+    let term = |weight: u8, key: &str| json!({"weight": weight, "podAffinityTerm": {"topologyKey": key, "labelSelector": {"matchLabels": selector}}});
     json!({"spec": {
         "selector": {"matchLabels": selector},
         "updateStrategy": {"type": "OnDelete"},
@@ -26,7 +26,7 @@ fn own() -> Value {
             "metadata": {"labels": {"app.kubernetes.io/instance": "zk", "team": "a", "tier": "1"}},
             "spec": {
                 "affinity": {"podAntiAffinity": {"preferredDuringSchedulingIgnoredDuringExecution":
-                    [away(50, "topology.kubernetes.io/zone"), away(100, "kubernetes.io/hostname")]}},
+                    [term(50, "topology.kubernetes.io/zone"), term(100, "kubernetes.io/hostname")]}},
                 "tolerations": [{"key": "old", "operator": "Exists"}],
                 "containers": [
                     {"name": "agent", "resources": {"requests": {"cpu": "9"}}},
@@ -38,16 +38,16 @@ fn own() -> Value {
     }})
 }
 
-fn read_of(home: PodHome, body: &Value) -> Vec<(PodKey, String)> {
-    let object = object(home);
-    kept(&object, &body["spec"]).into_iter().collect()
+fn read_values(source: PodTemplateSource, body: &Value) -> Vec<(PodKey, String)> {
+    let object = object(source);
+    declared_values(&object, &body["spec"]).into_iter().collect()
 }
 
 #[test]
 fn read_skips_sidecars_and_reserved_labels() {
     let text = |value: &str| value.to_owned();
     assert_eq!(
-        read_of(PodHome::StatefulSet, &own()),
+        read_values(PodTemplateSource::StatefulSet, &managed_set()),
         [
             (PodKey::Cpu, text("250m")),
             (PodKey::Memory, text("512Mi")),
@@ -62,8 +62,8 @@ fn read_skips_sidecars_and_reserved_labels() {
 
 #[test]
 fn stateful_set_patch_contains_only_changes() {
-    let typed = [(PodKey::Cpu, "500m"), (PodKey::HeapMb, "300"), (PodKey::Labels, "team=b"), (PodKey::LogLevel, "DEBUG")];
-    let patch = patched(PodHome::StatefulSet, &own(), &typed);
+    let input = [(PodKey::Cpu, "500m"), (PodKey::HeapMb, "300"), (PodKey::Labels, "team=b"), (PodKey::LogLevel, "DEBUG")];
+    let patch = patch_for(PodTemplateSource::StatefulSet, &managed_set(), &input);
     assert_eq!(
         patch,
         json!({"spec": {
@@ -78,8 +78,8 @@ fn stateful_set_patch_contains_only_changes() {
             },
         }})
     );
-    let typed = [(PodKey::Tolerations, "dedicated=zk:NoSchedule\nspot:NoExecute for 60s"), (PodKey::AntiAffinity, "required_hostname")];
-    let spec = patched(PodHome::StatefulSet, &own(), &typed)["spec"]["template"]["spec"].clone();
+    let input = [(PodKey::Tolerations, "dedicated=zk:NoSchedule\nspot:NoExecute for 60s"), (PodKey::AntiAffinity, "required_hostname")];
+    let spec = patch_for(PodTemplateSource::StatefulSet, &managed_set(), &input)["spec"]["template"]["spec"].clone();
     assert_eq!(
         spec["tolerations"],
         json!([
@@ -90,9 +90,9 @@ fn stateful_set_patch_contains_only_changes() {
     let terms = &spec["affinity"]["podAntiAffinity"];
     assert_eq!(terms["preferredDuringSchedulingIgnoredDuringExecution"], Value::Null);
     let required = &terms["requiredDuringSchedulingIgnoredDuringExecution"][0];
-    assert_eq!(required["labelSelector"]["matchLabels"], own()["spec"]["selector"]["matchLabels"]);
+    assert_eq!(required["labelSelector"]["matchLabels"], managed_set()["spec"]["selector"]["matchLabels"]);
     assert_eq!(
-        patched(PodHome::StatefulSet, &own(), &[(PodKey::Tolerations, "")])["spec"]["template"]["spec"],
+        patch_for(PodTemplateSource::StatefulSet, &managed_set(), &[(PodKey::Tolerations, "")])["spec"]["template"]["spec"],
         json!({"tolerations": null})
     );
 }
@@ -104,12 +104,12 @@ fn pravega_patch_keeps_other_env_vars() {
         "env": [{"name": "TZ", "value": "UTC"}, {"name": "ZK_SERVER_HEAP", "value": "96"}],
         "resources": {"requests": {"cpu": "20m", "memory": "256Mi"}, "limits": {"memory": "512Mi"}},
     }}});
-    let read = read_of(PodHome::Pravega, &body);
-    assert!(read.contains(&(PodKey::Memory, "256Mi/512Mi".into())) && read.contains(&(PodKey::Labels, "team=a".into())), "{read:?}");
-    assert!(!read.iter().any(|(key, _)| matches!(key, PodKey::AntiAffinity | PodKey::LogLevel)), "{read:?}");
-    let typed = [(PodKey::Memory, "600Mi"), (PodKey::HeapMb, "128"), (PodKey::NodeSelector, "disk=ssd")];
+    let values = read_values(PodTemplateSource::Pravega, &body);
+    assert!(values.contains(&(PodKey::Memory, "256Mi/512Mi".into())) && values.contains(&(PodKey::Labels, "team=a".into())), "{values:?}");
+    assert!(!values.iter().any(|(key, _)| matches!(key, PodKey::AntiAffinity | PodKey::LogLevel)), "{values:?}");
+    let input = [(PodKey::Memory, "600Mi"), (PodKey::HeapMb, "128"), (PodKey::NodeSelector, "disk=ssd")];
     assert_eq!(
-        patched(PodHome::Pravega, &body, &typed),
+        patch_for(PodTemplateSource::Pravega, &body, &input),
         json!({"spec": {"pod": {
             "resources": {"requests": {"memory": "600Mi"}, "limits": {"memory": "600Mi"}},
             "env": [{"name": "TZ", "value": "UTC"}, {"name": "ZK_SERVER_HEAP", "value": "128"}],
@@ -124,9 +124,9 @@ fn opensaola_patch_clears_with_empty_lists() {
         "necessary": {"resource": {"zookeeper": {"requests": {"cpu": "1", "memory": "2Gi"}, "limits": {"cpu": "1", "memory": "2Gi"}}}},
         "parameters": {"pod": {"env": [{"name": "ZK_SERVER_HEAP", "value": "96"}], "tolerations": [{"operator": "Exists"}]}},
     }});
-    assert!(read_of(PodHome::OpenSaola, &body).contains(&(PodKey::Tolerations, "*".into())));
-    let typed = [(PodKey::Cpu, "500m"), (PodKey::Tolerations, ""), (PodKey::AntiAffinity, "off"), (PodKey::Annotations, "note=a b")];
-    let patch = patched(PodHome::OpenSaola, &body, &typed);
+    assert!(read_values(PodTemplateSource::OpenSaola, &body).contains(&(PodKey::Tolerations, "*".into())));
+    let input = [(PodKey::Cpu, "500m"), (PodKey::Tolerations, ""), (PodKey::AntiAffinity, "off"), (PodKey::Annotations, "note=a b")];
+    let patch = patch_for(PodTemplateSource::OpenSaola, &body, &input);
     let resources = &patch["spec"]["necessary"]["resource"]["zookeeper"];
     assert_eq!(resources, &json!({"requests": {"cpu": "500m"}, "limits": {"cpu": "1"}}));
     let pod = &patch["spec"]["parameters"]["pod"];
@@ -141,12 +141,12 @@ fn stackable_patch_targets_role_group() {
         "config": {"resources": {"cpu": {"min": "300m"}, "memory": {"limit": "512Mi"}}},
         "roleGroups": {"default": {"config": {"resources": {"memory": {"limit": "1Gi"}}}, "podOverrides": {"metadata": {"labels": {"team": "a"}}}}},
     }}});
-    let read = read_of(PodHome::Stackable, &body);
+    let values = read_values(PodTemplateSource::Stackable, &body);
     let text = |value: &str| value.to_owned();
-    assert_eq!(read, [(PodKey::Cpu, text("300m")), (PodKey::Memory, text("1Gi")), (PodKey::Labels, text("team=a"))]);
-    let typed = [(PodKey::Memory, "1.5Gi"), (PodKey::Labels, ""), (PodKey::Tolerations, "a"), (PodKey::NodeSelector, "disk=ssd")];
+    assert_eq!(values, [(PodKey::Cpu, text("300m")), (PodKey::Memory, text("1Gi")), (PodKey::Labels, text("team=a"))]);
+    let input = [(PodKey::Memory, "1.5Gi"), (PodKey::Labels, ""), (PodKey::Tolerations, "a"), (PodKey::NodeSelector, "disk=ssd")];
     assert_eq!(
-        patched(PodHome::Stackable, &body, &typed),
+        patch_for(PodTemplateSource::Stackable, &body, &input),
         json!({"spec": {"servers": {"roleGroups": {"default": {
             "config": {"resources": {"memory": {"limit": "1536Mi"}}, "affinity": {"nodeSelector": {"disk": "ssd"}}},
             "podOverrides": {"metadata": {"labels": {"team": null}}, "spec": {"tolerations": [{"operator": "Exists", "key": "a"}]}},
@@ -156,12 +156,12 @@ fn stackable_patch_targets_role_group() {
 
 #[test]
 fn foreign_anti_affinity_reads_as_other() {
-    let of = |name: &str| {
-        let mut body = own();
+    let anti_affinity_for = |name: &str| {
+        let mut body = managed_set();
         body["spec"]["template"]["spec"]["affinity"]["podAntiAffinity"] = json!({"requiredDuringSchedulingIgnoredDuringExecution":
             [{"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": name}}}]});
-        read_of(PodHome::StatefulSet, &body).into_iter().find(|(key, _)| *key == PodKey::AntiAffinity).map(|(_, value)| value)
+        read_values(PodTemplateSource::StatefulSet, &body).into_iter().find(|(key, _)| *key == PodKey::AntiAffinity).map(|(_, value)| value)
     };
-    assert_eq!(of("zk").as_deref(), Some("required_hostname"));
-    assert_eq!(of("kafka").as_deref(), Some("other"));
+    assert_eq!(anti_affinity_for("zk").as_deref(), Some("required_hostname"));
+    assert_eq!(anti_affinity_for("kafka").as_deref(), Some("other"));
 }

@@ -8,37 +8,37 @@ fn change(key: SettingKey, after: Option<&str>) -> SettingChange {
 fn patch_contains_only_changes() {
     let changes = [change(SettingKey::SyncLimit, Some("5")), change(SettingKey::PurgeInterval, None)];
     let pravega = json!({"spec": {"config": {"syncLimit": 5, "autoPurgePurgeInterval": 1}}});
-    assert_eq!(patch(SettingsHome::Pravega, "", &changes), pravega);
+    assert_eq!(build_patch(SettingsSource::Pravega, "", &changes), pravega);
     let platform = json!({"spec": {"parameters": {"config": {"syncLimit": 5, "autoPurgePurgeInterval": 48}}}});
-    assert_eq!(patch(SettingsHome::OpenSaola, "", &changes), platform);
-    let own = patch(SettingsHome::ConfigMap, "a=b\nsyncLimit=2\nautopurge.purgeInterval=1\n", &changes);
-    assert_eq!(own, json!({"data": {"zoo.cfg": "a=b\nsyncLimit=5\n"}}));
+    assert_eq!(build_patch(SettingsSource::OpenSaola, "", &changes), platform);
+    let config_map = build_patch(SettingsSource::ConfigMap, "a=b\nsyncLimit=2\nautopurge.purgeInterval=1\n", &changes);
+    assert_eq!(config_map, json!({"data": {"zoo.cfg": "a=b\nsyncLimit=5\n"}}));
 }
 
 #[test]
 fn opensaola_values_round_trip_with_schema_types() {
     let changes = [change(SettingKey::SkipAcl, Some("no")), change(SettingKey::ListenOnAllIps, Some("true"))];
-    let written = patch(SettingsHome::OpenSaola, "", &changes);
+    let written = build_patch(SettingsSource::OpenSaola, "", &changes);
     assert_eq!(written, json!({"spec": {"parameters": {"config": {"skipACL": "no", "quorumListenOnAllIPs": true}}}}));
-    let read = fields(SettingsHome::OpenSaola, &written);
-    assert!(changes.iter().all(|change| change.is_in(&read, SettingsHome::OpenSaola)), "{read:?}");
+    let values = parse_fields(SettingsSource::OpenSaola, &written);
+    assert!(changes.iter().all(|change| change.is_applied(&values, SettingsSource::OpenSaola)), "{values:?}");
 }
 
 #[test]
 fn numbers_parse_from_numbers_and_strings() {
     let object = json!({"spec": {"config": {"syncLimit": 5, "tickTime": "2000", "autoPurgeSnapRetainCount": 3, "snapSizeLimitInKb": 9}}});
-    let values = fields(SettingsHome::Pravega, &object);
+    let values = parse_fields(SettingsSource::Pravega, &object);
     let pairs: Vec<(&str, &str)> = values.iter().map(|(key, value)| (key.key(), value.as_str())).collect();
     assert_eq!(pairs, [("tickTime", "2000"), ("syncLimit", "5"), ("autopurge.snapRetainCount", "3")]);
-    assert!(fields(SettingsHome::OpenSaola, &object).is_empty());
+    assert!(parse_fields(SettingsSource::OpenSaola, &object).is_empty());
 }
 
 #[test]
 fn snapshots_are_open_unless_both_commands_are_off() {
-    assert!(!are_copies_open(include_str!("../../bundle/zoo.cfg")), "the bundled zoo.cfg");
-    assert!(!are_copies_open("admin.snapshot.enabled = false\nadmin.restore.enabled=no"));
+    assert!(!are_snapshots_open(include_str!("../../bundle/zoo.cfg")), "the bundled zoo.cfg");
+    assert!(!are_snapshots_open("admin.snapshot.enabled = false\nadmin.restore.enabled=no"));
     for open in ["tickTime=2000", "admin.snapshot.enabled=false", "#admin.snapshot.enabled=false\nadmin.restore.enabled=false"] {
-        assert!(are_copies_open(open), "{open}");
+        assert!(are_snapshots_open(open), "{open}");
     }
 }
 

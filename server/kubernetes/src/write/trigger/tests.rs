@@ -1,7 +1,7 @@
 use super::*;
 
-fn order() -> RestartOrder {
-    RestartOrder { id: "0199c0de-0000-7000-8000-000000000001".into(), at: Timestamp::from_ms(1_795_442_537_000) }
+fn order() -> RestartRequest {
+    RestartRequest { id: "0199c0de-0000-7000-8000-000000000001".into(), at: Timestamp::from_ms(1_795_442_537_000) }
 }
 
 fn object(value: Value) -> DynamicObject {
@@ -18,43 +18,46 @@ fn action() -> RestartTrigger {
 
 #[test]
 fn flag_and_operation_annotation_share_one_patch() {
-    let patch = written(&flag(), &order());
+    let patch = trigger_patch(&flag(), &order());
     assert_eq!(patch, json!({"metadata": {"annotations": {"menagerie.dev/restart": order().id}}, "spec": {"triggerRollingRestart": true}}));
 }
 
 #[test]
 fn parameter_trigger_sets_only_a_pod_annotation() {
     // A `triggerRollingRestart` parameter would persist and restart all members on every later change.
-    let patch = written(&RestartTrigger::Parameter { middleware: "zk".into() }, &order());
+    let patch = trigger_patch(&RestartTrigger::Parameter { middleware: "zk".into() }, &order());
     assert_eq!(patch, json!({"spec": {"parameters": {"pod": {"annotations": {"menagerie.dev/restart": order().id}}}}}));
 }
 
 #[test]
 fn undo_removes_only_this_operations_pending_trigger() {
-    let ours = json!({"metadata": {"annotations": {"menagerie.dev/restart": order().id}}, "spec": {"triggerRollingRestart": true}});
-    assert_eq!(undone(&flag(), &order(), &object(ours.clone())).unwrap().1, ["spec.triggerRollingRestart"]);
-    let mut theirs = ours.clone();
-    theirs["metadata"]["annotations"]["menagerie.dev/restart"] = json!("another");
-    assert_eq!(undone(&flag(), &order(), &object(theirs)), None);
-    let mut taken = ours;
-    taken["spec"] = json!({});
-    assert_eq!(undone(&flag(), &order(), &object(taken)), None, "the operator has consumed the flag");
+    let pending = json!({"metadata": {"annotations": {"menagerie.dev/restart": order().id}}, "spec": {"triggerRollingRestart": true}});
+    assert_eq!(withdrawal_patch(&flag(), &order(), &object(pending.clone())).unwrap().1, ["spec.triggerRollingRestart"]);
+    let mut foreign = pending.clone();
+    foreign["metadata"]["annotations"]["menagerie.dev/restart"] = json!("another");
+    assert_eq!(withdrawal_patch(&flag(), &order(), &object(foreign)), None);
+    let mut consumed = pending;
+    consumed["spec"] = json!({});
+    assert_eq!(withdrawal_patch(&flag(), &order(), &object(consumed)), None, "the operator has consumed the flag");
 
     let marked = json!({"metadata": {"annotations": {LOCK: GRACEFUL, STEP: "0", "other": "stays"}}});
-    let (patch, removed) = undone(&action(), &order(), &object(marked)).unwrap();
+    let (patch, removed) = withdrawal_patch(&action(), &order(), &object(marked)).unwrap();
     assert_eq!((patch, removed), (json!({"metadata": {"annotations": {LOCK: null, STEP: null}}}), vec![LOCK, STEP]));
     let locked_for_something_else = json!({"metadata": {"annotations": {LOCK: "backup"}}});
-    assert_eq!(undone(&action(), &order(), &object(locked_for_something_else)), None);
+    assert_eq!(withdrawal_patch(&action(), &order(), &object(locked_for_something_else)), None);
 }
 
 #[test]
 fn action_outcome_comes_from_step_condition_not_state() {
-    let of = |file: &str| -> Option<String> {
+    let refusal = |file: &str| -> Option<String> {
         let object: DynamicObject = serde_saphyr::from_str(file).unwrap();
-        refused(&object.data["status"])
+        action_error(&object.data["status"])
     };
-    assert_eq!(of(include_str!("../../fixtures/opensaola/action_done.yaml")), None);
-    assert_eq!(of(include_str!("../../fixtures/opensaola/action_failed.yaml")).unwrap(), "command failed: exit status 1; outputBytes=87");
+    assert_eq!(refusal(include_str!("../../fixtures/opensaola/action_done.yaml")), None);
+    assert_eq!(
+        refusal(include_str!("../../fixtures/opensaola/action_failed.yaml")).unwrap(),
+        "command failed: exit status 1; outputBytes=87"
+    );
 }
 
 #[test]
@@ -62,5 +65,5 @@ fn action_has_operation_id_and_only_platform_labels() {
     assert_eq!(action_name("zk", &order()), "zk-restart-0199c0de-0000-7000-8000-000000000001");
     let labels = [("middleware.cn/component", "ZooKeeper"), ("team", "orders")].map(|(key, value)| (key.to_owned(), value.to_owned()));
     let meta = kube::core::ObjectMeta { labels: Some(labels.into()), ..Default::default() };
-    assert_eq!(seen(meta, false).labels, json!({"middleware.cn/component": "ZooKeeper"}));
+    assert_eq!(live_trigger(meta, false).labels, json!({"middleware.cn/component": "ZooKeeper"}));
 }

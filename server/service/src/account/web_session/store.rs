@@ -9,15 +9,15 @@ use tower_sessions::{
 };
 use tracing::warn;
 
-use super::{WebSessions, backend, encode, key_of, memory::Known};
+use super::{WebSessions, backend_error, cache::Lookup, encode, storage_key};
 
 #[async_trait]
 impl SessionStore for WebSessions {
     async fn create(&self, record: &mut Record) -> SessionResult<()> {
         loop {
-            let row = self.row(record)?;
-            if self.store.create_session(&row).await.map_err(backend)? {
-                self.memory.keep(row, self.clock.now()).await;
+            let row = self.new_row(record)?;
+            if self.store.create_session(&row).await.map_err(backend_error)? {
+                self.cache.insert(row, self.clock.now()).await;
                 return Ok(());
             }
             record.id = Id::default();
@@ -26,17 +26,17 @@ impl SessionStore for WebSessions {
 
     /// Skips the write if the data is unchanged, because the session layer saves again after a handler has saved.
     async fn save(&self, record: &Record) -> SessionResult<()> {
-        let (key, data) = (key_of(&record.id), encode(record)?);
-        if matches!(self.memory.find(&key, self.clock.now()).await, Known::Fresh(row) if row.data == data) {
+        let (key, data) = (storage_key(&record.id), encode(record)?);
+        if matches!(self.cache.find(&key, self.clock.now()).await, Lookup::Fresh(row) if row.data == data) {
             return Ok(());
         }
-        self.store.save_session(&key, &data).await.map_err(backend)?;
-        self.memory.forget(&key).await;
+        self.store.save_session(&key, &data).await.map_err(backend_error)?;
+        self.cache.invalidate(&key).await;
         Ok(())
     }
 
     async fn load(&self, id: &Id) -> SessionResult<Option<Record>> {
-        let key = key_of(id);
+        let key = storage_key(id);
         let Some(row) = self.find(key).await? else { return Ok(None) };
         let Ok(data) = rmp_serde::from_slice(&row.data) else {
             // The parser's message could quote the session's data.
@@ -49,10 +49,10 @@ impl SessionStore for WebSessions {
 
     /// Ends a session on this replica immediately. If Postgres is unavailable, the row is deleted once it is back.
     async fn delete(&self, id: &Id) -> SessionResult<()> {
-        let key = key_of(id);
-        self.memory.leave(key).await;
+        let key = storage_key(id);
+        self.cache.mark_signed_out(key).await;
         match self.store.delete_session(&key).await {
-            Ok(()) => self.memory.gone(&key),
+            Ok(()) => self.cache.mark_deleted(&key),
             Err(error) => warn!("ended a session in memory only: {}", Error::from(error).chain()),
         }
         Ok(())

@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
@@ -14,15 +14,15 @@ use menagerie_model::{
 use sha2::{Digest, Sha256};
 use tokio::time::Instant;
 
-use super::super::file::{Records, unreadable};
+use super::super::file::{RecordReader, unreadable};
 use crate::{
     Services,
-    znode::{Record, RestoreTarget, is_of_clients, substitute_hidden_digests},
+    znode::{Record, RestoreTarget, is_client_znode, substitute_hidden_digests},
 };
 
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
 /// The maximum number of parents listed as having a lagging sequence counter.
-const NAMED: usize = 20;
+const MAX_LISTED_PARENTS: usize = 20;
 /// Schemes that every server knows.
 const BUILT_IN_SCHEMES: [&str; 3] = ["world", "digest", "ip"];
 const MAX_CHECKED_SCHEMES: usize = 16;
@@ -32,7 +32,7 @@ const MAX_CHECKED_SCHEMES: usize = 16;
 /// `attempts` are the failed restores that this one continues, newest first.
 pub(crate) async fn run(
     services: &Arc<Services>,
-    cx: &OpContext,
+    cx: &RequestContext,
     name: &EnsembleName,
     reason: &str,
     substitute: &[Acl],
@@ -42,7 +42,7 @@ pub(crate) async fn run(
     let into = restore.into.clone();
     let mut target = RestoreTarget::open(services, cx, &into, reason).await?;
     let mut passes = Passes { services, name, substitute, restore, reported_at: Instant::now() };
-    let Checked { znodes, needs_login } = passes.check(&mut target).await?;
+    let CheckResult { znodes, needs_login } = passes.check(&mut target).await?;
     let has_counters = passes.restore.gaps.has_counters;
 
     passes.restore.target_uid = Some(services.status_of(&into)?.uid.clone());
@@ -86,7 +86,7 @@ struct Passes<'a> {
     reported_at: Instant,
 }
 
-struct Checked {
+struct CheckResult {
     znodes: u64,
     /// Whether the target got a login of its own.
     needs_login: bool,
@@ -94,31 +94,31 @@ struct Checked {
 
 impl Passes<'_> {
     /// Finds what would stop the restore halfway, before anything is written.
-    async fn check(&mut self, target: &mut RestoreTarget<'_>) -> Result<Checked> {
-        let mut survey = Survey::default();
+    async fn check(&mut self, target: &mut RestoreTarget<'_>) -> Result<CheckResult> {
+        let mut requirements = Requirements::default();
         let mut file = self.open().await?;
         while let Some(mut records) = self.next_as_stored(&mut file).await? {
             let roots = records.iter().take_while(|record| is_root(record)).count();
             self.restore.gaps.substituted += substitute_hidden_digests(&mut records[roots..], self.substitute)?;
             for record in records {
-                survey.add(record, target)?;
+                requirements.add(record, target)?;
             }
         }
         // The root has a counter as soon as it has had a child.
-        let has_counters = survey.has_counters || survey.znodes <= 1;
+        let has_counters = requirements.has_counters || requirements.znodes <= 1;
         self.restore.gaps.has_counters = has_counters;
-        self.restore.has_ledgers = survey.has_ledgers;
-        if let Some(largest) = survey.largest {
+        self.restore.has_ledgers = requirements.has_ledgers;
+        if let Some(largest) = requirements.largest {
             target.check_size(largest).await?;
         }
-        for (path, entry) in survey.schemes.values() {
+        for (path, entry) in requirements.schemes.values() {
             target.check_scheme(path, entry).await?;
         }
-        let needs_login = if has_counters { survey.needs_login } else { survey.needs_login_without_counters };
+        let needs_login = if has_counters { requirements.needs_login } else { requirements.needs_login_without_counters };
         if needs_login {
-            target.log_in(hex::encode(survey.digest.finalize()).into());
+            target.log_in(hex::encode(requirements.digest.finalize()).into());
         }
-        Ok(Checked { znodes: survey.znodes, needs_login })
+        Ok(CheckResult { znodes: requirements.znodes, needs_login })
     }
 
     async fn create(&mut self, target: &mut RestoreTarget<'_>) -> Result<()> {
@@ -133,7 +133,7 @@ impl Passes<'_> {
         let mut file = self.open().await?;
         while let Some(records) = self.next(&mut file).await? {
             self.advance_counters(target, &records).await?;
-            let same = target.count_same(&records).await?;
+            let same = target.count_matching(&records).await?;
             self.restore.same += same;
             self.restore.different += records.len() as u64 - same;
         }
@@ -145,7 +145,7 @@ impl Passes<'_> {
             if !target.advance_counter(record).await? {
                 let gaps = &mut self.restore.gaps;
                 gaps.counters_behind += 1;
-                if gaps.parents_behind.len() < NAMED {
+                if gaps.parents_behind.len() < MAX_LISTED_PARENTS {
                     gaps.parents_behind.push(record.path.clone());
                 }
             }
@@ -154,22 +154,22 @@ impl Passes<'_> {
         Ok(())
     }
 
-    async fn open(&self) -> Result<Records> {
-        Ok(Records::of(self.services.backup_content(self.name, self.restore.backup_at).await?))
+    async fn open(&self) -> Result<RecordReader> {
+        Ok(RecordReader::new(self.services.backup_content(self.name, self.restore.backup_at).await?))
     }
 
     /// Returns the next records as they are to be restored.
-    async fn next(&mut self, file: &mut Records) -> Result<Option<Vec<Record>>> {
+    async fn next(&mut self, file: &mut RecordReader) -> Result<Option<Vec<Record>>> {
         let mut records = self.next_as_stored(file).await?;
         substitute_hidden_digests(records.as_deref_mut().unwrap_or_default(), self.substitute)?;
         Ok(records)
     }
 
     /// Returns the next records without an operator's znodes, which are specific to one ensemble.
-    async fn next_as_stored(&mut self, file: &mut Records) -> Result<Option<Vec<Record>>> {
+    async fn next_as_stored(&mut self, file: &mut RecordReader) -> Result<Option<Vec<Record>>> {
         self.report_progress().await?;
         let Some(mut records) = file.next().await.map_err(unreadable)? else { return Ok(None) };
-        records.retain(|record| is_of_clients(&record.path));
+        records.retain(|record| is_client_znode(&record.path));
         Ok(Some(records))
     }
 
@@ -179,7 +179,7 @@ impl Passes<'_> {
 
     async fn save_progress(&mut self) -> Result<()> {
         self.restore.at = self.services.clock.now();
-        self.services.store.note_restore(self.name, self.restore).await?;
+        self.services.store.save_restore(self.name, self.restore).await?;
         self.reported_at = Instant::now();
         Ok(())
     }
@@ -187,7 +187,7 @@ impl Passes<'_> {
 
 /// The requirements that a backup file places on its target.
 #[derive(Default)]
-struct Survey {
+struct Requirements {
     znodes: u64,
     largest: Option<Record>,
     /// An entry of each scheme that needs an authentication provider, with its znode.
@@ -200,7 +200,7 @@ struct Survey {
     digest: Sha256,
 }
 
-impl Survey {
+impl Requirements {
     fn add(&mut self, record: Record, target: &RestoreTarget<'_>) -> Result<()> {
         self.znodes += 1;
         self.has_counters |= record.sequence > 0;

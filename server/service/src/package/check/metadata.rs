@@ -1,16 +1,16 @@
 //! Validates a package's `metadata.yaml`. Its name and version become Kubernetes names and labels, so both have a strict format.
 
-use menagerie_model::package::{PackageFault, PackageWrong};
+use menagerie_model::package::{PackageError, PackageErrorKind};
 use serde_json::Value;
 
-use super::document;
+use super::parse_yaml;
 use crate::package::archive::Files;
 
 const FILE: &str = "metadata.yaml";
 /// The only component that Menagerie publishes.
 const COMPONENT: &str = "ZooKeeper";
 /// A label holds 63 characters, and the rest of the Secret's name needs some of them.
-const VERSION: usize = 40;
+const MAX_VERSION_LEN: usize = 40;
 
 pub struct Metadata {
     pub component: String,
@@ -19,18 +19,18 @@ pub struct Metadata {
 }
 
 /// Parses the metadata, and appends every problem to `errors`.
-pub fn read(files: &Files, faults: &mut Vec<PackageFault>) -> Option<Metadata> {
-    let value = match document(FILE, files.get(FILE)?) {
+pub fn read(files: &Files, errors: &mut Vec<PackageError>) -> Option<Metadata> {
+    let value = match parse_yaml(FILE, files.get(FILE)?) {
         Ok((_, value)) => value,
-        Err(fault) => {
-            faults.push(fault);
+        Err(error) => {
+            errors.push(error);
             return None;
         }
     };
-    let mut field = |name: &str, takes: &str, fits: fn(&str) -> bool| {
-        let found = value[name].as_str().filter(|text| fits(text)).map(str::to_owned);
+    let mut field = |name: &str, example: &str, is_valid: fn(&str) -> bool| {
+        let found = value[name].as_str().filter(|text| is_valid(text)).map(str::to_owned);
         if found.is_none() {
-            faults.push(PackageFault { file: FILE.into(), wrong: PackageWrong::Field { field: name.into(), takes: takes.into() } });
+            errors.push(PackageError { file: FILE.into(), kind: PackageErrorKind::Field { field: name.into(), expected: example.into() } });
         }
         found
     };
@@ -38,12 +38,12 @@ pub fn read(files: &Files, faults: &mut Vec<PackageFault>) -> Option<Metadata> {
     let version = field("version", "1.3.1-1.0.0", is_version);
     field("type", "mq", is_word);
     if let Some(other) = component.as_ref().filter(|name| *name != COMPONENT) {
-        faults.push(PackageFault { file: FILE.into(), wrong: PackageWrong::OtherComponent { component: other.clone() } });
+        errors.push(PackageError { file: FILE.into(), kind: PackageErrorKind::OtherComponent { component: other.clone() } });
         return None;
     }
     let app_versions = app_versions(&value).unwrap_or_else(|| {
-        let wrong = PackageWrong::Field { field: "app.version".into(), takes: "[\"3.7.2\"]".into() };
-        faults.push(PackageFault { file: FILE.into(), wrong });
+        let problem = PackageErrorKind::Field { field: "app.version".into(), expected: "[\"3.7.2\"]".into() };
+        errors.push(PackageError { file: FILE.into(), kind: problem });
         Vec::new()
     });
     Some(Metadata { component: component?, version: version?, app_versions })
@@ -54,7 +54,7 @@ fn is_version(text: &str) -> bool {
     let (numbers, rest) = text.split_once('-').map_or((text, None), |(numbers, rest)| (numbers, Some(rest)));
     let number = |part: &str| !part.is_empty() && part.len() <= 9 && part.chars().all(|c| c.is_ascii_digit());
     let word = |part: &str| !part.is_empty() && part.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit());
-    text.len() <= VERSION
+    text.len() <= MAX_VERSION_LEN
         && numbers.contains('.')
         && numbers.split('.').all(number)
         && rest.is_none_or(|rest| rest.split(['.', '-']).all(word))

@@ -3,26 +3,22 @@
 mod compare;
 
 pub use compare::compare;
-use menagerie_model::package::{PackageFault, PackageWrong, TemplateFault};
+use menagerie_model::package::{PackageError, PackageErrorKind, TemplateError};
 use serde_json::Value;
 
-use super::document;
+use super::parse_yaml;
 use crate::package::{archive::Files, template};
 
 pub const BASELINE: &str = "MiddlewareBaseline";
 const OPERATOR: &str = "MiddlewareOperatorBaseline";
 const ACTION: &str = "MiddlewareActionBaseline";
 const CONFIGURATION: &str = "MiddlewareConfiguration";
-const DEFINITION: &str = "CustomResourceDefinition";
+const CRD: &str = "CustomResourceDefinition";
 /// The kinds allowed in each folder.
-const FOLDERS: [(&str, &[&str]); 4] = [
-    ("baselines", &[BASELINE, OPERATOR]),
-    ("actions", &[ACTION]),
-    ("configurations", &[CONFIGURATION]),
-    ("crds", &[CONFIGURATION, DEFINITION]),
-];
+const FOLDERS: [(&str, &[&str]); 4] =
+    [("baselines", &[BASELINE, OPERATOR]), ("actions", &[ACTION]), ("configurations", &[CONFIGURATION]), ("crds", &[CONFIGURATION, CRD])];
 /// Kubernetes' limit for object names.
-const NAME: usize = 253;
+const MAX_NAME_LEN: usize = 253;
 
 /// An object with the file that contains it.
 pub struct Object {
@@ -38,80 +34,82 @@ impl Object {
         format!("{} {}", self.kind, self.name)
     }
 
-    pub fn is_definition(&self) -> bool {
-        self.kind == DEFINITION
+    pub fn is_crd(&self) -> bool {
+        self.kind == CRD
     }
 
     /// Returns the name of the CRD that this object is, or that its template creates.
-    pub fn definition(&self) -> Option<String> {
-        let made = || serde_saphyr::from_str::<Value>(self.value["spec"]["template"].as_str()?).ok();
-        let value = if self.is_definition() { self.value.clone() } else { made()? };
-        (value["kind"] == DEFINITION).then(|| value["metadata"]["name"].as_str().unwrap_or_default().to_owned())
+    pub fn crd_name(&self) -> Option<String> {
+        let templated = || serde_saphyr::from_str::<Value>(self.value["spec"]["template"].as_str()?).ok();
+        let value = if self.is_crd() { self.value.clone() } else { templated()? };
+        (value["kind"] == CRD).then(|| value["metadata"]["name"].as_str().unwrap_or_default().to_owned())
     }
 
-    fn wrong(&self, wrong: PackageWrong) -> PackageFault {
-        PackageFault { file: self.file.clone(), wrong }
+    fn error(&self, problem: PackageErrorKind) -> PackageError {
+        PackageError { file: self.file.clone(), kind: problem }
     }
 }
 
 /// Returns the objects that parse, and appends every problem to `errors`.
-pub fn read(files: &Files, faults: &mut Vec<PackageFault>) -> Vec<Object> {
+pub fn read(files: &Files, errors: &mut Vec<PackageError>) -> Vec<Object> {
     let mut objects = Vec::new();
     for (path, bytes) in files {
         let folder = FOLDERS.iter().find(|(folder, _)| path.split_once('/').is_some_and(|(first, _)| first == *folder));
         match folder {
-            Some((_, kinds)) => match object(path, bytes, kinds) {
+            Some((_, kinds)) => match parse_object(path, bytes, kinds) {
                 Ok(object) => {
-                    faults.extend(broken(&object.value).map(|fault| object.wrong(PackageWrong::Template { fault })));
+                    errors.extend(find_template_error(&object.value).map(|error| object.error(PackageErrorKind::Template { error })));
                     objects.push(object);
                 }
-                Err(fault) => faults.push(fault),
+                Err(error) => errors.push(error),
             },
             // OpenSaola searches every file for objects, by the text `kind: …` alone.
-            None => faults.extend(stray(bytes).map(|found| PackageFault {
+            None => errors.extend(find_stray_kind(bytes).map(|found| PackageError {
                 file: path.clone(),
-                wrong: PackageWrong::Kind { found: found.into(), wanted: String::new() },
+                kind: PackageErrorKind::Kind { found: found.into(), expected: String::new() },
             })),
         }
     }
     objects
 }
 
-fn object(path: &str, bytes: &[u8], kinds: &[&str]) -> Result<Object, PackageFault> {
-    let at = |wrong| PackageFault { file: path.to_owned(), wrong };
-    let (text, value) = document(path, bytes)?;
+fn parse_object(path: &str, bytes: &[u8], kinds: &[&str]) -> Result<Object, PackageError> {
+    let file_error = |problem| PackageError { file: path.to_owned(), kind: problem };
+    let (text, value) = parse_yaml(path, bytes)?;
     let kind = value["kind"].as_str().unwrap_or_default().to_owned();
     if !kinds.contains(&kind.as_str()) {
-        return Err(at(PackageWrong::Kind { found: kind, wanted: kinds.join(", ") }));
+        return Err(file_error(PackageErrorKind::Kind { found: kind, expected: kinds.join(", ") }));
     }
-    if kind != DEFINITION && !text.contains(&plain(&kind)) {
-        return Err(at(PackageWrong::KindNotPlain { text: plain(&kind) }));
+    if kind != CRD && !text.contains(&kind_line(&kind)) {
+        return Err(file_error(PackageErrorKind::KindNotPlain { text: kind_line(&kind) }));
     }
     let name = value["metadata"]["name"].as_str().unwrap_or_default().to_owned();
     let allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "-.".contains(c);
-    let is_name =
-        (1..=NAME).contains(&name.len()) && name.chars().all(allowed) && !name.starts_with(['-', '.']) && !name.ends_with(['-', '.']);
+    let is_name = (1..=MAX_NAME_LEN).contains(&name.len())
+        && name.chars().all(allowed)
+        && !name.starts_with(['-', '.'])
+        && !name.ends_with(['-', '.']);
     if !is_name {
-        return Err(at(PackageWrong::Name { found: name.chars().take(60).collect() }));
+        return Err(file_error(PackageErrorKind::Name { found: name.chars().take(60).collect() }));
     }
     Ok(Object { file: path.to_owned(), kind, name, value })
 }
 
-fn plain(kind: &str) -> String {
+fn kind_line(kind: &str) -> String {
     format!("kind: {kind}")
 }
 
-fn stray(bytes: &[u8]) -> Option<&'static str> {
+fn find_stray_kind(bytes: &[u8]) -> Option<&'static str> {
     let text = String::from_utf8_lossy(bytes);
-    [BASELINE, OPERATOR, ACTION, CONFIGURATION].into_iter().find(|kind| text.contains(&plain(kind)))
+    [BASELINE, OPERATOR, ACTION, CONFIGURATION].into_iter().find(|kind| text.contains(&kind_line(kind)))
 }
 
 /// Returns the first template syntax error anywhere in a value.
-fn broken(value: &Value) -> Option<TemplateFault> {
+fn find_template_error(value: &Value) -> Option<TemplateError> {
     match value {
-        Value::String(text) => template::fault(text),
-        Value::Array(values) => values.iter().find_map(broken),
-        Value::Object(fields) => fields.values().find_map(broken),
+        Value::String(text) => template::find_error(text),
+        Value::Array(values) => values.iter().find_map(find_template_error),
+        Value::Object(fields) => fields.values().find_map(find_template_error),
         _ => None,
     }
 }

@@ -8,10 +8,10 @@ use menagerie_model::znode::{
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{Created, ReadError, Told, Write, quota},
+    znodes::{Created, ReadError, StatResult, Write, quota},
 };
 
-use super::{super::answers_within, Trouble};
+use super::{super::join_within_bytes, ZnodeAccessError};
 
 /// No undo is stored for a change with more writes than this, or more than `MAX_BYTES`.
 pub const MAX_WRITES: usize = 5_000;
@@ -32,7 +32,7 @@ enum Step {
 
 impl Inverse {
     /// Omits the write with this index, because it wasn't applied.
-    pub fn forget(&mut self, index: usize) {
+    pub fn skip(&mut self, index: usize) {
         if let Some(step) = self.0.get_mut(index) {
             *step = Step::Nothing;
         }
@@ -59,18 +59,19 @@ impl Inverse {
 }
 
 /// Reads the state needed to undo these writes, or returns why no undo can be stored. Checks sizes before reading any data.
-pub(crate) async fn of(session: &Session, writes: &[Write]) -> Result<Result<Inverse, NoUndo>, Trouble> {
+pub(crate) async fn build(session: &Session, writes: &[Write]) -> Result<Result<Inverse, NoUndo>, ZnodeAccessError> {
     if writes.len() > MAX_WRITES {
         return Ok(Err(NoUndo::TooLarge));
     }
     let overwritten = writes.iter().filter(|write| matches!(write, Write::Set { .. } | Write::Delete { .. }));
     let overwritten: Vec<ZnodePath> = overwritten.map(|write| write.path().clone()).collect();
-    let size = |told: Told| if let Told::Stat(stat) = told { stat.data_length.unsigned_abs() as usize } else { 0 };
+    let size = |result: StatResult| if let StatResult::Stat(stat) = result { stat.data_length.unsigned_abs() as usize } else { 0 };
     if session.stats(&overwritten).await?.into_iter().map(size).sum::<usize>() > MAX_BYTES {
         return Ok(Err(NoUndo::TooLarge));
     }
     let step_bytes = |step: &Step| if let Step::Write(write) = step { write.bytes() } else { 0 };
-    let steps = match answers_within(writes.iter().map(|write| step_unless_gone(session, write)).collect(), MAX_BYTES, step_bytes).await {
+    let steps = match join_within_bytes(writes.iter().map(|write| step_unless_gone(session, write)).collect(), MAX_BYTES, step_bytes).await
+    {
         Err(ReadError::NoAuth) => return Ok(Err(NoUndo::Unreadable)),
         steps => steps?,
     };
@@ -85,24 +86,24 @@ pub(crate) async fn of(session: &Session, writes: &[Write]) -> Result<Result<Inv
 }
 
 async fn step_unless_gone(session: &Session, write: &Write) -> Result<Step, ReadError> {
-    match step(session, write).await {
+    match undo_step(session, write).await {
         Err(ReadError::NoNode) if matches!(write, Write::Delete { .. }) => Ok(Step::Nothing),
         step => step,
     }
 }
 
-async fn step(session: &Session, write: &Write) -> Result<Step, ReadError> {
+async fn undo_step(session: &Session, write: &Write) -> Result<Step, ReadError> {
     let path = write.path().clone();
     let undo = match write {
         // Keep the parents of a quota record, because other quotas may be under them by now.
-        Write::Create { .. } if quota::owner(&path).is_some() && !quota::is_record(&path) => return Ok(Step::KeepCreated),
+        Write::Create { .. } if quota::target_path(&path).is_some() && !quota::is_record(&path) => return Ok(Step::KeepCreated),
         Write::Create { .. } => return Ok(Step::DeleteCreated),
         Write::Set { version, .. } => {
             let (data, stat) = session.data_and_stat(&path).await?;
             Write::Set { path, data, version: version.wrapping_add(1), czxid: Some(stat.czxid) }
         }
         Write::Acl { version, czxid, .. } => {
-            Write::Acl { acl: whole_acl(session, &path).await?.into(), path, version: version.wrapping_add(1), czxid: *czxid }
+            Write::Acl { acl: read_unmasked_acl(session, &path).await?.into(), path, version: version.wrapping_add(1), czxid: *czxid }
         }
         Write::Delete { .. } => {
             let (data, stat) = session.data_and_stat(&path).await?;
@@ -110,12 +111,12 @@ async fn step(session: &Session, write: &Write) -> Result<Step, ReadError> {
                 return Ok(Step::Nothing);
             }
             Write::Create {
-                acl: whole_acl(session, &path).await?,
+                acl: read_unmasked_acl(session, &path).await?,
                 path,
                 data,
                 mode: ZnodeMode::Persistent,
                 ttl_s: None,
-                sequence: Some(stat.sequence()).filter(|next| *next > 0),
+                sequence: Some(stat.next_sequence()).filter(|next| *next > 0),
             }
         }
     };
@@ -123,7 +124,7 @@ async fn step(session: &Session, write: &Write) -> Result<Step, ReadError> {
 }
 
 /// Reads an ACL, treating hidden digests as a denial.
-async fn whole_acl(session: &Session, path: &ZnodePath) -> Result<Vec<Acl>, ReadError> {
+async fn read_unmasked_acl(session: &Session, path: &ZnodePath) -> Result<Vec<Acl>, ReadError> {
     let acl = session.acl(path).await?;
     if acl.iter().any(Acl::is_masked) { Err(ReadError::NoAuth) } else { Ok(acl) }
 }

@@ -1,150 +1,153 @@
 //! The page for changing a znode: its form, filled with the current or submitted values, and a preview of what the change affects.
 
 use futures::future::OptionFuture;
-use menagerie_core::{context::OpContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName,
     error::AppError,
     znode::{
         Acl, Stat, ZnodePath,
         change::{
-            Below, Conflict, Keeper, MAX_ZNODES, NoUndo, QuotaLimit, Written, ZnodeDeed, ZnodeForm, ZnodeMode, ZnodeObstacle, parse_acl,
+            Conflict, InputFormat, MAX_ZNODES, NoUndo, QuotaLimit, SubtreeSummary, ZnodeAction, ZnodeBlocker, ZnodeForm, ZnodeMode,
+            ZnodeOwner, parse_acl,
         },
         page::ZnodeChangePage,
     },
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{Found, ReadError, Write},
+    znodes::{ReadError, WalkEntry, Write},
 };
 
 use super::{
-    super::{Trouble, counters, parse},
-    MOST, diff, editor, inverse, prepare,
+    super::{ZnodeAccessError, counters, parse_path},
+    MAX_CHANGED_ZNODES, diff, editor, inverse, prepare,
 };
 use crate::Services;
 
 /// The maximum number of subtree paths in the preview.
-const NAMED: usize = 20;
+const MAX_PREVIEW_PATHS: usize = 20;
 
 impl Services {
     /// Loads the page. `refusal` is the error with which the submitted form was rejected.
     pub async fn plan_znode_change(
         &self,
-        cx: &OpContext,
+        cx: &RequestContext,
         name: &EnsembleName,
-        (deed, form): (ZnodeDeed, ZnodeForm),
-        refused: Option<&AppError>,
+        (action, form): (ZnodeAction, ZnodeForm),
+        refusal: Option<&AppError>,
     ) -> Result<ZnodeChangePage> {
-        let path = parse(&form.path)?;
-        cx.authorize_at(deed.verb(), name, &path)?;
+        let path = parse_path(&form.path)?;
+        cx.authorize_at(action.verb(), name, &path)?;
         self.status_of(name)?;
         let read = || async {
             let session = self.session(cx, name, &path).await?;
-            self.read_change(name, &session, (deed, form.clone()), (&path, refused)).await
+            self.load_change_page(name, &session, (action, form.clone()), (&path, refusal)).await
         };
-        self.retry_if_lost(name, read).await.map_err(|trouble| trouble.into_error(name, &path))
+        self.retry_if_lost(name, read).await.map_err(|error| error.into_error(name, &path))
     }
 
-    async fn read_change(
+    async fn load_change_page(
         &self,
         name: &EnsembleName,
         session: &Session,
-        (deed, mut form): (ZnodeDeed, ZnodeForm),
-        (path, refused): (&ZnodePath, Option<&AppError>),
-    ) -> Result<ZnodeChangePage, Trouble> {
+        (action, mut form): (ZnodeAction, ZnodeForm),
+        (path, refusal): (&ZnodePath, Option<&AppError>),
+    ) -> Result<ZnodeChangePage, ZnodeAccessError> {
         let stat = session.stat(path).await?;
-        let is_of_tree = stat.num_children > 0 && matches!(deed, ZnodeDeed::Acl | ZnodeDeed::Copy | ZnodeDeed::Move | ZnodeDeed::Delete);
-        let tree = match OptionFuture::from(is_of_tree.then(|| prepare::tree(session, path, MOST))).await.transpose() {
-            // The znode's own ACL can be changed even if its subtree is too large or unreadable.
-            Err(Trouble::Denied(_) | Trouble::Blocked(..)) if deed == ZnodeDeed::Acl => None,
-            tree => tree?,
-        };
-        let below = tree.as_deref().map(below);
-        let found = tree.unwrap_or_else(|| vec![Found { path: path.clone(), stat: stat.clone(), data: None }]);
-        let recreates = matches!(deed, ZnodeDeed::Copy | ZnodeDeed::Move);
+        let affects_subtree =
+            stat.num_children > 0 && matches!(action, ZnodeAction::Acl | ZnodeAction::Copy | ZnodeAction::Move | ZnodeAction::Delete);
+        let tree =
+            match OptionFuture::from(affects_subtree.then(|| prepare::read_tree(session, path, MAX_CHANGED_ZNODES))).await.transpose() {
+                // The znode's own ACL can be changed even if its subtree is too large or unreadable.
+                Err(ZnodeAccessError::Denied(_) | ZnodeAccessError::Blocked(..)) if action == ZnodeAction::Acl => None,
+                tree => tree?,
+            };
+        let subtree = tree.as_deref().map(summarize_subtree);
+        let found = tree.unwrap_or_else(|| vec![WalkEntry { path: path.clone(), stat: stat.clone(), data: None }]);
+        let recreates = matches!(action, ZnodeAction::Copy | ZnodeAction::Move);
         let counters_behind = if recreates { counters::lost_by_copy(&found) } else { Vec::new() };
-        let no_undo = match refused {
-            Some(AppError::ZnodeBlocked { obstacle: ZnodeObstacle::NoUndo(reason), .. }) => Some(*reason),
-            _ if deed == ZnodeDeed::Clear => self.no_undo_of_clear(session, path, &stat).await?,
-            _ => self.inverse(session, &outline(deed, &found)).await?.err(),
+        let no_undo = match refusal {
+            Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::NoUndo(reason), .. }) => Some(*reason),
+            _ if action == ZnodeAction::Clear => self.clear_no_undo_reason(session, path, &stat).await?,
+            _ => self.prepare_undo(session, &placeholder_writes(action, &found)).await?.err(),
         };
-        let locks_out = self.typed_acl_locks_out(name, session, path, &form.acl).await;
-        let conflict = match refused {
-            Some(AppError::ZnodeBlocked { obstacle: ZnodeObstacle::Changed { .. }, .. }) if deed == ZnodeDeed::Write => {
-                conflict(session, path, &mut form).await?
+        let locks_out = self.submitted_acl_locks_out(name, session, path, &form.acl).await;
+        let conflict = match refusal {
+            Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::Changed { .. }, .. }) if action == ZnodeAction::Write => {
+                load_conflict(session, path, &mut form).await?
             }
             Some(_) => None,
             None => {
-                fill(session, deed, path, &stat, &mut form).await?;
+                fill(session, action, path, &stat, &mut form).await?;
                 None
             }
         };
-        let ephemeral = stat.is_ephemeral() || below.as_ref().is_some_and(|below| below.ephemeral > 0);
-        let changes = !matches!(deed, ZnodeDeed::Create | ZnodeDeed::Copy);
-        let kept_by = if ephemeral && changes { Some(Keeper::Session) } else { prepare::operators(path) };
+        let ephemeral = stat.is_ephemeral() || subtree.as_ref().is_some_and(|subtree| subtree.ephemeral > 0);
+        let is_modifying = !matches!(action, ZnodeAction::Create | ZnodeAction::Copy);
+        let owner = if ephemeral && is_modifying { Some(ZnodeOwner::Session) } else { prepare::operator_owner(path) };
         let (ensemble, path, read_at) = (name.clone(), path.clone(), self.clock.now());
-        Ok(ZnodeChangePage { ensemble, deed, path, stat, form, below, kept_by, no_undo, counters_behind, locks_out, conflict, read_at })
+        Ok(ZnodeChangePage { ensemble, action, path, stat, form, subtree, owner, no_undo, counters_behind, locks_out, conflict, read_at })
     }
 
     /// Returns why clearing the largest batch would have no undo. A smaller batch may still have one.
-    async fn no_undo_of_clear(&self, session: &Session, path: &ZnodePath, stat: &Stat) -> Result<Option<NoUndo>, Trouble> {
+    async fn clear_no_undo_reason(&self, session: &Session, path: &ZnodePath, stat: &Stat) -> Result<Option<NoUndo>, ZnodeAccessError> {
         if stat.num_children.unsigned_abs() as usize > inverse::MAX_WRITES {
             return Ok(Some(NoUndo::TooLarge));
         }
         match prepare::clear::batch(session, path, MAX_ZNODES, None).await {
-            Ok((writes, _)) => Ok(self.inverse(session, &writes).await?.err()),
-            Err(Trouble::Blocked(_, ZnodeObstacle::NothingToClear { .. })) => Ok(None),
-            Err(trouble) => Err(trouble),
+            Ok((writes, _)) => Ok(self.prepare_undo(session, &writes).await?.err()),
+            Err(ZnodeAccessError::Blocked(_, ZnodeBlocker::NothingToClear { .. })) => Ok(None),
+            Err(error) => Err(error),
         }
     }
 
     /// Returns whether the submitted ACL may lock Menagerie out. An invalid ACL gives `false`, because it is rejected anyway.
-    async fn typed_acl_locks_out(&self, name: &EnsembleName, session: &Session, path: &ZnodePath, text: &str) -> bool {
-        let Some(typed) = parse_acl(text).ok().filter(|acl| !acl.is_empty()) else { return false };
+    async fn submitted_acl_locks_out(&self, name: &EnsembleName, session: &Session, path: &ZnodePath, text: &str) -> bool {
+        let Some(submitted) = parse_acl(text).ok().filter(|acl| !acl.is_empty()) else { return false };
         let current = session.acl(path).await.unwrap_or_default();
-        prepare::unmasked(path, &typed, current).is_ok_and(|acl| self.locks_out(name, session, &acl))
+        prepare::unmask(path, &submitted, current).is_ok_and(|acl| self.locks_out(name, session, &acl))
     }
 }
 
 /// Returns writes that have the same undo as those of the change, whatever is typed into its form.
-fn outline(deed: ZnodeDeed, found: &[Found]) -> Vec<Write> {
+fn placeholder_writes(action: ZnodeAction, found: &[WalkEntry]) -> Vec<Write> {
     let each = |write: fn(ZnodePath) -> Write| found.iter().map(|found| write(found.path.clone())).collect::<Vec<_>>();
     let create = |path| Write::Create { path, data: None, acl: Vec::new(), mode: ZnodeMode::Persistent, ttl_s: None, sequence: None };
-    match deed {
-        ZnodeDeed::Create | ZnodeDeed::Copy => each(create),
-        ZnodeDeed::Write => each(|path| Write::Set { path, data: None, version: 0, czxid: None }),
-        ZnodeDeed::Acl => each(|path| Write::Acl { path, acl: Vec::new().into(), version: 0, czxid: None }),
-        ZnodeDeed::Move => [each(create), prepare::deletes(found)].concat(),
-        ZnodeDeed::Delete => prepare::deletes(found),
-        ZnodeDeed::Quota | ZnodeDeed::Clear => Vec::new(),
+    match action {
+        ZnodeAction::Create | ZnodeAction::Copy => each(create),
+        ZnodeAction::Write => each(|path| Write::Set { path, data: None, version: 0, czxid: None }),
+        ZnodeAction::Acl => each(|path| Write::Acl { path, acl: Vec::new().into(), version: 0, czxid: None }),
+        ZnodeAction::Move => [each(create), prepare::deletes(found)].concat(),
+        ZnodeAction::Delete => prepare::deletes(found),
+        ZnodeAction::Quota | ZnodeAction::Clear => Vec::new(),
     }
 }
 
-fn below(found: &[Found]) -> Below {
-    Below {
+fn summarize_subtree(found: &[WalkEntry]) -> SubtreeSummary {
+    SubtreeSummary {
         count: found.len() as u64,
         bytes: found.iter().map(|found| u64::from(found.stat.data_length.unsigned_abs())).sum(),
         ephemeral: found.iter().filter(|found| found.stat.is_ephemeral()).count() as u64,
-        first: found.iter().take(NAMED).map(|found| found.path.clone()).collect(),
+        first: found.iter().take(MAX_PREVIEW_PATHS).map(|found| found.path.clone()).collect(),
         newest: found.iter().map(|found| found.stat.czxid).max(),
     }
 }
 
 /// Fills the form with the znode's current values.
-async fn fill(session: &Session, deed: ZnodeDeed, path: &ZnodePath, stat: &Stat, form: &mut ZnodeForm) -> Result<(), Trouble> {
+async fn fill(session: &Session, action: ZnodeAction, path: &ZnodePath, stat: &Stat, form: &mut ZnodeForm) -> Result<(), ZnodeAccessError> {
     form.path = path.to_string();
     form.version = stat.version.to_string();
     form.czxid = stat.czxid.to_string();
-    match deed {
-        ZnodeDeed::Create => form.mode = ZnodeMode::Persistent.key().into(),
-        ZnodeDeed::Write => {
+    match action {
+        ZnodeAction::Create => form.mode = ZnodeMode::Persistent.key().into(),
+        ZnodeAction::Write => {
             let (data, stat) = session.data_and_stat(path).await?;
             form.version = stat.version.to_string();
             form.czxid = stat.czxid.to_string();
             editor::fill(form, data.as_deref());
         }
-        ZnodeDeed::Acl => {
+        ZnodeAction::Acl => {
             let acl = match session.acl(path).await {
                 Err(ReadError::NoAuth) => Vec::new(),
                 acl => acl?,
@@ -152,31 +155,31 @@ async fn fill(session: &Session, deed: ZnodeDeed, path: &ZnodePath, stat: &Stat,
             form.version = stat.aversion.to_string();
             form.acl = acl.into_iter().map(Acl::masked).map(|entry| format!("{entry}\n")).collect();
         }
-        ZnodeDeed::Quota => {
+        ZnodeAction::Quota => {
             let quota = session.quota(std::slice::from_ref(path)).await?;
             form.version = quota.as_ref().map_or(-1, |quota| quota.version).to_string();
             let limit = |limit| quota.as_ref().and_then(|quota| quota.limits.get(&limit)).map(u64::to_string).unwrap_or_default();
             (form.znodes, form.bytes) = (limit(QuotaLimit::Znodes), limit(QuotaLimit::Bytes));
             (form.hard_znodes, form.hard_bytes) = (limit(QuotaLimit::HardZnodes), limit(QuotaLimit::HardBytes));
         }
-        ZnodeDeed::Copy | ZnodeDeed::Move => form.to = path.to_string(),
-        ZnodeDeed::Clear => {
+        ZnodeAction::Copy | ZnodeAction::Move => form.to = path.to_string(),
+        ZnodeAction::Clear => {
             form.batch = MAX_ZNODES.min(stat.num_children.unsigned_abs().max(1)).to_string();
             form.newest = stat.pzxid.to_string();
         }
-        ZnodeDeed::Delete => {}
+        ZnodeAction::Delete => {}
     }
     Ok(())
 }
 
 /// Compares the form with a concurrent write. Rebases the form on the new version, so that the next submission can succeed.
-async fn conflict(session: &Session, path: &ZnodePath, form: &mut ZnodeForm) -> Result<Option<Conflict>, Trouble> {
-    let (now, stat) = session.data_and_stat(path).await?;
+async fn load_conflict(session: &Session, path: &ZnodePath, form: &mut ZnodeForm) -> Result<Option<Conflict>, ZnodeAccessError> {
+    let (current, stat) = session.data_and_stat(path).await?;
     form.version = stat.version.to_string();
-    let is_text = form.written() != Written::Hex && !form.needs_file();
-    let Some(now) = editor::as_text(now.as_deref().unwrap_or_default()).filter(|_| is_text) else { return Ok(None) };
-    let was = Some(form.lines_of(&form.was)).filter(|was| !was.is_empty());
-    let found = diff::conflict(stat.version, was.as_deref(), now, &form.lines_of(&form.data));
-    form.was = now.to_owned();
+    let is_text = form.format() != InputFormat::Hex && !form.needs_file();
+    let Some(current) = editor::as_text(current.as_deref().unwrap_or_default()).filter(|_| is_text) else { return Ok(None) };
+    let base = Some(form.restore_line_endings(&form.original)).filter(|base| !base.is_empty());
+    let found = diff::conflict(stat.version, base.as_deref(), current, &form.restore_line_endings(&form.data));
+    form.original = current.to_owned();
     Ok(Some(found))
 }

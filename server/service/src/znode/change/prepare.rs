@@ -2,7 +2,7 @@
 
 mod acl;
 pub mod clear;
-mod keeper;
+mod owner;
 mod quota;
 mod tree;
 
@@ -10,76 +10,76 @@ use std::sync::Arc;
 
 use menagerie_model::znode::{
     Acl, Stat, ZnodePath,
-    change::{Cleared, Keeper, Seen, ZnodeChange, ZnodeObstacle},
+    change::{ClearOutcome, ObservedZxids, ZnodeBlocker, ZnodeChange, ZnodeOwner},
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{Found, ReadError, Write},
+    znodes::{ReadError, WalkEntry, Write},
 };
 use serde_json::{Value, json};
 
-pub(crate) use self::tree::tree;
-pub use self::{
-    acl::unmasked,
-    keeper::{is_kept_from, is_of_clients, operators},
-};
+pub(crate) use self::tree::read_tree;
 use self::{
-    acl::whole,
-    keeper::is_reserved,
-    tree::{copied, creates, is_ephemeral},
+    acl::require_unmasked,
+    owner::is_reserved,
+    tree::{copy_writes, is_ephemeral, read_for_copy},
 };
-use super::{MOST, Trouble};
+pub use self::{
+    acl::unmask,
+    owner::{is_client_znode, is_forbidden, operator_owner},
+};
+use super::{MAX_CHANGED_ZNODES, ZnodeAccessError};
 
 /// A change that is ready to be recorded and applied.
 pub struct Prepared {
     pub writes: Vec<Write>,
     /// The resulting znode.
-    pub leads_to: ZnodePath,
-    pub about: Value,
+    pub result_path: ZnodePath,
+    pub details: Value,
     /// The session or operator that owns the affected znodes, if any.
-    pub kept_by: Option<Keeper>,
-    pub cleared: Option<Cleared>,
+    pub owner: Option<ZnodeOwner>,
+    pub cleared: Option<ClearOutcome>,
 }
 
 /// Checks a change against the current znodes, and returns its writes.
-pub(crate) async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) -> Result<Prepared, Trouble> {
+pub(crate) async fn writes(session: &Session, change: &ZnodeChange, seen: ObservedZxids) -> Result<Prepared, ZnodeAccessError> {
     let path = change.path();
     if is_reserved(change) {
-        return Err(Trouble::blocked(path, ZnodeObstacle::Reserved));
+        return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Reserved));
     }
     session.catch_up().await?;
     let mut cleared = None;
-    let (writes, leads_to, ephemeral, about) = match change {
+    let (writes, result_path, ephemeral, details) = match change {
         ZnodeChange::Create { data, acl, mode, ttl_s, .. } => {
             let parent = path.parent().unwrap_or_else(ZnodePath::root);
             let acl = match acl {
-                Some(acl) if acl.iter().any(Acl::is_masked) => unmasked(path, acl, session.acl(&parent).await?)?,
+                Some(acl) if acl.iter().any(Acl::is_masked) => unmask(path, acl, session.acl(&parent).await?)?,
                 Some(acl) => acl.clone(),
                 None => match session.acl(&parent).await {
-                    Err(ReadError::NoNode) => return Err(Trouble::blocked(path, ZnodeObstacle::NoParent)),
-                    acl => whole(&parent, acl?)?,
+                    Err(ReadError::NoNode) => return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::NoParent)),
+                    acl => require_unmasked(&parent, acl?)?,
                 },
             };
-            let about = json!({ "znode": path, "bytes": data.as_ref().map_or(0, Vec::len), "mode": mode.key() });
+            let details = json!({ "znode": path, "bytes": data.as_ref().map_or(0, Vec::len), "mode": mode.key() });
             let create = Write::Create { path: path.clone(), data: data.clone(), acl, mode: *mode, ttl_s: *ttl_s, sequence: None };
-            (vec![create], path.clone(), false, about)
+            (vec![create], path.clone(), false, details)
         }
         ZnodeChange::Write { data, version, .. } => {
-            let stat = stat_as_seen(session, path, seen).await?;
-            as_read(path, *version, stat.version)?;
-            let about = json!({ "znode": path, "version": version, "bytes": data.as_ref().map_or(0, Vec::len) });
+            let stat = stat_unless_recreated(session, path, seen).await?;
+            check_version(path, *version, stat.version)?;
+            let details = json!({ "znode": path, "version": version, "bytes": data.as_ref().map_or(0, Vec::len) });
             let set = Write::Set { path: path.clone(), data: data.clone(), version: *version, czxid: Some(stat.czxid) };
-            (vec![set], path.clone(), stat.is_ephemeral(), about)
+            (vec![set], path.clone(), stat.is_ephemeral(), details)
         }
-        ZnodeChange::Acl { acl, version, below, .. } => {
-            let stat = stat_as_seen(session, path, seen).await?;
-            as_read(path, *version, stat.aversion)?;
-            let acl: Arc<[_]> = unmasked(path, acl, session.acl(path).await?)?.into();
+        ZnodeChange::Acl { acl, version, subtree_count: below, .. } => {
+            let stat = stat_unless_recreated(session, path, seen).await?;
+            check_version(path, *version, stat.aversion)?;
+            let acl: Arc<[_]> = unmask(path, acl, session.acl(path).await?)?.into();
             let mut writes = vec![Write::Acl { path: path.clone(), acl: acl.clone(), version: *version, czxid: Some(stat.czxid) }];
             let mut found = Vec::new();
             if let Some(count) = below {
-                found = tree(session, path, MOST).await?;
-                as_seen(path, *count, seen, &found)?;
+                found = read_tree(session, path, MAX_CHANGED_ZNODES).await?;
+                check_tree_unchanged(path, *count, seen, &found)?;
                 let others = found.iter().skip(1);
                 writes.extend(others.map(|found| Write::Acl {
                     path: found.path.clone(),
@@ -88,91 +88,91 @@ pub(crate) async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) 
                     czxid: Some(found.stat.czxid),
                 }));
             }
-            let told: Vec<String> = acl.iter().map(|entry| entry.clone().masked().to_string()).collect();
-            let about = json!({ "znode": path, "acl": told, "znodes": writes.len() });
-            (writes, path.clone(), found.iter().any(is_ephemeral), about)
+            let masked: Vec<String> = acl.iter().map(|entry| entry.clone().masked().to_string()).collect();
+            let details = json!({ "znode": path, "acl": masked, "znodes": writes.len() });
+            (writes, path.clone(), found.iter().any(is_ephemeral), details)
         }
         ZnodeChange::Quota { limits, version, .. } => {
-            stat_as_seen(session, path, seen).await?;
+            stat_unless_recreated(session, path, seen).await?;
             let writes = quota::writes(session, path, limits, *version).await?;
-            let limits: serde_json::Map<_, _> = limits.iter().map(|(limit, most)| (limit.key().to_owned(), json!(most))).collect();
+            let limits: serde_json::Map<_, _> = limits.iter().map(|(limit, max)| (limit.key().to_owned(), json!(max))).collect();
             (writes, path.clone(), false, json!({ "znode": path, "quota": limits }))
         }
         ZnodeChange::Copy { to, .. } => {
-            let mut found = copied(session, path, to, false).await?;
+            let mut found = read_for_copy(session, path, to, false).await?;
             found.first().map_or(Ok(()), |top| check_czxid(path, seen, &top.stat))?;
-            let writes = creates(session, path, to, &mut found).await?;
-            let about = json!({ "znode": path, "to": to, "znodes": writes.len() });
-            (writes, to.clone(), false, about)
+            let writes = copy_writes(session, path, to, &mut found).await?;
+            let details = json!({ "znode": path, "to": to, "znodes": writes.len() });
+            (writes, to.clone(), false, details)
         }
         ZnodeChange::Move { to, .. } => {
-            let mut found = copied(session, path, to, true).await?;
+            let mut found = read_for_copy(session, path, to, true).await?;
             found.first().map_or(Ok(()), |top| check_czxid(path, seen, &top.stat))?;
-            let mut writes = creates(session, path, to, &mut found).await?;
-            let about = json!({ "znode": path, "to": to, "znodes": writes.len() });
+            let mut writes = copy_writes(session, path, to, &mut found).await?;
+            let details = json!({ "znode": path, "to": to, "znodes": writes.len() });
             writes.extend(deletes(&found));
-            (writes, to.clone(), found.iter().any(is_ephemeral), about)
+            (writes, to.clone(), found.iter().any(is_ephemeral), details)
         }
         ZnodeChange::Clear { limit, .. } => {
-            stat_as_seen(session, path, seen).await?;
+            stat_unless_recreated(session, path, seen).await?;
             let (writes, counts) = clear::batch(session, path, *limit, seen.newest).await?;
             cleared = Some(counts);
-            let about = json!({ "znode": path, "children": counts.deleted, "znodes": writes.len() });
-            (writes, path.clone(), false, about)
+            let details = json!({ "znode": path, "children": counts.deleted, "znodes": writes.len() });
+            (writes, path.clone(), false, details)
         }
-        ZnodeChange::Delete { version, below, .. } => {
+        ZnodeChange::Delete { version, subtree_count: below, .. } => {
             let (writes, ephemeral) = match below {
                 Some(count) => {
-                    let found = tree(session, path, MOST).await?;
-                    as_seen(path, *count, seen, &found)?;
+                    let found = read_tree(session, path, MAX_CHANGED_ZNODES).await?;
+                    check_tree_unchanged(path, *count, seen, &found)?;
                     if let Some((version, top)) = version.zip(found.first()) {
-                        as_read(path, version, top.stat.version)?;
+                        check_version(path, version, top.stat.version)?;
                     }
                     (deletes(&found), found.iter().any(is_ephemeral))
                 }
                 None => {
-                    let stat = stat_as_seen(session, path, seen).await?;
+                    let stat = stat_unless_recreated(session, path, seen).await?;
                     if stat.num_children > 0 {
                         let children = u64::from(stat.num_children.unsigned_abs());
-                        return Err(Trouble::blocked(path, ZnodeObstacle::NotEmpty { children }));
+                        return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::NotEmpty { children }));
                     }
-                    as_read(path, version.unwrap_or(stat.version), stat.version)?;
+                    check_version(path, version.unwrap_or(stat.version), stat.version)?;
                     let delete = Write::Delete { path: path.clone(), version: stat.version, czxid: Some(stat.czxid) };
                     (vec![delete], stat.is_ephemeral())
                 }
             };
-            let about = json!({ "znode": path, "znodes": writes.len() });
-            (writes, path.clone(), ephemeral, about)
+            let details = json!({ "znode": path, "znodes": writes.len() });
+            (writes, path.clone(), ephemeral, details)
         }
     };
-    let kept_by = if ephemeral { Some(Keeper::Session) } else { operators(path) };
-    Ok(Prepared { writes, leads_to, about, kept_by, cleared })
+    let owner = if ephemeral { Some(ZnodeOwner::Session) } else { operator_owner(path) };
+    Ok(Prepared { writes, result_path, details, owner, cleared })
 }
 
 /// Reports a version conflict before anything is recorded. The write's own version check catches a later one.
-fn as_read(path: &ZnodePath, read: i32, version: i32) -> Result<(), Trouble> {
-    if read == version { Ok(()) } else { Err(Trouble::blocked(path, ZnodeObstacle::Changed { version })) }
+fn check_version(path: &ZnodePath, expected: i32, version: i32) -> Result<(), ZnodeAccessError> {
+    if expected == version { Ok(()) } else { Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Changed { version })) }
 }
 
-async fn stat_as_seen(session: &Session, path: &ZnodePath, seen: Seen) -> Result<Stat, Trouble> {
+async fn stat_unless_recreated(session: &Session, path: &ZnodePath, seen: ObservedZxids) -> Result<Stat, ZnodeAccessError> {
     let stat = session.stat(path).await?;
     check_czxid(path, seen, &stat)?;
     Ok(stat)
 }
 
-fn check_czxid(path: &ZnodePath, seen: Seen, stat: &Stat) -> Result<(), Trouble> {
-    if seen.czxid.is_none_or(|czxid| czxid == stat.czxid) { Ok(()) } else { Err(Trouble::blocked(path, ZnodeObstacle::Recreated)) }
+fn check_czxid(path: &ZnodePath, seen: ObservedZxids, stat: &Stat) -> Result<(), ZnodeAccessError> {
+    if seen.czxid.is_none_or(|czxid| czxid == stat.czxid) { Ok(()) } else { Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Recreated)) }
 }
 
 /// Checks that a tree has as many znodes as were seen, and no newer one.
-fn as_seen(path: &ZnodePath, seen_count: u64, seen: Seen, found: &[Found]) -> Result<(), Trouble> {
+fn check_tree_unchanged(path: &ZnodePath, seen_count: u64, seen: ObservedZxids, found: &[WalkEntry]) -> Result<(), ZnodeAccessError> {
     found.first().map_or(Ok(()), |top| check_czxid(path, seen, &top.stat))?;
     let count = found.len() as u64;
     let has_newer = seen.newest.is_some_and(|newest| found.iter().any(|found| found.stat.czxid > newest));
-    if count == seen_count && !has_newer { Ok(()) } else { Err(Trouble::blocked(path, ZnodeObstacle::Others { count })) }
+    if count == seen_count && !has_newer { Ok(()) } else { Err(ZnodeAccessError::blocked(path, ZnodeBlocker::CountChanged { count })) }
 }
 
-pub fn deletes(found: &[Found]) -> Vec<Write> {
+pub fn deletes(found: &[WalkEntry]) -> Vec<Write> {
     found
         .iter()
         .rev()

@@ -3,22 +3,22 @@
 use std::{collections::HashMap, sync::Arc};
 
 use menagerie_core::{
-    context::OpContext,
+    context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     audit::AuditAction,
     error::AppError,
-    znode::{ZnodePath, change::ZnodeObstacle},
+    znode::{ZnodePath, change::ZnodeBlocker},
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{Told, Write, quota},
+    znodes::{StatResult, Write, quota},
 };
 use serde_json::json;
 
-use super::{Changed, Recorded, Trouble, blocked};
+use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked};
 use crate::Services;
 
 /// How far the leader's clock may be ahead of Menagerie's.
@@ -26,24 +26,24 @@ const CLOCK_SKEW_MS: i64 = 1_000;
 
 impl Services {
     /// Restores the state before a completed change, or before the completed part of one.
-    pub async fn undo_znode_change(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName, number: i64) -> Result<Changed> {
+    pub async fn undo_znode_change(self: &Arc<Self>, cx: &RequestContext, name: &EnsembleName, number: i64) -> Result<AppliedChange> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let undo = self
             .store
             .find_undo(name, &self.incarnation(&cx.rights(), name), number)
             .await?
-            .ok_or_else(|| blocked(&ZnodePath::root(), ZnodeObstacle::NotKept))?;
+            .ok_or_else(|| blocked(&ZnodePath::root(), ZnodeBlocker::NoUndoData))?;
         cx.authorize_at(Verb::ZnodeRead, name, &undo.path)?;
         if undo.is_undone {
-            return Err(blocked(&undo.path, ZnodeObstacle::Superseded));
+            return Err(blocked(&undo.path, ZnodeBlocker::Superseded));
         }
-        let completed_at = undo.completed_at.ok_or_else(|| blocked(&undo.path, ZnodeObstacle::NotCompleted))?;
+        let completed_at = undo.completed_at.ok_or_else(|| blocked(&undo.path, ZnodeBlocker::NotCompleted))?;
         // The parser's message could quote the data of a znode.
         let parse = |writes| serde_json::from_str::<Vec<Write>>(writes).map_err(|_| "the writes that undo it are not understood");
-        let kept = undo.writes.as_deref().and_then(|writes| self.store.unreadable.check("znode_change", number, parse(writes)).ok());
-        let mut writes = kept.ok_or_else(|| blocked(&undo.path, ZnodeObstacle::NotKept))?;
+        let stored = undo.writes.as_deref().and_then(|writes| self.store.unreadable.check("znode_change", number, parse(writes)).ok());
+        let mut writes = stored.ok_or_else(|| blocked(&undo.path, ZnodeBlocker::NoUndoData))?;
         for write in &writes {
-            let (verb, path) = match quota::owner(write.path()) {
+            let (verb, path) = match quota::target_path(write.path()) {
                 Some(owner) => (Verb::ZnodeWrite, owner),
                 None if matches!(write, Write::Delete { .. }) => (Verb::ZnodeDelete, write.path().clone()),
                 None => (Verb::ZnodeWrite, write.path().clone()),
@@ -51,29 +51,32 @@ impl Services {
             cx.authorize_at(verb, name, &path)?;
         }
         self.status_of(name)?;
-        let session = self.session_of(cx, name, &undo.path).await?;
-        let counters =
-            check_unchanged(&session, &mut writes, completed_at).await.map_err(|trouble| trouble.into_error(name, &undo.path))?;
+        let session = self.require_session(cx, name, &undo.path).await?;
+        let counters = check_unchanged(&session, &mut writes, completed_at).await.map_err(|error| error.into_error(name, &undo.path))?;
         raise_counters(&mut writes, &undo.path, &counters);
-        let about = json!({ "znode": undo.path, "undoes": number });
-        let about = Recorded {
+        let record = json!({ "znode": undo.path, "undoes": number });
+        let record = ChangeRecord {
             action: AuditAction::UndoZnodeChange,
             reason: "",
             path: undo.path,
-            about,
+            details: record,
             undoes: Some(number),
             counters: Vec::new(),
             needs_undo: false,
             clears: None,
         };
-        self.write(cx, name, session, writes, about).await.map_err(as_superseded)
+        self.write_audited(cx, name, session, writes, record).await.map_err(as_superseded)
     }
 }
 
 /// Checks every znode before the first write, so that an undo of several transactions doesn't stop halfway. Returns their counters.
 ///
 /// Undos stored by release 8ac5f9c have no `czxid`. They take that of the current znode, if it was created before the change ended.
-async fn check_unchanged(session: &Session, writes: &mut [Write], completed_at: Timestamp) -> Result<HashMap<ZnodePath, u32>, Trouble> {
+async fn check_unchanged(
+    session: &Session,
+    writes: &mut [Write],
+    completed_at: Timestamp,
+) -> Result<HashMap<ZnodePath, u32>, ZnodeAccessError> {
     let is_single = writes.len() == 1;
     let paths: Vec<ZnodePath> = writes.iter().map(|write| write.path().clone()).collect();
     let mut deleted_children: HashMap<ZnodePath, i32> = HashMap::new();
@@ -82,26 +85,26 @@ async fn check_unchanged(session: &Session, writes: &mut [Write], completed_at: 
     }
     let mut counters = HashMap::new();
     session.catch_up().await?;
-    for ((write, told), path) in writes.iter_mut().zip(session.stats(&paths).await?).zip(&paths) {
+    for ((write, result), path) in writes.iter_mut().zip(session.stats(&paths).await?).zip(&paths) {
         let is_acl = matches!(write, Write::Acl { .. });
-        let is_unchanged = match (write, told) {
-            (Write::Delete { .. }, Told::Stat(stat)) if stat.num_children > deleted_children.get(path).copied().unwrap_or(0) => false,
-            (_, Told::Denied) => return Err(Trouble::Denied(path.clone())),
-            (Write::Create { .. }, told) => told == Told::Gone,
-            (_, Told::Gone) => false,
+        let is_unchanged = match (write, result) {
+            (Write::Delete { .. }, StatResult::Stat(stat)) if stat.num_children > deleted_children.get(path).copied().unwrap_or(0) => false,
+            (_, StatResult::Denied) => return Err(ZnodeAccessError::Denied(path.clone())),
+            (Write::Create { .. }, result) => result == StatResult::NotFound,
+            (_, StatResult::NotFound) => false,
             (
                 Write::Set { version, czxid, .. } | Write::Acl { version, czxid, .. } | Write::Delete { version, czxid, .. },
-                Told::Stat(stat),
+                StatResult::Stat(stat),
             ) => {
                 let is_same = czxid.map_or(stat.ctime <= completed_at.plus_ms(CLOCK_SKEW_MS), |czxid| czxid == stat.czxid);
                 *czxid = Some(stat.czxid);
-                counters.insert(path.clone(), stat.sequence());
+                counters.insert(path.clone(), stat.next_sequence());
                 // A single write is atomic, and ZooKeeper checks its version.
                 is_same && (is_single || *version == if is_acl { stat.aversion } else { stat.version })
             }
         };
         if !is_unchanged {
-            return Err(Trouble::blocked(path, ZnodeObstacle::Superseded));
+            return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Superseded));
         }
     }
     Ok(counters)
@@ -113,7 +116,7 @@ fn raise_counters(writes: &mut [Write], moved_to: &ZnodePath, counters: &HashMap
     let origin = origin.clone();
     for write in writes {
         if let Write::Create { path, sequence, .. } = write {
-            *sequence = (*sequence).max(path.moved(&origin, moved_to).and_then(|moved| counters.get(&moved).copied()));
+            *sequence = (*sequence).max(path.rebase(&origin, moved_to).and_then(|moved| counters.get(&moved).copied()));
         }
     }
 }
@@ -121,8 +124,8 @@ fn raise_counters(writes: &mut [Write], moved_to: &ZnodePath, counters: &HashMap
 fn as_superseded(error: Error) -> Error {
     match error.kind {
         AppError::NoZnode { path }
-        | AppError::ZnodeBlocked { path, obstacle: ZnodeObstacle::Changed { .. } | ZnodeObstacle::Recreated | ZnodeObstacle::Exists } => {
-            blocked(&path, ZnodeObstacle::Superseded)
+        | AppError::ZnodeBlocked { path, blocker: ZnodeBlocker::Changed { .. } | ZnodeBlocker::Recreated | ZnodeBlocker::Exists } => {
+            blocked(&path, ZnodeBlocker::Superseded)
         }
         _ => error,
     }

@@ -2,8 +2,8 @@
 
 use menagerie_model::{
     MyId,
-    operation::{Condition, StepRecord, Trouble},
-    plan::{GuardFact, Intent, Step, ordinal_of},
+    operation::{Condition, FailureReason, StepRecord},
+    plan::{GuardFact, Intent, Step, claim_ordinal},
 };
 
 use super::{
@@ -11,80 +11,81 @@ use super::{
         conditions::{self, check},
         delete,
         halt::Halt,
-        look::serving,
         run::Run,
+        snapshot::serving_srvr,
         votes,
     },
-    pass, read_replicas,
+    await_guards, read_replicas,
 };
 
 /// Returns the znode count recorded when the claim's pod was stopped.
-fn held(steps: &[StepRecord], claim: &str) -> Option<u64> {
-    let is_its = |record: &&StepRecord| matches!(&record.step, Step::StopMember { pod, .. } if claim.ends_with(&format!("-{pod}")));
-    steps.iter().find(is_its).and_then(|record| record.held).map(|held| held.znodes)
+fn znodes_at_stop(steps: &[StepRecord], claim: &str) -> Option<u64> {
+    let stops_claim_pod =
+        |record: &&StepRecord| matches!(&record.step, Step::StopMember { pod, .. } if claim.ends_with(&format!("-{pod}")));
+    steps.iter().find(stops_claim_pod).and_then(|record| record.watermark).map(|watermark| watermark.znodes)
 }
 
 /// Deletes a claim that belongs to no desired member and no voter, and waits until it is gone.
 pub(in crate::engine) async fn delete_volume(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
-    refuse_wanted(run, claim).await?;
-    let mut spare = false;
+    ensure_unused(run, claim).await?;
+    let mut is_redundant = false;
     loop {
         let uid = match cluster.claim_uid(&namespace, claim).await {
             Ok(uid) => uid,
             Err(error) => {
-                run.later(error).await?;
+                run.wait_to_retry(error).await?;
                 continue;
             }
         };
         let now = run.services.clock.now();
-        run.keep(vec![check(Condition::VolumeGone, uid.is_none(), claim, now)]).await?;
+        run.save_checks(vec![check(Condition::VolumeGone, uid.is_none(), claim, now)]).await?;
         let Some(uid) = uid else { return Ok(()) };
-        if !spare {
-            refuse_last(run, claim).await?;
-            spare = true;
+        if !is_redundant {
+            ensure_redundant(run, claim).await?;
+            is_redundant = true;
             continue;
         }
         if let Err(error) = cluster.delete_claim(&namespace, claim, &uid).await {
-            run.later(error).await?;
+            run.wait_to_retry(error).await?;
         }
-        run.in_time(Condition::VolumeGone)?;
-        run.pause().await?;
+        run.check_deadline(Condition::VolumeGone)?;
+        run.tick().await?;
     }
 }
 
 /// Checks that the volume's data is still redundant, since the plan may be old. All voters must be serving, the leader must have as much
 /// data, and the volume's member must not be a voter.
-async fn refuse_last(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
+async fn ensure_redundant(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     if !matches!(run.plan.intent, Intent::Scale { .. }) {
         return Ok(());
     }
-    pass(run).await?;
-    let myid = ordinal_of(claim).and_then(|ordinal| MyId::try_from(ordinal + 1).ok());
-    let guarded = |fact| Err(Halt::Guarded(Trouble::GuardFailed { fact }));
-    let leader = run.look().await?.and_then(|look| look.leader().and_then(serving).map(|srvr| srvr.znodes));
-    let Some(leader) = leader else { return guarded(GuardFact::OneLeader { leader: None }) };
-    if held(&run.progress.steps, claim).is_some_and(|held| conditions::is_less(leader, held)) {
-        return guarded(GuardFact::DataDiffers { myid: myid.unwrap_or_default() });
+    await_guards(run).await?;
+    let myid = claim_ordinal(claim).and_then(|ordinal| MyId::try_from(ordinal + 1).ok());
+    let blocked = |fact| Err(Halt::Blocked(FailureReason::GuardFailed { fact }));
+    let leader_znodes = run.snapshot().await?.and_then(|snapshot| snapshot.leader().and_then(serving_srvr).map(|srvr| srvr.znodes));
+    let Some(leader_znodes) = leader_znodes else { return blocked(GuardFact::OneLeader { leader: None }) };
+    if znodes_at_stop(&run.progress.steps, claim).is_some_and(|watermark| conditions::is_clearly_fewer(leader_znodes, watermark)) {
+        return blocked(GuardFact::DataDiffers { myid: myid.unwrap_or_default() });
     }
-    let votes = votes::committed(run).await?;
+    let voters = votes::committed_voters(run).await?;
     match myid {
-        Some(myid) if !votes.contains(&myid) => Ok(()),
-        _ => Err(Halt::Failed(Trouble::Conflict { object: format!("PersistentVolumeClaim {claim}") })),
+        Some(myid) if !voters.contains(&myid) => Ok(()),
+        _ => Err(Halt::Failed(FailureReason::Conflict { object: format!("PersistentVolumeClaim {claim}") })),
     }
 }
 
 /// Fails if the claim's ordinal is in use again, because the ensemble has been scaled or recreated externally. The claim then holds a
 /// member's data.
-async fn refuse_wanted(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
+async fn ensure_unused(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     if matches!(run.plan.intent, Intent::Delete { .. }) {
-        return delete::refuse_another(run, claim).await;
+        return delete::ensure_not_recreated(run, claim).await;
     }
-    let wanted = read_replicas(run).await?.replicas;
-    match ordinal_of(claim) {
-        Some(ordinal) if ordinal >= wanted => Ok(()),
-        _ => Err(Halt::Failed(Trouble::Conflict { object: format!("PersistentVolumeClaim {claim}") })),
+    let replicas = read_replicas(run).await?.replicas;
+    match claim_ordinal(claim) {
+        Some(ordinal) if ordinal >= replicas => Ok(()),
+        _ => Err(Halt::Failed(FailureReason::Conflict { object: format!("PersistentVolumeClaim {claim}") })),
     }
 }
 
@@ -92,23 +93,23 @@ async fn refuse_wanted(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
 mod tests {
     use menagerie_model::{
         Zxid,
-        operation::{Held, StepState},
+        operation::{DataWatermark, StepState},
     };
 
     use super::*;
 
     #[test]
     fn znode_count_at_stop_is_found_by_claim() {
-        let record = |myid: MyId, held| StepRecord {
+        let record = |myid: MyId, watermark| StepRecord {
             step: Step::StopMember { myid, pod: format!("zk-{}", myid - 1) },
             state: StepState::Done,
             started_at: None,
             ended_at: None,
             checks: Vec::new(),
-            held,
-            made: None,
+            watermark,
+            created_uid: None,
         };
-        let steps = [record(5, Some(Held { zxid: Zxid(7), znodes: 1234 })), record(4, None)];
-        assert_eq!(["data-zk-4", "data-zk-3", "data-zk-2"].map(|claim| held(&steps, claim)), [Some(1234), None, None]);
+        let steps = [record(5, Some(DataWatermark { zxid: Zxid(7), znodes: 1234 })), record(4, None)];
+        assert_eq!(["data-zk-4", "data-zk-3", "data-zk-2"].map(|claim| znodes_at_stop(&steps, claim)), [Some(1234), None, None]);
     }
 }

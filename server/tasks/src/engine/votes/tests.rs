@@ -5,23 +5,23 @@ use menagerie_model::{
 };
 use menagerie_zookeeper::config;
 
-use super::{Wish, line, together};
+use super::{VoteChange, batched_members, server_line};
 
-const TWO: &str = "server.1=zk-orders-0.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181\n\
+const TWO_VOTERS: &str = "server.1=zk-orders-0.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181\n\
     server.2=zk-orders-1.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181\nversion=100000000";
 
 #[test]
 fn server_line_follows_existing_pattern() {
-    let config = config::parse(TWO).unwrap();
+    let config = config::parse(TWO_VOTERS).unwrap();
     let expected = "server.4=zk-orders-3.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181";
-    assert_eq!(line(&config, "zk-orders", 4).as_deref(), Some(expected));
-    assert_eq!(line(&config, "other", 4), None, "host names with another pattern are not guessed");
+    assert_eq!(server_line(&config, "zk-orders", 4).as_deref(), Some(expected));
+    assert_eq!(server_line(&config, "other", 4), None, "host names with another pattern are not guessed");
 }
 
 #[test]
 fn vote_change_is_met_only_by_all_its_members() {
-    let config = config::parse(TWO).unwrap();
-    let met = |myids: &[MyId], to_vote| Wish { myids: myids.to_vec(), to_vote }.is_met_by(&config);
+    let config = config::parse(TWO_VOTERS).unwrap();
+    let met = |myids: &[MyId], should_vote| VoteChange { myids: myids.to_vec(), should_vote }.is_met_by(&config);
     assert!(met(&[1, 2], true) && met(&[3], false));
     assert!(!met(&[2, 3], true) && !met(&[2, 3], false));
 }
@@ -33,8 +33,8 @@ fn records(steps: &[Step]) -> Vec<StepRecord> {
         started_at: None,
         ended_at: None,
         checks: vec![],
-        held: None,
-        made: None,
+        watermark: None,
+        created_uid: None,
     };
     steps.iter().map(record).collect()
 }
@@ -52,19 +52,19 @@ fn adjacent_vote_steps_share_one_commit() {
         stored(r#"{"step": "give_vote", "myid": 3}"#),
         Step::Watch { seconds: 30 },
     ]);
-    assert_eq!((together(&grown, 1), together(&grown, 2)), (vec![2, 3], vec![3]));
+    assert_eq!((batched_members(&grown, 1), batched_members(&grown, 2)), (vec![2, 3], vec![3]));
     let shrunk = records(&[
         stored(r#"{"step": "take_vote", "myid": 3, "leads": false}"#),
         stored(r#"{"step": "take_vote", "myid": 2, "leads": true}"#),
         Step::StopMember { myid: 3, pod: "zk-2".into() },
     ]);
-    assert_eq!(together(&shrunk, 0), [3, 2]);
-    let apart = records(&[
+    assert_eq!(batched_members(&shrunk, 0), [3, 2]);
+    let separated = records(&[
         stored(r#"{"step": "take_vote", "myid": 5, "leads": false}"#),
         Step::StopMember { myid: 5, pod: "zk-4".into() },
         stored(r#"{"step": "take_vote", "myid": 4, "leads": false}"#),
     ]);
-    assert_eq!(together(&apart, 0), [5]);
-    let now = records(&[Step::GiveVote { myid: 4, also: vec![5] }]);
-    assert_eq!(together(&now, 0), [4, 5]);
+    assert_eq!(batched_members(&separated, 0), [5]);
+    let current = records(&[Step::GiveVote { myid: 4, also: vec![5] }]);
+    assert_eq!(batched_members(&current, 0), [4, 5]);
 }

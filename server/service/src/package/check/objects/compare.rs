@@ -4,39 +4,42 @@ use std::collections::BTreeMap;
 
 use menagerie_model::{
     action::create::platform,
-    package::{PackageFault, PackageWrong},
+    package::{PackageError, PackageErrorKind},
 };
 
 use super::{ACTION, BASELINE, CONFIGURATION, OPERATOR, Object};
 
 /// Checks that names are unique, that every reference resolves, and that the baselines from which Menagerie creates ensembles exist.
-pub fn compare(objects: &[Object], faults: &mut Vec<PackageFault>) {
-    let mut seen: BTreeMap<(&str, &str), &Object> = BTreeMap::new();
+pub fn compare(objects: &[Object], errors: &mut Vec<PackageError>) {
+    let mut by_name: BTreeMap<(&str, &str), &Object> = BTreeMap::new();
     for object in objects {
-        match seen.get(&(&*object.kind, &*object.name)) {
-            Some(other) => faults.push(object.wrong(PackageWrong::Twice { other: other.file.clone() })),
-            None => drop(seen.insert((&object.kind, &object.name), object)),
+        match by_name.get(&(&*object.kind, &*object.name)) {
+            Some(other) => errors.push(object.error(PackageErrorKind::Duplicate { other: other.file.clone() })),
+            None => drop(by_name.insert((&object.kind, &object.name), object)),
         }
     }
     for object in objects {
-        let unknown = |object: String| PackageWrong::Unknown { object };
-        for (kind, name) in named(object).filter(|named| !seen.contains_key(named)) {
-            faults.push(object.wrong(unknown(format!("{kind} {name}"))));
+        let unknown = |object: String| PackageErrorKind::Unknown { object };
+        for (kind, name) in references(object).filter(|reference| !by_name.contains_key(reference)) {
+            errors.push(object.error(unknown(format!("{kind} {name}"))));
         }
-        faults.extend(unknown_version(object, &seen).map(|version| object.wrong(unknown(version))));
-        faults.extend(misnamed(object).map(|wanted| object.wrong(PackageWrong::DefinitionName { wanted })));
+        errors.extend(unknown_gvk(object, &by_name).map(|gvk| object.error(unknown(gvk))));
+        errors.extend(expected_crd_name(object).map(|expected| object.error(PackageErrorKind::DefinitionName { expected })));
     }
-    let lacks = |kind: &str, name: &str| format!("{kind} {name}").trim_end().to_owned();
-    if !seen.contains_key(&(BASELINE, platform::BASELINE)) {
-        faults.push(PackageFault { file: "baselines".into(), wrong: PackageWrong::Lacks { object: lacks(BASELINE, platform::BASELINE) } });
+    let title = |kind: &str, name: &str| format!("{kind} {name}").trim_end().to_owned();
+    if !by_name.contains_key(&(BASELINE, platform::BASELINE)) {
+        errors.push(PackageError {
+            file: "baselines".into(),
+            kind: PackageErrorKind::MissingObject { object: title(BASELINE, platform::BASELINE) },
+        });
     }
     if !objects.iter().any(|object| object.kind == OPERATOR) {
-        faults.push(PackageFault { file: "baselines".into(), wrong: PackageWrong::Lacks { object: lacks(OPERATOR, "") } });
+        errors.push(PackageError { file: "baselines".into(), kind: PackageErrorKind::MissingObject { object: title(OPERATOR, "") } });
     }
 }
 
 /// Returns the objects that a baseline refers to: its operator baseline, pre-actions and configurations.
-fn named(object: &Object) -> impl Iterator<Item = (&str, &str)> {
+fn references(object: &Object) -> impl Iterator<Item = (&str, &str)> {
     let spec = &object.value["spec"];
     let is_baseline = [BASELINE, OPERATOR].contains(&object.kind.as_str());
     let list = move |field: &str, kind: &'static str| {
@@ -48,17 +51,17 @@ fn named(object: &Object) -> impl Iterator<Item = (&str, &str)> {
 }
 
 /// Returns a baseline's `gvkName` if its operator baseline doesn't define it.
-fn unknown_version(object: &Object, seen: &BTreeMap<(&str, &str), &Object>) -> Option<String> {
-    let wanted = &object.value["spec"]["operatorBaseline"];
-    let operator = seen.get(&(OPERATOR, wanted["name"].as_str().filter(|_| object.kind == BASELINE)?))?;
-    let name = wanted["gvkName"].as_str().unwrap_or_default();
-    let has = operator.value["spec"]["gvks"].as_array().into_iter().flatten().any(|gvk| gvk["name"] == name);
-    (!has).then(|| format!("gvks {name}"))
+fn unknown_gvk(object: &Object, by_name: &BTreeMap<(&str, &str), &Object>) -> Option<String> {
+    let reference = &object.value["spec"]["operatorBaseline"];
+    let operator = by_name.get(&(OPERATOR, reference["name"].as_str().filter(|_| object.kind == BASELINE)?))?;
+    let name = reference["gvkName"].as_str().unwrap_or_default();
+    let is_defined = operator.value["spec"]["gvks"].as_array().into_iter().flatten().any(|gvk| gvk["name"] == name);
+    (!is_defined).then(|| format!("gvks {name}"))
 }
 
 /// Returns the name that a CRD must have, if its actual name differs.
-fn misnamed(object: &Object) -> Option<String> {
+fn expected_crd_name(object: &Object) -> Option<String> {
     let spec = &object.value["spec"];
-    let wanted = format!("{}.{}", spec["names"]["plural"].as_str()?, spec["group"].as_str()?);
-    (object.is_definition() && wanted != object.name).then_some(wanted)
+    let expected = format!("{}.{}", spec["names"]["plural"].as_str()?, spec["group"].as_str()?);
+    (object.is_crd() && expected != object.name).then_some(expected)
 }

@@ -4,15 +4,15 @@ use menagerie_model::{
     Zxid,
     znode::{
         ZnodePath,
-        change::{Cleared, ZnodeObstacle},
+        change::{ClearOutcome, ZnodeBlocker},
     },
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{Missed, ReadError, Step, Walk, Write},
+    znodes::{ReadError, SkippedDelete, Step, Walk, Write},
 };
 
-use super::{MOST, Trouble, tree::MAX_PATH_BYTES};
+use super::{MAX_CHANGED_ZNODES, ZnodeAccessError, tree::MAX_PATH_BYTES};
 
 /// A child with everything below it.
 #[derive(Default)]
@@ -27,7 +27,10 @@ impl Branch {
     fn add(&mut self, step: Step) {
         match step {
             Step::Found(found)
-                if !self.is_skipped && !found.stat.is_ephemeral() && self.deletes.len() < MOST && self.path_bytes < MAX_PATH_BYTES =>
+                if !self.is_skipped
+                    && !found.stat.is_ephemeral()
+                    && self.deletes.len() < MAX_CHANGED_ZNODES
+                    && self.path_bytes < MAX_PATH_BYTES =>
             {
                 self.path_bytes += found.path.as_str().len();
                 self.deletes.push(Write::Delete { path: found.path, version: found.stat.version, czxid: Some(found.stat.czxid) });
@@ -43,15 +46,15 @@ pub(crate) async fn batch(
     parent: &ZnodePath,
     limit: u32,
     newest: Option<Zxid>,
-) -> Result<(Vec<Write>, Cleared), Trouble> {
-    let mut walk = Walk::from(parent);
+) -> Result<(Vec<Write>, ClearOutcome), ZnodeAccessError> {
+    let mut walk = Walk::new(parent);
     let children = match walk.next(session).await? {
         Some(Step::Found(found)) => u64::from(found.stat.num_children.unsigned_abs()),
-        Some(Step::Denied(path)) => return Err(Trouble::Denied(path)),
+        Some(Step::Denied(path)) => return Err(ZnodeAccessError::Denied(path)),
         None => return Err(ReadError::NoNode.into()),
     };
     let child_depth = parent.depth() + 1;
-    let (mut writes, mut path_bytes, mut cleared) = (Vec::new(), 0, Cleared::default());
+    let (mut writes, mut path_bytes, mut cleared) = (Vec::new(), 0, ClearOutcome::default());
     let mut next = walk.next(session).await?;
     while let Some(child) = next.take() {
         let is_new = matches!(&child, Step::Found(found) if newest.is_some_and(|newest| found.stat.czxid > newest));
@@ -68,7 +71,7 @@ pub(crate) async fn batch(
             cleared.skipped += 1;
             continue;
         }
-        let is_too_large = writes.len() + branch.deletes.len() > MOST || path_bytes + branch.path_bytes > MAX_PATH_BYTES;
+        let is_too_large = writes.len() + branch.deletes.len() > MAX_CHANGED_ZNODES || path_bytes + branch.path_bytes > MAX_PATH_BYTES;
         let is_full = cleared.deleted == u64::from(limit) || (is_too_large && !writes.is_empty());
         if is_full {
             cleared.remaining = children.saturating_sub(cleared.deleted + cleared.skipped).max(1);
@@ -79,13 +82,13 @@ pub(crate) async fn batch(
         writes.extend(branch.deletes.into_iter().rev());
     }
     if writes.is_empty() {
-        return Err(Trouble::blocked(parent, ZnodeObstacle::NothingToClear { skipped: cleared.skipped }));
+        return Err(ZnodeAccessError::blocked(parent, ZnodeBlocker::NothingToClear { skipped: cleared.skipped }));
     }
     Ok((writes, cleared))
 }
 
 /// Corrects the counts of a batch for the children that clients deleted or changed in the meantime.
-pub fn without_missed(mut cleared: Cleared, parent: &ZnodePath, deletes: &[Write], missed: &[Missed]) -> Cleared {
+pub fn without_missed(mut cleared: ClearOutcome, parent: &ZnodePath, deletes: &[Write], missed: &[SkippedDelete]) -> ClearOutcome {
     for child in missed.iter().filter(|missed| deletes[missed.index].path().depth() == parent.depth() + 1) {
         cleared.deleted -= 1;
         cleared.skipped += u64::from(!child.is_gone);

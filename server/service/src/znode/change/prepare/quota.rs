@@ -2,61 +2,66 @@
 
 use menagerie_model::znode::{
     Acl, ZnodePath,
-    change::{QuotaLimits, ZnodeMode, ZnodeObstacle},
+    change::{QuotaLimits, ZnodeBlocker, ZnodeMode},
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{ReadError, Told, Write, quota},
+    znodes::{ReadError, StatResult, Write, quota},
 };
 
-use super::{Trouble, as_read, tree::tree};
+use super::{ZnodeAccessError, check_version, tree::read_tree};
 
 /// The limit on quota znodes walked in search of a nested quota.
-const MOST: usize = 10_000;
+const MAX_SEARCHED_ZNODES: usize = 10_000;
 
 /// Returns the writes that set these limits, or that remove the quota if `limits` is empty.
-pub(crate) async fn writes(session: &Session, path: &ZnodePath, limits: &QuotaLimits, version: Option<i32>) -> Result<Vec<Write>, Trouble> {
-    let [at, used] = quota::records(path);
-    let now = session.stats(&[at.clone(), used.clone()]).await?;
-    let versions = now.into_iter().map(|told| if let Told::Stat(stat) = told { stat.version } else { -1 }).collect::<Vec<_>>();
-    let [seen, counted] = versions[..] else { return Err(ReadError::Lost(None).into()) };
-    as_read(path, version.unwrap_or(seen), seen)?;
+pub(crate) async fn writes(
+    session: &Session,
+    path: &ZnodePath,
+    limits: &QuotaLimits,
+    version: Option<i32>,
+) -> Result<Vec<Write>, ZnodeAccessError> {
+    let [limits_path, usage_path] = quota::record_paths(path);
+    let stats = session.stats(&[limits_path.clone(), usage_path.clone()]).await?;
+    let versions = stats.into_iter().map(|result| if let StatResult::Stat(stat) = result { stat.version } else { -1 }).collect::<Vec<_>>();
+    let [limits_version, usage_version] = versions[..] else { return Err(ReadError::NoResponse(None).into()) };
+    check_version(path, version.unwrap_or(limits_version), limits_version)?;
     if limits.is_empty() {
-        let records = [(used, counted), (at, seen)];
+        let records = [(usage_path, usage_version), (limits_path, limits_version)];
         let deletes: Vec<Write> = records
             .into_iter()
             .filter(|(_, version)| *version >= 0)
             .map(|(path, version)| Write::Delete { path, version, czxid: None })
             .collect();
-        return if deletes.is_empty() { Err(Trouble::blocked(path, ZnodeObstacle::NoQuota)) } else { Ok(deletes) };
+        return if deletes.is_empty() { Err(ZnodeAccessError::blocked(path, ZnodeBlocker::NoQuota)) } else { Ok(deletes) };
     }
-    let data = quota::written(limits);
-    if seen >= 0 {
-        return Ok(vec![Write::Set { path: at, data: Some(data), version: seen, czxid: None }]);
+    let data = quota::encode(limits);
+    if limits_version >= 0 {
+        return Ok(vec![Write::Set { path: limits_path, data: Some(data), version: limits_version, czxid: None }]);
     }
-    if let Some(other) = on_the_way(session, path).await? {
-        return Err(Trouble::blocked(&other, ZnodeObstacle::HasQuota));
+    if let Some(other) = find_overlapping_quota(session, path).await? {
+        return Err(ZnodeAccessError::blocked(&other, ZnodeBlocker::HasQuota));
     }
-    let way = quota::kept_at(path).ancestry();
-    let told = session.stats(&way).await?;
-    let missing = way.into_iter().zip(told).filter(|(_, told)| *told == Told::Gone);
+    let ancestors = quota::storage_path(path).ancestry();
+    let result = session.stats(&ancestors).await?;
+    let missing = ancestors.into_iter().zip(result).filter(|(_, result)| *result == StatResult::NotFound);
     let mut creates: Vec<Write> = missing.map(|(path, _)| create(path, Vec::new())).collect();
-    creates.push(create(at, data));
-    if counted < 0 {
+    creates.push(create(limits_path, data));
+    if usage_version < 0 {
         // Once this znode exists, the servers maintain the counts.
-        creates.push(create(used, b"count=0,bytes=0".to_vec()));
+        creates.push(create(usage_path, b"count=0,bytes=0".to_vec()));
     }
     Ok(creates)
 }
 
 /// Finds a quota on an ancestor or descendant. ZooKeeper applies only one quota along a path.
-async fn on_the_way(session: &Session, path: &ZnodePath) -> Result<Option<ZnodePath>, Trouble> {
+async fn find_overlapping_quota(session: &Session, path: &ZnodePath) -> Result<Option<ZnodePath>, ZnodeAccessError> {
     if let Some(quota) = session.quota(&path.ancestry()).await? {
         return Ok(Some(quota.path));
     }
-    match tree(session, &quota::kept_at(path), MOST).await {
-        Err(Trouble::Read(ReadError::NoNode)) => Ok(None),
-        below => Ok(below?.iter().find(|found| quota::is_of_limits(&found.path)).and_then(|found| quota::owner(&found.path))),
+    match read_tree(session, &quota::storage_path(path), MAX_SEARCHED_ZNODES).await {
+        Err(ZnodeAccessError::Read(ReadError::NoNode)) => Ok(None),
+        below => Ok(below?.iter().find(|found| quota::is_limits_record(&found.path)).and_then(|found| quota::target_path(&found.path))),
     }
 }
 

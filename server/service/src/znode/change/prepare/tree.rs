@@ -2,66 +2,71 @@
 
 use menagerie_model::znode::{
     Acl, ZnodePath,
-    change::{ZnodeMode, ZnodeObstacle},
+    change::{ZnodeBlocker, ZnodeMode},
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{Found, ReadError, Step, Walk, Write},
+    znodes::{ReadError, Step, Walk, WalkEntry, Write},
 };
 
-use super::{Trouble, acl::whole};
-use crate::znode::{acl_bytes, answers_within};
+use super::{ZnodeAccessError, acl::require_unmasked};
+use crate::znode::{acl_bytes, join_within_bytes};
 
 /// A copy is held in memory while it is written, hence these limits.
-const MOST_COPIED: usize = 10_000;
-const MOST_BYTES: usize = 32 << 20;
+const MAX_COPIED_ZNODES: usize = 10_000;
+const MAX_COPIED_BYTES: usize = 32 << 20;
 const MAX_ACL_BYTES: usize = 8 << 20;
 
 /// The limit on the paths of a subtree held in memory.
 pub const MAX_PATH_BYTES: usize = 16 << 20;
 
 /// Reads a znode and its descendants, parents first, without data.
-pub(crate) async fn tree(session: &Session, path: &ZnodePath, most: usize) -> Result<Vec<Found>, Trouble> {
-    read(session, path, most, false, |found| found.path.as_str().len()).await
+pub(crate) async fn read_tree(session: &Session, path: &ZnodePath, max_znodes: usize) -> Result<Vec<WalkEntry>, ZnodeAccessError> {
+    read(session, path, max_znodes, false, |found| found.path.as_str().len()).await
 }
 
 /// Reads a subtree with its data. If `is_move`, the paths of the deletes also count towards the size limit.
-pub(crate) async fn copied(session: &Session, from: &ZnodePath, to: &ZnodePath, is_move: bool) -> Result<Vec<Found>, Trouble> {
-    if from.holds(to) {
-        return Err(Trouble::blocked(to, ZnodeObstacle::Within));
+pub(crate) async fn read_for_copy(
+    session: &Session,
+    from: &ZnodePath,
+    to: &ZnodePath,
+    is_move: bool,
+) -> Result<Vec<WalkEntry>, ZnodeAccessError> {
+    if from.contains(to) {
+        return Err(ZnodeAccessError::blocked(to, ZnodeBlocker::IntoOwnSubtree));
     }
-    let held_bytes = |found: &Found| {
+    let memory_size = |found: &WalkEntry| {
         let source = found.path.as_str().len();
         let target = to.as_str().len() + source - from.as_str().len();
         found.bytes().len() + target + if is_move { 2 * source } else { source }
     };
-    read(session, from, MOST_COPIED, true, held_bytes).await
+    read(session, from, MAX_COPIED_ZNODES, true, memory_size).await
 }
 
 /// Stops as soon as a limit is exceeded.
 async fn read(
     session: &Session,
     path: &ZnodePath,
-    most: usize,
+    max_znodes: usize,
     keeps_data: bool,
-    held_bytes: impl Fn(&Found) -> usize,
-) -> Result<Vec<Found>, Trouble> {
-    let most_bytes = if keeps_data { MOST_BYTES } else { MAX_PATH_BYTES };
-    let (mut walk, mut found, mut bytes) = (Walk::from(path), Vec::new(), 0);
+    memory_size: impl Fn(&WalkEntry) -> usize,
+) -> Result<Vec<WalkEntry>, ZnodeAccessError> {
+    let max_bytes = if keeps_data { MAX_COPIED_BYTES } else { MAX_PATH_BYTES };
+    let (mut walk, mut found, mut bytes) = (Walk::new(path), Vec::new(), 0);
     while let Some(step) = walk.next(session).await? {
-        let one = match step {
-            Step::Found(one) if keeps_data => one,
-            Step::Found(one) => Found { data: None, ..one },
-            Step::Denied(path) => return Err(Trouble::Denied(path)),
+        let znode = match step {
+            Step::Found(znode) if keeps_data => znode,
+            Step::Found(znode) => WalkEntry { data: None, ..znode },
+            Step::Denied(path) => return Err(ZnodeAccessError::Denied(path)),
         };
-        bytes += held_bytes(&one);
-        if found.len() + 1 + one.stat.num_children.unsigned_abs() as usize > most {
-            return Err(Trouble::blocked(path, ZnodeObstacle::TooMany { most: most as u64 }));
+        bytes += memory_size(&znode);
+        if found.len() + 1 + znode.stat.num_children.unsigned_abs() as usize > max_znodes {
+            return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::TooMany { max: max_znodes as u64 }));
         }
-        if bytes > most_bytes {
-            return Err(Trouble::blocked(path, ZnodeObstacle::TooManyBytes { most: most_bytes as u64 }));
+        if bytes > max_bytes {
+            return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::TooManyBytes { max: max_bytes as u64 }));
         }
-        found.push(one);
+        found.push(znode);
     }
     if found.is_empty() { Err(ReadError::NoNode.into()) } else { Ok(found) }
 }
@@ -69,26 +74,31 @@ async fn read(
 /// Returns the writes that recreate the znodes under `to`, with their ACLs. Skips ephemeral znodes, because a copy has no owning session.
 ///
 /// The data is moved out of `found`.
-pub(crate) async fn creates(session: &Session, from: &ZnodePath, to: &ZnodePath, found: &mut [Found]) -> Result<Vec<Write>, Trouble> {
-    let asked: Vec<_> = found.iter().filter(|found| !is_ephemeral(found)).map(|found| acl_and_sequence(session, &found.path)).collect();
-    let count = asked.len();
-    let acls = answers_within(asked, MAX_ACL_BYTES, |(acl, _)| acl_bytes(acl)).await?;
+pub(crate) async fn copy_writes(
+    session: &Session,
+    from: &ZnodePath,
+    to: &ZnodePath,
+    found: &mut [WalkEntry],
+) -> Result<Vec<Write>, ZnodeAccessError> {
+    let requests: Vec<_> = found.iter().filter(|found| !is_ephemeral(found)).map(|found| acl_and_sequence(session, &found.path)).collect();
+    let count = requests.len();
+    let acls = join_within_bytes(requests, MAX_ACL_BYTES, |(acl, _)| acl_bytes(acl)).await?;
     if acls.len() < count {
-        return Err(Trouble::blocked(from, ZnodeObstacle::TooManyBytes { most: MAX_ACL_BYTES as u64 }));
+        return Err(ZnodeAccessError::blocked(from, ZnodeBlocker::TooManyBytes { max: MAX_ACL_BYTES as u64 }));
     }
-    let create = |(found, (acl, sequence)): (&mut Found, (Vec<Acl>, u32))| {
-        let path = found.path.moved(from, to)?;
+    let create = |(found, (acl, sequence)): (&mut WalkEntry, (Vec<Acl>, u32))| {
+        let path = found.path.rebase(from, to)?;
         Some(Write::Create { path, data: found.data.take(), acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: Some(sequence) })
     };
     Ok(found.iter_mut().filter(|found| !is_ephemeral(found)).zip(acls).filter_map(create).collect())
 }
 
 /// Reads a znode's ACL and sequence counter. Call this after listing its children, so that the counter exceeds all their numbers.
-async fn acl_and_sequence(session: &Session, path: &ZnodePath) -> Result<(Vec<Acl>, u32), Trouble> {
+async fn acl_and_sequence(session: &Session, path: &ZnodePath) -> Result<(Vec<Acl>, u32), ZnodeAccessError> {
     let (acl, stat) = session.acl_and_stat(path).await?;
-    Ok((whole(path, acl)?, stat.sequence()))
+    Ok((require_unmasked(path, acl)?, stat.next_sequence()))
 }
 
-pub const fn is_ephemeral(found: &Found) -> bool {
+pub const fn is_ephemeral(found: &WalkEntry) -> bool {
     found.stat.is_ephemeral()
 }

@@ -1,0 +1,70 @@
+use menagerie_model::{QuorumBar, VoterState};
+
+use super::{super::quorum_bar::QuorumBarMessages, count};
+
+pub const QUORUM_BAR: QuorumBarMessages = QuorumBarMessages {
+    describe,
+    needed: |bar| match (bar.has_quorum() || all_voters_are(bar, VoterState::Unknown), bar.quorum().serving) {
+        _ if bar.by_weight.is_some() => "按权重计算".into(),
+        (true, _) => format!("需要 {}", bar.needed),
+        (false, n) => format!("需要 {}，在服务 {n}", bar.needed),
+    },
+    spare: |bar| {
+        let max_spare = (bar.voters.len() as u16).saturating_sub(bar.needed);
+        match bar.fault_tolerance() {
+            _ if all_voters_are(bar, VoterState::Unknown) => "余量未知".into(),
+            Some(spare) if bar.by_weight.is_some() => format!("余量 {spare}"),
+            Some(spare) if spare == max_spare => format!("余量 {max_spare}"),
+            Some(spare) => format!("余量 {spare}/{max_spare}"),
+            None => "没有余量".into(),
+        }
+    },
+    observers: |n| count(n, "个观察者"),
+    survives: |bar| match (all_voters_are(bar, VoterState::Planned), bar.fault_tolerance()) {
+        _ if bar.voters.is_empty() => "没有成员".into(),
+        (true, _) => "尚未创建".into(),
+        _ if all_voters_are(bar, VoterState::Unknown) => "未知".into(),
+        (_, Some(n)) => format!("可再失去 {n}"),
+        (_, None) => "失去法定人数".into(),
+    },
+};
+
+fn all_voters_are(bar: &QuorumBar, state: VoterState) -> bool {
+    !bar.voters.is_empty() && bar.voters.iter().all(|voter| *voter == state)
+}
+
+fn describe(bar: &QuorumBar) -> String {
+    let voters = count(bar.voters.len() as u64, "个投票成员");
+    if bar.voters.is_empty() {
+        return "没有成员".into();
+    }
+    if all_voters_are(bar, VoterState::Unknown) {
+        return format!("{voters}，全部无法联系");
+    }
+    if all_voters_are(bar, VoterState::Stopped) {
+        return format!("{voters}，已停止");
+    }
+    let quorum = bar.quorum();
+    let needed = if bar.by_weight.is_some() { "按权重计算".into() } else { format!("需要 {} 个", bar.needed) };
+    let mut parts = vec![voters, format!("{} 个在服务", quorum.serving), needed];
+    for (state, label) in STATE_LABELS {
+        let n = bar.voters.iter().filter(|voter| *voter == state).count();
+        if n > 0 {
+            parts.push(format!("{n} 个{label}"));
+        }
+    }
+    let margin = bar.fault_tolerance().map_or("失去法定人数".into(), |n| format!("可再失去 {n} 个"));
+    let observers = bar.observers.len() as u64;
+    let observers = if observers == 0 { String::new() } else { format!("；{}", count(observers, "个观察者")) };
+    format!("{}；{margin}{observers}", parts.join("，"))
+}
+
+const STATE_LABELS: &[(VoterState, &str)] = &[
+    (VoterState::Lagging, "落后"),
+    (VoterState::Syncing, "正在追赶"),
+    (VoterState::Electing, "正在选举"),
+    (VoterState::Down, "宕机"),
+    (VoterState::Unknown, "未知"),
+    (VoterState::Stopped, "已停止"),
+    (VoterState::Planned, "计划中"),
+];

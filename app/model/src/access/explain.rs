@@ -1,0 +1,76 @@
+//! Explains an access decision: how each of the user's bindings applies, which roles would grant the verb, and who can bind them.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Binding, Role, Scope, Verb};
+
+/// The URL parameters that select the decision to explain.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(default)]
+pub struct AccessQuery {
+    /// The key of a verb. Empty means `View`.
+    pub verb: String,
+    /// A scope; empty for everything.
+    pub on: String,
+}
+
+/// An access decision with its reasons.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct AccessExplanation {
+    pub verb: Verb,
+    pub scope: Scope,
+    pub allowed: bool,
+    /// The user's bindings and how each applies.
+    #[serde(rename = "own")]
+    pub bindings: Vec<(Binding, RoleMatch)>,
+    /// The roles that would grant the verb.
+    pub roles: Vec<Role>,
+    /// Up to ten users who can bind a role in this scope.
+    pub administrators: Vec<String>,
+}
+
+/// How a binding applies to a requested verb and scope.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum RoleMatch {
+    /// Grants the verb in the scope.
+    #[serde(rename = "gives")]
+    Grants,
+    /// Covers the scope but doesn't grant the verb.
+    #[serde(rename = "lacks_verb")]
+    MissingVerb,
+    /// Grants the verb, but in another scope.
+    #[serde(rename = "elsewhere")]
+    OtherScope,
+    /// Matches neither the verb nor the scope.
+    #[serde(rename = "nothing")]
+    Unrelated,
+}
+
+impl Binding {
+    /// Returns how this binding applies to `verb` in `scope`.
+    pub fn role_match(&self, verb: Verb, scope: &Scope) -> RoleMatch {
+        match self.scope_for(verb) {
+            Some(granted) if granted.contains(scope) => RoleMatch::Grants,
+            Some(_) => RoleMatch::OtherScope,
+            None if self.scope.ensembles().contains(scope.ensembles()) => RoleMatch::MissingVerb,
+            None => RoleMatch::Unrelated,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn role_match_reports_what_is_missing() {
+        let role_match = |role, bound_scope: &str| {
+            Binding { role, scope: bound_scope.parse().unwrap() }.role_match(Verb::Scale, &"alpha/orders/zk".parse().unwrap())
+        };
+        assert_eq!(role_match(Role::Operator, "alpha"), RoleMatch::Grants);
+        assert_eq!(role_match(Role::Viewer, "*"), RoleMatch::MissingVerb);
+        assert_eq!(role_match(Role::Operator, "alpha/search"), RoleMatch::OtherScope);
+        assert_eq!(role_match(Role::Auditor, "beta"), RoleMatch::Unrelated);
+    }
+}

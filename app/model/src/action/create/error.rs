@@ -1,0 +1,294 @@
+//! Validation errors of form fields. Their messages are in the catalogue.
+
+use serde::{Deserialize, Serialize};
+
+use super::platform::MissingPrerequisite;
+use crate::{
+    access::PemError,
+    action::{
+        pod_template::{PodFieldError, PodKey},
+        setting::{SettingError, SettingKey},
+        size::SizeError,
+    },
+    ensemble::driver::DriverKind,
+    kubernetes::node::NodeFit,
+    name::LabelError,
+    znode::change::{QuotaLimit, ZnodeInputError},
+};
+
+/// A field of a form.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Field {
+    Driver,
+    Cluster,
+    Namespace,
+    Name,
+    Members,
+    Version,
+    Cpu,
+    Memory,
+    HeapMb,
+    Storage,
+    StorageClass,
+    Volumes,
+    NetworkPolicy,
+    Reason,
+    Account,
+    /// An OpenID Connect group.
+    Group,
+    Kind,
+    Role,
+    Scope,
+    Days,
+    Password,
+    /// Certificates in PEM, and a key.
+    Certificates,
+    /// The users that a credential applies to.
+    UsedFor,
+    /// An uploaded file.
+    Archive,
+    /// The number of operator pods.
+    Topology,
+    /// The registry of an operator's image.
+    Repository,
+    /// The project within the registry.
+    Project,
+    /// The namespace that an operator watches.
+    Watch,
+    /// The path of a znode.
+    Path,
+    /// A destination path.
+    To,
+    /// The data of a znode.
+    Data,
+    /// The ACL of a znode.
+    Acl,
+    /// The create mode of a znode.
+    Mode,
+    /// A time to live.
+    Ttl,
+    /// The transaction that created a znode.
+    Czxid,
+    /// The number of children deleted at once.
+    Batch,
+    /// An alert rule.
+    Rule,
+    /// A label selector for ensembles.
+    Labels,
+    /// The threshold of an alert rule.
+    Limit,
+    /// How long a rule's condition must hold.
+    Seconds,
+    /// How long alerts are muted.
+    Hours,
+    /// A quota limit.
+    Quota(QuotaLimit),
+    /// A ZooKeeper setting.
+    Setting(SettingKey),
+    /// A field of the pod template.
+    Pod(PodKey),
+}
+
+impl Field {
+    /// Returns the field's name in forms.
+    pub const fn key(self) -> &'static str {
+        match self {
+            Field::Driver => "driver",
+            Field::Cluster => "cluster",
+            Field::Namespace => "namespace",
+            Field::Name => "name",
+            Field::Members => "members",
+            Field::Version => "version",
+            Field::Cpu => "cpu",
+            Field::Memory => "memory",
+            Field::HeapMb => "heap_mb",
+            Field::Storage => "storage",
+            Field::StorageClass => "storage_class",
+            Field::Volumes => "volumes",
+            Field::NetworkPolicy => "networkPolicy",
+            Field::Reason => "reason",
+            Field::Account => "account",
+            Field::Group => "group",
+            Field::Kind => "kind",
+            Field::Role => "role",
+            Field::Scope => "scope",
+            Field::Days => "days",
+            Field::Password => "password",
+            Field::Certificates => "certificates",
+            Field::UsedFor => "used_for",
+            Field::Archive => "archive",
+            Field::Topology => "topology",
+            Field::Repository => "repository",
+            Field::Project => "project",
+            Field::Watch => "watch",
+            Field::Path => "path",
+            Field::To => "to",
+            Field::Data => "data",
+            Field::Acl => "acl",
+            Field::Mode => "mode",
+            Field::Ttl => "ttl",
+            Field::Batch => "batch",
+            Field::Czxid => "czxid",
+            Field::Rule => "rule",
+            Field::Labels => "labels",
+            Field::Limit => "limit",
+            Field::Seconds => "seconds",
+            Field::Hours => "hours",
+            Field::Quota(limit) => limit.key(),
+            Field::Setting(key) => key.key(),
+            Field::Pod(key) => key.key(),
+        }
+    }
+}
+
+/// A form field and its validation error.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvalidField {
+    pub field: Field,
+    #[serde(rename = "fault")]
+    pub error: FieldError,
+}
+
+/// The reason that a field's value is invalid.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum FieldError {
+    /// The field is empty.
+    Missing,
+    /// Not a valid Kubernetes name.
+    Label(LabelError),
+    /// The driver's operator isn't installed, so the cluster doesn't serve its resource types.
+    NoOperator {
+        driver: DriverKind,
+    },
+    /// OpenSaola cannot create ensembles on the cluster yet.
+    Platform {
+        #[serde(rename = "lacks")]
+        missing: MissingPrerequisite,
+    },
+    /// OpenSaola's templates would parse the value as a number, a boolean or null.
+    NotText {
+        value: String,
+    },
+    /// Not a valid image registry or project.
+    NotAnImagePart {
+        value: String,
+    },
+    /// Not one of the available options.
+    NotOffered {
+        value: String,
+    },
+    /// Not an odd number from 1 to 9.
+    Members(SizeError),
+    /// Not a Kubernetes quantity.
+    NotAQuantity {
+        value: String,
+    },
+    /// Less than a member needs.
+    TooSmall {
+        #[serde(rename = "least")]
+        min: String,
+    },
+    /// The heap leaves too little of the memory limit free. `max_mb` is the largest heap that fits, in MiB.
+    HeapTooLarge {
+        #[serde(rename = "most_mb")]
+        max_mb: u64,
+    },
+    /// Not a whole number.
+    NotANumber {
+        value: String,
+    },
+    NotAScope {
+        value: String,
+    },
+    /// No cluster of this name is configured.
+    NoSuchCluster {
+        value: String,
+        #[serde(rename = "near")]
+        suggestion: Option<String>,
+    },
+    OutOfBounds {
+        #[serde(rename = "least")]
+        min: u16,
+        #[serde(rename = "most")]
+        max: u16,
+    },
+    /// Too short to be secure.
+    TooShort {
+        #[serde(rename = "least")]
+        min: u16,
+    },
+    /// The name contains a colon, which would end it.
+    NoColon,
+    /// Not a label selector.
+    NotASelector,
+    /// A threshold was given for a rule that has none.
+    NoLimit,
+    /// The rule concerns a cluster or Menagerie itself, but the scope is narrower.
+    #[serde(rename = "RuleIsWider")]
+    ScopeTooNarrow,
+    /// The scope has a znode path, but only entire ensembles are allowed.
+    #[serde(rename = "WholeEnsembles")]
+    PathNotAllowed,
+    /// No encryption key is configured.
+    NoEncryptionKey,
+    /// Unusable certificates.
+    Pem(PemError),
+    /// Too long to store.
+    TooLong {
+        limit: u16,
+    },
+    /// The maximum number already exists.
+    TooMany {
+        limit: u16,
+    },
+    /// An object in the namespace already has the name.
+    Taken {
+        by: String,
+    },
+    /// An earlier ensemble of this name left objects behind. `objects` is in kubectl syntax.
+    LeftBehind {
+        namespace: String,
+        objects: Vec<String>,
+    },
+    /// An earlier ensemble of this name left volumes behind.
+    #[serde(rename = "VolumesKept")]
+    VolumesRetained {
+        volumes: u16,
+    },
+    /// The volumes to reuse belonged to an ensemble of `members` members. `None` if some volumes are missing.
+    #[serde(rename = "KeptMembers")]
+    RetainedSizeMismatch {
+        members: Option<u16>,
+    },
+    /// Servers run by this driver wouldn't find the data on the retained volumes.
+    #[serde(rename = "KeptByOthers")]
+    RetainedDriverMismatch,
+    /// No node in the cluster can run the pod.
+    NoNode {
+        fit: NodeFit,
+    },
+    /// Anti-affinity is required, but there are fewer nodes or zones than members.
+    TooFewPlaces {
+        members: u16,
+        places: u16,
+        zones: bool,
+    },
+    /// The user's roles don't cover the target.
+    NotGranted,
+    /// Menagerie is restricted to another namespace of this cluster.
+    OtherNamespace {
+        only: String,
+    },
+    /// The confirmation doesn't match the expected name.
+    #[serde(rename = "NotTheName")]
+    NameMismatch {
+        name: String,
+    },
+    /// Invalid value for a ZooKeeper setting.
+    Setting(SettingError),
+    /// Invalid value for a pod template field.
+    Pod(PodFieldError),
+    /// Invalid input for a znode.
+    Znode(ZnodeInputError),
+}

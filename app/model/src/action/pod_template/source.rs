@@ -1,0 +1,149 @@
+//! Where each driver stores the pod template: the object, the path of each field, and how a change takes effect.
+
+use serde::{Deserialize, Serialize};
+
+use super::PodKey as K;
+use crate::{
+    EnsembleStatus,
+    ensemble::driver::{DriverKind, OwnerSize, ScalingMethod},
+};
+
+/// The kind of object that stores the pod template.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PodTemplateSource {
+    /// The template of a StatefulSet that Menagerie created.
+    StatefulSet,
+    /// `spec.pod` of pravega's `ZookeeperCluster`.
+    Pravega,
+    /// `spec.necessary.resource` and `spec.parameters.pod` of OpenSaola's `Middleware`.
+    OpenSaola,
+    /// The role group of Stackable's `ZookeeperCluster`.
+    Stackable,
+}
+
+/// The reason that a field can't be changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ReadOnlyReason {
+    /// The operator derives the heap from the memory.
+    HeapByOperator,
+    /// The image has its own logging configuration, which the pod can't override.
+    LogByImage,
+    /// The operator writes the log level to a ConfigMap, and the pods don't show whether it was applied.
+    LogByOperator,
+    /// The ConfigMap was created by an older version of Menagerie and ignores the log level.
+    #[serde(rename = "log_of_earlier_panel")]
+    LogByOldConfigMap,
+}
+
+/// The object that stores the pod template.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PodObject {
+    #[serde(rename = "home")]
+    pub source: PodTemplateSource,
+    pub name: String,
+    /// The Stackable role group. Empty for other sources.
+    pub group: String,
+}
+
+impl PodTemplateSource {
+    /// Returns `None` if Menagerie can't change the pod template of such an ensemble.
+    pub fn for_driver(driver: DriverKind, layout: ScalingMethod) -> Option<Self> {
+        match (driver, layout) {
+            (DriverKind::StatefulSet, ScalingMethod::Menagerie) => Some(Self::StatefulSet),
+            (DriverKind::Pravega, _) => Some(Self::Pravega),
+            (DriverKind::OpenSaola, _) => Some(Self::OpenSaola),
+            (DriverKind::Stackable, _) => Some(Self::Stackable),
+            _ => None,
+        }
+    }
+
+    /// Returns whether the owner replaces the pods itself, highest ordinal first and regardless of the leader.
+    pub const fn rolls_automatically(self) -> bool {
+        !matches!(self, Self::StatefulSet)
+    }
+
+    /// Returns whether values pass through templates, which treat some characters as syntax.
+    pub const fn has_templates(self) -> bool {
+        matches!(self, Self::OpenSaola)
+    }
+
+    /// Returns whether the owner only writes keys and never removes one that was set.
+    pub const fn never_removes_keys(self) -> bool {
+        matches!(self, Self::OpenSaola)
+    }
+
+    /// Returns the field's path for display, or the reason that it is read-only.
+    pub const fn path(self, key: K) -> Result<&'static str, ReadOnlyReason> {
+        Ok(match (self, key) {
+            (Self::Stackable, K::HeapMb) => return Err(ReadOnlyReason::HeapByOperator),
+            (Self::Stackable, K::LogLevel) => return Err(ReadOnlyReason::LogByOperator),
+            (Self::Pravega | Self::OpenSaola, K::LogLevel) => return Err(ReadOnlyReason::LogByImage),
+            (Self::StatefulSet, K::Cpu) => "resources.requests.cpu",
+            (Self::StatefulSet, K::Memory) => "resources.{requests,limits}.memory",
+            (Self::StatefulSet, K::HeapMb) => "env.HEAP_MB",
+            (Self::StatefulSet, K::LogLevel) => "env.LOG_LEVEL",
+            (Self::StatefulSet, K::NodeSelector) => "spec.nodeSelector",
+            (Self::StatefulSet, K::Tolerations) => "spec.tolerations",
+            (Self::StatefulSet, K::AntiAffinity) => "spec.affinity.podAntiAffinity",
+            (Self::StatefulSet, K::Labels) => "metadata.labels",
+            (Self::StatefulSet, K::Annotations) => "metadata.annotations",
+            (Self::Pravega, K::Cpu) => "spec.pod.resources.requests.cpu",
+            (Self::Pravega, K::Memory) => "spec.pod.resources.{requests,limits}.memory",
+            (Self::Pravega, K::HeapMb) => "spec.pod.env.ZK_SERVER_HEAP",
+            (Self::Pravega, K::NodeSelector) => "spec.pod.nodeSelector",
+            (Self::Pravega, K::Tolerations) => "spec.pod.tolerations",
+            (Self::Pravega, K::AntiAffinity) => "spec.pod.affinity.podAntiAffinity",
+            (Self::Pravega, K::Labels) => "spec.pod.labels",
+            (Self::Pravega, K::Annotations) => "spec.pod.annotations",
+            (Self::OpenSaola, K::Cpu) => "spec.necessary.resource.zookeeper.{requests,limits}.cpu",
+            (Self::OpenSaola, K::Memory) => "spec.necessary.resource.zookeeper.{requests,limits}.memory",
+            (Self::OpenSaola, K::HeapMb) => "spec.parameters.pod.env.ZK_SERVER_HEAP",
+            (Self::OpenSaola, K::NodeSelector) => "spec.parameters.pod.nodeSelector",
+            (Self::OpenSaola, K::Tolerations) => "spec.parameters.pod.tolerations",
+            (Self::OpenSaola, K::AntiAffinity) => "spec.parameters.pod.affinity.podAntiAffinity",
+            (Self::OpenSaola, K::Labels) => "spec.parameters.pod.labels",
+            (Self::OpenSaola, K::Annotations) => "spec.parameters.pod.annotations",
+            (Self::Stackable, K::Cpu) => "config.resources.cpu",
+            (Self::Stackable, K::Memory) => "config.resources.memory.limit",
+            (Self::Stackable, K::NodeSelector) => "config.affinity.nodeSelector",
+            (Self::Stackable, K::AntiAffinity) => "config.affinity.podAntiAffinity",
+            (Self::Stackable, K::Tolerations) => "podOverrides.spec.tolerations",
+            (Self::Stackable, K::Labels) => "podOverrides.metadata.labels",
+            (Self::Stackable, K::Annotations) => "podOverrides.metadata.annotations",
+        })
+    }
+
+    /// Returns the Kubernetes kind of the object.
+    pub const fn kind(self) -> &'static str {
+        match self {
+            Self::StatefulSet => "StatefulSet",
+            Self::Pravega | Self::Stackable => "ZookeeperCluster",
+            Self::OpenSaola => "Middleware",
+        }
+    }
+}
+
+impl PodObject {
+    /// Finds the object that stores the ensemble's pod template.
+    ///
+    /// Returns `None` if Menagerie can't change it, for example because several role groups make the target ambiguous.
+    pub fn for_ensemble(status: &EnsembleStatus, stateful_set: &str, size: Option<&OwnerSize>) -> Option<Self> {
+        let source = PodTemplateSource::for_driver(status.driver, status.scaling)?;
+        let group = match source {
+            PodTemplateSource::Stackable => size?.path.get(3).filter(|group| !group.is_empty())?.clone(),
+            _ => String::new(),
+        };
+        let name = match source {
+            PodTemplateSource::StatefulSet => stateful_set.to_owned(),
+            _ => status.chain.iter().find(|layer| layer.kind == source.kind()).map(|layer| layer.name.clone())?,
+        };
+        Some(Self { source, name, group })
+    }
+
+    /// Returns the kind and name for display.
+    pub fn title(&self) -> String {
+        format!("{} {}", self.source.kind(), self.name)
+    }
+}

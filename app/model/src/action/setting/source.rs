@@ -1,0 +1,141 @@
+//! Where each driver stores the settings: the object, the field of each setting, and its default.
+
+use serde::{Deserialize, Serialize};
+
+use super::SettingKey as K;
+use crate::{
+    EnsembleStatus,
+    ensemble::driver::{DriverKind, ScalingMethod},
+};
+
+/// The kind of object that stores the settings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum SettingsSource {
+    /// The ConfigMap that Menagerie created. Members read it at every start.
+    ConfigMap,
+    /// `spec.config` of pravega's `ZookeeperCluster`; its operator writes the ConfigMap and restarts nothing.
+    Pravega,
+    /// `spec.parameters.config` of OpenSaola's `Middleware`, which goes through the package's templates to the same operator.
+    OpenSaola,
+}
+
+/// The object that stores an ensemble's settings.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SettingsObject {
+    #[serde(rename = "home")]
+    pub source: SettingsSource,
+    pub name: String,
+    /// The ConfigMap that members read. The operator writes it, or it is the object itself if Menagerie created that.
+    pub config_map: String,
+}
+
+impl SettingsSource {
+    /// Returns `None` if Menagerie can't change the settings of such an ensemble.
+    pub fn for_driver(driver: DriverKind, layout: ScalingMethod) -> Option<Self> {
+        match (driver, layout) {
+            (DriverKind::StatefulSet, ScalingMethod::Menagerie) => Some(Self::ConfigMap),
+            (DriverKind::Pravega, _) => Some(Self::Pravega),
+            (DriverKind::OpenSaola, _) => Some(Self::OpenSaola),
+            _ => None,
+        }
+    }
+
+    /// Returns whether the setting applies to such an ensemble. Members that Menagerie creates must listen on all addresses and always
+    /// check ACLs.
+    pub const fn supports(self, key: K) -> bool {
+        !matches!((self, key), (Self::ConfigMap, K::SkipAcl | K::ListenOnAllIps))
+    }
+
+    /// Returns the setting's field name, or `None` if the owner doesn't pass it on.
+    ///
+    /// The pravega operator writes its own command whitelist after everything else.
+    pub const fn field(self, key: K) -> Option<&'static str> {
+        match (self, key) {
+            (Self::ConfigMap, K::SkipAcl | K::ListenOnAllIps) => None,
+            (Self::ConfigMap, key) => Some(key.key()),
+            // The pravega operator always writes `skipACL=yes`. The OpenSaola package's operator accepts either value.
+            (_, K::Whitelist) | (Self::Pravega, K::SkipAcl) => None,
+            (_, K::TickTime | K::InitLimit | K::SyncLimit | K::SkipAcl | K::ListenOnAllIps) => Some(key.key()),
+            (_, K::SnapRetainCount) => Some("autoPurgeSnapRetainCount"),
+            (_, K::PurgeInterval) => Some("autoPurgePurgeInterval"),
+            // The package's own schema drops the others.
+            (Self::OpenSaola, _) => None,
+            (Self::Pravega, key) => Some(key.key()),
+        }
+    }
+
+    /// Returns the path to the settings within the object.
+    pub const fn path(self) -> &'static [&'static str] {
+        match self {
+            Self::ConfigMap => &["data", "zoo.cfg"],
+            Self::Pravega => &["spec", "config"],
+            Self::OpenSaola => &["spec", "parameters", "config"],
+        }
+    }
+
+    /// Returns the value that applies if the setting is unset. Operators and packages have their own defaults.
+    pub const fn default(self, key: K) -> Option<&'static str> {
+        match (self, key) {
+            (Self::ConfigMap, key) => key.setting().default,
+            (Self::OpenSaola, K::SnapRetainCount) => Some("20"),
+            (Self::OpenSaola, K::PurgeInterval) => Some("48"),
+            (_, K::SkipAcl) => Some("yes"),
+            (_, K::TickTime) => Some("2000"),
+            (_, K::InitLimit) => Some("10"),
+            (_, K::SyncLimit) => Some("2"),
+            (_, K::SnapCount) => Some("10000"),
+            (_, K::PurgeInterval) => Some("1"),
+            (_, key) => key.setting().default,
+        }
+    }
+
+    /// Returns the minimum and maximum, or `None` for text. Operators treat 0 as unset.
+    pub fn bounds(self, key: K) -> Option<(u32, u32)> {
+        let (min, max) = key.setting().bounds;
+        let min = if self == Self::ConfigMap { min } else { min.max(1) };
+        (max > 0).then_some((min, max))
+    }
+
+    /// Returns the Kubernetes kind of the object.
+    pub const fn kind(self) -> &'static str {
+        match self {
+            Self::ConfigMap => "ConfigMap",
+            Self::Pravega => "ZookeeperCluster",
+            Self::OpenSaola => "Middleware",
+        }
+    }
+
+    /// Formats an assignment: `key=value` for `zoo.cfg`, otherwise `path.field: value`.
+    pub fn line(self, key: K, value: &str) -> String {
+        match (self, self.field(key)) {
+            (Self::ConfigMap, _) | (_, None) => format!("{}={value}", key.key()),
+            (_, Some(field)) => format!("{}.{field}: {value}", self.path().join(".")),
+        }
+    }
+}
+
+impl SettingsObject {
+    /// Finds the object that stores the ensemble's settings. Returns `None` if Menagerie can't change them.
+    pub fn for_ensemble(status: &EnsembleStatus, stateful_set: &str) -> Option<Self> {
+        let source = SettingsSource::for_driver(status.driver, status.scaling)?;
+        let name_of = |kind: &str| status.chain.iter().find(|layer| layer.kind == kind).map(|layer| layer.name.clone());
+        Some(match source {
+            SettingsSource::ConfigMap => {
+                let name = format!("{stateful_set}-start");
+                Self { source, config_map: name.clone(), name }
+            }
+            // The operator names the ConfigMap after the `ZookeeperCluster`.
+            SettingsSource::Pravega | SettingsSource::OpenSaola => Self {
+                source,
+                name: name_of(source.kind())?,
+                config_map: format!("{}-configmap", name_of(SettingsSource::Pravega.kind()).unwrap_or_else(|| stateful_set.to_owned())),
+            },
+        })
+    }
+
+    /// Returns the kind and name for display.
+    pub fn title(&self) -> String {
+        format!("{} {}", self.source.kind(), self.name)
+    }
+}

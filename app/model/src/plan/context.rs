@@ -1,0 +1,99 @@
+//! The inputs of planning besides the intent: the ensemble's status, and facts that the status doesn't carry.
+
+use super::LastKnownGood;
+use crate::{
+    EnsembleStatus, MyId, OperationId, Permission, Timestamp,
+    ensemble::{
+        driver::{DriverKind, Membership, OwnerSize, RolloutBlocker},
+        member::{Member, Volume},
+        operator_problem::OperatorProblem,
+        stopped::Stopped,
+    },
+    kubernetes::node::PodRequirements,
+};
+
+/// The state from which a plan is built.
+#[derive(Clone, Copy, Debug)]
+pub struct PlanContext<'a> {
+    /// The ensemble as last seen.
+    pub status: &'a EnsembleStatus,
+    /// The StatefulSet after which pods are named.
+    pub stateful_set: &'a str,
+    /// The scheduling requirements of each pod.
+    pub requirements: &'a PodRequirements,
+    /// Other programs in the members' pods that third parties depend on.
+    pub colocated: &'a [String],
+    /// The size field in the operator's object, if an operator manages the ensemble.
+    pub size: Option<&'a OwnerSize>,
+    /// The current problems of the operator's objects, however recent.
+    pub problems: &'a [(OperatorProblem, Timestamp)],
+    /// The object whose deletion also deletes the volumes, if any.
+    pub deletes_volumes_on_delete: Option<&'a str>,
+    /// The object that deletes the volumes when members are scaled away, if any.
+    pub deletes_volumes_on_scale: Option<&'a str>,
+    /// A finalizer on the top-level object that no controller handles any more. A deletion would wait for it forever.
+    pub orphaned_finalizer: Option<&'a str>,
+    /// Set while the ensemble is deliberately stopped.
+    pub stopped: Option<&'a Stopped>,
+    pub last_good: &'a LastKnownGood,
+    /// `RollingUpdate` or `OnDelete`.
+    pub update_strategy: &'a str,
+    /// The reason why Kubernetes wouldn't replace the pods one at a time by itself, if any.
+    pub rollout_blocker: Option<&'a RolloutBlocker>,
+    /// The StatefulSet properties that determine how members join and leave.
+    pub membership: Membership,
+    /// Whether Menagerie can authenticate as the ensemble's super-user, which `reconfig` requires.
+    pub can_reconfig: bool,
+    /// The operation that has locked the ensemble.
+    pub running: Option<&'a OperationId>,
+    /// The Kubernetes permissions that the intent requires and Menagerie is known to lack.
+    pub missing: &'a [Permission],
+    pub pace: Pace,
+    pub now: Timestamp,
+}
+
+/// The engine's waiting times in seconds, which plans include in their estimates.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Pace {
+    /// The time for which all checks must hold after each member.
+    pub steady_s: u16,
+    /// The time for which the ensemble is watched at the end.
+    pub watch_s: u16,
+}
+
+impl PlanContext<'_> {
+    pub(super) fn voters(&self) -> impl Iterator<Item = &Member> {
+        self.status.members.iter().filter(|member| member.votes())
+    }
+
+    /// Returns the leader, or `None` unless exactly one member claims to lead.
+    pub(super) fn leader(&self) -> Option<MyId> {
+        self.status.single_leader()
+    }
+
+    /// Returns the claims that belong to no desired member.
+    pub(super) fn spare_claims(&self) -> impl Iterator<Item = &String> {
+        self.status.spare_volumes.iter().map(|spare| &spare.volume.claim)
+    }
+
+    /// Returns the spare volumes with this member's ordinal.
+    pub(super) fn spare_volumes_of(&self, myid: MyId) -> impl Iterator<Item = &Volume> {
+        let ordinal = u16::from(myid.saturating_sub(1));
+        self.status.spare_volumes.iter().map(|spare| &spare.volume).filter(move |volume| claim_ordinal(&volume.claim) == Some(ordinal))
+    }
+
+    /// Returns whether the ensemble was deliberately scaled to zero.
+    pub(super) fn is_stopped(&self) -> bool {
+        self.stopped.is_some()
+    }
+
+    /// Returns whether an unknown controller owns the StatefulSet.
+    pub(super) fn is_foreign(&self) -> bool {
+        self.status.driver == DriverKind::Foreign
+    }
+}
+
+/// Parses the ordinal from a claim name of the form `<template>-<statefulset>-<ordinal>`.
+pub fn claim_ordinal(claim: &str) -> Option<u16> {
+    claim.rsplit_once('-').and_then(|(_, ordinal)| ordinal.parse().ok())
+}

@@ -1,0 +1,20 @@
+//! A model checker for plans.
+//!
+//! It explores every state that a small ensemble can reach while Menagerie acts on it, its owner manages its pods, and survivable faults
+//! occur. The real plans and guards make the decisions; only their environment is modelled. `tests` asserts the invariants in every state.
+
+mod action;
+mod effect;
+mod engine;
+mod faults;
+mod graph;
+mod interner;
+mod observe;
+mod pods;
+mod server;
+mod transitions;
+mod view;
+mod violation;
+mod world;
+
+mod tests;

@@ -1,0 +1,115 @@
+//! The actions that users request, and the mapping from plan steps to effects on the world.
+
+use super::{
+    super::{GuardFact, Plan, RestartBy, Step, example::Example, pod_template, repair, replace, scale, start, stop},
+    server::Template,
+};
+use crate::{
+    MyId,
+    action::pod_template::{PodChange, PodKey},
+};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Action {
+    Restart,
+    RestartByOwner,
+    /// A change to a working or a broken pod template.
+    Template(Template),
+    Scale(u16),
+    Repair,
+    Replace(MyId),
+    Stop,
+    Start,
+}
+
+/// A plan step, reduced to what it changes or waits for.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Effect {
+    Restart(MyId),
+    StartMember(MyId),
+    StopMember(MyId),
+    GiveVotes(Vec<MyId>),
+    TakeVotes(Vec<MyId>),
+    DeleteVolume(usize),
+    WriteTemplate(Template),
+    ReplacePods(Vec<usize>),
+    ReplaceMember(MyId),
+    StopAll(usize),
+    StartAll(usize),
+    AwaitServing,
+    /// Sets the operator's size, so that it adds or removes members.
+    SetOperatorSize(usize),
+    /// Waits until the owner has replaced all pods for a new template. `AwaitRestart` is the equivalent for a triggered restart.
+    AwaitPods,
+    AwaitRestart,
+}
+
+impl Action {
+    /// Returns every modelled action. Create and Delete aren't modelled.
+    pub fn all(max_servers: usize) -> impl Iterator<Item = Self> {
+        let sizes = [1, 3, 5].into_iter().filter(move |to| usize::from(*to) <= max_servers).map(Self::Scale);
+        let members = (1..=max_servers as MyId).map(Self::Replace);
+        let templates = [Self::Template(Template::New), Self::Template(Template::Bad)];
+        let others = [Self::Restart, Self::RestartByOwner, Self::Repair, Self::Stop, Self::Start];
+        others.into_iter().chain(templates).chain(sizes).chain(members)
+    }
+
+    pub fn plan(self, example: &Example) -> Plan {
+        match self {
+            Self::Restart => example.restart(),
+            Self::RestartByOwner => example.restart_by(RestartBy::Owner),
+            Self::Template(_) => example.pod_template(&[PodChange { key: PodKey::HeapMb, before: None, after: Some("300".into()) }]),
+            Self::Scale(to) => example.scale(to),
+            Self::Repair => example.repair(),
+            Self::Replace(myid) => example.replace(myid),
+            Self::Stop => example.stop(),
+            Self::Start => example.start(),
+        }
+    }
+
+    /// Returns the blocker that applies while the action is running.
+    pub fn blocker(self, example: &Example) -> Option<GuardFact> {
+        let cx = example.context();
+        match self {
+            Self::Restart | Self::RestartByOwner => self.plan(example).blocker().cloned(),
+            Self::Template(_) => pod_template::blocker(&cx),
+            Self::Scale(to) => scale::blocker_for_size(&cx, to),
+            Self::Repair => repair::blocker(&cx),
+            Self::Replace(myid) => replace::blocker(&cx, myid),
+            Self::Stop => stop::blocker(&cx),
+            Self::Start => start::blocker(&cx),
+        }
+    }
+
+    /// Returns the effect of a plan step, or `None` if the step only observes.
+    pub fn effect(self, step: &Step) -> Option<Effect> {
+        let all = |myid: &MyId, also: &[MyId]| [&[*myid], also].concat();
+        Some(match step {
+            Step::Recheck | Step::Watch { .. } => return None,
+            Step::RestartMember { myid, .. } => Effect::Restart(*myid),
+            Step::StartMember { myid, .. } => Effect::StartMember(*myid),
+            Step::StopMember { myid, .. } => Effect::StopMember(*myid),
+            Step::GiveVote { myid, also } => Effect::GiveVotes(all(myid, also)),
+            Step::TakeVote { myid, also, .. } => Effect::TakeVotes(all(myid, also)),
+            Step::DeleteVolume { claim } => Effect::DeleteVolume(ordinal(claim)),
+            Step::WritePodTemplate { .. } => {
+                Effect::WriteTemplate(if self == Self::Template(Template::Bad) { Template::Bad } else { Template::New })
+            }
+            Step::TriggerRestart { .. } => Effect::WriteTemplate(Template::New),
+            Step::RestoreTemplate { .. } => Effect::WriteTemplate(Template::Verified),
+            Step::ReplacePods { pods } => Effect::ReplacePods(pods.iter().map(|planned| ordinal(&planned.pod)).collect()),
+            Step::ReplaceMember { lost } => Effect::ReplaceMember(lost.myid),
+            Step::StopAll { members, .. } => Effect::StopAll(usize::from(*members)),
+            Step::StartAll { members, .. } => Effect::StartAll(usize::from(*members)),
+            Step::AwaitServing { .. } => Effect::AwaitServing,
+            Step::GrowByOwner { members, .. } | Step::ShrinkByOwner { members, .. } => Effect::SetOperatorSize(usize::from(*members)),
+            Step::AwaitPods { .. } => Effect::AwaitPods,
+            Step::AwaitRestart { .. } => Effect::AwaitRestart,
+            other => unreachable!("no plan for these ensembles has {other:?}"),
+        })
+    }
+}
+
+fn ordinal(name: &str) -> usize {
+    name.rsplit('-').next().and_then(|ordinal| ordinal.parse().ok()).expect("names end with the ordinal")
+}

@@ -1,0 +1,27 @@
+//! The engine's view of a world, computed once for all operations in it.
+
+use super::{
+    super::{GuardFact, example::Example},
+    action::Action,
+    world::World,
+};
+use crate::{MyId, Quorum};
+
+pub struct View {
+    pub world: World,
+    pub quorum: Quorum,
+    /// The voters without which the others have no quorum.
+    pub decisive: Vec<MyId>,
+    pub blockers: Vec<(Action, Option<GuardFact>)>,
+}
+
+impl View {
+    pub fn new(world: World, example: &Example) -> Self {
+        let blockers = Action::all(world.servers.len()).map(|action| (action, action.blocker(example))).collect();
+        Self { world, quorum: example.status.quorum, decisive: example.status.critical_voters(), blockers }
+    }
+
+    pub fn blocker(&self, requested: Action) -> Option<&GuardFact> {
+        self.blockers.iter().find(|(action, _)| *action == requested).and_then(|(_, blocker)| blocker.as_ref())
+    }
+}

@@ -1,0 +1,62 @@
+//! Checks whether new pods can be scheduled. Uses the cluster's nodes if they can be read, and otherwise the nodes on which members run.
+
+use super::{Guard, GuardFact, PlanContext};
+use crate::{
+    action::pod_template::{AntiAffinity, PodChange, PodKey},
+    kubernetes::node::{Node, NodeFit, PodRequirements},
+};
+
+/// Checks whether a template change could leave a pod unschedulable. Changes that add no constraints aren't checked.
+pub(super) fn check_template(cx: &PlanContext<'_>, changes: &[PodChange], nodes: Option<&[Node]>) -> Vec<Guard> {
+    let is_tighter = changes.iter().any(tightens_scheduling);
+    let anti_affinity = changes.iter().filter(|change| change.key == PodKey::AntiAffinity).find_map(|change| change.after.as_deref());
+    let anti_affinity = anti_affinity.and_then(AntiAffinity::from_key).and_then(AntiAffinity::required_by_zone);
+    let Some(nodes) = nodes else {
+        let warning = is_tighter.then(|| Guard::warns(GuardFact::NodesNotSeen));
+        return warning.into_iter().chain(anti_affinity.map(|zones| check_current_spread(cx, zones))).collect();
+    };
+    if !is_tighter && anti_affinity.is_none() {
+        return Vec::new();
+    }
+    check_pods(&cx.requirements.clone().with_changes(changes), cx.status.members.len() as u16, nodes)
+}
+
+/// Checks that `members` pods can be scheduled.
+///
+/// Blocks if no node fits, or if anti-affinity needs more nodes or zones than there are. Only warns if the cluster may add nodes.
+pub(super) fn check_pods(requirements: &PodRequirements, members: u16, nodes: &[Node]) -> Vec<Guard> {
+    let fit = NodeFit::evaluate(nodes, requirements);
+    let failure = if fit.may_grow { Guard::warns } else { Guard::blocks };
+    let anti_affinity = requirements.anti_affinity.and_then(AntiAffinity::required_by_zone).filter(|_| fit.fit > 0);
+    let anti_affinity = anti_affinity.map(|zones| (zones, fit.domain_count(zones)));
+    let guard = |(zones, places): (bool, Option<u16>)| {
+        let fact = GuardFact::AntiAffinityDomains { members, places, zones };
+        match places {
+            None => Guard::warns(fact),
+            Some(places) if places < members => failure(fact),
+            Some(_) => Guard::passes(fact),
+        }
+    };
+    let no_node_fits = fit.fit == 0;
+    let fact = GuardFact::NodesFit { fit };
+    let fit_guard = if no_node_fits { failure(fact) } else { Guard::passes(fact) };
+    std::iter::once(fit_guard).chain(anti_affinity.map(guard)).collect()
+}
+
+fn tightens_scheduling(change: &PodChange) -> bool {
+    match change.key {
+        PodKey::NodeSelector => !change.line_diff().1.is_empty(),
+        PodKey::Tolerations => !change.line_diff().0.is_empty(),
+        PodKey::Cpu | PodKey::Memory => change.key.may_exceed(change.after.as_deref(), change.before.as_deref()),
+        _ => false,
+    }
+}
+
+fn check_current_spread(cx: &PlanContext<'_>, zones: bool) -> Guard {
+    let mut nodes: Vec<&str> = cx.status.members.iter().filter_map(|member| member.facts.as_ref()?.node.as_deref()).collect();
+    nodes.sort_unstable();
+    nodes.dedup();
+    let (members, nodes) = (cx.status.members.len() as u16, nodes.len() as u16);
+    let fact = GuardFact::AntiAffinityNodes { members, nodes, zones };
+    if nodes >= members && !zones { Guard::passes(fact) } else { Guard::warns(fact) }
+}

@@ -1,0 +1,83 @@
+//! The error of a rejected form, read from the URL that the rejection redirects to.
+
+use menagerie_model::{
+    OperationId,
+    action::create::{Field, FieldError},
+    backup::BackupBlocker,
+    znode::{ZnodePath, change::ZnodeBlocker},
+};
+use serde::{Deserialize, Serialize};
+
+/// The query parameters that `Href::with_problem` writes.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(default)]
+pub struct FormError {
+    /// The error's `AppError::key`. Empty if there is no error.
+    pub problem: String,
+    /// The reason that the user entered.
+    pub reason: String,
+    /// The conflicting operation.
+    pub operation: String,
+    /// The remaining sign-in attempts.
+    pub tries: String,
+    /// The seconds to wait before the next attempt.
+    pub wait: String,
+    /// The invalid field and its error, or the blocker, as JSON.
+    #[serde(rename = "fault")]
+    pub details: String,
+    /// The error message from Kubernetes, OpenSaola or the identity provider.
+    #[serde(rename = "said")]
+    pub message: String,
+    /// The request ID, as logged.
+    pub request: String,
+    /// The name entered on the sign-in page.
+    pub name: String,
+    /// The secret for creating the first administrator.
+    #[serde(rename = "first")]
+    pub setup_secret: String,
+    /// The path to redirect to after signing in.
+    pub next: String,
+    /// The sign-in method of the session that just ended. The provider's session may still be active.
+    #[serde(rename = "left")]
+    pub signed_out_of: String,
+}
+
+impl FormError {
+    /// Returns the error's HTTP status, or `None` if there is no error. The page responds with it, because the redirect couldn't.
+    pub fn status(&self) -> Option<u16> {
+        match self.problem.as_str() {
+            "" => None,
+            "plan_outdated" | "busy" | "blocked" | "not_now" | "last_admin" | "package_blocked" | "operator_blocked" | "znode_blocked"
+            | "backup_blocked" | "platform_refused" | "nobody_yet" => Some(409),
+            "invalid" | "wrong_password" | "package_faults" => Some(422),
+            "forbidden" | "kubernetes_refused" | "account_disabled" => Some(403),
+            "no_ensemble" | "no_account" | "no_such_grant" | "no_cluster" | "no_package" | "no_operator" => Some(404),
+            "too_large" => Some(413),
+            "sign_in_refused" | "signed_out" | "token_refused" | "company_refused" => Some(401),
+            "sign_in_slowed" => Some(429),
+            "cannot_record" | "cluster_silent" | "company_fails" => Some(503),
+            "internal" => Some(500),
+            _ => Some(400),
+        }
+    }
+
+    /// Returns the invalid field and its error.
+    pub fn invalid_field(&self) -> Option<(Field, FieldError)> {
+        serde_json::from_str(&self.details).ok()
+    }
+
+    /// Returns the znode that can't be changed, and the reason.
+    pub fn znode_blocker(&self) -> Option<(ZnodePath, ZnodeBlocker)> {
+        serde_json::from_str(&self.details).ok()
+    }
+
+    /// Returns the reason why a backup, restore or snapshot was refused.
+    pub fn backup_blocker(&self) -> Option<BackupBlocker> {
+        serde_json::from_str(&self.details).ok()
+    }
+
+    /// Returns the conflicting operation.
+    pub fn operation(&self) -> Option<OperationId> {
+        (!self.operation.is_empty()).then(|| OperationId(self.operation.clone()))
+    }
+}

@@ -1,0 +1,80 @@
+//! The `curl` command that does the same as the confirmation button. It includes the plan's fingerprint, so only the reviewed plan can run.
+
+use leptos::prelude::*;
+use menagerie_model::{
+    ensemble::driver::DriverKind,
+    plan::{Intent, Plan, RestartBy},
+};
+use menagerie_routes as routes;
+use serde_json::{Map, Value, json};
+
+use crate::{
+    i18n::messages,
+    ui::{Icon, IconName},
+};
+
+/// The command, initially collapsed.
+#[component]
+pub fn CurlCommand(plan: Plan, reason: RwSignal<String>) -> impl IntoView {
+    let text = &messages().plan;
+    let command = move || reason.with(|reason| curl_command(&plan, if reason.trim().is_empty() { text.command_reason } else { reason }));
+    view! {
+        <details class="command">
+            <summary><Icon name=IconName::Right/>{text.command}</summary>
+            <pre class="code" tabindex="0" role="region" aria-label=text.command>{command}</pre>
+            <p class="hint">{text.command_note}</p>
+        </details>
+    }
+}
+
+fn curl_command(plan: &Plan, reason: &str) -> String {
+    let (url, mut body) = match &plan.intent {
+        Intent::Restart { by } if *by != RestartBy::Menagerie => {
+            (routes::api_action(&plan.ensemble, "restart"), into_object(json!({ "by": by.key() })))
+        }
+        Intent::Restart { .. } | Intent::Stop | Intent::Start | Intent::Repair => {
+            (routes::api_action(&plan.ensemble, plan.intent.action().key()), Map::new())
+        }
+        Intent::Replace { myid } => (routes::api_action(&plan.ensemble, "replace"), into_object(json!({ "member": myid }))),
+        Intent::Upgrade { version, .. } => (routes::api_action(&plan.ensemble, "upgrade"), into_object(json!({ "version": version }))),
+        Intent::Scale { to } => (routes::api_action(&plan.ensemble, "scale"), into_object(json!({ "members": to }))),
+        Intent::Delete { volumes } => (routes::api_action(&plan.ensemble, "delete"), into_object(json!({ "volumes": volumes }))),
+        Intent::Configure { changes, later } => {
+            let settings: Map<String, Value> = changes.iter().map(|change| (change.key.key().to_owned(), json!(change.after))).collect();
+            (routes::api_action(&plan.ensemble, "configure"), into_object(json!({ "settings": settings, "later": later })))
+        }
+        Intent::PodTemplate { changes } => {
+            let fields: Map<String, Value> = changes.iter().map(|change| (change.key.key().to_owned(), json!(change.after))).collect();
+            (routes::api_action(&plan.ensemble, "pod-template"), into_object(json!({ "fields": fields })))
+        }
+        Intent::Create(spec) => {
+            let name = &plan.ensemble;
+            let mut body = into_object(json!({
+                "driver": spec.driver.key(), "cluster": name.cluster, "namespace": name.namespace, "name": name.name, "members": spec.members, "version": spec.version,
+                "cpu": spec.cpu, "memory": spec.memory, "heapMb": spec.heap_mb, "storage": spec.storage, "storageClass": spec.storage_class,
+                "volumes": spec.volumes.key(),
+            }));
+            if spec.driver == DriverKind::StatefulSet {
+                body.insert("networkPolicy".into(), spec.network_policy.into());
+            }
+            if spec.reuses_volumes {
+                body.insert("takeOver".into(), true.into());
+            }
+            body.extend(spec.pods.iter().map(|change| (change.key.key().to_owned(), json!(change.after))));
+            (routes::api_ensembles(), body)
+        }
+    };
+    body.insert("reason".into(), reason.into());
+    body.insert("plan".into(), plan.fingerprint.clone().into());
+    let body = Value::Object(body).to_string().replace('\'', "'\\''");
+    format!(
+        "curl -X POST \"$MENAGERIE_SERVER{url}\" \\\n  -H \"Authorization: Bearer $MENAGERIE_TOKEN\" \\\n  -H 'Content-Type: application/json' \\\n  -d '{body}'"
+    )
+}
+
+fn into_object(value: Value) -> Map<String, Value> {
+    match value {
+        Value::Object(map) => map,
+        _ => Map::new(),
+    }
+}

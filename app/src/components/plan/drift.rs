@@ -1,0 +1,105 @@
+//! Detects that a plan is outdated. When the ensemble changes in a way that affects planning, the plan is computed again in the background.
+//! Only a different fingerprint counts, because the server would accept the same one.
+
+use leptos::prelude::*;
+use menagerie_model::{
+    EnsemblePage, EnsembleStatus, MyId,
+    action::{pod_template::PodForm, setting::ConfigureForm},
+    ensemble::page::ActionAvailability,
+    error::AppError,
+    live::LiveUpdate,
+    operation::OperationRow,
+    plan::{Intent, Plan},
+};
+use menagerie_routes as routes;
+
+use crate::{
+    server_fns,
+    state::{subscribe, subscribe_layout},
+};
+
+/// The live state of a plan's ensemble.
+#[derive(Clone, Copy)]
+pub struct Drift {
+    /// The latest status. `None` before the first event, and for a plan that creates an ensemble.
+    pub latest: RwSignal<Option<EnsembleStatus>>,
+    /// Whether planning again would give a different plan.
+    pub is_outdated: Signal<bool>,
+}
+
+/// The parts of an ensemble's state that plans depend on. It excludes counters and ages.
+type PlanInputs = (Option<u16>, Vec<(MyId, bool, bool)>, Vec<ActionAvailability>, Option<OperationRow>);
+
+impl Drift {
+    /// Subscribes to the events of the plan's ensemble.
+    pub fn watch(plan: &Plan) -> Self {
+        let (latest, is_outdated) = (RwSignal::new(None), RwSignal::new(false));
+        let drift = Self { latest, is_outdated: is_outdated.into() };
+        if matches!(plan.intent, Intent::Create(_)) {
+            subscribe_layout();
+            return drift;
+        }
+        let (plan, last) = (StoredValue::new(plan.clone()), StoredValue::new(None));
+        subscribe(routes::ensemble_events(&plan.read_value().ensemble), move |update: LiveUpdate<EnsemblePage>| match update {
+            LiveUpdate::Page(page) => {
+                let inputs = Some(plan_inputs(&page));
+                let is_first = last.with_value(Option::is_none);
+                let has_changed =
+                    if is_first { page.status.quorum_bar != plan.read_value().now } else { last.with_value(|last| *last != inputs) };
+                last.set_value(inputs);
+                latest.set(Some(page.status));
+                if has_changed {
+                    recheck(plan, is_outdated);
+                }
+            }
+            LiveUpdate::Gone => is_outdated.set(true),
+            _ => {}
+        });
+        drift
+    }
+}
+
+fn plan_inputs(page: &EnsemblePage) -> PlanInputs {
+    let status = &page.status;
+    let members = status.members.iter().map(|member| (member.myid, member.votes(), member.state.is_serving())).collect();
+    let running = page.operations.iter().find(|operation| operation.state.is_open());
+    // An operation's progress doesn't affect the plan.
+    let running = running.map(|row| OperationRow { done: 0, state: menagerie_model::operation::OperationState::Running, ..row.clone() });
+    (status.leader, members, page.abilities.clone(), running)
+}
+
+/// Turns a missing plan, from a form that has since become invalid, into an error.
+fn require_plan(plan: Option<Plan>) -> Result<Plan, AppError> {
+    plan.ok_or(AppError::PlanOutdated)
+}
+
+fn recheck(plan: StoredValue<Plan>, is_outdated: RwSignal<bool>) {
+    leptos::task::spawn_local(async move {
+        let Some((name, intent, fingerprint)) =
+            plan.try_with_value(|plan| (plan.ensemble.clone(), plan.intent.clone(), plan.fingerprint.clone()))
+        else {
+            return;
+        };
+        let replanned = match intent {
+            Intent::Scale { to } => server_fns::plan_scale(name, to).await,
+            Intent::Configure { changes, later } => {
+                server_fns::get_configure(name, ConfigureForm::from_changes(&changes, later)).await.and_then(|page| require_plan(page.plan))
+            }
+            Intent::PodTemplate { changes } => {
+                server_fns::get_pod_template(name, PodForm::from_changes(&changes)).await.and_then(|page| require_plan(page.plan))
+            }
+            Intent::Delete { volumes } => server_fns::plan_delete(name, volumes).await,
+            Intent::Stop => server_fns::plan_stop(name).await,
+            Intent::Start => server_fns::plan_start(name).await,
+            Intent::Repair => server_fns::plan_repair(name).await,
+            Intent::Replace { myid } => server_fns::plan_replace(name, myid).await,
+            Intent::Upgrade { version, .. } => server_fns::plan_upgrade(name, version).await,
+            Intent::Restart { by } => server_fns::get_restart(name, by).await.map(|page| page.plan),
+            Intent::Create(_) => return,
+        };
+        // If the request fails, leave the plan as it is: the server compares fingerprints again on submission.
+        if let Ok(replanned) = replanned {
+            is_outdated.try_set(replanned.fingerprint != fingerprint);
+        }
+    });
+}

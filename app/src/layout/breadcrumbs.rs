@@ -1,0 +1,158 @@
+//! Breadcrumbs, derived from the URL.
+
+use leptos::{either::Either, prelude::*};
+use menagerie_model::{
+    EnsembleName,
+    action::ActionKind,
+    fleet::{FleetQuery, object_action::ObjectAction},
+    operation::page::OperationQuery,
+    package::{PackageAction, operator::OperatorAction},
+    znode::{ZnodeQuery, change::ZnodeAction},
+};
+use menagerie_routes as routes;
+
+use crate::{
+    i18n::{has_page_catalogue, messages},
+    state::use_path,
+    ui::reactive,
+};
+
+/// A breadcrumb's label and URL. The current page has no URL.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Crumb(String, Option<String>);
+
+#[component]
+pub fn Breadcrumbs() -> impl IntoView {
+    let path = use_path();
+    let items =
+        reactive(move || path.with(|path| crumbs_for(if has_page_catalogue() { path } else { "/" })).into_iter().map(crumb).collect_view());
+    view! {
+        <nav class="crumbs" aria-label=messages().shell.breadcrumbs>
+            <ol>{items}</ol>
+        </nav>
+    }
+}
+
+fn crumb(Crumb(name, href): Crumb) -> impl IntoView {
+    match href {
+        Some(href) => Either::Left(view! { <li><a href=href>{name}</a></li> }),
+        None => Either::Right(view! { <li aria-current="page">{name}</li> }),
+    }
+}
+
+fn crumbs_for(path: &str) -> Vec<Crumb> {
+    let text = &messages().shell;
+    let segments: Vec<String> = path.split('/').filter(|p| !p.is_empty()).map(leptos_router::location::Url::unescape).collect();
+    let segments: Vec<&str> = segments.iter().map(String::as_str).collect();
+    let fleet = || Crumb(text.fleet.into(), Some(routes::fleet(&FleetQuery::default()).to_string()));
+    let last = |name: &str| Crumb(name.into(), None);
+    match segments.as_slice() {
+        [] => vec![last(text.fleet)],
+        ["create"] => vec![fleet(), last(text.create)],
+        ["search"] => vec![fleet(), last(messages().search.title)],
+        ["findings"] => vec![fleet(), last(messages().finding.title)],
+        ["alerts", ..] => vec![last(messages().alerts.title)],
+        ["what-if"] => vec![fleet(), last(messages().what_if.title)],
+        ["views"] => vec![fleet(), last(messages().fleet.views.title)],
+        ["objects"] => vec![fleet(), last(messages().objects.title)],
+        ["objects", _, _, name, action] => {
+            let title = ObjectAction::from_key(action)
+                .map_or_else(|| text.not_found.into(), |action| (messages().objects.action_title)(action, name));
+            vec![Crumb(messages().objects.title.into(), Some(routes::objects().to_string())), last(&title)]
+        }
+        ["packages"] => vec![last(text.packages)],
+        ["packages", cluster, rest @ ..] => {
+            vec![Crumb(text.packages.into(), Some(routes::packages().to_string())), last(&package_page_name(cluster, rest))]
+        }
+        ["operations"] => vec![last(text.operations)],
+        ["operations", id] => {
+            let list_url = routes::operations(&OperationQuery::default()).to_string();
+            vec![Crumb(text.operations.into(), Some(list_url)), last(&id.chars().take(8).collect::<String>())]
+        }
+        ["audit", ..] => vec![last(text.audit)],
+        ["access", ..] => vec![last(text.access)],
+        ["ensembles", cluster, namespace, name, rest @ ..] => {
+            let name = EnsembleName::new(*cluster, *namespace, *name);
+            let by_cluster = FleetQuery { cluster: name.cluster.clone(), ..FleetQuery::default() };
+            let mut crumbs = vec![fleet(), Crumb(name.cluster.clone(), Some(routes::fleet(&by_cluster).to_string()))];
+            let title = format!("{}/{}", name.namespace, name.name);
+            match rest {
+                [] => crumbs.push(last(&title)),
+                ["znodes", action] => {
+                    crumbs.push(Crumb(title, Some(routes::ensemble(&name).to_string())));
+                    crumbs.push(Crumb(text.znodes.into(), Some(routes::znodes(&name, &ZnodeQuery::default()).to_string())));
+                    let change = ZnodeAction::from_key(action).map(messages().znode_change.open);
+                    crumbs.push(last(change.unwrap_or(match *action {
+                        "find" => messages().znode_search.open,
+                        "usage" => messages().znode_usage.open,
+                        "import" => messages().znode_import.open,
+                        "compare" => messages().znode_compare.open,
+                        _ => text.not_found,
+                    })));
+                }
+                [page, ..] => {
+                    crumbs.push(Crumb(title, Some(routes::ensemble(&name).to_string())));
+                    crumbs.push(last(page_name(page)));
+                }
+            }
+            crumbs
+        }
+        _ => vec![fleet(), last(text.not_found)],
+    }
+}
+
+fn package_page_name(cluster: &str, rest: &[&str]) -> String {
+    let title = match rest {
+        ["operator"] => Some((messages().operator.title)(cluster)),
+        ["operators", _, name, action] => OperatorAction::from_key(action).map(|action| (messages().operator.action_title)(action, name)),
+        [package, action] => PackageAction::from_key(action).map(|action| (messages().publish.action.title)(action, package)),
+        _ => Some(messages().publish.publish.to_owned()),
+    };
+    title.unwrap_or_else(|| messages().shell.not_found.into())
+}
+
+fn page_name(page: &str) -> &'static str {
+    let text = &messages().shell;
+    match page {
+        "znodes" => text.znodes,
+        "clients" => messages().clients.title,
+        "logs" => messages().logs.title,
+        "timeline" => messages().timeline.title,
+        "backups" => messages().backups.title,
+        "status-links" => messages().status.title,
+        "manifest" => messages().manifest.open,
+        "package" => messages().publish.update.breadcrumb,
+        page => parse_action(page).map_or(text.not_found, messages().plan.action_title),
+    }
+}
+
+/// Parses an action from its URL segment, which is its key with dashes for underscores.
+fn parse_action(page: &str) -> Option<ActionKind> {
+    ActionKind::from_key(&page.replace('-', "_"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn action_urls_end_in_action_key() {
+        let name = EnsembleName::new("alpha", "prod", "orders");
+        for (url, action) in [
+            (routes::restart(&name), ActionKind::Restart),
+            (routes::scale(&name, ""), ActionKind::Scale),
+            (routes::configure(&name), ActionKind::Configure),
+            (routes::pod_template(&name), ActionKind::PodTemplate),
+            (routes::upgrade(&name, ""), ActionKind::Upgrade),
+            (routes::repair(&name), ActionKind::Repair),
+            (routes::replace(&name, Some(2)), ActionKind::Replace),
+            (routes::stop(&name), ActionKind::Stop),
+            (routes::start(&name), ActionKind::Start),
+            (routes::delete(&name, false), ActionKind::Delete),
+        ] {
+            let url = url.to_string();
+            let page = url.split('?').next().and_then(|path| path.rsplit('/').next());
+            assert_eq!(page.and_then(parse_action), Some(action), "{url}");
+        }
+    }
+}

@@ -1,0 +1,35 @@
+//! The header that the alert pages share: tabs, and a warning if no notifications would be sent.
+
+use leptos::prelude::*;
+use menagerie_model::alert::{Rule, ThresholdForm, page::AlertsFrame};
+use menagerie_routes as routes;
+
+use crate::{
+    i18n::messages,
+    ui::{Choice, Note, Shape},
+};
+
+/// The header. `active` is the index of the current tab.
+#[component]
+pub fn AlertsHeader(active: usize, frame: AlertsFrame, scope: String) -> impl IntoView {
+    let text = &messages().alerts;
+    let rules = |scope: &str| routes::alert_rules(&ThresholdForm { scope: scope.into(), ..ThresholdForm::default() });
+    let tabs = [(text.firing, routes::alerts(&scope)), (text.rules, rules(&scope)), (text.receivers, routes::receivers())];
+    let tabs = tabs.into_iter().enumerate().take(if frame.can_see_receivers { 3 } else { 2 });
+    let tabs =
+        tabs.map(|(index, (label, href))| view! { <a href=href.to_string() aria-current=(index == active).then_some("page")>{label}</a> });
+    let unfiltered_url = if active == 0 { routes::alerts("") } else { rules("") }.to_string();
+    let filter = (!scope.is_empty() && scope != "*")
+        .then(|| view! { <p class="row"><strong>{scope}</strong><a href=unfiltered_url>{text.show_all}</a></p> });
+    let note = if frame.is_enabled { (!frame.has_receivers).then_some(text.no_receivers) } else { Some(text.disabled) };
+    view! {
+        <nav class="tabs" aria-label=text.sections>{tabs.collect_view()}</nav>
+        {filter}
+        {note.map(|[title, detail]| view! { <Note shape=Shape::Stopped title detail/> })}
+    }
+}
+
+/// Returns every rule as a choice.
+pub fn rule_choices() -> impl Iterator<Item = Choice> {
+    Rule::ALL.into_iter().map(|rule| Choice { value: rule.key().into(), label: (messages().alerts.rule)(rule).into() })
+}

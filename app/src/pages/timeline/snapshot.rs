@@ -1,0 +1,91 @@
+//! The ensemble's state at the selected time, and the changes that preceded it.
+
+use leptos::prelude::*;
+use menagerie_i18n::timeline::quantity;
+use menagerie_model::{
+    Timestamp,
+    ensemble::{
+        log_page::LogQuery,
+        past::{PastMember, PastState},
+        series::{Metric, Series},
+        timeline::PointInTime,
+    },
+    timestamp::MINUTE,
+};
+use menagerie_routes as routes;
+
+use super::{PageState, entries::EntryList};
+use crate::{
+    components::{MemberCell, QuorumBarView},
+    i18n::messages,
+    ui::{Dash, Mark, Panel, Shape},
+};
+
+#[component]
+pub(super) fn SnapshotView(timeline: PageState, snapshot: PointInTime) -> impl IntoView {
+    let (text, PointInTime { at, state, metrics: series, suspects }) = (&messages().timeline, snapshot);
+    let links = timeline.page.with_value(|page| {
+        let logs = routes::logs(&page.ensemble, &LogQuery { before: at.plus_ms(1_000).rfc3339(), ..LogQuery::default() });
+        let step = |ms, label| Some(at.plus_ms(ms)).filter(|at| *at <= page.now).map(|at| (timeline.url_at(Some(at)), label));
+        [step(-MINUTE, text.earlier), step(MINUTE, text.later), page.can_read_logs.then(|| (logs.to_string(), text.logs))]
+    });
+    let end = ViewFn::from(move || {
+        links.clone().into_iter().flatten().map(|(href, label)| view! { <a class="btn s" href=href>{label}</a> }).collect_view()
+    });
+    let state = match state {
+        Some(state) => view! { <State state series at/> }.into_any(),
+        None => view! { <p class="more">{text.unrecorded}</p> }.into_any(),
+    };
+    view! {
+        <Panel id="then" title=at.format_utc() end>{state}</Panel>
+        <Panel id="suspects" title=text.likely_causes note=text.likely_causes_note><EntryList timeline entries=suspects/></Panel>
+    }
+}
+
+#[component]
+fn State(state: PastState, series: Series, at: Timestamp) -> impl IntoView {
+    let (text, shape) = (messages(), Shape::for_health(state.health, state.maintenance));
+    let metrics: Vec<Metric> = Metric::charted().filter(|metric| series.lines_for(*metric).next().is_some()).collect();
+    let headings = metrics.iter().map(|metric| view! { <th scope="col" class="n">{text.timeline.metric(*metric)}</th> }).collect_view();
+    let serious = state.findings.iter().filter(|finding| finding.severity().needs_attention());
+    let findings: Vec<String> = serious.map(|finding| (text.finding.fact)(finding, at)).collect();
+    let rows = state.members.into_iter().map(|member| row(member, &metrics, &series)).collect_view();
+    let column = &text.ensemble.column;
+    view! {
+        <p class="row was">
+            <span class="state" data-s=shape.key()><Mark shape/>{text.health.status_label(state.health, state.maintenance)}</span>
+            <QuorumBarView bar=state.quorum_bar medium=true/>
+            <span class="soft">{findings.join(" ")}</span>
+        </p>
+        <div class="scroll" tabindex="0" role="group" aria-labelledby="then">
+            <table class="tbl">
+                <thead>
+                    <tr>
+                        <th scope="col" class="n"><abbr title=text.ensemble.myid>"#"</abbr></th>
+                        {[column.role, column.pod, column.node].map(|heading| view! { <th scope="col">{heading}</th> })}
+                        {headings}
+                    </tr>
+                </thead>
+                <tbody>{rows}</tbody>
+            </table>
+        </div>
+    }
+}
+
+fn row(member: PastMember, metrics: &[Metric], series: &Series) -> impl IntoView + use<> {
+    let cell = |metric: &Metric| {
+        let value =
+            series.lines_for(*metric).find(|line| line.myid == member.myid && member.state.is_serving()).and_then(|line| line.values[0]);
+        view! { <td class="n">{value.map(|value| quantity(*metric, value))}{value.is_none().then(|| view! { <Dash/> })}</td> }
+    };
+    let cells = metrics.iter().map(cell).collect_view();
+    view! {
+        <tr>
+            <td class="n dim">{member.myid.to_string()}</td>
+            <td><span class="row nb"><MemberCell cell=member.cell votes=member.votes/>{(messages().health.member)(member.state)}</span></td>
+            <th scope="row" class="mono">{member.pod}</th>
+            <td class="soft">{member.node}</td>
+            {cells}
+        </tr>
+    }
+}

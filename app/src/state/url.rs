@@ -1,0 +1,51 @@
+//! Reactive access to the URL's query and path parameters.
+
+use leptos::prelude::*;
+use leptos_router::hooks::{use_location, use_params_map};
+use menagerie_model::{EnsembleName, OperationId};
+use menagerie_routes as routes;
+use menagerie_routes::FormError;
+use serde::de::DeserializeOwned;
+
+/// Parses the query string into `T`.
+pub fn use_query<T: DeserializeOwned + Default + PartialEq + Send + Sync + 'static>() -> Memo<T> {
+    let search = use_location().search;
+    Memo::new(move |_| routes::parse_query(&search.get()))
+}
+
+/// Returns the error of a rejected form, if the URL has one.
+///
+/// On the server, it sets the error's HTTP status immediately, because the headers may be sent before the rest of the page renders.
+pub fn use_form_error() -> Memo<FormError> {
+    let form_error = use_query::<FormError>();
+    #[cfg(feature = "ssr")]
+    form_error.with_untracked(|form_error| {
+        if (crate::i18n::messages().problem.form_error)(form_error).is_some() {
+            crate::response::set_status(form_error.status());
+        }
+    });
+    form_error
+}
+
+/// Returns the ensemble name in the path.
+pub fn use_ensemble_name() -> Memo<EnsembleName> {
+    let params = use_params_map();
+    Memo::new(move |_| {
+        params.with(|p| {
+            let param = |key| p.get(key).unwrap_or_default();
+            EnsembleName::new(param("cluster"), param("namespace"), param("name"))
+        })
+    })
+}
+
+/// Returns the operation ID in the path.
+pub fn use_operation_id() -> Memo<OperationId> {
+    let params = use_params_map();
+    Memo::new(move |_| OperationId(params.with(|p| p.get("id").unwrap_or_default())))
+}
+
+/// Returns the current path without the base path.
+pub fn use_path() -> Memo<String> {
+    let path = use_location().pathname;
+    Memo::new(move |_| path.with(|path| routes::strip_base(path).to_owned()))
+}

@@ -1,0 +1,24 @@
+//! Measures the resource use of a server that has no users.
+
+use std::time::Instant;
+
+use super::{process, report::Report, server::Server};
+use crate::{BenchResult, size::size};
+
+/// Measures CPU and memory. `targets` are a percentage of a core and megabytes.
+pub async fn measure(server: &Server, label: &str, targets: Option<[f64; 2]>, report: &mut Report) -> BenchResult {
+    tokio::time::sleep(size().settle).await;
+    let (used, started) = (process::cpu_time(server.pid())?, Instant::now());
+    tokio::time::sleep(size().idle).await;
+    let used = process::cpu_time(server.pid())?.saturating_sub(used);
+    let percent = used.as_secs_f64() / started.elapsed().as_secs_f64() * 100.0;
+    let results = [("CPU", percent, "% of a core"), ("memory", process::resident_mb(server.pid())?, "MB")];
+    for (index, (resource, value, unit)) in results.into_iter().enumerate() {
+        let title = format!("{resource} at rest, {label}");
+        match targets {
+            Some(targets) => report.add_limit(&title, value, targets[index], unit),
+            None => report.add_value(&title, value, unit),
+        }
+    }
+    Ok(())
+}

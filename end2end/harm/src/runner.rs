@@ -1,0 +1,168 @@
+//! Drives one ensemble as a user would: requests one operation at a time, and checks the ensemble after each.
+
+mod action;
+mod follow;
+mod kind;
+mod recovery;
+mod settle;
+mod submit;
+
+use std::{sync::Arc, time::Duration};
+
+use action::Action;
+pub use kind::Kind;
+use submit::Submission;
+use tokio::time::sleep;
+
+use crate::{
+    ChaosResult,
+    clients::Clients,
+    event_log::lock,
+    harness::{Activity, Harness},
+    rng::Rng,
+};
+
+pub struct Runner {
+    harness: Arc<Harness>,
+    kind: Kind,
+    /// The name used in the log and in namespace names.
+    label: &'static str,
+    /// The number of namespaces that this runner has created.
+    generation: u32,
+    number: u32,
+    namespace: String,
+    clients: Option<Clients>,
+    /// This field and the next five are the state that a user expects after the last successful operation.
+    exists: bool,
+    is_stopped: bool,
+    size: u16,
+    version: &'static str,
+    heap_mb: u16,
+    connections: u16,
+    last_action: Option<Action>,
+    /// Whether a plan warned that this ZooKeeper release loses writes when members restart.
+    expects_data_loss: bool,
+}
+
+/// Runs operations until the test is done. `instance` numbers the ensembles of one kind, starting at 1.
+pub async fn run(harness: Arc<Harness>, kind: Kind, instance: u16) {
+    let mut runner = Runner::new(harness, kind, instance);
+    while runner.harness.should_continue() {
+        runner.number += 1;
+        if let Err(error) = runner.run_operation().await {
+            runner.harness.log.print(runner.label, format!("could not continue: {error}"));
+            sleep(Duration::from_secs(3)).await;
+        }
+    }
+    runner.finish().await;
+}
+
+impl Runner {
+    fn new(harness: Arc<Harness>, kind: Kind, instance: u16) -> Self {
+        let namespace = String::new();
+        let (size, version) = (3, kind.initial_version());
+        Self {
+            harness,
+            kind,
+            // The leak is bounded, because runners are created only at startup.
+            label: if instance == 1 { kind.name() } else { format!("{}{instance}", kind.name()).leak() },
+            generation: 0,
+            number: 0,
+            namespace,
+            clients: None,
+            exists: false,
+            is_stopped: false,
+            size,
+            version,
+            heap_mb: 96,
+            connections: 60,
+            last_action: None,
+            expects_data_loss: false,
+        }
+    }
+
+    /// Runs one operation and the checks that follow it.
+    async fn run_operation(&mut self) -> ChaosResult {
+        if self.namespace.is_empty() {
+            self.set_up()?;
+            // An ensemble created outside Menagerie must be up before its first operation.
+            self.settle().await?;
+        }
+        let mut rng = Rng::new(self.harness.args.seed, self.label, self.number);
+        let action = self.next_action(&mut rng);
+        self.set_activity(action.name(), false);
+        match self.submit(&action).await {
+            Submission::Started(id) => {
+                self.last_action = Some(action);
+                // No member faults during create, delete, stop or start: there is either nothing to lose, or everything.
+                self.set_activity(action.name(), !matches!(action, Action::Create | Action::Delete { .. } | Action::Stop | Action::Start));
+                let state = self.follow(&id, &action, follow::random_interruption(&mut rng)).await?;
+                self.apply_result(&action, &state).await?;
+            }
+            Submission::Blocked(reason) => {
+                // An aborted start may have started the ensemble anyway.
+                self.is_stopped &= action != Action::Start || !reason.contains("It is not stopped");
+                self.harness.stats.record_blocked(self.kind.name(), action.name(), &reason);
+                self.harness.log.record(self.label, format!("{action:?} is blocked: {reason}"));
+                sleep(Duration::from_secs(1)).await;
+            }
+        }
+        self.set_activity("", false);
+        self.settle().await
+    }
+
+    fn next_action(&self, rng: &mut Rng) -> Action {
+        match (self.exists, self.is_stopped) {
+            (false, _) => Action::Create,
+            (true, true) => Action::Start,
+            (true, false) => self.kind.random_action(self, rng),
+        }
+    }
+
+    fn set_activity(&self, action: &'static str, allows_faults: bool) {
+        let activity = Activity { ensemble: self.label, number: self.number, action, allows_faults };
+        lock(&self.harness.activities).insert(self.namespace.clone(), activity);
+    }
+
+    /// Creates a new namespace and, for `Kind::Others`, the ensemble in it.
+    fn set_up(&mut self) -> ChaosResult {
+        self.generation += 1;
+        self.namespace = format!("{}{}-{}", crate::monitor::NAMESPACE_PREFIX, self.label, self.generation);
+        (self.exists, self.is_stopped, self.size, self.version) = (false, false, 3, self.kind.initial_version());
+        (self.heap_mb, self.connections) = (96, 60);
+        self.harness.node.kubectl(&format!("create namespace {}", self.namespace))?;
+        if self.kind == Kind::Others {
+            self.apply_manifest()?;
+        }
+        Ok(())
+    }
+
+    fn apply_manifest(&mut self) -> ChaosResult {
+        let objects = include_str!("../others.yaml").replace("NAMESPACE", &self.namespace);
+        self.harness.node.kubectl_with_input("apply -f -", &objects)?;
+        self.exists = true;
+        Ok(())
+    }
+
+    /// Deletes the namespace, so that the next operation starts with a new ensemble.
+    fn discard(&mut self) -> ChaosResult {
+        self.stop_clients();
+        self.expects_data_loss = false;
+        lock(&self.harness.activities).remove(&self.namespace);
+        let namespace = std::mem::take(&mut self.namespace);
+        self.harness.node.kubectl(&format!("delete namespace {namespace} --wait=false")).map(drop)
+    }
+
+    fn stop_clients(&mut self) {
+        if let Some(clients) = self.clients.take() {
+            self.harness.stats.record_writes(clients.accepted());
+        }
+    }
+
+    async fn finish(&mut self) {
+        if let Err(error) = self.settle().await {
+            self.harness.log.print(self.label, format!("could not run the final check: {error}"));
+        }
+        self.stop_clients();
+    }
+}

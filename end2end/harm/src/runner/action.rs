@@ -1,0 +1,74 @@
+//! The actions that the test can request, and their REST requests.
+
+use serde_json::{Value, json};
+
+use super::Runner;
+use crate::replica::CLUSTER;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Action {
+    Create,
+    Restart(&'static str),
+    Scale(u16),
+    /// Sets `maxClientCnxns`.
+    Configure(u16),
+    /// Sets the heap size in MB, through the pod template.
+    Heap(u16),
+    Upgrade(&'static str),
+    Repair,
+    /// Replaces the lost member with this `myid`.
+    Replace(usize),
+    Stop,
+    Start,
+    Delete {
+        volumes: bool,
+    },
+}
+
+impl Action {
+    /// Returns the action's name, which is also its REST path segment, except for `Create`.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Create => "create",
+            Self::Restart(_) => "restart",
+            Self::Scale(_) => "scale",
+            Self::Configure(_) => "configure",
+            Self::Heap(_) => "pod-template",
+            Self::Upgrade(_) => "upgrade",
+            Self::Repair => "repair",
+            Self::Replace(_) => "replace",
+            Self::Stop => "stop",
+            Self::Start => "start",
+            Self::Delete { .. } => "delete",
+        }
+    }
+
+    pub fn path(self, runner: &Runner) -> String {
+        let ensemble = runner.path();
+        if self == Self::Create { "/ensembles".into() } else { format!("{ensemble}/{}", self.name()) }
+    }
+
+    pub fn body(self, runner: &Runner) -> Value {
+        match self {
+            Self::Create => json!({
+                "driver": runner.kind.driver(), "cluster": CLUSTER, "namespace": runner.namespace, "name": "zk", "members": 3,
+                "version": runner.kind.initial_version(), "cpu": "20m", "memory": "384Mi", "heapMb": 96, "storage": "100Mi",
+            }),
+            Self::Restart(by) => json!({ "by": by }),
+            Self::Scale(members) => json!({ "members": members }),
+            Self::Configure(connections) => json!({ "settings": { "maxClientCnxns": connections.to_string() } }),
+            Self::Heap(mb) => json!({ "fields": { "heapMb": mb.to_string() } }),
+            Self::Upgrade(version) => json!({ "version": version }),
+            Self::Repair | Self::Stop | Self::Start => json!({}),
+            Self::Replace(member) => json!({ "member": member }),
+            Self::Delete { volumes } => json!({ "volumes": volumes }),
+        }
+    }
+}
+
+impl Runner {
+    /// Returns the ensemble's REST path.
+    pub fn path(&self) -> String {
+        format!("/ensembles/{CLUSTER}/{}/zk", self.namespace)
+    }
+}

@@ -1,0 +1,71 @@
+//! The kinds of ensembles, and the mix of actions for each.
+
+use clap::ValueEnum;
+
+use super::{Action, Runner};
+use crate::{replica::UNPULLABLE_VERSION, rng::Rng};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum Kind {
+    /// A StatefulSet created by Menagerie.
+    Own,
+    /// A hand-written StatefulSet.
+    Others,
+    /// A ZookeeperCluster managed by the pravega operator.
+    Pravega,
+    /// An OpenSaola Middleware, ultimately run by the pravega operator.
+    Saola,
+}
+
+impl Kind {
+    /// Returns the name used in the log and in namespace names.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Own => "own",
+            Self::Others => "others",
+            Self::Pravega => "pravega",
+            Self::Saola => "saola",
+        }
+    }
+
+    /// Returns the driver's name in the REST API.
+    pub const fn driver(self) -> &'static str {
+        match self {
+            Self::Own | Self::Others => "stateful_set",
+            Self::Pravega => "pravega",
+            Self::Saola => "open_saola",
+        }
+    }
+
+    pub const fn initial_version(self) -> &'static str {
+        match self {
+            Self::Own | Self::Pravega => "3.8.6",
+            Self::Others => "3.9.4",
+            Self::Saola => "3.7.2",
+        }
+    }
+
+    /// Picks a random action. Occasionally picks one that the driver doesn't support, which must be blocked.
+    pub fn random_action(self, runner: &Runner, rng: &mut Rng) -> Action {
+        let size =
+            rng.choose_weighted(&[(2, 1), (5, 3), (3, 5)].map(|(weight, size)| (if size == runner.size { 0 } else { weight }, size)));
+        let (is_own, is_pravega, is_saola, is_external) =
+            (self == Self::Own, self == Self::Pravega, self == Self::Saola, self == Self::Others);
+        let weight_if = |condition: bool, weight: u8| if condition { weight } else { 0 };
+        let is_managed = !is_external;
+        let actions = [
+            (8, Action::Restart("panel")),
+            (weight_if(!is_own, 3), Action::Restart("owner")),
+            (weight_if(is_saola, 2), Action::Restart("annotation")),
+            (if is_managed { 7 } else { 1 }, Action::Scale(size.unwrap_or(3))),
+            (if is_managed { 4 } else { 1 }, Action::Configure(60 + rng.below(100) as u16)),
+            (3, Action::Heap(96 + 4 * rng.below(5) as u16)),
+            (if is_own || is_pravega { 4 } else { 1 }, Action::Upgrade(if runner.version == "3.9.4" { "3.8.6" } else { "3.9.4" })),
+            (weight_if(is_own || is_pravega, 3), Action::Upgrade(UNPULLABLE_VERSION)),
+            (1, Action::Repair),
+            (if is_own { 3 } else { 1 }, Action::Stop),
+            (2, Action::Delete { volumes: rng.percent(60) }),
+        ];
+        rng.choose_weighted(&actions).unwrap_or(Action::Restart("panel"))
+    }
+}

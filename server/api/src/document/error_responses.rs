@@ -1,0 +1,234 @@
+//! The error responses that operations refer to, each with a description and an example of every problem kind.
+
+mod packages;
+
+use menagerie_model::{
+    EnsembleName, OperationId, Permission,
+    access::{TlsError, Verb},
+    action::create::{Field, FieldError},
+    backup::BackupBlocker,
+    error::AppError,
+    plan::GuardFact,
+    znode::{PathError, ZnodePath, change::ZnodeBlocker},
+};
+use utoipa::{
+    ToSchema,
+    openapi::{
+        Content, ContentBuilder, HttpMethod, Ref, Response, ResponseBuilder,
+        example::{Example, ExampleBuilder},
+        header::{Header, HeaderBuilder},
+        schema::{ObjectBuilder, Type},
+    },
+};
+
+use super::super::wire::Problem;
+
+/// An error response that several operations share.
+pub(super) struct ErrorResponse {
+    /// The key in `components.responses`. It is part of the released document.
+    pub name: &'static str,
+    pub status: u16,
+    description: &'static str,
+    kinds: Vec<AppError>,
+}
+
+/// Returns whether the response called `name` applies to an operation.
+pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_match: bool) -> bool {
+    let (is_post, is_delete) = (*method == HttpMethod::Post, *method == HttpMethod::Delete);
+    let is_access = ["/people", "/tokens", "/bindings", "/group-rules", "/credentials", "/me"].iter().any(|part| path.contains(part));
+    let is_operator = path.contains("/clusters/{cluster}/operators");
+    let is_backup = ["/backup", "/backups", "/restores", "/snapshot"].iter().any(|suffix| path.ends_with(suffix));
+    let is_package = path.contains("/clusters/{cluster}/packages") || is_operator;
+    let is_update = path.ends_with("/package");
+    let is_object = path.contains("/objects/");
+    let reads_object = path.ends_with("/manifest") || path.contains("/logs");
+    let is_archive = path.ends_with("/clusters/{cluster}/packages");
+    match name {
+        "Meaningless" | "Unknown" | "TooFast" | "Broken" | "Away" => true,
+        "NoObject" => reads_object || is_object,
+        "Unreadable" => reads_object,
+        "Forbidden" => !is_package && !is_update && !path.contains("/znode") && !reads_object,
+        "NoPackage" => is_package && !is_operator,
+        "NoOperatorThere" | "OperatorConflict" => is_operator,
+        "RefusedForPackage" => is_package || is_update,
+        "PackageConflict" => (is_package && !is_operator) || is_update,
+        "NoArchive" | "ArchiveTooLarge" | "Unclean" => is_archive,
+        "NoEnsemble" => path.contains("{namespace}") && !is_operator && !is_object && !path.contains("/znode") && !reads_object,
+        "NoZnode" | "BadPath" | "Denied" => path.contains("/znode"),
+        "NoOperation" => path.contains("/operations/{id}"),
+        "NoGrant" => (is_access && (path.contains("{id}") || is_post)) || (path.contains("/alert") && path.contains("{id}")),
+        "BackupConflict" => is_backup,
+        "Conflict" => is_post && !is_backup && !is_access && !is_package && !is_update && !path.contains("/znode"),
+        "ZnodeConflict" => is_post && path.contains("/znode"),
+        "LastAdministrator" => is_access && (is_post || is_delete),
+        "Changed" => has_if_match,
+        "TooLarge" | "NoJson" | "Invalid" => is_post && !is_archive,
+        _ => false,
+    }
+}
+
+pub(super) fn all() -> Vec<ErrorResponse> {
+    let ensemble = || EnsembleName::new("alpha", "orders", "zk-orders");
+    let operation = || OperationId("0199c0de-0000-7000-8000-000000000001".into());
+    let missing = |field| AppError::Invalid { field, error: FieldError::Missing };
+    let response = |name, status, description, kinds| ErrorResponse { name, status, description, kinds };
+    let mut responses = vec![
+        response(
+            "Meaningless",
+            400,
+            "A parameter, the body or a cursor is invalid; `field` names it.",
+            vec![
+                AppError::BadParameter { name: "health".into(), reason: "`fine` is not an allowed value.".into() },
+                AppError::BadCursor,
+                AppError::BadRequest,
+            ],
+        ),
+        response("Unknown", 401, "The token is missing, unknown, expired or revoked.", vec![AppError::SignedOut, AppError::TokenRefused]),
+        response(
+            "Forbidden",
+            403,
+            "The caller's roles or the token's limit do not permit this.",
+            vec![AppError::Forbidden { verb: Verb::Restart }],
+        ),
+        response(
+            "NoEnsemble",
+            404,
+            "The ensemble does not exist or is not visible to the caller.",
+            vec![AppError::NoEnsemble { name: ensemble() }],
+        ),
+        response(
+            "NoObject",
+            404,
+            "The ensemble or the object does not exist or is not visible to the caller.",
+            vec![AppError::NoEnsemble { name: ensemble() }, AppError::NoObject { object: "Pod zk-orders-7".into() }],
+        ),
+        response(
+            "Unreadable",
+            403,
+            "The caller's roles do not permit this, or Menagerie lacks permission to read the Kubernetes object.",
+            vec![AppError::Forbidden { verb: Verb::View }, AppError::ServerForbidden { permission: Permission::new("get", "", "pods") }],
+        ),
+        response(
+            "NoZnode",
+            404,
+            "The ensemble or the znode does not exist or is not visible to the caller.",
+            vec![AppError::NoEnsemble { name: ensemble() }, AppError::NoZnode { path: ZnodePath::root() }],
+        ),
+        response(
+            "Denied",
+            403,
+            "The caller's roles or the znode's ACL do not permit this, or the ensemble rejects the credentials.",
+            vec![
+                AppError::Forbidden { verb: Verb::ZnodeRead },
+                AppError::ZnodeDenied { path: ZnodePath::root() },
+                AppError::EnsembleRefuses { name: ensemble() },
+                AppError::EnsembleTls { name: ensemble(), error: TlsError::NoCertificates },
+            ],
+        ),
+        response(
+            "NoOperation",
+            404,
+            "The operation does not exist or is not visible to the caller.",
+            vec![AppError::NoOperation { id: operation().0 }],
+        ),
+        response("NoGrant", 404, "The resource does not exist.", vec![AppError::NoAccount, AppError::NoSuchGrant]),
+        response(
+            "Conflict",
+            409,
+            "The ensemble is busy, or the plan is blocked or outdated; see `kind`. `operation` names any conflicting operation.",
+            vec![
+                AppError::Busy { operation: operation() },
+                AppError::Blocked { fact: Box::new(GuardFact::VoterDown { myid: 3, cause: None }) },
+                AppError::PlanOutdated,
+                AppError::InvalidState,
+            ],
+        ),
+        response(
+            "ZnodeConflict",
+            409,
+            "The znode has changed, or the change is not possible. Nothing was written, unless the detail says otherwise.",
+            vec![AppError::ZnodeBlocked { path: ZnodePath::root(), blocker: ZnodeBlocker::Changed { version: 4 } }],
+        ),
+        response(
+            "BackupConflict",
+            409,
+            "The backup, restore or snapshot is not currently possible.",
+            vec![AppError::BackupBlocked { blocker: BackupBlocker::NotEmpty }],
+        ),
+        response(
+            "LastAdministrator",
+            409,
+            "No administrator of the whole fleet would remain.",
+            vec![AppError::LastAdmin, AppError::InvalidState],
+        ),
+        response("Changed", 412, "`If-Match` no longer matches.", vec![AppError::Changed]),
+        response(
+            "TooLarge",
+            413,
+            "The body exceeds 64 KiB. Znode requests may have 3 MB, or 12 MiB if they hold at most 10,000 values.",
+            vec![AppError::TooLarge],
+        ),
+        response("NoJson", 415, "The body is not JSON.", vec![AppError::NoJson]),
+        response(
+            "Invalid",
+            422,
+            "A field is invalid (`field` names it), or the Idempotency-Key was used for another request.",
+            vec![missing(Field::Reason), AppError::WrongPassword, AppError::KeyReused],
+        ),
+        response(
+            "BadPath",
+            422,
+            "`path` is not a valid znode path.",
+            vec![AppError::BadPath { path: "/a//b".into(), error: PathError::EmptyOrRelativePart }],
+        ),
+        response(
+            "TooFast",
+            429,
+            "The rate limit was exceeded, or too many streams are open; `Retry-After` says how long to wait.",
+            vec![AppError::RateLimited { wait_s: 1 }, AppError::TooManyStreams { max: 256 }],
+        ),
+        response(
+            "Broken",
+            500,
+            "An internal error. Search the server log for `requestId`.",
+            vec![AppError::Internal { request_id: "0199c0de0000700080000000000000a1".into() }],
+        ),
+        response(
+            "Away",
+            503,
+            "Postgres, a cluster or an ensemble is unreachable, or Menagerie is still starting. Nothing was changed.",
+            vec![
+                AppError::Starting,
+                AppError::CannotRecord,
+                AppError::ClusterUnreachable { cluster: "alpha".into() },
+                AppError::EnsembleUnreachable { name: ensemble() },
+            ],
+        ),
+    ];
+    responses.extend(packages::all());
+    responses
+}
+
+impl ErrorResponse {
+    pub fn to_openapi(&self) -> Response {
+        let example = |kind: &AppError| -> (String, Example) {
+            let value = serde_json::to_value(Problem::new(kind)).unwrap_or_default();
+            (kind.key().to_owned(), ExampleBuilder::new().value(Some(value)).build())
+        };
+        let content: Content = ContentBuilder::new()
+            .schema(Some(Ref::from_schema_name(Problem::name())))
+            .examples_from_iter(self.kinds.iter().map(example))
+            .build();
+        let builder = ResponseBuilder::new().description(self.description).content("application/problem+json", content);
+        match self.status {
+            401 => builder.header("WWW-Authenticate", header(Type::String, "`Bearer`.")).build(),
+            429 => builder.header("Retry-After", header(Type::Integer, "Seconds to wait.")).build(),
+            _ => builder.build(),
+        }
+    }
+}
+
+/// Describes a response header.
+pub(super) fn header(kind: Type, description: &str) -> Header {
+    HeaderBuilder::new().schema(ObjectBuilder::new().schema_type(kind).build()).description(Some(description)).build()
+}

@@ -1,0 +1,139 @@
+//! Endpoints for users, service accounts and their role bindings.
+
+use std::sync::Arc;
+
+use axum::{Extension, Json, extract::State, http::StatusCode};
+use menagerie_core::context::RequestContext;
+use menagerie_model::access::{AccountForm, AccountId, BindingId, UsersQuery};
+use menagerie_service::Services;
+use serde::{Deserialize, Serialize};
+use utoipa::IntoParams;
+
+use super::{
+    access::IdPath,
+    cursor,
+    extract::{ApiJson, ApiPath, ApiQuery},
+    wire::{self, Account, NewAccount, NewBinding, Page, Secret},
+};
+use crate::problem::ApiError;
+
+const CURSOR_KIND: &str = "people";
+const PAGE_SIZE: u32 = 50;
+
+/// Filters for the account list.
+#[derive(Deserialize, Serialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct Filters {
+    /// Part of the account's name.
+    #[serde(default)]
+    #[param(nullable = false, example = "mei")]
+    q: String,
+    /// The `next` value of the previous page.
+    #[serde(skip_serializing_if = "cursor::no_filter")]
+    #[param(nullable = false)]
+    cursor: Option<String>,
+}
+
+/// Lists accounts by name, 50 per page, with their bindings in the scopes that the caller administers.
+#[utoipa::path(get, path = "/people", tag = "access", operation_id = "listPeople", params(Filters), responses((status = 200, body = Page<Account>)))]
+pub(super) async fn list(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiQuery(filters): ApiQuery<Filters>,
+) -> Result<Json<Page<Account>>, ApiError> {
+    let page_number: u32 = cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?.unwrap_or(1);
+    let page = services.list_users(&cx, &UsersQuery { q: filters.q.clone(), page: page_number.to_string(), open: String::new() }).await?;
+    let next = (page.page * PAGE_SIZE < page.matched).then(|| cursor::encode(CURSOR_KIND, &filters, &(page.page + 1)));
+    Ok(Json(Page { items: page.rows.into_iter().map(Account::from).collect(), next, total: Some(page.matched.into()) }))
+}
+
+/// Returns an account.
+#[utoipa::path(get, path = "/people/{id}", tag = "access", operation_id = "getPerson", params(IdPath), responses((status = 200, body = Account)))]
+pub(super) async fn get(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+) -> Result<Json<Account>, ApiError> {
+    Ok(Json(services.get_user(&cx, &AccountId(path.id)).await?.into()))
+}
+
+/// Adds an account. A user's password is returned only in this response.
+#[utoipa::path(post, path = "/people", tag = "access", operation_id = "addPerson", request_body = NewAccount, responses((status = 201, body = Secret)))]
+pub(super) async fn add(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiJson(body): ApiJson<NewAccount>,
+) -> Result<(StatusCode, Json<Secret>), ApiError> {
+    let form = AccountForm { name: body.name, kind: body.kind, role: body.role, scope: body.scope };
+    let (id, password) = services.add_account(&cx, &form).await?;
+    Ok((StatusCode::CREATED, Json(Secret { id: id.0, secret: password.map(|password| password.secret) })))
+}
+
+/// Disables an account and ends its web sessions. The account loses all access, but its name stays in the audit log.
+#[utoipa::path(post, path = "/people/{id}/disable", tag = "access", operation_id = "disablePerson", params(IdPath),
+    responses((status = 204, description = "The account is disabled.")))]
+pub(super) async fn disable(
+    services: State<Arc<Services>>,
+    cx: Extension<RequestContext>,
+    path: ApiPath<IdPath>,
+) -> Result<StatusCode, ApiError> {
+    set_disabled(services, cx, path, true).await
+}
+
+/// Enables a disabled account.
+#[utoipa::path(post, path = "/people/{id}/enable", tag = "access", operation_id = "enablePerson", params(IdPath),
+    responses((status = 204, description = "The account is enabled.")))]
+pub(super) async fn enable(
+    services: State<Arc<Services>>,
+    cx: Extension<RequestContext>,
+    path: ApiPath<IdPath>,
+) -> Result<StatusCode, ApiError> {
+    set_disabled(services, cx, path, false).await
+}
+
+async fn set_disabled(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+    is_disabled: bool,
+) -> Result<StatusCode, ApiError> {
+    services.set_disabled(&cx, &AccountId(path.id), is_disabled).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Resets a user's password and ends their web sessions. The new password is returned only in this response.
+#[utoipa::path(post, path = "/people/{id}/password", tag = "access", operation_id = "resetPassword", params(IdPath), responses((status = 201, body = Secret)))]
+pub(super) async fn reset_password(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+) -> Result<(StatusCode, Json<Secret>), ApiError> {
+    let password = services.reset_password(&cx, &AccountId(path.id.clone())).await?;
+    Ok((StatusCode::CREATED, Json(Secret { id: path.id, secret: Some(password.secret) })))
+}
+
+/// Binds a role to an account.
+#[utoipa::path(post, path = "/people/{id}/bindings", tag = "access", operation_id = "bindRole", params(IdPath), request_body = NewBinding,
+    responses((status = 201, body = wire::Binding)))]
+pub(super) async fn bind(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+    ApiJson(body): ApiJson<NewBinding>,
+) -> Result<(StatusCode, Json<wire::Binding>), ApiError> {
+    let (id, binding) = services.bind_role(&cx, &AccountId(path.id), &body.role, &body.scope).await?;
+    Ok((StatusCode::CREATED, Json(wire::Binding { id: Some(id.0), ..(&binding).into() })))
+}
+
+/// Removes a role binding.
+#[utoipa::path(delete, path = "/bindings/{id}", tag = "access", operation_id = "unbindRole", params(IdPath),
+    responses((status = 204, description = "The binding was removed.")))]
+pub(super) async fn unbind(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+) -> Result<StatusCode, ApiError> {
+    services.unbind_role(&cx, &BindingId(path.id)).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

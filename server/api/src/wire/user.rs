@@ -1,0 +1,103 @@
+use menagerie_model::access::{AccountRow, SessionRow};
+use secrecy::SecretString;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::Binding;
+
+/// A user or a service account.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000003", "name": "mei", "kind": "person", "bindings": [{"id": "0199c0de-0000-7000-8000-000000000004", "role": "operator", "scope": "alpha/orders"}],
+    "disabled": false, "seenAt": "2026-11-25T14:02:17Z"}))]
+pub struct Account {
+    pub id: String,
+    pub name: String,
+    /// `person` or `service`.
+    pub kind: &'static str,
+    pub bindings: Vec<Binding>,
+    pub disabled: bool,
+    #[schema(format = DateTime)]
+    pub seen_at: Option<String>,
+}
+
+impl From<AccountRow> for Account {
+    fn from(row: AccountRow) -> Self {
+        let bindings = row.bindings.iter().map(|grant| Binding {
+            id: grant.group.is_none().then(|| grant.id.0.clone()),
+            group: grant.group.clone(),
+            ..(&grant.binding).into()
+        });
+        let bindings = bindings.collect();
+        let seen_at = row.seen_at.map(|at| at.rfc3339());
+        Self { id: row.id.0, name: row.name, kind: row.kind.key(), bindings, disabled: row.disabled_at.is_some(), seen_at }
+    }
+}
+
+/// A request to add an account.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"name": "mei", "kind": "person", "role": "operator", "scope": "alpha/orders"}))]
+pub struct NewAccount {
+    #[schema(example = "mei", min_length = 1, max_length = 100)]
+    pub name: String,
+    /// `person` or `service`.
+    #[schema(example = "person")]
+    pub kind: String,
+    /// The initial role. If omitted, the account has none.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    pub role: String,
+    /// The scope of the initial role.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    pub scope: String,
+}
+
+/// A user's web session.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"key": "5f1c7a0e", "startedAt": "2026-11-25T14:02:17Z", "expiresAt": "2026-11-25T15:02:17Z", "origin": "10.0.3.7", "own": true}))]
+pub struct Session {
+    /// An identifier for ending the session. It cannot be used to authenticate.
+    pub key: String,
+    #[schema(format = DateTime)]
+    pub started_at: String,
+    /// When the session expires if it stays idle.
+    #[schema(format = DateTime)]
+    pub expires_at: String,
+    /// The IP address that the user signed in from.
+    pub origin: String,
+    /// Whether this is the caller's current session.
+    pub own: bool,
+}
+
+impl From<SessionRow> for Session {
+    fn from(row: SessionRow) -> Self {
+        let (started_at, expires_at) = (row.started_at.rfc3339(), row.expires_at.rfc3339());
+        Self { key: row.key, started_at, expires_at, origin: row.origin, own: row.is_own }
+    }
+}
+
+/// A request to change the caller's password.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"old": "correct horse", "new": "correct horse battery staple"}))]
+pub struct NewPassword {
+    #[schema(value_type = String)]
+    pub old: SecretString,
+    /// 12 to 200 characters.
+    #[schema(value_type = String)]
+    pub new: SecretString,
+}
+
+/// A request to bind a role.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"role": "operator", "scope": "alpha/orders"}))]
+pub struct NewBinding {
+    #[schema(example = "operator")]
+    pub role: String,
+    #[schema(example = "alpha/orders")]
+    pub scope: String,
+}

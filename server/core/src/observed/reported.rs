@@ -1,0 +1,57 @@
+//! The ensemble configuration as reported by its members.
+
+use menagerie_model::{EnsembleName, MyId, Timestamp, Votes, ensemble::member::PeerType};
+use serde::{Deserialize, Serialize};
+
+/// Ensemble-wide facts reported by members. They outlive the pods that reported them.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ReportedConfig {
+    /// The committed configuration (`/zookeeper/config`, 3.5.3 on).
+    pub config: Option<CommittedConfig>,
+    /// The last reported voting view (AdminServer `voting_view`, since 3.6), and its time.
+    pub voting_view: Option<(Timestamp, Vec<MyId>)>,
+    /// The other ensemble whose servers the committed configuration lists, if it lists none of this one's.
+    pub listed_ensemble: Option<String>,
+}
+
+impl ReportedConfig {
+    /// Returns a server's host in the committed configuration.
+    pub fn host(&self, myid: MyId) -> Option<&str> {
+        self.config.as_ref()?.servers().find(|(server, ..)| *server == myid).map(|(_, host, _)| host)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct CommittedConfig {
+    /// When it was read.
+    #[serde(skip, default = "unix_epoch")]
+    pub at: Timestamp,
+    /// Each voter's ID and host.
+    pub voters: Vec<(MyId, String)>,
+    /// Each observer's ID and host.
+    pub observers: Vec<(MyId, String)>,
+    /// The voters' weights.
+    pub votes: Votes,
+}
+
+impl CommittedConfig {
+    /// Returns each server's ID, host and role.
+    pub fn servers(&self) -> impl Iterator<Item = (MyId, &str, PeerType)> {
+        let voters = self.voters.iter().map(|(myid, host)| (*myid, host.as_str(), PeerType::Participant));
+        voters.chain(self.observers.iter().map(|(myid, host)| (*myid, host.as_str(), PeerType::Observer)))
+    }
+}
+
+/// A committed configuration that was read before this replica started.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StoredConfig {
+    pub name: EnsembleName,
+    /// The UID of the object that the ensemble is named after.
+    pub uid: String,
+    pub config: CommittedConfig,
+}
+
+/// Returns a placeholder, because the real time is stored separately from the configuration.
+const fn unix_epoch() -> Timestamp {
+    Timestamp::from_ms(0)
+}

@@ -1,0 +1,56 @@
+//! Loads the kube client configuration for a cluster.
+
+use std::time::Duration;
+
+use hyper_util::client::proxy::matcher::Matcher;
+use kube::{
+    Config,
+    config::{Cluster, ExecInteractiveMode, KubeConfigOptions, Kubeconfig},
+};
+use menagerie_core::config::ClusterConfig;
+use menagerie_model::kubernetes::no_access::NoAccess;
+
+use super::{errors, files::WatchedFiles};
+
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
+
+/// Loads the kubeconfig or the in-cluster configuration, and adds the files it depends on to `files`.
+pub(super) async fn load_config(config: &ClusterConfig, files: &mut WatchedFiles) -> Result<Config, NoAccess> {
+    let mut client_config = match &config.kubeconfig {
+        Some(file) => {
+            files.add(file);
+            let kubeconfig = Kubeconfig::read_from(file).map_err(|error| errors::from_kubeconfig(&error))?;
+            from_kubeconfig(kubeconfig, config.context.clone(), files).await?
+        }
+        None => Config::incluster().map_err(|error| errors::from_in_cluster(&error))?,
+    };
+    client_config.connect_timeout = Some(CONNECT_TIMEOUT);
+    // Watches and port-forwards are long-lived. Every other call sets its own timeout.
+    client_config.read_timeout = None;
+    // Callers decide whether to retry: an eviction that a PodDisruptionBudget refused must not be repeated automatically.
+    client_config.default_retry = false;
+    if let Some(plugin) = &mut client_config.auth_info.exec {
+        // There is no user to prompt.
+        plugin.interactive_mode = Some(ExecInteractiveMode::Never);
+    }
+    Ok(client_config)
+}
+
+async fn from_kubeconfig(kubeconfig: Kubeconfig, context: Option<String>, files: &mut WatchedFiles) -> Result<Config, NoAccess> {
+    let options = KubeConfigOptions { context, ..KubeConfigOptions::default() };
+    let clusters = kubeconfig.clusters.clone();
+    let authorities = clusters.iter().filter_map(|entry| entry.cluster.as_ref()?.certificate_authority.clone());
+    let users = kubeconfig.auth_infos.iter().filter_map(|entry| entry.auth_info.as_ref());
+    let certificates = users.flat_map(|user| [user.client_certificate.clone(), user.client_key.clone()]).flatten();
+    authorities.chain(certificates).for_each(|path| files.add(path));
+
+    let mut client_config = Config::from_custom_kubeconfig(kubeconfig, &options).await.map_err(|error| errors::from_kubeconfig(&error))?;
+    let is_used =
+        |cluster: &&Cluster| cluster.server.as_ref().and_then(|server| server.parse().ok()).as_ref() == Some(&client_config.cluster_url);
+    let has_proxy = clusters.iter().filter_map(|entry| entry.cluster.as_ref()).filter(is_used).any(|cluster| cluster.proxy_url.is_some());
+    // kube checks NO_PROXY against the proxy's URL instead of the API server's.
+    if !has_proxy && Matcher::from_env().intercept(&client_config.cluster_url).is_none() {
+        client_config.proxy_url = None;
+    }
+    Ok(client_config)
+}

@@ -1,0 +1,192 @@
+//! Connects to a member by its pod's address, or through the API server's port-forward if there is no route.
+//!
+//! The working transport is cached per namespace and port, because network policies apply at that level. This module knows nothing about
+//! ZooKeeper.
+
+mod bridge;
+mod forward;
+
+use std::{
+    collections::HashMap,
+    io,
+    net::{IpAddr, SocketAddr},
+    sync::{
+        Arc, Mutex, PoisonError,
+        atomic::{AtomicBool, Ordering},
+    },
+    time::Duration,
+};
+
+use menagerie_core::config::Route;
+use tokio::{
+    io::{AsyncRead, AsyncWrite},
+    net::TcpStream,
+    time::{Instant, timeout},
+};
+
+use self::bridge::Bridge;
+pub use self::bridge::Tls;
+use super::Cluster;
+
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
+/// Cached transports expire because routes and policies change.
+const TRANSPORT_TTL: Duration = Duration::from_secs(300);
+
+/// A member's port.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PodPort {
+    pub namespace: String,
+    pub pod: String,
+    pub ip: Option<String>,
+    pub port: u16,
+}
+
+/// A stream to a member. Through a port-forward, EOF arrives a second late (measured), so readers should stop once the response is
+/// complete.
+pub trait MemberStream: AsyncRead + AsyncWrite + Unpin + Send {}
+impl<T: AsyncRead + AsyncWrite + Unpin + Send> MemberStream for T {}
+
+#[derive(Debug, thiserror::Error)]
+pub enum ConnectError {
+    /// The pod is reachable, but nothing listens on the port.
+    #[error("the port refused the connection")]
+    Refused,
+    #[error("no answer to the connection")]
+    TimedOut,
+    /// No pod address, no route, or the API server refused the port-forward.
+    #[error("no route to the member: {0}")]
+    NoRoute(String),
+}
+
+/// An address that leads to a member until this value is dropped.
+pub struct MemberEndpoint {
+    /// The pod's address, or a loopback listener that forwards to it.
+    pub address: SocketAddr,
+    _bridge: Option<Bridge>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Transport {
+    Direct,
+    PortForward,
+}
+
+/// The last working transport by namespace and port, and whether the last detection failed for both.
+#[derive(Default)]
+pub(super) struct TransportCache {
+    working: Mutex<HashMap<(String, u16), (Transport, Instant)>>,
+    both_failed: AtomicBool,
+}
+
+impl TransportCache {
+    fn get(&self, target: &PodPort) -> Option<Transport> {
+        let working = self.working.lock().unwrap_or_else(PoisonError::into_inner);
+        working
+            .get(&(target.namespace.clone(), target.port))
+            .filter(|(_, cached_at)| cached_at.elapsed() < TRANSPORT_TTL)
+            .map(|(transport, _)| *transport)
+    }
+
+    fn insert(&self, target: &PodPort, transport: Transport) {
+        let key = (target.namespace.clone(), target.port);
+        self.working.lock().unwrap_or_else(PoisonError::into_inner).insert(key, (transport, Instant::now()));
+        self.both_failed.store(false, Ordering::Relaxed);
+    }
+}
+
+impl Cluster {
+    /// Opens a stream to a member.
+    pub async fn open_stream(&self, target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
+        match self.transport(target) {
+            Some(Transport::Direct) => connect_direct(target).await,
+            Some(Transport::PortForward) => self.forward(target, Duration::ZERO).await,
+            None => self.detect_transport(target).await,
+        }
+    }
+
+    /// Returns an endpoint for libraries that only accept a socket address.
+    ///
+    /// Other local processes can use a loopback listener while it exists, but get no more access than any client of the ensemble.
+    pub async fn endpoint(self: &Arc<Self>, target: PodPort) -> Result<MemberEndpoint, ConnectError> {
+        let transport = match self.transport(&target) {
+            Some(transport) => transport,
+            None => {
+                self.open_stream(&target).await?;
+                self.transport(&target).unwrap_or(Transport::PortForward)
+            }
+        };
+        if transport == Transport::Direct {
+            return Ok(MemberEndpoint { address: socket_addr(&target)?, _bridge: None });
+        }
+        self.bridge(target, None).await
+    }
+
+    /// Returns a plaintext loopback endpoint that forwards to a TLS port.
+    pub async fn tls_endpoint(self: &Arc<Self>, target: PodPort, tls: Tls) -> Result<MemberEndpoint, ConnectError> {
+        self.bridge(target, Some(tls)).await
+    }
+
+    async fn bridge(self: &Arc<Self>, target: PodPort, tls: Option<Tls>) -> Result<MemberEndpoint, ConnectError> {
+        let bridge = Bridge::open(self.clone(), target, tls).await.map_err(|error| ConnectError::NoRoute(error.to_string()))?;
+        Ok(MemberEndpoint { address: bridge.address, _bridge: Some(bridge) })
+    }
+
+    fn transport(&self, target: &PodPort) -> Option<Transport> {
+        match self.route {
+            Route::Direct => Some(Transport::Direct),
+            Route::PortForward => Some(Transport::PortForward),
+            Route::Auto => self.transports.get(target),
+        }
+    }
+
+    /// Tries a direct connection, then a port-forward, and caches the one that works.
+    ///
+    /// A refused connection comes from the pod, so it also proves the route. A missing pod proves nothing.
+    async fn detect_transport(&self, target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
+        let direct_result = connect_direct(target).await;
+        if matches!(direct_result, Ok(_) | Err(ConnectError::Refused)) {
+            self.transports.insert(target, Transport::Direct);
+            return direct_result;
+        }
+        match self.forward(target, forward::REFUSAL_TIMEOUT).await {
+            Ok(stream) => {
+                self.transports.insert(target, Transport::PortForward);
+                Ok(stream)
+            }
+            Err(ConnectError::Refused) => Err(ConnectError::Refused),
+            Err(_) => {
+                self.transports.both_failed.store(true, Ordering::Relaxed);
+                direct_result
+            }
+        }
+    }
+
+    /// Returns whether members need a port-forward, according to the configuration and the attempts so far.
+    pub(super) fn needs_forward(&self) -> bool {
+        self.route == Route::PortForward || (self.route == Route::Auto && self.transports.both_failed.load(Ordering::Relaxed))
+    }
+
+    async fn forward(&self, target: &PodPort, refusal_timeout: Duration) -> Result<Box<dyn MemberStream>, ConnectError> {
+        Ok(Box::new(forward::open(self.client.clone(), target, refusal_timeout).await?))
+    }
+}
+
+fn socket_addr(target: &PodPort) -> Result<SocketAddr, ConnectError> {
+    let ip = target.ip.as_deref().ok_or_else(|| ConnectError::NoRoute("the pod has no address".into()))?;
+    let ip: IpAddr = ip.parse().map_err(|_| ConnectError::NoRoute(format!("`{ip}` is not an IP address")))?;
+    Ok(SocketAddr::new(ip, target.port))
+}
+
+async fn connect_direct(target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
+    match timeout(CONNECT_TIMEOUT, TcpStream::connect(socket_addr(target)?)).await {
+        Ok(Ok(stream)) => {
+            // Requests are small, so Nagle's algorithm could delay the second one until an ACK.
+            drop(stream.set_nodelay(true));
+            Ok(Box::new(stream))
+        }
+        Ok(Err(error)) if error.kind() == io::ErrorKind::ConnectionRefused => Err(ConnectError::Refused),
+        Ok(Err(error)) if error.kind() == io::ErrorKind::TimedOut => Err(ConnectError::TimedOut),
+        Ok(Err(error)) => Err(ConnectError::NoRoute(error.to_string())),
+        Err(_) => Err(ConnectError::TimedOut),
+    }
+}

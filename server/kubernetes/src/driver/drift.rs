@@ -1,0 +1,97 @@
+//! Detects drift between a `Middleware` and its `ZookeeperCluster`, and between that and its StatefulSet.
+//!
+//! Only fields that are passed down unchanged can be compared. Additions to the child are ignored.
+
+use menagerie_model::{
+    action::{
+        create::platform::is_tag_of,
+        pod_template::{PodKey, PodObject, PodTemplateSource, PodValues},
+    },
+    ensemble::operator_problem::DriftedField,
+};
+use serde_json::Value;
+
+use super::{
+    EnsembleObjects, OwnerObject,
+    facts::{count_at, str_at, value_at},
+};
+use crate::write::{declared_pod_values, template_pod_values};
+
+/// Pod fields that OpenSaola's templates pass down unchanged. Anti-affinity isn't one, because the package sets its own.
+const PROPAGATED_KEYS: [PodKey; 6] =
+    [PodKey::Cpu, PodKey::Memory, PodKey::HeapMb, PodKey::NodeSelector, PodKey::Labels, PodKey::Annotations];
+
+/// Returns the pod fields that a `ZookeeperCluster` declares and its StatefulSet's template doesn't match.
+pub(super) fn unapplied_pod_fields(owner: &OwnerObject, objects: &EnsembleObjects) -> Vec<PodKey> {
+    let Some(spec) = objects.sets.first().and_then(|set| set.stateful_set.spec.as_ref()) else { return Vec::new() };
+    let object = pod_object(PodTemplateSource::Pravega, owner);
+    let template = serde_json::to_value(&spec.template).unwrap_or_default();
+    let (declared, actual) = (declared_pod_values(&object, &owner.body.spec), template_pod_values(&object, &template));
+    // The operator replaces these fields entirely, so removed entries must be gone too.
+    let is_leftover = |key: &PodKey| matches!(key, PodKey::NodeSelector | PodKey::Tolerations) && !is_applied(*key, &actual, &declared);
+    PodKey::ALL.into_iter().filter(|key| !is_applied(*key, &declared, &actual) || is_leftover(key)).collect()
+}
+
+/// Returns the fields in which a `ZookeeperCluster` differs from its `Middleware`.
+pub(super) fn edited_fields(parent: &OwnerObject, child: &OwnerObject) -> Vec<DriftedField> {
+    let (declared, actual) = (&parent.body.spec, &child.body.spec);
+    [size_drift(declared, actual), tag_drift(declared, actual)]
+        .into_iter()
+        .flatten()
+        .chain(settings_drift(declared, actual))
+        .chain(pod_drift(parent, child))
+        .collect()
+}
+
+fn size_drift(declared: &Value, actual: &Value) -> Option<DriftedField> {
+    let overriding = count_at(declared, &["parameters", "replicas"]);
+    let members = overriding.or_else(|| count_at(declared, &["necessary", "resource", "zookeeper", "replicas"]))?;
+    let replicas = count_at(actual, &["replicas"]).filter(|replicas| *replicas != members)?;
+    Some(edited_field("replicas", members, replicas))
+}
+
+/// Compares the image tag with the version. The package chooses the tag, but it always starts with the version.
+fn tag_drift(declared: &Value, actual: &Value) -> Option<DriftedField> {
+    let version = str_at(declared, &["necessary", "version"])?;
+    let tag = str_at(actual, &["image", "tag"]).filter(|tag| !is_tag_of(tag, version))?;
+    Some(edited_field("image.tag", version, tag))
+}
+
+/// Compares the settings. A missing one isn't drift, because the child's schema drops unknown settings.
+fn settings_drift(declared: &Value, actual: &Value) -> Vec<DriftedField> {
+    let config = value_at(declared, &["parameters", "config"]).and_then(Value::as_object).into_iter().flatten();
+    let differs = |(key, declared): (&String, &Value)| {
+        let value = value_at(actual, &["config", key]).and_then(scalar_to_string)?;
+        let declared = scalar_to_string(declared).filter(|declared| *declared != value)?;
+        Some(edited_field(&format!("config.{key}"), declared, value))
+    };
+    config.filter_map(differs).collect()
+}
+
+fn pod_drift(parent: &OwnerObject, child: &OwnerObject) -> Vec<DriftedField> {
+    let declared = declared_pod_values(&pod_object(PodTemplateSource::OpenSaola, parent), &parent.body.spec);
+    let actual = declared_pod_values(&pod_object(PodTemplateSource::Pravega, child), &child.body.spec);
+    // Resources under `parameters` override those under `necessary`.
+    let has_override = value_at(&parent.body.spec, &["parameters", "pod", "resources"]).is_some();
+    let is_comparable = |key: &PodKey| !(has_override && matches!(key, PodKey::Cpu | PodKey::Memory));
+    let display = |values: &PodValues, key| values.get(&key).map(|value| value.replace('\n', " ")).unwrap_or_else(|| "–".to_owned());
+    let differing = PROPAGATED_KEYS.into_iter().filter(is_comparable).filter(|key| !is_applied(*key, &declared, &actual));
+    differing.map(|key| edited_field(key.key(), display(&declared, key), display(&actual, key))).collect()
+}
+
+fn is_applied(key: PodKey, declared: &PodValues, actual: &PodValues) -> bool {
+    key.is_satisfied(declared.get(&key).map(String::as_str), actual.get(&key).map(String::as_str))
+}
+
+fn pod_object(source: PodTemplateSource, owner: &OwnerObject) -> PodObject {
+    PodObject { source, name: owner.metadata.name.clone().unwrap_or_default(), group: String::new() }
+}
+
+/// Formats a number or string. Other types aren't compared.
+fn scalar_to_string(value: &Value) -> Option<String> {
+    value.as_str().map(str::to_owned).or_else(|| value.is_number().then(|| value.to_string()))
+}
+
+fn edited_field(field: &str, declared: impl ToString, actual: impl ToString) -> DriftedField {
+    DriftedField { field: field.to_owned(), declared: declared.to_string(), actual: actual.to_string() }
+}

@@ -1,0 +1,62 @@
+//! Reads a namespace's quotas on pod resources.
+
+use k8s_openapi::api::core::v1::ResourceQuota;
+use kube::{Api, api::ListParams};
+use menagerie_model::plan::preflight::QuotaUsage;
+
+use super::{LIST_QUOTAS, ok_or_log};
+use crate::{Cluster, write::with_timeout};
+
+impl Cluster {
+    pub(super) async fn quotas(&self, namespace: &str) -> Vec<QuotaUsage> {
+        if !self.missing_permissions(&[LIST_QUOTAS], namespace).is_empty() {
+            return Vec::new();
+        }
+        let quotas: Api<ResourceQuota> = Api::namespaced(self.client.clone(), namespace);
+        let list = ok_or_log(with_timeout("the quotas".into(), quotas.list(&ListParams::default())).await);
+        list.into_iter().flatten().flat_map(pod_usage).collect()
+    }
+}
+
+/// Returns a quota's usage of pod resources. Skips scoped quotas, because it is unknown which pods they count.
+fn pod_usage(quota: ResourceQuota) -> Vec<QuotaUsage> {
+    let spec = quota.spec.unwrap_or_default();
+    if spec.scope_selector.is_some() || spec.scopes.is_some_and(|scopes| !scopes.is_empty()) {
+        return Vec::new();
+    }
+    let (name, status) = (quota.metadata.name.unwrap_or_default(), quota.status.unwrap_or_default());
+    let used = status.used.unwrap_or_default();
+    let pod_limits = status.hard.unwrap_or_default().into_iter().filter(|(resource, _)| is_pod_resource(resource));
+    pod_limits
+        .map(|(resource, hard)| {
+            let used = used.get(&resource).map(|used| used.0.clone()).unwrap_or_default();
+            QuotaUsage { quota: name.clone(), resource, used, hard: hard.0 }
+        })
+        .collect()
+}
+
+/// Returns whether a new pod consumes the resource. Its claims and other objects already exist.
+fn is_pod_resource(resource: &str) -> bool {
+    let resource = resource.trim_start_matches("requests.").trim_start_matches("limits.");
+    ["pods", "count/pods", "cpu", "memory", "ephemeral-storage"].contains(&resource)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn only_unscoped_pod_quotas_are_read() {
+        let quota = |spec: serde_json::Value| -> ResourceQuota {
+            let amounts = json!({"requests.memory": "2Gi", "persistentvolumeclaims": "3", "pods": "3"});
+            serde_json::from_value(json!({"metadata": {"name": "team"}, "spec": spec, "status": {"hard": amounts, "used": {"pods": "4"}}}))
+                .unwrap()
+        };
+        let usage = |spec| pod_usage(quota(spec)).into_iter().map(|quota| (quota.resource, quota.used, quota.hard)).collect::<Vec<_>>();
+        let text = String::from;
+        assert_eq!(usage(json!({})), [(text("pods"), text("4"), text("3")), (text("requests.memory"), text(""), text("2Gi"))]);
+        assert_eq!(usage(json!({"scopes": ["BestEffort"]})), []);
+    }
+}

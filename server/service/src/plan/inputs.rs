@@ -1,0 +1,121 @@
+//! Fetches the planning inputs that are not in memory: the previous template and settings for a repair, and a member's leftovers for a
+//! replacement.
+
+use menagerie_core::error::{Error, Result};
+use menagerie_kubernetes::WriteError;
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, MyId,
+    action::{
+        ActionKind,
+        setting::{SettingChange, SettingsObject, SettingsSource},
+    },
+    error::AppError,
+    operation::OperationState,
+    plan::{
+        Intent, repair,
+        repair::RollbackTarget,
+        replace,
+        replace::{MemberResources, PlannedClaim},
+    },
+};
+
+use crate::Services;
+
+/// The number of operations searched for the latest settings change.
+const MAX_SEARCHED_OPERATIONS: u32 = 20;
+
+#[derive(Default)]
+pub(super) struct PlanInputs {
+    pub rollback: RollbackTarget,
+    pub leftovers: MemberResources,
+}
+
+impl Services {
+    /// Fetches the inputs that an intent needs. Most need none.
+    pub(super) async fn fetch_plan_inputs(&self, name: &EnsembleName, intent: &Intent) -> Result<PlanInputs> {
+        match intent {
+            Intent::Repair => Ok(PlanInputs { rollback: self.rollback_target(name).await?, ..PlanInputs::default() }),
+            Intent::Replace { myid } => Ok(PlanInputs { leftovers: self.member_leftovers(name, *myid).await?, ..PlanInputs::default() }),
+            _ => Ok(PlanInputs::default()),
+        }
+    }
+
+    /// Returns the template and settings with which the members served before a failed change. Applies only to Menagerie's own layout.
+    async fn rollback_target(&self, name: &EnsembleName) -> Result<RollbackTarget> {
+        let (status, observed) = self.ensemble_state(name)?;
+        let context = self.plan_context(&status, &observed, None, &[]);
+        let source =
+            SettingsObject::for_ensemble(&status, context.stateful_set).filter(|object| object.source == SettingsSource::ConfigMap);
+        let (Some(object), true) = (source, repair::is_needed(&context)) else { return Ok(RollbackTarget::default()) };
+        let mut rollback = RollbackTarget::default();
+        if repair::needs_template_rollback(&context) {
+            let revision = observed.last_known_good.last_revision(&status.members);
+            let found = self.cluster(&name.cluster)?.earlier_template(&name.namespace, context.stateful_set, revision).await;
+            if let Some(earlier) = ignore_refusal(name, found)?.flatten() {
+                (rollback.revision, rollback.lines) = (Some(earlier.revision), earlier.lines);
+            }
+        }
+        if repair::needs_settings_rollback(&context) {
+            rollback.settings = self.settings_rollback(&status, &object, &observed.last_known_good.settings).await?;
+        }
+        Ok(rollback)
+    }
+
+    /// Returns the changes that revert each changed setting from its current value. Changes made by an earlier release are read from the
+    /// stored plan.
+    async fn settings_rollback(
+        &self,
+        status: &EnsembleStatus,
+        object: &SettingsObject,
+        recorded: &[SettingChange],
+    ) -> Result<Vec<SettingChange>> {
+        let name = &status.name;
+        let stored = if recorded.is_empty() { self.stored_changes(name).await? } else { recorded.to_vec() };
+        let live = ignore_refusal(name, self.cluster(&name.cluster)?.settings(&name.namespace, object).await)?.flatten();
+        let Some(live) = live else { return Ok(Vec::new()) };
+        let revert =
+            |change: SettingChange| SettingChange { key: change.key, before: live.values.get(&change.key).cloned(), after: change.before };
+        Ok(stored.into_iter().map(revert).filter(|change| change.before != change.after).collect())
+    }
+
+    async fn stored_changes(&self, name: &EnsembleName) -> Result<Vec<SettingChange>> {
+        let recent = self.store.recent_operations(name, MAX_SEARCHED_OPERATIONS).await?;
+        let newest = recent.into_iter().find(|row| row.action == ActionKind::Configure && row.state != OperationState::Succeeded);
+        let Some(row) = newest else { return Ok(Vec::new()) };
+        Ok(match self.store.find_operation(&row.id).await?.map(|operation| operation.plan.intent) {
+            Some(Intent::Configure { changes, .. }) => changes,
+            _ => Vec::new(),
+        })
+    }
+
+    /// Returns the current UIDs of a member's claims, and whether its node is lost.
+    async fn member_leftovers(&self, name: &EnsembleName, myid: MyId) -> Result<MemberResources> {
+        let status = self.status_of(name)?;
+        let Some(member) = status.members.iter().find(|member| member.myid == myid) else { return Ok(MemberResources::default()) };
+        let cluster = self.cluster(&name.cluster)?;
+        let claim_uid = match &member.volume {
+            Some(volume) => ignore_refusal(name, cluster.claim_uid(&name.namespace, &volume.claim).await)?.flatten(),
+            None => None,
+        };
+        let log_claim = match replace::log_claim(member) {
+            Some(claim) => ignore_refusal(name, cluster.claim_uid(&name.namespace, claim).await)?
+                .flatten()
+                .map(|uid| PlannedClaim { name: claim.clone(), uid }),
+            None => None,
+        };
+        let node = member.facts.as_ref().and_then(|facts| facts.node.as_deref());
+        Ok(MemberResources { claim_uid, log_claim, node_is_lost: node.is_some_and(|node| cluster.is_node_lost(node) == Some(true)) })
+    }
+}
+
+/// Turns a refusal into `None`, because a guard reports missing permissions. Fails only if the cluster is unreachable.
+fn ignore_refusal<T>(name: &EnsembleName, result: Result<T, WriteError>) -> Result<Option<T>> {
+    match result {
+        Ok(value) => Ok(Some(value)),
+        Err(error) if error.is_unreachable() => {
+            let message = format!("could not read the previous state of ensemble `{name}`");
+            Err(Error::new(AppError::ClusterUnreachable { cluster: name.cluster.clone() }, message).with_source(error))
+        }
+        Err(_) => Ok(None),
+    }
+}

@@ -1,0 +1,135 @@
+//! Checks that the pods which a plan deletes can be recreated. Runs once for the plan, and again in the engine before each pod.
+
+use menagerie_core::observed::ObservedEnsemble;
+use menagerie_kubernetes::{LeaseState, PreflightRequest};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Member,
+    action::pod_template::PodKey,
+    ensemble::driver::DriverKind,
+    plan,
+    plan::{DiffLine, Guard, GuardFact, Intent, Plan, Step, Write, preflight::Preflight},
+};
+
+use crate::Services;
+
+impl Services {
+    /// Adds guards for whatever would stop the pods from being recreated, and diffs for how they will change.
+    pub(super) async fn add_preflight(&self, plan: &mut Plan) {
+        let Ok((status, observed)) = self.ensemble_state(&plan.ensemble) else { return };
+        if let Some(lost) = self.lost_chroots_guard(&observed, &plan.intent).await {
+            plan.add_guard(lost);
+        }
+        if let Some(guard) = self.lease_guard(&plan.ensemble).await {
+            plan.add_guard(guard);
+        }
+        let pods = pods_to_replace(plan, &status);
+        self.warn_of_lost_sizes(plan, &observed, &pods).await;
+        let Some(preflight) = self.run_preflight(&observed, &plan.intent, &pods).await else { return };
+        for guard in plan::preflight::guards(&preflight) {
+            plan.add_guard(guard);
+        }
+        for pod in preflight.pods {
+            let lines = pod.change.map(|change| change.lines).unwrap_or_default();
+            add_pod_diff(plan, &pod.pod, lines);
+        }
+    }
+
+    /// Warns where new claims or pods fall back to the sizes in the StatefulSet's templates.
+    async fn warn_of_lost_sizes(&self, plan: &mut Plan, observed: &ObservedEnsemble, restarted: &[String]) {
+        let Some(cluster) = self.clusters.find(&observed.name.cluster) else { return };
+        let set_with_new_claims = plan.steps.iter().find_map(|planned| match &planned.step {
+            Step::ReplaceMember { lost } => lost.pod.rsplit_once('-').map(|(set, _)| set.to_owned()),
+            Step::StartMember { .. } | Step::GrowByOwner { .. } => Some(self.stateful_set(&observed.name)),
+            _ => None,
+        });
+        if let Some(set) = set_with_new_claims {
+            for fact in cluster.expanded_volumes(observed, &set).await {
+                plan.add_guard(Guard::warns(fact));
+            }
+        }
+        let sets_resources = matches!(&plan.intent, Intent::PodTemplate { changes }
+            if changes.iter().any(|change| matches!(change.key, PodKey::Cpu | PodKey::Memory)));
+        if sets_resources {
+            return;
+        }
+        let pods = cluster.resized_pods(&observed.name.namespace, restarted).await;
+        if !pods.is_empty() {
+            plan.add_guard(Guard::warns(GuardFact::PodsResized { pods }));
+        }
+    }
+
+    /// Warns about the Stackable chroots whose data a deletion destroys.
+    async fn lost_chroots_guard(&self, observed: &ObservedEnsemble, intent: &Intent) -> Option<Guard> {
+        let cluster = self.clusters.find(&observed.name.cluster)?;
+        let size = observed.size.as_ref().filter(|size| size.driver == DriverKind::Stackable)?;
+        if !matches!(intent, Intent::Delete { .. }) {
+            return None;
+        }
+        let objects = cluster.chroots(&observed.name.namespace, &size.name).await;
+        (!objects.is_empty()).then(|| Guard::warns(GuardFact::ChrootsLost { objects }))
+    }
+
+    /// Blocks the plan if the ensemble's Lease has another holder. An unreadable Lease doesn't block it.
+    async fn lease_guard(&self, name: &EnsembleName) -> Option<Guard> {
+        let cluster = self.clusters.find(&name.cluster)?;
+        match cluster.lease_state(&name.namespace, &self.stateful_set(name), self.clock.now()).await {
+            Ok(LeaseState::HeldByOther { holder, .. }) => Some(Guard::blocks(GuardFact::HeldElsewhere { holder })),
+            _ => None,
+        }
+    }
+
+    /// Returns what would stop one pod from being recreated. Call this just before deleting it.
+    pub async fn preflight_blocker(&self, observed: &ObservedEnsemble, intent: &Intent, pod: &str) -> Option<GuardFact> {
+        let preflight = self.run_preflight(observed, intent, &[pod.to_owned()]).await?;
+        Guard::first_blocker(plan::preflight::guards(&preflight))
+    }
+
+    async fn run_preflight(&self, observed: &ObservedEnsemble, intent: &Intent, pods: &[String]) -> Option<Preflight> {
+        let cluster = self.clusters.find(&observed.name.cluster).filter(|_| !pods.is_empty())?;
+        let requirements = match intent {
+            Intent::PodTemplate { changes } => observed.requirements.clone().with_changes(changes),
+            _ => observed.requirements.clone(),
+        };
+        Some(
+            cluster
+                .preflight(&PreflightRequest {
+                    observed,
+                    pods,
+                    requirements: &requirements,
+                    uses_current_template: !writes_template(intent),
+                })
+                .await,
+        )
+    }
+}
+
+/// Returns whether the plan itself defines the new pods, in which case its other guards cover them.
+const fn writes_template(intent: &Intent) -> bool {
+    matches!(intent, Intent::Upgrade { .. } | Intent::PodTemplate { .. } | Intent::Repair)
+}
+
+/// Returns the pods to be replaced, in order: those that Menagerie deletes or, if the owner replaces them, all from the highest ordinal
+/// down.
+fn pods_to_replace(plan: &Plan, status: &EnsembleStatus) -> Vec<String> {
+    let deleted = |step: &Step| if let Step::RestartMember { pod, .. } = step { Some(pod.clone()) } else { None };
+    let pods: Vec<String> = plan.steps.iter().filter_map(|planned| deleted(&planned.step)).collect();
+    let is_by_owner = |step: &Step| matches!(step, Step::TriggerRestart { .. } | Step::AwaitPods { .. } | Step::AwaitRollout { .. });
+    if pods.is_empty() && plan.steps.iter().any(|planned| is_by_owner(&planned.step)) {
+        // A member that fails to start goes first, or the others would wait for it.
+        let first = plan::restart::first_member(plan);
+        let mut all: Vec<&Member> = status.members.iter().rev().filter(|member| member.facts.is_some()).collect();
+        all.sort_by_key(|member| Some(member.myid) != first);
+        return all.into_iter().map(|member| member.pod.clone()).collect();
+    }
+    pods
+}
+
+/// Adds diff lines to the pod's existing write, if any, so that writes stay in step order.
+fn add_pod_diff(plan: &mut Plan, pod: &str, lines: Vec<DiffLine>) {
+    let object = format!("Pod {}/{pod}", plan.ensemble.namespace);
+    match plan.writes.iter_mut().find(|write| write.object == object) {
+        Some(write) => write.lines.extend(lines),
+        None if !lines.is_empty() => plan.writes.push(Write { object, step: 0, lines }),
+        None => {}
+    }
+}

@@ -1,0 +1,165 @@
+//! Reads znodes for export, one batch at a time. Skips those that can't be restored: ephemeral znodes and ZooKeeper's own.
+
+use std::borrow::Cow;
+
+use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_model::znode::{Acl, ZnodePath, change::ZnodeAction};
+use menagerie_zookeeper::{
+    decode::as_text,
+    session::Session,
+    znodes::{Counter, ReadError, Step, Walk, WalkEntry},
+};
+use serde::{Deserialize, Serialize};
+
+use super::{ZnodeAccessError, acl_bytes, change::is_forbidden, compare::cmp_walk_order, join_within_bytes, mask_digests};
+
+/// The limits for one batch.
+const MAX_BATCH_ZNODES: usize = 500;
+const MAX_BATCH_BYTES: usize = 1 << 20;
+const MAX_ACL_BYTES: usize = 4 << 20;
+
+/// An exported znode.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Record {
+    pub path: ZnodePath,
+    /// `None` for null.
+    pub data: Option<Vec<u8>>,
+    /// Whether empty data may have been null: older exports, and those of other tools, don't say.
+    pub may_be_null: bool,
+    /// Whether the record is included only as a parent, so that an existing znode keeps its data.
+    pub keeps_data: bool,
+    pub acl: Vec<Acl>,
+    /// The number of the next sequential child, or 0 if unknown.
+    pub sequence: u32,
+}
+
+impl Record {
+    /// Builds a record from the fields of a line. `null` counts only if there are no bytes.
+    pub fn new(path: ZnodePath, bytes: Vec<u8>, null: Option<bool>, acl: Vec<Acl>) -> Self {
+        let may_be_null = bytes.is_empty() && null.is_none();
+        let is_null = bytes.is_empty() && null == Some(true);
+        Self { path, data: (!is_null).then_some(bytes), may_be_null, keeps_data: false, acl, sequence: 0 }
+    }
+
+    /// Returns the data, treating null as empty.
+    pub fn bytes(&self) -> &[u8] {
+        self.data.as_deref().unwrap_or_default()
+    }
+
+    /// Returns whether the ACL has masked digests, which means that the znode can't be recreated as it was.
+    pub fn has_hidden_digests(&self) -> bool {
+        self.acl.iter().any(Acl::is_masked)
+    }
+
+    /// Returns its sequence counter, unless that is 0.
+    pub fn counter(&self) -> Option<Counter> {
+        (self.sequence > 0).then(|| Counter { parent: self.path.clone(), next: self.sequence })
+    }
+
+    /// Returns whether `data` matches this record.
+    pub fn has_data(&self, data: Option<&[u8]>) -> bool {
+        self.keeps_data || self.data.as_deref() == data || (self.may_be_null && data.is_none())
+    }
+
+    /// Serialises the record as a JSON line. Readable data is written as text, other data as base64.
+    pub fn to_line(&self) -> String {
+        // An escaped control character takes six bytes, so a megabyte of them would be more than an import accepts.
+        let text = as_text(self.bytes());
+        let base64 = text.is_none().then(|| STANDARD.encode(self.bytes()));
+        let line = Line {
+            path: self.path.as_str().into(),
+            text: text.map(Cow::from),
+            base64,
+            null: (self.bytes().is_empty() && !self.may_be_null).then_some(self.data.is_none()),
+            sequence: (self.sequence > 0).then_some(self.sequence),
+            acl: self.acl.iter().map(ToString::to_string).collect(),
+        };
+        serde_json::to_string(&line).unwrap_or_default() + "\n"
+    }
+
+    /// Parses a line written by `to_line`. Returns `None` if it is corrupt.
+    pub fn from_line(line: &[u8]) -> Option<Self> {
+        let Line { path, text, base64, null, acl, sequence } = serde_json::from_slice(line).ok()?;
+        let data = text.map(|text| text.into_owned().into_bytes()).or_else(|| STANDARD.decode(base64?).ok())?;
+        let acl = acl.iter().map(|entry| entry.parse().ok()).collect::<Option<_>>()?;
+        Some(Self { sequence: sequence.unwrap_or(0), ..Self::new(ZnodePath::parse(&path).ok()?, data, null, acl) })
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+struct Line<'a> {
+    path: Cow<'a, str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    text: Option<Cow<'a, str>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    base64: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    null: Option<bool>,
+    acl: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    sequence: Option<u32>,
+}
+
+/// A batch of exported znodes.
+#[derive(Debug, Default)]
+pub struct Batch {
+    pub records: Vec<Record>,
+    /// The paths to which an ACL denied access.
+    pub denied: Vec<ZnodePath>,
+    /// The path to resume after, or `None` at the end.
+    pub next: Option<ZnodePath>,
+    /// Whether large ACLs ended the batch early. The walk is then past `next`, and must be resumed from there.
+    pub is_truncated: bool,
+}
+
+/// Reads the next batch, masking the digests that `is_hidden` selects.
+pub(super) async fn read_batch(session: &Session, walk: &mut Walk, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Batch, ZnodeAccessError> {
+    let (mut found, mut bytes, mut batch) = (Vec::new(), 0, Batch::default());
+    batch.denied.extend(walk.denied_ancestor.take());
+    while let Some(step) = walk.next(session).await? {
+        match step {
+            Step::Denied(path) if is_forbidden(ZnodeAction::Write, &path) => {}
+            Step::Denied(path) => {
+                bytes += path.as_str().len();
+                batch.denied.push(path.clone());
+                if batch.denied.len() >= MAX_BATCH_ZNODES || bytes >= MAX_BATCH_BYTES {
+                    batch.next = Some(path);
+                    break;
+                }
+            }
+            Step::Found(znode) if znode.stat.is_ephemeral() || is_forbidden(ZnodeAction::Write, &znode.path) => {}
+            Step::Found(znode) => {
+                let path = znode.path.clone();
+                bytes += path.as_str().len() + znode.bytes().len();
+                // Prefer to end a batch at a leaf: by then the children of all its ancestors have been listed.
+                let slack = if znode.stat.num_children > 0 { 8 } else { 1 };
+                found.push(znode);
+                if found.len() >= slack * MAX_BATCH_ZNODES || bytes >= slack * MAX_BATCH_BYTES {
+                    batch.next = Some(path);
+                    break;
+                }
+            }
+        }
+    }
+    let found_count = found.len();
+    let requests: Vec<_> = found.into_iter().map(|found| read_record(session, found, is_hidden)).collect();
+    let records = join_within_bytes(requests, MAX_ACL_BYTES, |record| record.as_ref().map_or(0, |record| acl_bytes(&record.acl))).await?;
+    batch.is_truncated = records.len() < found_count;
+    batch.records = records.into_iter().flatten().collect();
+    if let Some(last) = batch.records.last().filter(|_| batch.is_truncated) {
+        batch.denied.retain(|denied| cmp_walk_order(denied.as_str(), last.path.as_str()).is_lt());
+        batch.next = Some(last.path.clone());
+    }
+    Ok(batch)
+}
+
+/// Returns `None` if the znode was deleted after the walk found it.
+async fn read_record(session: &Session, found: WalkEntry, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Option<Record>, ZnodeAccessError> {
+    // This is read after the children were listed, so the counter is higher than every child's number.
+    let (acl, stat) = match session.acl_and_stat(&found.path).await {
+        Err(ReadError::NoNode) => return Ok(None),
+        acl => acl?,
+    };
+    let acl = mask_digests(acl, is_hidden);
+    Ok(Some(Record { path: found.path, data: found.data, may_be_null: false, keeps_data: false, acl, sequence: stat.next_sequence() }))
+}

@@ -1,0 +1,180 @@
+//! Applies writes, and determines their outcome when ZooKeeper refuses them or the response is lost.
+
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_model::{
+    EnsembleName,
+    error::AppError,
+    znode::{ZnodePath, change::ZnodeBlocker},
+};
+use menagerie_zookeeper::{
+    session::Session,
+    znodes::{Created, SkippedDelete, StatResult, Write, WriteError},
+};
+use zookeeper_client::Error as Cause;
+
+use super::blocked;
+use crate::Services;
+
+impl Services {
+    /// Applies the writes, and appends each created znode to `created`.
+    pub(super) async fn apply_writes(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        session: &Session,
+        writes: &[Write],
+        created: &mut Vec<Created>,
+    ) -> Result<()> {
+        let error = match session.write(writes, created).await {
+            Ok(()) => return Ok(()),
+            Err(error) if is_lost(&error.cause) => error,
+            Err(error) => return Err(map_refusal(session, writes, error).await),
+        };
+        self.browsing.sessions.close(name);
+        let in_flight = &writes[error.done..error.done + error.sent];
+        // The writes were sent together, so the last one shows the outcome of all.
+        let was_applied = match (self.require_session(cx, name, &error.path).await, in_flight.last()) {
+            (_, None) => Some(true),
+            (Ok(session), Some(last)) => session.is_applied(last).await,
+            (Err(_), Some(_)) => None,
+        };
+        if was_applied == Some(true) {
+            let creations = in_flight.iter().filter(|write| matches!(write, Write::Create { .. }));
+            created.extend(creations.map(|write| Created { path: write.path().clone(), czxid: None }));
+        }
+        resolve_lost_response(name, writes.len(), was_applied, error)
+    }
+
+    /// Applies deletes. Skips znodes that have changed, and appends them to `missed`.
+    pub(super) async fn apply_deletes(
+        &self,
+        name: &EnsembleName,
+        session: &Session,
+        deletes: &[Write],
+        missed: &mut Vec<SkippedDelete>,
+    ) -> Result<()> {
+        match session.delete_unchanged(deletes, missed).await {
+            Ok(()) => Ok(()),
+            Err(error) if is_lost(&error.cause) => {
+                self.browsing.sessions.close(name);
+                // A missing znode proves nothing here: a client may have deleted it.
+                resolve_lost_response(name, deletes.len(), (error.sent == 0).then_some(true), error)
+            }
+            Err(error) => Err(map_refusal(session, deletes, error).await),
+        }
+    }
+
+    /// Looks up the `czxid` of created znodes for which ZooKeeper didn't return one. Skips znodes that have been written since.
+    pub(super) async fn fill_czxids(&self, cx: &RequestContext, name: &EnsembleName, created: &mut [Created]) {
+        let unknown: Vec<&mut Created> = created.iter_mut().filter(|created| created.czxid.is_none()).collect();
+        if unknown.is_empty() {
+            return;
+        }
+        let paths: Vec<ZnodePath> = unknown.iter().map(|created| created.path.clone()).collect();
+        let Ok(session) = self.session(cx, name, &paths[0]).await else { return };
+        for (created, result) in unknown.into_iter().zip(session.stats(&paths).await.unwrap_or_default()) {
+            if let StatResult::Stat(stat) = result
+                && stat.version == 0
+                && !stat.is_ephemeral()
+            {
+                created.czxid = Some(stat.czxid);
+            }
+        }
+    }
+}
+
+/// Decides the outcome of writes whose response was lost. A write that is not visible yet may still be applied, unless its session has
+/// expired.
+fn resolve_lost_response(name: &EnsembleName, total: usize, was_applied: Option<bool>, error: WriteError) -> Result<()> {
+    let path = error.path.clone();
+    let done = match (was_applied, &error.cause) {
+        (Some(true), _) => error.done + error.sent,
+        (Some(false), Cause::SessionExpired) => error.done,
+        _ => return Err(blocked(&path, ZnodeBlocker::Unknown).with_source(error)),
+    };
+    match done {
+        0 => {
+            let kind = AppError::EnsembleUnreachable { name: name.clone() };
+            Err(Error::new(kind, format!("could not change znode {path}: nothing was written")).with_source(error))
+        }
+        done if done == total => Ok(()),
+        done => Err(blocked(&path, ZnodeBlocker::Partial { done: done as u64, all: total as u64 }).with_source(error)),
+    }
+}
+
+const fn is_lost(cause: &Cause) -> bool {
+    matches!(
+        cause,
+        Cause::ConnectionLoss
+            | Cause::SessionExpired
+            | Cause::SessionMoved
+            | Cause::ClientClosed
+            | Cause::NoHosts
+            | Cause::Timeout
+            | Cause::Throttled
+            | Cause::RuntimeInconsistent
+            | Cause::UnexpectedError(_)
+            | Cause::UnmarshalError { .. }
+            | Cause::Custom(_)
+    )
+}
+
+async fn map_refusal(session: &Session, writes: &[Write], error: WriteError) -> Error {
+    let path = error.path.clone();
+    let is_creation = writes.iter().any(|write| matches!(write, Write::Create { path: created, .. } if *created == path));
+    let blocker = match &error.cause {
+        _ if error.done > 0 => ZnodeBlocker::Partial { done: error.done as u64, all: writes.len() as u64 },
+        Cause::NoNode if is_creation => ZnodeBlocker::NoParent,
+        Cause::NoNode => {
+            return Error::new(AppError::NoZnode { path: path.clone() }, format!("could not change znode {path}")).with_source(error);
+        }
+        Cause::NoAuth => {
+            return Error::new(AppError::ZnodeDenied { path: path.clone() }, format!("could not change znode {path}")).with_source(error);
+        }
+        Cause::NodeExists => ZnodeBlocker::Exists,
+        Cause::BadVersion => {
+            let is_acl = writes.iter().any(|write| matches!(write, Write::Acl { .. }));
+            let expected = writes.iter().find(|write| *write.path() == path).and_then(Write::czxid);
+            match session.stat(&path).await {
+                Ok(stat) if expected.is_some_and(|czxid| czxid != stat.czxid) => ZnodeBlocker::Recreated,
+                stat => ZnodeBlocker::Changed { version: stat.map_or(0, |stat| if is_acl { stat.aversion } else { stat.version }) },
+            }
+        }
+        Cause::NotEmpty => {
+            let children = session.stat(&path).await.map_or(1, |stat| stat.num_children.unsigned_abs());
+            ZnodeBlocker::NotEmpty { children: children.into() }
+        }
+        Cause::NoChildrenForEphemerals => ZnodeBlocker::EphemeralParent,
+        Cause::InvalidAcl => ZnodeBlocker::BadAcl,
+        Cause::QuotaExceeded => ZnodeBlocker::Quota,
+        Cause::NotReadOnly => ZnodeBlocker::ReadOnly,
+        Cause::Unimplemented => ZnodeBlocker::NotOffered,
+        _ => return Error::internal(format!("could not change znode {path}")).with_source(error),
+    };
+    blocked(&path, blocker).with_source(error)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the error for ten writes, of which four were acknowledged and four more were sent.
+    fn outcome(was_applied: Option<bool>, cause: Cause) -> AppError {
+        let path = ZnodePath::parse("/a").unwrap();
+        resolve_lost_response(&EnsembleName::new("a", "b", "c"), 10, was_applied, WriteError { path, done: 4, sent: 4, cause })
+            .unwrap_err()
+            .kind
+    }
+
+    #[test]
+    fn lost_write_stays_unknown_while_it_may_still_apply() {
+        let blocked_by = |blocker| AppError::ZnodeBlocked { path: ZnodePath::parse("/a").unwrap(), blocker };
+        assert_eq!(outcome(Some(false), Cause::ConnectionLoss), blocked_by(ZnodeBlocker::Unknown));
+        assert_eq!(outcome(None, Cause::SessionExpired), blocked_by(ZnodeBlocker::Unknown));
+        assert_eq!(outcome(Some(false), Cause::SessionExpired), blocked_by(ZnodeBlocker::Partial { done: 4, all: 10 }));
+        assert_eq!(outcome(Some(true), Cause::Timeout), blocked_by(ZnodeBlocker::Partial { done: 8, all: 10 }));
+    }
+}

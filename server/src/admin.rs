@@ -1,0 +1,101 @@
+//! Admin commands that use the server's configuration without serving: checks, migrations and the first token.
+
+mod audit;
+mod check;
+mod schema;
+mod token;
+
+use std::process::ExitCode;
+
+pub use audit::check as verify_audit;
+use clap::Subcommand;
+use menagerie_core::{config::Config, error::Error};
+use menagerie_i18n::ENGLISH;
+use menagerie_model::error::AppError;
+use menagerie_store::{Result, Store};
+pub use token::NewToken;
+
+/// Administration commands.
+#[derive(Subcommand, Debug)]
+pub enum AdminCommand {
+    /// Test the configuration: the database, and each cluster with Menagerie's permissions in it. Exit code 0: all checks passed; 1: a
+    /// check failed.
+    Check,
+    /// Migrate the database, as its owner. The server also does this at startup if it has permission.
+    Migrate,
+    /// Create API tokens directly in the database, for scripted installations.
+    #[command(subcommand)]
+    Token(TokenCommand),
+    /// Verify the audit log.
+    #[command(subcommand)]
+    Audit(AuditCommand),
+}
+
+/// API token commands.
+#[derive(Subcommand, Debug)]
+pub enum TokenCommand {
+    /// Create a token, and its service account if needed. Prints only the secret to standard output.
+    Create(NewToken),
+}
+
+/// Audit log commands.
+#[derive(Subcommand, Debug)]
+pub enum AuditCommand {
+    /// Check that every row is present, in order and unchanged. Exit code 0: verified; 1: broken; 2: could not be checked.
+    Verify,
+}
+
+/// The output and exit code of a command.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Report {
+    /// Printed to standard output on success and for `check`, and to standard error otherwise.
+    pub text: String,
+    /// 0: success; 1: a check failed; 2: the command could not run.
+    pub code: u8,
+}
+
+impl Report {
+    fn success(text: impl Into<String>) -> Self {
+        Self { text: text.into(), code: 0 }
+    }
+
+    fn failed(error: impl Into<Error>) -> Self {
+        let error = error.into();
+        let text = match &error.kind {
+            AppError::Invalid { field, error: field_error } => {
+                let messages = &ENGLISH.problem;
+                format!("{}: {}", (messages.field)(*field), (messages.field_error)(*field, field_error))
+            }
+            _ => error.chain(),
+        };
+        Self { text, code: 2 }
+    }
+}
+
+impl AdminCommand {
+    /// Returns whether the command needs more configuration than the database.
+    pub const fn needs_clusters(&self) -> bool {
+        matches!(self, Self::Check)
+    }
+
+    /// Runs the command and prints its result.
+    pub async fn run(&self, config: &Config) -> ExitCode {
+        let report = match (Store::connect_lazy(&config.database_url), self) {
+            (Err(error), _) => Report::failed(error),
+            (Ok(store), Self::Check) => check::run(config, &store).await,
+            (Ok(store), Self::Migrate) => to_report(schema::migrate(&store).await),
+            (Ok(store), Self::Token(TokenCommand::Create(args))) => token::create(&store, args).await.unwrap_or_else(Report::failed),
+            (Ok(store), Self::Audit(AuditCommand::Verify)) => audit::check(&store).await,
+        };
+        match report.code {
+            0 => println!("{}", report.text),
+            1 if matches!(self, Self::Check) => println!("{}", report.text),
+            _ => eprintln!("menagerie: {}", report.text),
+        }
+        ExitCode::from(report.code)
+    }
+}
+
+fn to_report(result: Result<String>) -> Report {
+    result.map_or_else(Report::failed, Report::success)
+}

@@ -1,0 +1,66 @@
+//! Form handlers for a user's own sessions, password and tokens. A global administrator can also manage those of other users.
+
+use std::sync::Arc;
+
+use axum::{
+    Extension, Form,
+    extract::{Path, Request, State},
+    response::Response,
+};
+use menagerie_core::context::RequestContext;
+use menagerie_model::access::{AccountId, TokenForm, TokenId};
+use menagerie_routes as routes;
+use menagerie_service::Services;
+use secrecy::SecretString;
+use serde::Deserialize;
+
+use super::{AppState, account_url, read_form, redirect, render_with_secret};
+
+/// Ends a web session.
+pub(crate) async fn end_session(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path((account, key)): Path<(String, String)>,
+) -> Response {
+    let account = AccountId(account);
+    let return_url = if account.0 == cx.account().to_string() { routes::sessions() } else { account_url(&account) };
+    redirect(services.end_session(&cx, &account, &key).await, &cx, &return_url)
+}
+
+/// The form that changes the user's own password.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct PasswordForm {
+    old: SecretString,
+    new: SecretString,
+}
+
+/// Changes the user's password. This ends all their sessions, so they land on the sign-in page.
+pub(crate) async fn change_password(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Form(form): Form<PasswordForm>,
+) -> Response {
+    redirect(services.change_password(&cx, form.old, form.new).await, &cx, &routes::sessions())
+}
+
+/// Creates an API token.
+pub(crate) async fn create_token(State(state): State<AppState>, Extension(cx): Extension<RequestContext>, request: Request) -> Response {
+    let (parts, form) = match read_form::<TokenForm>(request, &cx).await {
+        Ok(parsed) => parsed,
+        Err(response) => return response,
+    };
+    match state.services.create_token(&cx, &form).await {
+        Ok((_, secret)) => render_with_secret(state, parts, secret).await,
+        Err(error) => redirect(Err(error), &cx, &routes::token_form(&form)),
+    }
+}
+
+/// Revokes a token.
+pub(crate) async fn revoke_token(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(id): Path<String>,
+) -> Response {
+    redirect(services.revoke_token(&cx, &TokenId(id)).await, &cx, &routes::tokens())
+}

@@ -1,0 +1,100 @@
+//! Assets embedded in the binary: always the styles, fonts and logo, and the scripts if the build had them (see `build.rs`).
+
+use std::{borrow::Cow, sync::LazyLock};
+
+use axum::{
+    body::Bytes,
+    http::{HeaderMap, StatusCode, Uri, header},
+    response::{IntoResponse, Response},
+};
+use rust_embed::{Embed, EmbeddedFile};
+use sha2::{Digest, Sha256};
+
+#[derive(Embed)]
+#[folder = "$CARGO_MANIFEST_DIR/../style"]
+struct Style;
+
+#[derive(Embed)]
+#[folder = "$MENAGERIE_PAGE_INSIDE"]
+#[allow_missing = true]
+struct Scripts;
+
+/// The encodings and suffixes of files that were precompressed at build time, smallest first.
+const ENCODINGS: [(&str, &str); 2] = [("br", ".br"), ("gzip", ".gz")];
+
+/// All style sheets, concatenated in the order in which `main.css` imports them.
+static STYLE: LazyLock<File> = LazyLock::new(|| {
+    let text = |path: &str| Style::get(path).map_or_else(String::new, |file| String::from_utf8_lossy(&file.data).into_owned());
+    let parts = text("main.css");
+    let parts = parts.lines().filter_map(|line| line.strip_prefix("@import \"")?.strip_suffix("\";"));
+    let css: String = parts.map(text).collect();
+    File { hash: Sha256::digest(&css).into(), bytes: css.into() }
+});
+
+#[derive(Clone)]
+struct File {
+    bytes: Bytes,
+    hash: [u8; 32],
+}
+
+impl From<EmbeddedFile> for File {
+    fn from(file: EmbeddedFile) -> Self {
+        let bytes = match file.data {
+            Cow::Borrowed(data) => Bytes::from_static(data),
+            Cow::Owned(data) => data.into(),
+        };
+        Self { bytes, hash: file.metadata.sha256_hash() }
+    }
+}
+
+/// Returns whether a file is embedded. `path` is its URL path without the leading slash.
+pub fn contains(path: &str) -> bool {
+    find(path).is_some()
+}
+
+fn find(path: &str) -> Option<File> {
+    match path.strip_prefix("pkg/") {
+        Some("menagerie.css") => Some(STYLE.clone()),
+        Some(script) => Scripts::get(script).map(File::from),
+        None => Style::get(&format!("assets/{path}")).map(File::from),
+    }
+}
+
+/// Serves a file, or responds with 304 if the client's ETag matches.
+pub(crate) async fn serve(uri: Uri, headers: HeaderMap) -> Response {
+    let path = uri.path().trim_start_matches('/');
+    let Some(plain) = find(path) else { return StatusCode::NOT_FOUND.into_response() };
+    let tag = format!("W/\"{}\"", hex::encode(&plain.hash[..16]));
+    let client_tags = headers.get(header::IF_NONE_MATCH).and_then(|tags| tags.to_str().ok());
+    let is_cached = client_tags.is_some_and(|tags| tags.split(',').any(|client_tags| client_tags.trim() == tag));
+    let common = [(header::VARY, "accept-encoding".to_owned()), (header::ETAG, tag)];
+    if is_cached {
+        return (StatusCode::NOT_MODIFIED, common).into_response();
+    }
+    let type_header = [(header::CONTENT_TYPE, content_type(path))];
+    let accepted = ENCODINGS.iter().filter(|(encoding, _)| accepts(&headers, encoding));
+    let compressed = accepted.filter_map(|(encoding, suffix)| Some((encoding, find(&format!("{path}{suffix}"))?))).next();
+    match compressed {
+        Some((encoding, file)) => (common, type_header, [(header::CONTENT_ENCODING, *encoding)], file.bytes).into_response(),
+        None => (common, type_header, plain.bytes).into_response(),
+    }
+}
+
+fn accepts(headers: &HeaderMap, encoding: &str) -> bool {
+    let accepted = headers.get(header::ACCEPT_ENCODING).and_then(|encodings| encodings.to_str().ok()).unwrap_or_default();
+    accepted.split(',').any(|entry| {
+        let (name, weight) = entry.split_once(';').unwrap_or((entry, ""));
+        name.trim() == encoding && weight.trim() != "q=0"
+    })
+}
+
+fn content_type(path: &str) -> &'static str {
+    match path.rsplit('.').next() {
+        Some("js") => "text/javascript",
+        Some("wasm") => "application/wasm",
+        Some("css") => "text/css",
+        Some("svg") => "image/svg+xml",
+        Some("woff2") => "font/woff2",
+        _ => "text/plain",
+    }
+}

@@ -1,0 +1,298 @@
+//! Implements the pages' `Backend` trait by calling the services as one user.
+
+use std::{sync::Arc, time::Duration};
+
+use app::{response::set_status, server_fns::Backend};
+use async_trait::async_trait;
+use menagerie_api::problem;
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{
+    EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
+    access::{
+        AccessExplanation, AccessQuery, CredentialsPage, OidcPage, OidcQuery, OneTimeSecret, SessionsPage, TokensPage, UsersPage,
+        UsersQuery,
+    },
+    action::{
+        create::CreateForm,
+        forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
+        pod_template::PodForm,
+        setting::ConfigureForm,
+    },
+    alert::page::{AlertsPage, ReceiversPage, RulesPage},
+    audit::{AuditPage, AuditQuery},
+    backup::page::BackupsPage,
+    ensemble::{
+        client::Clients,
+        log_page::{LogPage, LogQuery},
+        status_link::StatusLinksPage,
+        timeline::{TimelinePage, TimelineQuery},
+    },
+    error::AppError,
+    fleet::{
+        FleetPage, FleetQuery,
+        findings::FindingsPage,
+        object_action::ObjectAction,
+        objects::{ObjectPlan, ObjectQuery, ObjectsPage},
+        search::SearchHit,
+        what_if::{WhatIfPage, WhatIfQuery},
+    },
+    kubernetes::manifest::{Manifest, ManifestQuery},
+    operation::page::{OperationPage, OperationQuery, OperationsPage},
+    package::{
+        CheckedUpload, PackageAction, PackagePlan, PackageQuery, PackageUpdate, PackagesPage, PublishPage,
+        operator::{OperatorAction, OperatorForm, OperatorPage, OperatorPlan, OperatorQuery},
+    },
+    plan::{Intent, Plan, RestartBy},
+    znode::{
+        ZnodePath, ZnodeQuery,
+        change::{ZnodeAction, ZnodeForm},
+        compare::{ComparePage, CompareQuery},
+        extract_path,
+        import::{ImportPage, ImportPreview},
+        page::{ZnodeChangePage, ZnodePage},
+        search::{FindPage, FindQuery},
+        usage_page::UsagePage,
+    },
+};
+use menagerie_routes as routes;
+use menagerie_service::{
+    Services,
+    package::{OperatorRequest, PackageRequest},
+};
+use tokio::time::sleep;
+
+use crate::http::forms::RejectedForm;
+
+/// Retry count and delay for a page that shows a new secret.
+const MAX_RETRIES: u8 = 5;
+const RETRY_DELAY: Duration = Duration::from_millis(500);
+
+/// The backend for one request of a signed-in user.
+pub struct UserBackend {
+    pub services: Arc<Services>,
+    pub cx: RequestContext,
+    /// A secret that this request created.
+    pub secret: Option<OneTimeSecret>,
+    /// The review of an archive that this request uploaded.
+    pub review: Option<CheckedUpload>,
+    /// The preview of znodes that this request uploaded.
+    pub import: Option<ImportPreview>,
+    /// A znode change that this request submitted and that was rejected.
+    pub rejected_form: Option<RejectedForm>,
+}
+
+impl UserBackend {
+    fn map_error<T>(&self, result: Result<T>) -> Result<T, AppError> {
+        result.map_err(|error| problem::log(error, &self.cx.request_id))
+    }
+
+    /// Runs `read`, retrying if the page shows a one-time secret. A busy Postgres must not fail the only page that can show it.
+    async fn retry_if_secret<T, F>(&self, read: impl Fn() -> F + Send) -> Result<T, AppError>
+    where
+        T: Send,
+        F: Future<Output = Result<T>> + Send,
+    {
+        let mut retries = if self.secret.is_some() { MAX_RETRIES } else { 0 };
+        loop {
+            match read().await {
+                Err(_) if retries > 0 => retries -= 1,
+                result => return self.map_error(result),
+            }
+            sleep(RETRY_DELAY).await;
+        }
+    }
+}
+
+#[async_trait]
+impl Backend for UserBackend {
+    async fn get_viewer(&self) -> Result<Viewer, AppError> {
+        self.map_error(self.services.get_viewer(&self.cx))
+    }
+    async fn list_fleet(&self, query: FleetQuery) -> Result<Shared<FleetPage>, AppError> {
+        self.map_error(self.services.list_fleet(&self.cx, &query))
+    }
+    async fn get_ensemble(&self, name: EnsembleName) -> Result<EnsemblePage, AppError> {
+        self.map_error(self.services.get_ensemble(&self.cx, &name).await)
+    }
+    async fn get_znode(&self, name: EnsembleName, query: ZnodeQuery) -> Result<ZnodePage, AppError> {
+        // The path field also accepts text that contains a path, and search text.
+        let redirect = match extract_path(ZnodePath::or_root(&query.path)) {
+            Some(path) => (path.as_str() != ZnodePath::or_root(&query.path)).then(|| routes::znode(&name, path.as_str())),
+            None if query.path.starts_with('/') => None,
+            None => Some(routes::find_znodes(&name, &FindQuery { text: query.path.clone(), ..FindQuery::default() })),
+        };
+        if let Some(url) = redirect {
+            leptos_axum::redirect(&url.to_string());
+            return Err(AppError::NoPage);
+        }
+        self.map_error(self.services.open_znode(&self.cx, &name, &query).await)
+    }
+    async fn list_clients(&self, name: EnsembleName) -> Result<Clients, AppError> {
+        self.map_error(self.services.list_clients(&self.cx, &name).await)
+    }
+    async fn get_znode_usage(&self, name: EnsembleName, path: String) -> Result<UsagePage, AppError> {
+        self.map_error(self.services.znode_usage(&self.cx, &name, &path).await)
+    }
+
+    async fn get_logs(&self, name: EnsembleName, query: LogQuery) -> Result<LogPage, AppError> {
+        self.map_error(self.services.read_logs(&self.cx, &name, &query).await)
+    }
+    async fn get_timeline(&self, name: EnsembleName, query: TimelineQuery) -> Result<TimelinePage, AppError> {
+        self.map_error(self.services.get_timeline_page(&self.cx, &name, &query).await)
+    }
+    async fn get_backups(&self, name: EnsembleName) -> Result<BackupsPage, AppError> {
+        self.map_error(self.services.get_backups_page(&self.cx, &name).await)
+    }
+
+    async fn compare_znodes(&self, name: EnsembleName, query: CompareQuery) -> Result<ComparePage, AppError> {
+        self.map_error(self.services.compare_znodes(&self.cx, &name, &query).await)
+    }
+    async fn find_znodes(&self, name: EnsembleName, query: FindQuery) -> Result<FindPage, AppError> {
+        self.map_error(self.services.open_search(&self.cx, &name, &query).await)
+    }
+    async fn get_znode_import(&self, name: EnsembleName) -> Result<ImportPage, AppError> {
+        let page = self.map_error(self.services.open_import(&self.cx, &name))?;
+        Ok(ImportPage { preview: self.import.clone(), ..page })
+    }
+    async fn get_znode_change(
+        &self,
+        name: EnsembleName,
+        action: String,
+        form: ZnodeForm,
+    ) -> Result<(ZnodeChangePage, Option<AppError>), AppError> {
+        let action = ZnodeAction::from_key(&action).ok_or(AppError::NoPage)?;
+        let (form, problem) = match &self.rejected_form {
+            Some(attempt) => (attempt.form.clone(), Some(attempt.problem.clone())),
+            None => (form, None),
+        };
+        let page = self.map_error(self.services.plan_znode_change(&self.cx, &name, (action, form), problem.as_ref()).await)?;
+        set_status(problem.as_ref().map(AppError::status));
+        Ok((page, problem))
+    }
+    async fn get_manifest(&self, name: EnsembleName, query: ManifestQuery) -> Result<Manifest, AppError> {
+        self.map_error(self.services.get_manifest(&self.cx, &name, &query).await)
+    }
+    async fn search(&self, query: String) -> Result<Vec<SearchHit>, AppError> {
+        Ok(self.services.search(&self.cx, &query).await)
+    }
+    async fn list_findings(&self) -> Result<FindingsPage, AppError> {
+        Ok(self.services.list_findings(&self.cx))
+    }
+    async fn list_alerts(&self, scope: String) -> Result<AlertsPage, AppError> {
+        Ok(self.services.get_alerts_page(&self.cx, &scope).await)
+    }
+
+    async fn get_alert_rules(&self, scope: String) -> Result<RulesPage, AppError> {
+        Ok(self.services.alert_rules(&self.cx, &scope))
+    }
+
+    async fn list_receivers(&self) -> Result<ReceiversPage, AppError> {
+        self.map_error(self.services.get_receivers_page(&self.cx).await)
+    }
+
+    async fn what_if(&self, query: WhatIfQuery) -> Result<WhatIfPage, AppError> {
+        Ok(self.services.what_if(&self.cx, &query))
+    }
+
+    async fn list_status_links(&self, name: EnsembleName) -> Result<StatusLinksPage, AppError> {
+        let links = self.retry_if_secret(|| self.services.list_status_links(&self.cx, &name)).await?;
+        Ok(StatusLinksPage { ensemble: name, links, new_secret: self.secret.clone() })
+    }
+
+    async fn list_objects(&self) -> Result<ObjectsPage, AppError> {
+        Ok(self.services.list_objects(&self.cx).await)
+    }
+    async fn plan_object(&self, query: ObjectQuery) -> Result<ObjectPlan, AppError> {
+        let action = ObjectAction::from_key(&query.action).ok_or(AppError::NoPage)?;
+        let name = EnsembleName::new(query.cluster, query.namespace, query.name);
+        self.map_error(self.services.plan_object(&self.cx, &name, action))
+    }
+    async fn plan_delete(&self, name: EnsembleName, volumes: bool) -> Result<Plan, AppError> {
+        self.map_error(self.services.plan(&self.cx, &name, &Intent::Delete { volumes }).await)
+    }
+    async fn plan_stop(&self, name: EnsembleName) -> Result<Plan, AppError> {
+        self.map_error(self.services.plan(&self.cx, &name, &Intent::Stop).await)
+    }
+    async fn plan_start(&self, name: EnsembleName) -> Result<Plan, AppError> {
+        self.map_error(self.services.plan(&self.cx, &name, &Intent::Start).await)
+    }
+    async fn plan_repair(&self, name: EnsembleName) -> Result<Plan, AppError> {
+        self.map_error(self.services.plan(&self.cx, &name, &Intent::Repair).await)
+    }
+    async fn plan_replace(&self, name: EnsembleName, myid: MyId) -> Result<Plan, AppError> {
+        self.map_error(self.services.plan(&self.cx, &name, &Intent::Replace { myid }).await)
+    }
+    async fn plan_scale(&self, name: EnsembleName, to: u16) -> Result<Plan, AppError> {
+        self.map_error(self.services.plan(&self.cx, &name, &Intent::Scale { to }).await)
+    }
+    async fn plan_upgrade(&self, name: EnsembleName, version: String) -> Result<Plan, AppError> {
+        self.map_error(self.services.plan(&self.cx, &name, &Intent::Upgrade { version, image: String::new() }).await)
+    }
+    async fn get_restart(&self, name: EnsembleName, by: RestartBy) -> Result<RestartPage, AppError> {
+        self.map_error(self.services.get_restart(&self.cx, &name, by).await)
+    }
+    async fn get_upgrade(&self, name: EnsembleName) -> Result<UpgradePage, AppError> {
+        self.map_error(self.services.get_upgrade(&self.cx, &name))
+    }
+    async fn get_create(&self, form: CreateForm) -> Result<CreatePage, AppError> {
+        self.map_error(self.services.get_create(&self.cx, form).await)
+    }
+    async fn get_configure(&self, name: EnsembleName, form: ConfigureForm) -> Result<ConfigurePage, AppError> {
+        self.map_error(self.services.get_configure(&self.cx, &name, form).await)
+    }
+    async fn get_pod_template(&self, name: EnsembleName, form: PodForm) -> Result<PodTemplatePage, AppError> {
+        self.map_error(self.services.get_pod_template(&self.cx, &name, form).await)
+    }
+    async fn list_operations(&self, query: OperationQuery) -> Result<OperationsPage, AppError> {
+        self.map_error(self.services.list_operations(&self.cx, &query).await)
+    }
+    async fn get_operation(&self, id: OperationId) -> Result<OperationPage, AppError> {
+        self.map_error(self.services.get_operation(&self.cx, &id).await)
+    }
+    async fn list_people(&self, query: UsersQuery) -> Result<UsersPage, AppError> {
+        let page = self.retry_if_secret(|| self.services.list_users(&self.cx, &query)).await?;
+        Ok(UsersPage { new_secret: self.secret.clone(), ..page })
+    }
+    async fn get_why(&self, query: AccessQuery) -> Result<AccessExplanation, AppError> {
+        Ok(self.services.explain_access(&self.cx, &query))
+    }
+    async fn list_tokens(&self) -> Result<TokensPage, AppError> {
+        let page = self.retry_if_secret(|| self.services.list_tokens(&self.cx)).await?;
+        Ok(TokensPage { new_secret: self.secret.clone(), ..page })
+    }
+    async fn get_company(&self, query: OidcQuery) -> Result<OidcPage, AppError> {
+        self.map_error(self.services.get_oidc(&self.cx, &query).await)
+    }
+    async fn get_credentials(&self) -> Result<CredentialsPage, AppError> {
+        self.map_error(self.services.get_credentials(&self.cx))
+    }
+    async fn list_sessions(&self) -> Result<SessionsPage, AppError> {
+        self.map_error(self.services.list_sessions(&self.cx).await)
+    }
+    async fn list_packages(&self) -> Result<PackagesPage, AppError> {
+        Ok(self.services.list_packages_with_locks(&self.cx).await)
+    }
+    async fn get_publish(&self, cluster: String) -> Result<PublishPage, AppError> {
+        let page = self.map_error(self.services.get_publish(&self.cx, &cluster))?;
+        Ok(PublishPage { upload: self.review.clone(), ..page })
+    }
+    async fn plan_package(&self, query: PackageQuery) -> Result<PackagePlan, AppError> {
+        let action = PackageAction::from_key(&query.action).ok_or(AppError::NoPage)?;
+        let request = PackageRequest { cluster: &query.cluster, package: &query.package, action };
+        self.map_error(self.services.plan_package(&self.cx, request).await)
+    }
+    async fn plan_package_update(&self, name: EnsembleName) -> Result<PackageUpdate, AppError> {
+        self.map_error(self.services.plan_package_update(&self.cx, &name, None))
+    }
+    async fn get_operator(&self, form: OperatorForm) -> Result<OperatorPage, AppError> {
+        self.map_error(self.services.get_operator(&self.cx, form).await)
+    }
+    async fn plan_operator(&self, query: OperatorQuery) -> Result<OperatorPlan, AppError> {
+        let action = OperatorAction::from_key(&query.action).ok_or(AppError::NoPage)?;
+        let OperatorQuery { cluster, namespace, name, .. } = &query;
+        self.map_error(self.services.plan_operator(&self.cx, OperatorRequest { cluster, namespace, name, action }).await)
+    }
+    async fn list_audit(&self, query: AuditQuery) -> Result<AuditPage, AppError> {
+        self.map_error(self.services.list_audit(&self.cx, &query).await)
+    }
+}

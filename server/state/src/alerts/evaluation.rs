@@ -1,0 +1,93 @@
+//! Evaluates alert rules at one point in time.
+
+use std::sync::Arc;
+
+use menagerie_model::{
+    EnsembleStatus, Health, MemberState, Timestamp,
+    alert::{Evidence, Rule, RuleSettings},
+    ensemble::gauge::Gauge,
+    fleet::ClusterState,
+};
+
+/// The result of evaluating a rule once.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Evaluation {
+    /// The rule's condition is met.
+    Active(Evidence),
+    /// The condition is met, but another alert covers it. Its timer runs, but it doesn't fire.
+    Inhibited,
+    /// The state is unknown, or the value is just short of the limit. The alert neither fires nor resolves.
+    Undecided,
+    /// The condition is not met.
+    Clear,
+}
+
+/// How far a value must move back from the limit for its alert to resolve, as a fraction of the limit.
+const HYSTERESIS: f64 = 0.1;
+
+impl Evaluation {
+    /// Returns the result for a rule that needs no evidence.
+    pub const fn from_bool(is_active: bool) -> Self {
+        if is_active { Self::Active(Evidence::Plain) } else { Self::Clear }
+    }
+}
+
+/// Evaluates a rule for one ensemble. `has_cluster_alert` means that an alert on its cluster explains why its health is unknown.
+pub fn evaluate_ensemble(
+    rule: Rule,
+    settings: RuleSettings,
+    status: &EnsembleStatus,
+    has_cluster_alert: bool,
+    now: Timestamp,
+) -> Evaluation {
+    match rule.gauge().zip(settings.limit) {
+        _ if status.health == Health::Stopped => Evaluation::Clear,
+        _ if status.maintenance.is_some() => Evaluation::Undecided,
+        Some((gauge, limit)) => evaluate_gauge(gauge, limit, status, now),
+        None if status.health == Health::Unknown => match rule {
+            Rule::Unreachable if has_cluster_alert => Evaluation::Inhibited,
+            Rule::Unreachable => Evaluation::from_bool(true),
+            _ => Evaluation::Undecided,
+        },
+        None => evaluate_health(rule, status),
+    }
+}
+
+/// Evaluates a health rule. Worse health also meets the milder rules, so a flapping verdict counts as one incident.
+fn evaluate_health(rule: Rule, status: &EnsembleStatus) -> Evaluation {
+    let is_active = match rule {
+        Rule::NoQuorum => status.health == Health::NoQuorum,
+        Rule::AtRisk => status.health <= Health::AtRisk,
+        Rule::MemberDown => status.members.iter().any(|member| !member.state.is_serving() && member.state != MemberState::Stopped),
+        Rule::Degraded => true,
+        _ => false,
+    };
+    match status.findings.first() {
+        _ if !is_active || status.health > Health::Degraded => Evaluation::Clear,
+        Some(worst) => Evaluation::Active(Evidence::Finding(worst.clone())),
+        None => Evaluation::from_bool(true),
+    }
+}
+
+fn evaluate_gauge(gauge: Gauge, limit: u32, status: &EnsembleStatus, now: Timestamp) -> Evaluation {
+    let clear_limit = f64::from(limit) * if gauge.is_lower_worse() { 1.0 + HYSTERESIS } else { 1.0 - HYSTERESIS };
+    match gauge.worst(&status.members, now) {
+        Some((member, value)) if gauge.is_worse(value, limit.into()) => {
+            Evaluation::Active(Evidence::Number { pod: member.pod.clone(), value: gauge.round(value), limit })
+        }
+        Some((_, value)) if gauge.is_worse(value, clear_limit) => Evaluation::Undecided,
+        // A value over the limit hasn't recovered just because its member stopped reporting.
+        None if status.health == Health::NoQuorum || status.health == Health::Unknown => Evaluation::Undecided,
+        _ => Evaluation::Clear,
+    }
+}
+
+/// Evaluates the two cluster rules: the API server is unreachable, and most of the cluster's ensembles are unreachable at once.
+pub fn evaluate_cluster(cluster: &ClusterState, statuses: &[&Arc<EnsembleStatus>]) -> [(Rule, Evaluation); 2] {
+    let count =
+        |predicate: fn(Health) -> bool| statuses.iter().filter(|status| status.maintenance.is_none() && predicate(status.health)).count();
+    let (unknown, running) = (count(|health| health == Health::Unknown), count(|health| health != Health::Stopped));
+    let is_unreachable = !cluster.ready || cluster.unreachable_since.is_some();
+    let network = if is_unreachable { Evaluation::Undecided } else { Evaluation::from_bool(unknown > 1 && unknown * 2 > running) };
+    [(Rule::ClusterSilent, Evaluation::from_bool(is_unreachable)), (Rule::Network, network)]
+}

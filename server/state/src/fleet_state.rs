@@ -1,0 +1,299 @@
+//! The current state of the fleet: each ensemble's Kubernetes objects, its members' probe results, and the status computed from both.
+//!
+//! Callers push updates, and the status table reflects them immediately. This module makes no requests.
+
+mod ensembles;
+
+use std::{
+    collections::HashSet,
+    sync::{Arc, Mutex, PoisonError, RwLock},
+    time::Duration,
+};
+
+use ensembles::Ensembles;
+use menagerie_core::observed::{CommittedConfig, ObservedEnsemble, ProbeOutcome, ProbeState, StoredConfig};
+use menagerie_model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp};
+use tokio::{sync::watch, time::Instant};
+
+use super::{
+    LeaderWatch, PollCosts, PollRequests, StatusTable,
+    maintenance::{self, OpenOperations},
+    project,
+};
+
+/// How long a response on the client port counts as proof that the port works.
+const CLIENT_PORT_TTL_MS: i64 = 30_000;
+const ADMIN_RETRY_DELAY_MS: i64 = 60_000;
+/// The delay before TLS is retried after a failure.
+const TLS_RETRY_DELAY_MS: i64 = 30_000;
+/// How long a plaintext port may take to respond for the first time.
+const FIRST_RESPONSE_TIMEOUT_MS: i64 = 10_000;
+/// How long an ensemble must be healthy to count as calm.
+const CALM_AFTER_MS: i64 = 60_000;
+
+/// The Kubernetes objects, probe results and statuses of all ensembles.
+#[derive(Debug, Default)]
+pub struct FleetState {
+    /// The latest status of each ensemble.
+    pub statuses: StatusTable,
+    pub poll_requests: PollRequests,
+    /// Leaderless periods and elections.
+    pub leaders: LeaderWatch,
+    /// The cost of polling.
+    pub costs: PollCosts,
+    /// The open operations of all replicas. Call `on_operations_changed` after changing them.
+    pub operations: watch::Sender<OpenOperations>,
+    ensembles: RwLock<Ensembles>,
+    /// Serialises refreshes, so that an older status can't overwrite a newer one in the table.
+    refresh_lock: Mutex<()>,
+}
+
+impl FleetState {
+    /// Updates the Kubernetes objects of an ensemble, or of one of its parts.
+    pub fn observe(&self, observed: ObservedEnsemble, unreachable_since: Option<Timestamp>, now: Timestamp) {
+        let name = self.write(|ensembles| ensembles.observe(observed, unreachable_since));
+        self.refresh(&name, now);
+    }
+
+    /// Removes an ensemble or part whose objects were deleted.
+    pub fn remove(&self, name: &EnsembleName, now: Timestamp) {
+        let changed = self.write(|ensembles| ensembles.remove(name));
+        self.refresh_or_remove(changed, now);
+    }
+
+    /// Removes the ensembles and parts of a cluster that aren't in `existing`, its latest listing.
+    pub fn retain(&self, cluster: &str, existing: &HashSet<EnsembleName>, now: Timestamp) {
+        for name in self.read(|ensembles| ensembles.missing(cluster, existing)) {
+            self.remove(&name, now);
+        }
+        let changed = self.write(|ensembles| ensembles.apply_stored_configs(Some(cluster)));
+        self.refresh_or_remove(changed, now);
+    }
+
+    /// Restores the last reported configurations, for ensembles whose members can't be polled now.
+    pub fn restore_configs(&self, stored: Vec<StoredConfig>, now: Timestamp) {
+        let changed = self.write(|ensembles| {
+            ensembles.set_stored_configs(stored);
+            ensembles.apply_stored_configs(None)
+        });
+        self.refresh_or_remove(changed, now);
+    }
+
+    /// Refreshes these ensembles, and removes those that no longer exist from the status table.
+    fn refresh_or_remove(&self, changed: Vec<EnsembleName>, now: Timestamp) {
+        for name in changed {
+            if self.read(|ensembles| ensembles.get(&name).is_some()) {
+                self.refresh(&name, now);
+            } else {
+                self.statuses.remove(&name);
+                self.leaders.remove(&name);
+                self.costs.forget(&name);
+            }
+        }
+    }
+
+    /// Returns the ensemble that a part belongs to. Usually both have the same name.
+    pub fn ensemble_of(&self, part: &EnsembleName) -> EnsembleName {
+        self.read(|ensembles| ensembles.ensemble_of(part).unwrap_or(part).clone())
+    }
+
+    /// Records since when a cluster has been unreachable, or with `None` that it has recovered.
+    pub fn set_unreachable(&self, cluster: &str, since: Option<Timestamp>, now: Timestamp) {
+        for name in self.names().into_iter().filter(|name| name.cluster == cluster) {
+            let before =
+                self.write(|ensembles| ensembles.get_mut(&name).map(|entry| std::mem::replace(&mut entry.unreachable_since, since)));
+            if since.is_some() || before != Some(None) {
+                self.refresh(&name, now);
+            }
+        }
+    }
+
+    /// Applies a member's probe result and refreshes the status.
+    pub fn record_probe(&self, name: &EnsembleName, pod: &str, now: Timestamp, update: impl FnOnce(&mut ProbeState)) {
+        if self.update_probe(name, pod, update).is_some() {
+            self.refresh(name, now);
+        }
+    }
+
+    /// Applies a probe result without refreshing the status. It shows after the next refresh.
+    pub fn update_probe<T>(&self, name: &EnsembleName, pod: &str, update: impl FnOnce(&mut ProbeState) -> T) -> Option<T> {
+        self.write(|ensembles| ensembles.get_mut(name).map(|entry| update(entry.probes.entry(pod.to_owned()).or_default())))
+    }
+
+    /// Returns whether an ensemble has been healthy for a while, with a visible leader and no open operation.
+    pub fn is_calm(&self, name: &EnsembleName, now: Timestamp) -> bool {
+        let is_healthy =
+            |status: &EnsembleStatus| status.health == Health::Healthy && status.leader.is_some() && status.maintenance.is_none();
+        let is_idle = self.operations.borrow().as_deref().is_none_or(|open| !open.contains_key(name));
+        is_idle && self.statuses.find(name).is_some_and(|row| is_healthy(&row.status) && row.status.since.plus_ms(CALM_AFTER_MS) <= now)
+    }
+
+    /// Records the voting view that a member has just reported.
+    pub fn set_voting_view(&self, name: &EnsembleName, view: Vec<MyId>, now: Timestamp) {
+        if self.write(|ensembles| ensembles.get_mut(name).map(|entry| entry.reported.voting_view = Some((now, view))).is_some()) {
+            self.refresh(name, now);
+        }
+    }
+
+    /// Records the committed configuration that was just read. It determines which members belong to the ensemble.
+    pub fn set_config(&self, name: &EnsembleName, config: CommittedConfig, now: Timestamp) {
+        let changed = self.write(|ensembles| ensembles.apply_config(name, config));
+        self.refresh_or_remove(changed, now);
+    }
+
+    /// Returns whether each of these pods was polled after `since` and reported that it is serving.
+    pub fn all_serving_since(&self, name: &EnsembleName, mut pods: impl Iterator<Item = String>, since: Instant) -> bool {
+        self.read(|ensembles| {
+            let probes = ensembles.get(name).map(|entry| &entry.probes);
+            pods.all(|pod| probes.and_then(|probes| probes.get(&pod)?.polled_at).is_some_and(|polled_at| polled_at > since))
+        })
+    }
+
+    /// Returns whether a probe found that the pod's client port accepts only TLS.
+    pub fn is_tls_only(&self, name: &EnsembleName, pod: &str, uid: &str) -> bool {
+        self.probe_matches(name, pod, uid, |probe| probe.tls_only == Some(true))
+    }
+
+    /// Returns the pod's TLS client port, if it differs from the ensemble's client port.
+    pub fn tls_port(&self, name: &EnsembleName, pod: &str, uid: &str) -> Option<u16> {
+        let mut port = None;
+        self.probe_matches(name, pod, uid, |probe| {
+            port = probe.tls_port;
+            true
+        });
+        port
+    }
+
+    /// Returns the cause of a recent TLS failure with a pod that has never responded on that port. Each failed handshake leaves a stack
+    /// trace in the pod's log.
+    pub fn recent_tls_failure(&self, name: &EnsembleName, pod: &str, uid: &str, now: Timestamp) -> Option<String> {
+        let mut cause = None;
+        self.probe_matches(name, pod, uid, |probe| {
+            let recent =
+                probe.tls_failure.as_ref().filter(|(at, _)| at.plus_ms(TLS_RETRY_DELAY_MS) > now && probe.client_port_served_at.is_none());
+            cause = recent.map(|(_, cause)| cause.clone());
+            true
+        });
+        cause
+    }
+
+    /// Returns whether a pod has never responded on the client port and has no known TLS port either.
+    pub fn has_no_known_port(&self, name: &EnsembleName, pod: &str, uid: &str) -> bool {
+        !self.probe_matches(name, pod, uid, |probe| {
+            probe.tls_only == Some(true) || probe.client_port_served_at.is_some() || probe.not_serving_at.is_some()
+        })
+    }
+
+    /// Returns whether the pod's AdminServer recently failed to respond.
+    pub fn is_admin_unreachable(&self, name: &EnsembleName, pod: &str, uid: &str, now: Timestamp) -> bool {
+        self.probe_matches(name, pod, uid, |probe| probe.admin_failed_at.is_some_and(|at| at.plus_ms(ADMIN_RETRY_DELAY_MS) > now))
+    }
+
+    /// Returns whether the AdminServer may be polled instead of the client port.
+    ///
+    /// The client port must have served within `CLIENT_PORT_TTL_MS` plus `extra_ttl`, and the AdminServer must not have failed recently.
+    pub fn can_poll_via_admin(&self, name: &EnsembleName, pod: &str, uid: &str, extra_ttl: Duration, now: Timestamp) -> bool {
+        let ttl_ms = CLIENT_PORT_TTL_MS + extra_ttl.as_millis() as i64;
+        let within = |at: Option<Timestamp>, span: i64| at.is_some_and(|at| at.plus_ms(span) > now);
+        let serves = |probe: &ProbeState| matches!(probe.last, Some((_, ProbeOutcome::Serving { .. })));
+        self.probe_matches(name, pod, uid, |probe| {
+            serves(probe) && within(probe.client_port_served_at, ttl_ms) && !within(probe.admin_failed_at, ADMIN_RETRY_DELAY_MS)
+        })
+    }
+
+    /// Returns whether a TLS handshake is worth trying: the pod has never responded, has had time to, and TLS hasn't been tried yet. A
+    /// server that is only slow to start would log the handshake as an error.
+    pub fn should_try_tls(&self, name: &EnsembleName, pod: &str, uid: &str, now: Timestamp) -> bool {
+        let has_responded = |probe: &ProbeState| probe.srvr.is_some() || probe.not_serving_at.is_some();
+        let is_unresponsive = |probe: &ProbeState| {
+            probe.unresponsive_since.is_some_and(|since| since.plus_ms(FIRST_RESPONSE_TIMEOUT_MS) <= now) && !has_responded(probe)
+        };
+        self.probe_matches(name, pod, uid, |probe| probe.tls_only.is_none() && is_unresponsive(probe))
+    }
+
+    /// Records whether the package's publicly known default password gives super-user access to an ensemble.
+    pub fn set_default_login_works(&self, name: &EnsembleName, works: bool, now: Timestamp) {
+        self.write(|ensembles| {
+            if let Some(entry) = ensembles.get_mut(name) {
+                Arc::make_mut(&mut entry.observed).default_password_works = Some(works);
+            }
+        });
+        self.refresh(name, now);
+    }
+
+    /// Records whether the settings of an ensemble created by Menagerie leave the AdminServer's snapshot endpoint open.
+    pub fn set_snapshots_open(&self, name: &EnsembleName, is_open: bool, now: Timestamp) {
+        self.write(|ensembles| {
+            if let Some(entry) = ensembles.get_mut(name) {
+                Arc::make_mut(&mut entry.observed).startup.snapshots_open = is_open;
+            }
+        });
+        self.refresh(name, now);
+    }
+
+    /// Recomputes an ensemble's status. Even without new input, a response may have expired.
+    pub fn refresh(&self, name: &EnsembleName, now: Timestamp) {
+        let _guard = self.refresh_lock.lock().unwrap_or_else(PoisonError::into_inner);
+        let before = self.statuses.find(name);
+        let status = self.read(|ensembles| {
+            let entry = ensembles.get(name)?;
+            let before = before.as_ref().map(|row| &*row.status);
+            let mut status = project(&entry.observed, &entry.probes, &entry.reported, before, entry.unreachable_since, now);
+            let open = self.operations.borrow().clone();
+            let operation = open.as_deref().and_then(|open| open.get(name));
+            let maintenance = maintenance::detect(&status, &entry.observed, &entry.reported, operation, now);
+            maintenance::apply(&mut status, maintenance);
+            Some(status)
+        });
+        if let Some(status) = status {
+            self.leaders.record(&status);
+            self.statuses.replace(status);
+        }
+    }
+
+    /// Refreshes the ensembles that had an open operation before, or have one now.
+    pub fn on_operations_changed(&self, before: &OpenOperations, after: &OpenOperations, now: Timestamp) {
+        let affected: HashSet<&EnsembleName> = [before, after].into_iter().flatten().flat_map(|open| open.keys()).collect();
+        affected.into_iter().for_each(|name| self.refresh(name, now));
+    }
+
+    /// Refreshes the ensembles of a cluster that have an operator problem. A problem becomes a finding once it has lasted long enough, and
+    /// no event signals that.
+    pub fn refresh_operator_problems(&self, cluster: &str, now: Timestamp) {
+        let has_problems = |observed: &Arc<ObservedEnsemble>| observed.name.cluster == cluster && !observed.operator_problems.is_empty();
+        for observed in self.all_observed().into_iter().filter(has_problems) {
+            self.refresh(&observed.name, now);
+        }
+    }
+
+    /// Returns the names of all ensembles.
+    pub fn names(&self) -> Vec<EnsembleName> {
+        self.read(|ensembles| ensembles.names().cloned().collect())
+    }
+
+    /// Returns the Kubernetes objects of an ensemble.
+    pub fn observed(&self, name: &EnsembleName) -> Option<Arc<ObservedEnsemble>> {
+        self.read(|ensembles| ensembles.get(name).map(|entry| entry.observed.clone()))
+    }
+
+    /// Returns the Kubernetes objects of all ensembles.
+    pub fn all_observed(&self) -> Vec<Arc<ObservedEnsemble>> {
+        self.read(|ensembles| ensembles.values().map(|entry| entry.observed.clone()).collect())
+    }
+
+    fn probe_matches(&self, name: &EnsembleName, pod: &str, uid: &str, predicate: impl FnOnce(&ProbeState) -> bool) -> bool {
+        self.read(|ensembles| {
+            let probe = ensembles.get(name).and_then(|entry| entry.probes.get(pod));
+            probe.is_some_and(|probe| probe.pod_uid.as_deref() == Some(uid) && predicate(probe))
+        })
+    }
+
+    // Entries are updated in place by small closures that don't panic, so lock poisoning can be ignored.
+    fn read<T>(&self, f: impl FnOnce(&Ensembles) -> T) -> T {
+        f(&self.ensembles.read().unwrap_or_else(PoisonError::into_inner))
+    }
+
+    fn write<T>(&self, f: impl FnOnce(&mut Ensembles) -> T) -> T {
+        f(&mut self.ensembles.write().unwrap_or_else(PoisonError::into_inner))
+    }
+}

@@ -1,0 +1,98 @@
+//! Decides whether an intended change explains an ensemble's poor health.
+//!
+//! Maintenance never hides a real problem, such as a crash-looping member, a second member that is down, or an operation that is waiting
+//! for a user.
+
+use std::{collections::HashMap, sync::Arc};
+
+use menagerie_core::observed::{ObservedEnsemble, ReportedConfig};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Maintenance, QuorumBar, Timestamp, VoterState,
+    action::ActionKind,
+    ensemble::{
+        finding::{DownCause, Finding},
+        member::UNSCHEDULABLE,
+    },
+    operation::{OperationRow, OperationState},
+};
+
+/// Open operations by ensemble; `None` while they cannot be read.
+pub type OpenOperations = Option<Arc<HashMap<EnsembleName, OperationRow>>>;
+
+/// The time allowed for a new ensemble to start serving, or for a member to come back during a rollout.
+const STARTUP_GRACE_MS: i64 = 180_000;
+/// How long all followers may be out of service at once, to elect a new leader while the old one restarts.
+const ELECTION_GRACE_MS: i64 = 15_000;
+/// The container restarts that are tolerated. The first start may come before the pod's DNS name or volume is ready.
+const MAX_RESTARTS: u32 = 1;
+
+/// Sets the maintenance on `status`, and shows the members that are down because of it as syncing.
+pub(super) fn apply(status: &mut EnsembleStatus, maintenance: Option<Maintenance>) {
+    status.maintenance = maintenance;
+    if maintenance.is_none() {
+        return;
+    }
+    status.members.iter_mut().filter(|member| member.cell == VoterState::Down).for_each(|member| member.cell = VoterState::Syncing);
+    status.quorum_bar = QuorumBar::from_members(status.members.iter(), status.weights.as_ref());
+}
+
+/// Returns the maintenance that explains why the ensemble is unhealthy, if any.
+pub(super) fn detect(
+    status: &EnsembleStatus,
+    observed: &ObservedEnsemble,
+    reported: &ReportedConfig,
+    operation: Option<&OperationRow>,
+    now: Timestamp,
+) -> Option<Maintenance> {
+    if !status.health.needs_attention() || status.findings.iter().any(is_real_failure) {
+        return None;
+    }
+    let is_recent = |at: Timestamp, ms| at.plus_ms(ms) > now;
+    let is_expected_outage = status.quorum.voters - status.quorum.serving <= 1 || is_recent(status.since, ELECTION_GRACE_MS);
+    if let Some(operation) = operation {
+        let maintenance = from_action(operation.action);
+        return (operation.state == OperationState::Running && (is_expected_outage || maintenance.affects_all_members()))
+            .then_some(maintenance);
+    }
+    // An ensemble that has served has a committed configuration, so it isn't being created.
+    let was_killed = status.findings.iter().any(|finding| matches!(finding, Finding::OomKilled { .. }));
+    if !was_killed && reported.config.is_none() && observed.created_at.is_some_and(|at| is_recent(at, STARTUP_GRACE_MS)) {
+        return Some(Maintenance::Creating);
+    }
+    (observed.rolling_out && is_expected_outage && is_recent(status.since, STARTUP_GRACE_MS)).then_some(Maintenance::Restarting)
+}
+
+const fn from_action(action: ActionKind) -> Maintenance {
+    match action {
+        ActionKind::Create => Maintenance::Creating,
+        ActionKind::Start => Maintenance::Starting,
+        ActionKind::Stop => Maintenance::Stopping,
+        ActionKind::Delete => Maintenance::Deleting,
+        ActionKind::Restart => Maintenance::Restarting,
+        ActionKind::Upgrade => Maintenance::Upgrading,
+        ActionKind::Scale => Maintenance::Scaling,
+        ActionKind::Repair | ActionKind::Replace => Maintenance::Repairing,
+        ActionKind::Configure | ActionKind::PodTemplate => Maintenance::Changing,
+    }
+}
+
+/// Returns whether a finding is one that no plan causes and that waiting won't resolve.
+fn is_real_failure(finding: &Finding) -> bool {
+    match finding {
+        Finding::MemberDown { cause, .. } => match cause {
+            DownCause::Crashing { restarts, .. } => *restarts > MAX_RESTARTS,
+            DownCause::PodFailed { .. } => true,
+            DownCause::PodPending { reason, .. } => reason.as_deref() == Some(UNSCHEDULABLE),
+            DownCause::PodMissing | DownCause::Terminating | DownCause::ConnectionRefused => false,
+        },
+        Finding::MemberCannotJoin { .. }
+        | Finding::TwoLeaders { .. }
+        | Finding::LeaderUnreachable
+        | Finding::TlsOnly { .. }
+        | Finding::KubernetesUnreachable { .. } => true,
+        other => other.is_root_cause() || other.diverged_member().is_some(),
+    }
+}
+
+#[cfg(test)]
+mod tests;

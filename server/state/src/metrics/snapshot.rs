@@ -1,0 +1,120 @@
+//! Gauges of the state at the time of a scrape. They are rebuilt each time, so that a deleted ensemble leaves no series behind.
+
+use std::sync::{Arc, PoisonError};
+
+use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, fleet::ClusterState};
+use prometheus_client::{encoding::prometheus_text, metrics::gauge::Gauge, registry::Registry};
+
+use super::{Gauges, Labels, Metrics, members};
+
+/// The state to export in one scrape.
+#[derive(Clone, Debug, Default)]
+pub struct Snapshot {
+    pub statuses: Vec<Arc<EnsembleStatus>>,
+    /// Every configured cluster.
+    pub clusters: Vec<ClusterState>,
+    /// The number of open operations across all replicas, or `None` while Postgres is unavailable.
+    pub open_operations: Option<usize>,
+    /// The last backup of each ensemble.
+    pub last_backups: Vec<LastBackup>,
+    /// The number of stored rows that this process could not read, by table.
+    pub unreadable_rows: Vec<(&'static str, usize)>,
+}
+
+/// The latest finished backup of an ensemble.
+#[derive(Clone, Debug)]
+pub struct LastBackup {
+    pub ensemble: EnsembleName,
+    pub is_complete: bool,
+    /// The start time of the latest complete backup, which may be an earlier one.
+    pub complete_at: Option<Timestamp>,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct StateGauges {
+    verdict: Gauges<4>,
+    maintenance: Gauges<3>,
+    ready: Gauges<1>,
+    unreachable: Gauges<1>,
+    forbidden: Gauges<3>,
+    open_operations: Gauges<0>,
+    backup_timestamp: Gauges<3>,
+    backup_complete: Gauges<3>,
+    can_record: Gauge,
+    unreadable_rows: Gauges<1>,
+}
+
+impl StateGauges {
+    pub(super) fn register(&self, registry: &mut Registry) {
+        registry.register("ensemble_verdict", "1 for an ensemble's current health.", self.verdict.clone());
+        let help = "1 while an ensemble is unhealthy because of an intended change.";
+        registry.register("ensemble_underway", help, self.maintenance.clone());
+        registry.register("cluster_ready", "1 once a cluster's objects have been fully listed.", self.ready.clone());
+        registry.register("cluster_silent", "1 while a cluster's API server is unreachable.", self.unreachable.clone());
+        registry.register("cluster_forbidden", "1 for each Kubernetes read permission that Menagerie lacks.", self.forbidden.clone());
+        registry.register("operations_open", "Open operations across all replicas.", self.open_operations.clone());
+        let help = "When the last complete backup of an ensemble began, in seconds since 1970; 0 if all are incomplete.";
+        registry.register("ensemble_backup_timestamp_seconds", help, self.backup_timestamp.clone());
+        registry.register("ensemble_backup_complete", "0 if ACLs excluded znodes from the last backup.", self.backup_complete.clone());
+        registry.register("can_record", "1 while Postgres is available; no operation starts without it.", self.can_record.clone());
+        registry.register("unreadable_rows", "Stored rows that this process could not read.", self.unreadable_rows.clone());
+    }
+
+    fn update(&self, snapshot: &Snapshot) {
+        self.verdict.clear();
+        self.maintenance.clear();
+        self.ready.clear();
+        self.unreachable.clear();
+        self.forbidden.clear();
+        self.open_operations.clear();
+        self.backup_timestamp.clear();
+        self.backup_complete.clear();
+        for (table, rows) in &snapshot.unreadable_rows {
+            self.unreadable_rows.get_or_create(&[("table", (*table).to_owned())]).set(*rows as i64);
+        }
+        for backup in &snapshot.last_backups {
+            self.backup_timestamp.get_or_create(&ensemble_labels(&backup.ensemble)).set(backup.complete_at.map_or(0, |at| at.ms() / 1000));
+            self.backup_complete.get_or_create(&ensemble_labels(&backup.ensemble)).set(backup.is_complete.into());
+        }
+        for EnsembleStatus { name, health, maintenance, .. } in snapshot.statuses.iter().map(Arc::as_ref) {
+            let [cluster, namespace, ensemble] = ensemble_labels(name);
+            if maintenance.is_some() {
+                self.maintenance.get_or_create(&ensemble_labels(name)).set(1);
+            }
+            let labels = [cluster, namespace, ensemble, ("health", health.key().to_owned())];
+            self.verdict.get_or_create(&labels).set(1);
+        }
+        for cluster in &snapshot.clusters {
+            let labels = [("cluster", cluster.name.clone())];
+            self.ready.get_or_create(&labels).set(cluster.ready.into());
+            self.unreachable.get_or_create(&labels).set(cluster.unreachable_since.is_some().into());
+            for missing in &cluster.forbidden {
+                let permission_labels =
+                    [("cluster", cluster.name.clone()), ("verb", missing.verb.to_string()), ("resource", missing.resource.to_string())];
+                self.forbidden.get_or_create(&permission_labels).set(1);
+            }
+        }
+        // Omit an unknown count instead of reporting zero.
+        if let Some(count) = snapshot.open_operations {
+            self.open_operations.get_or_create(&[]).set(i64::try_from(count).unwrap_or(i64::MAX));
+        }
+        self.can_record.set(snapshot.open_operations.is_some().into());
+    }
+}
+
+fn ensemble_labels(name: &EnsembleName) -> Labels<3> {
+    let EnsembleName { cluster, namespace, name } = name.clone();
+    [("cluster", cluster), ("namespace", namespace), ("ensemble", name)]
+}
+
+impl Metrics {
+    /// Encodes all metrics in the Prometheus text format 0.0.4.
+    pub fn encode(&self, snapshot: &Snapshot, at: Timestamp) -> String {
+        let _guard = self.scrape_lock.lock().unwrap_or_else(PoisonError::into_inner);
+        self.state.update(snapshot);
+        let mut text = String::new();
+        // Writing to a `String` can't fail.
+        let _ = prometheus_text::encode(&mut text, &self.registry).and_then(|()| members::write(&mut text, &snapshot.statuses, at));
+        text
+    }
+}

@@ -1,0 +1,51 @@
+//! Evaluates every alert rule once for every subject.
+
+use std::collections::HashMap;
+
+use menagerie_model::{access::Scope, alert::Rule, kubernetes::selector::Labels};
+use menagerie_service::Services;
+use menagerie_state::alerts::{Evaluation, Now, Tracker, evaluate_cluster, evaluate_ensemble};
+
+pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now) {
+    let (thresholds, statuses, no_labels) =
+        (services.alerting.thresholds.borrow().clone(), services.state.statuses.statuses(), Labels::new());
+    let with_threshold =
+        |scope: &Scope, (rule, signal): (Rule, Evaluation)| (rule, rule.effective_settings(&thresholds, scope, &no_labels), signal);
+    let is_database_down = services.open_operations.borrow().is_none();
+    tracker.update(
+        &Scope::Everything,
+        [with_threshold(&Scope::Everything, (Rule::Database, Evaluation::from_bool(is_database_down)))],
+        now,
+    );
+    let rules = || Rule::ALL.into_iter().filter(|rule| rule.is_ensemble_rule());
+    let mut by_cluster = HashMap::<&str, Vec<_>>::new();
+    for status in statuses.iter() {
+        by_cluster.entry(&status.name.cluster).or_default().push(status);
+    }
+    let mut reachable = Vec::new();
+    for cluster in services.clusters.iter().map(|cluster| cluster.state()) {
+        let ensembles = by_cluster.remove(cluster.name.as_str()).unwrap_or_default();
+        let scope = Scope::Cluster(cluster.name.clone());
+        let signals = evaluate_cluster(&cluster, &ensembles).map(|signal| with_threshold(&scope, signal));
+        let is_unreachable = signals.iter().any(|(_, threshold, signal)| !threshold.is_off && matches!(signal, Evaluation::Active(_)));
+        tracker.update(&scope, signals, now);
+        for status in ensembles {
+            let (scope, observed) = (Scope::Ensemble(status.name.clone()), services.state.observed(&status.name));
+            let signals = rules().map(|rule| {
+                let threshold =
+                    rule.effective_settings(&thresholds, &scope, observed.as_ref().map_or(&no_labels, |observed| &observed.labels));
+                (rule, threshold, evaluate_ensemble(rule, threshold, status, is_unreachable, now.wall))
+            });
+            tracker.update(&scope, signals, now);
+        }
+        if cluster.ready && cluster.unreachable_since.is_none() {
+            reachable.push(cluster.name);
+        }
+    }
+    // An ensemble is known to be gone only while its cluster is reachable.
+    let is_gone =
+        |scope: &Scope| matches!(scope, Scope::Ensemble(name) if reachable.contains(&name.cluster) && services.status_of(name).is_err());
+    for scope in tracker.subjects().into_iter().filter(is_gone) {
+        tracker.update(&scope, rules().map(|rule| with_threshold(&scope, (rule, Evaluation::Clear))), now);
+    }
+}

@@ -1,0 +1,91 @@
+//! Sends alerts to one receiver. Each receiver has its own loop, so that a slow one doesn't delay the others.
+
+use std::time::{Duration, Instant};
+
+use menagerie_core::config::{ReceiverConfig, ReceiverKind};
+use menagerie_integrations::notify::Message;
+use menagerie_model::{
+    access::Scope,
+    alert::{Alert, Delivery, Severity},
+};
+use menagerie_service::Services;
+use tokio::{sync::Mutex, time::sleep};
+use tracing::{info, warn};
+
+use super::AlertState;
+
+/// Alerts that fire within this interval share a message. It doubles on repeated failures, up to `MAX_BACKOFF`.
+const BATCH_INTERVAL: Duration = Duration::from_secs(5);
+const MAX_BACKOFF: Duration = Duration::from_secs(60);
+/// How often firing alerts are sent to Alertmanager again.
+const RESEND_INTERVAL: Duration = Duration::from_secs(60);
+
+pub(super) async fn run(services: &Services, receiver: &ReceiverConfig, shared: &Mutex<AlertState>) {
+    let (mut delay, mut resent_at, mut failed) = (BATCH_INTERVAL, Instant::now(), None::<Delivery>);
+    loop {
+        sleep(std::mem::replace(&mut delay, BATCH_INTERVAL)).await;
+        let (now, mut state) = (services.clock.now(), shared.lock().await);
+        if state.is_standby {
+            continue;
+        }
+        let is_quiet = receiver.quiet.as_ref().is_some_and(|quiet| quiet.contains(now));
+        let accepts = |alert: &Alert| matches_receiver(services, receiver, alert) && services.alerting.muted_until(alert, now).is_none();
+        let is_alertmanager = receiver.kind == ReceiverKind::Alertmanager;
+        // Alerts that Alertmanager already has must be kept alive during quiet hours too.
+        let is_urgent =
+            |alert: &Alert| alert.rule.severity() == Severity::Critical || (is_alertmanager && alert.notified.contains_key(&receiver.name));
+        let mut due = state.tracker.due(&receiver.name, accepts, |alert| !is_quiet || is_urgent(alert));
+        let is_muted = |alert: &Alert| services.alerting.muted_until(alert, now).is_some();
+        let is_open_in_alertmanager =
+            |alert: &&Alert| is_alertmanager && alert.resolved_at.is_none() && alert.notified.contains_key(&receiver.name);
+        // Alertmanager pages until it sees the alert resolved. The alert is sent again if it outlasts the mute.
+        let muted = state.tracker.alerts().filter(is_open_in_alertmanager).filter(|alert| is_muted(alert));
+        due.extend(muted.map(|alert| Alert { resolved_at: Some(now), ..alert.clone() }));
+        let is_resend_due = resent_at.elapsed() > RESEND_INTERVAL;
+        let needs_resend = |alert: &&Alert| {
+            is_resend_due && is_open_in_alertmanager(alert) && !is_muted(alert) && alert.notified.get(&receiver.name) == Some(&true)
+        };
+        let firing: Vec<Alert> = state.tracker.alerts().filter(needs_resend).cloned().collect();
+        drop(state);
+        if !firing.is_empty() {
+            resent_at = Instant::now();
+            let message = Message { receiver, alerts: &firing, origin: services.config.origin(), now };
+            if message.send().await.error.is_some() {
+                shared.lock().await.tracker.mark_repeat_failed(&receiver.name, &firing);
+            }
+        }
+        if due.is_empty() {
+            continue;
+        }
+        let mut delivery = Message { receiver, alerts: &due, origin: services.config.origin(), now }.send().await;
+        delivery.tries += failed.take().filter(|failed| failed.id == delivery.id).map_or(0, |failed| failed.tries);
+        let mut state = shared.lock().await;
+        match delivery.error {
+            None => {
+                info!(receiver = receiver.name, alerts = due.len(), "sent alerts");
+                state.tracker.mark_sent(&receiver.name, &due, services.clock.now());
+            }
+            Some(error) => {
+                if delivery.tries == 1 {
+                    warn!(receiver = receiver.name, "could not send alerts: {error:?}");
+                    state.tracker.mark_failed(&receiver.name, &due, error, services.clock.now());
+                }
+                (delay, failed) = (MAX_BACKOFF.min(BATCH_INTERVAL * (1 << (delivery.tries - 1).min(4))), Some(delivery.clone()));
+            }
+        }
+        state.deliveries.insert(delivery.id.clone(), delivery);
+    }
+}
+
+/// Returns whether the receiver subscribes to this alert. Alerts on a cluster or on Menagerie itself go to every receiver whose scopes
+/// overlap them.
+fn matches_receiver(services: &Services, receiver: &ReceiverConfig, alert: &Alert) -> bool {
+    let is_in_scope = receiver.ensembles.is_empty() || receiver.ensembles.iter().any(|scope| scope.intersect(&alert.scope).is_some());
+    let has_labels = || match &alert.scope {
+        Scope::Ensemble(name) if !receiver.labels.is_empty() => {
+            services.state.observed(name).is_some_and(|observed| receiver.labels.selects(&observed.labels))
+        }
+        _ => true,
+    };
+    alert.rule.severity() <= receiver.severity && is_in_scope && has_labels()
+}

@@ -1,0 +1,86 @@
+//! Rolls an ensemble with Menagerie's layout back to its last known good state.
+//!
+//! Restores the earlier pod template and settings, and replaces the pods that couldn't start with the newer ones. Never touches a serving
+//! member.
+
+use menagerie_kubernetes::WriteError;
+use menagerie_model::{
+    action::setting::{SettingChange, SettingsObject},
+    operation::{Condition, FailureReason},
+    plan::PlannedPod,
+};
+
+use super::{conditions::check, guard, halt::Halt, run::Run, scale::stateful_set, settings, snapshot::Snapshot};
+
+/// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the template.
+const MAX_ATTEMPTS: usize = 8;
+
+/// Restores the template of this revision, unless it is already the newest, and waits until new pods would use it.
+pub(super) async fn restore_template(run: &mut Run<'_>, revision: &str) -> Result<(), Halt> {
+    write_template(run, revision).await?;
+    run.wait_until(0, |snapshot| {
+        let newest = snapshot.observed.last_known_good.newest.clone().unwrap_or_default();
+        vec![check(Condition::TemplateWritten, is_newest(snapshot, revision), newest, snapshot.at)]
+    })
+    .await
+}
+
+fn is_newest(snapshot: &Snapshot, revision: &str) -> bool {
+    snapshot.observed.last_known_good.newest.as_deref() == Some(revision)
+}
+
+async fn write_template(run: &mut Run<'_>, revision: &str) -> Result<(), Halt> {
+    let (cluster, namespace, set) = (run.cluster()?, run.name.namespace.clone(), stateful_set(run));
+    let mut guards_passed = false;
+    for _ in 0..MAX_ATTEMPTS {
+        let current = run.with_retry(|| cluster.fetch_replicas(&namespace, &set)).await?;
+        let current = current.filter(|current| current.uid == run.plan.uid).ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
+        if run.snapshot().await?.is_some_and(|snapshot| is_newest(&snapshot, revision)) {
+            return Ok(());
+        }
+        if !guards_passed {
+            guard::ensure_allowed(run).await?;
+            guards_passed = true;
+            continue;
+        }
+        match cluster.restore_template(&namespace, &set, revision, &current.resource_version, false).await {
+            Ok(()) => return Ok(()),
+            // Probably just a status update, so read the object again.
+            Err(WriteError::Conflict { .. }) => run.tick().await?,
+            Err(error) => run.wait_to_retry(error).await?,
+        }
+    }
+    Err(Halt::Failed(FailureReason::Conflict { object: format!("StatefulSet {set}") }))
+}
+
+/// Restores the earlier settings, and removes the annotations that record the newer ones.
+pub(super) async fn restore_settings(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
+    settings::write_changes(run, object, changes).await?;
+    let (cluster, namespace, set) = (run.cluster()?, run.name.namespace.clone(), stateful_set(run));
+    run.with_retry(|| cluster.clear_settings_annotations(&namespace, &set)).await
+}
+
+/// Deletes the planned pods that still aren't serving, and waits until each has been replaced.
+pub(super) async fn replace_pods(run: &mut Run<'_>, pods: &[PlannedPod]) -> Result<(), Halt> {
+    guard::ensure_allowed(run).await?;
+    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    for planned in pods {
+        if run.snapshot().await?.is_some_and(|snapshot| !is_serving(&snapshot, planned)) {
+            run.with_retry(|| cluster.delete_pod(&namespace, &planned.pod, &planned.uid, false)).await?;
+        }
+    }
+    run.wait_until(0, |snapshot| {
+        let is_new = |planned: &&PlannedPod| {
+            snapshot.pod(&planned.pod).is_some_and(|facts| facts.uid != planned.uid && !facts.terminating) || is_serving(snapshot, planned)
+        };
+        let replaced = pods.iter().filter(is_new).count();
+        vec![check(Condition::PodsReplaced, replaced == pods.len(), format!("{replaced} of {}", pods.len()), snapshot.at)]
+    })
+    .await
+}
+
+/// Returns whether the planned pod itself has started serving after all.
+fn is_serving(snapshot: &Snapshot, planned: &PlannedPod) -> bool {
+    let has_planned_uid = |member: &&menagerie_model::Member| member.facts.as_ref().is_some_and(|facts| facts.uid == planned.uid);
+    snapshot.status.members.iter().find(has_planned_uid).is_some_and(|member| member.state.is_serving())
+}

@@ -1,0 +1,27 @@
+//! Reads a member's running configuration, once after each server start.
+
+use menagerie_core::observed::RunningConfig;
+use menagerie_zookeeper::{admin_server, four_letter};
+
+use super::ActivePoll;
+
+impl ActivePoll<'_> {
+    /// Returns whether the member reported its configuration.
+    pub(super) async fn poll_conf(&mut self) -> bool {
+        let Some(conf) = self.query_conf().await else { return false };
+        self.prober.state.record_probe(&self.poll.name, &self.poll.target.pod, self.prober.clock.now(), |memory| {
+            memory.bind_to_pod(&self.poll.uid);
+            memory.conf = Some(conf);
+        });
+        true
+    }
+
+    async fn query_conf(&mut self) -> Option<RunningConfig> {
+        if let Ok(stream) = self.open_client_port().await
+            && let Ok(Some(conf)) = four_letter::conf(stream, self.request_timeout).await
+        {
+            return Some(conf);
+        }
+        self.query_admin(|stream, limit| Box::pin(admin_server::conf(stream, limit))).await?
+    }
+}

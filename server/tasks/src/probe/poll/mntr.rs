@@ -1,0 +1,68 @@
+//! Polls a member's metrics (`mntr`) and the voting view.
+
+use menagerie_model::{
+    MyId,
+    ensemble::member::{Mntr, Observation, Source},
+};
+use menagerie_zookeeper::{admin_server, four_letter, four_letter::CommandError};
+use tokio::time::Instant;
+
+use super::ActivePoll;
+
+impl ActivePoll<'_> {
+    pub(super) async fn poll_mntr(&mut self) {
+        let (prober, started_at) = (self.prober, Instant::now());
+        let mntr = self.query_mntr().await;
+        prober.metrics.record_probe("mntr", mntr.is_some(), started_at.elapsed());
+        let view = if self.should_query_view() { self.query_view().await } else { None };
+        let (poll, now) = (&self.poll, prober.clock.now());
+        prober.state.update_probe(&poll.name, &poll.target.pod, |memory| {
+            memory.bind_to_pod(&poll.uid);
+            if let Some((value, from)) = mntr {
+                memory.record_mntr(Observation { value, at: now, from });
+            }
+        });
+        match view {
+            Some(view) => prober.state.set_voting_view(&poll.name, view, now),
+            None if self.is_routine => {}
+            None => self.update_status(),
+        }
+    }
+
+    /// Queries the voting view. If a network policy drops packets, each attempt costs the full timeout, so a calm ensemble isn't retried
+    /// for a while.
+    async fn query_view(&mut self) -> Option<Vec<MyId>> {
+        if self.is_routine && self.is_admin_unreachable() {
+            return None;
+        }
+        let started_at = Instant::now();
+        let view = self.query_admin(|stream, limit| Box::pin(admin_server::voting_view(stream, limit))).await;
+        if view.is_none() && started_at.elapsed() >= self.request_timeout {
+            self.mark_admin_unreachable();
+        }
+        view.flatten()
+    }
+
+    fn should_query_view(&self) -> bool {
+        self.poll.is_leader || self.prober.state.statuses.find(&self.poll.name).is_some_and(|row| row.status.leader.is_none())
+    }
+
+    async fn query_mntr(&mut self) -> Option<(Mntr, Source)> {
+        if ((self.is_tls_only() && !self.is_admin_unreachable()) || self.prefers_admin_server())
+            && let Some(response) = self.query_monitor().await
+        {
+            return Some(response);
+        }
+        let stream = self.open_client_port().await.ok()?;
+        match four_letter::mntr(stream, self.request_timeout).await {
+            Ok(mntr) => mntr.map(|mntr| (mntr, Source::Mntr)),
+            Err(CommandError::NotWhitelisted) => self.query_monitor().await,
+            Err(_) => None,
+        }
+    }
+
+    async fn query_monitor(&mut self) -> Option<(Mntr, Source)> {
+        let response = self.query_admin(|stream, limit| Box::pin(admin_server::monitor(stream, limit))).await?;
+        response.map(|mntr| (mntr, Source::AdminServer))
+    }
+}

@@ -1,0 +1,38 @@
+//! Determines the outcome of a write whose response was lost.
+
+use menagerie_model::znode::change::ZnodeMode;
+
+use super::Write;
+use crate::{session::Session, znodes::ReadError};
+
+impl Session {
+    /// Syncs with the leader, and returns whether the write has been applied, or `None` if that can't be determined.
+    ///
+    /// A write that hasn't been applied may still be in flight while the session that sent it is alive. Don't resume that session through
+    /// another member in order to close it: a 3.9.4 follower mixes up the requests of the two connections and exits (`Committed proposal
+    /// cached out of order`).
+    pub async fn is_applied(&self, write: &Write) -> Option<bool> {
+        self.catch_up().await.ok()?;
+        let current = self.data_and_stat(write.path()).await;
+        match (write, current) {
+            (Write::Create { mode: ZnodeMode::Sequential, .. }, _)
+            | (_, Err(ReadError::NoAuth | ReadError::NoResponse(_) | ReadError::Other(_))) => None,
+            (_, Ok((_, stat))) if write.czxid().is_some_and(|czxid| czxid != stat.czxid) => None,
+            (Write::Delete { .. }, Err(ReadError::NoNode)) => Some(true),
+            (Write::Create { .. }, Err(ReadError::NoNode)) => Some(false),
+            (Write::Create { data, .. }, Ok((current, stat))) => (stat.version == 0 && current == *data).then_some(true),
+            (Write::Set { data, version, .. }, Ok((current, stat))) => match stat.version - version {
+                0 => Some(false),
+                1 if current == *data => Some(true),
+                _ => None,
+            },
+            (Write::Acl { version, .. }, Ok((_, stat))) => match stat.aversion - version {
+                0 => Some(false),
+                1 => Some(true),
+                _ => None,
+            },
+            (Write::Delete { version, .. }, Ok((_, stat))) => (stat.version == *version).then_some(false),
+            _ => None,
+        }
+    }
+}
