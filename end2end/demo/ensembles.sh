@@ -26,8 +26,8 @@ serves() { "$1" rollout status -n "$2" "statefulset/$3" --timeout=180s; }
 made_by_operators() {
   "$LOCAL/operators/pravega.sh" up "$(node_of alpha)"
   alpha apply -f "$REPO/end2end/demo/zk-events.yaml"
-  "$REPO/end2end/stand-in/saola.sh" up "$(node_of beta)"
-  "$REPO/end2end/stand-in/saola.sh" operator "$(node_of beta)" middleware-operator zk-operator
+  "$REPO/end2end/fake-opensaola/saola.sh" up "$(node_of beta)"
+  "$REPO/end2end/fake-opensaola/saola.sh" operator "$(node_of beta)" middleware-operator zk-operator
   beta apply -f "$REPO/end2end/demo/zk-ledger.yaml"
   "$LOCAL/operators/stackable.sh" up "$(node_of alpha)" metrics zk-metrics
   # Not there at once: an operator makes its StatefulSet when it gets to it.

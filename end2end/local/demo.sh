@@ -89,7 +89,7 @@ rest() {
     panel
   fi
   # A first run hasn't built the stand-in for OpenSaola yet.
-  if [ "${MENAGERIE_PROFILE:-dev}" = dev ]; then operators || cargo build --manifest-path "$REPO/Cargo.toml" "${NATIVE_CRATES[@]}" --bin saola-stand-in; fi
+  if [ "${MENAGERIE_PROFILE:-dev}" = dev ]; then operators || cargo build --manifest-path "$REPO/Cargo.toml" "${NATIVE_CRATES[@]}" --bin fake-opensaola; fi
   operators || made_by_operators
 }
 scripts() { [ -f "$SITE/.made-from" ]; }
@@ -181,7 +181,7 @@ down() {
   stop page
   stop panel
   stop clients
-  "$REPO/end2end/stand-in/saola.sh" down "$(node_of beta)"
+  "$REPO/end2end/fake-opensaola/saola.sh" down "$(node_of beta)"
   for name in alpha beta; do "$LOCAL/node.sh" down "$(node_of "$name")"; done
   "$LOCAL/postgres.sh" down "$DEMO"
   rm -rf "$RUN"

@@ -19,8 +19,8 @@ export MENAGERIE_TEST_KUBECONFIG="\$KUBECONFIG" MENAGERIE_TEST_NODE='$name'
 export DATABASE_URL='$("$LOCAL/postgres.sh" url "$name")'
 # images: docker.io/local/zookeeper:{${ZOOKEEPER_VERSIONS// /,}} with the official image's layout
 # and docker.io/local/pravega-zookeeper:{${ZOOKEEPER_VERSIONS// /,}} for the pravega operator, which runs in the namespace zookeeper-operator
-# OpenSaola's stand-in: cargo build -p menagerie -p saola-stand-in && end2end/stand-in/saola.sh up $name
-# then, an operator that it runs beside the other: end2end/stand-in/saola.sh operator $name middleware-operator zk-operator middleware-operator
+# OpenSaola's stand-in: cargo build -p menagerie -p fake-opensaola && end2end/fake-opensaola/saola.sh up $name
+# then, an operator that it runs beside the other: end2end/fake-opensaola/saola.sh operator $name middleware-operator zk-operator middleware-operator
 # a shell inside the node: end2end/local/node.sh in $name bash     kubectl: end2end/local/node.sh kubectl $name get pods -A
 T
 }
@@ -28,7 +28,7 @@ T
 case $verb in
   up) up "${3:?an INDEX from 1 to 99 that no other node of this machine has}" ;;
   down)
-    "$REPO/end2end/stand-in/saola.sh" down "$name"
+    "$REPO/end2end/fake-opensaola/saola.sh" down "$name"
     "$LOCAL/node.sh" down "$name"
     "$LOCAL/postgres.sh" down "$name"
     ;;

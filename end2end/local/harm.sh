@@ -14,9 +14,9 @@ up() {
   mkdir -p "$RUN"
   step "Node harm" "$LOCAL/node.sh" up harm "$INDEX"
   step "pravega operator on harm" "$LOCAL/operators/pravega.sh" up harm
-  step "Stand-in for OpenSaola's operator on harm" "$REPO/end2end/stand-in/saola.sh" up harm
+  step "Stand-in for OpenSaola's operator on harm" "$REPO/end2end/fake-opensaola/saola.sh" up harm
   # Of the platform's own, for its own namespace: the other one runs every ensemble here.
-  step "Its MiddlewareOperator on harm" "$REPO/end2end/stand-in/saola.sh" operator harm middleware-operator zk-operator middleware-operator
+  step "Its MiddlewareOperator on harm" "$REPO/end2end/fake-opensaola/saola.sh" operator harm middleware-operator zk-operator middleware-operator
 }
 
 # Each play has an empty database, so that whatever lacks in it is this play's.
@@ -37,7 +37,7 @@ play() {
   local seed=${SEED:-$((RANDOM * 32768 + RANDOM))}
   step "Ensembles of an earlier play go" cleared
   step "Postgres harm" database
-  "$(binary menagerie-harm)" --seed "$seed" --operations "${OPERATIONS:-500}" --kills "${KILLS:-200}" ${MINUTES:+--minutes "$MINUTES"} \
+  "$(binary menagerie-chaos)" --seed "$seed" --operations "${OPERATIONS:-500}" --kills "${KILLS:-200}" ${MINUTES:+--minutes "$MINUTES"} \
     --panel "$(binary menagerie)" --node harm --node-script "$LOCAL/node.sh" --kubeconfig "$("$LOCAL/node.sh" kubeconfig harm)" \
     --panel-kubeconfig "$("$LOCAL/node.sh" kubeconfig harm panel)" --postgres "$(cat "$STATE/postgres/harm")" --password-file "$RUN/password" \
     --saola-pid "$STATE/stand-in/harm/stand-in.pid" --folder "$RUN" --log "$LOGS/harm-$seed.txt" "$@" || again "$seed"
@@ -48,7 +48,7 @@ again() {
 }
 
 down() {
-  "$REPO/end2end/stand-in/saola.sh" down harm
+  "$REPO/end2end/fake-opensaola/saola.sh" down harm
   "$LOCAL/node.sh" down harm
   "$LOCAL/postgres.sh" down harm
   rm -rf "$RUN"
@@ -58,7 +58,7 @@ run() {
   trap down EXIT
   trap 'exit 130' INT TERM
   ready_for_node
-  step "Panel, harm and stand-in (cargo build)" cargo build -p menagerie -p menagerie-harm -p saola-stand-in --manifest-path "$REPO/Cargo.toml"
+  step "Panel, harm and stand-in (cargo build)" cargo build -p menagerie -p menagerie-chaos -p fake-opensaola --manifest-path "$REPO/Cargo.toml"
   joined node
   up
   play "$@"

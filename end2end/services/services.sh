@@ -53,7 +53,7 @@ start_control_plane() {
   start controllers kube-controller-manager "--kubeconfig=$RUN/pki/controllers.kubeconfig" --leader-elect=false --secure-port=0 \
     --use-service-account-credentials "--controllers=$CONTROLLERS"
   panel_identity
-  kubectl apply -f "$HERE/objects.yaml" -f "$REPO/end2end/stand-in/crds.yaml" -f "$LOCAL/operators/stackable-crd.yaml" \
+  kubectl apply -f "$HERE/objects.yaml" -f "$REPO/end2end/fake-opensaola/crds.yaml" -f "$LOCAL/operators/stackable-crd.yaml" \
     -f "$REPO/deploy/kubernetes/packages.yaml" -f "$REPO/deploy/kubernetes/bind-packages.yaml" \
     -f "$REPO/deploy/kubernetes/operators.yaml" -f "$REPO/deploy/kubernetes/bind-operators.yaml"
   until_ok 120 kubectl get serviceaccount default

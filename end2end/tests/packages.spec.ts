@@ -5,7 +5,7 @@ const publish = '/packages/beta/publish';
 
 /** The example package as a tar, with a change made to one of its files. */
 function archive(change = ''): Buffer {
-  const folder = new URL('../stand-in/package', import.meta.url).pathname;
+  const folder = new URL('../fake-opensaola/package', import.meta.url).pathname;
   return execFileSync('tar', ['-C', folder, '-cz', ...(change ? ['--transform', change] : []), '.']);
 }
 

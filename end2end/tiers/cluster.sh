@@ -5,7 +5,7 @@
 set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
-STAND_IN=$REPO/end2end/stand-in/saola.sh
+STAND_IN=$REPO/end2end/fake-opensaola/saola.sh
 
 install() {
   toolchains_of_node

@@ -31,7 +31,7 @@ async fn shell(server: &TestServer, role: &str) -> Shell {
 async fn enabled_package(server: &TestServer, shell: &Shell) -> String {
     let list = async || serde_json::from_str::<Vec<Value>>(&shell.run(&["package", "list", "-o", "json"]).await.1).unwrap();
     let find_enabled = async || list().await.into_iter().find(|item| item["state"] == "enabled");
-    server.wait_until("a package is enabled (end2end/stand-in/saola.sh up, operator)", async || find_enabled().await.is_some()).await;
+    server.wait_until("a package is enabled (end2end/fake-opensaola/saola.sh up, operator)", async || find_enabled().await.is_some()).await;
     format!("test/{}", find_enabled().await.unwrap()["name"].as_str().unwrap())
 }
 

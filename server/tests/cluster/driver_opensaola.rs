@@ -99,7 +99,7 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
         let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|c| c.namespaces.contains(&name.namespace) && c.drivers.contains(&DriverKind::OpenSaola))
     };
-    wait_until("OpenSaola's package and operator are offered (end2end/stand-in/saola.sh up, operator)", 30, is_offered).await;
+    wait_until("OpenSaola's package and operator are offered (end2end/fake-opensaola/saola.sh up, operator)", 30, is_offered).await;
 
     let numeric_name = CreateForm { name: "1e3".into(), ..form.clone() };
     let error = InvalidField { field: Field::Name, error: FieldError::NotText { value: "1e3".into() } };

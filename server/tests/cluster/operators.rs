@@ -39,7 +39,7 @@ fn find_operator(services: &Services, fixture: &OperatorNamespace, name: &str) -
 
 async fn wait_for_enabled_package(services: &Services) -> String {
     let find_enabled = || services.list_packages(&admin()).clusters.remove(0).packages.into_iter().find(|row| row.state.key() == "enabled");
-    wait_until("a package is enabled (end2end/stand-in/saola.sh up, operator)", 30, async || find_enabled().is_some()).await;
+    wait_until("a package is enabled (end2end/fake-opensaola/saola.sh up, operator)", 30, async || find_enabled().is_some()).await;
     find_enabled().unwrap().name
 }
 

@@ -35,7 +35,7 @@ fn package_state(services: &Services, package: &str) -> Option<PackageState> {
 /// Waits until Menagerie sees an enabled package, and returns its name.
 async fn enabled_package(services: &Services) -> String {
     let find_enabled = || list_packages(services).into_iter().find(|row| row.state == PackageState::Enabled);
-    wait_until("a package is enabled (end2end/stand-in/saola.sh up, operator)", 30, async || find_enabled().is_some()).await;
+    wait_until("a package is enabled (end2end/fake-opensaola/saola.sh up, operator)", 30, async || find_enabled().is_some()).await;
     find_enabled().unwrap().name
 }
 

@@ -28,7 +28,7 @@ pub type Files = BTreeMap<String, String>;
 
 /// Returns the example package with this version.
 pub fn example(version: &str) -> Files {
-    let folder: PathBuf = Path::new(env!("CARGO_MANIFEST_DIR")).join("../end2end/stand-in/package");
+    let folder: PathBuf = Path::new(env!("CARGO_MANIFEST_DIR")).join("../end2end/fake-opensaola/package");
     let read = |path: PathBuf| fs::read_to_string(path).unwrap();
     let metadata = read(folder.join("metadata.yaml")).replace("version: 1.3.1-0.1.0", &format!("version: {version}"));
     let mut files = Files::from([("metadata.yaml".into(), metadata)]);

@@ -4,7 +4,7 @@ use super::*;
 
 /// Loads the example package that the local test clusters use.
 fn example() -> Files {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../end2end/stand-in/package");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../end2end/fake-opensaola/package");
     let mut files = Files::from([("metadata.yaml".into(), fs::read(folder.join("metadata.yaml")).unwrap())]);
     for subfolder in ["baselines", "actions", "configurations", "manifests"] {
         for entry in fs::read_dir(folder.join(subfolder)).unwrap() {

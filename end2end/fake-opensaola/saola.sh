@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # saola.sh up NODE | down NODE | publish NODE [VERSION] | operator NODE NAMESPACE NAME [WATCHED_NAMESPACE]
 # The stand-in for OpenSaola's operator on a local node: a process of this machine beside the node. `up` brings its CRDs, starts it and publishes the
-# example package; `operator` has it install the real pravega operator. Its program: cargo build -p menagerie -p saola-stand-in.
+# example package; `operator` has it install the real pravega operator. Its program: cargo build -p menagerie -p fake-opensaola.
 set -euo pipefail
 . "$(dirname "$0")/../local/lib.sh"
 verb=${1:?up, down, publish or operator} node=${2:?a NODE}
 shift 2
-STAND_IN=$REPO/end2end/stand-in
+STAND_IN=$REPO/end2end/fake-opensaola
 RUN=$STATE/stand-in/$node
 . "$LOCAL/process.sh"
 kubectl() { "$LOCAL/node.sh" kubectl "$node" "$@"; }
@@ -22,7 +22,7 @@ up() {
   kubectl apply -f "$STAND_IN/crds.yaml"
   kubectl wait --for=condition=Established --timeout=30s -f "$STAND_IN/crds.yaml" >/dev/null
   # Actions are collected sooner than by the real one, or nobody would see it.
-  start stand-in "$(binary saola-stand-in)" run --kubeconfig "$("$LOCAL/node.sh" kubeconfig "$node")" \
+  start stand-in "$(binary fake-opensaola)" run --kubeconfig "$("$LOCAL/node.sh" kubeconfig "$node")" \
     --collect-every-seconds "${MENAGERIE_COLLECT_EVERY:-60}" --collect-after-seconds "${MENAGERIE_COLLECT_AFTER:-300}"
   publish
 }
@@ -36,7 +36,7 @@ down() {
 # publish [VERSION]: a Secret is all it takes; the rest is the operator's. One that is there already stays.
 publish() {
   mkdir -p "$RUN"
-  "$(binary saola-stand-in)" pack "$STAND_IN/package" --crd "$OPERATORS/zookeeperclusters.yaml" ${1:+--version "$1"} >"$RUN/package.json"
+  "$(binary fake-opensaola)" pack "$STAND_IN/package" --crd "$OPERATORS/zookeeperclusters.yaml" ${1:+--version "$1"} >"$RUN/package.json"
   kubectl get -f "$RUN/package.json" >/dev/null 2>&1 || kubectl create -f "$RUN/package.json"
   until_ok 30 published
 }

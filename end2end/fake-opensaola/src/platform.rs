@@ -48,7 +48,7 @@ pub struct Platform {
 
 impl Platform {
     pub async fn new(client: Client, data_namespace: String) -> Self {
-        let recorder = Recorder::new(client.clone(), Reporter { controller: "saola-stand-in".into(), instance: None });
+        let recorder = Recorder::new(client.clone(), Reporter { controller: "fake-opensaola".into(), instance: None });
         let mut platform = Self {
             client,
             data_namespace,
