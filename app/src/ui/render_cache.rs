@@ -30,12 +30,10 @@ mod browser {
 
 #[cfg(feature = "ssr")]
 mod server {
-    use std::{
-        collections::BTreeMap,
-        sync::{Arc, Mutex, PoisonError},
-    };
+    use std::{collections::BTreeMap, sync::Arc};
 
     use leptos::{prelude::RenderHtml, tachys::html::InertElement};
+    use parking_lot::Mutex;
 
     /// The cache is cleared when it reaches this size. A page of 100 rows is about 100 kB, and this many are rarely in use at once.
     const MAX_ENTRIES: usize = 32;
@@ -67,9 +65,8 @@ mod server {
             html
         }
 
-        // A panic can't leave a partial entry, so poisoning is ignored.
         fn with_entries<T>(&self, f: impl FnOnce(&mut BTreeMap<K, (S, Arc<str>)>) -> T) -> T {
-            f(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner))
+            f(&mut self.0.lock())
         }
     }
 

@@ -2,13 +2,9 @@
 //!
 //! All events go to a file. Operation results are also printed, as is each violation with the events that led up to it.
 
-use std::{
-    fmt::Display,
-    fs::File,
-    io::Write,
-    path::Path,
-    sync::{Mutex, MutexGuard, PoisonError},
-};
+use std::{fmt::Display, fs::File, io::Write, path::Path};
+
+use parking_lot::Mutex;
 
 use crate::{ChaosResult, clock::Timestamp};
 
@@ -29,11 +25,6 @@ struct Inner {
     file: File,
 }
 
-/// Locks a mutex and ignores poisoning: no critical section in this crate leaves partial state.
-pub fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
 impl EventLog {
     /// Creates a log that writes to `file`.
     pub fn new(seed: u64, file: &Path) -> ChaosResult<Self> {
@@ -44,7 +35,7 @@ impl EventLog {
     /// Records an event for one ensemble, or for `ALL`.
     pub fn record(&self, ensemble: &str, message: impl Display) {
         let line = format!("{} {ensemble:<9} {message}", Timestamp::now());
-        let mut inner = lock(&self.inner);
+        let mut inner = self.inner.lock();
         // A full disk must not end the run; the events are kept in memory as well.
         drop(writeln!(inner.file, "{line}"));
         inner.events.push((ensemble.to_owned(), line));
@@ -61,7 +52,7 @@ impl EventLog {
         let message = message.to_string();
         let summary = format!("VIOLATION: {message}\n  seed {}, ensemble {ensemble}, operation {operation}", self.seed);
         self.record(ensemble, format!("VIOLATION: {message}"));
-        let mut inner = lock(&self.inner);
+        let mut inner = self.inner.lock();
         let mut context: Vec<&str> = inner
             .events
             .iter()
@@ -79,6 +70,6 @@ impl EventLog {
     }
 
     pub fn violations(&self) -> Vec<String> {
-        lock(&self.inner).violations.clone()
+        self.inner.lock().violations.clone()
     }
 }

@@ -2,11 +2,10 @@
 //!
 //! To find out whether something is stuck, a task waits for all active faults to end and keeps new ones from starting.
 
-use std::sync::Mutex;
-
+use parking_lot::Mutex;
 use tokio::sync::watch;
 
-use crate::{clock::Timestamp, event_log::lock};
+use crate::clock::Timestamp;
 
 pub struct FaultGate {
     quiet_requests: watch::Sender<u32>,
@@ -27,7 +26,7 @@ pub struct GateGuard<'a> {
 impl Drop for GateGuard<'_> {
     fn drop(&mut self) {
         if let Some((history, started)) = self.fault {
-            lock(history).push((started, Timestamp::now()));
+            history.lock().push((started, Timestamp::now()));
         }
         self.count.send_modify(|count| *count = count.saturating_sub(1));
     }
@@ -61,7 +60,7 @@ impl FaultGate {
 
     /// Returns whether a fault overlapped this interval or is active now.
     pub fn had_fault(&self, from: Timestamp, to: Timestamp) -> bool {
-        *self.active_faults.borrow() > 0 || lock(&self.history).iter().any(|(started, ended)| *started < to && *ended > from)
+        *self.active_faults.borrow() > 0 || self.history.lock().iter().any(|(started, ended)| *started < to && *ended > from)
     }
 }
 

@@ -11,12 +11,7 @@ use std::{sync::Arc, time::Duration};
 
 use tokio::{task::JoinHandle, time::sleep};
 
-use crate::{
-    event_log::{ALL, lock},
-    harness::Harness,
-    proxy::Mode,
-    rng::Rng,
-};
+use crate::{event_log::ALL, harness::Harness, proxy::Mode, rng::Rng};
 
 /// Injects faults until the task is aborted.
 pub async fn run(harness: Arc<Harness>) {
@@ -48,7 +43,7 @@ pub async fn stop(harness: &Harness, injector: JoinHandle<()>) {
 
 /// Picks a random ensemble that is healthy and allowed to lose a member now. Returns its namespace and label.
 fn choose_victim(harness: &Harness, rng: &mut Rng) -> Option<(String, &'static str)> {
-    let activities = lock(&harness.activities).clone();
+    let activities = harness.activities.lock().clone();
     let eligible = activities
         .into_iter()
         .filter(|(namespace, activity)| (activity.allows_faults || activity.action.is_empty()) && is_steady(harness, namespace));

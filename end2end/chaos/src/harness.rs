@@ -2,7 +2,7 @@
 
 use std::{
     collections::BTreeMap,
-    sync::{Arc, Mutex},
+    sync::Arc,
     time::{Duration, Instant},
 };
 
@@ -10,11 +10,12 @@ use kube::{
     Client, Config,
     config::{KubeConfigOptions, Kubeconfig},
 };
+use parking_lot::Mutex;
 
 use crate::{
     ChaosResult,
     arguments::Arguments,
-    event_log::{EventLog, lock},
+    event_log::EventLog,
     fault_gate::FaultGate,
     invariants::Records,
     monitor::{ApiWrite, Monitor},
@@ -101,7 +102,7 @@ impl Harness {
     }
 
     pub fn activity(&self, namespace: &str) -> Activity {
-        lock(&self.activities).get(namespace).cloned().unwrap_or_default()
+        self.activities.lock().get(namespace).cloned().unwrap_or_default()
     }
 
     /// Returns whether the members themselves report that every pod is serving and that the pods are exactly the voters.

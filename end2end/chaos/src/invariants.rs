@@ -12,7 +12,7 @@ use tokio::{sync::mpsc::UnboundedReceiver, time::sleep};
 
 use crate::{
     ChaosResult,
-    event_log::{ALL, lock},
+    event_log::ALL,
     harness::Harness,
     monitor::{Actor, ApiWrite},
     node::run_command,
@@ -27,7 +27,7 @@ pub async fn watch(harness: Arc<Harness>, mut receiver: UnboundedReceiver<ApiWri
             harness.log.record(activity.ensemble, format!("{:?}: {} {} {}", write.actor, write.verb, write.resource, write.name));
         }
         let is_manual = {
-            let mut writes = lock(&harness.api_writes);
+            let mut writes = harness.api_writes.lock();
             writes.push(write.clone());
             follows_manual_change(&writes, &write)
         };
@@ -53,7 +53,7 @@ async fn verify_removal(harness: Arc<Harness>, write: ApiWrite) {
 /// Checks, at the end of the run, that every action was recorded and that the audit chain is intact.
 pub async fn check_audit(harness: &Harness) -> ChaosResult {
     harness.replicas.iter().for_each(|replica| replica.set_proxy_mode(Mode::Normal));
-    let writes = lock(&harness.api_writes).clone();
+    let writes = harness.api_writes.lock().clone();
     for message in harness.records.find_missing(&writes).await? {
         harness.log.violation(ALL, 0, message);
     }

@@ -5,17 +5,13 @@ mod members;
 mod pods;
 mod timeline;
 
-use std::{
-    path::PathBuf,
-    sync::{Arc, Mutex},
-};
+use std::{path::PathBuf, sync::Arc};
 
 pub use audit_log::{Actor, ApiWrite};
 use kube::Client;
+use parking_lot::Mutex;
 pub use timeline::{PodState, Timeline};
 use tokio::sync::mpsc;
-
-use crate::event_log::lock;
 
 /// The prefix of this test's namespaces. All others are ignored.
 pub const NAMESPACE_PREFIX: &str = "harm-";
@@ -36,6 +32,6 @@ impl Monitor {
 
     /// Calls `f` with the timeline locked.
     pub fn with<T>(&self, f: impl FnOnce(&mut Timeline) -> T) -> T {
-        f(&mut lock(&self.0))
+        f(&mut self.0.lock())
     }
 }

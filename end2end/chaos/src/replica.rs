@@ -4,20 +4,20 @@ mod auth;
 mod configuration;
 
 use std::{
-    fs::{self, File, Permissions},
+    fs,
+    fs::{File, Permissions},
     net::SocketAddr,
     os::unix::fs::PermissionsExt,
     path::{Path, PathBuf},
     process::{Child, Command, Stdio},
-    sync::Mutex,
 };
 
 pub use auth::create_token;
 pub use configuration::{CLUSTER, UNPULLABLE_VERSION};
+use parking_lot::Mutex;
 
 use crate::{
     ChaosResult,
-    event_log::lock,
     node::run_command,
     proxy::{Mode, Proxy},
 };
@@ -75,20 +75,20 @@ impl Replica {
         let mut command = Command::new(&self.program);
         command.args(["serve", "--config"]).arg(self.config_path());
         command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
-        *lock(&self.process) = Some(command.spawn()?);
+        *self.process.lock() = Some(command.spawn()?);
         Ok(())
     }
 
     /// Kills the process with SIGKILL.
     pub fn kill(&self) {
-        if let Some(mut child) = lock(&self.process).take() {
+        if let Some(mut child) = self.process.lock().take() {
             drop(child.kill());
             drop(child.wait());
         }
     }
 
     pub fn signal(&self, signal: &str) -> ChaosResult {
-        let Some(pid) = lock(&self.process).as_ref().map(Child::id) else { return Ok(()) };
+        let Some(pid) = self.process.lock().as_ref().map(Child::id) else { return Ok(()) };
         let mut command = Command::new("kill");
         command.args([signal, &pid.to_string()]);
         run_command(command, "").map(drop)
@@ -96,7 +96,7 @@ impl Replica {
 
     /// Returns whether the process has exited on its own, which should never happen.
     pub fn has_exited(&self) -> bool {
-        lock(&self.process).as_mut().is_some_and(|child| matches!(child.try_wait(), Ok(Some(_))))
+        self.process.lock().as_mut().is_some_and(|child| matches!(child.try_wait(), Ok(Some(_))))
     }
 
     pub fn set_proxy_mode(&self, mode: Mode) {

@@ -17,7 +17,6 @@ use tokio::time::sleep;
 use crate::{
     ChaosResult,
     clients::Clients,
-    event_log::lock,
     harness::{Activity, Harness},
     rng::Rng,
 };
@@ -121,7 +120,7 @@ impl Runner {
 
     fn set_activity(&self, action: &'static str, allows_faults: bool) {
         let activity = Activity { ensemble: self.label, number: self.number, action, allows_faults };
-        lock(&self.harness.activities).insert(self.namespace.clone(), activity);
+        self.harness.activities.lock().insert(self.namespace.clone(), activity);
     }
 
     /// Creates a new namespace and, for `Kind::Others`, the ensemble in it.
@@ -148,7 +147,7 @@ impl Runner {
     fn discard(&mut self) -> ChaosResult {
         self.stop_clients();
         self.expects_data_loss = false;
-        lock(&self.harness.activities).remove(&self.namespace);
+        self.harness.activities.lock().remove(&self.namespace);
         let namespace = std::mem::take(&mut self.namespace);
         self.harness.node.kubectl(&format!("delete namespace {namespace} --wait=false")).map(drop)
     }

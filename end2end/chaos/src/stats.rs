@@ -2,12 +2,12 @@
 
 use std::{
     collections::BTreeMap,
-    fmt::{self, Display, Formatter},
-    sync::Mutex,
+    fmt,
+    fmt::{Display, Formatter},
     time::Duration,
 };
 
-use crate::event_log::lock;
+use parking_lot::Mutex;
 
 #[derive(Default)]
 pub struct Stats(Mutex<Counts>);
@@ -41,40 +41,40 @@ pub fn mask_numbers(message: &str) -> String {
 
 impl Stats {
     pub fn record_operation(&self, ensemble: &str, action: &str, outcome: &str) {
-        let mut counts = lock(&self.0);
+        let mut counts = self.0.lock();
         counts.ended += 1;
         *counts.operations.entry((ensemble.into(), action.into(), outcome.into())).or_default() += 1;
     }
 
     pub fn record_blocked(&self, ensemble: &str, action: &str, reason: &str) {
-        *lock(&self.0).blocked.entry((ensemble.into(), action.into(), mask_numbers(reason))).or_default() += 1;
+        *self.0.lock().blocked.entry((ensemble.into(), action.into(), mask_numbers(reason))).or_default() += 1;
     }
 
     pub fn record_fault(&self, kind: &str) {
-        *lock(&self.0).faults.entry(kind.into()).or_default() += 1;
+        *self.0.lock().faults.entry(kind.into()).or_default() += 1;
     }
 
     /// Counts a killed replica.
     pub fn record_kill(&self) {
-        lock(&self.0).kills += 1;
+        self.0.lock().kills += 1;
     }
 
     /// Counts a member that was removed just as another went down, too soon for Menagerie to know.
     pub fn record_race(&self) {
-        lock(&self.0).races += 1;
+        self.0.lock().races += 1;
     }
 
     /// Counts writes lost by a ZooKeeper release that the plan warned about.
     pub fn record_known_loss(&self, writes: usize) {
-        lock(&self.0).known_losses += writes;
+        self.0.lock().known_losses += writes;
     }
 
     pub fn record_writes(&self, accepted: u64) {
-        lock(&self.0).writes += accepted;
+        self.0.lock().writes += accepted;
     }
 
     pub fn record_stall(&self, step: &str, stall: Duration, had_fault: bool) {
-        let mut counts = lock(&self.0);
+        let mut counts = self.0.lock();
         let longest = counts.stalls.entry(step.into()).or_default();
         longest[1] = longest[1].max(stall);
         if !had_fault {
@@ -83,7 +83,7 @@ impl Stats {
     }
 
     pub fn counts(&self) -> Counts {
-        lock(&self.0).clone()
+        self.0.lock().clone()
     }
 }
 

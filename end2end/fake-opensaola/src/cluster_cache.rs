@@ -1,11 +1,9 @@
 //! The last observed state of each rendered cluster, used to recreate one that is deleted outside OpenSaola.
 
-use std::{
-    collections::HashMap,
-    sync::{Mutex, PoisonError},
-};
+use std::collections::HashMap;
 
 use kube::core::{DynamicObject, ObjectMeta};
+use parking_lot::Mutex;
 use serde_json::Value;
 
 #[derive(Default)]
@@ -24,8 +22,8 @@ impl ClusterCache {
         self.lock().remove(key);
     }
 
-    fn lock(&self) -> std::sync::MutexGuard<'_, HashMap<String, DynamicObject>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    fn lock(&self) -> parking_lot::MutexGuard<'_, HashMap<String, DynamicObject>> {
+        self.0.lock()
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::{
     collections::{BTreeSet, HashMap},
-    sync::{Arc, Mutex, PoisonError},
+    sync::Arc,
 };
 
 use k8s_openapi::api::core::v1::Secret;
@@ -12,6 +12,7 @@ use kube::{
     core::DynamicObject,
     runtime::events::{Event, EventType, Recorder, Reporter},
 };
+use parking_lot::Mutex;
 
 use crate::{
     api::{self, PACKAGE_NAME},
@@ -111,8 +112,8 @@ impl Platform {
         self.packages().insert(name.to_owned(), Arc::clone(package));
     }
 
-    fn packages(&self) -> std::sync::MutexGuard<'_, HashMap<String, Arc<Package>>> {
-        self.packages.lock().unwrap_or_else(PoisonError::into_inner)
+    fn packages(&self) -> parking_lot::MutexGuard<'_, HashMap<String, Arc<Package>>> {
+        self.packages.lock()
     }
 
     /// Publishes a Kubernetes event for the object. Events are best-effort, so a failure is only logged.

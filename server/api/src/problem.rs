@@ -1,9 +1,6 @@
 //! Converts errors to `application/problem+json` responses with a stable `kind`. Causes are logged, never sent to the client.
 
-use std::{
-    any::Any,
-    sync::{Arc, Mutex, PoisonError},
-};
+use std::{any::Any, sync::Arc};
 
 use axum::{
     extract::Request,
@@ -16,6 +13,7 @@ use menagerie_core::{
     error::{Error, panic_message},
 };
 use menagerie_model::error::AppError;
+use parking_lot::Mutex;
 use tracing::{error, warn};
 
 use crate::Problem;
@@ -94,7 +92,7 @@ pub(crate) async fn map_errors(request: Request, next: Next) -> Response {
     let request_id = request.extensions().get::<RequestContext>().map(|cx| cx.request_id.clone()).unwrap_or_default();
     let mut response = next.run(request).await;
     let slot = response.extensions_mut().remove::<Arc<Mutex<Option<Error>>>>();
-    match slot.and_then(|slot| slot.lock().unwrap_or_else(PoisonError::into_inner).take()) {
+    match slot.and_then(|slot| slot.lock().take()) {
         Some(error) => problem(&log(error, &request_id)),
         None => response,
     }

@@ -5,10 +5,7 @@ mod error;
 mod token;
 mod transport;
 
-use std::{
-    sync::{Arc, Mutex, PoisonError},
-    time::Duration,
-};
+use std::{sync::Arc, time::Duration};
 
 use menagerie_core::{
     cipher::Cipher,
@@ -20,6 +17,7 @@ use openidconnect::{
     PkceCodeChallenge, PkceCodeVerifier, ProviderMetadataWithLogout, RedirectUrl, RefreshToken, Scope,
     core::{CoreAuthenticationFlow, CoreClient},
 };
+use parking_lot::Mutex;
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Serialize};
 
@@ -103,7 +101,7 @@ impl OidcProvider {
 
     /// Returns the reason if the provider was unusable at the last request.
     pub fn last_failure(&self) -> Option<String> {
-        self.last_failure.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.last_failure.lock().clone()
     }
 
     /// Returns the authorisation URL, and the encrypted state that the browser must present at the callback.
@@ -217,7 +215,7 @@ impl OidcProvider {
     }
 
     async fn metadata(&self) -> Result<Arc<ProviderMetadataWithLogout>, OidcError> {
-        let metadata = self.metadata.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let metadata = self.metadata.lock().clone();
         match metadata {
             Some(metadata) => Ok(metadata),
             None => self.discover().await,
@@ -229,7 +227,7 @@ impl OidcProvider {
         let issuer = IssuerUrl::new(self.config.issuer.clone()).map_err(OidcError::invalid_response)?;
         let metadata = ProviderMetadataWithLogout::discover_async(issuer, &self.http).await;
         let metadata = Arc::new(self.track_failure(metadata)?);
-        *self.metadata.lock().unwrap_or_else(PoisonError::into_inner) = Some(metadata.clone());
+        *self.metadata.lock() = Some(metadata.clone());
         Ok(metadata)
     }
 
@@ -237,7 +235,7 @@ impl OidcProvider {
     fn track_failure<T>(&self, result: Result<T, impl Into<OidcError>>) -> Result<T, OidcError> {
         let result = result.map_err(Into::into);
         let failure = result.as_ref().err().filter(|error| !matches!(error, OidcError::Refused(_))).map(ToString::to_string);
-        *self.last_failure.lock().unwrap_or_else(PoisonError::into_inner) = failure;
+        *self.last_failure.lock() = failure;
         result
     }
 }

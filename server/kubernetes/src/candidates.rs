@@ -1,12 +1,10 @@
 //! Candidates: workloads that might run ZooKeeper, and the results of probing their pods. A workload is evaluated again whenever it
 //! changes.
 
-use std::{
-    collections::HashMap,
-    sync::{Mutex, MutexGuard, PoisonError, RwLock},
-};
+use std::collections::HashMap;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
+use parking_lot::{Mutex, MutexGuard, RwLock};
 
 use super::{Cluster, PodPort, driver, pod::Pod};
 
@@ -31,11 +29,11 @@ pub(super) struct Candidates {
 
 impl Candidates {
     fn pending(&self) -> MutexGuard<'_, HashMap<String, Candidate>> {
-        self.pending.lock().unwrap_or_else(PoisonError::into_inner)
+        self.pending.lock()
     }
 
     fn probe_result(&self, uid: Option<&str>) -> Option<bool> {
-        self.probe_results.read().unwrap_or_else(PoisonError::into_inner).get(uid?).copied()
+        self.probe_results.read().get(uid?).copied()
     }
 }
 
@@ -88,7 +86,7 @@ impl Cluster {
     /// Records whether the candidate's pod responded as a ZooKeeper server.
     pub fn record_probe(&self, candidate: &Candidate, is_zookeeper: bool) {
         self.candidates.pending().remove(&candidate.uid);
-        self.candidates.probe_results.write().unwrap_or_else(PoisonError::into_inner).insert(candidate.uid.clone(), is_zookeeper);
+        self.candidates.probe_results.write().insert(candidate.uid.clone(), is_zookeeper);
     }
 
     /// Returns whether a probe found ZooKeeper and the StatefulSet itself is still inconclusive.

@@ -2,8 +2,9 @@
 //!
 //! It stores names rather than events, so a slow reader causes delay but no memory growth.
 
-use std::{collections::BTreeSet, sync::Mutex};
+use std::collections::BTreeSet;
 
+use parking_lot::Mutex;
 use tokio::sync::Notify;
 
 /// Above this many names a full pass costs less than looking each of them up.
@@ -62,7 +63,7 @@ impl Changes {
     }
 
     fn lock<T>(&self, f: impl FnOnce(&mut Changed) -> T) -> T {
-        f(&mut self.pending.lock().unwrap_or_else(std::sync::PoisonError::into_inner))
+        f(&mut self.pending.lock())
     }
 }
 

@@ -1,10 +1,7 @@
 //! A Kubernetes cluster's client, caches and reachability. Construction never waits for the network, so an unreachable cluster blocks
 //! nothing.
 
-use std::{
-    sync::{Arc, Mutex, PoisonError},
-    time::Duration,
-};
+use std::{sync::Arc, time::Duration};
 
 use kube::Client;
 use menagerie_core::{
@@ -17,6 +14,7 @@ use menagerie_model::{
     ensemble::driver::DriverKind,
     fleet::ClusterState,
 };
+use parking_lot::Mutex;
 
 use super::{
     access::Access,
@@ -118,7 +116,7 @@ impl Cluster {
 
     /// Returns the time since which the caches may be stale.
     pub fn unreachable_since(&self) -> Option<Timestamp> {
-        let heartbeat = self.heartbeat.lock().unwrap_or_else(PoisonError::into_inner).unreachable_since;
+        let heartbeat = self.heartbeat.lock().unreachable_since;
         [heartbeat, self.objects.failing_since()].into_iter().flatten().min()
     }
 
@@ -167,7 +165,7 @@ impl Cluster {
             let response = tokio::time::timeout(HEARTBEAT_TIMEOUT, self.client.apiserver_version()).await;
             // An API error also proves that the server is reachable.
             let alive = matches!(response, Ok(Ok(_) | Err(kube::Error::Api(_))));
-            if self.heartbeat.lock().unwrap_or_else(PoisonError::into_inner).record(alive, sent_at) {
+            if self.heartbeat.lock().record(alive, sent_at) {
                 self.changes.touch_everything();
             }
             tokio::time::sleep(HEARTBEAT_INTERVAL).await;

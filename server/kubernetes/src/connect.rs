@@ -11,13 +11,14 @@ use std::{
     io,
     net::{IpAddr, SocketAddr},
     sync::{
-        Arc, Mutex, PoisonError,
+        Arc,
         atomic::{AtomicBool, Ordering},
     },
     time::Duration,
 };
 
 use menagerie_core::config::Route;
+use parking_lot::Mutex;
 use tokio::{
     io::{AsyncRead, AsyncWrite},
     net::TcpStream,
@@ -80,7 +81,7 @@ pub(super) struct TransportCache {
 
 impl TransportCache {
     fn get(&self, target: &PodPort) -> Option<Transport> {
-        let working = self.working.lock().unwrap_or_else(PoisonError::into_inner);
+        let working = self.working.lock();
         working
             .get(&(target.namespace.clone(), target.port))
             .filter(|(_, cached_at)| cached_at.elapsed() < TRANSPORT_TTL)
@@ -89,7 +90,7 @@ impl TransportCache {
 
     fn insert(&self, target: &PodPort, transport: Transport) {
         let key = (target.namespace.clone(), target.port);
-        self.working.lock().unwrap_or_else(PoisonError::into_inner).insert(key, (transport, Instant::now()));
+        self.working.lock().insert(key, (transport, Instant::now()));
         self.both_failed.store(false, Ordering::Relaxed);
     }
 }

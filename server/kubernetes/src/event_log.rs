@@ -3,15 +3,13 @@
 //! Keeps the newest twenty per stem, which is the object's name without its ordinal. The log is bounded because any workload in the cluster
 //! can produce events.
 
-use std::{
-    collections::{BTreeMap, HashMap},
-    sync::{Mutex, PoisonError},
-};
+use std::collections::{BTreeMap, HashMap};
 
 use k8s_openapi::api::core::v1::Event as CoreEvent;
 use kube::runtime::watcher::Event;
 use menagerie_core::observed::MAX_EVENTS;
 use menagerie_model::{Timestamp, ensemble::status::KubeEvent};
+use parking_lot::Mutex;
 
 /// The limit on stems. Beyond it, the stem whose latest event is oldest is evicted.
 const MAX_STEMS: usize = 4_000;
@@ -119,8 +117,8 @@ fn parse_event(event: &CoreEvent) -> Option<KubeEvent> {
     })
 }
 
-fn lock<T>(mutex: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+fn lock<T>(mutex: &Mutex<T>) -> parking_lot::MutexGuard<'_, T> {
+    mutex.lock()
 }
 
 #[cfg(test)]

@@ -6,12 +6,12 @@ mod review;
 
 use std::{
     collections::{BTreeSet, HashMap},
-    sync::{PoisonError, RwLock},
     time::Duration,
 };
 
 use kube::Client;
 use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind};
+use parking_lot::RwLock;
 
 pub(super) use self::actions::PORT_FORWARD;
 use self::actions::{CREATE_NAMESPACE, all_permissions};
@@ -47,14 +47,14 @@ impl Permissions {
         }
         loop {
             if let Some(missing) = fetch_missing(cluster).await {
-                *self.0.write().unwrap_or_else(PoisonError::into_inner) = missing;
+                *self.0.write() = missing;
             }
             tokio::time::sleep(REFRESH_INTERVAL).await;
         }
     }
 
     fn read<T>(&self, f: impl FnOnce(&Missing) -> T) -> T {
-        f(&self.0.read().unwrap_or_else(PoisonError::into_inner))
+        f(&self.0.read())
     }
 }
 

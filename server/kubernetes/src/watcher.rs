@@ -1,7 +1,7 @@
 //! A watch that retries forever. It lists a kind, follows its changes, and relists after a failure so that nothing stays stale. It tracks
 //! when failures began, and stores no objects.
 
-use std::{fmt::Debug, pin::pin, sync::Mutex, time::Duration};
+use std::{fmt::Debug, pin::pin, time::Duration};
 
 use futures::StreamExt;
 use kube::{
@@ -10,6 +10,7 @@ use kube::{
 };
 use menagerie_core::clock::Clock;
 use menagerie_model::{Permission, Timestamp};
+use parking_lot::Mutex;
 use serde::de::DeserializeOwned;
 use tracing::{info, warn};
 
@@ -132,8 +133,8 @@ impl Watcher {
         }
     }
 
-    fn lock(&self) -> std::sync::MutexGuard<'_, WatchStatus> {
-        self.0.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
+    fn lock(&self) -> parking_lot::MutexGuard<'_, WatchStatus> {
+        self.0.lock()
     }
 }
 

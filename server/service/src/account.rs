@@ -10,7 +10,7 @@ mod password;
 mod web_session;
 
 use std::{
-    sync::{Arc, Mutex, PoisonError, atomic::AtomicBool},
+    sync::{Arc, atomic::AtomicBool},
     time::{Duration, Instant},
 };
 
@@ -31,6 +31,7 @@ use menagerie_model::{
 };
 use menagerie_store::{Account, Attempt, AuditIntent, AuditOutcome, Store};
 pub use origin::rate_limit_key;
+use parking_lot::Mutex;
 use password::Passwords;
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Serialize};
@@ -229,14 +230,13 @@ impl Accounts {
             tokio::time::sleep(POLL_INTERVAL).await;
         }
         let link_secret = secret::generate_url_safe();
-        *self.sign_in_secret.lock().unwrap_or_else(PoisonError::into_inner) = Some(secret::sha256(&link_secret));
+        *self.sign_in_secret.lock() = Some(secret::sha256(&link_secret));
         link_secret
     }
 
     /// Signs in with a secret from [`Self::create_sign_in_secret`].
     pub async fn sign_in_with_secret(&self, visitor: &Visitor, secret: &str) -> Result<User> {
-        let is_valid =
-            self.sign_in_secret.lock().unwrap_or_else(PoisonError::into_inner).take_if(|hash| *hash == secret::sha256(secret)).is_some();
+        let is_valid = self.sign_in_secret.lock().take_if(|hash| *hash == secret::sha256(secret)).is_some();
         let refused = || Error::new(AppError::TokenRefused, "could not sign in: the link is invalid or has been used");
         let first = self.cache.borrow().accounts.iter().min_by_key(|(id, _)| **id).map(|(id, account)| (*id, account.name.clone()));
         let (account, name) = first.filter(|_| is_valid).ok_or_else(refused)?;

@@ -1,15 +1,13 @@
 //! Limits the number of open event streams per account. A permit is released when its stream is dropped, for whatever reason.
 
-use std::{
-    collections::HashMap,
-    sync::{Arc, Mutex, PoisonError},
-};
+use std::{collections::HashMap, sync::Arc};
 
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::error::AppError;
+use parking_lot::Mutex;
 use uuid::Uuid;
 
 use super::Services;
@@ -39,11 +37,11 @@ impl Services {
 impl Streams {
     /// Returns the number of open streams across all accounts.
     pub fn open_count(&self) -> u32 {
-        self.open.lock().unwrap_or_else(PoisonError::into_inner).values().sum()
+        self.open.lock().values().sum()
     }
 
     fn try_acquire(&self, account: Uuid, max: u32) -> Option<StreamPermit> {
-        let mut open = self.open.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut open = self.open.lock();
         let count = open.entry(account).or_default();
         if *count >= max {
             return None;
@@ -55,7 +53,7 @@ impl Streams {
 
 impl Drop for StreamPermit {
     fn drop(&mut self) {
-        let mut open = self.streams.open.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut open = self.streams.open.lock();
         if let Some(count) = open.get_mut(&self.account) {
             *count -= 1;
             if *count == 0 {

@@ -1,11 +1,9 @@
 //! Measures the polling traffic of each ensemble, per minute.
 
-use std::{
-    collections::HashMap,
-    sync::{Mutex, MutexGuard, PoisonError},
-};
+use std::collections::HashMap;
 
 use menagerie_model::{EnsembleName, Timestamp, ensemble::polling::Traffic, timestamp::MINUTE};
+use parking_lot::{Mutex, MutexGuard};
 
 /// Each ensemble's traffic in the current and the previous minute.
 #[derive(Debug, Default)]
@@ -44,6 +42,6 @@ impl PollCosts {
     }
 
     fn lock(&self) -> MutexGuard<'_, HashMap<EnsembleName, Minutes>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock()
     }
 }

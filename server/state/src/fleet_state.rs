@@ -4,15 +4,12 @@
 
 mod ensembles;
 
-use std::{
-    collections::HashSet,
-    sync::{Arc, Mutex, PoisonError, RwLock},
-    time::Duration,
-};
+use std::{collections::HashSet, sync::Arc, time::Duration};
 
 use ensembles::Ensembles;
 use menagerie_core::observed::{CommittedConfig, ObservedEnsemble, ProbeOutcome, ProbeState, StoredConfig};
 use menagerie_model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp};
+use parking_lot::{Mutex, RwLock};
 use tokio::{sync::watch, time::Instant};
 
 use super::{
@@ -233,7 +230,7 @@ impl FleetState {
 
     /// Recomputes an ensemble's status. Even without new input, a response may have expired.
     pub fn refresh(&self, name: &EnsembleName, now: Timestamp) {
-        let _guard = self.refresh_lock.lock().unwrap_or_else(PoisonError::into_inner);
+        let _guard = self.refresh_lock.lock();
         let before = self.statuses.find(name);
         let status = self.read(|ensembles| {
             let entry = ensembles.get(name)?;
@@ -288,12 +285,11 @@ impl FleetState {
         })
     }
 
-    // Entries are updated in place by small closures that don't panic, so lock poisoning can be ignored.
     fn read<T>(&self, f: impl FnOnce(&Ensembles) -> T) -> T {
-        f(&self.ensembles.read().unwrap_or_else(PoisonError::into_inner))
+        f(&self.ensembles.read())
     }
 
     fn write<T>(&self, f: impl FnOnce(&mut Ensembles) -> T) -> T {
-        f(&mut self.ensembles.write().unwrap_or_else(PoisonError::into_inner))
+        f(&mut self.ensembles.write())
     }
 }

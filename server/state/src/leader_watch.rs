@@ -1,11 +1,9 @@
 //! Tracks leaderless periods and elections per ensemble, for the summary of a finished operation.
 
-use std::{
-    collections::HashMap,
-    sync::{Mutex, MutexGuard, PoisonError},
-};
+use std::collections::HashMap;
 
 use menagerie_model::{EnsembleName, EnsembleStatus, MyId, Timestamp};
+use parking_lot::{Mutex, MutexGuard};
 
 /// The number of gaps, and of elections, retained per ensemble. An operation on the largest ensemble causes fewer.
 const MAX_HISTORY: usize = 64;
@@ -64,9 +62,8 @@ impl LeaderWatch {
         self.lock().remove(name);
     }
 
-    // Updates don't panic, so lock poisoning can be ignored.
     fn lock(&self) -> MutexGuard<'_, HashMap<EnsembleName, LeaderHistory>> {
-        self.ensembles.lock().unwrap_or_else(PoisonError::into_inner)
+        self.ensembles.lock()
     }
 }
 

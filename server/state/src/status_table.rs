@@ -2,10 +2,11 @@
 
 use std::{
     collections::{BTreeMap, btree_map::Values},
-    sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard},
+    sync::Arc,
 };
 
 use menagerie_model::{EnsembleName, EnsembleStatus};
+use parking_lot::{RwLock, RwLockReadGuard, RwLockWriteGuard};
 use tokio::sync::watch;
 
 use super::change;
@@ -128,13 +129,12 @@ impl StatusTable {
         self.changes.subscribe()
     }
 
-    // Rows are replaced as a whole, so a writer that panics can't leave one half written. Poisoning is safe to ignore.
     fn read(&self) -> RwLockReadGuard<'_, Rows> {
-        self.rows.read().unwrap_or_else(PoisonError::into_inner)
+        self.rows.read()
     }
 
     fn write(&self) -> RwLockWriteGuard<'_, Rows> {
-        self.rows.write().unwrap_or_else(PoisonError::into_inner)
+        self.rows.write()
     }
 }
 

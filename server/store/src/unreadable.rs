@@ -4,9 +4,10 @@ use std::{
     collections::{BTreeMap, HashSet},
     fmt::Display,
     hash::{DefaultHasher, Hash, Hasher},
-    sync::{Arc, Mutex, PoisonError},
+    sync::Arc,
 };
 
+use parking_lot::Mutex;
 use tracing::warn;
 
 /// The number of rows that are remembered and logged for one table. It bounds memory and the log.
@@ -22,7 +23,7 @@ impl UnreadableRows {
         let row = row.to_string();
         let mut hasher = DefaultHasher::new();
         row.hash(&mut hasher);
-        let mut tables = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut tables = self.0.lock();
         let rows = tables.entry(table).or_default();
         if rows.len() < MAX_ROWS && rows.insert(hasher.finish()) {
             warn!(table, row, error = %cause, "could not read a stored row");
@@ -36,7 +37,7 @@ impl UnreadableRows {
 
     /// Returns the number of rows of each table that has any.
     pub fn counts(&self) -> Vec<(&'static str, usize)> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).iter().map(|(table, rows)| (*table, rows.len())).collect()
+        self.0.lock().iter().map(|(table, rows)| (*table, rows.len())).collect()
     }
 }
 

@@ -1,10 +1,6 @@
 //! Storing backup files in a folder and in a real bucket.
 
-use std::{
-    collections::BTreeMap,
-    io,
-    sync::{Arc, Mutex},
-};
+use std::{collections::BTreeMap, io, sync::Arc};
 
 use axum::{
     Router,
@@ -15,6 +11,7 @@ use futures::{StreamExt, TryStreamExt, stream};
 use hyper::body::Bytes;
 use menagerie_core::config::{BackupConfig, S3Config};
 use menagerie_integrations::archive;
+use parking_lot::Mutex;
 use tokio::net::TcpListener;
 
 use crate::support::bucket::TestBucket;
@@ -62,7 +59,7 @@ async fn upload_retries_errors_and_sends_equal_parts() {
     // Each request fails once. The namespace is that of Alibaba's OSS.
     let store = async move |method: Method, uri: Uri, body: Bytes| {
         let query = uri.query().unwrap_or_default().to_owned();
-        let mut requests = requests.lock().unwrap();
+        let mut requests = requests.lock();
         let is_repeated = requests.iter().any(|(earlier, _)| *earlier == query);
         requests.push((query.clone(), body.len()));
         let (status, text) = match (method, query.starts_with("uploads"), is_repeated) {
@@ -86,7 +83,7 @@ async fn upload_retries_errors_and_sends_equal_parts() {
 
     archive.put("file", stream::iter([3, 4, 4].map(|mib| Ok(Bytes::from(vec![0; mib << 20])))).boxed()).await.unwrap();
 
-    let received = received.lock().unwrap();
+    let received = received.lock();
     let parts: BTreeMap<_, _> = received.iter().filter(|(query, _)| query.contains("partNumber")).cloned().collect();
     assert_eq!(parts.into_values().collect::<Vec<_>>(), [5 << 20, 5 << 20, 1 << 20]);
     assert_eq!(received.len(), 10, "{received:?}");

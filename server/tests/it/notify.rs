@@ -1,11 +1,12 @@
 //! The payloads sent to alert receivers, and how their responses are interpreted.
 
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
 use axum::{Router, http::Uri};
 use menagerie_core::config::{ReceiverConfig, ReceiverKind};
 use menagerie_integrations::notify::Message;
 use menagerie_model::{Timestamp, alert::DeliveryError};
+use parking_lot::Mutex;
 use serde_json::Value;
 use tokio::{
     io::{AsyncBufReadExt, AsyncWriteExt, BufReader},
@@ -28,14 +29,14 @@ async fn post(kind: ReceiverKind, response: &'static str) -> (Option<DeliveryErr
     let received = Arc::new(Mutex::new(None));
     let slot = received.clone();
     let handler = async move |uri: Uri, body: String| {
-        *slot.lock().unwrap() = Some((uri.query().unwrap().to_owned(), body.parse::<Value>().unwrap()));
+        *slot.lock() = Some((uri.query().unwrap().to_owned(), body.parse::<Value>().unwrap()));
         response
     };
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/robot?key=1", listener.local_addr().unwrap());
     tokio::spawn(axum::serve(listener, Router::new().fallback(handler)).into_future());
     let error = send(&ReceiverConfig { secret: Some("SEC1".into()), ..receiver("chat", kind, &url) }).await;
-    let (query, body) = received.lock().unwrap().take().unwrap();
+    let (query, body) = received.lock().take().unwrap();
     (error, query, body)
 }
 
@@ -84,7 +85,7 @@ async fn refused_recipient_does_not_stop_mail_for_the_others() {
             let mut reader = BufReader::new(reader).lines();
             let mut is_in_data = false;
             while let Ok(Some(line)) = reader.next_line().await {
-                lines.lock().unwrap().push(line.clone());
+                lines.lock().push(line.clone());
                 let response = match line.as_str() {
                     text if is_in_data && text != "." => continue,
                     "RCPT TO:<gone@example.com>" => "550 no such user\r\n",
@@ -104,7 +105,7 @@ async fn refused_recipient_does_not_stop_mail_for_the_others() {
 
     assert_eq!(send(&mail_to(&["gone@example.com"])).await, Some(DeliveryError::Refused(550)));
     assert_eq!(send(&mail_to(&["gone@example.com", "ops@example.com"])).await, None);
-    let received = received.lock().unwrap();
+    let received = received.lock();
     assert_eq!(received[0], "EHLO menagerie.example");
     assert_eq!(received.windows(2).filter(|pair| pair == &["RCPT TO:<ops@example.com>", "DATA"]).count(), 1, "{received:?}");
 }

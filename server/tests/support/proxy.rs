@@ -1,10 +1,8 @@
 //! An HTTP `CONNECT` proxy that records the target of each tunnel.
 
-use std::{
-    net::SocketAddr,
-    sync::{Arc, Mutex},
-};
+use std::{net::SocketAddr, sync::Arc};
 
+use parking_lot::Mutex;
 use tokio::{
     io::{AsyncBufReadExt, AsyncWriteExt, BufReader, copy_bidirectional},
     net::{TcpListener, TcpStream},
@@ -31,7 +29,7 @@ impl Proxy {
 
     /// Returns the targets requested so far.
     pub fn targets(&self) -> Vec<String> {
-        self.targets.lock().unwrap().clone()
+        self.targets.lock().clone()
     }
 }
 
@@ -42,7 +40,7 @@ async fn tunnel(client: TcpStream, targets: Arc<Mutex<Vec<String>>>) -> Option<(
         client.read_line(&mut head).await.ok().filter(|read| *read > 0)?;
     }
     let target = head.strip_prefix("CONNECT ")?.split(' ').next()?.to_owned();
-    targets.lock().unwrap().push(target.clone());
+    targets.lock().push(target.clone());
     let mut server = TcpStream::connect(target).await.ok()?;
     client.write_all(b"HTTP/1.1 200 OK\r\n\r\n").await.ok()?;
     copy_bidirectional(&mut client, &mut server).await.ok().map(drop)

@@ -4,7 +4,7 @@ use std::{
     net::SocketAddr,
     process::{Child, Stdio},
     sync::{
-        Arc, Mutex,
+        Arc,
         atomic::{AtomicU16, Ordering},
     },
 };
@@ -15,6 +15,7 @@ use axum::{
     routing::post,
 };
 use menagerie_core::config::{ReceiverConfig, ReceiverKind};
+use parking_lot::Mutex;
 use serde_json::Value;
 use tempfile::TempDir;
 use tokio::{net::TcpListener, task::JoinHandle};
@@ -41,7 +42,7 @@ impl Webhook {
         let (status, requests) = (Arc::new(AtomicU16::new(status)), Arc::<Mutex<Vec<_>>>::default());
         let (shared_status, shared_requests) = (status.clone(), requests.clone());
         let handler = async move |headers: HeaderMap, body: String| {
-            shared_requests.lock().unwrap().push((headers, body));
+            shared_requests.lock().push((headers, body));
             StatusCode::from_u16(shared_status.load(Ordering::SeqCst)).unwrap()
         };
         let listener = TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
@@ -52,7 +53,7 @@ impl Webhook {
 
     /// Returns the headers and body of every request so far.
     pub fn requests(&self) -> Vec<(HeaderMap, String)> {
-        self.requests.lock().unwrap().clone()
+        self.requests.lock().clone()
     }
 
     /// Returns the alerts in all requests so far.

@@ -15,9 +15,10 @@ use std::{
     collections::HashMap,
     io,
     net::{Ipv4Addr, SocketAddr},
-    sync::{Arc, LazyLock, Mutex, PoisonError},
+    sync::{Arc, LazyLock},
 };
 
+use parking_lot::Mutex;
 use regex::bytes::{NoExpand, Regex};
 use tokio::{
     io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, BufWriter},
@@ -160,7 +161,7 @@ async fn forward_requests(
             _ => None,
         };
         if let (Some(xid), Some(read)) = (int_at(&request, 0), read) {
-            pending.lock().unwrap_or_else(PoisonError::into_inner).insert(xid, read);
+            pending.lock().insert(xid, read);
         }
         has_header = true;
         let request = placeholder.replace_all(&request, NoExpand(&NULL.to_be_bytes()));
@@ -182,7 +183,7 @@ async fn forward_replies(
         let length = from.read_u32().await?;
         let xid = from.read_i32().await?;
         let body = (&mut from).take(u64::from(length.saturating_sub(4)));
-        let read = pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&xid);
+        let read = pending.lock().remove(&xid);
         match read {
             Some(PendingRead::Listing(on_name)) => listing::forward_reply(xid, body, &mut to, on_name).await?,
             Some(PendingRead::Limited(operation)) if operation != GET_DATA && length as usize > MAX_REPLY_DATA_BYTES => {

@@ -3,19 +3,13 @@
 //! A session is opened on first use, closed when idle, and replaced if it has ended or lost its connection. The caller supplies the
 //! members' addresses.
 
-use std::{
-    any::Any,
-    collections::HashMap,
-    fmt,
-    net::SocketAddr,
-    sync::{Arc, PoisonError, RwLock},
-    time::Duration,
-};
+use std::{any::Any, collections::HashMap, fmt, net::SocketAddr, sync::Arc, time::Duration};
 
 use menagerie_model::{
     EnsembleName,
     access::{Credential, CredentialId, Scheme, TlsError},
 };
+use parking_lot::RwLock;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::{
     sync::Mutex,
@@ -161,14 +155,14 @@ impl Sessions {
 
     /// Closes an ensemble's sessions, because the ensemble was removed or a session stopped responding.
     pub fn close(&self, name: &EnsembleName) {
-        self.slots.write().unwrap_or_else(PoisonError::into_inner).retain(|(ensemble, _), _| ensemble != name);
+        self.slots.write().retain(|(ensemble, _), _| ensemble != name);
     }
 
     fn slot(&self, key: (EnsembleName, CredentialIds)) -> Arc<Slot> {
-        if let Some(slot) = self.slots.read().unwrap_or_else(PoisonError::into_inner).get(&key) {
+        if let Some(slot) = self.slots.read().get(&key) {
             return slot.clone();
         }
-        self.slots.write().unwrap_or_else(PoisonError::into_inner).entry(key).or_default().clone()
+        self.slots.write().entry(key).or_default().clone()
     }
 }
 

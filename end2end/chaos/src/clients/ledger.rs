@@ -1,9 +1,11 @@
 //! A record of acknowledged writes and of the stalls between them.
 
-use std::{collections::BTreeMap, sync::Mutex, time::Duration};
+use std::{collections::BTreeMap, time::Duration};
+
+use parking_lot::Mutex;
 
 use super::ROOT;
-use crate::{clock::Timestamp, event_log::lock};
+use crate::clock::Timestamp;
 
 /// Writes per parent znode, so that listing the children stays cheap.
 const BUCKET_SIZE: u32 = 2_000;
@@ -29,13 +31,13 @@ pub fn bucket_path(bucket: u32) -> String {
 impl Ledger {
     /// Returns the bucket and number of the next write. Numbers are never reused.
     pub fn next(&self) -> (u32, u32) {
-        let mut inner = lock(&self.0);
+        let mut inner = self.0.lock();
         inner.next += 1;
         (inner.next / BUCKET_SIZE, inner.next)
     }
 
     pub fn record_ack(&self, at: Timestamp, bucket: u32, number: u32) {
-        let mut inner = lock(&self.0);
+        let mut inner = self.0.lock();
         inner.acknowledged.entry(bucket).or_default().push(number);
         inner.accepted += 1;
         if let Some(last) = inner.last.replace(at).filter(|last| at.since(*last) > MIN_STALL) {
@@ -44,16 +46,16 @@ impl Ledger {
     }
 
     pub fn accepted(&self) -> u64 {
-        lock(&self.0).accepted
+        self.0.lock().accepted
     }
 
     pub fn acknowledged(&self) -> BTreeMap<u32, Vec<u32>> {
-        lock(&self.0).acknowledged.clone()
+        self.0.lock().acknowledged.clone()
     }
 
     /// Returns the longest stall that overlaps this interval.
     pub fn longest_stall(&self, from: Timestamp, to: Timestamp) -> Duration {
-        let inner = lock(&self.0);
+        let inner = self.0.lock();
         let overlapping = inner.stalls.iter().filter(|(started, ended)| *started < to && *ended > from);
         overlapping.map(|(started, ended)| ended.since(*started)).max().unwrap_or_default()
     }

@@ -1,13 +1,13 @@
 //! Checks that Postgres has a record of every action, by querying the tables directly.
 
-use std::{path::Path, sync::Mutex, time::Duration};
+use std::{path::Path, time::Duration};
 
+use parking_lot::Mutex;
 use sqlx::{PgPool, postgres::PgConnectOptions};
 
 use crate::{
     ChaosResult,
     clock::Timestamp,
-    event_log::lock,
     monitor::{Actor, ApiWrite},
 };
 
@@ -38,7 +38,7 @@ impl Records {
 
     /// Remembers that a pause, continue or abort request was accepted.
     pub fn add_control_request(&self, operation: &str, request: &'static str) {
-        lock(&self.control_requests).push((operation.to_owned(), request));
+        self.control_requests.lock().push((operation.to_owned(), request));
     }
 
     /// Returns a message for each action that wasn't recorded.
@@ -52,7 +52,7 @@ impl Records {
                 write.at, write.verb, write.resource, write.namespace, write.name
             )
         }));
-        let control_requests = lock(&self.control_requests).clone();
+        let control_requests = self.control_requests.lock().clone();
         for (operation, request) in &control_requests {
             let recorded: i64 = sqlx::query_scalar(COUNT_CONTROL_REQUESTS).bind(operation).bind(request).fetch_one(&self.postgres).await?;
             if (recorded as usize) < control_requests.iter().filter(|other| *other == &(operation.clone(), *request)).count() {

@@ -6,9 +6,7 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
 use super::{Action, Runner};
-use crate::{
-    ChaosResult, clock::Timestamp, event_log::lock, invariants::find_repeated_replacements, rest::ApiError, rng::Rng, stats::mask_numbers,
-};
+use crate::{ChaosResult, clock::Timestamp, invariants::find_repeated_replacements, rest::ApiError, rng::Rng, stats::mask_numbers};
 
 /// Faults are paused once an operation has run for this long.
 const PAUSE_FAULTS_AFTER: Duration = Duration::from_secs(180);
@@ -103,7 +101,7 @@ impl Runner {
         if let (Some(from), Some(to)) = (timestamp(&operation["askedAt"]), timestamp(&operation["endedAt"])) {
             // A failed operation may have rolled back its change, replacing the pod a second time.
             let allowed = if state == "failed" { 2 } else { 1 };
-            let writes = lock(&harness.api_writes).clone();
+            let writes = harness.api_writes.lock().clone();
             for message in
                 harness.monitor.with(|timeline| find_repeated_replacements(&writes, timeline, &self.namespace, (from, to), allowed))
             {

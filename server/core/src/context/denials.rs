@@ -2,11 +2,12 @@
 
 use std::{
     collections::HashMap,
-    sync::{Arc, Mutex, PoisonError},
+    sync::Arc,
     time::{Duration, Instant},
 };
 
 use menagerie_model::{EnsembleName, access::Verb};
+use parking_lot::Mutex;
 use tokio::sync::mpsc;
 use uuid::Uuid;
 
@@ -57,7 +58,7 @@ impl Denials {
 
     fn is_new(&self, key: Key) -> bool {
         let now = Instant::now();
-        let mut recent = self.0.recent.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut recent = self.0.recent.lock();
         recent.retain(|_, at| now.duration_since(*at) < DEDUP_WINDOW);
         recent.len() < MAX_RECENT && recent.insert(key, now).is_none()
     }

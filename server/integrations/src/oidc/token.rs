@@ -201,7 +201,7 @@ mod tests {
         );
         let provider = provider.set_jwks(JsonWebKeySet::new(vec![key("now").as_verification_key()]));
         let client = oidc.client(&provider).unwrap();
-        *oidc.metadata.lock().unwrap() = Some(provider.into());
+        *oidc.metadata.lock() = Some(provider.into());
         (oidc, client)
     }
 
@@ -249,7 +249,7 @@ mod tests {
     #[test]
     fn default_scopes_omit_offline_access_for_keycloak() {
         let (oidc, _) = oidc();
-        let provider = oidc.metadata.lock().unwrap().clone().unwrap();
+        let provider = oidc.metadata.lock().clone().unwrap();
         for (path, expected) in [("/auth", true), ("/realms/ops/protocol/openid-connect/auth", false)] {
             let provider = (*provider).clone().set_authorization_endpoint(AuthUrl::new(format!("{ISSUER}{path}")).unwrap());
             assert_eq!(oidc.scopes(&provider).iter().any(|scope| scope.as_str() == "offline_access"), expected, "{path}");

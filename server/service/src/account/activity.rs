@@ -1,11 +1,9 @@
 //! Buffers the last use of accounts and tokens in memory. It is written periodically, so that no request waits for the write.
 
-use std::{
-    collections::HashMap,
-    sync::{Arc, Mutex, PoisonError},
-};
+use std::{collections::HashMap, sync::Arc};
 
 use menagerie_model::Timestamp;
+use parking_lot::Mutex;
 use uuid::Uuid;
 
 /// The limit on accounts, and on tokens, between two flushes. The rest are recorded at a later use.
@@ -26,7 +24,7 @@ pub(super) struct Activity {
 
 impl ActivityBuffer {
     pub(super) fn record(&self, account: Uuid, token: Option<(Uuid, &str)>, now: Timestamp) {
-        let mut pending = self.pending.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut pending = self.pending.lock();
         if pending.accounts.len() < MAX_ENTRIES {
             pending.accounts.insert(account, now);
         }
@@ -38,6 +36,6 @@ impl ActivityBuffer {
     }
 
     pub(super) fn take(&self) -> Activity {
-        std::mem::take(&mut *self.pending.lock().unwrap_or_else(PoisonError::into_inner))
+        std::mem::take(&mut *self.pending.lock())
     }
 }

@@ -3,14 +3,11 @@
 //! A change wakes every open stream at once, and most of them show the same page to users with the same permissions. API clients also poll
 //! the same list repeatedly. Each response is built once for all of them.
 
-use std::{
-    collections::HashMap,
-    hash::Hash,
-    sync::{Arc, Mutex, PoisonError},
-};
+use std::{collections::HashMap, hash::Hash, sync::Arc};
 
 use menagerie_model::{Timestamp, access::Scope, fleet::ClusterState};
 use menagerie_state::Revision;
+use parking_lot::Mutex;
 
 use crate::OpenOperations;
 
@@ -76,9 +73,8 @@ impl<K: Eq + Hash, V: Clone> ResponseCache<K, V> {
         response
     }
 
-    // Entries are inserted whole, so a poisoned lock is safe to use.
     fn with_entries<T>(&self, f: impl FnOnce(&mut HashMap<CacheKey<K>, (Inputs, V)>) -> T) -> T {
-        f(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner))
+        f(&mut self.0.lock())
     }
 }
 

@@ -2,11 +2,12 @@
 
 use std::{
     collections::{HashMap, HashSet},
-    sync::{Arc, PoisonError, RwLock},
+    sync::Arc,
 };
 
 use menagerie_kubernetes::Cluster;
 use menagerie_model::{EnsembleName, package::ActionRow};
+use parking_lot::RwLock;
 
 use crate::Services;
 
@@ -20,7 +21,7 @@ pub struct StoredActions(RwLock<HashMap<String, Arc<[ActionRow]>>>);
 impl StoredActions {
     /// Replaces a cluster's cached actions.
     pub fn set(&self, cluster: &str, rows: Vec<ActionRow>) {
-        self.0.write().unwrap_or_else(PoisonError::into_inner).insert(cluster.to_owned(), rows.into());
+        self.0.write().insert(cluster.to_owned(), rows.into());
     }
 
     /// Merges the live and stored actions that pass `filter`, newest first.
@@ -28,7 +29,7 @@ impl StoredActions {
     /// `is_complete` says that `live` has every existing action, so the others have been garbage-collected.
     fn merge(&self, cluster: &str, mut live: Vec<ActionRow>, is_complete: bool, filter: impl Fn(&ActionRow) -> bool) -> Vec<ActionRow> {
         live.retain(&filter);
-        let stored = self.0.read().unwrap_or_else(PoisonError::into_inner).get(cluster).cloned().unwrap_or_default();
+        let stored = self.0.read().get(cluster).cloned().unwrap_or_default();
         let live_uids: HashSet<_> = live.iter().map(|row| row.uid.clone()).collect();
         let gone = stored.iter().filter(|row| !live_uids.contains(&row.uid) && filter(row));
         live.extend(gone.map(|row| ActionRow { is_collected: is_complete, ..row.clone() }));

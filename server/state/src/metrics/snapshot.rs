@@ -1,6 +1,6 @@
 //! Gauges of the state at the time of a scrape. They are rebuilt each time, so that a deleted ensemble leaves no series behind.
 
-use std::sync::{Arc, PoisonError};
+use std::sync::Arc;
 
 use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, fleet::ClusterState};
 use prometheus_client::{encoding::prometheus_text, metrics::gauge::Gauge, registry::Registry};
@@ -110,7 +110,7 @@ fn ensemble_labels(name: &EnsembleName) -> Labels<3> {
 impl Metrics {
     /// Encodes all metrics in the Prometheus text format 0.0.4.
     pub fn encode(&self, snapshot: &Snapshot, at: Timestamp) -> String {
-        let _guard = self.scrape_lock.lock().unwrap_or_else(PoisonError::into_inner);
+        let _guard = self.scrape_lock.lock();
         self.state.update(snapshot);
         let mut text = String::new();
         // Writing to a `String` can't fail.

@@ -3,12 +3,9 @@
 //! The caller requests the children of a random path, its [`Ticket`]. The relay sends the real path instead, passes the names in the reply
 //! to the caller's [`NameSink`] as they arrive, and gives the library the real stat.
 
-use std::{
-    collections::HashMap,
-    io,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
-};
+use std::{collections::HashMap, io, sync::Arc};
 
+use parking_lot::{Mutex, MutexGuard};
 use tokio::io::{AsyncBufRead, AsyncBufReadExt, AsyncReadExt, AsyncWrite, AsyncWriteExt, Take};
 
 use super::{BUFFER_BYTES, MAX_REQUEST_BYTES, REPLY_HEADER_BYTES, STAT_BYTES, int_at};
@@ -137,5 +134,5 @@ async fn read_string(from: &mut (impl AsyncBufRead + Unpin)) -> io::Result<Strin
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+    mutex.lock()
 }

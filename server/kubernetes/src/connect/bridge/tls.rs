@@ -1,9 +1,6 @@
-use std::{
-    io,
-    net::Ipv4Addr,
-    sync::{Arc, Mutex, PoisonError},
-};
+use std::{io, net::Ipv4Addr, sync::Arc};
 
+use parking_lot::Mutex;
 use rustls::{ClientConfig, Error, pki_types::ServerName};
 use tokio::{io::copy_bidirectional, net::TcpStream};
 use tokio_rustls::TlsConnector;
@@ -24,7 +21,7 @@ impl Tls {
 
     /// Returns the last TLS protocol error.
     pub fn last_error(&self) -> Option<Error> {
-        self.last_error.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.last_error.lock().clone()
     }
 
     pub(super) async fn proxy(&self, client: &mut TcpStream, member: Box<dyn MemberStream>) {
@@ -42,7 +39,7 @@ impl Tls {
     fn record_error(&self, error: &io::Error) {
         let tls_error = error.get_ref().and_then(|cause| cause.downcast_ref::<Error>());
         if let Some(tls_error) = tls_error {
-            *self.last_error.lock().unwrap_or_else(PoisonError::into_inner) = Some(tls_error.clone());
+            *self.last_error.lock() = Some(tls_error.clone());
         }
     }
 }

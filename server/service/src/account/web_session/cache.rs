@@ -5,7 +5,7 @@ use std::{
     collections::HashSet,
     future::Future,
     sync::{
-        Arc, Mutex, PoisonError,
+        Arc,
         atomic::{AtomicI64, Ordering},
     },
     time::Duration,
@@ -14,6 +14,7 @@ use std::{
 use menagerie_model::Timestamp;
 use menagerie_store::{Error, Result, SessionRow};
 use moka::future::Cache;
+use parking_lot::Mutex;
 
 /// The age at which a cached session is read again.
 const FRESH_MS: i64 = 30_000;
@@ -92,15 +93,15 @@ impl SessionCache {
 
     pub(super) async fn mark_signed_out(&self, key: Key) {
         self.entries.insert(key, Entry::SignedOut).await;
-        self.pending_deletes.lock().unwrap_or_else(PoisonError::into_inner).insert(key);
+        self.pending_deletes.lock().insert(key);
     }
 
     pub(super) fn mark_deleted(&self, key: &Key) {
-        self.pending_deletes.lock().unwrap_or_else(PoisonError::into_inner).remove(key);
+        self.pending_deletes.lock().remove(key);
     }
 
     pub(super) fn pending_deletes(&self) -> Vec<Key> {
-        self.pending_deletes.lock().unwrap_or_else(PoisonError::into_inner).iter().copied().collect()
+        self.pending_deletes.lock().iter().copied().collect()
     }
 
     /// Runs the query with a timeout, unless Postgres was unavailable a moment ago.
