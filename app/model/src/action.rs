@@ -7,10 +7,12 @@ pub mod setting;
 pub mod size;
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 /// An action on an ensemble.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ActionKind {
     /// Creates an ensemble.
     Create,
@@ -53,22 +55,10 @@ impl ActionKind {
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
-        match self {
-            ActionKind::Create => "create",
-            ActionKind::Scale => "scale",
-            ActionKind::Restart => "restart",
-            ActionKind::Delete => "delete",
-            ActionKind::Stop => "stop",
-            ActionKind::Start => "start",
-            ActionKind::Repair => "repair",
-            ActionKind::Replace => "replace",
-            ActionKind::Upgrade => "upgrade",
-            ActionKind::Configure => "configure",
-            ActionKind::PodTemplate => "pod_template",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|a| a.key() == key)
+        key.parse().ok()
     }
 }

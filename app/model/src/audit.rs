@@ -3,13 +3,15 @@
 mod target;
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 pub use target::AuditTarget;
 
 use crate::{EnsembleName, OperationId, Timestamp};
 
 /// An attempted action. For operations, znodes and backups, the event records the request, whatever its result.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum AuditAction {
     /// A sign-in, successful or not.
     SignIn,
@@ -31,6 +33,7 @@ pub enum AuditAction {
     Abort,
     /// A request that the caller's roles don't permit. `before` names the verb.
     #[serde(rename = "ask")]
+    #[strum(serialize = "ask")]
     AccessDenied,
     AddAccount,
     SetPassword,
@@ -187,73 +190,7 @@ impl AuditAction {
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
-        match self {
-            AuditAction::SignIn => "sign_in",
-            AuditAction::SignOut => "sign_out",
-            AuditAction::Create => "create",
-            AuditAction::Scale => "scale",
-            AuditAction::Restart => "restart",
-            AuditAction::Delete => "delete",
-            AuditAction::Configure => "configure",
-            AuditAction::PodTemplate => "pod_template",
-            AuditAction::Pause => "pause",
-            AuditAction::Continue => "continue",
-            AuditAction::Abort => "abort",
-            AuditAction::AccessDenied => "ask",
-            AuditAction::AddAccount => "add_account",
-            AuditAction::SetPassword => "set_password",
-            AuditAction::DisableAccount => "disable_account",
-            AuditAction::EnableAccount => "enable_account",
-            AuditAction::BindRole => "bind_role",
-            AuditAction::UnbindRole => "unbind_role",
-            AuditAction::EndSession => "end_session",
-            AuditAction::CreateToken => "create_token",
-            AuditAction::RevokeToken => "revoke_token",
-            AuditAction::AddCredential => "add_credential",
-            AuditAction::RemoveCredential => "remove_credential",
-            AuditAction::Upgrade => "upgrade",
-            AuditAction::Stop => "stop",
-            AuditAction::Start => "start",
-            AuditAction::Repair => "repair",
-            AuditAction::Replace => "replace",
-            AuditAction::PublishPackage => "publish_package",
-            AuditAction::EnablePackage => "enable_package",
-            AuditAction::DisablePackage => "disable_package",
-            AuditAction::RemovePackage => "remove_package",
-            AuditAction::HealPackage => "heal_package",
-            AuditAction::UpdatePackage => "update_package",
-            AuditAction::CancelPackageUpdate => "cancel_package_update",
-            AuditAction::CreateOperator => "create_operator",
-            AuditAction::UpgradeOperator => "upgrade_operator",
-            AuditAction::RestoreOperator => "restore_operator",
-            AuditAction::RemoveOperator => "remove_operator",
-            AuditAction::RemoveVolumes => "remove_volumes",
-            AuditAction::ShowEnsemble => "show_ensemble",
-            AuditAction::HideEnsemble => "hide_ensemble",
-            AuditAction::AcceptFinding => "accept_finding",
-            AuditAction::ReopenFinding => "reopen_finding",
-            AuditAction::CreateZnode => "create_znode",
-            AuditAction::WriteZnode => "write_znode",
-            AuditAction::DeleteZnode => "delete_znode",
-            AuditAction::SetZnodeAcl => "set_znode_acl",
-            AuditAction::SetZnodeQuota => "set_znode_quota",
-            AuditAction::CopyZnode => "copy_znode",
-            AuditAction::MoveZnode => "move_znode",
-            AuditAction::ImportZnodes => "import_znodes",
-            AuditAction::UndoZnodeChange => "undo_znode_change",
-            AuditAction::BackUp => "back_up",
-            AuditAction::RestoreBackup => "restore_backup",
-            AuditAction::TakeSnapshot => "take_snapshot",
-            AuditAction::AcknowledgeAlert => "acknowledge_alert",
-            AuditAction::MuteAlerts => "mute_alerts",
-            AuditAction::UnmuteAlerts => "unmute_alerts",
-            AuditAction::SetThreshold => "set_threshold",
-            AuditAction::RemoveThreshold => "remove_threshold",
-            AuditAction::TestReceiver => "test_receiver",
-            AuditAction::CreateStatusLink => "create_status_link",
-            AuditAction::RevokeStatusLink => "revoke_status_link",
-            AuditAction::Unreadable => "unreadable",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
@@ -262,8 +199,9 @@ impl AuditAction {
 }
 
 /// The outcome of an audited action.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum AuditResult {
     /// No outcome has been recorded yet.
     Started,
@@ -279,16 +217,11 @@ impl AuditResult {
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
-        match self {
-            AuditResult::Started => "started",
-            AuditResult::Done => "done",
-            AuditResult::Refused => "refused",
-            AuditResult::Failed => "failed",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|r| r.key() == key)
+        key.parse().ok()
     }
 }
 

@@ -3,6 +3,7 @@
 pub mod page;
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use crate::{EnsembleName, Timestamp, znode::ZnodePath};
 
@@ -66,8 +67,9 @@ impl Backup {
 }
 
 /// The state of a backup or a restore.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum BackupState {
     Running,
     /// The file is stored, or the znodes are restored.
@@ -85,11 +87,7 @@ impl BackupState {
 
     /// Returns the key used in API responses.
     pub const fn key(&self) -> &'static str {
-        match self {
-            BackupState::Running => "running",
-            BackupState::Done => "done",
-            BackupState::Failed { .. } => "failed",
-        }
+        self.into_str()
     }
 }
 

@@ -1,6 +1,7 @@
 //! Errors that a user can act on. The underlying causes are only logged, under the request ID.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use crate::{
     EnsembleName, OperationId, Permission,
@@ -16,9 +17,10 @@ use crate::{
 ///
 /// Errors that only occur when a plan is confirmed reach its page through the URL. The browser never deserialises those variants, so the
 /// wasm build omits the code for it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
 #[error("{self:?}")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum AppError {
     /// No user is signed in.
     SignedOut,
@@ -28,6 +30,7 @@ pub enum AppError {
     },
     /// Too many sign-in attempts.
     #[serde(rename = "sign_in_slowed")]
+    #[strum(serialize = "sign_in_slowed")]
     SignInThrottled {
         wait_s: u32,
     },
@@ -35,19 +38,23 @@ pub enum AppError {
     SignInInsecure,
     /// The identity provider is unreachable or sent an invalid response.
     #[serde(rename = "company_fails")]
+    #[strum(serialize = "company_fails")]
     OidcUnavailable,
     /// The identity provider refused the sign-in with this message.
     #[serde(rename = "company_refused")]
+    #[strum(serialize = "company_refused")]
     OidcRefused {
         #[serde(rename = "said")]
         message: String,
     },
     /// The sign-in started too long ago or in another browser.
     #[serde(rename = "sign_in_forgotten")]
+    #[strum(serialize = "sign_in_forgotten")]
     SignInExpired,
     AccountDisabled,
     /// The first administrator must be created before anyone can sign in.
     #[serde(rename = "nobody_yet")]
+    #[strum(serialize = "nobody_yet")]
     SetupRequired,
     /// The token is unknown, expired or revoked.
     TokenRefused,
@@ -97,6 +104,7 @@ pub enum AppError {
     },
     /// Menagerie lacks a Kubernetes read permission.
     #[serde(rename = "panel_forbidden")]
+    #[strum(serialize = "panel_forbidden")]
     ServerForbidden {
         permission: Permission,
     },
@@ -141,6 +149,7 @@ pub enum AppError {
     /// The package failed validation and can't be published.
     #[cfg_attr(target_arch = "wasm32", serde(skip_deserializing))]
     #[serde(rename = "package_faults")]
+    #[strum(serialize = "package_faults")]
     InvalidPackage {
         #[serde(rename = "faults")]
         errors: Vec<PackageError>,
@@ -169,16 +178,19 @@ pub enum AppError {
     },
     /// The operation's current state doesn't allow the request.
     #[serde(rename = "not_now")]
+    #[strum(serialize = "not_now")]
     InvalidState,
     /// Postgres is unreachable. Reads continue, but nothing can be recorded.
     CannotRecord,
     /// The cluster's API server doesn't respond.
     #[serde(rename = "cluster_silent")]
+    #[strum(serialize = "cluster_silent")]
     ClusterUnreachable {
         cluster: String,
     },
     /// No member of the ensemble responds.
     #[serde(rename = "ensemble_silent")]
+    #[strum(serialize = "ensemble_silent")]
     EnsembleUnreachable {
         name: EnsembleName,
     },
@@ -203,11 +215,13 @@ pub enum AppError {
     /// The cursor wasn't issued by Menagerie.
     BadCursor,
     /// The Idempotency-Key was used before for another request.
+    #[strum(serialize = "idempotency_key_reused")]
     KeyReused,
     /// The resource has changed, so `If-Match` no longer matches.
     Changed,
     /// The caller exceeded the request rate limit.
     #[serde(rename = "too_fast")]
+    #[strum(serialize = "too_fast")]
     RateLimited {
         wait_s: u32,
     },
@@ -348,64 +362,6 @@ impl AppError {
 
     /// Returns the stable key used in URLs, audit rows and logs.
     pub const fn key(&self) -> &'static str {
-        match self {
-            AppError::SignedOut => "signed_out",
-            AppError::SignInRefused { .. } => "sign_in_refused",
-            AppError::SignInThrottled { .. } => "sign_in_slowed",
-            AppError::SignInInsecure => "sign_in_insecure",
-            AppError::OidcUnavailable => "company_fails",
-            AppError::OidcRefused { .. } => "company_refused",
-            AppError::SignInExpired => "sign_in_forgotten",
-            AppError::AccountDisabled => "account_disabled",
-            AppError::SetupRequired => "nobody_yet",
-            AppError::TokenRefused => "token_refused",
-            AppError::Starting => "starting",
-            AppError::NoAccount => "no_account",
-            AppError::NoSuchGrant => "no_such_grant",
-            AppError::LastAdmin => "last_admin",
-            AppError::WrongPassword => "wrong_password",
-            AppError::Forbidden { .. } => "forbidden",
-            AppError::NoEnsemble { .. } => "no_ensemble",
-            AppError::NoOperation { .. } => "no_operation",
-            AppError::NoCluster { .. } => "no_cluster",
-            AppError::NoPackage { .. } => "no_package",
-            AppError::NoOperator { .. } => "no_operator",
-            AppError::NoPage => "no_page",
-            AppError::NoZnode { .. } => "no_znode",
-            AppError::NoObject { .. } => "no_object",
-            AppError::ServerForbidden { .. } => "panel_forbidden",
-            AppError::BadPath { .. } => "bad_path",
-            AppError::ZnodeDenied { .. } => "znode_denied",
-            AppError::ZnodeBlocked { .. } => "znode_blocked",
-            AppError::BackupBlocked { .. } => "backup_blocked",
-            AppError::Invalid { .. } => "invalid",
-            AppError::PlanOutdated => "plan_outdated",
-            AppError::Busy { .. } => "busy",
-            AppError::Blocked { .. } => "blocked",
-            AppError::InvalidPackage { .. } => "package_faults",
-            AppError::PackageBlocked { .. } => "package_blocked",
-            AppError::OperatorBlocked { .. } => "operator_blocked",
-            AppError::PlatformRefused { .. } => "platform_refused",
-            AppError::KubernetesRefused { .. } => "kubernetes_refused",
-            AppError::InvalidState => "not_now",
-            AppError::CannotRecord => "cannot_record",
-            AppError::ClusterUnreachable { .. } => "cluster_silent",
-            AppError::EnsembleUnreachable { .. } => "ensemble_silent",
-            AppError::EnsembleRefuses { .. } => "ensemble_refuses",
-            AppError::EnsembleTls { .. } => "ensemble_tls",
-            AppError::Unreachable => "unreachable",
-            AppError::BadRequest => "bad_request",
-            AppError::BadParameter { .. } => "bad_parameter",
-            AppError::BadCursor => "bad_cursor",
-            AppError::KeyReused => "idempotency_key_reused",
-            AppError::Changed => "changed",
-            AppError::RateLimited { .. } => "too_fast",
-            AppError::TooManyStreams { .. } => "too_many_streams",
-            AppError::NoMethod => "no_method",
-            AppError::NoJson => "no_json",
-            AppError::NoArchive => "no_archive",
-            AppError::TooLarge => "too_large",
-            AppError::Internal { .. } => "internal",
-        }
+        self.into_str()
     }
 }

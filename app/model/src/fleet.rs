@@ -7,6 +7,7 @@ pub mod search;
 pub mod what_if;
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 use crate::{
     EnsembleName, Health, Maintenance, Permission, QuorumBar, Timestamp, ensemble::driver::DriverKind, kubernetes::no_access::NoAccess,
@@ -45,8 +46,9 @@ pub struct FleetQuery {
 }
 
 /// Columns that the fleet can be sorted by.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Sort {
     /// Worst first.
     #[default]
@@ -74,22 +76,12 @@ impl Sort {
 
     /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {
-        match self {
-            Sort::Health => "health",
-            Sort::Name => "name",
-            Sort::Survives => "survives",
-            Sort::Lag => "lag",
-            Sort::Cluster => "cluster",
-            Sort::Version => "version",
-            Sort::Znodes => "znodes",
-            Sort::Clients => "clients",
-            Sort::Since => "since",
-        }
+        self.into_str()
     }
 
     /// Returns the column with this key, or `Health` for an unknown key.
     pub fn from_key(key: &str) -> Self {
-        Self::ALL.into_iter().find(|s| s.key() == key).unwrap_or_default()
+        key.parse().unwrap_or_default()
     }
 
     /// Returns whether the column sorts in descending order by default. For health, worst first is ascending.

@@ -13,6 +13,7 @@ pub use error::{PackageError, PackageErrorKind, TemplateError};
 pub use operator::OperatorRow;
 pub use platform::ActionRow;
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 pub use update::PackageUpdate;
 
 use crate::{EnsembleName, action::create::platform::MissingPrerequisite};
@@ -75,8 +76,9 @@ pub struct PackageRow {
 }
 
 /// The installation state of a package.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PackageState {
     /// The baselines exist, and new ensembles are created from them.
     Enabled,
@@ -93,12 +95,6 @@ pub enum PackageState {
 impl PackageState {
     /// Returns the key used in the REST API.
     pub const fn key(self) -> &'static str {
-        match self {
-            PackageState::Enabled => "enabled",
-            PackageState::Disabled => "disabled",
-            PackageState::Installing => "installing",
-            PackageState::Failed => "failed",
-            PackageState::Gone => "gone",
-        }
+        self.into_str()
     }
 }

@@ -1,6 +1,7 @@
 //! Znodes: their paths, stats, ACLs and data views.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use crate::{Timestamp, Zxid};
 
@@ -64,8 +65,9 @@ impl Stat {
 }
 
 /// A representation of znode data for display.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum DisplayMode {
     /// An application-specific format, decoded into lines.
     Decoded,
@@ -84,13 +86,7 @@ impl DisplayMode {
 
     /// Returns the value used in URLs and API responses.
     pub const fn key(self) -> &'static str {
-        match self {
-            DisplayMode::Decoded => "decoded",
-            DisplayMode::Json => "json",
-            DisplayMode::Text => "text",
-            DisplayMode::Hex => "hex",
-            DisplayMode::Raw => "raw",
-        }
+        self.into_str()
     }
 }
 

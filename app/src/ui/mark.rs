@@ -2,9 +2,11 @@
 
 use leptos::prelude::*;
 use menagerie_model::{Health, Maintenance};
+use strum::IntoStaticStr;
 
 /// The shape of a status mark. The `data-s` attribute selects its colour.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Shape {
     Ok,
     Degraded,
@@ -20,17 +22,7 @@ pub enum Shape {
 impl Shape {
     /// Returns the value of `data-s`.
     pub const fn key(self) -> &'static str {
-        match self {
-            Shape::Ok => "ok",
-            Shape::Degraded => "degraded",
-            Shape::Risk => "risk",
-            Shape::Down => "down",
-            Shape::Unknown => "unknown",
-            Shape::Stopped => "stopped",
-            Shape::Busy => "busy",
-            Shape::Wait => "wait",
-            Shape::Warn => "warn",
-        }
+        self.into_str()
     }
 
     const fn href(self) -> &'static str {

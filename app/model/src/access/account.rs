@@ -1,6 +1,7 @@
 //! Accounts and web sessions, as shown on the access pages.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 use super::{Binding, OneTimeSecret};
 use crate::Timestamp;
@@ -14,11 +15,13 @@ pub struct AccountId(pub String);
 pub struct BindingId(pub String);
 
 /// The kind of an account's holder.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum AccountKind {
     /// A user who signs in.
     #[serde(rename = "person")]
+    #[strum(serialize = "person")]
     User,
     /// A service account, which has tokens and no password.
     Service,
@@ -29,14 +32,11 @@ impl AccountKind {
 
     /// Returns the key used in the database, forms and responses.
     pub const fn key(self) -> &'static str {
-        match self {
-            AccountKind::User => "person",
-            AccountKind::Service => "service",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|kind| kind.key() == key)
+        key.parse().ok()
     }
 }
 

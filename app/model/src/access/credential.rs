@@ -1,6 +1,7 @@
 //! Credentials for ensembles that require clients to authenticate.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 use super::{Rights, Scope, Verb};
 use crate::{EnsembleName, Timestamp, znode::ZnodePath};
@@ -10,8 +11,9 @@ use crate::{EnsembleName, Timestamp, znode::ZnodePath};
 pub struct CredentialId(pub String);
 
 /// A method of authenticating to ZooKeeper.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Scheme {
     /// A name and password, added to the session's other identities (`addauth digest`).
     Digest,
@@ -28,16 +30,11 @@ impl Scheme {
 
     /// Returns the key used in the database, forms and responses.
     pub const fn key(self) -> &'static str {
-        match self {
-            Scheme::Digest => "digest",
-            Scheme::Sasl => "sasl",
-            Scheme::Super => "super",
-            Scheme::Tls => "tls",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|scheme| scheme.key() == key)
+        key.parse().ok()
     }
 
     /// Returns whether the user must enter a name and a secret for this scheme.

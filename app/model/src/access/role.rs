@@ -1,10 +1,12 @@
 //! Roles, verbs, and the table of which role grants which verb.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 /// An action that a role can grant.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Verb {
     /// See ensembles, their members, events and operations.
     View,
@@ -63,24 +65,7 @@ impl Verb {
 
     /// Returns the key used in URLs, responses and the audit log.
     pub const fn key(self) -> &'static str {
-        match self {
-            Verb::View => "view",
-            Verb::ZnodeRead => "znode_read",
-            Verb::Create => "create",
-            Verb::Scale => "scale",
-            Verb::Restart => "restart",
-            Verb::Delete => "delete",
-            Verb::Configure => "configure",
-            Verb::AuditRead => "audit_read",
-            Verb::Admin => "admin",
-            Verb::Upgrade => "upgrade",
-            Verb::Stop => "stop",
-            Verb::Start => "start",
-            Verb::Package => "package",
-            Verb::ZnodeWrite => "znode_write",
-            Verb::ZnodeDelete => "znode_delete",
-            Verb::LogRead => "log_read",
-        }
+        self.into_str()
     }
 
     /// Returns whether the verb applies to znodes, and so can be limited to a path.
@@ -89,13 +74,14 @@ impl Verb {
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|verb| verb.key() == key)
+        key.parse().ok()
     }
 }
 
 /// A fixed set of verbs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Role {
     /// Has read-only access to ensembles and znodes.
     Viewer,
@@ -130,17 +116,11 @@ impl Role {
 
     /// Returns the key used in the database, forms and responses.
     pub const fn key(self) -> &'static str {
-        match self {
-            Role::Viewer => "viewer",
-            Role::Operator => "operator",
-            Role::Admin => "admin",
-            Role::Auditor => "auditor",
-            Role::Editor => "editor",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|role| role.key() == key)
+        key.parse().ok()
     }
 }
 

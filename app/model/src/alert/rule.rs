@@ -1,6 +1,7 @@
 //! The alert rules and their defaults. Rules taken from the OpenSaola package keep its limits and durations.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use crate::ensemble::gauge::Gauge;
 
@@ -35,8 +36,9 @@ pub enum Rule {
 }
 
 /// The urgency of an alert, most urgent first.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Severity {
     /// Urgent enough to wake the on-call engineer.
     Critical,
@@ -48,10 +50,7 @@ pub enum Severity {
 impl Severity {
     /// Returns the machine-readable key.
     pub const fn key(self) -> &'static str {
-        match self {
-            Self::Critical => "critical",
-            Self::Warning => "warning",
-        }
+        self.into_str()
     }
 }
 

@@ -2,12 +2,14 @@
 //! operators get stuck in.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 use crate::Timestamp;
 
 /// The driver of an ensemble, determined by the topmost owner object that a driver recognises.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum DriverKind {
     /// A `Middleware` of OpenSaola (middleware.cn/v1).
     OpenSaola,
@@ -32,13 +34,7 @@ impl DriverKind {
 
     /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {
-        match self {
-            DriverKind::OpenSaola => "open_saola",
-            DriverKind::Pravega => "pravega",
-            DriverKind::Stackable => "stackable",
-            DriverKind::StatefulSet => "stateful_set",
-            DriverKind::Foreign => "foreign",
-        }
+        self.into_str()
     }
 
     /// Returns whether a member opens a session to make itself a voter before its pod is Ready, as the start script of the pravega images
@@ -58,7 +54,7 @@ impl DriverKind {
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|kind| kind.key() == key)
+        key.parse().ok()
     }
 }
 

@@ -1,10 +1,12 @@
 //! The health level of a verdict. Unknown is a valid result, and pod readiness never counts as health.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 /// The health of an ensemble, worst first. The fleet page sorts in this order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Health {
     /// No leader with a majority: writes are refused.
     NoQuorum,
@@ -16,6 +18,7 @@ pub enum Health {
     Unknown,
     /// Every voter is serving.
     #[serde(rename = "serves")]
+    #[strum(serialize = "serves")]
     Healthy,
     /// Scaled to zero on purpose.
     Stopped,
@@ -27,18 +30,11 @@ impl Health {
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
-        match self {
-            Health::NoQuorum => "no_quorum",
-            Health::AtRisk => "at_risk",
-            Health::Degraded => "degraded",
-            Health::Unknown => "unknown",
-            Health::Healthy => "serves",
-            Health::Stopped => "stopped",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|h| h.key() == key)
+        key.parse().ok()
     }
 
     pub const fn needs_attention(self) -> bool {

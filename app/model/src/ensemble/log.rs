@@ -1,12 +1,14 @@
 //! Entries of the members' logs.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use crate::{MyId, ServerFault, Timestamp};
 
 /// The severity of a log entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum LogLevel {
     /// DEBUG and TRACE.
     Debug,
@@ -24,12 +26,7 @@ impl LogLevel {
 
     /// Returns the key used in URLs and API responses.
     pub const fn key(self) -> &'static str {
-        match self {
-            Self::Debug => "debug",
-            Self::Info => "info",
-            Self::Warn => "warn",
-            Self::Error => "error",
-        }
+        self.into_str()
     }
 }
 

@@ -1,10 +1,12 @@
 //! Intended disruptions of an ensemble.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 /// An intended change that explains an ensemble's reduced health. It needs no attention unless it goes wrong.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Maintenance {
     /// The ensemble is new and hasn't served yet.
     Creating,
@@ -25,17 +27,7 @@ pub enum Maintenance {
 impl Maintenance {
     /// Returns the key used in the REST API.
     pub const fn key(self) -> &'static str {
-        match self {
-            Maintenance::Creating => "creating",
-            Maintenance::Starting => "starting",
-            Maintenance::Stopping => "stopping",
-            Maintenance::Deleting => "deleting",
-            Maintenance::Restarting => "restarting",
-            Maintenance::Upgrading => "upgrading",
-            Maintenance::Scaling => "scaling",
-            Maintenance::Repairing => "repairing",
-            Maintenance::Changing => "changing",
-        }
+        self.into_str()
     }
 
     /// Returns whether all members are down at once.

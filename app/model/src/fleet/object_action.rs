@@ -1,10 +1,12 @@
 //! Actions on ZooKeeper objects that belong to no listed ensemble, and on StatefulSets that are wrongly listed as one.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 /// An action on leftover volumes or on a StatefulSet.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ObjectAction {
     /// Deletes the volumes that an ensemble left behind, with their data.
     Remove,
@@ -19,14 +21,10 @@ impl ObjectAction {
 
     /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {
-        match self {
-            ObjectAction::Remove => "remove",
-            ObjectAction::Show => "show",
-            ObjectAction::Hide => "hide",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|action| action.key() == key)
+        key.parse().ok()
     }
 }

@@ -1,10 +1,12 @@
 //! The states of an operation, and the requests by which users control it.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 /// The lifecycle state of an operation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum OperationState {
     /// Recorded, but not yet claimed by an engine.
     Queued,
@@ -32,18 +34,11 @@ impl OperationState {
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
-        match self {
-            OperationState::Queued => "queued",
-            OperationState::Running => "running",
-            OperationState::Paused => "paused",
-            OperationState::Succeeded => "succeeded",
-            OperationState::Failed => "failed",
-            OperationState::Aborted => "aborted",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|s| s.key() == key)
+        key.parse().ok()
     }
 
     /// Returns whether the operation still locks its ensemble against other operations.
@@ -53,8 +48,9 @@ impl OperationState {
 }
 
 /// A user's request to an open operation. It takes effect between two steps.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ControlRequest {
     /// Pause after the current step.
     Pause,
@@ -69,14 +65,10 @@ impl ControlRequest {
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
-        match self {
-            ControlRequest::Pause => "pause",
-            ControlRequest::Continue => "continue",
-            ControlRequest::Abort => "abort",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|request| request.key() == key)
+        key.parse().ok()
     }
 }

@@ -3,12 +3,14 @@
 mod planning;
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 use super::PackageState;
 
 /// An action on a package.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PackageAction {
     /// Requests an install.
     Enable,
@@ -25,16 +27,11 @@ impl PackageAction {
 
     /// Returns the key used in URLs and in the REST API.
     pub const fn key(self) -> &'static str {
-        match self {
-            PackageAction::Enable => "enable",
-            PackageAction::Disable => "disable",
-            PackageAction::Remove => "remove",
-            PackageAction::Heal => "heal",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|action| action.key() == key)
+        key.parse().ok()
     }
 
     /// Returns whether the action makes sense for a package in `state`.

@@ -1,6 +1,7 @@
 //! Validation errors of a package. Their messages are in the catalogue.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 /// A validation error and the file in which it was found.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -12,8 +13,9 @@ pub struct PackageError {
 }
 
 /// The reason why a package is invalid.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[serde(tag = "kind", rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PackageErrorKind {
     /// The archive is corrupt, or isn't a tar (plain, gzip or zstd).
     Unreadable { why: String },
@@ -27,6 +29,7 @@ pub enum PackageErrorKind {
         max: usize,
     },
     /// The compressed package doesn't fit into a Secret.
+    #[strum(serialize = "too_large_for_a_secret")]
     TooLargeForASecret {
         #[serde(rename = "most")]
         max: usize,
@@ -34,6 +37,7 @@ pub enum PackageErrorKind {
     /// A path points outside the package.
     Path,
     /// A link or a device.
+    #[strum(serialize = "not_a_file")]
     NotAFile,
     /// A required file is missing.
     Missing,
@@ -61,11 +65,13 @@ pub enum PackageErrorKind {
     Name { found: String },
     /// The file `other` has an object of the same kind and name.
     #[serde(rename = "twice")]
+    #[strum(serialize = "twice")]
     Duplicate { other: String },
     /// The file refers to an object that isn't in the package.
     Unknown { object: String },
     /// The package lacks a required object.
     #[serde(rename = "lacks")]
+    #[strum(serialize = "lacks")]
     MissingObject { object: String },
     /// A template can't be parsed.
     Template {
@@ -84,28 +90,7 @@ pub enum PackageErrorKind {
 impl PackageErrorKind {
     /// Returns the value used in the REST API.
     pub const fn key(&self) -> &'static str {
-        match self {
-            PackageErrorKind::Unreadable { .. } => "unreadable",
-            PackageErrorKind::TooLarge { .. } => "too_large",
-            PackageErrorKind::TooManyFiles { .. } => "too_many_files",
-            PackageErrorKind::TooLargeForASecret { .. } => "too_large_for_a_secret",
-            PackageErrorKind::Path => "path",
-            PackageErrorKind::NotAFile => "not_a_file",
-            PackageErrorKind::Missing => "missing",
-            PackageErrorKind::NotText => "not_text",
-            PackageErrorKind::NotYaml { .. } => "not_yaml",
-            PackageErrorKind::Field { .. } => "field",
-            PackageErrorKind::OtherComponent { .. } => "other_component",
-            PackageErrorKind::Kind { .. } => "kind",
-            PackageErrorKind::KindNotPlain { .. } => "kind_not_plain",
-            PackageErrorKind::Name { .. } => "name",
-            PackageErrorKind::Duplicate { .. } => "twice",
-            PackageErrorKind::Unknown { .. } => "unknown",
-            PackageErrorKind::MissingObject { .. } => "lacks",
-            PackageErrorKind::Template { .. } => "template",
-            PackageErrorKind::DefinitionName { .. } => "definition_name",
-            PackageErrorKind::Exists { .. } => "exists",
-        }
+        self.into_str()
     }
 }
 

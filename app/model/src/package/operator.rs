@@ -14,6 +14,7 @@ pub use facts::{EnabledPackage, InstalledCrd, OperatorBlocker, OperatorFacts};
 pub use overlap::OperatorOverlap;
 pub use plan::{FieldOverride, OperatorPlan, OperatorWrite};
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 pub use topology::Topology;
 
 use crate::action::create::{InvalidField, platform::is_watched};
@@ -74,8 +75,9 @@ pub fn parse_watch_namespaces(value: &str) -> Vec<String> {
 }
 
 /// A change to an operator.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum OperatorAction {
     Create,
     /// Moves it to the enabled package, then restores the overrides that this drops.
@@ -91,12 +93,7 @@ impl OperatorAction {
 
     /// Returns the value used in URLs and the REST API.
     pub const fn key(self) -> &'static str {
-        match self {
-            OperatorAction::Create => "create",
-            OperatorAction::Upgrade => "upgrade",
-            OperatorAction::Restore => "restore",
-            OperatorAction::Remove => "remove",
-        }
+        self.into_str()
     }
 
     /// Parses the key of an action for an existing operator.

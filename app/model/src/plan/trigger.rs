@@ -1,6 +1,7 @@
 //! Triggers that make an owner restart its ensemble, and the reasons why a trigger may have no effect.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 use super::PlanContext;
 use crate::ensemble::{
@@ -9,12 +10,14 @@ use crate::ensemble::{
 };
 
 /// The party that performs a rolling restart.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum RestartBy {
     /// Menagerie deletes the pods itself, the leader last.
     #[default]
     #[serde(rename = "panel")]
+    #[strum(serialize = "panel")]
     Menagerie,
     /// The owner, through its own restart trigger.
     Owner,
@@ -28,16 +31,12 @@ impl RestartBy {
 
     /// Returns the value used in URLs.
     pub const fn key(self) -> &'static str {
-        match self {
-            RestartBy::Menagerie => "panel",
-            RestartBy::Owner => "owner",
-            RestartBy::Annotation => "annotation",
-        }
+        self.into_str()
     }
 
     /// Parses a key. An empty key selects the default.
     pub fn from_key(key: &str) -> Option<Self> {
-        if key.is_empty() { Some(RestartBy::Menagerie) } else { Self::ALL.into_iter().find(|by| by.key() == key) }
+        if key.is_empty() { Some(RestartBy::Menagerie) } else { key.parse().ok() }
     }
 }
 

@@ -1,6 +1,7 @@
 //! The size of a subtree, by branch. These types are stored as JSON, so a new field needs a default.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use super::ZnodePath;
 use crate::Timestamp;
@@ -48,7 +49,8 @@ pub struct WideParent {
 }
 
 /// A measure of a branch's size.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Measure {
     /// The total size of paths and data.
     Bytes,
@@ -63,11 +65,7 @@ impl Measure {
 
     /// Returns the value used in URLs.
     pub const fn key(self) -> &'static str {
-        match self {
-            Self::Bytes => "bytes",
-            Self::Znodes => "znodes",
-            Self::Children => "children",
-        }
+        self.into_str()
     }
 
     /// Returns the branch's size by this measure.

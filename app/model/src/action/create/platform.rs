@@ -4,6 +4,7 @@
 //! line break and `replicas: 7` yields seven members.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use crate::kubernetes::quantity::Quantity;
 
@@ -33,8 +34,9 @@ pub struct ReadyOperator {
 }
 
 /// A component that a cluster still needs before OpenSaola can create ensembles.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum MissingPrerequisite {
     /// OpenSaola itself.
     Platform,
@@ -47,11 +49,7 @@ pub enum MissingPrerequisite {
 impl MissingPrerequisite {
     /// Returns the key used in the REST API.
     pub const fn key(self) -> &'static str {
-        match self {
-            MissingPrerequisite::Platform => "platform",
-            MissingPrerequisite::Package => "package",
-            MissingPrerequisite::Operator => "operator",
-        }
+        self.into_str()
     }
 }
 

@@ -1,10 +1,13 @@
 //! The sizes that the OpenSaola package recommends. A preset only fills in the form, so every value can still be changed.
 
+use strum::IntoStaticStr;
+
 use super::{ClusterOffer, CreateForm, CreateOffer, VersionOffer};
 use crate::ensemble::driver::DriverKind;
 
 /// A recommended set of sizes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Preset {
     /// One member, for data that can be recreated.
     Development,
@@ -17,10 +20,7 @@ impl Preset {
 
     /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {
-        match self {
-            Preset::Development => "development",
-            Preset::Production => "production",
-        }
+        self.into_str()
     }
 
     /// Returns members, CPU, memory, heap in MiB and volume size. The heap is half of the memory, which leaves the rest for buffers and the

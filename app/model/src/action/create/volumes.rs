@@ -1,12 +1,14 @@
 //! Whether a new ensemble stores its data on volumes, and whether they outlive it.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 use crate::ensemble::driver::DriverKind;
 
 /// Where an ensemble's data is stored, and for how long.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum VolumePolicy {
     /// On volumes that stay when the ensemble is deleted.
     #[default]
@@ -25,15 +27,11 @@ impl VolumePolicy {
 
     /// Returns the key used in forms and in the REST API.
     pub const fn key(self) -> &'static str {
-        match self {
-            V::Retain => "retain",
-            V::Delete => "delete",
-            V::Ephemeral => "ephemeral",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|volumes| volumes.key() == key)
+        key.parse().ok()
     }
 
     /// Returns the policies that `driver` supports. The OpenSaola package always uses volumes, and the Stackable operator never deletes

@@ -1,25 +1,31 @@
 //! The editable pod template fields, with the key and value format of each.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 use super::anti_affinity::ANTI_AFFINITIES;
 
 /// A field of the pod template.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "camelCase")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PodKey {
     /// The CPU request.
     Cpu,
     /// The memory request, which is also the limit.
     Memory,
     /// The JVM's heap, in MiB.
+    #[strum(serialize = "heapMb")]
     HeapMb,
+    #[strum(serialize = "nodeSelector")]
     NodeSelector,
     Tolerations,
+    #[strum(serialize = "antiAffinity")]
     AntiAffinity,
     Labels,
     Annotations,
     /// The servers' log level.
+    #[strum(serialize = "logLevel")]
     LogLevel,
 }
 
@@ -57,21 +63,11 @@ impl PodKey {
 
     /// Returns the key used in forms and API responses.
     pub const fn key(self) -> &'static str {
-        match self {
-            PodKey::Cpu => "cpu",
-            PodKey::Memory => "memory",
-            PodKey::HeapMb => "heapMb",
-            PodKey::NodeSelector => "nodeSelector",
-            PodKey::Tolerations => "tolerations",
-            PodKey::AntiAffinity => "antiAffinity",
-            PodKey::Labels => "labels",
-            PodKey::Annotations => "annotations",
-            PodKey::LogLevel => "logLevel",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|field| field.key() == key)
+        key.parse().ok()
     }
 
     pub const fn format(self) -> PodValueFormat {

@@ -2,11 +2,13 @@
 //! taint. `NoExecute` can be followed by a duration, such as `for 300s`.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 use super::{is_label_value, is_qualified_name};
 
 /// The effect of a taint on pods that don't tolerate it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[strum(const_into_str)]
 pub enum TolerationEffect {
     NoSchedule,
     PreferNoSchedule,
@@ -26,19 +28,13 @@ pub struct Toleration {
 }
 
 impl TolerationEffect {
-    const ALL: [TolerationEffect; 3] = [TolerationEffect::NoSchedule, TolerationEffect::PreferNoSchedule, TolerationEffect::NoExecute];
-
     /// Returns the name used by Kubernetes.
     pub const fn key(self) -> &'static str {
-        match self {
-            TolerationEffect::NoSchedule => "NoSchedule",
-            TolerationEffect::PreferNoSchedule => "PreferNoSchedule",
-            TolerationEffect::NoExecute => "NoExecute",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|effect| effect.key() == key)
+        key.parse().ok()
     }
 }
 

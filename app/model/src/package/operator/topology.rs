@@ -1,10 +1,12 @@
 //! The package's two operator topologies.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 /// The number of operator pods. This is unrelated to the size of ensembles.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum Topology {
     /// One pod. Nothing is reconciled while it is down.
     Standard,
@@ -17,14 +19,11 @@ impl Topology {
 
     /// Returns the value used in forms and the REST API.
     pub const fn key(self) -> &'static str {
-        match self {
-            Topology::Standard => "standard",
-            Topology::HighlyAvailable => "highly-available",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|topology| topology.key() == key)
+        key.parse().ok()
     }
 
     /// Returns the name of the baseline in the package.

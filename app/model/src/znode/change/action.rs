@@ -1,10 +1,12 @@
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 use crate::{access::Verb, audit::AuditAction};
 
 /// An action on a znode.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ZnodeAction {
     /// Creates a child.
     Create,
@@ -39,20 +41,11 @@ impl ZnodeAction {
 
     /// Returns the value used in URLs.
     pub const fn key(self) -> &'static str {
-        match self {
-            ZnodeAction::Create => "create",
-            ZnodeAction::Write => "write",
-            ZnodeAction::Acl => "acl",
-            ZnodeAction::Quota => "quota",
-            ZnodeAction::Copy => "copy",
-            ZnodeAction::Move => "move",
-            ZnodeAction::Delete => "delete",
-            ZnodeAction::Clear => "clear",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|action| action.key() == key)
+        key.parse().ok()
     }
 
     /// Returns the verb required on the selected znode.

@@ -1,4 +1,5 @@
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use crate::znode::{PathError, ZnodePath};
 
@@ -189,8 +190,9 @@ impl ZnodeInputError {
 }
 
 /// The reason why a change can't be undone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum NoUndo {
     /// The change has too many znodes or too much data to store.
     TooLarge,
@@ -207,12 +209,6 @@ pub enum NoUndo {
 impl NoUndo {
     /// Returns the value used in API responses.
     pub const fn key(self) -> &'static str {
-        match self {
-            NoUndo::TooLarge => "too_large",
-            NoUndo::Secret => "secret",
-            NoUndo::Unreadable => "unreadable",
-            NoUndo::Ephemeral => "ephemeral",
-            NoUndo::NothingDeleted => "nothing_deleted",
-        }
+        self.into_str()
     }
 }

@@ -1,6 +1,7 @@
 //! The form for changing a znode, and its conversion to a `ZnodeChange`.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use super::{
     MAX_DATA_BYTES, MAX_ZNODES, ObservedZxids, QuotaLimit, QuotaLimits, ZnodeAction, ZnodeChange, ZnodeInputError, ZnodeMode, parse_acl,
@@ -13,8 +14,9 @@ use crate::{
 };
 
 /// The format in which the user enters data.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum InputFormat {
     /// Text, stored verbatim.
     #[default]
@@ -32,12 +34,7 @@ impl InputFormat {
 
     /// Returns the value used in forms.
     pub const fn key(self) -> &'static str {
-        match self {
-            InputFormat::Text => "text",
-            InputFormat::Json => "json",
-            InputFormat::Hex => "hex",
-            InputFormat::Null => "null",
-        }
+        self.into_str()
     }
 
     /// Converts the input to the bytes to store.

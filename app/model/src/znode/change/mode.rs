@@ -1,8 +1,10 @@
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 /// The create mode of a znode. Ephemeral modes aren't offered, because Menagerie's sessions are short-lived.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ZnodeMode {
     /// Exists until it is deleted.
     #[default]
@@ -18,14 +20,10 @@ impl ZnodeMode {
 
     /// Returns the value used in forms and requests.
     pub const fn key(self) -> &'static str {
-        match self {
-            ZnodeMode::Persistent => "persistent",
-            ZnodeMode::Sequential => "sequential",
-            ZnodeMode::Container => "container",
-        }
+        self.into_str()
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|mode| mode.key() == key)
+        key.parse().ok()
     }
 }

@@ -1,20 +1,24 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use crate::znode::ZnodePath;
 
 /// One of the limits of a quota.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum QuotaLimit {
     /// The znode count above which servers log a warning.
     Znodes,
     /// The size above which servers log a warning.
     Bytes,
     /// The size above which servers reject writes, if they enforce quotas.
+    #[strum(serialize = "hardBytes")]
     HardBytes,
     /// The znode count above which servers reject writes, if they enforce quotas.
+    #[strum(serialize = "hardZnodes")]
     HardZnodes,
 }
 
@@ -24,12 +28,7 @@ impl QuotaLimit {
 
     /// Returns the value used in forms and requests.
     pub const fn key(self) -> &'static str {
-        match self {
-            QuotaLimit::Znodes => "znodes",
-            QuotaLimit::Bytes => "bytes",
-            QuotaLimit::HardBytes => "hardBytes",
-            QuotaLimit::HardZnodes => "hardZnodes",
-        }
+        self.into_str()
     }
 
     pub const fn is_bytes(self) -> bool {
