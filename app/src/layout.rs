@@ -1,31 +1,33 @@
 //! The layout around every page: navigation, top bar, banners and shortcut hints. It doesn't depend on any page.
 
-mod banners;
 mod breadcrumbs;
 mod language_switch;
-mod live_indicator;
 mod nav;
 mod shortcuts;
 mod theme_switch;
 
-use leptos::prelude::*;
+use leptos::{either::EitherOf3, prelude::*};
 use leptos_router::components::Outlet;
-use menagerie_model::fleet::FleetQuery;
+use menagerie_i18n::time::Span;
+use menagerie_model::{
+    Viewer,
+    fleet::{FleetQuery, what_if::WhatIfQuery},
+};
 use menagerie_routes as routes;
 
 pub use self::language_switch::LanguageSwitch;
 use self::{
-    banners::Banners,
     breadcrumbs::Breadcrumbs,
-    live_indicator::LiveIndicator,
     nav::Nav,
     shortcuts::{ShortcutDialog, ShortcutHints},
 };
 use crate::{
     i18n::messages,
-    server_fns, state,
-    state::{use_announcer, use_path},
-    ui::{Icon, IconName, reactive},
+    server_fns,
+    server_fns::{PageResource, RawError},
+    state,
+    state::{Connection, use_announcer, use_clock, use_live, use_path},
+    ui::{Icon, IconName, Note, Shape, erased, reactive, suspended},
 };
 
 /// The logo and product name.
@@ -103,4 +105,72 @@ fn LiveRegions() -> impl IntoView {
         <p class="vh" aria-live="polite">{reactive(move || announcer.polite())}</p>
         <p class="vh" role="alert">{reactive(move || announcer.urgent())}</p>
     }
+}
+
+/// Warnings about a lost event stream, an unreachable database, unreadable stored rows and, on the fleet page, cordoned nodes that run
+/// members.
+#[component]
+fn Banners(viewer: PageResource<Viewer, RawError>) -> impl IntoView {
+    let text = &messages().shell;
+    let (live, clock, path) = (use_live(), use_clock(), use_path());
+    let stale = reactive(move || {
+        live.lost_since().map(|since| {
+            let title = (text.stale)(since, clock.now(since));
+            view! { <Note shape=Shape::Unknown title detail=text.stale_detail/> }
+        })
+    });
+    let warnings = suspended(move || async move {
+        let rendered = viewer.await.ok();
+        erased(reactive(move || {
+            let viewer = live.viewer().or_else(|| rendered.clone())?;
+            let is_fleet = path.try_with(|path| path == "/").unwrap_or_default();
+            let read_only = (!viewer.can_record).then(|| read_only(&viewer.database_fault.unwrap_or_default()));
+            let unreadable = (!viewer.unreadable_rows.is_empty()).then(|| unreadable(&viewer.unreadable_rows));
+            Some((read_only, unreadable, viewer.cordoned.into_iter().filter(|_| is_fleet).map(cordoned).collect_view()))
+        }))
+    });
+    (stale, warnings)
+}
+
+fn read_only(reason: &str) -> impl IntoView + use<> {
+    let text = &messages().shell;
+    let detail = format!("{} {reason}", text.read_only_detail).trim_end().to_owned();
+    view! { <Note shape=Shape::Warn title=text.read_only detail/> }
+}
+
+fn unreadable(rows: &[(String, u32)]) -> impl IntoView + use<> {
+    let text = &messages().shell;
+    let tables: Vec<_> = rows.iter().map(|(table, rows)| format!("{table} ({rows})")).collect();
+    let detail = (text.unreadable_rows_detail)(&tables.join(", "));
+    view! { <Note shape=Shape::Warn title=text.unreadable_rows detail/> }
+}
+
+fn cordoned((cluster, nodes): (String, Vec<String>)) -> impl IntoView {
+    let text = &messages().what_if;
+    let title = (text.cordon_warning)(&cluster, &nodes);
+    let href = routes::what_if(&WhatIfQuery { cluster, nodes: nodes.join(","), ..WhatIfQuery::default() }).to_string();
+    let action = ViewFn::from(move || view! { <a class="btn s" href=href.clone()>{text.show}</a> });
+    view! { <Note shape=Shape::Warn title detail=text.cordon_warning_detail action/> }
+}
+
+/// Shows whether the page is receiving updates. Its space is reserved, so the layout doesn't shift when it appears.
+///
+/// It isn't an ARIA live region, because it changes every second.
+#[component]
+fn LiveIndicator() -> impl IntoView {
+    let text = &messages().shell;
+    let (live, clock) = (use_live(), use_clock());
+    reactive(move || match (live.connection(), live.last_event_at()) {
+        (Connection::Live, Some(last_event)) if live.is_page_live() => {
+            let ago = (text.live_ago)(Span::between(last_event, clock.now(last_event)));
+            EitherOf3::A(view! {
+                <span class="live" title=(text.live_at)(last_event)>
+                    {text.live}
+                    <span class="w">" · " {ago}</span>
+                </span>
+            })
+        }
+        (Connection::Reconnecting | Connection::Lost(_), _) => EitherOf3::B(view! { <span class="live off">{text.reconnecting}</span> }),
+        _ => EitherOf3::C(view! { <span class="live off none"></span> }),
+    })
 }

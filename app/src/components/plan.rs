@@ -4,20 +4,23 @@
 mod command;
 mod confirm;
 mod drift;
-mod guards;
-mod header;
 mod page;
 mod steps;
 mod summary;
 mod writes;
 
 use leptos::prelude::*;
-use menagerie_model::plan::Plan;
+use menagerie_model::plan::{Guard, GuardFact, GuardOutcome, Plan};
+use menagerie_routes as routes;
 use menagerie_routes::{FormError, Href};
 
-use self::{confirm::Confirm, drift::Drift, guards::Guards, header::Header, steps::PlanSteps, summary::Summary, writes::Writes};
+use self::{confirm::Confirm, drift::Drift, steps::PlanSteps, summary::Summary, writes::Writes};
 pub use self::{confirm::HiddenFields, page::plan_page, writes::diff_line};
-use crate::{state::use_clock, ui::FormErrorNote};
+use crate::{
+    i18n::messages,
+    state::use_clock,
+    ui::{Ago, FormErrorNote, Mark, Panel, Shape},
+};
 
 /// The URLs and extra fields of a plan's confirmation form.
 #[derive(Clone, Debug)]
@@ -75,5 +78,64 @@ pub fn PlanView(
             {children.map(|choice| choice())}
             {body}
         </div>
+    }
+}
+
+/// A plan's guards, blocking ones first.
+#[component]
+fn Guards(guards: Vec<Guard>) -> impl IntoView {
+    let text = &messages().plan;
+    let note = (text.guards_note)(&guards);
+    let rows = guards.into_iter().map(row).collect_view();
+    view! {
+        <Panel id="guards" title=text.guards note=note>
+            <ul class="guards">{rows}</ul>
+        </Panel>
+    }
+}
+
+fn row(guard: Guard) -> impl IntoView {
+    let text = &messages().plan;
+    let shape = match guard.outcome {
+        GuardOutcome::Blocks => Shape::Down,
+        GuardOutcome::Warns => Shape::Warn,
+        GuardOutcome::Passes => Shape::Ok,
+    };
+    let running = match &guard.fact {
+        GuardFact::NoOtherOperation { running: Some(id) } => Some(routes::operation(id).to_string()),
+        _ => None,
+    };
+    view! {
+        <li>
+            <span data-s=shape.key()><Mark shape/></span>
+            <p>
+                <b>{(text.guard)(&guard.fact)}</b>
+                " "
+                <span class="soft">{(text.guard_note)(&guard.fact)}</span>
+                {running.map(|href| view! { " " <a href=href>{text.running}</a> })}
+            </p>
+        </li>
+    }
+}
+
+/// A plan's header: its title, its age, and a link that plans again.
+#[component]
+fn Header(plan: Plan, replan_url: Href, is_outdated: Signal<bool>, replan: Callback<()>) -> impl IntoView {
+    let text = &messages().plan;
+    let (prefix, suffix) = (text.title)(&plan);
+    let name = plan.ensemble;
+    let on_replan = move |ev: leptos::ev::MouseEvent| {
+        ev.prevent_default();
+        replan.run(());
+    };
+    view! {
+        <header class="row">
+            <h1>{prefix} " " <span class="dim">{name.namespace} "/"</span>{name.name} " " {suffix}</h1>
+            <span class="tag">{name.cluster}</span>
+            <span class="row end">
+                <span class="dim">{text.planned} " " <Ago at=plan.planned_at now=plan.planned_at/></span>
+                <a class="btn s" class:primary=is_outdated href=replan_url.to_string() on:click=on_replan>{text.refresh}</a>
+            </span>
+        </header>
     }
 }

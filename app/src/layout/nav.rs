@@ -1,20 +1,23 @@
 //! The navigation: pages, clusters and the user menu. It appears in the sidebar, and in a menu in narrow windows. The event stream updates
 //! its counts and clusters.
 
-mod cluster;
-
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
-use menagerie_model::{Language, Verb, Viewer, access::UsersQuery, audit::AuditQuery, fleet::FleetQuery, operation::page::OperationQuery};
+use menagerie_model::{
+    Language, Timestamp, Verb, Viewer,
+    access::UsersQuery,
+    audit::AuditQuery,
+    fleet::{ClusterState, FleetQuery},
+    operation::page::OperationQuery,
+};
 use menagerie_routes as routes;
 
-use self::cluster::Cluster;
 use super::{language_switch::LanguageSwitch, theme_switch::ThemeSwitch};
 use crate::{
     i18n::{language, messages},
     server_fns::{PageResource, RawError},
-    state::{Theme, use_live, use_path, use_theme},
-    ui::{Icon, IconName, RenderCache, erased, reactive, render_cached, suspended},
+    state::{Theme, use_clock, use_live, use_path, use_theme},
+    ui::{Icon, IconName, Mark, RenderCache, Shape, erased, reactive, render_cached, suspended},
 };
 
 /// Server-rendered navigation HTML by path, language and theme. Every page contains it twice.
@@ -143,5 +146,34 @@ fn NavLink(
             <span>{name}</span>
             {count}
         </a>
+    }
+}
+
+/// The cluster's latest streamed state. It shows as unknown while the stream is lost.
+#[component]
+fn Cluster(cluster: ClusterState) -> impl IntoView {
+    let (live, clock) = (use_live(), use_clock());
+    let href = routes::fleet(&FleetQuery { cluster: cluster.name.clone(), ..FleetQuery::default() }).to_string();
+    reactive(move || {
+        let latest = live.viewer().and_then(|viewer| viewer.clusters.into_iter().find(|other| other.name == cluster.name));
+        let state = latest.unwrap_or_else(|| cluster.clone());
+        let state = ClusterState { unreachable_since: live.lost_since().or(state.unreachable_since), ..state };
+        let status = (messages().shell.cluster)(&state, clock.now(state.unreachable_since.unwrap_or(Timestamp::from_ms(0))));
+        let (shape, title) = (shape(&state), status.clone());
+        view! {
+            <a href=href.clone() title=title>
+                <span data-s=shape.key()><Mark shape/></span>
+                <span>{state.name}<span class="vh">" " {status}</span></span>
+                <span class="count">{thousands(state.ensembles.into())}</span>
+            </a>
+        }
+    })
+}
+
+fn shape(state: &ClusterState) -> Shape {
+    match (state.unreachable_since, state.ready) {
+        (None, true) if !state.forbidden.is_empty() => Shape::Warn,
+        (None, true) => Shape::Ok,
+        _ => Shape::Unknown,
     }
 }

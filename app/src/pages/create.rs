@@ -4,27 +4,26 @@
 mod drivers;
 mod errors;
 mod form;
-mod hidden;
 mod pods;
 mod sizes;
-mod summary;
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::{create::CreateForm, forms::CreatePage},
+    action::{create::CreateForm, forms::CreatePage, size::SizeError},
+    ensemble::driver::DriverKind,
     fleet::FleetQuery,
 };
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
 
-use self::{drivers::Drivers, form::FormFields, hidden::hidden_fields, summary::CreateSummary};
+use self::{drivers::Drivers, form::FormFields, sizes::healthy_bar};
 pub(super) use self::{errors::ErrorSummary, form::field_error};
 use crate::{
-    components::{PageTitle, PlanForm, PlanView},
+    components::{LargeQuorumBar, PageTitle, PlanForm, PlanView},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
-    ui::{Empty, FormErrorNote, IconName, Loaded},
+    ui::{Empty, FormErrorNote, IconName, Loaded, Panel},
 };
 
 #[component]
@@ -92,5 +91,63 @@ fn EditForm(page: CreatePage, form_error: FormError) -> impl IntoView {
                 </aside>
             </form>
         </div>
+    }
+}
+
+/// Returns all entered values, for the confirmation form to submit.
+fn hidden_fields(form: &CreateForm) -> Vec<(&'static str, String)> {
+    let form = form.clone();
+    vec![
+        ("driver", form.driver),
+        ("cluster", form.cluster),
+        ("namespace", form.namespace),
+        ("name", form.name),
+        ("members", form.members),
+        ("version", form.version),
+        ("cpu", form.cpu),
+        ("memory", form.memory),
+        ("heap_mb", form.heap_mb),
+        ("storage", form.storage),
+        ("storage_class", form.storage_class),
+        ("volumes", form.volumes),
+        ("networkPolicy", form.network_policy),
+        ("nodeSelector", form.node_selector),
+        ("tolerations", form.tolerations),
+        ("antiAffinity", form.anti_affinity),
+        ("labels", form.labels),
+        ("annotations", form.annotations),
+        ("kept", form.reuse_volumes),
+        ("review", form.review),
+    ]
+}
+
+/// A summary of the submitted form: the failures that the ensemble would tolerate, and the resources that it would use.
+#[component]
+fn CreateSummary(form: CreateForm) -> impl IntoView {
+    let text = &messages().create;
+    let size = SizeError::check(&form.members).ok();
+    let totals = size.map(|n| {
+        view! {
+            <figure class="tl"><LargeQuorumBar bar=healthy_bar(n)/></figure>
+            <p><strong>{(text.fault_tolerance)(n)}</strong> " " <span class="soft">{(text.write_cost)(n)}</span></p>
+            <dl class="kv num">
+                <dt>{text.cpu}</dt>
+                <dd>{(text.times)(n, &form.cpu)}</dd>
+                <dt>{text.memory}</dt>
+                <dd>{(text.times)(n, &form.memory)}</dd>
+                <dt>{text.volumes}</dt>
+                <dd>{(text.times)(n, &form.storage)}</dd>
+            </dl>
+        }
+    });
+    let driver = DriverKind::from_key(form.driver.trim()).unwrap_or_default();
+    let objects = (text.object_list)(driver).iter().map(|object| view! { <li>{*object}</li> }).collect_view();
+    view! {
+        <Panel id="facts" title=text.requirements note=text.requirements_note>
+            <div class="body stack">
+                {totals}
+                <div><strong>{text.objects}</strong><ul class="made soft small">{objects}</ul></div>
+            </div>
+        </Panel>
     }
 }

@@ -1,9 +1,7 @@
 //! The ensemble page: the verdict first, then its evidence. It updates live.
 
 mod about;
-mod actions;
 mod chain;
-mod crash_log;
 mod events;
 mod findings;
 mod header;
@@ -13,20 +11,26 @@ mod spare_volumes;
 mod tabs;
 mod verdict;
 
-use leptos::prelude::*;
-use menagerie_model::{EnsemblePage, Health, live::LiveUpdate, operation::page::OperationQuery};
+use leptos::{prelude::*, task::spawn_local};
+use menagerie_model::{
+    EnsembleName, EnsemblePage, Health, Member, Timestamp,
+    ensemble::log_page::{LogPage, LogQuery},
+    live::LiveUpdate,
+    operation::page::OperationQuery,
+    package::ActionRow,
+};
 use menagerie_routes as routes;
 
 use self::{
-    about::About, actions::Actions, chain::OwnerChain, crash_log::CrashLog, events::Events, findings::Findings, header::Header,
-    members::Members, operations::Operations, spare_volumes::SpareVolumes, tabs::Tabs, verdict::Verdict,
+    about::About, chain::OwnerChain, events::Events, findings::Findings, header::Header, members::Members, operations::Operations,
+    spare_volumes::SpareVolumes, tabs::Tabs, verdict::Verdict,
 };
 use crate::{
-    components::{Forbidden, PageTitle},
+    components::{Forbidden, LogLine, PageTitle},
     i18n::messages,
     server_fns,
     state::{Announcer, remember, subscribe, use_announcer, use_ensemble_name, use_live},
-    ui::{Loaded, Note, Shape},
+    ui::{Ago, Icon, IconName, Loaded, Note, Panel, Shape, reactive},
 };
 
 /// The state that this page's components show: the latest update, marked as unknown while the stream is lost.
@@ -104,4 +108,75 @@ fn announce(before: &EnsemblePage, after: &EnsemblePage, announcer: Announcer) {
         Health::NoQuorum if status.maintenance.is_none() => announcer.alert((text.health.announce_lost)(&name)),
         _ => announcer.announce((text.health.announce)(&name, &(text.verdict)(status, after.now).headline)),
     }
+}
+
+/// The list. Renders nothing if there are no actions.
+#[component]
+fn Actions(state: PageState) -> impl IntoView {
+    let text = &messages().package;
+    reactive(move || {
+        state.with(|page| {
+            let rows: Vec<_> = page.actions.iter().map(|action| row(action, page.now)).collect();
+            (!rows.is_empty()).then(|| {
+                view! {
+                    <Panel id="actions" title=text.history>
+                        <ol class="line">{rows}</ol>
+                        <p class="more"><a href=routes::packages().to_string()>{text.all_actions}</a></p>
+                    </Panel>
+                }
+            })
+        })
+    })
+}
+
+fn row(action: &ActionRow, now: Timestamp) -> impl IntoView + use<> {
+    let text = &messages().package;
+    let state = text.action_state(action);
+    let collected = action.is_collected.then(|| format!(", {}", text.collected));
+    view! {
+        <li>
+            <Icon name=IconName::Ops/>
+            <p>
+                <strong>{action.baseline.clone()}</strong>
+                " "
+                <span class="soft">{action.name.clone()} ": " {state} {collected}</span>
+                {action.messages.iter().map(|step| view! { <span class="soft small">" " {step.clone()}</span> }).collect::<Vec<_>>()}
+            </p>
+            {action.at.map(|at| view! { <Ago at now/> })}
+        </li>
+    }
+}
+
+const MAX_LINES: usize = 6;
+
+/// The log tail of the first crashed member. It reloads after each restart.
+///
+/// They load after the page, so without scripts there is only a link.
+#[component]
+fn CrashLog(state: PageState) -> impl IntoView {
+    let crash = |member: &Member| {
+        let facts = member.facts.as_ref().filter(|facts| facts.exit_code.is_some() && !facts.terminating && !member.state.is_serving())?;
+        Some((member.pod.clone(), facts.restarts, facts.reason.clone()))
+    };
+    let name = state.with_untracked(|page| page.status.name.clone());
+    let crashed = Memo::new(move |_| state.with(|page| page.status.members.iter().find_map(crash).filter(|_| page.can_read_logs)));
+    let (logs, ensemble) = (RwSignal::new(None), name.clone());
+    Effect::new(move |_| {
+        if let Some((pod, ..)) = crashed.get() {
+            let page = server_fns::get_logs(ensemble.clone(), LogQuery { pod, ..LogQuery::default() });
+            spawn_local(async move { drop(logs.try_set(page.await.ok())) });
+        }
+    });
+    reactive(move || crashed.get().map(|(pod, ..)| logs.with(|page| panel(&name, pod, page.as_ref()))))
+}
+
+fn panel(name: &EnsembleName, pod: String, page: Option<&LogPage>) -> impl IntoView + use<> {
+    let text = &messages().logs;
+    let lines = page.map(|page| {
+        let last = page.entries.iter().take(MAX_LINES).rev().filter(|entry| entry.pod == pod);
+        last.map(|entry| view! { <LogLine entry=entry.clone() now=page.read_at/> }).collect_view()
+    });
+    let (title, href) = ((text.last_lines)(&pod), routes::logs(name, &LogQuery { pod, ..LogQuery::default() }).to_string());
+    let end = ViewFn::from(move || view! { <a class="btn s" href=href.clone()>{text.show}</a> });
+    view! { <Panel id="last-lines" title end><ol class="log">{lines}</ol></Panel> }
 }

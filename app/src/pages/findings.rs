@@ -1,17 +1,16 @@
 //! The whole fleet's findings, grouped by kind, with the number of affected ensembles and advice. A finding that must stay can be accepted
 //! until a given date.
 
-mod accept;
 mod accepted;
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
-    Timestamp,
+    EnsembleName, Timestamp,
     fleet::findings::{FindingGroup, FindingRow, FindingsPage},
 };
 use menagerie_routes as routes;
 
-use self::{accept::Accept, accepted::AcceptedFindings};
+use self::accepted::AcceptedFindings;
 use crate::{
     components::{PageTitle, finding_shape},
     i18n::messages,
@@ -87,5 +86,31 @@ fn row(item: FindingRow, group_advice: &'static str, now: Timestamp) -> impl Int
                 <p class="soft">{(text.fact)(&item.finding, now)}{specific_advice}</p>
             </div>
         </li>
+    }
+}
+
+/// The form, initially collapsed.
+#[component]
+fn Accept(kind: &'static str, ensembles: Vec<EnsembleName>) -> impl IntoView {
+    let text = &messages().finding.fleet;
+    let mut ensembles = ensembles;
+    ensembles.dedup();
+    let reason = use_form_error().with_untracked(|form_error| form_error.reason.clone());
+    let checkboxes = ensembles.into_iter().map(|name| {
+        let name = name.to_string();
+        view! { <label class="check"><input type="checkbox" name="on" value=name.clone() checked=true/><span>{name}</span></label> }
+    });
+    view! {
+        <details class="body">
+            <summary class="btn s">{text.accept}</summary>
+            <form method="post" action=routes::accept_findings().to_string() class="stack tight">
+                <p class="hint">{text.accept_detail}</p>
+                <input type="hidden" name="kind" value=kind/>
+                <fieldset class="stack tight"><legend>{text.ensembles}</legend>{checkboxes.collect_view()}</fieldset>
+                <label class="stack tight">{text.reason}<input class="in" name="reason" value=reason required="" maxlength="500"/></label>
+                <label class="stack tight">{text.days}<input class="in" type="number" name="days" value="90" min="1" max="365" required=""/></label>
+                <div class="row"><button class="btn primary">{text.accept}</button></div>
+            </form>
+        </details>
     }
 }

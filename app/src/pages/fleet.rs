@@ -1,9 +1,7 @@
 //! The fleet page: every ensemble, least healthy first. Rows update live but keep their positions.
 
-mod alarm;
 mod empty;
 mod filters;
-mod header;
 mod row;
 mod state;
 mod table;
@@ -12,15 +10,14 @@ mod tiles;
 use leptos::prelude::*;
 use menagerie_model::{
     Language, Shared, Timestamp,
+    action::create::CreateForm,
     fleet::{FleetPage, FleetQuery, what_if::WhatIfQuery},
 };
 use menagerie_routes as routes;
 
 use self::{
-    alarm::Alarm,
     empty::EmptyFleet,
     filters::Filters,
-    header::Header,
     state::{PageState, Summary},
     table::Table,
     tiles::Tiles,
@@ -29,8 +26,8 @@ use crate::{
     components::{Forbidden, PageTitle},
     i18n::{language, messages},
     server_fns,
-    state::{subscribe, use_announcer, use_live, use_query},
-    ui::{Loaded, RenderCache, reactive, render_cached},
+    state::{subscribe, use_announcer, use_clock, use_live, use_query},
+    ui::{Age, Badge, Icon, IconName, Loaded, RenderCache, Shape, reactive, render_cached},
 };
 
 /// Server-rendered pages. Under load, many requests are for a page that was just rendered for another user.
@@ -99,5 +96,75 @@ fn Body(
             <a href=routes::what_if(&WhatIfQuery::default()).to_string()>{messages().what_if.title}</a>
         </p>
         </div>
+    }
+}
+
+/// Ensembles beyond this number are only counted.
+const MAX_LISTED: usize = 3;
+
+/// The bar. Renders nothing until an ensemble's health worsens.
+///
+/// The bar overlays the page, so the content doesn't shift.
+#[component]
+fn Alarm(state: PageState, refetch: Callback<()>) -> impl IntoView {
+    let text = &messages().fleet;
+    let (worsened, summary) = (state.worsened, state.summary);
+    let loaded_at = summary.with_untracked(|summary| summary.now);
+    reactive(move || {
+        let rows = worsened.get();
+        let others = rows.len().saturating_sub(MAX_LISTED);
+        (!rows.is_empty()).then(|| {
+            let lines = rows.iter().rev().take(MAX_LISTED).map(|row| {
+                view! {
+                    <li class="row">
+                        <Badge shape=Shape::for_health(row.health, row.maintenance) label=messages().health.status_label(row.health, row.maintenance)/>
+                        <a href=routes::ensemble(&row.name).to_string()>{row.name.namespace.clone()} "/" {row.name.name.clone()}</a>
+                        <span class="dim"><Age at=row.since now=loaded_at/></span>
+                    </li>
+                }
+            });
+            view! {
+                <section class="alarm float" aria-label=text.new_problems>
+                    <ul class="plain">{lines.collect_view()}</ul>
+                    {(others > 0).then(|| view! { <span class="soft">{(text.more_problems)(others as u64)}</span> })}
+                    <span class="row end">
+                        <button type="button" class="btn s" on:click=move |_| refetch.run(())>{text.re_sort}</button>
+                        <button type="button" class="btn plain s" on:click=move |_| worsened.set(Vec::new())>{messages().shell.close}</button>
+                    </span>
+                </section>
+            }
+        })
+    })
+}
+
+/// The headline: the fleet's most severe problem, and anything that couldn't be read.
+#[component]
+fn Header(summary: Memo<Summary>, can_create: bool) -> impl IntoView {
+    let text = &messages().fleet;
+    let clock = use_clock();
+    let reading = reactive(move || (text.reading)(&summary.get().clusters));
+    let outages = Memo::new(move |_| {
+        summary.with(|fleet| {
+            fleet.clusters.iter().filter_map(|cluster| (text.unreachable)(cluster, clock.now(fleet.now))).collect::<Vec<_>>().join(" ")
+        })
+    });
+    let unknown = reactive(move || summary.get().operations_unknown.then(|| view! { " " {text.operations_unknown} }));
+    view! {
+        <header class="stack tight">
+            <div class="row">
+                <h1>{reactive(move || (text.headline)(&summary.get().tally))}</h1>
+                {can_create.then(create_button)}
+            </div>
+            <p class="soft">{reading} " " {reactive(move || outages.get())} {unknown}</p>
+        </header>
+    }
+}
+
+fn create_button() -> impl IntoView {
+    view! {
+        <a class="btn primary end" href=routes::create(&CreateForm::default()).to_string()>
+            <Icon name=IconName::Plus/>
+            {messages().shell.create}
+        </a>
     }
 }

@@ -2,21 +2,23 @@
 //! URL, and contains no secrets.
 
 mod fields;
-mod notes;
 
 use leptos::prelude::*;
-use menagerie_model::action::{forms::PodTemplatePage, pod_template::PodForm};
+use menagerie_model::action::{
+    forms::PodTemplatePage,
+    pod_template::{CurrentVolume, PodForm, PodObject},
+};
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
 
-use self::{fields::Fields, notes::Notes};
+use self::fields::Fields;
 use super::create::ErrorSummary;
 use crate::{
     components::{EnsembleTitle, LiveHealth, PageTitle, PlanForm, PlanView},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
-    ui::{FormErrorNote, Loaded},
+    ui::{FormErrorNote, Loaded, Panel},
 };
 
 #[component]
@@ -76,4 +78,29 @@ fn EditForm(page: PodTemplatePage, form_error: FormError) -> impl IntoView {
             </form>
         </div>
     }
+}
+
+/// The panels next to the form.
+#[component]
+fn Notes(object: Option<PodObject>, volume: CurrentVolume) -> impl IntoView {
+    let text = &messages().pod_template;
+    object.map(|object| {
+        let (source, restarts, volume_note) =
+            ((text.stored_in)(&object), (text.restarts)(object.source), (text.volume_note)(object.source));
+        view! {
+            <Panel id="facts" title=text.facts note=text.facts_note>
+                <div class="body stack soft">
+                    <p>{source}</p>
+                    <p>{restarts}</p>
+                    <p>{text.reserved}</p>
+                </div>
+            </Panel>
+            <Panel id="volume" title=text.volume>
+                <div class="body stack soft">
+                    <p>{(text.volume_text)(&volume)}</p>
+                    <p>{volume_note}</p>
+                </div>
+            </Panel>
+        }
+    })
 }

@@ -1,7 +1,6 @@
 //! An ensemble's history: roles and metrics over time, events, and its state at any chosen time.
 
 mod chart;
-mod controls;
 mod entries;
 mod geometry;
 mod plot;
@@ -12,12 +11,12 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 use menagerie_model::{
-    Timestamp,
-    ensemble::timeline::{TimelinePage, TimelineQuery},
+    EnsembleName, Timestamp,
+    ensemble::timeline::{RANGES, TimelinePage, TimelineQuery},
 };
 use menagerie_routes as routes;
 
-use self::{chart::Charts, controls::Controls, entries::EntryList, roles::Roles, snapshot::SnapshotView};
+use self::{chart::Charts, entries::EntryList, roles::Roles, snapshot::SnapshotView};
 use crate::{
     components::{EnsembleHeading, PageTitle},
     i18n::messages,
@@ -89,5 +88,32 @@ fn Body(page: TimelinePage, query: TimelineQuery) -> impl IntoView {
             <section class="panel">{charts}</section>
             <Panel id="entries" title=text.entries><EntryList timeline entries=page.entries.items/>{older}</Panel>
         </div>
+    }
+}
+
+/// Controls that select the range and a point in time.
+#[component]
+fn Controls(name: EnsembleName, query: TimelineQuery) -> impl IntoView {
+    let text = &messages().timeline;
+    let link = |range: &str, at: &str| {
+        routes::timeline(&name, &TimelineQuery { range: range.into(), at: at.into(), before: String::new() }).to_string()
+    };
+    let selected = if query.range.is_empty() { RANGES[0].0 } else { &query.range };
+    let range = |((key, _), label): ((&str, i64), &'static str)| {
+        view! { <a class="btn" href=link(key, &query.at) aria-current=(key == selected).then_some("true")>{label}</a> }
+    };
+    let ranges = RANGES.into_iter().zip(text.ranges).map(range).collect_view();
+    let now = (!query.at.is_empty()).then(|| view! { <a class="btn" href=link(&query.range, "")>{text.now}</a> });
+    view! {
+        <form class="row" method="get" action=link("", "")>
+            <nav class="join" aria-label=text.range>{ranges}</nav>
+            <input type="hidden" name="range" value=query.range.clone()/>
+            <span class="row end">
+                <label class="soft" for="at">{text.time}</label>
+                <input class="in" type="datetime-local" id="at" name="at" value=query.at.get(.."2026-12-25T03:10".len()).map(str::to_owned)/>
+                <button class="btn">{text.submit}</button>
+                {now}
+            </span>
+        </form>
     }
 }

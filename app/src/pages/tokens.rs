@@ -1,19 +1,21 @@
 //! API tokens with their permissions and expiry, and the form that creates one.
 
-mod form;
-mod row;
-
 use leptos::{either::Either, prelude::*};
-use menagerie_model::access::TokensPage;
+use menagerie_i18n::time::Span;
+use menagerie_model::{
+    Timestamp,
+    access::{AccountId, Binding, TokenForm, TokenRow, TokensPage, minimal_role},
+};
+use menagerie_routes as routes;
 
-use self::{form::CreateToken, row::Row};
 use super::access::{SecretNote, Tabs};
 use crate::{
     components::PageTitle,
     i18n::messages,
+    pages::access::role_choices,
     server_fns,
-    state::{subscribe_layout, use_form_error},
-    ui::{Empty, FormErrorNote, IconName, Loaded},
+    state::{subscribe_layout, use_form_error, use_query},
+    ui::{Ago, Badge, Choice, Empty, Field, FormErrorNote, IconName, Loaded, Shape},
 };
 
 #[component]
@@ -71,4 +73,85 @@ fn Body(page: TokensPage) -> impl IntoView {
         </section>
         <CreateToken services=page.services bindings=page.bindings scopes=page.scopes/>
     }
+}
+
+/// The form. Users who may create tokens for service accounts can also choose the account.
+///
+/// Rejected input comes back in the URL.
+#[component]
+fn CreateToken(services: Vec<(AccountId, String)>, bindings: Vec<Binding>, scopes: Vec<String>) -> impl IntoView {
+    let text = messages();
+    let page_text = &text.access.token_page;
+    let form = use_query::<TokenForm>().get_untracked();
+    let first = bindings.first();
+    // Default to the least privileged role that is useful.
+    let role = value_or(form.role, minimal_role(&bindings).key());
+    let scope = value_or(form.scope, &first.map_or_else(String::new, |binding| binding.scope.to_string()));
+    let account = (!services.is_empty()).then(|| {
+        let own_account = Choice { value: String::new(), label: (page_text.your_account)(text.shell.profile) };
+        let others = services.into_iter().map(|(id, name)| Choice { value: id.0, label: name });
+        let choices: Vec<Choice> = std::iter::once(own_account).chain(others).collect();
+        view! { <Field name="account" label=page_text.account value=form.account choices/> }
+    });
+    view! {
+        <section class="panel" aria-labelledby="new">
+            <header><h2 id="new">{page_text.new}</h2></header>
+            <form method="post" action=routes::tokens().to_string() class="body stack">
+                <div class="fields">
+                    <Field name="name" label=page_text.name value=form.name hint=page_text.name_hint/>
+                    {account}
+                    <Field name="role" label=page_text.role value=role choices=role_choices(None)/>
+                    <Field name="scope" label=page_text.scope value=scope hint=text.access.scope_hint list=scopes/>
+                    <Field name="days" label=page_text.days value=value_or(form.days, "30") hint=page_text.days_hint/>
+                </div>
+                <div class="row"><button class="btn primary">{page_text.submit}</button></div>
+            </form>
+        </section>
+    }
+}
+
+fn value_or(value: String, fallback: &str) -> String {
+    if value.is_empty() { fallback.into() } else { value }
+}
+
+/// A token that expires in fewer days than this gets a warning.
+const EXPIRY_WARNING_DAYS: i64 = 7;
+
+/// A row of the token table: account, permissions, last use and expiry.
+#[component]
+fn Row(token: TokenRow, now: Timestamp) -> impl IntoView {
+    let text = messages();
+    let page_text = &text.access.token_page;
+    let is_active = token.revoked_at.is_none() && token.expires_at > now;
+    let revoke = is_active.then(|| {
+        view! { <form method="post" action=routes::revoke(&token.id).to_string()><button class="btn s" aria-label=format!("{} {}", page_text.revoke, token.name)>{page_text.revoke}</button></form> }
+    });
+    let last_used = match token.last_used_at {
+        Some(at) => Either::Left(view! { <Ago at now/> " " <span class="mono">{token.last_used_origin.clone()}</span> }),
+        None => Either::Right(text.access.never),
+    };
+    let (shape, expiry) = describe_expiry(&token, now);
+    let permissions = format!("{}, {}", (text.shell.role)(token.limit.role), (text.access.binding_scope)(&token.limit));
+    view! {
+        <tr>
+            <th scope="row">{token.name.clone()} <span class="why mono">{format!("{}…", token.hint)} " · " {token.account_name.clone()}</span></th>
+            <td>{permissions}</td>
+            <td class="soft opt">{last_used}</td>
+            <td title=token.expires_at.format_utc()><Badge shape label=expiry/></td>
+            <td class="n">{revoke}</td>
+        </tr>
+    }
+}
+
+fn describe_expiry(token: &TokenRow, now: Timestamp) -> (Shape, String) {
+    let text = messages();
+    let page_text = &text.access.token_page;
+    if token.revoked_at.is_some() {
+        return (Shape::Stopped, page_text.revoked.into());
+    }
+    if token.expires_at <= now {
+        return (Shape::Stopped, page_text.expired.into());
+    }
+    let remaining = (page_text.expires_in)(&(text.time.span)(Span::between(now, token.expires_at)));
+    if now.seconds_until(token.expires_at) < EXPIRY_WARNING_DAYS * 86_400 { (Shape::Warn, remaining) } else { (Shape::Ok, remaining) }
 }

@@ -1,31 +1,30 @@
 //! The form that changes a znode, with its current content, the affected subtree and any concurrent edit. A rejected change shows the same
 //! page with the input preserved.
 
-mod conflict;
 mod fields;
-mod subtree;
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
     action::create::{Field, FieldError},
     error::AppError,
+    plan::DiffLine,
     znode::{
         ZnodePath,
-        change::{ZnodeAction, ZnodeForm},
+        change::{Conflict, InputFormat, SubtreeSummary, ZnodeAction, ZnodeForm},
         escape_invisible,
         page::ZnodeChangePage,
     },
 };
 use menagerie_routes as routes;
 
-use self::{conflict::ConflictPanel, fields::Fields, subtree::SubtreePanel};
+use self::fields::Fields;
 use crate::{
-    components::{EnsembleHeading, PageTitle, counters_behind},
+    components::{EnsembleHeading, PageTitle, counters_behind, diff_line},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
-    ui::{Loaded, Note, Shape},
+    ui::{Loaded, Note, Panel, Shape},
 };
 
 #[component]
@@ -100,5 +99,67 @@ fn Body(page: ZnodeChangePage, problem: Option<AppError>) -> impl IntoView {
                 </div>
             </div>
         </form>
+    }
+}
+
+/// An edit conflict: what the other writer changed, what saving would change now, and a merge of both if there is one.
+#[component]
+fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView {
+    let text = &messages().znode_change;
+    let [heading, detail] = (text.conflict)(conflict.version);
+    let their_diff = if conflict.theirs.is_empty() { vec![DiffLine::Same(text.base_unknown.into())] } else { conflict.theirs };
+    let diff = |title: &'static str, lines: Vec<DiffLine>| {
+        view! {
+            <figure>
+                <figcaption class="soft">{title}</figcaption>
+                <div class="diff" tabindex="0" role="region" aria-label=title>{lines.into_iter().map(diff_line).collect_view()}</div>
+            </figure>
+        }
+    };
+    let action = routes::znode_change(&page.ensemble, page.action, &page.path.to_string()).to_string();
+    let form = page.form;
+    let merge = conflict.merged.map(|merged| {
+        // The merged data is submitted unchanged. The server checks that merged JSON is valid, as it does for any other input.
+        let encoding = if form.format() == InputFormat::Json { InputFormat::Json } else { InputFormat::Text };
+        let hidden = [
+            ("path", form.path.clone()),
+            ("data", merged),
+            ("written", encoding.key().into()),
+            ("lines", form.line_endings.clone()),
+            ("version", form.version.clone()),
+            ("czxid", form.czxid.clone()),
+            ("was", form.original.clone()),
+            ("typed", form.confirmation.clone()),
+            ("reason", form.reason.clone()),
+        ];
+        let hidden = hidden.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
+        view! { <form method="post" enctype="multipart/form-data" action=action>{hidden}<button class="btn primary">{text.merge}</button></form> }
+    });
+    let discard_url = routes::znode(&page.ensemble, &form.path).to_string();
+    view! {
+        <Note shape=Shape::Warn title=heading detail/>
+        <div class="two">{diff(text.their_change, their_diff)}{diff(text.your_change, conflict.ours)}</div>
+        <div class="row">{merge}<a class="btn" href=discard_url>{text.discard}</a></div>
+    }
+}
+
+/// The subtree that a recursive change affects: its size and first paths.
+#[component]
+fn SubtreePanel(subtree: SubtreeSummary, action: ZnodeAction) -> impl IntoView {
+    let text = &messages().znode_change;
+    let more = subtree.count.saturating_sub(subtree.first.len() as u64);
+    let skipped = (action == ZnodeAction::Copy && subtree.ephemeral > 0)
+        .then(|| view! { <p class="body soft">{(text.skips_ephemeral)(subtree.ephemeral)}</p> });
+    let paths = subtree.first.iter().map(|path| view! { <li>{escape_invisible(path.as_str())}</li> }).collect_view();
+    view! {
+        <Panel id="below" title=text.subtree note=(text.subtree_summary)(&subtree)>
+            <div class="body paths" tabindex="0" role="region" aria-label=text.subtree>
+                <ul class="mono">
+                    {paths}
+                    {(more > 0).then(|| view! { <li class="soft">{(text.subtree_more)(more)}</li> })}
+                </ul>
+            </div>
+            {skipped}
+        </Panel>
     }
 }

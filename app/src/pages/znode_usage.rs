@@ -1,9 +1,7 @@
 //! The sizes of the subtrees under a znode, as a treemap and a table, with their growth and warnings about child lists near the packet
 //! limit.
 
-mod table;
 mod tiles;
-mod treemap;
 
 use std::cmp::Reverse;
 
@@ -19,7 +17,7 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
-use self::{table::Branches, treemap::Treemap};
+use self::tiles::{Tile, squarify};
 use crate::{
     components::{EnsembleHeading, PageTitle},
     i18n::messages,
@@ -103,4 +101,83 @@ fn format_change(page: &UsagePage, by: Measure, branch: &Branch) -> Option<(Stri
             (format!("{}{}", if after > before { '+' } else { '−' }, format_amount(by, after.abs_diff(before))), after > before)
         }
     })
+}
+
+/// The table of branch sizes, with a note on how they were measured.
+#[component]
+fn Branches(page: UsagePage, by: Measure) -> impl IntoView {
+    let text = &messages().znode_usage;
+    // Phones show only the selected measure.
+    let class = |measure| if measure == by { "n" } else { "n other" };
+    let row = |branch: &Branch, name: AnyView| {
+        let sizes = Measure::ALL.map(|measure| view! { <td class=class(measure)>{format_size(measure, branch)}</td> });
+        let (change, grew) = format_change(&page, by, branch).unwrap_or_else(|| ("–".into(), false));
+        view! { <tr><th scope="row">{name}</th>{sizes.collect_view()}<td class=if grew { "n grew" } else { "n dim" }>{change}</td></tr> }
+    };
+    let link = |branch: &Branch| {
+        view! { <a class="go mono" href=branch_url(&page.ensemble, branch, by)>{escape_invisible(branch.path.name())}</a> }.into_any()
+    };
+    let headings = Measure::ALL.map(|measure| view! { <th scope="col" class=class(measure) aria-sort=(measure == by).then_some("descending")>{(text.measure)(measure)}</th> });
+    let since = page.earlier.as_ref().map_or_else(|| text.no_baseline.into(), |earlier| (text.since)(&earlier.at.format_utc()));
+    let sampled = if page.now.total.is_estimate { (text.sampled)(page.now.read) } else { String::new() };
+    view! {
+        <p class="dim">{format!("{} {sampled} {since}", text.bytes_note)}</p>
+        <section class="panel scroll">
+            <table class="tbl">
+                <caption class="vh">{text.branches}</caption>
+                <thead><tr><th scope="col">{text.name}</th>{headings.collect_view()}<th scope="col" class="n">{text.change}</th></tr></thead>
+                <tbody>{row(&page.now.total, text.total.into_any())}{page.now.branches.iter().map(|branch| row(branch, link(branch))).collect_view()}</tbody>
+            </table>
+        </section>
+    }
+}
+
+/// An aspect ratio between the treemap's shapes on a desktop and on a phone.
+const AREA: Tile = Tile { x: 0.0, y: 0.0, width: 1.6, height: 1.0 };
+
+struct Label {
+    name: String,
+    size: String,
+    growth: Option<String>,
+    href: Option<String>,
+}
+
+/// The treemap. Renders nothing if all sizes are zero.
+///
+/// Tiles are positioned in percentages, so their text keeps its size at any width. Keyboard and screen reader users get the
+/// same data from the table.
+#[component]
+fn Treemap(page: UsagePage, by: Measure) -> impl IntoView {
+    let branches = page.now.branches.iter().map(|branch| {
+        let growth = format_change(&page, by, branch).and_then(|(delta, grew)| grew.then_some(delta));
+        (
+            by.value(branch),
+            Label {
+                name: escape_invisible(branch.path.name()),
+                size: format_size(by, branch),
+                growth,
+                href: Some(branch_url(&page.ensemble, branch, by)),
+            },
+        )
+    });
+    // A znode's child count isn't the sum of its branches' child counts, so that measure has no remainder.
+    let rest = (!page.now.has_all_branches() && by != Measure::Children).then(|| {
+        let rest = by.value(&page.now.total).saturating_sub(page.now.branches.iter().map(|branch| by.value(branch)).sum());
+        (rest, Label { name: messages().znode_usage.others.into(), size: format_amount(by, rest), growth: None, href: None })
+    });
+    let (sizes, labels): (Vec<f64>, Vec<Label>) =
+        branches.chain(rest).filter(|(size, _)| *size > 0).map(|(size, label)| (size as f64, label)).unzip();
+    let views = squarify(&sizes, AREA).into_iter().zip(labels).map(|(rect, label)| tile(rect, label)).collect_view();
+    (!sizes.is_empty()).then(|| view! { <svg class="treemap" aria-hidden="true">{views}</svg> })
+}
+
+fn tile(rect: Tile, Label { name, size, growth, href }: Label) -> impl IntoView {
+    let [x, y, width, height] = [rect.x / AREA.width, rect.y / AREA.height, rect.width / AREA.width, rect.height / AREA.height]
+        .map(|share| format!("{:.3}%", share * 100.0));
+    let (title, class) = (format!("{name}: {size}"), growth.is_some().then_some("grew"));
+    view! {
+        <foreignObject x=x y=y width=width height=height>
+            <div><a href=href title=title class=class tabindex="-1"><b class="mono">{name}</b><span>{size}</span><em>{growth}</em></a></div>
+        </foreignObject>
+    }
 }

@@ -1,9 +1,6 @@
 //! The znode browser: the tree expanded along the path, and the selected znode's data, stat, ACL, actions and past changes.
 
-mod acl;
 mod actions;
-mod bookmarks;
-mod changes;
 mod data;
 mod ephemeral_owner;
 mod path_bar;
@@ -13,22 +10,23 @@ mod stale;
 mod stat;
 mod tree;
 
-use leptos::prelude::*;
+use leptos::{either::Either, prelude::*};
 use menagerie_model::{
-    EnsembleName,
-    znode::{ZnodePath, ZnodeQuery, escape_invisible, page::ZnodePage},
+    EnsembleName, Timestamp,
+    znode::{Acl, ZnodePath, ZnodeQuery, change::ZnodeChangeRecord, escape_invisible, page::ZnodePage},
 };
+use menagerie_routes as routes;
 
 use self::{
-    acl::AclTable, bookmarks::Bookmarks, changes::Changes, data::Data, ephemeral_owner::EphemeralOwner, path_bar::PathBar,
-    queue::QueuePanel, quota::QuotaPanel, stale::StaleNotice, stat::StatPanel, tree::Tree,
+    data::Data, ephemeral_owner::EphemeralOwner, path_bar::PathBar, queue::QueuePanel, quota::QuotaPanel, stale::StaleNotice,
+    stat::StatPanel, tree::Tree,
 };
 use crate::{
     components::{EnsembleTitle, LiveHealth, PageTitle, WatchedZnode},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
-    ui::{FormErrorNote, Loaded, reactive},
+    ui::{Ago, FormErrorNote, Icon, IconName, Loaded, Note, Panel, Shape, reactive},
 };
 
 #[component]
@@ -90,4 +88,103 @@ fn Body(page: ZnodePage, znode: WatchedZnode, query: ZnodeQuery) -> impl IntoVie
             </aside>
         </div>
     }
+}
+
+/// The selected znode's ACL, with a warning if the ensemble doesn't enforce ACLs.
+#[component]
+fn AclTable(acl: Option<Vec<Acl>>, version: i32, skipped: bool) -> impl IntoView {
+    let text = &messages().znodes;
+    let [title, detail] = text.acl_skipped;
+    let warning = skipped.then(|| view! { <div class="body"><Note shape=Shape::Warn title detail/></div> });
+    let body = match acl {
+        None => Either::Left(view! { <p class="body soft">{text.acl_denied}</p> }),
+        Some(entries) => {
+            let headings = text
+                .permissions
+                .iter()
+                .map(|(letter, label)| view! { <th scope="col"><abbr title=*label>{*letter}</abbr></th> })
+                .collect_view();
+            let rows = entries.into_iter().map(row).collect_view();
+            Either::Right(view! {
+                <div class="scroll">
+                    <table class="tbl acl">
+                        <caption class="vh">{(text.acl_caption)(version)}</caption>
+                        <thead><tr><th scope="col">{text.identity}</th>{headings}</tr></thead>
+                        <tbody>{rows}</tbody>
+                    </table>
+                </div>
+            })
+        }
+    };
+    view! { <Panel id="acl" title=text.acl>{warning}{body}</Panel> }
+}
+
+fn row(entry: Acl) -> impl IntoView {
+    let text = &messages().znodes;
+    let cells = [entry.read, entry.write, entry.create, entry.delete, entry.admin].map(|is_granted| {
+        let (class, mark, label) = if is_granted { ("", "●", text.yes) } else { ("dim", "–", text.no) };
+        view! { <td class=class><span aria-hidden="true">{mark}</span><span class="vh">{label}</span></td> }
+    });
+    view! {
+        <tr>
+            <th scope="row" class="mono">{format!("{}:{}", entry.scheme, entry.id)}</th>
+            {cells.into_iter().collect_view()}
+        </tr>
+    }
+}
+
+/// Links to the bookmarks, and a button that adds the selected znode.
+#[component]
+fn Bookmarks(name: EnsembleName, current: ZnodePath, paths: Vec<ZnodePath>) -> impl IntoView {
+    let text = &messages().znodes;
+    let add = (current.depth() > 0 && !paths.contains(&current))
+        .then(|| view! { <button class="btn s"><Icon name=IconName::Plus/>{text.bookmark}</button> });
+    let links = paths.iter().map(|path| {
+        let label = escape_invisible(path.as_str());
+        view! {
+            <span class="join">
+                <a class="btn s mono" href=routes::znode(&name, path.as_str()).to_string() title=label.clone()><span class="cut">{label.clone()}</span></a>
+                <button class="btn s" name="remove" value=path.to_string() aria-label=(text.unbookmark)(&label)><Icon name=IconName::Cross/></button>
+            </span>
+        }
+    });
+    view! {
+        <form class="row bookmarks" method="post" action=routes::bookmark_znode(&name).to_string() aria-label=text.bookmarks>
+            <input type="hidden" name="path" value=current.to_string()/>
+            {links.collect_view()}
+            {add}
+        </form>
+    }
+}
+
+/// The list. Renders nothing if there are no changes.
+#[component]
+fn Changes(name: EnsembleName, changes: Vec<ZnodeChangeRecord>, now: Timestamp) -> impl IntoView {
+    let text = &messages().znode_change;
+    let row = move |change: ZnodeChangeRecord| {
+        let href = routes::znode(&name, change.path.as_str()).to_string();
+        let undo = change.undoable.then(|| {
+            let action = routes::undo_znode_change(&name, change.number).to_string();
+            view! { <form method="post" action=action><button class="btn s">{text.undo}</button></form> }
+        });
+        view! {
+            <li>
+                <div>
+                    <strong>{(text.change_label)(change.action, change.result)}</strong>
+                    " "
+                    <a class="mono" href=href>{escape_invisible(change.path.as_str())}</a>
+                    <p class="soft">{(text.by)(&change.actor)}", "<Ago at=change.at now/></p>
+                </div>
+                {undo}
+                {change.undone.then(|| view! { <span class="tag">{text.undone}</span> })}
+            </li>
+        }
+    };
+    (!changes.is_empty()).then(|| {
+        view! {
+            <Panel id="changes" title=text.changes note=text.changes_note>
+                <ul class="changes">{changes.into_iter().map(row).collect_view()}</ul>
+            </Panel>
+        }
+    })
 }

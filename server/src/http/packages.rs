@@ -4,7 +4,6 @@
 
 mod operator;
 mod update;
-mod upload;
 
 use std::sync::Arc;
 
@@ -33,8 +32,8 @@ pub(crate) use operator::{change as change_operator, create as create_operator};
 use serde::Deserialize;
 pub(crate) use update::update;
 
-use self::upload::{Upload, read_upload};
 use super::{AppState, ui};
+use crate::http::multipart;
 
 /// Checks an archive, or publishes one that was checked.
 pub(crate) async fn publish(
@@ -120,4 +119,31 @@ fn redirect_with_error(error: Error, cx: &RequestContext, page: &Href) -> Respon
 /// Redirects back to the form with the error and the reason that the user entered.
 fn redirect_with_input(error: Error, cx: &RequestContext, page: &Href, reason: &str) -> Response {
     Redirect::to(&page.with_problem(&problem::log(error, &cx.request_id), reason)).into_response()
+}
+
+/// The fields of both publish forms: a file to check, or the checked archive (as base64) with a reason.
+#[derive(Default)]
+struct Upload {
+    archive: Vec<u8>,
+    checked_archive: String,
+    reason: String,
+    replaces: String,
+}
+
+/// Parses the form. Also returns the request head, which is needed to render the form's page.
+async fn read_upload(request: Request, cx: &RequestContext) -> Result<(Parts, Upload), Response> {
+    let (parts, body) = request.into_parts();
+    let fields = multipart::fields(Request::from_parts(parts.clone(), body)).await;
+    let mut upload = Upload::default();
+    for (name, bytes) in fields.map_err(|error| problem(&problem::log(error, &cx.request_id)))? {
+        let text = || String::from_utf8_lossy(&bytes).into_owned();
+        match name.as_str() {
+            "archive" => upload.archive = bytes.to_vec(),
+            "kept" => upload.checked_archive = text(),
+            "reason" => upload.reason = text(),
+            "replaces" => upload.replaces = text(),
+            _ => {}
+        }
+    }
+    Ok((parts, upload))
 }

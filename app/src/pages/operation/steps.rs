@@ -1,22 +1,19 @@
 //! The operation's steps. Finished steps show their evidence, the running step the conditions that it waits for, and pending steps what
 //! they will do.
 
-mod evidence;
-
 use leptos::{
-    either::{EitherOf3, EitherOf4},
+    either::{Either, EitherOf3, EitherOf4},
     prelude::*,
 };
 use menagerie_model::{
     Timestamp,
-    operation::{StepRecord, StepState, page::OperationPage},
+    operation::{Check, StepRecord, StepState, page::OperationPage},
 };
 
-use self::evidence::{collapsed_evidence, evidence};
 use super::PageState;
 use crate::{
     i18n::messages,
-    ui::{Elapsed, Icon, IconName, Panel, reactive},
+    ui::{Elapsed, Icon, IconName, Mark, Panel, Shape, reactive},
 };
 
 #[component]
@@ -76,5 +73,44 @@ fn duration(record: &StepRecord, estimate_s: u16, now: Timestamp) -> impl IntoVi
         (_, Some(from), Some(to)) => EitherOf3::A((text.duration)((to.ms() - from.ms()).max(0) as u64)),
         (_, Some(from), None) => EitherOf3::B(view! { <Elapsed from now/> }),
         _ => EitherOf3::C((text.about)(u64::from(estimate_s) * 1000)),
+    }
+}
+
+/// Renders a finished step's values on one line, which expands to the conditions.
+fn collapsed_evidence(record: &StepRecord) -> impl IntoView + use<> {
+    let figures = record.checks.iter().map(|check| check.evidence.as_str()).filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" · ");
+    view! {
+        <details class="held">
+            <summary>
+                <Icon name=IconName::Right/>
+                <span class="short">{figures}</span>
+                <span class="long">{(messages().operation.conditions_met)(record.checks.len() as u64)}</span>
+            </summary>
+            {evidence(record)}
+        </details>
+    }
+}
+
+/// Renders each condition with its latest values. A running step is waiting for the first unmet one.
+fn evidence(record: &StepRecord) -> impl IntoView + use<> {
+    let awaited_index = record.checks.iter().position(|check| !check.met).filter(|_| record.state == StepState::Running);
+    let items: Vec<_> = record.checks.iter().enumerate().map(|(i, check)| check_item(check, awaited_index == Some(i))).collect();
+    view! { <ul class="ticks">{items}</ul> }
+}
+
+fn check_item(check: &Check, is_awaited: bool) -> impl IntoView + use<> {
+    let shape = match (check.met, is_awaited) {
+        (true, _) => Shape::Ok,
+        (false, true) => Shape::Busy,
+        (false, false) => Shape::Wait,
+    };
+    let condition = (messages().operation.condition)(check.condition);
+    let condition = if is_awaited { Either::Left(view! { <b>{condition}</b> }) } else { Either::Right(condition) };
+    view! {
+        <li>
+            <span data-s=shape.key()><Mark shape spin=is_awaited/></span>
+            <span>{condition}</span>
+            <span class="v mono" title=check.at.format_utc()>{check.evidence.clone()}</span>
+        </li>
     }
 }

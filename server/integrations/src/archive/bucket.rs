@@ -1,20 +1,24 @@
 //! Files in S3, Google Cloud Storage or Azure Blob Storage.
 
-mod transport;
-
 use std::{error::Error, fmt, io, iter::successors, sync::Arc, time::Duration};
 
 use async_trait::async_trait;
 use futures::{StreamExt, TryStreamExt};
+use http_body_util::BodyExt;
 use menagerie_core::config::{AzureConfig, GcsConfig, S3Config};
 use object_store::{
-    BackoffConfig, ObjectStore, ObjectStoreExt, RetryConfig, aws::AmazonS3Builder, azure::MicrosoftAzureBuilder, buffered::BufWriter,
-    client::HttpError, gcp::GoogleCloudStorageBuilder, path::Path,
+    BackoffConfig, ClientOptions, ObjectStore, ObjectStoreExt, RetryConfig,
+    aws::AmazonS3Builder,
+    azure::MicrosoftAzureBuilder,
+    buffered::BufWriter,
+    client::{HttpClient, HttpConnector, HttpError, HttpErrorKind, HttpRequest, HttpResponse, HttpResponseBody, HttpService},
+    gcp::GoogleCloudStorageBuilder,
+    path::Path,
 };
+use reqwest::{Body, Client, redirect::Policy};
 use secrecy::ExposeSecret;
 use tokio::io::AsyncWriteExt;
 
-use self::transport::Transport;
 use super::{Archive, Content};
 
 /// S3's minimum part size. All parts but the last have this size, as R2 requires. A smaller file is sent in one request.
@@ -161,4 +165,45 @@ impl fmt::Display for Bucket {
             Provider::Azure(config) => write!(f, "container {} of the Azure account {}", config.container, config.account),
         }
     }
+}
+
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
+const READ_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// The HTTP client of `object_store`.
+#[derive(Clone, Debug)]
+struct Transport(Client);
+
+impl Transport {
+    fn new() -> io::Result<Self> {
+        let builder = Client::builder().connect_timeout(CONNECT_TIMEOUT).read_timeout(READ_TIMEOUT).redirect(Policy::none());
+        builder.build().map(Self).map_err(io::Error::other)
+    }
+}
+
+impl HttpConnector for Transport {
+    fn connect(&self, _: &ClientOptions) -> object_store::Result<HttpClient> {
+        Ok(HttpClient::new(self.clone()))
+    }
+}
+
+#[async_trait]
+impl HttpService for Transport {
+    async fn call(&self, request: HttpRequest) -> Result<HttpResponse, HttpError> {
+        let (parts, body) = request.into_parts();
+        let request = self.0.request(parts.method, parts.uri.to_string()).headers(parts.headers).body(Body::wrap(body));
+        let response = http::Response::from(request.send().await.map_err(classify)?);
+        Ok(response.map(|body| HttpResponseBody::new(body.map_err(classify))))
+    }
+}
+
+/// Maps an error to the kind that decides whether the request is retried.
+fn classify(error: reqwest::Error) -> HttpError {
+    let kind = match &error {
+        error if error.is_connect() => HttpErrorKind::Connect,
+        error if error.is_timeout() => HttpErrorKind::Timeout,
+        error if error.is_builder() => HttpErrorKind::Unknown,
+        _ => HttpErrorKind::Interrupted,
+    };
+    HttpError::new(kind, error.without_url())
 }
