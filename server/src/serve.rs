@@ -2,6 +2,7 @@
 //!
 //! On SIGTERM or SIGINT the server stops accepting requests, finishes those in flight and releases its leases.
 
+mod log_filter;
 mod panics;
 
 use std::{net::SocketAddr, process::ExitCode, sync::Arc, time::Duration};
@@ -106,7 +107,7 @@ async fn serve_metrics(listener: TcpListener, services: Arc<Services>, stop: Can
 }
 
 fn init_logging(config: &LogConfig) {
-    let (filter, filter_error) = match EnvFilter::try_new(&config.filter) {
+    let (filter, filter_error) = match EnvFilter::try_new(log_filter::with_moved_modules(&config.filter)) {
         Ok(filter) => (filter, None),
         Err(filter_error) => (EnvFilter::new("info"), Some(filter_error)),
     };

@@ -18,6 +18,9 @@ use tracing::{error, warn};
 
 use crate::Problem;
 
+/// Pages log their errors here too, so the target is outside the REST API's modules.
+const LOG_TARGET: &str = "server::http::problem";
+
 /// `Retry-After` when too many streams are open.
 const STREAM_RETRY_AFTER_S: u32 = 10;
 /// `Retry-After` while the server is starting.
@@ -52,12 +55,12 @@ pub fn log(error: Error, request_id: &str) -> AppError {
     let chain = error.chain();
     match error.kind {
         AppError::Internal { .. } => {
-            error!(request.id = request_id, "{chain}");
+            error!(target: LOG_TARGET, { request.id = request_id }, "{chain}");
             AppError::Internal { request_id: request_id.to_owned() }
         }
         kind => {
             if error.source.is_some() {
-                warn!(request.id = request_id, kind = kind.key(), "{chain}");
+                warn!(target: LOG_TARGET, { request.id = request_id, kind = kind.key() }, "{chain}");
             }
             kind
         }
@@ -66,7 +69,7 @@ pub fn log(error: Error, request_id: &str) -> AppError {
 
 /// Logs a handler's panic and returns an internal error that reveals nothing about it.
 pub fn handle_panic(cause: Box<dyn Any + Send + 'static>) -> Response {
-    error!(panic = panic_message(&*cause), "a handler panicked");
+    error!(target: LOG_TARGET, panic = panic_message(&*cause), "a handler panicked");
     problem(&AppError::Internal { request_id: String::new() })
 }
 

@@ -96,7 +96,7 @@ impl Config {
             prometheus: Vec::new(),
             log: LogConfig {
                 format: LogFormat::Text,
-                filter: "warn,server::cluster::feed=error,kube_runtime=error,kube_client=off".into(),
+                filter: "warn,menagerie_kubernetes::watcher=error,kube_runtime=error,kube_client=off".into(),
             },
         }
     }
