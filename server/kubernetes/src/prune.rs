@@ -17,7 +17,7 @@ use k8s_openapi::{
         policy::v1::{PodDisruptionBudget, PodDisruptionBudgetSpec, PodDisruptionBudgetStatus},
         storage::v1::StorageClass,
     },
-    apimachinery::pkg::apis::meta::v1::{LabelSelector, ObjectMeta},
+    apimachinery::pkg::apis::meta::v1::ObjectMeta,
 };
 use kube::{Resource, core::PartialObjectMeta};
 use serde::de::DeserializeOwned;
@@ -114,7 +114,7 @@ impl Watched for PodDisruptionBudget {
         let spec = self.spec.map(|spec| PodDisruptionBudgetSpec {
             max_unavailable: spec.max_unavailable,
             min_available: spec.min_available,
-            selector: spec.selector.map(|selector| LabelSelector { match_labels: selector.match_labels, match_expressions: None }),
+            selector: spec.selector,
             ..PodDisruptionBudgetSpec::default()
         });
         let status = self.status.map(|status| PodDisruptionBudgetStatus {

@@ -15,7 +15,7 @@ use k8s_openapi::{
 };
 use kube::{
     Api, Client, Resource,
-    core::NamespaceResourceScope,
+    core::{NamespaceResourceScope, Selector, SelectorExt},
     runtime::{
         reflector::{Lookup, ObjectRef, Store, store::Writer},
         watcher::{Config, Event},
@@ -174,9 +174,9 @@ impl ObjectCache {
             self.stateful_sets.watch(context, |set| self.touch_chain(changes, &set.metadata)),
             self.owners.run(context, |owner| self.touch_chain(changes, owner)),
             self.pods.watch(context, on_pod_change),
-            self.services.watch(context, |service| self.touch_selected(changes, &service.metadata, service_selector(service))),
+            self.services.watch(context, |service| self.touch_selected(changes, &service.metadata, |set| service_selects(service, set))),
             self.claims.watch(context, |claim| self.touch_claim(changes, &claim.metadata)),
-            self.budgets.watch(context, |budget| self.touch_selected(changes, &budget.metadata, budget_selector(budget))),
+            self.budgets.watch(context, |budget| self.touch_selected(changes, &budget.metadata, |set| budget_covers(budget, set))),
             self.slices.watch(context, |slice| self.touch_targets(changes, slice)),
             self.namespaces.watch_filtered(context, context.namespaces(), |_| {}),
             self.storage_classes.watch_all(context, |_| {}),
@@ -264,10 +264,10 @@ impl ObjectCache {
         }
     }
 
-    fn touch_selected(&self, changes: &Changes, meta: &ObjectMeta, selector: Option<&Labels>) {
+    fn touch_selected(&self, changes: &Changes, meta: &ObjectMeta, is_selected: impl Fn(&StatefulSet) -> bool) {
         let namespace = meta.namespace.as_deref().unwrap_or_default();
         for set in self.stateful_sets.in_namespace(namespace) {
-            if selector.is_some_and(|selector| selects(selector, &set)) {
+            if is_selected(&set) {
                 self.touch_chain(changes, &set.metadata);
             }
         }
@@ -292,7 +292,11 @@ pub(super) type Labels = BTreeMap<String, String>;
 /// Returns whether a selector matches a StatefulSet's pods. An empty selector, which Kubernetes reads as "none" or "all" depending on the
 /// kind, matches nothing.
 pub(super) fn selects(selector: &Labels, set: &StatefulSet) -> bool {
-    matches_labels(selector, set.spec.as_ref().and_then(|spec| spec.template.metadata.as_ref()).and_then(|meta| meta.labels.as_ref()))
+    matches_labels(selector, pod_labels(set))
+}
+
+fn pod_labels(set: &StatefulSet) -> Option<&Labels> {
+    set.spec.as_ref()?.template.metadata.as_ref()?.labels.as_ref()
 }
 
 /// Like `selects`, for a pod's labels.
@@ -304,6 +308,36 @@ pub(super) fn service_selector(service: &Service) -> Option<&Labels> {
     service.spec.as_ref()?.selector.as_ref()
 }
 
-pub(super) fn budget_selector(budget: &PodDisruptionBudget) -> Option<&Labels> {
-    budget.spec.as_ref()?.selector.as_ref()?.match_labels.as_ref()
+fn service_selects(service: &Service, set: &StatefulSet) -> bool {
+    service_selector(service).is_some_and(|selector| selects(selector, set))
+}
+
+/// Returns whether a budget covers a StatefulSet's pods. In `policy/v1` an empty selector matches all pods, and a missing one none.
+pub(super) fn budget_covers(budget: &PodDisruptionBudget, set: &StatefulSet) -> bool {
+    let Some(selector) = budget.spec.as_ref().and_then(|spec| spec.selector.clone()) else { return false };
+    Selector::try_from(selector).is_ok_and(|selector| pod_labels(set).is_some_and(|labels| selector.matches(labels)))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{from_value, json};
+
+    use super::*;
+
+    #[test]
+    fn cached_budget_matches_by_whole_selector() {
+        let spec = json!({"selector": {}, "template": {"metadata": {"labels": {"app": "zk"}}}});
+        let set: StatefulSet = from_value(json!({"metadata": {}, "spec": spec})).unwrap();
+        let cases = [
+            (json!({"matchLabels": {"app": "zk"}}), true),
+            (json!({"matchExpressions": [{"key": "app", "operator": "In", "values": ["zk"]}]}), true),
+            (json!({"matchLabels": {"app": "zk"}, "matchExpressions": [{"key": "tier", "operator": "Exists"}]}), false),
+            (json!({}), true),
+            (json!(null), false),
+        ];
+        for (selector, expected) in cases {
+            let budget: PodDisruptionBudget = from_value(json!({"metadata": {}, "spec": {"selector": selector}})).unwrap();
+            assert_eq!(budget_covers(&budget.pruned(), &set), expected, "{selector}");
+        }
+    }
 }

@@ -1,7 +1,7 @@
 //! Evicts pods. An eviction counts against the PodDisruptionBudget immediately, so a concurrent node drain has to wait. A plain deletion
 //! counts only once the disruption controller has observed it.
 
-use k8s_openapi::api::{core::v1::Pod, policy::v1::PodDisruptionBudget};
+use k8s_openapi::api::core::v1::Pod;
 use kube::{
     Api,
     api::{DeleteParams, PostParams, Preconditions},
@@ -10,11 +10,7 @@ use kube::{
 use serde_json::json;
 
 use super::{DeleteOutcome, REQUEST_TIMEOUT, WriteError};
-use crate::{
-    Cluster,
-    permissions::EVICT,
-    reflect::{budget_selector, selects},
-};
+use crate::{Cluster, permissions::EVICT, reflect::budget_covers};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EvictOutcome {
@@ -58,8 +54,7 @@ impl Cluster {
 
     fn count_budgets(&self, namespace: &str, set: &str) -> usize {
         let Some(set) = self.objects.stateful_sets.find(namespace, set) else { return 0 };
-        let covers_set = |budget: &PodDisruptionBudget| budget_selector(budget).is_some_and(|selector| selects(selector, &set));
-        self.objects.budgets.in_namespace(namespace).iter().filter(|budget| covers_set(budget)).count()
+        self.objects.budgets.in_namespace(namespace).iter().filter(|budget| budget_covers(budget, &set)).count()
     }
 }
 
