@@ -41,7 +41,7 @@ pub struct FleetState {
     /// The open operations of all replicas. Call `on_operations_changed` after changing them.
     pub operations: watch::Sender<OpenOperations>,
     ensembles: RwLock<Ensembles>,
-    /// Serialises refreshes, so that an older status can't overwrite a newer one in the table.
+    /// Serialises refreshes and removals, so that an older status can't overwrite a newer one or bring back a removed row.
     refresh_lock: Mutex<()>,
 }
 
@@ -79,7 +79,9 @@ impl FleetState {
     /// Refreshes these ensembles, and removes those that no longer exist from the status table.
     fn refresh_or_remove(&self, changed: Vec<EnsembleName>, now: Timestamp) {
         for name in changed {
+            let guard = self.refresh_lock.lock();
             if self.read(|ensembles| ensembles.get(&name).is_some()) {
+                drop(guard);
                 self.refresh(&name, now);
             } else {
                 self.statuses.remove(&name);
