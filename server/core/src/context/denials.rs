@@ -49,18 +49,21 @@ impl Denials {
         (Self(Arc::new(Inner { sender, recent: Mutex::default() })), receiver)
     }
 
-    /// Queues a denial unless an identical one was seen recently. Returns whether it was queued.
+    /// Queues a denial unless an identical one was queued recently. Returns whether it was queued.
     pub fn record(&self, account: Uuid, denial: Denial) -> bool {
         let key = (account, denial.verb, denial.ensemble.clone());
-        self.is_new(key)
+        self.is_new(key, Instant::now())
             && self.0.sender.try_send(denial).inspect_err(|_| tracing::warn!("a denied request was not audited: the queue is full")).is_ok()
     }
 
-    fn is_new(&self, key: Key) -> bool {
-        let now = Instant::now();
+    fn is_new(&self, key: Key, now: Instant) -> bool {
         let mut recent = self.0.recent.lock();
         recent.retain(|_, at| now.duration_since(*at) < DEDUP_WINDOW);
-        recent.len() < MAX_RECENT && recent.insert(key, now).is_none()
+        if recent.len() >= MAX_RECENT || recent.contains_key(&key) {
+            return false;
+        }
+        recent.insert(key, now);
+        true
     }
 }
 
@@ -78,5 +81,13 @@ mod tests {
         assert_eq!((0..1000).filter(|_| denials.record(Uuid::nil(), denial(Verb::AuditRead))).count(), 1);
         assert!(denials.record(Uuid::nil(), denial(Verb::Admin)) && denials.record(Uuid::max(), denial(Verb::Admin)));
         assert_eq!(std::iter::from_fn(|| receiver.try_recv().ok()).count(), 3);
+    }
+
+    #[test]
+    fn continuing_denial_is_recorded_once_per_window() {
+        let (denials, _receiver) = Denials::channel();
+        let start = Instant::now();
+        let is_new = |seconds| denials.is_new((Uuid::nil(), Verb::Admin, None), start + Duration::from_secs(seconds));
+        assert_eq!([0, 30, 60, 90, 120].map(is_new), [true, false, true, false, true]);
     }
 }
