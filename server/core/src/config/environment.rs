@@ -75,19 +75,26 @@ impl Provider for &Environment {
 
     fn data(&self) -> Result<Map<Profile, Dict>, Error> {
         let mut root = Dict::new();
-        for (path, text) in &self.raw_values {
+        let mut variables: Vec<_> = self.raw_values.iter().collect();
+        // Lists grow one element at a time, so index 2 must come before index 10.
+        variables.sort_by_cached_key(|(path, _)| path.iter().map(|key| (key.parse::<usize>().ok(), key.clone())).collect::<Vec<_>>());
+        for (path, text) in variables {
             let [first, rest @ ..] = path.as_slice() else { continue };
-            // Merging replaces a list entirely, so start from the file's list.
-            let file_list = || self.file.get(first).filter(|value| matches!(value, Value::Array(..))).cloned();
-            let slot = root.entry(first.clone()).or_insert_with(|| file_list().unwrap_or_else(|| Dict::new().into()));
-            insert_at(slot, rest, self.parse_value(path, text)).map_err(|error| Error::from(error).with_path(&path.join(".")))?;
+            let file = self.file.get(first);
+            let slot = root.entry(first.clone()).or_insert_with(|| initial_value(file));
+            insert_at(slot, file, rest, self.parse_value(path, text)).map_err(|error| Error::from(error).with_path(&path.join(".")))?;
         }
         Ok(Profile::Default.collect(root))
     }
 }
 
-/// Inserts `value` at `path`, creating intermediate tables and list elements.
-fn insert_at(slot: &mut Value, path: &[String], value: Value) -> Result<(), String> {
+/// Returns the file's value if it is a list, because merging replaces a list entirely. Otherwise returns an empty table.
+fn initial_value(file: Option<&Value>) -> Value {
+    file.filter(|value| matches!(value, Value::Array(..))).cloned().unwrap_or_else(|| Dict::new().into())
+}
+
+/// Inserts `value` at `path`, creating intermediate tables and list elements. `file` is the file's value for `slot`.
+fn insert_at(slot: &mut Value, file: Option<&Value>, path: &[String], value: Value) -> Result<(), String> {
     let [next, rest @ ..] = path else {
         *slot = value;
         return Ok(());
@@ -103,10 +110,13 @@ fn insert_at(slot: &mut Value, path: &[String], value: Value) -> Result<(), Stri
             if index == list.len() {
                 list.push(Dict::new().into());
             }
-            insert_at(&mut list[index], rest, value)
+            insert_at(&mut list[index], None, rest, value)
         }
         (Value::Array(_, list), _) => Err(format!("`{next}` is not a valid index for a list of length {}", list.len())),
-        (Value::Dict(_, dict), _) => insert_at(dict.entry(next.clone()).or_insert_with(|| Dict::new().into()), rest, value),
+        (Value::Dict(_, dict), _) => {
+            let file = file.and_then(|file| file.as_dict()?.get(next));
+            insert_at(dict.entry(next.clone()).or_insert_with(|| initial_value(file)), file, rest, value)
+        }
         _ => Err(format!("`{next}` is nested under a key that is not a table")),
     }
 }
@@ -135,6 +145,7 @@ mod tests {
     struct Probe {
         timeout_ms: u64,
         often: bool,
+        targets: Vec<String>,
     }
 
     #[derive(Debug, Deserialize, PartialEq)]
@@ -153,7 +164,10 @@ mod tests {
     fn values_are_parsed_by_target_type() {
         for password in ["12345678", "0123", "true", "[x", "a,b", "1.50"] {
             let example = load("", &[("PASSWORD", password), ("PROBE__TIMEOUT_MS", "5000"), ("PROBE__OFTEN", "true")]).unwrap();
-            assert_eq!((example.password.as_str(), example.probe), (password, Probe { timeout_ms: 5_000, often: true }));
+            assert_eq!(
+                (example.password.as_str(), example.probe),
+                (password, Probe { timeout_ms: 5_000, often: true, targets: Vec::new() })
+            );
         }
         assert_eq!(load("", &[("PASSWORD", "\"12\"")]).unwrap().password, "12", "surrounding quotes are stripped");
     }
@@ -177,5 +191,18 @@ mod tests {
         assert_eq!(load_error(&[("PROBE__TIMEOUT_MS", "soon")]).0, "probe.timeout_ms");
         assert!(load_error(&[("CLUSTERS__5__NAME", "x")]).1.contains("`5`"));
         assert!(load_error(&[("PROBE__TIMEOUT", "1"), ("CLUSTERS__0", "x")]).1.contains("clusters"));
+    }
+
+    #[test]
+    fn indices_are_applied_in_numeric_order() {
+        let names: Vec<String> = (0..12).map(|index| format!("PROBE__TARGETS__{index}")).collect();
+        let variables: Vec<_> = names.iter().map(|name| (name.as_str(), name.as_str())).collect();
+        assert_eq!(load("", &variables).unwrap().probe.targets, names);
+    }
+
+    #[test]
+    fn nested_list_keeps_elements_from_file() {
+        let example = load("[probe]\ntargets = ['a', 'b']\n", &[("PROBE__TARGETS__0", "c")]).unwrap();
+        assert_eq!(example.probe.targets, ["c", "b"]);
     }
 }
