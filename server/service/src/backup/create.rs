@@ -50,7 +50,16 @@ impl Services {
         if !self.claim_backup(&claim).await? {
             return Err(blocked(BackupBlocker::Running));
         }
-        let number = self.store.begin_audit(&AuditIntent::new(cx, AuditAction::BackUp, self.clock.now()).with_ensemble(name)).await?;
+        let intent = AuditIntent::new(cx, AuditAction::BackUp, self.clock.now()).with_ensemble(name);
+        let audited = self.store.begin_audit(&intent).await;
+        if audited.is_err() {
+            // A running backup blocks all others until it counts as interrupted.
+            let state = BackupState::Failed { reason: "could not write the audit entry".into() };
+            if let Err(error) = self.store.update_backup(&claim, self.clock.now(), &Backup { state, ..Backup::started(at) }).await {
+                warn!(ensemble = %name, %error, "could not mark a backup as failed");
+            }
+        }
+        let number = audited?;
         let (services, backup) = (self.clone(), Backup::started(at));
         self.spawn_and_record(cx, number, async move { services.create_backup(&claim).await }, |(), now| AuditOutcome::done(now));
         Ok(backup)
