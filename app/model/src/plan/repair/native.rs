@@ -88,8 +88,10 @@ fn stuck_members<'a>(cx: &PlanContext<'a>) -> impl Iterator<Item = &'a Member> {
 /// Returns whether no container was ever created: every member's image is unavailable, and no good revision is recorded.
 fn never_ran(cx: &PlanContext<'_>) -> bool {
     let members = &cx.status.members;
-    let reason = |member: &Member| member.facts.as_ref().and_then(|facts| facts.reason.clone()).unwrap_or_default();
-    let no_image = |member: &Member| STUCK_REASONS[..3].contains(&reason(member).as_str());
+    let no_image = |member: &Member| {
+        let reason = member.facts.as_ref().and_then(|facts| facts.reason.as_deref());
+        reason.is_some_and(|reason| STUCK_REASONS.contains(&reason) && reason != "CrashLoopBackOff")
+    };
     cx.last_good.recorded.is_none() && !members.is_empty() && members.iter().all(no_image)
 }
 

@@ -80,3 +80,12 @@ fn deleting_volume_requires_quorum_of_others() {
     assert!(blocks(ensemble(1).with_revision("a").failing_on_revision(1, "b")));
     assert!(blocks(ensemble(3).with_revision("a").failing_on_revision(1, "b").failing_on_revision(2, "b")));
 }
+
+#[test]
+fn unavailable_image_means_never_ran() {
+    for (reason, expected) in [("ImagePullBackOff", true), ("ErrImageNeverPull", true), ("CrashLoopBackOff", false)] {
+        let mut example = ensemble(1).with_revision("a").down(1);
+        example.status.members[0].facts.as_mut().unwrap().reason = Some(reason.into());
+        assert_eq!(super::never_ran(&example.context()), expected, "{reason}");
+    }
+}
