@@ -1,6 +1,9 @@
 //! Fields of a `ZookeeperCluster` that the operator hasn't applied, because it isn't running or never applies them.
 
-use menagerie_model::ensemble::operator_problem::{OperatorProblem, UnappliedChange};
+use menagerie_model::{
+    ensemble::operator_problem::{OperatorProblem, UnappliedChange},
+    kubernetes::quantity::Quantity,
+};
 use serde_json::Value;
 
 use super::super::{
@@ -58,7 +61,7 @@ pub(super) fn volume_size(owner: &OwnerObject, objects: &EnsembleObjects) -> Opt
     let declared = str_at(&owner.body.spec, &["persistence", "spec", "resources", "requests", "storage"])?;
     let claims = objects.sets.iter().flat_map(|set| &set.claims);
     let sizes = claims.filter_map(|claim| claim.spec.as_ref()?.resources.as_ref()?.requests.as_ref()?.get("storage").map(|q| q.0.clone()));
-    let actual = sizes.into_iter().find(|size| size != declared)?;
+    let actual = sizes.into_iter().find(|size| Quantity::parse(size) != Quantity::parse(declared))?;
     Some(OperatorProblem::VolumeSizeIgnored { declared: declared.to_owned(), actual })
 }
 

@@ -206,6 +206,15 @@ fn ignored_volume_size_is_reported() {
     assert_eq!(problems(&objects), [OperatorProblem::VolumeSizeIgnored { declared: "2Gi".into(), actual: "1Gi".into() }]);
 }
 
+#[test]
+fn same_volume_size_in_other_unit_is_not_reported() {
+    let owner = cluster(PRAVEGA_READY, |value| value["spec"]["persistence"]["spec"]["resources"]["requests"]["storage"] = json!("1024Mi"));
+    let mut objects = owned_objects(vec![owner], Some((PRAVEGA_SET, 3)));
+    let claim = json!({"metadata": {"name": "data-orders-zk-0"}, "spec": {"resources": {"requests": {"storage": "1Gi"}}}});
+    objects.sets[0].claims = vec![Arc::new(serde_json::from_value(claim).unwrap())];
+    assert!(problems(&objects).is_empty());
+}
+
 /// Builds a `Middleware` with its `ZookeeperCluster` and StatefulSet.
 fn chain(parent: impl FnOnce(&mut Value), child: impl FnOnce(&mut Value)) -> EnsembleObjects {
     owned_objects(vec![middleware(SAOLA_READY, parent), cluster(SAOLA_CLUSTER, child)], Some((SAOLA_SET, 3)))
