@@ -190,3 +190,20 @@ fn strong(fact: String) -> Evidence {
 fn medium(fact: String) -> Evidence {
     Evidence { strong: false, fact }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn start_commands_survive_pruning() {
+        use crate::prune::Watched;
+
+        for command in COMMANDS {
+            let pod = serde_json::json!({"containers": [{"name": "main", "command": ["sh", "-c", command]}]});
+            let set = serde_json::json!({"metadata": {}, "spec": {"selector": {}, "template": {"spec": pod}}});
+            let set = serde_json::from_value::<StatefulSet>(set).unwrap().pruned();
+            assert_eq!(inspect_stateful_set(&set).0, [medium(format!("command {command}"))]);
+        }
+    }
+}

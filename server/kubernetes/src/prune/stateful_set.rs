@@ -147,9 +147,8 @@ fn prune_resources(resources: ResourceRequirements) -> Option<ResourceRequiremen
 
 /// Keeps the arguments that start ZooKeeper or list its members.
 fn prune_args(args: Vec<String>) -> Vec<String> {
-    args.into_iter()
-        .filter(|arg| ["zkServer.sh", "start-zookeeper", "zookeeperStart", "server."].iter().any(|marker| arg.contains(marker)))
-        .collect()
+    let markers = ["zkServer.sh", "start-zookeeper", "zookeeperStart", "zookeeper_run.sh", "pulsar zookeeper", "server."];
+    args.into_iter().filter(|arg| markers.iter().any(|marker| arg.contains(marker))).collect()
 }
 
 fn prune_env_var(variable: EnvVar) -> EnvVar {
