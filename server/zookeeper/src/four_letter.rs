@@ -36,6 +36,8 @@ pub enum CommandError {
     UnexpectedEof(usize),
     #[error("the response exceeds {MAX_RESPONSE_BYTES} bytes")]
     TooLong,
+    #[error("the response exceeds {MAX_LIST_BYTES} bytes")]
+    ListTooLong,
     #[error("could not read the response")]
     Io(#[from] io::Error),
     /// The response is complete, but not from ZooKeeper.
@@ -99,7 +101,7 @@ async fn request_list(mut stream: impl AsyncRead + AsyncWrite + Unpin, word: &st
         let mut idle_timeout = None;
         while !read_chunk_or_end(&mut stream, &mut response, idle_timeout).await? {
             if response.len() > MAX_LIST_BYTES {
-                return Err(CommandError::TooLong);
+                return Err(CommandError::ListTooLong);
             }
             idle_timeout = Some(IDLE_TIMEOUT);
         }
@@ -120,9 +122,11 @@ impl CommandError {
             CommandError::Timeout(_) | CommandError::UnexpectedEof(_) => ProbeOutcome::TimedOut,
             CommandError::Io(error) if error.kind() == io::ErrorKind::ConnectionRefused => ProbeOutcome::Refused,
             CommandError::Io(error) if error.kind() == io::ErrorKind::ConnectionReset => ProbeOutcome::TimedOut,
-            CommandError::Io(_) | CommandError::TooLong | CommandError::InvalidResponse(_) | CommandError::NotWhitelisted => {
-                ProbeOutcome::NoRoute(self.to_string())
-            }
+            CommandError::Io(_)
+            | CommandError::TooLong
+            | CommandError::ListTooLong
+            | CommandError::InvalidResponse(_)
+            | CommandError::NotWhitelisted => ProbeOutcome::NoRoute(self.to_string()),
         }
     }
 }
@@ -251,5 +255,11 @@ mod tests {
     async fn other_protocol_counts_as_no_route() {
         let stream = fake_server(async |mut stream| stream.write_all(b"HTTP/1.1 400 Bad Request\r\n\r\n").await.unwrap());
         assert!(matches!(srvr(stream, TIMEOUT).await.unwrap_err().to_response(), ProbeOutcome::NoRoute(_)));
+    }
+
+    #[tokio::test]
+    async fn endless_list_reports_its_own_limit() {
+        let stream = tokio::io::join(tokio::io::repeat(b'x'), tokio::io::sink());
+        assert_eq!(cons(stream, Duration::from_secs(60)).await.unwrap_err().to_string(), "the response exceeds 16777216 bytes");
     }
 }
