@@ -83,29 +83,42 @@ pub async fn conf(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Durat
 
 /// Sends `cons` to list client connections.
 pub async fn cons(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Result<Vec<Connection>, CommandError> {
-    request_list(stream, "cons", time_limit).await.map(|text| clients::parse_cons(&text))
+    request_list(stream, "cons", time_limit, |text| text.ends_with("\n\n")).await.map(|text| clients::parse_cons(&text))
 }
 
 /// Sends `dump` to list each session's ephemeral znodes.
 pub async fn dump(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Result<PathsBySession, CommandError> {
-    request_list(stream, "dump", time_limit).await.map(|text| clients::parse_dump(&text))
+    // The connections follow the ephemeral znodes. A response without that section is read until EOF.
+    request_list(stream, "dump", time_limit, |text| text.contains("\nConnections dump:")).await.map(|text| clients::parse_dump(&text))
 }
 
-/// Sends a word whose response grows with the number of clients. Reads until EOF, or until the stream is idle.
-async fn request_list(mut stream: impl AsyncRead + AsyncWrite + Unpin, word: &str, time_limit: Duration) -> Result<String, CommandError> {
+/// Sends a word whose response grows with the number of clients. Reads until EOF, or until the stream is idle and `is_complete` holds.
+async fn request_list(
+    mut stream: impl AsyncRead + AsyncWrite + Unpin,
+    word: &str,
+    time_limit: Duration,
+    is_complete: fn(&str) -> bool,
+) -> Result<String, CommandError> {
     let deadline = Instant::now() + time_limit;
     let mut response = Vec::with_capacity(INITIAL_BUFFER_BYTES);
     let read = async {
         stream.write_all(word.as_bytes()).await?;
         stream.flush().await?;
         let mut idle_timeout = None;
-        while !read_chunk_or_end(&mut stream, &mut response, idle_timeout).await? {
-            if response.len() > MAX_LIST_BYTES {
-                return Err(CommandError::ListTooLong);
+        while response.len() <= MAX_LIST_BYTES {
+            if !read_chunk_or_end(&mut stream, &mut response, idle_timeout).await? {
+                idle_timeout = Some(IDLE_TIMEOUT);
+                continue;
             }
-            idle_timeout = Some(IDLE_TIMEOUT);
+            let text = String::from_utf8_lossy(&response);
+            let is_eof = idle_timeout.is_none();
+            if is_eof || is_complete(&text) || refusal::is_complete(&text) {
+                return Ok(());
+            }
+            // The server may only have stalled, so wait for more data or EOF.
+            idle_timeout = None;
         }
-        Ok(())
+        Err(CommandError::ListTooLong)
     };
     timeout_at(deadline, read).await.unwrap_or(Err(CommandError::Timeout(time_limit)))?;
     let text = String::from_utf8_lossy(&response).into_owned();
@@ -220,7 +233,7 @@ mod tests {
     #[tokio::test]
     async fn chunked_cons_ends_when_idle() {
         let stream = fake_server(async |mut stream| {
-            for chunk in include_bytes!("fixtures/3.8.0-follower.cons.txt").chunks(100).take(2) {
+            for chunk in include_bytes!("fixtures/3.8.0-follower.cons.txt").chunks(100) {
                 stream.write_all(chunk).await.unwrap();
                 tokio::time::sleep(Duration::from_millis(7)).await;
             }
@@ -261,5 +274,19 @@ mod tests {
     async fn endless_list_reports_its_own_limit() {
         let stream = tokio::io::join(tokio::io::repeat(b'x'), tokio::io::sink());
         assert_eq!(cons(stream, Duration::from_secs(60)).await.unwrap_err().to_string(), "the response exceeds 16777216 bytes");
+    }
+
+    #[tokio::test]
+    async fn stalled_list_times_out() {
+        let stall_after = |start: &'static [u8]| {
+            fake_server(move |mut stream| async move {
+                stream.write_all(start).await.unwrap();
+                std::future::pending::<()>().await;
+            })
+        };
+        let stream = stall_after(&include_bytes!("fixtures/3.8.0-follower.cons.txt")[..200]);
+        assert!(matches!(cons(stream, IDLE_TIMEOUT * 2).await, Err(CommandError::Timeout(_))));
+        let stream = stall_after(&include_bytes!("fixtures/3.9.4-standalone.dump.txt")[..200]);
+        assert!(matches!(dump(stream, IDLE_TIMEOUT * 2).await, Err(CommandError::Timeout(_))));
     }
 }
