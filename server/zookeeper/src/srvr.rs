@@ -108,7 +108,7 @@ mod tests {
         ];
         for (text, mode) in cases {
             let (parsed_mode, srvr) = parse_stats(text);
-            assert_eq!((parsed_mode, srvr.version.as_str()), (mode, if mode == Mode::Leader { "3.9.4" } else { srvr.version.as_str() }));
+            assert_eq!((parsed_mode, srvr.version.as_str()), (mode, "3.9.4"));
             assert!(is_complete(text));
         }
     }
