@@ -6,7 +6,7 @@ use serde_json::json;
 use tokio::time::sleep;
 
 use super::wait_until_steady;
-use crate::{ChaosResult, harness::Harness, monitor::PodState};
+use crate::{ChaosResult, harness::Harness, monitor::PodState, runner::Kind};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -32,7 +32,7 @@ pub async fn drain(harness: &Harness, namespace: &str, members: &[(String, Strin
 pub async fn scale(harness: &Harness, namespace: &str, ensemble: &str, members: usize) -> ChaosResult {
     let scale_to = |members: usize| harness.node.kubectl(&format!("scale -n {namespace} statefulset/zk --replicas={members}"));
     scale_to(members - 1)?;
-    if ensemble == "others" {
+    if is_kind(ensemble, Kind::Others) {
         sleep(Duration::from_secs(10)).await;
         scale_to(members)?;
     }
@@ -43,9 +43,24 @@ pub async fn scale(harness: &Harness, namespace: &str, ensemble: &str, members: 
 ///
 /// Skips operator-managed ensembles, because operators identify members by the files on the volume.
 pub fn lose_volume(harness: &Harness, namespace: &str, ensemble: &str, pod: &str) -> ChaosResult {
-    if !matches!(ensemble, "own" | "others") {
+    if !is_kind(ensemble, Kind::Own) && !is_kind(ensemble, Kind::Others) {
         return Ok(());
     }
     harness.node.kubectl(&format!("delete pvc -n {namespace} data-{pod} --wait=false"))?;
     harness.node.kubectl(&format!("delete pod -n {namespace} {pod} --wait=false")).map(drop)
+}
+
+/// Returns whether a label, such as `own` or `own2`, belongs to an ensemble of this kind.
+fn is_kind(label: &str, kind: Kind) -> bool {
+    label.trim_end_matches(|c: char| c.is_ascii_digit()) == kind.name()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbered_label_keeps_its_kind() {
+        assert_eq!(["own", "own2", "own10", "others2"].map(|label| is_kind(label, Kind::Own)), [true, true, true, false]);
+    }
 }
