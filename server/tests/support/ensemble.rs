@@ -128,8 +128,10 @@ impl TestEnsemble {
             options.heap_mb.map(|megabytes| format!("-Xmx{megabytes}m")),
             options.max_buffer.map(|bytes| format!("-Djute.maxbuffer={bytes}")),
         ];
-        let variables = jvm_flags.into_iter().flatten().map(|flag| json!({"name": "SERVER_JVMFLAGS", "value": flag}));
-        pod["containers"][0]["env"].as_array_mut().expect("variables").extend(variables);
+        let jvm_flags = jvm_flags.into_iter().flatten().collect::<Vec<_>>().join(" ");
+        if !jvm_flags.is_empty() {
+            pod["containers"][0]["env"].as_array_mut().expect("variables").push(json!({"name": "SERVER_JVMFLAGS", "value": jvm_flags}));
+        }
         if options.pre_stop_delay_s > 0 {
             let wait = ["sleep".to_owned(), options.pre_stop_delay_s.to_string()];
             pod["containers"][0]["lifecycle"] = json!({"preStop": {"exec": {"command": wait}}});

@@ -135,7 +135,8 @@ impl PodRunner {
         let container = &spec.containers[0];
         let (_, version) = container.image.as_deref().and_then(|image| image.rsplit_once(':')).expect("an image with a tag");
         let flags = container.env.iter().flatten().filter(|variable| variable.name == "SERVER_JVMFLAGS");
-        Ok(ServerConfig { version: version.into(), files, jvm_flags: flags.filter_map(|variable| variable.value.clone()).collect() })
+        let flags = flags.filter_map(|variable| variable.value.as_deref()).flat_map(str::split_whitespace);
+        Ok(ServerConfig { version: version.into(), files, jvm_flags: flags.map(str::to_owned).collect() })
     }
 
     async fn bind_claim(&self, name: &str) -> kube::Result<()> {
