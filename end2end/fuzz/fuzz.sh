@@ -49,9 +49,7 @@ if [ $# = 0 ]; then mapfile -t targets < <(cargo fuzz list --fuzz-dir end2end/fu
 
 # Starts from the workspace's lock file, so that the fuzzed versions are the released ones.
 cp Cargo.lock end2end/fuzz/
-# Unoptimized, because `app` takes too long otherwise. Our code has no `unsafe`, and without a sanitizer stable Rust is enough.
-# cargo-fuzz sets RUSTFLAGS, which replaces the flags of .cargo/config.toml.
-export RUSTFLAGS="--cfg erase_components"
+# Unoptimized, to keep the build short. Our code has no `unsafe`, and without a sanitizer stable Rust is enough.
 options=(--fuzz-dir end2end/fuzz --dev --sanitizer none --target-dir "${CARGO_TARGET_DIR:-$PWD/target/fuzz}")
 
 failed=()

@@ -3,7 +3,7 @@
 #![no_main]
 
 use menagerie_model::znode::{DataView, DisplayMode, ZnodePath};
-use menagerie_service::znode::shown;
+use menagerie_service::znode::display;
 use serde_json::Value;
 
 /// 64 KiB, plus the rest of the line that crosses the limit.
@@ -13,29 +13,29 @@ const MAX_UNPACKED_BYTES: u64 = 8 << 20;
 const MAX_INDENT_GROWTH: usize = 42;
 
 libfuzzer_sys::fuzz_target!(|input: &[u8]| {
-    let mut parts = input.splitn(2, |read_byte| *read_byte == b'\n');
+    let mut parts = input.splitn(2, |byte| *byte == b'\n');
     let path = String::from_utf8_lossy(parts.next().unwrap_or_default());
     let path = ZnodePath::parse(&path).unwrap_or_else(|_| ZnodePath::root());
     let data = parts.next().unwrap_or_default();
 
-    let view = shown::of(path.as_str(), data, DisplayMode::Decoded.key());
+    let view = display::render(path.as_str(), data, DisplayMode::Decoded.key());
     check_view(&view, data);
     if view.form == DisplayMode::Decoded && view.forms.contains(&DisplayMode::Json) {
-        check_view(&shown::of(path.as_str(), data, DisplayMode::Json.key()), data);
+        check_view(&display::render(path.as_str(), data, DisplayMode::Json.key()), data);
     }
 });
 
 fn check_view(view: &DataView, data: &[u8]) {
     assert_eq!(view.bytes, data.len() as u64);
     assert!(view.forms.contains(&view.form));
-    assert!(view.packing.is_none_or(|(_, bytes)| bytes <= MAX_UNPACKED_BYTES));
+    assert!(view.compression.is_none_or(|(_, bytes)| bytes <= MAX_UNPACKED_BYTES));
     assert!(!view.text.contains(|c: char| c.is_control() && !"\n\r\t".contains(c)), "{:?}", view.text);
 
-    let is_healthy = view.packing.is_none() && view.shown_bytes == view.bytes;
+    let is_complete = view.compression.is_none() && view.shown_bytes == view.bytes;
     match view.form {
         DisplayMode::Decoded => assert!(view.text.len() <= MAX_DECODED_BYTES, "{} bytes", view.text.len()),
-        DisplayMode::Text if is_healthy => assert_eq!(view.text.as_bytes(), data),
-        DisplayMode::Json if is_healthy => check_indented(&view.text, str::from_utf8(data).unwrap()),
+        DisplayMode::Text if is_complete => assert_eq!(view.text.as_bytes(), data),
+        DisplayMode::Json if is_complete => check_indented(&view.text, str::from_utf8(data).unwrap()),
         _ => {}
     }
 }

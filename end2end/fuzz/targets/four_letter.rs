@@ -9,32 +9,32 @@ const MAX_QUOTED_CHARS: usize = 80;
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
     // A later release may add lines.
-    let read_optional_class = format!("{text}\nzk_added_later\t1\n");
+    let extended = format!("{text}\nzk_added_later\t1\n");
     let check_quote = |quote: &str| assert!(text.starts_with(quote) && quote.chars().count() <= MAX_QUOTED_CHARS);
 
     match srvr::parse(text) {
-        Ok(to_reply @ srvr::Reply::Serving(..)) => {
+        Ok(reply @ srvr::Reply::Serving(..)) => {
             // Also fails for NaN.
-            assert_eq!(srvr::parse(&read_optional_class), Ok(to_reply));
+            assert_eq!(srvr::parse(&extended), Ok(reply));
         }
         Ok(_) => {}
         Err(error) => check_quote(&error.0),
     }
     match mntr::parse(text) {
         // A trailing carriage return would combine with the added line feed into a line ending.
-        Ok(to_reply @ mntr::Reply::Mntr(_)) if !text.ends_with('\r') => assert_eq!(mntr::parse(&read_optional_class), Ok(to_reply)),
+        Ok(reply @ mntr::Reply::Mntr(_)) if !text.ends_with('\r') => assert_eq!(mntr::parse(&extended), Ok(reply)),
         Ok(_) => {}
         Err(error) => check_quote(&error.0),
     }
     match conf::parse(text) {
-        Ok(to_reply @ conf::Reply::Told(_)) if !text.ends_with('\r') => assert_eq!(conf::parse(&read_optional_class), Ok(to_reply)),
+        Ok(reply @ conf::Reply::Serving(_)) if !text.ends_with('\r') => assert_eq!(conf::parse(&extended), Ok(reply)),
         Ok(_) => {}
         Err(error) => check_quote(&error.0),
     }
 
-    let connections = clients::cons(text);
+    let connections = clients::parse_cons(text);
     assert!(connections.iter().all(|connection| connection.session != 0 && text.contains(&connection.address)));
-    let paths: usize = clients::dump(text).values().map(Vec::len).sum();
+    let paths: usize = clients::parse_dump(text).values().map(Vec::len).sum();
     assert!(paths <= text.matches("\n\t").count());
 
     if let Some(config) = config::parse(text) {
@@ -49,7 +49,7 @@ fn check_quorum(config: &config::EnsembleConfig) {
     ids.dedup();
     for split in 0..=ids.len() {
         let (some, others) = ids.split_at(split);
-        assert!(!(config.votes.hold(some) && config.votes.hold(others)), "{config:?}");
-        assert_eq!(config.votes.fault_tolerance(some).is_some(), config.votes.hold(some));
+        assert!(!(config.votes.has_quorum(some) && config.votes.has_quorum(others)), "{config:?}");
+        assert_eq!(config.votes.fault_tolerance(some).is_some(), config.votes.has_quorum(some));
     }
 }

@@ -19,8 +19,8 @@ const MAX_ERROR_BYTES: usize = 1_400;
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let znodes = match read_all(bytes, TIGHT) {
         Ok(znodes) => znodes,
-        Err(fault) => {
-            assert!(serde_json::to_string(&fault).unwrap().len() <= MAX_ERROR_BYTES, "{fault:?}");
+        Err(error) => {
+            assert!(serde_json::to_string(&error).unwrap().len() <= MAX_ERROR_BYTES, "{error:?}");
             return;
         }
     };

@@ -3,7 +3,7 @@
 #![no_main]
 
 use menagerie_model::{MyId, ensemble::log::LogEntry};
-use menagerie_zookeeper::{log, log::Entries};
+use menagerie_zookeeper::{log, log::EntryParser};
 
 /// The timestamp that Kubernetes puts before each line.
 const TIME: &str = "2026-01-02T03:04:05.000000006Z";
@@ -14,8 +14,8 @@ const FULL_ENTRY_BYTES: usize = 8_000;
 const MAX_GROWTH: usize = 8;
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
-    let last_words = log::read(text);
-    assert!(last_words.unreached.is_sorted_by(|one, next| one.myid < next.myid));
+    let crash_log = log::diagnose(text);
+    assert!(crash_log.unreachable.is_sorted_by(|one, next| one.myid < next.myid));
 
     let longest_line = text.lines().map(str::len).max().unwrap_or(0).max(1);
     let entries = read_entries(text);
@@ -36,8 +36,8 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
 });
 
 fn read_entries(text: &str) -> Vec<LogEntry> {
-    let mut reader = Entries::of(MyId::default(), "zk-0", false);
+    let mut reader = EntryParser::new(MyId::default(), "zk-0", false);
     let mut entries: Vec<LogEntry> = text.lines().filter_map(|line| reader.push(&format!("{TIME} {line}"))).collect();
-    entries.extend(reader.end());
+    entries.extend(reader.flush());
     entries
 }

@@ -2,13 +2,13 @@
 
 #![no_main]
 
-use menagerie_model::znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, ZnodePath, pasted, visible};
+use menagerie_model::znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, ZnodePath, escape_invisible, extract_path};
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
-    if let Some(path) = pasted(text) {
+    if let Some(path) = extract_path(text) {
         assert_eq!(ZnodePath::parse(path.as_str()), Ok(path));
     }
-    assert_eq!(undo_visible(&visible(text)), text, "two names look the same");
+    assert_eq!(unescape(&escape_invisible(text)), text, "two names look the same");
 
     let paths: Vec<ZnodePath> = text.split('\n').take(3).filter_map(check_parse).collect();
     paths.iter().for_each(check_relatives);
@@ -23,7 +23,7 @@ fn check_parse(text: &str) -> Option<ZnodePath> {
     assert_eq!(parsed.is_some(), is_within_limits && is_valid_for_zookeeper(text));
     let path = parsed?;
     assert_eq!(path.as_str(), text);
-    assert_eq!(pasted(text).as_ref(), Some(&path));
+    assert_eq!(extract_path(text).as_ref(), Some(&path));
     Some(path)
 }
 
@@ -42,31 +42,31 @@ fn check_relatives(path: &ZnodePath) {
         let (parent, child) = (&pair[0], &pair[1]);
         assert_eq!(child.parent().as_ref(), Some(parent));
         assert_eq!(&parent.child(child.name()), child);
-        assert!(parent.holds(path) && !child.holds(parent));
+        assert!(parent.contains(path) && !child.contains(parent));
     }
 }
 
 fn check_move(path: &ZnodePath, from: &ZnodePath, to: &ZnodePath) {
-    let moved = path.moved(from, to);
+    let moved = path.rebase(from, to);
     assert_eq!(moved.is_some(), path.ancestry().contains(from));
     if let Some(moved) = moved {
         assert!(is_valid_for_zookeeper(moved.as_str()));
-        assert_eq!(moved.moved(to, from).as_ref(), Some(path));
+        assert_eq!(moved.rebase(to, from).as_ref(), Some(path));
     }
 }
 
 /// Decodes a displayed name as a user would read it. If this always round-trips, no two names look the same.
-fn undo_visible(shown: &str) -> String {
-    let shown = shown.replace('␣', " ");
-    let mut pieces = shown.split(r"\u{");
-    let mut name = pieces.next().unwrap_or_default().to_owned();
-    for piece in pieces {
-        match piece.split_once('}').and_then(|(code, rest)| Some((char::from_u32(u32::from_str_radix(code, 16).ok()?)?, rest))) {
+fn unescape(escaped: &str) -> String {
+    let escaped = escaped.replace('␣', " ");
+    let mut parts = escaped.split(r"\u{");
+    let mut name = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match part.split_once('}').and_then(|(code, rest)| Some((char::from_u32(u32::from_str_radix(code, 16).ok()?)?, rest))) {
             Some((character, rest)) => {
                 name.push(character);
                 name.push_str(rest);
             }
-            None => name.extend([r"\u{", piece]),
+            None => name.extend([r"\u{", part]),
         }
     }
     name
