@@ -28,7 +28,7 @@ pub fn App() -> impl IntoView {
     state::provide_theme();
     state::provide_announcer();
     let all_routes = || {
-        let with_layout = NestedRoute::new(Pattern(""), || erased(Layout())).ssr_mode(SsrMode::Async).child(routes(table::WITH_LAYOUT));
+        let with_layout = NestedRoute::new(Pattern(""), || erased(Layout())).ssr_mode(SsrMode::Async).child(routes(&table::with_layout()));
         NestedRoute::new(Base, || erased(Outlet())).ssr_mode(SsrMode::Async).child((routes(table::PUBLIC), with_layout))
     };
     view! {

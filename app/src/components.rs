@@ -28,7 +28,7 @@ pub use member_cards::MemberCards;
 pub use operation_chip::OperationChip;
 pub use operation_state::OperationBadge;
 pub use page_title::PageTitle;
-pub use plan::{PlanForm, PlanView, diff_line, plan_page};
+pub use plan::{PlanForm, PlanView, diff_line};
 pub use quorum_bar::{LargeQuorumBar, MemberCell, QuorumBarView};
 pub use reason_field::ReasonField;
 pub use verdict::VerdictPanel;

@@ -32,17 +32,15 @@ mod packages;
 mod pod_template;
 mod publish;
 mod receivers;
-mod repair;
 mod replace;
 mod restart;
 mod scale;
 mod search;
 mod sessions;
-mod start;
+mod simple_action;
 #[cfg(feature = "ssr")]
 mod status;
 mod status_links;
-mod stop;
 mod timeline;
 mod tokens;
 mod upgrade;

@@ -9,6 +9,7 @@ use menagerie_model::{
     EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
     access::{AccessExplanation, AccessQuery, CredentialsPage, OidcPage, OidcQuery, SessionsPage, TokensPage, UsersPage, UsersQuery},
     action::{
+        ActionKind,
         create::CreateForm,
         forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
         pod_template::PodForm,
@@ -123,12 +124,8 @@ reads! {
     "get_restart" => fn get_restart(name: EnsembleName, #[server(default)] by: RestartBy) -> Result<RestartPage, AppError>;
     /// Plans deleting an ensemble, with or without its volumes.
     "plan_delete" => fn plan_delete(name: EnsembleName, volumes: bool) -> Result<Plan, AppError>;
-    /// Plans stopping an ensemble.
-    "plan_stop" => fn plan_stop(name: EnsembleName) -> Result<Plan, AppError>;
-    /// Plans starting an ensemble.
-    "plan_start" => fn plan_start(name: EnsembleName) -> Result<Plan, AppError>;
-    /// Plans a repair.
-    "plan_repair" => fn plan_repair(name: EnsembleName) -> Result<Plan, AppError>;
+    /// Plans an action without parameters. Fails with `NoPage` for any other action.
+    "plan_simple_action" => fn plan_simple_action(name: EnsembleName, action: ActionKind) -> Result<Plan, AppError>;
     /// Plans replacing a lost member.
     "plan_replace" => fn plan_replace(name: EnsembleName, myid: MyId) -> Result<Plan, AppError>;
     /// Plans scaling an ensemble.

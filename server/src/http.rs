@@ -25,7 +25,7 @@ pub mod ui;
 use std::{net::SocketAddr, sync::Arc};
 
 use axum::{
-    Router,
+    Extension, Router,
     extract::{DefaultBodyLimit, connect_info::IntoMakeServiceWithConnectInfo},
     middleware::{from_fn, from_fn_with_state},
 };
@@ -34,6 +34,7 @@ use menagerie_api::{
     handler::{get, post},
     problem,
 };
+use menagerie_model::action::SimpleAction;
 use menagerie_routes as routes;
 pub use state::AppState;
 use tower_http::{catch_panic::CatchPanicLayer, compression::CompressionLayer};
@@ -51,10 +52,7 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/restart", post(forms::restart))
         .route("/ensembles/{cluster}/{namespace}/{name}/scale", post(forms::scale))
         .route("/ensembles/{cluster}/{namespace}/{name}/delete", post(forms::delete))
-        .route("/ensembles/{cluster}/{namespace}/{name}/repair", post(forms::repair))
         .route("/ensembles/{cluster}/{namespace}/{name}/replace", post(forms::replace))
-        .route("/ensembles/{cluster}/{namespace}/{name}/stop", post(forms::stop))
-        .route("/ensembles/{cluster}/{namespace}/{name}/start", post(forms::start))
         .route("/ensembles/{cluster}/{namespace}/{name}/upgrade", post(forms::upgrade))
         .route("/ensembles/{cluster}/{namespace}/{name}/configure", post(forms::configure))
         .route("/ensembles/{cluster}/{namespace}/{name}/pod-template", post(forms::pod_template))
@@ -103,6 +101,7 @@ pub fn router(state: AppState) -> Router {
         .route("/access/password", post(access::change_password))
         .route("/access/tokens", post(access::create_token))
         .route("/access/tokens/{id}/revoke", post(access::revoke_token))
+        .merge(simple_action_router())
         .merge(ui::pages(&state))
         .merge(menagerie_api::router(&state.services).with_state(state.services.clone()))
         .layer(from_fn_with_state(state.clone(), guard::require_auth));
@@ -143,6 +142,20 @@ pub fn router(state: AppState) -> Router {
         .fallback(ui::not_found)
         .layer(global_layers)
         .with_state(state)
+}
+
+/// Returns each action without parameters, with the route that its form posts to.
+pub fn simple_action_routes() -> impl Iterator<Item = (String, SimpleAction)> {
+    SimpleAction::all()
+        .map(|action| (format!("/ensembles/{{cluster}}/{{namespace}}/{{name}}/{}", action.kind().descriptor().segment), action))
+}
+
+fn simple_action_router() -> Router<AppState> {
+    let mut router: Router<AppState> = Router::new();
+    for (path, action) in simple_action_routes() {
+        router = router.route(&path, post(forms::simple_action).layer(Extension(action)));
+    }
+    router
 }
 
 /// Turns the router into a service that knows the client's address, mounted under the base path if there is one.

@@ -6,7 +6,6 @@
 //! This crate runs on the server and in the browser. It must not depend on any workspace crate other than the model.
 
 mod access;
-mod action;
 mod alerts;
 mod backups;
 mod base;
@@ -23,7 +22,6 @@ pub use access::{
     account_change, add_account, bind_form, confirm_credential, credentials, end_session, explain_access, oidc, oidc_rule, oidc_rule_form,
     oidc_rules, password, remove_credential, revoke, sessions, token_form, tokens, unbind, users,
 };
-pub use action::action;
 pub use alerts::{
     acknowledge, alert_rules, alerts, mute_form, mutes, receivers, remove_threshold, revoke_status_link, status, status_links,
     test_receiver, unmute, what_if,
@@ -34,7 +32,7 @@ pub use form_error::FormError;
 pub use history::{logs, logs_file, timeline};
 use menagerie_model::{
     EnsembleName, MyId, OperationId,
-    action::{create::CreateForm, pod_template::PodForm, setting::ConfigureForm},
+    action::{ActionKind, create::CreateForm, pod_template::PodForm, setting::ConfigureForm},
     audit::AuditQuery,
     error::AppError,
     fleet::{FleetQuery, object_action::ObjectAction},
@@ -111,21 +109,26 @@ pub fn manifest(name: &EnsembleName, query: &ManifestQuery) -> Href {
     Href(format!("{}{}", ensemble_path(name, "/manifest"), query::suffix(query)))
 }
 
+/// Links to the plan of an action on an existing ensemble, or to the choice that precedes it.
+pub fn action(name: &EnsembleName, action: ActionKind) -> Href {
+    Href(action_path(name, action))
+}
+
 /// Links to the restart plan.
 pub fn restart(name: &EnsembleName) -> Href {
-    Href(ensemble_path(name, "/restart"))
+    Href(action_path(name, ActionKind::Restart))
 }
 
 /// Links to the restart plan for the given method.
 pub fn restart_by(name: &EnsembleName, by: RestartBy) -> Href {
     let by = if by == RestartBy::Menagerie { String::new() } else { format!("?by={}", by.key()) };
-    Href(format!("{}{by}", ensemble_path(name, "/restart")))
+    Href(format!("{}{by}", action_path(name, ActionKind::Restart)))
 }
 
 /// Links to the scaling plan, or to the choice of size if `to` is empty.
 pub fn scale(name: &EnsembleName, to: &str) -> Href {
     let to = if to.is_empty() { String::new() } else { format!("?{}", query::encode_pairs(&[("to", to.to_owned())])) };
-    Href(format!("{}{to}", ensemble_path(name, "/scale")))
+    Href(format!("{}{to}", action_path(name, ActionKind::Scale)))
 }
 
 /// The value of the `volumes` parameter that also deletes the volumes.
@@ -134,54 +137,44 @@ pub const DELETE_VOLUMES: &str = "delete";
 /// Links to the deletion plan, with or without the volumes.
 pub fn delete(name: &EnsembleName, volumes: bool) -> Href {
     let suffix = if volumes { format!("?volumes={DELETE_VOLUMES}") } else { String::new() };
-    Href(format!("{}{suffix}", ensemble_path(name, "/delete")))
-}
-
-/// Links to the repair plan.
-pub fn repair(name: &EnsembleName) -> Href {
-    Href(ensemble_path(name, "/repair"))
+    Href(format!("{}{suffix}", action_path(name, ActionKind::Delete)))
 }
 
 /// Links to the plan for replacing a lost member, or to the choice of member.
 pub fn replace(name: &EnsembleName, member: Option<MyId>) -> Href {
     let member = member.map_or(String::new(), |member| format!("?member={member}"));
-    Href(format!("{}{member}", ensemble_path(name, "/replace")))
+    Href(format!("{}{member}", action_path(name, ActionKind::Replace)))
 }
 
 /// Links to the stop plan.
 pub fn stop(name: &EnsembleName) -> Href {
-    Href(ensemble_path(name, "/stop"))
-}
-
-/// Links to the start plan.
-pub fn start(name: &EnsembleName) -> Href {
-    Href(ensemble_path(name, "/start"))
+    Href(action_path(name, ActionKind::Stop))
 }
 
 /// Links to the upgrade plan, or to the choice of version if `version` is empty.
 pub fn upgrade(name: &EnsembleName, version: &str) -> Href {
     let version = if version.is_empty() { String::new() } else { format!("?{}", query::encode_pairs(&[("version", version.to_owned())])) };
-    Href(format!("{}{version}", ensemble_path(name, "/upgrade")))
+    Href(format!("{}{version}", action_path(name, ActionKind::Upgrade)))
 }
 
 /// Links to the settings form.
 pub fn configure(name: &EnsembleName) -> Href {
-    Href(ensemble_path(name, "/configure"))
+    Href(action_path(name, ActionKind::Configure))
 }
 
 /// Links to the prefilled settings form. Empty fields are included, because they reset a setting to its default.
 pub fn configure_with(name: &EnsembleName, form: &ConfigureForm) -> Href {
-    Href(format!("{}{}", ensemble_path(name, "/configure"), query::suffix_with_empty(&form.pairs())))
+    Href(format!("{}{}", action_path(name, ActionKind::Configure), query::suffix_with_empty(&form.pairs())))
 }
 
 /// Links to the pod template form.
 pub fn pod_template(name: &EnsembleName) -> Href {
-    Href(ensemble_path(name, "/pod-template"))
+    Href(action_path(name, ActionKind::PodTemplate))
 }
 
 /// Links to the prefilled pod template form. Empty fields are included, because they remove the value.
 pub fn pod_template_with(name: &EnsembleName, form: &PodForm) -> Href {
-    Href(format!("{}{}", ensemble_path(name, "/pod-template"), query::suffix_with_empty(&form.pairs())))
+    Href(format!("{}{}", action_path(name, ActionKind::PodTemplate), query::suffix_with_empty(&form.pairs())))
 }
 
 /// Links to the form for a new ensemble, or to its review.
@@ -265,8 +258,8 @@ pub fn audit_export(query: &AuditQuery, kind: &str) -> Href {
 }
 
 /// Returns the REST endpoint for an action on an ensemble.
-pub fn api_action(name: &EnsembleName, action: &str) -> Href {
-    Href(format!("/api/v1{}", ensemble_path(name, &format!("/{action}"))))
+pub fn api_action(name: &EnsembleName, action: ActionKind) -> Href {
+    Href(format!("/api/v1{}", action_path(name, action)))
 }
 
 /// Returns the REST endpoint that creates an ensemble.
@@ -362,6 +355,10 @@ pub fn operation_events(id: &OperationId) -> Href {
 
 fn ensemble_path(name: &EnsembleName, page: &str) -> String {
     format!("/ensembles/{}/{}/{}{page}", encode_segment(&name.cluster), encode_segment(&name.namespace), encode_segment(&name.name))
+}
+
+fn action_path(name: &EnsembleName, action: ActionKind) -> String {
+    ensemble_path(name, &format!("/{}", action.descriptor().segment))
 }
 
 /// Everything but letters, digits and what RFC 3986 leaves unreserved.

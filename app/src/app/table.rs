@@ -1,21 +1,30 @@
 //! The route table. It is data because a separate type for each route would make up a tenth of the browser's initial download.
 
+use std::sync::LazyLock;
+
+use menagerie_model::action::SimpleAction;
+
 use crate::pages::Page;
 
 /// Pages that need no sign-in and have no layout.
 pub const PUBLIC: &[(&str, Page)] = &[("/login", Page::Login), ("/status", Page::Status)];
 
-/// Pages inside the layout. The first match wins.
-pub const WITH_LAYOUT: &[(&str, Page)] = &[
+/// Returns the pages inside the layout, including one for each action without parameters. The first match wins.
+pub fn with_layout() -> Vec<(&'static str, Page)> {
+    static ACTION_PATHS: LazyLock<Vec<String>> = LazyLock::new(|| {
+        SimpleAction::all().map(|action| format!("/ensembles/:cluster/:namespace/:name/{}", action.kind().descriptor().segment)).collect()
+    });
+    let actions = ACTION_PATHS.iter().map(|path| (path.as_str(), Page::SimpleActionPlan));
+    WITH_LAYOUT.iter().copied().chain(actions).collect()
+}
+
+const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/", Page::Fleet),
     ("/ensembles/:cluster/:namespace/:name", Page::Ensemble),
     ("/ensembles/:cluster/:namespace/:name/restart", Page::Restart),
     ("/ensembles/:cluster/:namespace/:name/scale", Page::Scale),
     ("/ensembles/:cluster/:namespace/:name/delete", Page::Delete),
-    ("/ensembles/:cluster/:namespace/:name/repair", Page::Repair),
     ("/ensembles/:cluster/:namespace/:name/replace", Page::Replace),
-    ("/ensembles/:cluster/:namespace/:name/stop", Page::Stop),
-    ("/ensembles/:cluster/:namespace/:name/start", Page::Start),
     ("/ensembles/:cluster/:namespace/:name/upgrade", Page::Upgrade),
     ("/ensembles/:cluster/:namespace/:name/configure", Page::Configure),
     ("/ensembles/:cluster/:namespace/:name/pod-template", Page::PodTemplate),

@@ -4,7 +4,6 @@
 mod command;
 mod confirm;
 mod drift;
-mod page;
 mod steps;
 mod summary;
 mod writes;
@@ -15,7 +14,7 @@ use menagerie_routes as routes;
 use menagerie_routes::{FormError, Href};
 
 use self::{confirm::Confirm, drift::Drift, steps::PlanSteps, summary::Summary, writes::Writes};
-pub use self::{confirm::HiddenFields, page::plan_page, writes::diff_line};
+pub use self::{confirm::HiddenFields, writes::diff_line};
 use crate::{
     i18n::messages,
     state::use_clock,

@@ -122,13 +122,8 @@ fn page_name(page: &str) -> &'static str {
         "status-links" => messages().status.title,
         "manifest" => messages().manifest.open,
         "package" => messages().publish.update.breadcrumb,
-        page => parse_action(page).map_or(text.not_found, messages().plan.action_title),
+        page => ActionKind::from_segment(page).map_or(text.not_found, messages().plan.action_title),
     }
-}
-
-/// Parses an action from its URL segment, which is its key with dashes for underscores.
-fn parse_action(page: &str) -> Option<ActionKind> {
-    ActionKind::from_key(&page.replace('-', "_"))
 }
 
 #[cfg(test)]
@@ -144,15 +139,15 @@ mod tests {
             (routes::configure(&name), ActionKind::Configure),
             (routes::pod_template(&name), ActionKind::PodTemplate),
             (routes::upgrade(&name, ""), ActionKind::Upgrade),
-            (routes::repair(&name), ActionKind::Repair),
+            (routes::action(&name, ActionKind::Repair), ActionKind::Repair),
             (routes::replace(&name, Some(2)), ActionKind::Replace),
-            (routes::stop(&name), ActionKind::Stop),
-            (routes::start(&name), ActionKind::Start),
+            (routes::action(&name, ActionKind::Stop), ActionKind::Stop),
+            (routes::action(&name, ActionKind::Start), ActionKind::Start),
             (routes::delete(&name, false), ActionKind::Delete),
         ] {
             let url = url.to_string();
             let page = url.split('?').next().and_then(|path| path.rsplit('/').next());
-            assert_eq!(page.and_then(parse_action), Some(action), "{url}");
+            assert_eq!(page.and_then(ActionKind::from_segment), Some(action), "{url}");
         }
     }
 }

@@ -54,8 +54,8 @@ lazy_pages! {
     data { backups::Backups logs::Logs timeline::Timeline znode_usage::ZnodeUsage }
     alerts { alert_rules::AlertRules alerts::Alerts receivers::Receivers status_links::StatusLinks what_if::WhatIf }
     change {
-        configure::Configure create::Create delete::Delete package_update::PackageUpdate pod_template::PodTemplate repair::Repair replace::Replace
-        restart::Restart scale::Scale start::Start stop::Stop upgrade::Upgrade
+        configure::Configure create::Create delete::Delete package_update::PackageUpdate pod_template::PodTemplate replace::Replace
+        restart::Restart scale::Scale simple_action::SimpleActionPlan upgrade::Upgrade
     }
     packages {
         new_operator::NewOperator object::Object objects::Objects operator::Operator package::Package packages::Packages publish::Publish

@@ -82,8 +82,9 @@ fn Verdict(state: PageState) -> impl IntoView {
             let stall_note = operator_problem(page).map(text.operator_idle);
             let bar = page.status.as_ref().map(|status| status.quorum_bar.clone());
             let (members, now) = (page.status.as_ref().map(|status| status.members.clone()), page.now);
-            let remedy =
-                page.recovery.map(|action| (routes::repair(&operation.row.ensemble).to_string(), (messages().plan.action_title)(action)));
+            let remedy = page
+                .recovery
+                .map(|action| (routes::action(&operation.row.ensemble, action).to_string(), (messages().plan.action_title)(action)));
             let explanation = move || {
                 let quorum = quorum.clone().map(|quorum| view! { <p class="next"><strong>{text.quorum}</strong> " " {quorum}</p> });
                 let stall_note = stall_note.clone().map(|stall_note| view! { <p class="next">{stall_note}</p> });

@@ -78,19 +78,22 @@ impl Services {
     /// Returns what blocks a running operation, ignoring its own lock on the ensemble.
     pub fn blocker(&self, status: &EnsembleStatus, observed: &ObservedEnsemble, intent: &Intent) -> Option<GuardFact> {
         let missing = self.missing_for_intent(&status.name, intent, status.driver);
-        let context = self.plan_context(status, observed, None, &missing);
+        self.intent_blocker(&self.plan_context(status, observed, None, &missing), intent)
+    }
+
+    fn intent_blocker(&self, context: &PlanContext<'_>, intent: &Intent) -> Option<GuardFact> {
         match intent {
-            Intent::Restart { by } => plan::restart::plan(&context, *by).blocker().cloned(),
-            Intent::Upgrade { .. } => plan::upgrade::blocker(&context),
-            Intent::Scale { to } => plan::scale::blocker_for_size(&context, *to),
-            Intent::Stop => plan::stop::blocker(&context),
-            Intent::Start => plan::start::blocker(&context),
-            Intent::Repair => plan::repair::blocker(&context),
-            Intent::Replace { myid } => plan::replace::blocker(&context, *myid),
-            Intent::Delete { volumes } => plan::delete::plan(&context, *volumes).blocker().cloned(),
-            Intent::Configure { changes, later } => plan::configure::plan(&context, changes, *later).blocker().cloned(),
+            Intent::Restart { by } => plan::restart::plan(context, *by).blocker().cloned(),
+            Intent::Upgrade { .. } => plan::upgrade::blocker(context),
+            Intent::Scale { to } => plan::scale::blocker_for_size(context, *to),
+            Intent::Stop => plan::stop::blocker(context),
+            Intent::Start => plan::start::blocker(context),
+            Intent::Repair => plan::repair::blocker(context),
+            Intent::Replace { myid } => plan::replace::blocker(context, *myid),
+            Intent::Delete { volumes } => plan::delete::plan(context, *volumes).blocker().cloned(),
+            Intent::Configure { changes, later } => plan::configure::plan(context, changes, *later).blocker().cloned(),
             Intent::PodTemplate { changes } => {
-                plan::pod_template::plan(&context, changes, self.nodes(&status.name.cluster).as_deref()).blocker().cloned()
+                plan::pod_template::plan(context, changes, self.nodes(&context.status.name.cluster).as_deref()).blocker().cloned()
             }
             Intent::Create(_) => None,
         }
@@ -181,21 +184,7 @@ impl Services {
 }
 
 pub(super) const fn required_verb(action: ActionKind) -> Verb {
-    match action {
-        ActionKind::Create => Verb::Create,
-        ActionKind::Scale => Verb::Scale,
-        ActionKind::Restart => Verb::Restart,
-        ActionKind::Delete => Verb::Delete,
-        ActionKind::Upgrade => Verb::Upgrade,
-        // Both change how members are started.
-        ActionKind::Configure | ActionKind::PodTemplate => Verb::Configure,
-        ActionKind::Stop => Verb::Stop,
-        ActionKind::Start => Verb::Start,
-        // A user who may upgrade may also roll back a failed upgrade.
-        ActionKind::Repair => Verb::Upgrade,
-        // A user who may remove members with their volumes may also rebuild one.
-        ActionKind::Replace => Verb::Scale,
-    }
+    action.descriptor().verb
 }
 
 /// Sets the fingerprint: a SHA-256 hash of everything in the plan that matters to the user who confirms it.

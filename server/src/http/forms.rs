@@ -8,7 +8,6 @@ mod backups;
 mod notes;
 mod objects;
 mod pods;
-mod stop;
 mod znode_import;
 mod znodes;
 
@@ -23,7 +22,7 @@ use menagerie_api::{problem, problem::problem};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, OperationId,
-    action::{create::CreateForm, setting::ConfigureForm},
+    action::{SimpleAction, create::CreateForm, setting::ConfigureForm},
     error::AppError,
     operation::ControlRequest,
     plan::{Intent, RestartBy},
@@ -38,7 +37,6 @@ pub(crate) use self::{
     notes::{accept_findings, bookmark_znode, remove_view, reopen_finding, save_view},
     objects::object,
     pods::pod_template,
-    stop::{delete, replace, start, stop},
     znode_import::import_znodes,
     znodes::{change_znode, copy_compared_znodes, undo_znode_change},
 };
@@ -80,15 +78,48 @@ pub(crate) async fn restart(
     redirect_to_operation(result, &cx, |kind| routes::restart_by(&name, by).with_problem(kind, &form.reason))
 }
 
-/// Confirms a repair.
-pub(crate) async fn repair(
+/// Confirms the action without parameters that the route provides as an extension.
+pub(crate) async fn simple_action(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Extension(action): Extension<SimpleAction>,
+    Path(name): EnsemblePath,
+    Form(form): Form<ConfirmForm>,
+) -> Response {
+    let intent = action.intent.clone();
+    let result = if action.needs_typed_name {
+        services.request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
+    } else {
+        services.request(&cx, &name, intent, &form.reason, Some(&form.fingerprint)).await
+    };
+    redirect_to_operation(result, &cx, |kind| routes::action(&name, action.kind()).with_problem(kind, &form.reason))
+}
+
+/// Confirms a member replacement. The user must type the pod's name.
+pub(crate) async fn replace(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
     Form(form): Form<ConfirmForm>,
 ) -> Response {
-    let result = services.request(&cx, &name, Intent::Repair, &form.reason, Some(&form.fingerprint)).await;
-    redirect_to_operation(result, &cx, |kind| routes::repair(&name).with_problem(kind, &form.reason))
+    // An unparsable ID becomes 0, and is refused as an unknown member.
+    let myid = form.member.trim().parse().unwrap_or_default();
+    let result =
+        services.request_with_confirmation(&cx, &name, Intent::Replace { myid }, &form.typed, &form.reason, Some(&form.fingerprint)).await;
+    redirect_to_operation(result, &cx, |kind| routes::replace(&name, Some(myid)).with_problem(kind, &form.reason))
+}
+
+/// Confirms a deletion. The user must type the ensemble's name.
+pub(crate) async fn delete(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): EnsemblePath,
+    Form(form): Form<ConfirmForm>,
+) -> Response {
+    let volumes = form.volumes == routes::DELETE_VOLUMES;
+    let intent = Intent::Delete { volumes };
+    let result = services.request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await;
+    redirect_to_operation(result, &cx, |kind| routes::delete(&name, volumes).with_problem(kind, &form.reason))
 }
 
 /// The confirmation form for scaling. Scaling down also requires typing the ensemble's name.

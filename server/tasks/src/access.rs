@@ -3,7 +3,7 @@
 use std::{sync::Arc, time::Duration};
 
 use menagerie_core::context::Denial;
-use menagerie_model::{access::Verb, audit::AuditAction};
+use menagerie_model::{access::Verb, action::ActionKind, audit::AuditAction};
 use menagerie_service::Services;
 use menagerie_store::AuditIntent;
 use serde_json::json;
@@ -59,17 +59,10 @@ fn audit_intent(denial: Denial, at: menagerie_model::Timestamp) -> AuditIntent {
         at,
         actor: denial.actor,
         action: match denial.verb {
-            Verb::Create => AuditAction::Create,
-            Verb::Scale => AuditAction::Scale,
-            Verb::Restart => AuditAction::Restart,
-            Verb::Delete => AuditAction::Delete,
-            Verb::Upgrade => AuditAction::Upgrade,
-            Verb::Stop => AuditAction::Stop,
-            Verb::Start => AuditAction::Start,
-            Verb::Configure => AuditAction::Configure,
             Verb::ZnodeWrite => AuditAction::WriteZnode,
             Verb::ZnodeDelete => AuditAction::DeleteZnode,
-            Verb::View | Verb::ZnodeRead | Verb::LogRead | Verb::Package | Verb::AuditRead | Verb::Admin => AuditAction::AccessDenied,
+            // Actions can share a verb. The denial is recorded under the one that the verb is named after.
+            verb => ActionKind::from_key(verb.key()).map_or(AuditAction::AccessDenied, |action| action.descriptor().audit_action),
         },
         ensemble: denial.ensemble,
         reason: None,

@@ -3,15 +3,15 @@
 
 use leptos::server_fn::axum::server_fn_paths;
 use reqwest::Method;
-use server::http::ui::page_routes;
+use server::http::{simple_action_routes, ui::page_routes};
 
 use crate::support::{
     postgres::TestDatabase,
     test_server::{TestServer, config, test_cluster},
 };
 
-/// Endpoints other than pages that require sign-in, with a placeholder for each parameter.
-const PROTECTED_ENDPOINTS: [(&str, &str); 58] = [
+/// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
+const PROTECTED_ENDPOINTS: [(&str, &str); 55] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
@@ -24,10 +24,7 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 58] = [
     ("POST", "/ensembles/nothing/nothing/nothing/pod-template"),
     ("POST", "/ensembles/nothing/nothing/nothing/upgrade"),
     ("POST", "/ensembles/nothing/nothing/nothing/delete"),
-    ("POST", "/ensembles/nothing/nothing/nothing/repair"),
     ("POST", "/ensembles/nothing/nothing/nothing/replace"),
-    ("POST", "/ensembles/nothing/nothing/nothing/stop"),
-    ("POST", "/ensembles/nothing/nothing/nothing/start"),
     ("POST", "/ensembles/nothing/nothing/nothing/package"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/nothing"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/import"),
@@ -92,7 +89,13 @@ fn server_functions() -> Vec<(String, String)> {
 }
 
 fn protected_endpoints() -> Vec<(String, String)> {
-    PROTECTED_ENDPOINTS.iter().map(|(method, path)| (method.to_string(), path.to_string())).chain(server_functions()).collect()
+    let simple_actions = simple_action_routes().map(|(path, _)| ("POST".to_owned(), fill_parameters(&path)));
+    PROTECTED_ENDPOINTS
+        .iter()
+        .map(|(method, path)| (method.to_string(), path.to_string()))
+        .chain(simple_actions)
+        .chain(server_functions())
+        .collect()
 }
 
 fn fill_parameters(path: &str) -> String {
@@ -129,6 +132,7 @@ fn endpoint_lists_cover_every_route() {
     routes.sort();
     covered.sort();
     assert_eq!(covered, routes, "decide who may use the new route, and add it to a list above");
+    assert_eq!(router_source.matches(".route(").count(), routes.len() + 1, "only simple actions may have a computed path");
     assert!(server_functions().len() > 5, "server functions are registered: {:?}", server_functions());
 }
 

@@ -4,7 +4,7 @@
 
 use menagerie_model::{
     EnsembleName, OperationId, Verb,
-    action::create::CreateForm,
+    action::{SimpleAction, create::CreateForm},
     audit::AuditQuery,
     fleet::{FleetQuery, object_action::ObjectAction},
     operation::page::OperationQuery,
@@ -24,7 +24,7 @@ fn name() -> EnsembleName {
 fn every_link_matches_a_page_route() {
     let id = OperationId("01".into());
     let pages: Vec<_> = server::http::ui::page_routes().iter().map(|route| route.path()).collect();
-    let urls = [
+    let mut urls = vec![
         fleet(&FleetQuery::default()),
         ensemble(&name()),
         znodes(&name(), &ZnodeQuery::default()),
@@ -59,9 +59,6 @@ fn every_link_matches_a_page_route() {
         scale(&name(), "5"),
         upgrade(&name(), "3.9.4"),
         delete(&name(), true),
-        stop(&name()),
-        start(&name()),
-        repair(&name()),
         replace(&name(), None),
         configure(&name()),
         pod_template(&name()),
@@ -77,6 +74,7 @@ fn every_link_matches_a_page_route() {
         credentials(&Default::default()),
         login(""),
     ];
+    urls.extend(SimpleAction::all().map(|simple| action(&name(), simple.kind())));
     for url in &urls {
         let path = url.to_string();
         let path = path.split('?').next().unwrap_or_default();

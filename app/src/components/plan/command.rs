@@ -28,24 +28,23 @@ pub fn CurlCommand(plan: Plan, reason: RwSignal<String>) -> impl IntoView {
 }
 
 fn curl_command(plan: &Plan, reason: &str) -> String {
-    let (url, mut body) = match &plan.intent {
-        Intent::Restart { by } if *by != RestartBy::Menagerie => {
-            (routes::api_action(&plan.ensemble, "restart"), into_object(json!({ "by": by.key() })))
-        }
-        Intent::Restart { .. } | Intent::Stop | Intent::Start | Intent::Repair => {
-            (routes::api_action(&plan.ensemble, plan.intent.action().key()), Map::new())
-        }
-        Intent::Replace { myid } => (routes::api_action(&plan.ensemble, "replace"), into_object(json!({ "member": myid }))),
-        Intent::Upgrade { version, .. } => (routes::api_action(&plan.ensemble, "upgrade"), into_object(json!({ "version": version }))),
-        Intent::Scale { to } => (routes::api_action(&plan.ensemble, "scale"), into_object(json!({ "members": to }))),
-        Intent::Delete { volumes } => (routes::api_action(&plan.ensemble, "delete"), into_object(json!({ "volumes": volumes }))),
+    let url = match plan.intent {
+        Intent::Create(_) => routes::api_ensembles(),
+        _ => routes::api_action(&plan.ensemble, plan.intent.action()),
+    };
+    let mut body = match &plan.intent {
+        Intent::Restart { by } if *by != RestartBy::Menagerie => into_object(json!({ "by": by.key() })),
+        Intent::Replace { myid } => into_object(json!({ "member": myid })),
+        Intent::Upgrade { version, .. } => into_object(json!({ "version": version })),
+        Intent::Scale { to } => into_object(json!({ "members": to })),
+        Intent::Delete { volumes } => into_object(json!({ "volumes": volumes })),
         Intent::Configure { changes, later } => {
             let settings: Map<String, Value> = changes.iter().map(|change| (change.key.key().to_owned(), json!(change.after))).collect();
-            (routes::api_action(&plan.ensemble, "configure"), into_object(json!({ "settings": settings, "later": later })))
+            into_object(json!({ "settings": settings, "later": later }))
         }
         Intent::PodTemplate { changes } => {
             let fields: Map<String, Value> = changes.iter().map(|change| (change.key.key().to_owned(), json!(change.after))).collect();
-            (routes::api_action(&plan.ensemble, "pod-template"), into_object(json!({ "fields": fields })))
+            into_object(json!({ "fields": fields }))
         }
         Intent::Create(spec) => {
             let name = &plan.ensemble;
@@ -61,8 +60,9 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
                 body.insert("takeOver".into(), true.into());
             }
             body.extend(spec.pods.iter().map(|change| (change.key.key().to_owned(), json!(change.after))));
-            (routes::api_ensembles(), body)
+            body
         }
+        _ => Map::new(),
     };
     body.insert("reason".into(), reason.into());
     body.insert("plan".into(), plan.fingerprint.clone().into());

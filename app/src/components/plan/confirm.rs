@@ -23,7 +23,7 @@ pub fn Confirm(plan: Plan, plan_form: PlanForm, reason: RwSignal<String>, is_out
     }
     let submit = (text.submit)(&plan.intent);
     let cancel = (text.leave)(&plan.intent);
-    let deletes_data = matches!(plan.intent, Intent::Delete { .. } | Intent::Replace { .. });
+    let deletes_data = plan.intent.action().descriptor().deletes_data;
     let hint =
         if matches!(plan.intent, Intent::Replace { .. }) { messages().replace.confirm_name_hint } else { messages().delete.name_hint };
     let command = view! { <CurlCommand plan=plan.clone() reason/> };

@@ -89,13 +89,11 @@ fn recheck(plan: StoredValue<Plan>, is_outdated: RwSignal<bool>) {
                 server_fns::get_pod_template(name, PodForm::from_changes(&changes)).await.and_then(|page| require_plan(page.plan))
             }
             Intent::Delete { volumes } => server_fns::plan_delete(name, volumes).await,
-            Intent::Stop => server_fns::plan_stop(name).await,
-            Intent::Start => server_fns::plan_start(name).await,
-            Intent::Repair => server_fns::plan_repair(name).await,
             Intent::Replace { myid } => server_fns::plan_replace(name, myid).await,
             Intent::Upgrade { version, .. } => server_fns::plan_upgrade(name, version).await,
             Intent::Restart { by } => server_fns::get_restart(name, by).await.map(|page| page.plan),
             Intent::Create(_) => return,
+            simple => server_fns::plan_simple_action(name, simple.action()).await,
         };
         // If the request fails, leave the plan as it is: the server compares fingerprints again on submission.
         if let Ok(replanned) = replanned {

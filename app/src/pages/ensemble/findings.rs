@@ -98,7 +98,7 @@ fn row(
     let shape = finding_shape(finding);
     let is_repairable = remedies.can_repair && can_follow_failed_change(finding);
     let remedy = match finding {
-        _ if is_repairable => Some((routes::repair(name), (messages().plan.action_title)(ActionKind::Repair))),
+        _ if is_repairable => Some((routes::action(name, ActionKind::Repair), (messages().plan.action_title)(ActionKind::Repair))),
         Finding::MemberDown { myid, .. } if remedies.can_replace => Some((routes::replace(name, Some(*myid)), messages().replace.link)),
         Finding::Faulty { members, fault } if remedies.can_replace && fault.is_fixed_by_replacing() => {
             Some((routes::replace(name, members.first().copied()), messages().replace.link))
@@ -115,9 +115,9 @@ fn row(
             Some((routes::restart(name), (messages().plan.action_title)(ActionKind::Restart)))
         }
         Finding::Owner { problem: OperatorProblem::UpgradeFailed { .. }, .. } => {
-            Some((routes::repair(name), (messages().plan.action_title)(ActionKind::Repair)))
+            Some((routes::action(name, ActionKind::Repair), (messages().plan.action_title)(ActionKind::Repair)))
         }
-        Finding::Stopped { .. } => Some((routes::start(name), (messages().plan.action_title)(ActionKind::Start))),
+        Finding::Stopped { .. } => Some((routes::action(name, ActionKind::Start), (messages().plan.action_title)(ActionKind::Start))),
         _ => None,
     };
     let remedy = remedy.map(|(href, label)| view! { " " <a href=href.to_string()>{label}</a> });

@@ -27,7 +27,7 @@ pub fn Header(state: PageState) -> impl IntoView {
             };
             let running = page.operations.iter().find(|operation| operation.state.is_open()).cloned();
             let (frequent, others): (Vec<_>, Vec<_>) =
-                page.abilities.iter().filter(|ability| ability.is_offered()).partition(|ability| is_frequent(ability.action));
+                page.abilities.iter().filter(|ability| ability.is_offered()).partition(|ability| ability.action.descriptor().has_button);
             let links = |abilities: Vec<&ActionAvailability>, class| {
                 abilities.into_iter().map(|ability| action_link(&status.name, ability, class)).collect_view()
             };
@@ -68,11 +68,6 @@ fn znodes_link(name: &EnsembleName) -> impl IntoView + use<> {
     }
 }
 
-/// Returns whether the action gets its own button. The others go into a menu, so that the header fits on one line.
-const fn is_frequent(action: ActionKind) -> bool {
-    matches!(action, ActionKind::Restart | ActionKind::Scale | ActionKind::Upgrade | ActionKind::Start)
-}
-
 /// Renders an action's link. A blocked action still links to its plan, which gives the reason and how to unblock it.
 fn action_link(name: &EnsembleName, ability: &ActionAvailability, class: &'static str) -> impl IntoView + use<> {
     let (icon, key) = match ability.action {
@@ -80,11 +75,11 @@ fn action_link(name: &EnsembleName, ability: &ActionAvailability, class: &'stati
         ActionKind::Upgrade => (IconName::Up, Some("u")),
         ActionKind::Delete => (IconName::Cross, None),
         ActionKind::Stop => (IconName::Stop, None),
-        ActionKind::Start => (IconName::Right, None),
         ActionKind::Repair => (IconName::Check, None),
         ActionKind::Replace => (IconName::Restart, None),
         ActionKind::Configure | ActionKind::PodTemplate => (IconName::File, None),
-        ActionKind::Scale | ActionKind::Create => (IconName::Scale, Some("s")),
+        ActionKind::Scale => (IconName::Scale, Some("s")),
+        _ => (IconName::Right, None),
     };
     let href = routes::action(name, ability.action);
     let blocked = ability.blocked_by.is_some();

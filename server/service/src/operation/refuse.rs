@@ -1,7 +1,7 @@
 //! Audits refused requests with the kind of refusal. A failure to audit never replaces the original error.
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{EnsembleName, OperationId, action::ActionKind, audit::AuditAction, error::AppError, plan::Plan};
+use menagerie_model::{EnsembleName, OperationId, action::ActionKind, error::AppError, plan::Plan};
 use menagerie_store::AuditIntent;
 use serde_json::json;
 use tracing::error;
@@ -39,7 +39,7 @@ impl Services {
         reason: &str,
         plan: Option<&Plan>,
     ) -> AuditIntent {
-        let intent = AuditIntent::new(cx, audit_action(action), self.clock.now()).with_ensemble(name).with_reason(reason);
+        let intent = AuditIntent::new(cx, action.descriptor().audit_action, self.clock.now()).with_ensemble(name).with_reason(reason);
         let Some(plan) = plan else { return intent };
         let size = |bar: &menagerie_model::QuorumBar| bar.voters.len();
         AuditIntent {
@@ -47,21 +47,5 @@ impl Services {
             after: Some(json!({"voters": size(&plan.after), "plan": plan.fingerprint, "intent": plan.intent}).to_string()),
             ..intent
         }
-    }
-}
-
-const fn audit_action(action: ActionKind) -> AuditAction {
-    match action {
-        ActionKind::Create => AuditAction::Create,
-        ActionKind::Scale => AuditAction::Scale,
-        ActionKind::Restart => AuditAction::Restart,
-        ActionKind::Delete => AuditAction::Delete,
-        ActionKind::Upgrade => AuditAction::Upgrade,
-        ActionKind::Configure => AuditAction::Configure,
-        ActionKind::PodTemplate => AuditAction::PodTemplate,
-        ActionKind::Stop => AuditAction::Stop,
-        ActionKind::Start => AuditAction::Start,
-        ActionKind::Repair => AuditAction::Repair,
-        ActionKind::Replace => AuditAction::Replace,
     }
 }

@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     EnsembleStatus,
-    action::ActionKind,
+    action::{ActionKind, AppliesTo},
     ensemble::page::ActionAvailability,
     plan,
     plan::{GuardFact, Plan, PlanContext},
@@ -15,39 +15,43 @@ impl Services {
     pub fn abilities(&self, status: &EnsembleStatus) -> Vec<ActionAvailability> {
         let Some(observed) = self.state.observed(&status.name) else { return Vec::new() };
         let running = self.running_operation(&status.name);
-        let ability = |action, blocker: fn(&PlanContext<'_>) -> Option<GuardFact>| {
-            let missing = self.missing_permissions(&status.name, action, status.driver);
-            let stopped = observed.stopped.is_some();
-            let is_applicable = match action {
-                ActionKind::Delete => true,
-                ActionKind::Start => stopped,
-                _ => !stopped,
-            };
-            let blocker = || {
-                let context = self.plan_context(status, &observed, running.as_ref(), &missing);
-                Plan::parent_blocker(&context, action).or_else(|| blocker(&context))
-            };
-            ActionAvailability { action, blocked_by: if is_applicable { blocker() } else { Some(GuardFact::IsStopped { stopped }) } }
-        };
-        let mut all = vec![
-            ability(ActionKind::Scale, plan::scale::blocker),
-            ability(ActionKind::Restart, plan::restart::blocker),
-            ability(ActionKind::Upgrade, plan::upgrade::blocker),
-            ability(ActionKind::Configure, plan::configure::blocker),
-            ability(ActionKind::PodTemplate, plan::pod_template::blocker),
-            ability(ActionKind::Stop, plan::stop::blocker),
-            ability(ActionKind::Start, plan::start::blocker),
-            ability(ActionKind::Delete, plan::delete::blocker),
-        ];
-        // Offer Repair and Replace only when needed, since they would otherwise alarm users.
+        let stopped = observed.stopped.is_some();
         let context = self.plan_context(status, &observed, None, &[]);
-        if running.is_none() && plan::replace::candidate(&context).is_some() {
-            all.insert(0, ability(ActionKind::Replace, |s| plan::replace::blocker(s, plan::replace::candidate(s)?)));
+        // Offer Repair and Replace only when needed, since they would otherwise alarm users.
+        let is_listed = |action: &ActionKind| match action {
+            ActionKind::Repair => plan::repair::is_needed(&context),
+            ActionKind::Replace => running.is_none() && plan::replace::candidate(&context).is_some(),
+            _ => true,
+        };
+        let ability = |action: ActionKind| {
+            let is_applicable = match action.descriptor().applies_to {
+                AppliesTo::Running => !stopped,
+                AppliesTo::Stopped => stopped,
+                AppliesTo::Any => true,
+            };
+            if !is_applicable {
+                return ActionAvailability { action, blocked_by: Some(GuardFact::IsStopped { stopped }) };
+            }
+            let missing = self.missing_permissions(&status.name, action, status.driver);
+            let context = self.plan_context(status, &observed, running.as_ref(), &missing);
+            let blocked_by = Plan::parent_blocker(&context, action).or_else(|| self.action_blocker(&context, action));
+            ActionAvailability { action, blocked_by }
+        };
+        ActionKind::MENU.into_iter().filter(is_listed).map(ability).collect()
+    }
+
+    /// Returns what blocks an action before the user has chosen its parameters.
+    fn action_blocker(&self, context: &PlanContext<'_>, action: ActionKind) -> Option<GuardFact> {
+        match action {
+            ActionKind::Scale => plan::scale::blocker(context),
+            ActionKind::Restart => plan::restart::blocker(context),
+            ActionKind::Upgrade => plan::upgrade::blocker(context),
+            ActionKind::Configure => plan::configure::blocker(context),
+            ActionKind::PodTemplate => plan::pod_template::blocker(context),
+            ActionKind::Delete => plan::delete::blocker(context),
+            ActionKind::Replace => plan::replace::blocker(context, plan::replace::candidate(context)?),
+            _ => self.intent_blocker(context, action.descriptor().simple?.intent),
         }
-        if plan::repair::is_needed(&context) {
-            all.insert(0, ability(ActionKind::Repair, plan::repair::blocker));
-        }
-        all
     }
 
     /// Returns the action that recovers from a failed change, if it is needed and not blocked.

@@ -13,6 +13,7 @@ use menagerie_model::{
         UsersQuery,
     },
     action::{
+        ActionKind,
         create::CreateForm,
         forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
         pod_template::PodForm,
@@ -210,14 +211,9 @@ impl Backend for UserBackend {
     async fn plan_delete(&self, name: EnsembleName, volumes: bool) -> Result<Plan, AppError> {
         self.map_error(self.services.plan(&self.cx, &name, &Intent::Delete { volumes }).await)
     }
-    async fn plan_stop(&self, name: EnsembleName) -> Result<Plan, AppError> {
-        self.map_error(self.services.plan(&self.cx, &name, &Intent::Stop).await)
-    }
-    async fn plan_start(&self, name: EnsembleName) -> Result<Plan, AppError> {
-        self.map_error(self.services.plan(&self.cx, &name, &Intent::Start).await)
-    }
-    async fn plan_repair(&self, name: EnsembleName) -> Result<Plan, AppError> {
-        self.map_error(self.services.plan(&self.cx, &name, &Intent::Repair).await)
+    async fn plan_simple_action(&self, name: EnsembleName, action: ActionKind) -> Result<Plan, AppError> {
+        let action = action.descriptor().simple.ok_or(AppError::NoPage)?;
+        self.map_error(self.services.plan(&self.cx, &name, action.intent).await)
     }
     async fn plan_replace(&self, name: EnsembleName, myid: MyId) -> Result<Plan, AppError> {
         self.map_error(self.services.plan(&self.cx, &name, &Intent::Replace { myid }).await)

@@ -9,7 +9,7 @@ use menagerie_model::{
     plan::Intent,
 };
 use reqwest::Response;
-use server::http::ui::page_routes;
+use server::http::{simple_action_routes, ui::page_routes};
 
 use super::{
     REST_OPERATIONS, ROUTES,
@@ -153,6 +153,7 @@ fn matrix_lists_every_route() {
         "/login/company/leave",
     ];
     let actual: BTreeSet<String> = routes()
+        .chain(simple_action_routes().map(|(path, _)| ("POST".to_owned(), path)))
         .chain(pages)
         .chain(server_fns)
         .filter(|(_, path)| !public.contains(&path.as_str()))
@@ -163,6 +164,15 @@ fn matrix_lists_every_route() {
     let actual: BTreeSet<String> = documented_operations().into_iter().map(|operation| operation.id).collect();
     let listed: BTreeSet<String> = REST_OPERATIONS.iter().map(|(id, ..)| id.to_string()).collect();
     assert_eq!(listed, actual, "add the new operation and its requirement to access_matrix.rs");
+}
+
+/// These actions share a server function, but each has its own requirement.
+#[test]
+fn matrix_plans_every_simple_action() {
+    for (_, action) in simple_action_routes() {
+        let url = format!("/ui/plan_simple_action?{{n}}&action={}", action.kind().key());
+        assert!(ROUTES.iter().any(|(_, path, _)| *path == url), "add {url} and its requirement to access_matrix.rs");
+    }
 }
 
 /// Runs a restart of the single-member ensemble to its end, and returns the operation's ID.
