@@ -2,6 +2,7 @@
 
 use std::time::{Duration, Instant};
 
+use menagerie_model::{action::ActionKind, audit::AuditAction};
 use menagerie_store::Store;
 use secrecy::SecretString;
 use sqlx::Executor;
@@ -68,6 +69,22 @@ async fn schema_rejects_invalid_states() {
     let plaintext_password =
         "insert into account (id, name, kind, password_hash, created_at) values (gen_random_uuid(), 'm', 'person', 'hunter2', now())";
     assert!(db.pool.execute(plaintext_password).await.unwrap_err().to_string().contains("account_password_hash_check"));
+}
+
+#[tokio::test]
+async fn action_columns_accept_only_well_formed_keys() {
+    let db = TestDatabase::new().await;
+    let keys = ActionKind::ALL.map(ActionKind::key).into_iter().chain(AuditAction::ALL.map(AuditAction::key)).chain(["future_action"]);
+    let cases: Vec<_> = keys.map(|key| (key, true)).chain(["", "Stop", "pod-template", "stop now"].map(|key| (key, false))).collect();
+    for constraint in ["operation_action_check", "audit_event_action_check"] {
+        let definition = "select pg_get_expr(conbin, conrelid) from pg_constraint where conname::text = $1";
+        let check: String = sqlx::query_scalar(definition).bind(constraint).fetch_one(&db.pool).await.unwrap();
+        for &(key, expected) in &cases {
+            let query = sqlx::AssertSqlSafe(format!("select {check} from (select $1::text as action) as candidate"));
+            let is_accepted: bool = sqlx::query_scalar(query).bind(key).fetch_one(&db.pool).await.unwrap();
+            assert_eq!(is_accepted, expected, "{constraint}: {key:?}");
+        }
+    }
 }
 
 /// Replicas are upgraded one by one, and a release may be rolled back. An older replica must see all the grants that it understands and no
