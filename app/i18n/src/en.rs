@@ -114,8 +114,8 @@ fn count(n: impl Into<u64>, singular: &str, plural: &str) -> String {
 }
 
 /// Joins items for a sentence: `1`, `1 and 2`, `1, 2 and 3`.
-fn list(items: &[String]) -> String {
-    match items {
+fn list(items: &[impl ToString]) -> String {
+    match super::to_strings(items).as_slice() {
         [] => String::new(),
         [one] => one.clone(),
         [rest @ .., last] => format!("{} and {last}", rest.join(", ")),
@@ -124,5 +124,5 @@ fn list(items: &[String]) -> String {
 
 /// Lists permissions in the form that `kubectl auth can-i` accepts.
 fn permissions(items: &[Permission]) -> String {
-    list(&items.iter().map(ToString::to_string).collect::<Vec<_>>())
+    list(items)
 }

@@ -136,5 +136,9 @@ impl std::ops::Deref for Messages {
     }
 }
 
+fn to_strings(items: &[impl ToString]) -> Vec<String> {
+    items.iter().map(ToString::to_string).collect()
+}
+
 #[cfg(test)]
 mod tests;

@@ -121,8 +121,8 @@ fn count(n: impl Into<u64>, noun: &str) -> String {
 }
 
 /// Joins items for a sentence: `1`, `1 和 2`, `1、2 和 3`.
-fn list(items: &[String]) -> String {
-    match items {
+fn list(items: &[impl ToString]) -> String {
+    match super::to_strings(items).as_slice() {
         [] => String::new(),
         [one] => one.clone(),
         [rest @ .., last] => format!("{} 和 {last}", rest.join("、")),
@@ -131,5 +131,5 @@ fn list(items: &[String]) -> String {
 
 /// Lists permissions in the form that `kubectl auth can-i` accepts.
 fn permissions(items: &[Permission]) -> String {
-    list(&items.iter().map(ToString::to_string).collect::<Vec<_>>())
+    list(items)
 }

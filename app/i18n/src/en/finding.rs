@@ -162,8 +162,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             format!("{} are configured, but {object} is scaled to {desired}.", count(*voters, "voter", "voters"))
         }
         Finding::TwoLeaders { members } => {
-            let ids: Vec<String> = members.iter().map(|id| id.to_string()).collect();
-            format!("Members {} both claim to be the leader.", list(&ids))
+            format!("Members {} both claim to be the leader.", list(members))
         }
         Finding::ZnodeCountDiffers { myid, znodes, leader_znodes } => {
             let (member_count, leader_count) = (count(*znodes, "znode", "znodes"), thousands(*leader_znodes));
@@ -210,8 +209,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         Finding::DataInPods { members, .. } => match members.as_slice() {
             [one] => format!("The data of member {one} does not outlive its pod."),
             many => {
-                let ids: Vec<String> = many.iter().map(u8::to_string).collect();
-                format!("The data of members {} does not outlive their pods: it is lost when all stop at once.", list(&ids))
+                format!("The data of members {} does not outlive their pods: it is lost when all stop at once.", list(many))
             }
         },
         Finding::ServiceShared { service, with } => {
@@ -229,8 +227,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
 
 /// Formats member IDs: `Member 1`, `Members 1, 2 and 3`.
 pub fn member_list(members: &[MyId]) -> String {
-    let ids: Vec<String> = members.iter().map(ToString::to_string).collect();
-    format!("{} {}", if ids.len() == 1 { "Member" } else { "Members" }, list(&ids))
+    format!("{} {}", if members.len() == 1 { "Member" } else { "Members" }, list(members))
 }
 
 fn members_down(members: &[MyId]) -> String {

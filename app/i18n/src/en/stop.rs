@@ -14,10 +14,10 @@ pub fn guard(fact: &GuardFact) -> String {
             format!("{} without a volume: {}.", count(pods.len() as u64, "member is", "members are"), pods.join(", "))
         }
         GuardFact::VolumesDeletedOnScale { object } => format!("{object} deletes the volumes of removed members."),
-        GuardFact::MembersWithoutVote { members } => format!("Without a vote: member {}.", ids(members)),
+        GuardFact::MembersWithoutVote { members } => format!("Without a vote: member {}.", list(members)),
         GuardFact::MembersToStart { members: 0, .. } => "No volumes are left.".into(),
         GuardFact::MembersToStart { members, .. } => format!("{} will come back.", count(*members, "member", "members")),
-        GuardFact::VolumesMissing { members } => format!("The volume of member {} is gone.", ids(members)),
+        GuardFact::VolumesMissing { members } => format!("The volume of member {} is gone.", list(members)),
         _ => String::new(),
     }
 }
@@ -72,8 +72,4 @@ pub fn finding(members: u16, since: Option<Timestamp>, by: Option<&str>, now: Ti
 pub fn headline(since: Option<Timestamp>, by: Option<&str>, now: Timestamp) -> String {
     let since = since.map_or(String::new(), |since| format!(" since {}", (TIME.timestamp)(since, now)));
     format!("Stopped{since}{}", by.map_or(String::new(), |by| format!(" by {by}")))
-}
-
-fn ids(members: &[u8]) -> String {
-    list(&members.iter().map(u8::to_string).collect::<Vec<_>>())
 }

@@ -148,8 +148,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             format!("配置中有 {}，但 {object} 的副本数是 {desired}。", count(*voters, "个投票成员"))
         }
         Finding::TwoLeaders { members } => {
-            let ids: Vec<String> = members.iter().map(|id| id.to_string()).collect();
-            format!("成员 {} 都声称自己是 Leader。", list(&ids))
+            format!("成员 {} 都声称自己是 Leader。", list(members))
         }
         Finding::ZnodeCountDiffers { myid, znodes, leader_znodes } => {
             let (member_count, leader_count) = (count(*znodes, "个 znode"), thousands(*leader_znodes));
@@ -186,8 +185,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         Finding::DataInPods { members, .. } => match members.as_slice() {
             [one] => format!("成员 {one} 的数据会随其 Pod 一起消失。"),
             many => {
-                let ids: Vec<String> = many.iter().map(u8::to_string).collect();
-                format!("成员 {} 的数据会随其 Pod 一起消失：所有 Pod 同时停止时，数据会丢失。", list(&ids))
+                format!("成员 {} 的数据会随其 Pod 一起消失：所有 Pod 同时停止时，数据会丢失。", list(many))
             }
         },
         Finding::ServiceShared { service, with } => {
@@ -202,8 +200,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
 }
 
 pub fn member_list(members: &[MyId]) -> String {
-    let ids: Vec<String> = members.iter().map(ToString::to_string).collect();
-    format!("成员 {} ", list(&ids))
+    format!("成员 {} ", list(members))
 }
 
 fn member_kind(votes: bool) -> &'static str {

@@ -12,10 +12,10 @@ pub fn guard(fact: &GuardFact) -> String {
         GuardFact::OutageUntilStart => "再次启动之前没有任何服务。".into(),
         GuardFact::DataInPods { pods } => format!("{}没有卷：{}。", count(pods.len() as u64, "个成员"), pods.join("、")),
         GuardFact::VolumesDeletedOnScale { object } => format!("{object} 会删除不再需要的成员的卷。"),
-        GuardFact::MembersWithoutVote { members } => format!("没有投票权：成员 {}。", ids(members)),
+        GuardFact::MembersWithoutVote { members } => format!("没有投票权：成员 {}。", list(members)),
         GuardFact::MembersToStart { members: 0, .. } => "其成员的卷都不在了。".into(),
         GuardFact::MembersToStart { members, .. } => format!("{}将恢复。", count(*members, "个成员")),
-        GuardFact::VolumesMissing { members } => format!("成员 {} 的卷不在了。", ids(members)),
+        GuardFact::VolumesMissing { members } => format!("成员 {} 的卷不在了。", list(members)),
         _ => String::new(),
     }
 }
@@ -68,8 +68,4 @@ pub fn finding(members: u16, since: Option<Timestamp>, by: Option<&str>, now: Ti
 pub fn headline(since: Option<Timestamp>, by: Option<&str>, now: Timestamp) -> String {
     let since = since.map_or(String::new(), |since| format!("自 {} 起", (TIME.timestamp)(since, now)));
     format!("{since}{}已按要求停止", by.map_or(String::new(), |by| format!("由 {by} ")))
-}
-
-fn ids(members: &[u8]) -> String {
-    list(&members.iter().map(u8::to_string).collect::<Vec<_>>())
 }
