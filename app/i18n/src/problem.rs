@@ -27,3 +27,70 @@ pub struct ProblemMessages {
     pub field_error: fn(Field, &FieldError) -> String,
     pub field: fn(Field) -> &'static str,
 }
+
+/// The reason that a form was rejected.
+pub(crate) enum Rejection {
+    /// An error that the URL describes in full. For the other variants, it carries only the kind.
+    Error(Box<AppError>),
+    Busy,
+    Blocked,
+    Incomplete,
+    Forbidden,
+    OperatorChanged,
+    PackageChanged,
+    ClusterUnreachable,
+    EnsembleGone,
+}
+
+impl Rejection {
+    /// Returns `None` if the form was not rejected.
+    pub(crate) fn parse(form: &FormError) -> Option<Self> {
+        let number = |text: &str| text.parse().unwrap_or(0);
+        let error = match form.problem.as_str() {
+            "" => return None,
+            "sign_in_refused" => AppError::SignInRefused { tries_left: number(&form.tries).try_into().unwrap_or(0) },
+            "sign_in_slowed" => AppError::SignInThrottled { wait_s: number(&form.wait) },
+            "sign_in_insecure" => AppError::SignInInsecure,
+            "nobody_yet" => AppError::SetupRequired,
+            "company_fails" => AppError::OidcUnavailable,
+            "company_refused" => AppError::OidcRefused { message: form.message.clone() },
+            "sign_in_forgotten" => AppError::SignInExpired,
+            "account_disabled" => AppError::AccountDisabled,
+            "token_refused" => AppError::TokenRefused,
+            "plan_outdated" => AppError::PlanOutdated,
+            "busy" => return Some(Self::Busy),
+            "not_now" => AppError::InvalidState,
+            "cannot_record" => AppError::CannotRecord,
+            "internal" => AppError::Internal { request_id: form.request.clone() },
+            "signed_out" => AppError::SignedOut,
+            "blocked" => return Some(Self::Blocked),
+            "invalid" => match form.invalid_field() {
+                Some((field, error)) => AppError::Invalid { field, error },
+                None => return Some(Self::Incomplete),
+            },
+            "forbidden" => return Some(Self::Forbidden),
+            "last_admin" => AppError::LastAdmin,
+            "wrong_password" => AppError::WrongPassword,
+            "platform_refused" => AppError::PlatformRefused { message: form.message.clone() },
+            "kubernetes_refused" => AppError::KubernetesRefused { message: form.message.clone() },
+            "operator_blocked" | "no_operator" => return Some(Self::OperatorChanged),
+            "package_blocked" | "package_faults" | "no_package" | "no_cluster" => return Some(Self::PackageChanged),
+            "too_large" => AppError::TooLarge,
+            "backup_blocked" => form.backup_blocker().map_or(AppError::BadRequest, |blocker| AppError::BackupBlocked { blocker }),
+            "znode_blocked" => match form.znode_blocker() {
+                Some((path, blocker)) => AppError::ZnodeBlocked { path, blocker },
+                None => AppError::BadRequest,
+            },
+            "no_account" => AppError::NoAccount,
+            "no_such_grant" => AppError::NoSuchGrant,
+            "cluster_silent" => return Some(Self::ClusterUnreachable),
+            "no_ensemble" => return Some(Self::EnsembleGone),
+            _ => AppError::BadRequest,
+        };
+        Some(Self::Error(Box::new(error)))
+    }
+}
+
+pub(crate) fn delete_command(namespace: &str, objects: &[String]) -> String {
+    format!("kubectl delete --ignore-not-found -n {namespace} {}", objects.join(" "))
+}

@@ -13,7 +13,7 @@ use menagerie_model::{
 use menagerie_routes::FormError;
 
 use super::{
-    super::problem::{ProblemMessages, ProblemText},
+    super::problem::{ProblemMessages, ProblemText, Rejection, delete_command},
     backups,
     configure::CONFIGURE,
     guard::GUARDS,
@@ -88,60 +88,20 @@ fn describe(error: &AppError) -> ProblemText {
 
 /// Describes a rejected form from the error kind in the URL. Further details are on the page that the user was redirected to.
 fn form_error(form: &FormError) -> Option<ProblemText> {
-    let number = |text: &str| text.parse().unwrap_or(0);
-    let pair = |message: &str, advice: &str| Some(ProblemText { message: message.into(), advice: advice.into() });
-    let error = match form.problem.as_str() {
-        "" => return None,
-        "sign_in_refused" => AppError::SignInRefused { tries_left: number(&form.tries).try_into().unwrap_or(0) },
-        "sign_in_slowed" => AppError::SignInThrottled { wait_s: number(&form.wait) },
-        "sign_in_insecure" => AppError::SignInInsecure,
-        "nobody_yet" => AppError::SetupRequired,
-        "company_fails" => AppError::OidcUnavailable,
-        "company_refused" => AppError::OidcRefused { message: form.message.clone() },
-        "sign_in_forgotten" => AppError::SignInExpired,
-        "account_disabled" => AppError::AccountDisabled,
-        "token_refused" => AppError::TokenRefused,
-        "plan_outdated" => AppError::PlanOutdated,
-        "busy" => {
-            return pair("Not started: another operation is running on this ensemble.", "Wait until it has finished.");
+    let (message, advice) = match Rejection::parse(form)? {
+        Rejection::Error(error) => return Some(describe(&error)),
+        Rejection::Busy => ("Not started: another operation is running on this ensemble.", "Wait until it has finished."),
+        Rejection::Blocked => ("Blocked by a failed check.", "See the checks below."),
+        Rejection::Incomplete => ("The form is incomplete.", "Enter a reason of at most 500 characters, and correct the marked fields."),
+        Rejection::Forbidden => ("You don't have permission to do this.", "Ask an administrator for a role that allows it."),
+        Rejection::OperatorChanged => ("This can't be done to the operator now.", "Its state has changed. Reload the page."),
+        Rejection::PackageChanged => ("This can't be done to the package now.", "Its state has changed. Reload the page."),
+        Rejection::ClusterUnreachable => {
+            ("The cluster does not respond.", "Its API server can't be reached. Other clusters are not affected.")
         }
-        "not_now" => AppError::InvalidState,
-        "cannot_record" => AppError::CannotRecord,
-        "internal" => AppError::Internal { request_id: form.request.clone() },
-        "signed_out" => AppError::SignedOut,
-        "blocked" => return pair("Blocked by a failed check.", "See the checks below."),
-        "invalid" => {
-            if let Some((field, cause)) = form.invalid_field() {
-                return Some(describe(&AppError::Invalid { field, error: cause }));
-            }
-            return pair("The form is incomplete.", "Enter a reason of at most 500 characters, and correct the marked fields.");
-        }
-        "forbidden" => return pair("You don't have permission to do this.", "Ask an administrator for a role that allows it."),
-        "last_admin" => AppError::LastAdmin,
-        "wrong_password" => AppError::WrongPassword,
-        "platform_refused" => AppError::PlatformRefused { message: form.message.clone() },
-        "kubernetes_refused" => AppError::KubernetesRefused { message: form.message.clone() },
-        "operator_blocked" | "no_operator" => {
-            return pair("This can't be done to the operator now.", "Its state has changed. Reload the page.");
-        }
-        "package_blocked" | "package_faults" | "no_package" | "no_cluster" => {
-            return pair("This can't be done to the package now.", "Its state has changed. Reload the page.");
-        }
-        "too_large" => AppError::TooLarge,
-        "backup_blocked" => form.backup_blocker().map_or(AppError::BadRequest, |blocker| AppError::BackupBlocked { blocker }),
-        "znode_blocked" => match form.znode_blocker() {
-            Some((path, blocker)) => AppError::ZnodeBlocked { path, blocker },
-            None => AppError::BadRequest,
-        },
-        "no_account" => AppError::NoAccount,
-        "no_such_grant" => AppError::NoSuchGrant,
-        "cluster_silent" => {
-            return pair("The cluster does not respond.", "Its API server can't be reached. Other clusters are not affected.");
-        }
-        "no_ensemble" => return pair("The ensemble no longer exists.", "It was deleted after the plan was made."),
-        _ => AppError::BadRequest,
+        Rejection::EnsembleGone => ("The ensemble no longer exists.", "It was deleted after the plan was made."),
     };
-    Some(describe(&error))
+    Some(ProblemText { message: message.into(), advice: advice.into() })
 }
 
 fn message_and_advice(error: &AppError) -> (String, String) {
@@ -380,10 +340,9 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::NoNode { fit } => node::fit(fit),
         FieldError::TooFewPlaces { members, places, zones } => node::anti_affinity(*members, Some(*places), *zones),
         FieldError::LeftBehind { namespace, objects } => format!(
-            "An earlier ensemble of this name left {}. Choose another name, or delete them with their data: kubectl delete --ignore-not-found -n \
-             {namespace} {}",
+            "An earlier ensemble of this name left {}. Choose another name, or delete them with their data: {}",
             super::count(objects.len() as u64, "object", "objects"),
-            objects.join(" ")
+            delete_command(namespace, objects)
         ),
         FieldError::VolumesRetained { volumes } => format!(
             "A deleted ensemble of this name left {}. Choose another name, or reuse or delete them on the page Other objects.",

@@ -13,7 +13,7 @@ use menagerie_model::{
 use menagerie_routes::FormError;
 
 use super::{
-    super::problem::{ProblemMessages, ProblemText},
+    super::problem::{ProblemMessages, ProblemText, Rejection, delete_command},
     backups,
     configure::CONFIGURE,
     guard::GUARDS,
@@ -88,60 +88,18 @@ fn describe(error: &AppError) -> ProblemText {
 
 /// Describes a rejected form from the error kind in the URL. Further details are on the page that the user was redirected to.
 fn form_error(form: &FormError) -> Option<ProblemText> {
-    let number = |text: &str| text.parse().unwrap_or(0);
-    let pair = |message: &str, advice: &str| Some(ProblemText { message: message.into(), advice: advice.into() });
-    let error = match form.problem.as_str() {
-        "" => return None,
-        "sign_in_refused" => AppError::SignInRefused { tries_left: number(&form.tries).try_into().unwrap_or(0) },
-        "sign_in_slowed" => AppError::SignInThrottled { wait_s: number(&form.wait) },
-        "sign_in_insecure" => AppError::SignInInsecure,
-        "nobody_yet" => AppError::SetupRequired,
-        "company_fails" => AppError::OidcUnavailable,
-        "company_refused" => AppError::OidcRefused { message: form.message.clone() },
-        "sign_in_forgotten" => AppError::SignInExpired,
-        "account_disabled" => AppError::AccountDisabled,
-        "token_refused" => AppError::TokenRefused,
-        "plan_outdated" => AppError::PlanOutdated,
-        "busy" => {
-            return pair("没有写入：另一个操作正占用此集群。", "等它结束；同一时间只执行一个操作，以保证法定人数。");
-        }
-        "not_now" => AppError::InvalidState,
-        "cannot_record" => AppError::CannotRecord,
-        "internal" => AppError::Internal { request_id: form.request.clone() },
-        "signed_out" => AppError::SignedOut,
-        "blocked" => return pair("没有写入：检查未通过。", "下面的检查说明是哪一项。"),
-        "invalid" => {
-            if let Some((field, cause)) = form.invalid_field() {
-                return Some(describe(&AppError::Invalid { field, error: cause }));
-            }
-            return pair("没有写入：表单不完整。", "请填写不超过 500 个字符的原因，并更正标出的内容。");
-        }
-        "forbidden" => return pair("没有写入：你的角色不允许。", "管理员可以绑定允许的角色。"),
-        "last_admin" => AppError::LastAdmin,
-        "wrong_password" => AppError::WrongPassword,
-        "platform_refused" => AppError::PlatformRefused { message: form.message.clone() },
-        "kubernetes_refused" => AppError::KubernetesRefused { message: form.message.clone() },
-        "operator_blocked" | "no_operator" => {
-            return pair("没有写入：现在不能对此 Operator 这样做。", "它的状态已经改变。请再看一次。");
-        }
-        "package_blocked" | "package_faults" | "no_package" | "no_cluster" => {
-            return pair("没有写入：现在不能对该软件包这样做。", "它的状态已变化。请重新查看。");
-        }
-        "too_large" => AppError::TooLarge,
-        "backup_blocked" => form.backup_blocker().map_or(AppError::BadRequest, |blocker| AppError::BackupBlocked { blocker }),
-        "znode_blocked" => match form.znode_blocker() {
-            Some((path, blocker)) => AppError::ZnodeBlocked { path, blocker },
-            None => AppError::BadRequest,
-        },
-        "no_account" => AppError::NoAccount,
-        "no_such_grant" => AppError::NoSuchGrant,
-        "cluster_silent" => {
-            return pair("没有写入：Kubernetes 集群没有应答。", "无法连接其 API server。其他 Kubernetes 集群不受影响。");
-        }
-        "no_ensemble" => return pair("没有写入：集群已消失。", "计划之后它被删除了。"),
-        _ => AppError::BadRequest,
+    let (message, advice) = match Rejection::parse(form)? {
+        Rejection::Error(error) => return Some(describe(&error)),
+        Rejection::Busy => ("没有写入：另一个操作正占用此集群。", "等它结束；同一时间只执行一个操作，以保证法定人数。"),
+        Rejection::Blocked => ("没有写入：检查未通过。", "下面的检查说明是哪一项。"),
+        Rejection::Incomplete => ("没有写入：表单不完整。", "请填写不超过 500 个字符的原因，并更正标出的内容。"),
+        Rejection::Forbidden => ("没有写入：你的角色不允许。", "管理员可以绑定允许的角色。"),
+        Rejection::OperatorChanged => ("没有写入：现在不能对此 Operator 这样做。", "它的状态已经改变。请再看一次。"),
+        Rejection::PackageChanged => ("没有写入：现在不能对该软件包这样做。", "它的状态已变化。请重新查看。"),
+        Rejection::ClusterUnreachable => ("没有写入：Kubernetes 集群没有应答。", "无法连接其 API server。其他 Kubernetes 集群不受影响。"),
+        Rejection::EnsembleGone => ("没有写入：集群已消失。", "计划之后它被删除了。"),
     };
-    Some(describe(&error))
+    Some(ProblemText { message: message.into(), advice: advice.into() })
 }
 
 fn message_and_advice(error: &AppError) -> (String, String) {
@@ -356,9 +314,9 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::NoNode { fit } => node::fit(fit),
         FieldError::TooFewPlaces { members, places, zones } => node::anti_affinity(*members, Some(*places), *zones),
         FieldError::LeftBehind { namespace, objects } => format!(
-            "同名的旧集群留下了 {}。请另选名称，或连同其数据一起删除：kubectl delete --ignore-not-found -n {namespace} {}",
+            "同名的旧集群留下了 {}。请另选名称，或连同其数据一起删除：{}",
             super::count(objects.len() as u64, "个对象"),
-            objects.join(" ")
+            delete_command(namespace, objects)
         ),
         FieldError::VolumesRetained { volumes } => {
             format!("已删除的同名集群留下了 {}。请另选名称，或在“其他对象”页面重用或删除它们。", super::count(*volumes, "个卷"))
