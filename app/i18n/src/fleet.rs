@@ -1,7 +1,7 @@
 //! Messages of the fleet page.
 
 use menagerie_model::{
-    EnsembleName, Timestamp,
+    EnsembleName, Health, Timestamp,
     fleet::{ClusterState, Sort, Tally},
     operation::OperationRow,
 };
@@ -95,4 +95,43 @@ pub struct FacetMessages {
     pub selected: fn(&str, &str) -> String,
     pub any: &'static str,
     pub voters: fn(&str) -> String,
+}
+
+/// The worst state in the fleet, with the number of ensembles that are in it.
+pub(crate) enum Headline {
+    NoQuorumAndAtRisk(u32, u32),
+    NoQuorum(u32),
+    AtRisk(u32),
+    Degraded(u32),
+    AllUnknown(u32),
+    Unknown(u32),
+    Empty,
+    AllInMaintenance(u32),
+    InMaintenance(u32),
+    AllStopped(u32),
+    Stopped(u32),
+    AllHealthy(u32),
+}
+
+impl Headline {
+    pub(crate) fn choose(tally: &Tally) -> Self {
+        let degraded = tally.count(Health::Degraded);
+        let unknown = tally.count(Health::Unknown);
+        let maintenance = tally.in_maintenance();
+        let stopped = tally.count(Health::Stopped);
+        match (tally.count(Health::NoQuorum), tally.count(Health::AtRisk)) {
+            (0, 0) if degraded > 0 => Self::Degraded(degraded),
+            (0, 0) if unknown > 1 && unknown == tally.all => Self::AllUnknown(unknown),
+            (0, 0) if unknown > 0 => Self::Unknown(unknown),
+            (0, 0) if tally.all == 0 => Self::Empty,
+            (0, 0) if maintenance == tally.all => Self::AllInMaintenance(maintenance),
+            (0, 0) if maintenance > 0 => Self::InMaintenance(maintenance),
+            (0, 0) if stopped == tally.all => Self::AllStopped(stopped),
+            (0, 0) if stopped > 0 => Self::Stopped(stopped),
+            (0, 0) => Self::AllHealthy(tally.all),
+            (0, at_risk) => Self::AtRisk(at_risk),
+            (no_quorum, 0) => Self::NoQuorum(no_quorum),
+            (no_quorum, at_risk) => Self::NoQuorumAndAtRisk(no_quorum, at_risk),
+        }
+    }
 }

@@ -41,6 +41,7 @@ pub mod status;
 pub mod time;
 pub mod timeline;
 pub mod upgrade;
+mod verdict;
 pub mod what_if;
 mod zh;
 pub mod znode_change;

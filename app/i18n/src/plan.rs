@@ -3,7 +3,10 @@
 use menagerie_model::{
     EnsembleName, QuorumBar,
     action::ActionKind,
-    plan::{Guard, GuardFact, Intent, Plan, Step},
+    plan::{
+        Guard, GuardFact, Intent, Plan, Step,
+        data_loss::{DataAtRisk, Termination, VolatileStorage},
+    },
 };
 
 pub struct PlanMessages {
@@ -63,4 +66,50 @@ pub struct PlanMessages {
     pub size_note: fn(u16, u16) -> &'static str,
     pub review: &'static str,
     pub survives: fn(&QuorumBar) -> String,
+}
+
+/// The explanation of a guard about data that an action could destroy.
+pub(crate) enum DataNote {
+    ReplicatedInPods,
+    ReplicatedOnNodes,
+    ReplicatedOnDeletedVolumes,
+    ReplicatedUnknownRolling,
+    CheckMounts,
+    ShrinkLosesLastCopy,
+    RestartForNewVolumes,
+    DeleteLosesLastVolume,
+    OnlyCopyOnDeletedVolume,
+    DeleteUnknownStorage,
+    OnlyCopyOnUnknownStorage,
+    DeleteWithoutVolume,
+    RolloutOutrunsSync,
+    DeclaredEphemeral,
+    StopLosesAllCopies,
+    OnlyCopyOnNode,
+    OnlyCopyInPod,
+}
+
+impl DataNote {
+    pub(crate) fn choose(data: &DataAtRisk) -> Self {
+        let is_single = data.pods.len() == 1;
+        match (&data.storage, data.termination) {
+            (VolatileStorage::InPods, _) if data.is_replicated => Self::ReplicatedInPods,
+            (VolatileStorage::OnNodes, _) if data.is_replicated => Self::ReplicatedOnNodes,
+            (VolatileStorage::OnDeletedVolumes { .. }, _) if data.is_replicated => Self::ReplicatedOnDeletedVolumes,
+            (VolatileStorage::Unknown, Termination::Rolling) if data.is_replicated => Self::ReplicatedUnknownRolling,
+            (VolatileStorage::Unknown, _) if data.is_replicated => Self::CheckMounts,
+            (_, Termination::Shrink) => Self::ShrinkLosesLastCopy,
+            (VolatileStorage::OnDeletedVolumes { .. }, Termination::Delete | Termination::Stop) if !is_single => Self::RestartForNewVolumes,
+            (VolatileStorage::OnDeletedVolumes { .. }, Termination::Delete) => Self::DeleteLosesLastVolume,
+            (VolatileStorage::OnDeletedVolumes { .. }, _) => Self::OnlyCopyOnDeletedVolume,
+            (VolatileStorage::Unknown, Termination::Delete) => Self::DeleteUnknownStorage,
+            (VolatileStorage::Unknown, _) => Self::OnlyCopyOnUnknownStorage,
+            (_, Termination::Delete) => Self::DeleteWithoutVolume,
+            (_, Termination::RollingOnReady) if !is_single => Self::RolloutOutrunsSync,
+            (_, Termination::DeleteEphemeral) => Self::DeclaredEphemeral,
+            (_, Termination::Stop) => Self::StopLosesAllCopies,
+            (VolatileStorage::OnNodes, _) => Self::OnlyCopyOnNode,
+            (VolatileStorage::InPods, _) => Self::OnlyCopyInPod,
+        }
+    }
 }

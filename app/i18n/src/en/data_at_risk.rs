@@ -2,10 +2,11 @@
 
 use menagerie_model::{
     operation::{DataWatermark, FailureReason},
-    plan::data_loss::{DataAtRisk, Termination, VolatileStorage},
+    plan::data_loss::{DataAtRisk, VolatileStorage},
 };
 
 use super::{count, list};
+use crate::plan::DataNote;
 
 pub fn fact(data: &DataAtRisk) -> String {
     let pod_names = list(&data.pods);
@@ -29,49 +30,40 @@ fn volume_names(claims: &[String]) -> Vec<String> {
 }
 
 pub fn note(data: &DataAtRisk) -> String {
-    let is_single = data.pods.len() == 1;
-    let note = match (&data.storage, data.termination) {
-        (VolatileStorage::InPods, _) if data.is_replicated => {
+    let note = match DataNote::choose(data) {
+        DataNote::ReplicatedInPods => {
             "They restart one at a time, and each copies the data from the others. If all pods stop at once, the data is lost."
         }
-        (VolatileStorage::OnNodes, _) if data.is_replicated => {
-            "They restart one at a time. A pod that starts on another node copies the data from the others."
-        }
-        (VolatileStorage::OnDeletedVolumes { .. }, _) if data.is_replicated => {
-            "Each member gets a new volume when it restarts, and copies the data from the others."
-        }
-        (VolatileStorage::Unknown, Termination::Rolling) if data.is_replicated => {
-            "They restart one at a time, and each copies what it lacks from the others."
-        }
-        (VolatileStorage::Unknown, _) if data.is_replicated => "Check first that volumes are mounted at dataDir and dataLogDir.",
-        (_, Termination::Shrink) => {
+        DataNote::ReplicatedOnNodes => "They restart one at a time. A pod that starts on another node copies the data from the others.",
+        DataNote::ReplicatedOnDeletedVolumes => "Each member gets a new volume when it restarts, and copies the data from the others.",
+        DataNote::ReplicatedUnknownRolling => "They restart one at a time, and each copies what it lacks from the others.",
+        DataNote::CheckMounts => "Check first that volumes are mounted at dataDir and dataLogDir.",
+        DataNote::ShrinkLosesLastCopy => {
             "No other copy on a volume would be left. Restart the members one at a time first, or give them volumes."
         }
-        (VolatileStorage::OnDeletedVolumes { .. }, Termination::Delete | Termination::Stop) if !is_single => {
+        DataNote::RestartForNewVolumes => {
             "Restart the members one at a time first: each gets a new volume and copies the data from the others."
         }
-        (VolatileStorage::OnDeletedVolumes { .. }, Termination::Delete) => {
-            "All data would be lost. Add members first, which copy it, or choose to delete the data."
-        }
-        (VolatileStorage::OnDeletedVolumes { .. }, _) => "It has the only copy. Add members first, which copy the data, or back it up.",
-        (VolatileStorage::Unknown, Termination::Delete) => {
+        DataNote::DeleteLosesLastVolume => "All data would be lost. Add members first, which copy it, or choose to delete the data.",
+        DataNote::OnlyCopyOnDeletedVolume => "It has the only copy. Add members first, which copy the data, or back it up.",
+        DataNote::DeleteUnknownStorage => {
             "If a volume is mounted at dataDir and dataLogDir, the data is kept: then delete the StatefulSet with kubectl. Else choose to \
              delete the data."
         }
-        (VolatileStorage::Unknown, _) => {
+        DataNote::OnlyCopyOnUnknownStorage => {
             "It has the only copy, and does not say where. If a volume is mounted at dataDir and dataLogDir, delete the pod with kubectl. Else \
              add members first, which copy the data."
         }
-        (_, Termination::Delete) => "No volume keeps it. Choose to delete the data, or move it to volumes first.",
-        (_, Termination::RollingOnReady) if !is_single => {
+        DataNote::DeleteWithoutVolume => "No volume keeps it. Choose to delete the data, or move it to volumes first.",
+        DataNote::RolloutOutrunsSync => {
             "Kubernetes replaces the next pod before the last one has copied the data. Let Menagerie restart the members one at a time."
         }
-        (_, Termination::DeleteEphemeral) => "Its object declares so (storageType: ephemeral): the data is deleted with the ensemble.",
-        (_, Termination::Stop) => "All copies would be lost at once. Move the data to volumes first.",
-        (VolatileStorage::OnNodes, _) => {
+        DataNote::DeclaredEphemeral => "Its object declares so (storageType: ephemeral): the data is deleted with the ensemble.",
+        DataNote::StopLosesAllCopies => "All copies would be lost at once. Move the data to volumes first.",
+        DataNote::OnlyCopyOnNode => {
             "The new pod may start on another node, without the data. Keep it on its node first (nodeSelector kubernetes.io/hostname)."
         }
-        (VolatileStorage::InPods, _) => {
+        DataNote::OnlyCopyInPod => {
             "It is the only copy and would be lost. Add members first, which copy it, or back it up. Another pod template replaces the pod, too."
         }
     };

@@ -6,7 +6,7 @@ use menagerie_model::{
 };
 
 use super::{
-    super::fleet::{FacetMessages, FleetMessages, SavedViewMessages},
+    super::fleet::{FacetMessages, FleetMessages, Headline, SavedViewMessages},
     count,
     no_access::no_access,
     time::TIME,
@@ -119,33 +119,22 @@ pub const FLEET: FleetMessages = FleetMessages {
 };
 
 fn headline(tally: &Tally) -> String {
-    let no_quorum = tally.count(Health::NoQuorum);
-    let at_risk = tally.count(Health::AtRisk);
-    let degraded = tally.count(Health::Degraded);
-    let unknown = tally.count(Health::Unknown);
-    let maintenance = tally.in_maintenance();
-    let stopped = tally.count(Health::Stopped);
-    let others = if stopped > 0 { "the others are healthy or stopped" } else { "the others are healthy" };
+    let others = if tally.count(Health::Stopped) > 0 { "the others are healthy or stopped" } else { "the others are healthy" };
     let ensembles = |n: u32| count(n, "ensemble", "ensembles");
-    match (no_quorum, at_risk) {
-        (0, 0) if degraded > 0 => format!("{} {} degraded; none is at risk", ensembles(degraded), is_or_are(degraded)),
-        (0, 0) if unknown > 1 && unknown == tally.all => format!("All {} are unknown", ensembles(unknown)),
-        (0, 0) if unknown > 0 => format!("{} {} unknown; {others}", ensembles(unknown), is_or_are(unknown)),
-        (0, 0) if tally.all == 0 => "No ensembles known".into(),
-        (0, 0) if maintenance == tally.all => format!("{} {} being changed", ensembles(maintenance), is_or_are(maintenance)),
-        (0, 0) if maintenance > 0 => format!("{} {} being changed; {others}", ensembles(maintenance), is_or_are(maintenance)),
-        (0, 0) if stopped == tally.all => format!("{} {} stopped", ensembles(stopped), is_or_are(stopped)),
-        (0, 0) if stopped > 0 => format!("{} {} stopped; the others are healthy", ensembles(stopped), is_or_are(stopped)),
-        (0, 0) => {
-            if tally.all == 1 {
-                "Your ensemble is healthy".into()
-            } else {
-                format!("All {} are healthy", ensembles(tally.all))
-            }
-        }
-        (0, n) => format!("{} can't lose another voter", ensembles(n)),
-        (n, 0) => format!("{} {} no quorum", ensembles(n), has_or_have(n)),
-        (n, m) => format!("{} {} no quorum; {m} can't lose another voter", ensembles(n), has_or_have(n)),
+    match Headline::choose(tally) {
+        Headline::Degraded(n) => format!("{} {} degraded; none is at risk", ensembles(n), is_or_are(n)),
+        Headline::AllUnknown(n) => format!("All {} are unknown", ensembles(n)),
+        Headline::Unknown(n) => format!("{} {} unknown; {others}", ensembles(n), is_or_are(n)),
+        Headline::Empty => "No ensembles known".into(),
+        Headline::AllInMaintenance(n) => format!("{} {} being changed", ensembles(n), is_or_are(n)),
+        Headline::InMaintenance(n) => format!("{} {} being changed; {others}", ensembles(n), is_or_are(n)),
+        Headline::AllStopped(n) => format!("{} {} stopped", ensembles(n), is_or_are(n)),
+        Headline::Stopped(n) => format!("{} {} stopped; the others are healthy", ensembles(n), is_or_are(n)),
+        Headline::AllHealthy(1) => "Your ensemble is healthy".into(),
+        Headline::AllHealthy(n) => format!("All {} are healthy", ensembles(n)),
+        Headline::AtRisk(n) => format!("{} can't lose another voter", ensembles(n)),
+        Headline::NoQuorum(n) => format!("{} {} no quorum", ensembles(n), has_or_have(n)),
+        Headline::NoQuorumAndAtRisk(n, m) => format!("{} {} no quorum; {m} can't lose another voter", ensembles(n), has_or_have(n)),
     }
 }
 

@@ -6,7 +6,7 @@ use menagerie_model::{
 };
 
 use super::{
-    super::fleet::{FacetMessages, FleetMessages, SavedViewMessages},
+    super::fleet::{FacetMessages, FleetMessages, Headline, SavedViewMessages},
     count,
     no_access::no_access,
     time::TIME,
@@ -119,28 +119,22 @@ pub const FLEET: FleetMessages = FleetMessages {
 };
 
 fn headline(tally: &Tally) -> String {
-    let no_quorum = tally.count(Health::NoQuorum);
-    let at_risk = tally.count(Health::AtRisk);
-    let degraded = tally.count(Health::Degraded);
-    let unknown = tally.count(Health::Unknown);
-    let maintenance = tally.in_maintenance();
-    let stopped = tally.count(Health::Stopped);
-    let others = if stopped > 0 { "其余正常服务或已停止" } else { "其余正常服务" };
+    let others = if tally.count(Health::Stopped) > 0 { "其余正常服务或已停止" } else { "其余正常服务" };
     let ensembles = |n: u32| count(n, "个集群");
-    match (no_quorum, at_risk) {
-        (0, 0) if degraded > 0 => format!("{}降级；再有一次故障也不会停止服务", ensembles(degraded)),
-        (0, 0) if unknown > 1 && unknown == tally.all => format!("全部 {}状态未知", ensembles(unknown)),
-        (0, 0) if unknown > 0 => format!("{}状态未知；{others}", ensembles(unknown)),
-        (0, 0) if tally.all == 0 => "没有已知的集群".into(),
-        (0, 0) if maintenance == tally.all => format!("{}按计划变更中", ensembles(maintenance)),
-        (0, 0) if maintenance > 0 => format!("{}按计划变更中，{others}", ensembles(maintenance)),
-        (0, 0) if stopped == tally.all => format!("{}已停止", ensembles(stopped)),
-        (0, 0) if stopped > 0 => format!("{}已停止；其余正常服务", ensembles(stopped)),
-        (0, 0) if tally.all == 1 => "唯一的集群正常服务".into(),
-        (0, 0) => format!("全部 {}正常服务", ensembles(tally.all)),
-        (0, n) => format!("{}再有一次故障就会停止服务", ensembles(n)),
-        (n, 0) => format!("{}失去法定人数", ensembles(n)),
-        (n, m) => format!("{}失去法定人数；{m} 个再有一次故障就会停止服务", ensembles(n)),
+    match Headline::choose(tally) {
+        Headline::Degraded(n) => format!("{}降级；再有一次故障也不会停止服务", ensembles(n)),
+        Headline::AllUnknown(n) => format!("全部 {}状态未知", ensembles(n)),
+        Headline::Unknown(n) => format!("{}状态未知；{others}", ensembles(n)),
+        Headline::Empty => "没有已知的集群".into(),
+        Headline::AllInMaintenance(n) => format!("{}按计划变更中", ensembles(n)),
+        Headline::InMaintenance(n) => format!("{}按计划变更中，{others}", ensembles(n)),
+        Headline::AllStopped(n) => format!("{}已停止", ensembles(n)),
+        Headline::Stopped(n) => format!("{}已停止；其余正常服务", ensembles(n)),
+        Headline::AllHealthy(1) => "唯一的集群正常服务".into(),
+        Headline::AllHealthy(n) => format!("全部 {}正常服务", ensembles(n)),
+        Headline::AtRisk(n) => format!("{}再有一次故障就会停止服务", ensembles(n)),
+        Headline::NoQuorum(n) => format!("{}失去法定人数", ensembles(n)),
+        Headline::NoQuorumAndAtRisk(n, m) => format!("{}失去法定人数；{m} 个再有一次故障就会停止服务", ensembles(n)),
     }
 }
 

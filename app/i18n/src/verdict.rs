@@ -1,0 +1,157 @@
+//! Chooses the sentences of a [`Verdict`](crate::health::Verdict), so that all languages give the same advice.
+
+use menagerie_model::{
+    EnsembleStatus, Health, Maintenance, Member, MemberState, MyId, Timestamp,
+    ensemble::{driver::ScalingMethod, finding::Finding},
+};
+
+pub enum Headline<'a> {
+    Maintenance(Maintenance),
+    TwoLeaders(&'a [MyId]),
+    DigestDiffers(MyId),
+    ZnodeCountDiffers {
+        myid: MyId,
+        znodes: u64,
+        leader_znodes: u64,
+    },
+    NoQuorum,
+    LeaderUnreachable,
+    Unknown,
+    Stopped {
+        since: Option<Timestamp>,
+        by: Option<&'a str>,
+    },
+    SingleMember,
+    /// The voters that a weighted quorum can't lose.
+    CriticalVoters(Vec<MyId>),
+    NoSpareVoter,
+    SpareVoters(u16),
+}
+
+impl<'a> Headline<'a> {
+    pub fn choose(status: &'a EnsembleStatus) -> Self {
+        if let Some(maintenance) = status.maintenance {
+            return Self::Maintenance(maintenance);
+        }
+        match (status.health, status.fault_tolerance()) {
+            (Health::NoQuorum, _) => status.findings.iter().find_map(Self::from_inconsistency).unwrap_or(Self::NoQuorum),
+            (Health::Unknown, _) if status.findings.contains(&Finding::LeaderUnreachable) => Self::LeaderUnreachable,
+            (Health::Unknown, _) => Self::Unknown,
+            (Health::Stopped, _) => {
+                let recorded = status.findings.iter().find_map(|finding| match finding {
+                    Finding::Stopped { since, by, .. } => Some(Self::Stopped { since: *since, by: by.as_deref() }),
+                    _ => None,
+                });
+                recorded.unwrap_or(Self::Stopped { since: None, by: None })
+            }
+            (Health::Healthy, _) if status.quorum.voters == 1 => Self::SingleMember,
+            (_, Some(0) | None) if !status.critical_voters().is_empty() && status.weights.is_some() => {
+                Self::CriticalVoters(status.critical_voters())
+            }
+            (_, Some(0) | None) => Self::NoSpareVoter,
+            (_, Some(n)) => Self::SpareVoters(n),
+        }
+    }
+
+    fn from_inconsistency(finding: &'a Finding) -> Option<Self> {
+        match *finding {
+            Finding::TwoLeaders { ref members } => Some(Self::TwoLeaders(members)),
+            Finding::DigestDiffers { myid, .. } => Some(Self::DigestDiffers(myid)),
+            Finding::ZnodeCountDiffers { myid, znodes, leader_znodes } => Some(Self::ZnodeCountDiffers { myid, znodes, leader_znodes }),
+            _ => None,
+        }
+    }
+}
+
+pub enum Detail {
+    LeaderUnreachable,
+    Unknown,
+    Stopped,
+    SingleMember,
+    Weighted,
+    Majority,
+}
+
+impl Detail {
+    pub fn choose(status: &EnsembleStatus) -> Self {
+        match status.health {
+            Health::Unknown if status.findings.contains(&Finding::LeaderUnreachable) => Self::LeaderUnreachable,
+            Health::Unknown => Self::Unknown,
+            Health::Stopped => Self::Stopped,
+            Health::Healthy if status.quorum.voters == 1 => Self::SingleMember,
+            _ if status.weights.is_some() => Self::Weighted,
+            _ => Self::Majority,
+        }
+    }
+}
+
+pub enum Advice<'a> {
+    ScaleBack { voters: u16, object: &'a str },
+    FixRootCause(&'a Finding),
+    AwaitMaintenance,
+    Start,
+    CheckNetwork,
+    AwaitElection,
+    RestoreQuorum(Vec<MyId>),
+    RestoreVoter(Vec<MyId>),
+    AddRedundancy,
+    ReadFindings,
+    Nothing,
+    RaiseHeap,
+    AwaitSync,
+}
+
+impl<'a> Advice<'a> {
+    pub fn choose(status: &'a EnsembleStatus) -> Self {
+        if let Some((voters, object)) = status.scaled_below_quorum() {
+            return Self::ScaleBack { voters, object };
+        }
+        if let Some(cause) = status.findings.iter().find(|finding| finding.is_root_cause()) {
+            return Self::FixRootCause(cause);
+        }
+        let lost = voter_ids(status, |member| !member.state.is_serving() && member.state != MemberState::Stopped);
+        match status.health {
+            _ if status.maintenance.is_some() => Self::AwaitMaintenance,
+            Health::Stopped => Self::Start,
+            Health::Unknown => Self::CheckNetwork,
+            Health::NoQuorum if lost.is_empty() => Self::AwaitElection,
+            Health::NoQuorum => Self::RestoreQuorum(lost),
+            _ if !lost.is_empty() => Self::RestoreVoter(lost),
+            Health::Healthy if status.quorum.voters == 1 && status.scaling == ScalingMethod::Menagerie => Self::AddRedundancy,
+            Health::Healthy if !status.findings.is_empty() => Self::ReadFindings,
+            Health::Healthy => Self::Nothing,
+            _ if status.is_low_on_heap() => Self::RaiseHeap,
+            _ => Self::AwaitSync,
+        }
+    }
+}
+
+pub enum Avoid {
+    DeletingVolumes,
+    AnyDisruption,
+    Restarting(Vec<MyId>),
+    HeapPressure,
+    LosingAnotherVoter,
+    ChangesWhileUnknown,
+    Nothing,
+}
+
+impl Avoid {
+    pub fn choose(status: &EnsembleStatus) -> Self {
+        match status.health {
+            Health::NoQuorum if status.scaled_below_quorum().is_some() || status.findings.iter().any(Finding::is_root_cause) => {
+                Self::DeletingVolumes
+            }
+            Health::NoQuorum => Self::AnyDisruption,
+            Health::AtRisk => Self::Restarting(voter_ids(status, Member::keeps_serving)),
+            Health::Degraded if status.is_low_on_heap() => Self::HeapPressure,
+            Health::Degraded => Self::LosingAnotherVoter,
+            Health::Unknown => Self::ChangesWhileUnknown,
+            Health::Healthy | Health::Stopped => Self::Nothing,
+        }
+    }
+}
+
+fn voter_ids(status: &EnsembleStatus, predicate: impl Fn(&Member) -> bool) -> Vec<MyId> {
+    status.members.iter().filter(|member| member.votes() && predicate(member)).map(|member| member.myid).collect()
+}
