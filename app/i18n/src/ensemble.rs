@@ -5,7 +5,7 @@ use menagerie_model::{
     action::ActionKind,
     backup::Backup,
     ensemble::{
-        driver::ScalingMethod,
+        driver::{Layer, ScalingMethod},
         member::{PodFacts, Source, SpareVolume, Volume},
         polling::Polling,
         status::{Evidence, KubeEvent},
@@ -107,4 +107,14 @@ pub struct MemberColumnMessages {
     pub volume: &'static str,
     pub restarts: &'static str,
     pub polled: &'static str,
+}
+
+/// Names the objects that manage an ensemble, from its workloads upwards.
+pub(crate) fn owner_chain(status: &EnsembleStatus, list: impl Fn(&[String]) -> String) -> Vec<String> {
+    // The lowest layer can have several workloads, which are listed as siblings.
+    let lowest = status.chain.last().map_or("", |layer| &layer.kind);
+    let layer = |layer: &Layer| format!("{} {}", layer.kind, layer.name);
+    let (workloads, owners): (Vec<&Layer>, Vec<&Layer>) = status.chain.iter().partition(|layer| layer.kind == lowest);
+    let workloads = list(&workloads.into_iter().map(layer).collect::<Vec<_>>());
+    std::iter::once(workloads).chain(owners.into_iter().rev().map(layer)).collect()
 }

@@ -1,9 +1,10 @@
 //! Messages of the operations list, and of an operation's page with its steps and evidence.
 
 use menagerie_model::{
-    Timestamp,
+    MyId, Timestamp,
     ensemble::operator_problem::OperatorProblem,
     operation::{Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, StepRecord},
+    plan::Step,
 };
 
 pub struct OperationMessages {
@@ -75,4 +76,16 @@ pub struct OperationColumnMessages {
     pub requested_by: &'static str,
     pub requested_at: &'static str,
     pub duration: &'static str,
+}
+
+/// Returns the member that a step starts or restarts, and the first condition that it has not met yet.
+pub(crate) fn awaited_member(record: &StepRecord) -> Option<(MyId, Condition)> {
+    let (Step::RestartMember { myid, .. } | Step::StartMember { myid, .. }) = &record.step else { return None };
+    record.checks.iter().find(|check| !check.met).map(|check| (*myid, check.condition))
+}
+
+/// Measures from the start, or from the request if the operation has not started.
+pub(crate) fn elapsed_ms(operation: &Operation, now: Timestamp) -> u64 {
+    let from = operation.started_at.unwrap_or(operation.row.requested_at);
+    (operation.row.ended_at.unwrap_or(now).ms() - from.ms()).max(0) as u64
 }

@@ -3,8 +3,9 @@
 use menagerie_model::{
     EnsembleName, QuorumBar,
     action::ActionKind,
+    kubernetes::node::{NodeFit, Unschedulable},
     plan::{
-        Guard, GuardFact, Intent, Plan, Step,
+        Guard, GuardFact, GuardOutcome, Intent, Plan, RestartBy, Step,
         data_loss::{DataAtRisk, Termination, VolatileStorage},
     },
 };
@@ -112,4 +113,31 @@ impl DataNote {
             (VolatileStorage::InPods, _) => Self::OnlyCopyInPod,
         }
     }
+}
+
+pub(crate) fn count_guards(guards: &[Guard], outcome: GuardOutcome) -> u64 {
+    guards.iter().filter(|guard| guard.outcome == outcome).count() as u64
+}
+
+pub(crate) fn estimate_ms(plan: &Plan) -> u64 {
+    plan.steps.iter().map(|step| u64::from(step.estimate_s) * 1000).sum()
+}
+
+pub(crate) fn can_pause(plan: &Plan) -> bool {
+    !matches!(plan.intent, Intent::Create(_) | Intent::Restart { by: RestartBy::Owner | RestartBy::Annotation })
+}
+
+/// Describes the first few reasons that nodes can't run a pod, and only counts the nodes with other reasons.
+pub(crate) fn unschedulable_reasons(
+    fit: &NodeFit,
+    describe: fn(&Unschedulable, u16) -> String,
+    describe_others: fn(u16) -> String,
+) -> Vec<String> {
+    const MAX_REASONS: usize = 4;
+    let mut reasons: Vec<String> = fit.reasons.iter().take(MAX_REASONS).map(|(reason, nodes)| describe(reason, *nodes)).collect();
+    let others: u16 = fit.reasons.iter().skip(MAX_REASONS).map(|(_, nodes)| *nodes).sum();
+    if others > 0 {
+        reasons.push(describe_others(others));
+    }
+    reasons
 }

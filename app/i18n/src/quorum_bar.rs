@@ -1,6 +1,6 @@
 //! Messages of the quorum bar: its text for screen readers, and the labels of its large variant.
 
-use menagerie_model::QuorumBar;
+use menagerie_model::{QuorumBar, VoterState};
 
 pub struct QuorumBarMessages {
     /// The whole bar as a sentence.
@@ -13,4 +13,33 @@ pub struct QuorumBarMessages {
     pub observers: fn(u64) -> String,
     /// For example `survives 1`.
     pub survives: fn(&QuorumBar) -> String,
+}
+
+/// The number of voters that a bar can still lose.
+pub(crate) enum Spare {
+    Unknown,
+    Count(u16),
+    Reduced { spare: u16, max_spare: u16 },
+    NoQuorum,
+}
+
+impl Spare {
+    pub(crate) fn choose(bar: &QuorumBar) -> Self {
+        let max_spare = (bar.voters.len() as u16).saturating_sub(bar.needed);
+        match bar.fault_tolerance() {
+            _ if all_voters_are(bar, VoterState::Unknown) => Self::Unknown,
+            Some(spare) if bar.by_weight.is_some() || spare == max_spare => Self::Count(spare),
+            Some(spare) => Self::Reduced { spare, max_spare },
+            None => Self::NoQuorum,
+        }
+    }
+}
+
+/// Counts the voters in each labelled state, and omits states without any.
+pub(crate) fn count_states(bar: &QuorumBar, labels: &[(VoterState, &'static str)]) -> impl Iterator<Item = (usize, &'static str)> {
+    labels.iter().map(move |(state, label)| (bar.voters.iter().filter(|voter| *voter == state).count(), *label)).filter(|(n, _)| *n > 0)
+}
+
+pub(crate) fn all_voters_are(bar: &QuorumBar, state: VoterState) -> bool {
+    !bar.voters.is_empty() && bar.voters.iter().all(|voter| *voter == state)
 }

@@ -43,3 +43,28 @@ pub struct TimeMessages {
     /// Takes a timestamp and the current time. Includes the date only if the timestamp is at least a day old.
     pub timestamp: fn(Timestamp, Timestamp) -> String,
 }
+
+/// A duration in at most two units.
+pub(crate) enum DurationParts {
+    FractionalSeconds(f64),
+    Seconds(u64),
+    Minutes(u64),
+    MinutesSeconds(u64, u64),
+    HoursMinutes(u64, u64),
+}
+
+impl DurationParts {
+    pub(crate) fn from_ms(ms: u64) -> Self {
+        match (ms / 60_000, ms / 1000 % 60) {
+            (0, 0..10) if !ms.is_multiple_of(1000) => Self::FractionalSeconds(ms as f64 / 1000.0),
+            (0, seconds) => Self::Seconds(seconds),
+            (minutes @ 60.., _) => Self::HoursMinutes(minutes / 60, minutes % 60),
+            (minutes, 0) => Self::Minutes(minutes),
+            (minutes, seconds) => Self::MinutesSeconds(minutes, seconds),
+        }
+    }
+}
+
+pub(crate) fn timestamp(at: Timestamp, now: Timestamp) -> String {
+    if at.seconds_until(now) < 86_400 { at.format_time() } else { at.format_utc() }
+}

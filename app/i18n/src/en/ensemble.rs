@@ -2,7 +2,7 @@ use menagerie_model::{
     EnsembleStatus, Health, Member,
     action::ActionKind,
     ensemble::{
-        driver::{Layer, ScalingMethod},
+        driver::ScalingMethod,
         finding::Finding,
         member::{PodFacts, Source, SpareVolume, Volume},
         storage::StorageLocation,
@@ -10,7 +10,7 @@ use menagerie_model::{
 };
 
 use super::{
-    super::ensemble::{EnsembleMessages, MemberColumnMessages, SpareVolumeMessages},
+    super::ensemble::{EnsembleMessages, MemberColumnMessages, SpareVolumeMessages, owner_chain},
     count, list,
     plan::PLAN,
 };
@@ -46,14 +46,7 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     event_count: |event| if event.count > 1 { format!("{} times", event.count) } else { String::new() },
     about: "About",
     managed_by: "Managed by",
-    managed_by_text: |status| {
-        // The lowest layer can have several workloads, which are listed as siblings.
-        let lowest = status.chain.last().map_or("", |layer| &layer.kind);
-        let layer = |layer: &Layer| format!("{} {}", layer.kind, layer.name);
-        let (workloads, owners): (Vec<&Layer>, Vec<&Layer>) = status.chain.iter().partition(|layer| layer.kind == lowest);
-        let workloads = list(&workloads.into_iter().map(layer).collect::<Vec<_>>());
-        std::iter::once(workloads).chain(owners.into_iter().rev().map(layer)).collect::<Vec<_>>().join(", under ")
-    },
+    managed_by_text: |status| owner_chain(status, list).join(", under "),
     endpoint: "Client address",
     next_restart: "Next restart",
     next_restart_note: "by Stackable, which restarts each member about once a day for new certificates",

@@ -1,11 +1,10 @@
 use menagerie_model::{
     EnsembleStatus, Timestamp,
     operation::{Condition, ControlRequest, FailureReason, Operation, OperationState, StepRecord, StepState},
-    plan::Step,
 };
 
 use super::{
-    super::operation::{OperationColumnMessages, OperationMessages},
+    super::operation::{OperationColumnMessages, OperationMessages, awaited_member, elapsed_ms},
     count, data_at_risk,
     fleet::FLEET,
     guard::GUARDS,
@@ -180,26 +179,20 @@ fn elections(n: u16) -> String {
 }
 
 fn running_step(record: &StepRecord) -> String {
-    let pending = record.checks.iter().find(|check| !check.met).map(|check| check.condition);
-    let member = match &record.step {
-        Step::RestartMember { myid, .. } | Step::StartMember { myid, .. } => Some(format!("member {myid}")),
-        _ => None,
-    };
-    match (member, pending) {
-        (Some(member), Some(Condition::BudgetAllows)) => format!("Waiting until the disruption budget allows {member} to stop"),
-        (Some(member), Some(Condition::NewPodReady)) => format!("Waiting for the new pod of {member}"),
-        (Some(member), Some(Condition::RespondsToSrvr)) => format!("Waiting for {member} to rejoin"),
-        (Some(member), Some(Condition::Steady)) => format!("Watching whether {member} stays healthy"),
-        (Some(member), Some(_)) => format!("Waiting for {member} to catch up"),
-        _ => (PLAN.step)(&record.step),
+    match awaited_member(record) {
+        Some((myid, Condition::BudgetAllows)) => format!("Waiting until the disruption budget allows member {myid} to stop"),
+        Some((myid, Condition::NewPodReady)) => format!("Waiting for the new pod of member {myid}"),
+        Some((myid, Condition::RespondsToSrvr)) => format!("Waiting for member {myid} to rejoin"),
+        Some((myid, Condition::Steady)) => format!("Watching whether member {myid} stays healthy"),
+        Some((myid, _)) => format!("Waiting for member {myid} to catch up"),
+        None => (PLAN.step)(&record.step),
     }
 }
 
 fn detail(operation: &Operation, now: Timestamp) -> String {
     let row = &operation.row;
     let failure = operation.failure.as_ref().map(failure);
-    let from = operation.started_at.unwrap_or(row.requested_at);
-    let ms = (row.ended_at.unwrap_or(now).ms() - from.ms()).max(0) as u64;
+    let ms = elapsed_ms(operation, now);
     let time = if row.state.is_open() { (TIME.so_far)(ms) } else { format!("took {}", (TIME.duration)(ms)) };
     let done = format!("Step {} of {}", (row.done + 1).min(row.steps), row.steps);
     match (failure, row.state) {

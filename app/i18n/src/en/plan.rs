@@ -4,7 +4,8 @@ use menagerie_model::{
     plan::{Guard, GuardFact, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
 };
 
-use super::{super::plan::PlanMessages, count, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
+use super::{count, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
+use crate::plan::{PlanMessages, can_pause, count_guards, estimate_ms};
 
 pub const PLAN: PlanMessages = PlanMessages {
     title: |plan| match &plan.intent {
@@ -134,8 +135,7 @@ fn verdict(plan: &Plan) -> String {
     match plan.verdict {
         PlanVerdict::Allowed => "Ready: all checks passed".into(),
         PlanVerdict::Warned => {
-            let warnings = plan.guards.iter().filter(|g| g.outcome == GuardOutcome::Warns).count() as u64;
-            format!("Ready, with {}", count(warnings, "warning", "warnings"))
+            format!("Ready, with {}", count(count_guards(&plan.guards, GuardOutcome::Warns), "warning", "warnings"))
         }
         PlanVerdict::Blocked => {
             let fact = plan.blocker().map(GUARDS.fact).unwrap_or_default();
@@ -154,7 +154,6 @@ fn last_run(last: &LastRun, now: Timestamp) -> String {
 }
 
 fn detail(plan: &Plan) -> String {
-    let seconds: u64 = plan.steps.iter().map(|s| u64::from(s.estimate_s)).sum();
     let outage = plan.guards.iter().find_map(|g| match g.fact {
         GuardFact::WritesPause { seconds } => Some(format!("All clients are disconnected for about {seconds} s. {IN_PROGRESS}")),
         GuardFact::SingleMemberOutage => Some(format!("All clients are disconnected until the member is back. {IN_PROGRESS}")),
@@ -177,12 +176,9 @@ fn detail(plan: &Plan) -> String {
     if plan.steps.is_empty() {
         return "Nothing is written.".into();
     }
-    let pause_note = match plan.intent {
-        Intent::Create(_) | Intent::Restart { by: RestartBy::Owner | RestartBy::Annotation } => "",
-        _ => " It can be paused between steps.",
-    };
+    let pause_note = if can_pause(plan) { " It can be paused between steps." } else { "" };
     let last = plan.last.as_ref().map(|last| last_run(last, plan.planned_at)).unwrap_or_default();
-    format!("{impact} {}.{last}{pause_note}", capitalise_about(&(TIME.about)(seconds * 1000)))
+    format!("{impact} {}.{last}{pause_note}", capitalise_about(&(TIME.about)(estimate_ms(plan))))
 }
 
 fn capitalise_about(text: &str) -> String {
@@ -190,7 +186,7 @@ fn capitalise_about(text: &str) -> String {
 }
 
 fn guards_note(guards: &[Guard]) -> String {
-    let n = |outcome| guards.iter().filter(|g| g.outcome == outcome).count();
+    let n = |outcome| count_guards(guards, outcome);
     format!("{} passed, {} warned, {} failed", n(GuardOutcome::Passes), n(GuardOutcome::Warns), n(GuardOutcome::Blocks))
 }
 

@@ -1,6 +1,4 @@
-use menagerie_model::Timestamp;
-
-use super::super::time::{Span, TimeMessages};
+use super::super::time::{DurationParts, Span, TimeMessages, timestamp};
 
 pub const TIME: TimeMessages = TimeMessages {
     span,
@@ -24,17 +22,11 @@ fn span(span: Span) -> String {
 }
 
 fn duration(ms: u64) -> String {
-    match (ms / 60_000, ms / 1000) {
-        (0, 0..10) if !ms.is_multiple_of(1000) => format!("{:.1} s", ms as f64 / 1000.0),
-        (0, s) => format!("{s} s"),
-        (m, s) if m < 60 => match s % 60 {
-            0 => format!("{m} min"),
-            rest => format!("{m} min {rest} s"),
-        },
-        (m, _) => format!("{} h {} min", m / 60, m % 60),
+    match DurationParts::from_ms(ms) {
+        DurationParts::FractionalSeconds(s) => format!("{s:.1} s"),
+        DurationParts::Seconds(s) => format!("{s} s"),
+        DurationParts::Minutes(m) => format!("{m} min"),
+        DurationParts::MinutesSeconds(m, s) => format!("{m} min {s} s"),
+        DurationParts::HoursMinutes(h, m) => format!("{h} h {m} min"),
     }
-}
-
-fn timestamp(at: Timestamp, now: Timestamp) -> String {
-    if at.seconds_until(now) < 86_400 { at.format_time() } else { at.format_utc() }
 }

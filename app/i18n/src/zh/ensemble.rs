@@ -2,7 +2,7 @@ use menagerie_model::{
     EnsembleStatus, Health, Member,
     action::ActionKind,
     ensemble::{
-        driver::{Layer, ScalingMethod},
+        driver::ScalingMethod,
         finding::Finding,
         member::{PodFacts, Source, SpareVolume, Volume},
         storage::StorageLocation,
@@ -11,7 +11,7 @@ use menagerie_model::{
 
 use super::{
     super::{
-        ensemble::{EnsembleMessages, MemberColumnMessages, SpareVolumeMessages},
+        ensemble::{EnsembleMessages, MemberColumnMessages, SpareVolumeMessages, owner_chain},
         number::thousands,
     },
     count, list,
@@ -49,14 +49,7 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     event_count: |event| if event.count > 1 { format!("{} 次", event.count) } else { String::new() },
     about: "关于",
     managed_by: "管理者",
-    managed_by_text: |status| {
-        // The lowest layer can have several workloads, which are listed as siblings.
-        let lowest = status.chain.last().map_or("", |layer| &layer.kind);
-        let layer = |layer: &Layer| format!("{} {}", layer.kind, layer.name);
-        let (workloads, owners): (Vec<&Layer>, Vec<&Layer>) = status.chain.iter().partition(|layer| layer.kind == lowest);
-        let workloads = list(&workloads.into_iter().map(layer).collect::<Vec<_>>());
-        std::iter::once(workloads).chain(owners.into_iter().rev().map(layer)).collect::<Vec<_>>().join("，上层为 ")
-    },
+    managed_by_text: |status| owner_chain(status, list).join("，上层为 "),
     endpoint: "客户端地址",
     next_restart: "下次重启",
     next_restart_note: "由 Stackable 执行：每个成员大约每天重启一次以更新证书",

@@ -6,9 +6,7 @@ use menagerie_model::{
 };
 
 use super::count;
-
-/// Further reasons are only counted.
-const MAX_REASONS: usize = 4;
+use crate::plan::unschedulable_reasons;
 
 /// Summarises which nodes fit a pod.
 ///
@@ -23,11 +21,7 @@ pub fn fit(fit: &NodeFit) -> String {
         (total, fit) if total == fit => format!("{nodes}都可以接纳 Pod"),
         (_, fit) => format!("{nodes}中有 {fit} 个可以接纳 Pod"),
     };
-    let mut reasons: Vec<String> = fit.reasons.iter().take(MAX_REASONS).map(|(reason, nodes)| unschedulable(reason, *nodes)).collect();
-    let others: u16 = fit.reasons.iter().skip(MAX_REASONS).map(|(_, nodes)| *nodes).sum();
-    if others > 0 {
-        reasons.push(format!("{others} 个因其他原因不能"));
-    }
+    let reasons = unschedulable_reasons(fit, unschedulable, |others| format!("{others} 个因其他原因不能"));
     if reasons.is_empty() { format!("{summary}。") } else { format!("{summary}：{}。", reasons.join("，")) }
 }
 

@@ -1,11 +1,10 @@
 use menagerie_model::{
     EnsembleStatus, Timestamp,
     operation::{Condition, ControlRequest, FailureReason, Operation, OperationState, StepRecord, StepState},
-    plan::Step,
 };
 
 use super::{
-    super::operation::{OperationColumnMessages, OperationMessages},
+    super::operation::{OperationColumnMessages, OperationMessages, awaited_member, elapsed_ms},
     count, data_at_risk,
     fleet::FLEET,
     guard::GUARDS,
@@ -179,26 +178,20 @@ fn elections(n: u16) -> String {
 }
 
 fn running_step(record: &StepRecord) -> String {
-    let pending = record.checks.iter().find(|check| !check.met).map(|check| check.condition);
-    let member = match &record.step {
-        Step::RestartMember { myid, .. } | Step::StartMember { myid, .. } => Some(format!("成员 {myid}")),
-        _ => None,
-    };
-    match (member, pending) {
-        (Some(member), Some(Condition::BudgetAllows)) => format!("等待中断预算允许{member} 离开"),
-        (Some(member), Some(Condition::NewPodReady)) => format!("等待{member} 的新 Pod"),
-        (Some(member), Some(Condition::RespondsToSrvr)) => format!("等待{member} 开始服务"),
-        (Some(member), Some(Condition::Steady)) => format!("观察{member} 是否稳定"),
-        (Some(member), Some(_)) => format!("等待{member} 追上"),
-        _ => (PLAN.step)(&record.step),
+    match awaited_member(record) {
+        Some((myid, Condition::BudgetAllows)) => format!("等待中断预算允许成员 {myid} 离开"),
+        Some((myid, Condition::NewPodReady)) => format!("等待成员 {myid} 的新 Pod"),
+        Some((myid, Condition::RespondsToSrvr)) => format!("等待成员 {myid} 开始服务"),
+        Some((myid, Condition::Steady)) => format!("观察成员 {myid} 是否稳定"),
+        Some((myid, _)) => format!("等待成员 {myid} 追上"),
+        None => (PLAN.step)(&record.step),
     }
 }
 
 fn detail(operation: &Operation, now: Timestamp) -> String {
     let row = &operation.row;
     let failure = operation.failure.as_ref().map(failure);
-    let from = operation.started_at.unwrap_or(row.requested_at);
-    let ms = (row.ended_at.unwrap_or(now).ms() - from.ms()).max(0) as u64;
+    let ms = elapsed_ms(operation, now);
     let time = if row.state.is_open() { (TIME.so_far)(ms) } else { format!("用时 {}", (TIME.duration)(ms)) };
     let done = format!("第 {} 步，共 {} 步", (row.done + 1).min(row.steps), row.steps);
     match (failure, row.state) {

@@ -4,7 +4,8 @@ use menagerie_model::{
     plan::{Guard, GuardFact, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
 };
 
-use super::{super::plan::PlanMessages, count, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
+use super::{count, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
+use crate::plan::{PlanMessages, can_pause, count_guards, estimate_ms};
 
 pub const PLAN: PlanMessages = PlanMessages {
     title: |plan| match &plan.intent {
@@ -122,8 +123,7 @@ fn verdict(plan: &Plan) -> String {
     match plan.verdict {
         PlanVerdict::Allowed => "允许；全部检查通过".into(),
         PlanVerdict::Warned => {
-            let warnings = plan.guards.iter().filter(|g| g.outcome == GuardOutcome::Warns).count() as u64;
-            format!("允许，有 {}", count(warnings, "条警告"))
+            format!("允许，有 {}", count(count_guards(&plan.guards, GuardOutcome::Warns), "条警告"))
         }
         PlanVerdict::Blocked => {
             let fact = plan.blocker().map(GUARDS.fact).unwrap_or_default();
@@ -142,7 +142,6 @@ fn last_run(last: &LastRun, now: Timestamp) -> String {
 }
 
 fn detail(plan: &Plan) -> String {
-    let seconds: u64 = plan.steps.iter().map(|s| u64::from(s.estimate_s)).sum();
     let outage = plan.guards.iter().find_map(|g| match g.fact {
         GuardFact::WritesPause { seconds } => Some(format!("所有客户端将断开约 {seconds} 秒。{IN_PROGRESS}")),
         GuardFact::SingleMemberOutage => Some(format!("唯一的成员恢复之前，所有客户端断开。{IN_PROGRESS}")),
@@ -162,16 +161,13 @@ fn detail(plan: &Plan) -> String {
     if plan.steps.is_empty() {
         return "不写入任何内容。".into();
     }
-    let pause_note = match plan.intent {
-        Intent::Create(_) | Intent::Restart { by: RestartBy::Owner | RestartBy::Annotation } => "",
-        _ => "步骤之间可以暂停。",
-    };
+    let pause_note = if can_pause(plan) { "步骤之间可以暂停。" } else { "" };
     let last = plan.last.as_ref().map(|last| last_run(last, plan.planned_at)).unwrap_or_default();
-    format!("{impact}{}。{last}{pause_note}", (TIME.about)(seconds * 1000))
+    format!("{impact}{}。{last}{pause_note}", (TIME.about)(estimate_ms(plan)))
 }
 
 fn guards_note(guards: &[Guard]) -> String {
-    let n = |outcome| guards.iter().filter(|g| g.outcome == outcome).count();
+    let n = |outcome| count_guards(guards, outcome);
     format!("{} 项通过，{} 项警告，{} 项阻止", n(GuardOutcome::Passes), n(GuardOutcome::Warns), n(GuardOutcome::Blocks))
 }
 

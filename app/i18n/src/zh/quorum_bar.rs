@@ -1,6 +1,9 @@
 use menagerie_model::{QuorumBar, VoterState};
 
-use super::{super::quorum_bar::QuorumBarMessages, count};
+use super::{
+    super::quorum_bar::{QuorumBarMessages, Spare, all_voters_are, count_states},
+    count,
+};
 
 pub const QUORUM_BAR: QuorumBarMessages = QuorumBarMessages {
     describe,
@@ -9,15 +12,11 @@ pub const QUORUM_BAR: QuorumBarMessages = QuorumBarMessages {
         (true, _) => format!("需要 {}", bar.needed),
         (false, n) => format!("需要 {}，在服务 {n}", bar.needed),
     },
-    spare: |bar| {
-        let max_spare = (bar.voters.len() as u16).saturating_sub(bar.needed);
-        match bar.fault_tolerance() {
-            _ if all_voters_are(bar, VoterState::Unknown) => "余量未知".into(),
-            Some(spare) if bar.by_weight.is_some() => format!("余量 {spare}"),
-            Some(spare) if spare == max_spare => format!("余量 {max_spare}"),
-            Some(spare) => format!("余量 {spare}/{max_spare}"),
-            None => "没有余量".into(),
-        }
+    spare: |bar| match Spare::choose(bar) {
+        Spare::Unknown => "余量未知".into(),
+        Spare::Count(spare) => format!("余量 {spare}"),
+        Spare::Reduced { spare, max_spare } => format!("余量 {spare}/{max_spare}"),
+        Spare::NoQuorum => "没有余量".into(),
     },
     observers: |n| count(n, "个观察者"),
     survives: |bar| match (all_voters_are(bar, VoterState::Planned), bar.fault_tolerance()) {
@@ -28,10 +27,6 @@ pub const QUORUM_BAR: QuorumBarMessages = QuorumBarMessages {
         (_, None) => "失去法定人数".into(),
     },
 };
-
-fn all_voters_are(bar: &QuorumBar, state: VoterState) -> bool {
-    !bar.voters.is_empty() && bar.voters.iter().all(|voter| *voter == state)
-}
 
 fn describe(bar: &QuorumBar) -> String {
     let voters = count(bar.voters.len() as u64, "个投票成员");
@@ -47,12 +42,7 @@ fn describe(bar: &QuorumBar) -> String {
     let quorum = bar.quorum();
     let needed = if bar.by_weight.is_some() { "按权重计算".into() } else { format!("需要 {} 个", bar.needed) };
     let mut parts = vec![voters, format!("{} 个在服务", quorum.serving), needed];
-    for (state, label) in STATE_LABELS {
-        let n = bar.voters.iter().filter(|voter| *voter == state).count();
-        if n > 0 {
-            parts.push(format!("{n} 个{label}"));
-        }
-    }
+    parts.extend(count_states(bar, STATE_LABELS).map(|(n, label)| format!("{n} 个{label}")));
     let margin = bar.fault_tolerance().map_or("失去法定人数".into(), |n| format!("可再失去 {n} 个"));
     let observers = bar.observers.len() as u64;
     let observers = if observers == 0 { String::new() } else { format!("；{}", count(observers, "个观察者")) };

@@ -1,6 +1,4 @@
-use menagerie_model::Timestamp;
-
-use super::super::time::{Span, TimeMessages};
+use super::super::time::{DurationParts, Span, TimeMessages, timestamp};
 
 pub const TIME: TimeMessages = TimeMessages {
     span,
@@ -24,17 +22,11 @@ fn span(span: Span) -> String {
 }
 
 fn duration(ms: u64) -> String {
-    match (ms / 60_000, ms / 1000) {
-        (0, 0..10) if !ms.is_multiple_of(1000) => format!("{:.1} 秒", ms as f64 / 1000.0),
-        (0, s) => format!("{s} 秒"),
-        (m, s) if m < 60 => match s % 60 {
-            0 => format!("{m} 分钟"),
-            rest => format!("{m} 分 {rest} 秒"),
-        },
-        (m, _) => format!("{} 小时 {} 分", m / 60, m % 60),
+    match DurationParts::from_ms(ms) {
+        DurationParts::FractionalSeconds(s) => format!("{s:.1} 秒"),
+        DurationParts::Seconds(s) => format!("{s} 秒"),
+        DurationParts::Minutes(m) => format!("{m} 分钟"),
+        DurationParts::MinutesSeconds(m, s) => format!("{m} 分 {s} 秒"),
+        DurationParts::HoursMinutes(h, m) => format!("{h} 小时 {m} 分"),
     }
-}
-
-fn timestamp(at: Timestamp, now: Timestamp) -> String {
-    if at.seconds_until(now) < 86_400 { at.format_time() } else { at.format_utc() }
 }
