@@ -6,7 +6,7 @@ use super::{count, list, node};
 
 pub fn guard(fact: &GuardFact) -> String {
     match fact {
-        GuardFact::HeldElsewhere { .. } => "Another panel is changing this ensemble.".into(),
+        GuardFact::HeldElsewhere { .. } => "Another Menagerie instance is changing this ensemble.".into(),
         GuardFact::PodUnschedulable { pod, fit } => format!("{pod} has no node to come back to. {}", node::fit(fit)),
         GuardFact::ObjectsMissing { objects } => format!("Missing in the namespace: {}.", list(objects)),
         GuardFact::LowerPodUnready { lower, .. } => format!("{lower} is not Ready."),

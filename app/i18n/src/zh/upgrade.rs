@@ -39,7 +39,7 @@ const fn change_note(change: VersionChange) -> &'static str {
         VersionChange::Minor => "升级期间两个版本的成员同时运行。请先阅读发行说明。",
         VersionChange::Skips => "ZooKeeper 的文档只说明逐个次要版本升级；一次跨越多个没有人验证过。",
         VersionChange::Major => "请先阅读其升级指南：两个版本的成员可能无法互通。",
-        VersionChange::TooOld => "请先升级到最新的 3.4；3.4.6 之前的数据会被错误读取。",
+        VersionChange::TooOld => "请先升级到最新的 3.4；3.4.6 之前的服务器无法与新版本一起选出 Leader。",
         VersionChange::PatchDowngrade => "ZooKeeper 不保证旧版本能读取新版本写入的数据。",
         VersionChange::Downgrade => "ZooKeeper 不保证旧版本能读取新版本写入的数据：数据可能丢失。",
         VersionChange::Unknown => "两者之一不是版本号，因此无法判断是升级还是降级。",

@@ -24,7 +24,7 @@ fn headline(status: &EnsembleStatus, now: Timestamp) -> String {
             format!("已冻结：成员 {myid} 有 {}，Leader 有 {} 个", count(znodes, "个 znode"), thousands(leader_znodes))
         }
         Headline::NoQuorum => format!("失去法定人数；写入自 {since} 停止"),
-        Headline::LeaderUnreachable => "正常服务；Leader 不在此处可见".into(),
+        Headline::LeaderUnreachable => "法定人数仍在；无法联系 Leader".into(),
         Headline::Unknown => format!("自 {since} 起状态未知；无法联系成员"),
         Headline::Stopped { since, by } => stop::headline(since, by, now),
         Headline::SingleMember => "单成员服务；按设计只有一个投票成员".into(),
@@ -32,7 +32,7 @@ fn headline(status: &EnsembleStatus, now: Timestamp) -> String {
             format!("仍在服务；失去{}就停止写入", one_of(&voters))
         }
         Headline::NoSpareVoter => "仍在服务；再失去一个就停止写入".into(),
-        Headline::SpareVoters(n) => format!("正常服务；还能再失去 {}", count(n, "个投票成员")),
+        Headline::SpareVoters(n) => format!("{}；还能再失去 {}", (HEALTH.label)(status.health), count(n, "个投票成员")),
     }
 }
 
