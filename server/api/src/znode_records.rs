@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::{
     Extension, Json,
-    body::Body as Bytes,
+    body::Body,
     extract::State,
     http::header,
     response::{IntoResponse, Response},
@@ -78,7 +78,7 @@ pub(super) async fn export(
     };
     let headers =
         [(header::CONTENT_TYPE, "text/plain; charset=utf-8"), (header::CONTENT_DISPOSITION, "attachment; filename=\"znodes.jsonl\"")];
-    Ok((headers, Bytes::from_stream(chunks)).into_response())
+    Ok((headers, Body::from_stream(chunks)).into_response())
 }
 
 /// Parses one znode of an imported file.
