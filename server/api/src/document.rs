@@ -11,7 +11,6 @@ use axum::{
     },
     routing::get,
 };
-use menagerie_model::error::AppError;
 use menagerie_routes as routes;
 use tower_http::set_header::SetResponseHeaderLayer;
 use utoipa::{
@@ -96,9 +95,4 @@ pub(super) fn swagger_ui() -> Router {
         .route("/api/docs/index.css", get(style))
         .merge(SwaggerUi::new("/api/docs").config(config))
         .layer(SetResponseHeaderLayer::overriding(CONTENT_SECURITY_POLICY, HeaderValue::from_static(policy)))
-}
-
-/// Returns every problem kind, for the schema.
-pub(super) fn problem_kinds() -> Vec<&'static str> {
-    AppError::KINDS.to_vec()
 }

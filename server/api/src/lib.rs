@@ -46,6 +46,7 @@ mod users;
 mod what_if;
 mod wire;
 mod znode_changes;
+mod znode_convert;
 mod znode_records;
 mod znode_usage;
 mod znodes;

@@ -20,8 +20,8 @@ use utoipa::IntoParams;
 use super::{
     change_options::DryRunParams,
     extract::{ApiJson, ApiPath, ApiQuery},
-    packages::{ClusterPath, ConfirmPackage, status_code},
-    wire::{NewOperator, OperatorChange},
+    packages::{ClusterPath, status_code},
+    wire::{ConfirmPackage, NewOperator, OperatorChange},
 };
 use crate::problem::ApiError;
 

@@ -8,33 +8,14 @@ use menagerie_service::{
     Services,
     package::{ChangeOutcome, UpdateConfirmation},
 };
-use serde::Deserialize;
-use utoipa::ToSchema;
 
 use super::{
     change_options::DryRunParams,
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
-    wire::PackageUpdate,
+    wire::{ChangePackage, PackageUpdate},
 };
 use crate::problem::ApiError;
-
-/// A request to update an ensemble's package.
-#[derive(Default, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields, rename_all = "camelCase")]
-#[schema(example = json!({"takeBack": false, "reason": "CHG-1052: the newest package", "plan": "84213"}))]
-pub struct ChangePackage {
-    /// Withdraw a requested version that OpenSaola has not applied.
-    #[serde(default)]
-    #[schema(nullable = false)]
-    take_back: bool,
-    /// The reason for the audit log; at most 500 characters. Optional in a dry run.
-    #[serde(default)]
-    #[schema(example = "CHG-1052: the newest package", nullable = false)]
-    reason: String,
-    /// The `plan` value from a dry run. If set, the request fails if the plan has changed.
-    plan: Option<String>,
-}
 
 /// Updates an OpenSaola ensemble to the enabled package, or withdraws an update that OpenSaola cannot apply.
 ///

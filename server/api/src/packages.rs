@@ -20,7 +20,7 @@ use utoipa::{IntoParams, ToSchema};
 use super::{
     change_options::DryRunParams,
     extract::{ApiJson, ApiPath, ApiQuery, read_bytes},
-    wire::{PackageChange, PackageCheck},
+    wire::{ConfirmPackage, PackageChange, PackageCheck},
 };
 use crate::problem::ApiError;
 
@@ -64,19 +64,6 @@ pub struct PublishParams {
     /// The package to be replaced, as reported by a dry run. If set, the request fails unless it replaces exactly that package.
     #[param(nullable = false, example = "zookeeper-1.3.1-1.0.0")]
     replaces: Option<String>,
-}
-
-/// The confirmation of a change to a package or an operator.
-#[derive(Default, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(example = json!({"reason": "CHG-1051: replaced by a newer one", "plan": "84213"}))]
-pub struct ConfirmPackage {
-    /// The reason for the audit log; at most 500 characters. Optional in a dry run.
-    #[serde(default)]
-    #[schema(example = "CHG-1051: replaced by a newer one", nullable = false)]
-    pub(super) reason: String,
-    /// The `plan` value from a dry run. If set, the request fails if the plan has changed.
-    pub(super) plan: Option<String>,
 }
 
 /// A binary archive. Generated clients send it as a file.

@@ -1,6 +1,6 @@
 //! Endpoints to read and change an ensemble's pod template.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 use axum::{
     Extension, Json,
@@ -17,62 +17,29 @@ use menagerie_model::{
     error::AppError,
 };
 use menagerie_service::Services;
-use serde::Deserialize;
-use utoipa::ToSchema;
 
 use super::{
     change_options::{DryRunParams, check_if_match},
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
     operations::respond_accepted,
-    wire::{Operation, Plan, PodTemplate},
+    wire::{ChangePodTemplate, FieldValue, Operation, Plan, PodTemplate},
 };
 use crate::problem::ApiError;
 
-/// A request to change the pod template.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(example = json!({"fields": {"cpu": "500m", "heapMb": "512", "labels": "team=orders\ntier=1", "tolerations": "dedicated=zk:NoSchedule"},
-    "reason": "CHG-1051: more heap", "plan": "3f1c9a"}))]
-pub struct ChangePodTemplate {
-    /// New values by field key. Omitted fields are unchanged.
-    ///
-    /// A multi-line field is replaced as a whole, and `null` clears it. Lines may also be sent as an array, key-value pairs as an object,
-    /// and numbers as JSON numbers.
-    #[schema(value_type = BTreeMap<String, Option<String>>)]
-    fields: BTreeMap<String, FieldValue>,
-    #[serde(default)]
-    #[schema(example = "CHG-1051: more heap", nullable = false)]
-    reason: String,
-    plan: Option<String>,
-}
-
-/// The JSON types that a field accepts.
-#[derive(Deserialize)]
-#[serde(untagged)]
-enum FieldValue {
-    Number(i64),
-    Text(String),
-    List(Vec<String>),
-    Pairs(BTreeMap<String, String>),
-    Nothing,
-}
-
-impl ChangePodTemplate {
-    fn to_form(&self) -> Result<PodForm> {
-        let inputs = |(name, value): (&String, &FieldValue)| {
-            let value = match value {
-                FieldValue::Number(number) => number.to_string(),
-                FieldValue::Text(text) => text.clone(),
-                FieldValue::List(lines) => lines.join("\n"),
-                FieldValue::Pairs(pairs) => pairs.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join("\n"),
-                FieldValue::Nothing => String::new(),
-            };
-            PodKey::from_key(name).map(|key| PodFieldInput { key, value }).ok_or_else(|| unknown_field(name))
+fn to_form(body: &ChangePodTemplate) -> Result<PodForm> {
+    let inputs = |(name, value): (&String, &FieldValue)| {
+        let value = match value {
+            FieldValue::Number(number) => number.to_string(),
+            FieldValue::Text(text) => text.clone(),
+            FieldValue::List(lines) => lines.join("\n"),
+            FieldValue::Pairs(pairs) => pairs.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join("\n"),
+            FieldValue::Nothing => String::new(),
         };
-        let inputs: Result<Vec<PodFieldInput>> = self.fields.iter().map(inputs).collect();
-        Ok(PodForm { inputs: inputs?, review: "yes".into() })
-    }
+        PodKey::from_key(name).map(|key| PodFieldInput { key, value }).ok_or_else(|| unknown_field(name))
+    };
+    let inputs: Result<Vec<PodFieldInput>> = body.fields.iter().map(inputs).collect();
+    Ok(PodForm { inputs: inputs?, review: "yes".into() })
 }
 
 fn unknown_field(name: &str) -> Error {
@@ -104,7 +71,7 @@ pub(super) async fn change(
     headers: HeaderMap,
     ApiJson(body): ApiJson<ChangePodTemplate>,
 ) -> Result<Response, ApiError> {
-    let (name, form) = (ensemble.into(), body.to_form()?);
+    let (name, form) = (ensemble.into(), to_form(&body)?);
     check_if_match(&services, &cx, &name, &headers).await?;
     if params.dry_run {
         return Ok(Json(Plan::from(services.plan_pod_template(&cx, &name, &form).await?)).into_response());

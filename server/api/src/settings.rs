@@ -1,6 +1,6 @@
 //! Endpoints to read and change an ensemble's settings.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 use axum::{
     Extension, Json,
@@ -17,61 +17,28 @@ use menagerie_model::{
     error::AppError,
 };
 use menagerie_service::Services;
-use serde::Deserialize;
-use utoipa::ToSchema;
 
 use super::{
     change_options::{DryRunParams, check_if_match},
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
     operations::respond_accepted,
-    wire::{Operation, Plan, Settings},
+    wire::{Configure, Operation, Plan, SettingValue, Settings},
 };
 use crate::problem::ApiError;
 
-/// A request to change settings.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(example = json!({"settings": {"syncLimit": "12", "maxClientCnxns": null}, "later": false, "reason": "CHG-1046: slow disks", "plan": "3f1c9a"}))]
-pub struct Configure {
-    /// New values by `zoo.cfg` key; `null` restores the default. Omitted settings are unchanged. Numbers may also be sent as JSON numbers.
-    #[schema(value_type = BTreeMap<String, Option<String>>)]
-    settings: BTreeMap<String, SettingValue>,
-    /// Write the settings without restarting members.
-    #[serde(default)]
-    #[schema(example = false, nullable = false)]
-    later: bool,
-    #[serde(default)]
-    #[schema(example = "CHG-1046: slow disks", nullable = false)]
-    reason: String,
-    plan: Option<String>,
-}
-
-/// The JSON types that a setting accepts.
-#[derive(Deserialize)]
-#[serde(untagged)]
-enum SettingValue {
-    Number(i64),
-    /// A number as a string, or the value of `4lw.commands.whitelist`.
-    Text(String),
-    /// `null`.
-    Default,
-}
-
-impl Configure {
-    fn to_form(&self) -> Result<ConfigureForm> {
-        let inputs = |(name, value): (&String, &SettingValue)| {
-            let value = match value {
-                SettingValue::Number(number) => number.to_string(),
-                SettingValue::Text(text) => text.clone(),
-                SettingValue::Default => String::new(),
-            };
-            SettingKey::from_key(name).map(|key| SettingInput { key, value }).ok_or_else(|| unknown_setting(name))
+fn to_form(body: &Configure) -> Result<ConfigureForm> {
+    let inputs = |(name, value): (&String, &SettingValue)| {
+        let value = match value {
+            SettingValue::Number(number) => number.to_string(),
+            SettingValue::Text(text) => text.clone(),
+            SettingValue::Default => String::new(),
         };
-        let inputs: Result<Vec<SettingInput>> = self.settings.iter().map(inputs).collect();
-        let later = if self.later { "yes" } else { "" };
-        Ok(ConfigureForm { inputs: inputs?, later: later.into(), review: "yes".into() })
-    }
+        SettingKey::from_key(name).map(|key| SettingInput { key, value }).ok_or_else(|| unknown_setting(name))
+    };
+    let inputs: Result<Vec<SettingInput>> = body.settings.iter().map(inputs).collect();
+    let later = if body.later { "yes" } else { "" };
+    Ok(ConfigureForm { inputs: inputs?, later: later.into(), review: "yes".into() })
 }
 
 fn unknown_setting(name: &str) -> Error {
@@ -103,7 +70,7 @@ pub(super) async fn configure(
     headers: HeaderMap,
     ApiJson(body): ApiJson<Configure>,
 ) -> Result<Response, ApiError> {
-    let (name, form) = (ensemble.into(), body.to_form()?);
+    let (name, form) = (ensemble.into(), to_form(&body)?);
     check_if_match(&services, &cx, &name, &headers).await?;
     if params.dry_run {
         return Ok(Json(Plan::from(services.plan_configure(&cx, &name, &form).await?)).into_response());

@@ -36,7 +36,9 @@ mod znode_request;
 mod znode_usage;
 
 pub(super) use access::{Binding, Me, NewToken, Secret, Token};
-pub(super) use action::{Confirm, Delete, NewEnsemble, ReplaceMember, Restart, ScaleTo, UpgradeTo};
+pub(super) use action::{
+    ChangePodTemplate, Configure, Confirm, Delete, FieldValue, NewEnsemble, ReplaceMember, Restart, ScaleTo, SettingValue, UpgradeTo,
+};
 pub(super) use alert::{Alert, AlertRule, Mute, NewMute, NewThreshold, Threshold};
 pub(super) use audit::{AuditChain, AuditEvent};
 pub(super) use backup::{Backup, NewRestore, Restore};
@@ -52,7 +54,8 @@ pub(super) use member::{Member, variant_name};
 pub(super) use object::{ObjectChange, OtherObject};
 pub(super) use operation::{Operation, OperationRow};
 pub(super) use package::{
-    NewOperator, OperatorChange, Package, PackageChange, PackageCheck, PackageUpdate, PlatformAction, PlatformOperator,
+    ChangePackage, ConfirmPackage, NewOperator, OperatorChange, Package, PackageChange, PackageCheck, PackageUpdate, PlatformAction,
+    PlatformOperator,
 };
 pub(super) use page::Page;
 pub(super) use plan::Plan;
@@ -64,10 +67,8 @@ pub(super) use stream::StreamEvent;
 pub(super) use timeline::{Series, Timeline};
 pub(super) use user::{Account, NewAccount, NewBinding, NewPassword, Session};
 pub(super) use znode::{Child, Znode, ZnodeDifference, ZnodeHit};
-pub(super) use znode_change::{ZnodeChangeResult, ZnodeChangeRow};
+pub(super) use znode_change::{ChildrenCleared, ZnodeChangeResult, ZnodeChangeRow};
 pub(super) use znode_quota::SetZnodeQuota;
 pub(super) use znode_record::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
-pub(super) use znode_request::{
-    ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, UndoZnodeChange, WriteZnode, invalid_field, parse_confirmation,
-};
+pub(super) use znode_request::{ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, UndoZnodeChange, WriteZnode};
 pub(super) use znode_usage::ZnodeUsage;

@@ -25,8 +25,9 @@ use super::{
     extract::{ApiJson, ApiPath, ApiQuery},
     wire::{
         ClearZnode, CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl, SetZnodeQuota, UndoZnodeChange, WriteZnode, ZnodeChangeResult,
-        ZnodeChangeRow, parse_confirmation,
+        ZnodeChangeRow,
     },
+    znode_convert::{self, describe_change, parse_confirmation},
 };
 use crate::problem::ApiError;
 
@@ -85,7 +86,7 @@ pub(super) async fn create(
     ApiPath(ensemble): ApiPath<EnsemblePath>,
     ApiJson(body): ApiJson<CreateZnode>,
 ) -> ChangeResponse {
-    apply(&services, &cx, &ensemble.into(), body.to_change()?, parse_confirmation(&body.reason, "", "")?).await
+    apply(&services, &cx, &ensemble.into(), znode_convert::parse_create(&body)?, parse_confirmation(&body.reason, "", "")?).await
 }
 
 /// Replaces a znode's data.
@@ -101,7 +102,7 @@ pub(super) async fn write(
         &services,
         &cx,
         &ensemble.into(),
-        body.to_change()?,
+        znode_convert::parse_write(&body)?,
         Confirmation { needs_undo: body.needs_undo, ..parse_confirmation(&body.reason, &body.confirm, &body.czxid)? },
     )
     .await
@@ -121,7 +122,7 @@ pub(super) async fn set_acl(
         return plan(&services, &cx, &ensemble.into(), ZnodeAction::Acl, ZnodeForm { acl: body.acl.join("\n"), ..path_form(body.path) })
             .await;
     }
-    apply(&services, &cx, &ensemble.into(), body.to_change()?, body.confirmation()?).await
+    apply(&services, &cx, &ensemble.into(), znode_convert::parse_acl(&body)?, znode_convert::parse_acl_confirmation(&body)?).await
 }
 
 /// Sets or removes a subtree's quota.
@@ -133,7 +134,14 @@ pub(super) async fn set_quota(
     ApiPath(ensemble): ApiPath<EnsemblePath>,
     ApiJson(body): ApiJson<SetZnodeQuota>,
 ) -> ChangeResponse {
-    apply(&services, &cx, &ensemble.into(), body.to_change()?, parse_confirmation(&body.reason, &body.confirm, &body.czxid)?).await
+    apply(
+        &services,
+        &cx,
+        &ensemble.into(),
+        znode_convert::parse_quota(&body)?,
+        parse_confirmation(&body.reason, &body.confirm, &body.czxid)?,
+    )
+    .await
 }
 
 /// Copies a subtree, except for ephemeral znodes.
@@ -175,7 +183,7 @@ pub(super) async fn delete(
     if params.dry_run {
         return plan(&services, &cx, &ensemble.into(), ZnodeAction::Delete, path_form(body.path)).await;
     }
-    apply(&services, &cx, &ensemble.into(), body.to_change()?, body.confirmation()?).await
+    apply(&services, &cx, &ensemble.into(), znode_convert::parse_delete(&body)?, znode_convert::parse_delete_confirmation(&body)?).await
 }
 
 /// Recursively deletes a batch of a znode's children, in name order. Repeat the request until `cleared.remaining` is 0.
@@ -191,7 +199,7 @@ pub(super) async fn clear(
     if params.dry_run {
         return plan(&services, &cx, &ensemble.into(), ZnodeAction::Clear, path_form(body.path)).await;
     }
-    let (clear, confirmation) = body.to_change()?;
+    let (clear, confirmation) = znode_convert::parse_clear(&body)?;
     apply(&services, &cx, &ensemble.into(), clear, confirmation).await
 }
 
@@ -204,7 +212,7 @@ pub(super) async fn undo(
     ApiPath(ensemble): ApiPath<EnsemblePath>,
     ApiJson(body): ApiJson<UndoZnodeChange>,
 ) -> ChangeResponse {
-    Ok(Json(services.undo_znode_change(&cx, &ensemble.into(), body.number).await?.into()))
+    Ok(Json(describe_change(services.undo_znode_change(&cx, &ensemble.into(), body.number).await?)))
 }
 
 async fn copy_or_move(
@@ -221,7 +229,7 @@ async fn copy_or_move(
         services,
         cx,
         name,
-        body.to_change(action)?,
+        znode_convert::parse_copy(&body, action)?,
         Confirmation { needs_undo: body.needs_undo, ..parse_confirmation(&body.reason, &body.confirm, &body.czxid)? },
     )
     .await
@@ -234,7 +242,7 @@ async fn apply(
     change: ZnodeChange,
     confirmation: Confirmation<'_>,
 ) -> ChangeResponse {
-    Ok(Json(services.change_znode(cx, name, &change, confirmation).await?.into()))
+    Ok(Json(describe_change(services.change_znode(cx, name, &change, confirmation).await?)))
 }
 
 async fn plan(services: &Services, cx: &RequestContext, name: &EnsembleName, action: ZnodeAction, form: ZnodeForm) -> ChangeResponse {

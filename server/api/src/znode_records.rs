@@ -29,7 +29,8 @@ use super::{
     change_options::DryRunParams,
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
-    wire::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported, invalid_field},
+    wire::{ImportZnodes, ZnodesImported},
+    znode_convert::{describe_import, invalid_field, parse_counter, parse_znode},
 };
 use crate::problem::ApiError;
 
@@ -84,7 +85,7 @@ pub(super) async fn export(
 /// Parses one znode of an imported file.
 pub fn parse_record(znode: serde_json::Value) -> Result<Record> {
     let unknown_format = |error| invalid_field(Field::Data, ZnodeInputError::File(ImportFileError::Unknown)).with_source(error);
-    serde_json::from_value::<ZnodeRecord>(znode).map_err(unknown_format)?.parse()
+    parse_znode(serde_json::from_value(znode).map_err(unknown_format)?)
 }
 
 /// Imports znodes, parents first. Existing znodes keep their data unless `replace` is set.
@@ -97,12 +98,12 @@ pub(super) async fn import(
     ApiQuery(params): ApiQuery<DryRunParams>,
     ApiJson(body): ApiJson<ImportZnodes>,
 ) -> Result<Json<ZnodesImported>, ApiError> {
-    let mut records = body.znodes.into_iter().map(ZnodeRecord::parse).collect::<Result<Vec<_>>>()?;
+    let mut records = body.znodes.into_iter().map(parse_znode).collect::<Result<Vec<_>>>()?;
     substitute_hidden_digests(&mut records, &parse_substitute_acl(&body.substitute_acl.join("\n"))?)?;
     let options = (body.replace, body.reason.as_str(), params.dry_run);
-    let counters = body.counters.into_iter().map(ZnodeCounter::parse).collect::<Result<Vec<_>>>()?;
+    let counters = body.counters.into_iter().map(parse_counter).collect::<Result<Vec<_>>>()?;
     let name = ensemble.into();
     let mut imported = services.import_znodes(&cx, &name, records, options).await?;
     imported.counters_behind.extend(services.import_counters(&cx, &name, counters, &body.reason, params.dry_run).await?);
-    Ok(Json(imported.into()))
+    Ok(Json(describe_import(imported)))
 }

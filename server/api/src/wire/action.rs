@@ -1,5 +1,7 @@
 //! Request bodies of ensemble actions. Each has a reason for the audit log and an optional plan fingerprint.
 
+use std::collections::BTreeMap;
+
 use menagerie_model::{
     action::create::{CreateForm, REQUIRED},
     plan::RestartBy,
@@ -206,4 +208,62 @@ impl NewEnsemble {
             review: "yes".into(),
         }
     }
+}
+
+/// A request to change settings.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"settings": {"syncLimit": "12", "maxClientCnxns": null}, "later": false, "reason": "CHG-1046: slow disks", "plan": "3f1c9a"}))]
+pub struct Configure {
+    /// New values by `zoo.cfg` key; `null` restores the default. Omitted settings are unchanged. Numbers may also be sent as JSON numbers.
+    #[schema(value_type = BTreeMap<String, Option<String>>)]
+    pub settings: BTreeMap<String, SettingValue>,
+    /// Write the settings without restarting members.
+    #[serde(default)]
+    #[schema(example = false, nullable = false)]
+    pub later: bool,
+    #[serde(default)]
+    #[schema(example = "CHG-1046: slow disks", nullable = false)]
+    pub reason: String,
+    pub plan: Option<String>,
+}
+
+/// The JSON types that a setting accepts.
+#[derive(Deserialize)]
+#[serde(untagged)]
+pub enum SettingValue {
+    Number(i64),
+    /// A number as a string, or the value of `4lw.commands.whitelist`.
+    Text(String),
+    /// `null`.
+    Default,
+}
+
+/// A request to change the pod template.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"fields": {"cpu": "500m", "heapMb": "512", "labels": "team=orders\ntier=1", "tolerations": "dedicated=zk:NoSchedule"},
+    "reason": "CHG-1051: more heap", "plan": "3f1c9a"}))]
+pub struct ChangePodTemplate {
+    /// New values by field key. Omitted fields are unchanged.
+    ///
+    /// A multi-line field is replaced as a whole, and `null` clears it. Lines may also be sent as an array, key-value pairs as an object,
+    /// and numbers as JSON numbers.
+    #[schema(value_type = BTreeMap<String, Option<String>>)]
+    pub fields: BTreeMap<String, FieldValue>,
+    #[serde(default)]
+    #[schema(example = "CHG-1051: more heap", nullable = false)]
+    pub reason: String,
+    pub plan: Option<String>,
+}
+
+/// The JSON types that a field accepts.
+#[derive(Deserialize)]
+#[serde(untagged)]
+pub enum FieldValue {
+    Number(i64),
+    Text(String),
+    List(Vec<String>),
+    Pairs(BTreeMap<String, String>),
+    Nothing,
 }

@@ -53,13 +53,13 @@ impl From<backup::Backup> for Backup {
 pub struct NewRestore {
     /// The backup's `at` value from `listBackups`. Defaults to the newest backup.
     #[serde(default)]
-    at: String,
+    pub at: String,
     /// An empty ensemble, as `cluster/namespace/name`.
-    into: String,
+    pub into: String,
     /// ACL entries such as `sasl:kafka:cdrwa`, to replace those whose digests are missing from the backup.
     #[serde(default)]
-    substitute_acl: Vec<String>,
-    reason: String,
+    pub substitute_acl: Vec<String>,
+    pub reason: String,
 }
 
 impl From<NewRestore> for RestoreForm {

@@ -4,13 +4,13 @@ mod operator;
 mod platform;
 mod update;
 
-pub use change::PackageChange;
+pub use change::{ConfirmPackage, PackageChange, PackageWrite};
 pub use check::PackageCheck;
 use menagerie_model::package::PackageRow;
 pub use operator::{NewOperator, OperatorChange};
 pub use platform::{PlatformAction, PlatformOperator};
 use serde::Serialize;
-pub use update::PackageUpdate;
+pub use update::{ChangePackage, PackageUpdate};
 use utoipa::ToSchema;
 
 /// An OpenSaola ZooKeeper package in a cluster.

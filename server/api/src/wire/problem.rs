@@ -3,8 +3,6 @@ use menagerie_model::{error::AppError, znode::change::ZnodeBlocker};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::document::problem_kinds;
-
 /// An error response (RFC 9457).
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
@@ -73,6 +71,6 @@ impl Problem {
 fn kind_schema() -> utoipa::openapi::schema::Object {
     utoipa::openapi::schema::ObjectBuilder::new()
         .schema_type(utoipa::openapi::schema::Type::String)
-        .enum_values(Some(problem_kinds()))
+        .enum_values(Some(AppError::KINDS.iter().copied()))
         .build()
 }

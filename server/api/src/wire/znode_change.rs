@@ -1,9 +1,8 @@
 use menagerie_model::znode::{
     change,
-    change::{ClearOutcome, NoUndo, ZnodeChangeRecord},
+    change::{NoUndo, ZnodeChangeRecord},
     page::ZnodeChangePage,
 };
-use menagerie_service::znode::AppliedChange;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -79,20 +78,6 @@ pub struct ZnodeChangeRow {
     /// Whether the change can be undone, provided that the znodes have not been modified since.
     pub undoable: bool,
     pub undone: bool,
-}
-
-impl From<AppliedChange> for ZnodeChangeResult {
-    fn from(change: AppliedChange) -> Self {
-        Self {
-            number: Some(change.number),
-            path: change.path.to_string(),
-            below: None,
-            no_undo: change.no_undo.map(NoUndo::key),
-            locks_out: false,
-            counters_behind: change.counters_behind.into_iter().map(String::from).collect(),
-            cleared: change.cleared.map(|ClearOutcome { deleted, skipped, remaining }| ChildrenCleared { deleted, skipped, remaining }),
-        }
-    }
 }
 
 impl ZnodeChangeResult {

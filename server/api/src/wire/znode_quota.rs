@@ -1,9 +1,6 @@
-use menagerie_core::error::Result;
-use menagerie_model::znode::change::{Quota, QuotaLimit, ZnodeAction, ZnodeChange, ZnodeForm};
+use menagerie_model::znode::change::{Quota, QuotaLimit};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use super::znode_request::parse_form;
 
 /// A subtree's quota and current usage.
 #[derive(Serialize, ToSchema)]
@@ -46,22 +43,22 @@ impl From<Quota> for ZnodeQuota {
 #[schema(example = json!({"path": "/config/orders", "znodes": 1000, "bytes": 10_000_000, "reason": "CHG-1107"}))]
 pub struct SetZnodeQuota {
     #[schema(example = "/config/orders")]
-    path: String,
+    pub path: String,
     /// The soft limit on znodes, including this one. Servers log a warning when it is exceeded.
     #[schema(nullable = false)]
-    znodes: Option<u64>,
+    pub znodes: Option<u64>,
     /// The soft limit on data size. Servers log a warning when it is exceeded.
     #[schema(nullable = false)]
-    bytes: Option<u64>,
+    pub bytes: Option<u64>,
     /// The hard limit on znodes. With `enforceQuota=true`, ZooKeeper 3.7 and later rejects writes that exceed it.
     #[schema(nullable = false)]
-    hard_znodes: Option<u64>,
+    pub hard_znodes: Option<u64>,
     /// The hard limit on data size, enforced like `hardZnodes`.
     #[schema(nullable = false)]
-    hard_bytes: Option<u64>,
+    pub hard_bytes: Option<u64>,
     /// The expected `quota.version`, or -1 if there was no quota. If omitted, any version matches.
     #[schema(nullable = false)]
-    version: Option<i32>,
+    pub version: Option<i32>,
     /// The expected `stat.czxid`. The request conflicts if the znode has been recreated.
     #[schema(example = "0x100000002", nullable = false)]
     pub czxid: String,
@@ -71,20 +68,4 @@ pub struct SetZnodeQuota {
     /// The reason for the audit log; at most 500 characters.
     #[schema(example = "CHG-1107")]
     pub reason: String,
-}
-
-impl SetZnodeQuota {
-    pub fn to_change(&self) -> Result<ZnodeChange> {
-        let to_text = |number: Option<u64>| number.map(|number| number.to_string()).unwrap_or_default();
-        let form = ZnodeForm {
-            path: self.path.clone(),
-            znodes: to_text(self.znodes),
-            bytes: to_text(self.bytes),
-            hard_znodes: to_text(self.hard_znodes),
-            hard_bytes: to_text(self.hard_bytes),
-            version: self.version.map(|version| version.to_string()).unwrap_or_default(),
-            ..ZnodeForm::default()
-        };
-        parse_form(&form, ZnodeAction::Quota, None)
-    }
 }

@@ -1,13 +1,5 @@
-use menagerie_core::error::Result;
-use menagerie_model::{
-    action::create::Field,
-    znode::{Acl, ZnodePath, change::ZnodeInputError},
-};
-use menagerie_service::znode::{Counter, ImportSummary, Record};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use super::znode_request::{decode_data, invalid_field};
 
 /// A znode in an export or import.
 #[derive(Deserialize, ToSchema)]
@@ -15,31 +7,31 @@ use super::znode_request::{decode_data, invalid_field};
 #[schema(example = json!({"path": "/config/orders", "text": "{\"retries\": 3}", "acl": ["world:anyone:cdrwa"]}))]
 pub struct ZnodeRecord {
     #[schema(example = "/config/orders")]
-    path: String,
+    pub path: String,
     /// The data, if it is text.
     #[serde(default)]
     #[schema(nullable = false)]
-    text: Option<String>,
+    pub text: Option<String>,
     /// The data as base64, if it is binary.
     #[serde(default)]
     #[schema(nullable = false)]
-    base64: Option<String>,
+    pub base64: Option<String>,
     /// Whether empty data is null. If omitted, the znode is created with empty data, and existing null data counts as equal.
     #[serde(default)]
     #[schema(nullable = false)]
-    null: Option<bool>,
+    pub null: Option<bool>,
     /// Keep an existing znode's data, even with `replace`. Intended for parents whose data is unknown.
     #[serde(default, rename = "keepData")]
     #[schema(nullable = false)]
-    keep_data: bool,
+    pub keep_data: bool,
     /// ACL entries such as `sasl:kafka:cdrwa`. Defaults to `world:anyone:cdrwa`, which is unrestricted.
     #[serde(default)]
     #[schema(nullable = false)]
-    acl: Vec<String>,
+    pub acl: Vec<String>,
     /// The number of its next sequential child. Its counter is advanced to this after the request's znodes are created.
     #[serde(default)]
     #[schema(nullable = false)]
-    sequence: u32,
+    pub sequence: u32,
 }
 
 /// The sequence counter of a znode.
@@ -48,16 +40,9 @@ pub struct ZnodeRecord {
 #[schema(example = json!({"path": "/tables/visits/log", "sequence": 40}))]
 pub struct ZnodeCounter {
     #[schema(example = "/tables/visits/log")]
-    path: String,
+    pub path: String,
     /// The number of its next sequential child.
-    sequence: u32,
-}
-
-impl ZnodeCounter {
-    pub fn parse(self) -> Result<Counter> {
-        let parent = ZnodePath::parse_input(&self.path).map_err(|error| invalid_field(Field::Path, ZnodeInputError::Path(error)))?;
-        Ok(Counter { parent, next: self.sequence })
-    }
+    pub sequence: u32,
 }
 
 /// A request to import znodes.
@@ -102,46 +87,4 @@ pub struct ZnodesImported {
     pub first: Vec<String>,
     /// Parents whose sequence counters are not carried over, so new sequential children would reuse numbers.
     pub counters_behind: Vec<String>,
-}
-
-impl ZnodeRecord {
-    pub fn parse(self) -> Result<Record> {
-        let path = ZnodePath::parse_input(&self.path).map_err(|error| invalid_field(Field::Path, ZnodeInputError::Path(error)))?;
-        let data = decode_data(self.text.as_deref(), self.base64.as_deref())?;
-        let entries = if self.acl.is_empty() { vec!["world:anyone:cdrwa".to_owned()] } else { self.acl };
-        let entry = |entry: String| entry.parse::<Acl>().map_err(|_| invalid_field(Field::Acl, ZnodeInputError::bad_acl_entry(&entry)));
-        let acl = entries.into_iter().map(entry).collect::<Result<_>>()?;
-        Ok(Record { sequence: self.sequence, keeps_data: self.keep_data, ..Record::new(path, data, self.null, acl) })
-    }
-}
-
-impl From<ImportSummary> for ZnodesImported {
-    fn from(imported: ImportSummary) -> Self {
-        let ImportSummary { audit_number: number, created, replaced, unchanged: same, conflicts, first_conflicts: first, counters_behind } =
-            imported;
-        Self {
-            number,
-            created,
-            replaced,
-            same,
-            conflicts,
-            first: first.iter().map(ToString::to_string).collect(),
-            counters_behind: counters_behind.into_iter().map(String::from).collect(),
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn exported_record_round_trips() {
-        for data in [b"".to_vec(), b"text\nwith lines".to_vec(), vec![0, 255, 10], "\u{1}ü".into()] {
-            let record = Record::new(ZnodePath::parse("/a b/ü").unwrap(), data, Some(false), vec!["ip:10.0.0.0/8:r".parse().unwrap()]);
-            let line = record.to_line();
-            assert_eq!(line.lines().count(), 1);
-            assert_eq!(serde_json::from_str::<ZnodeRecord>(&line).unwrap().parse().unwrap(), record);
-        }
-    }
 }

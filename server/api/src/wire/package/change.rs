@@ -1,5 +1,5 @@
 use menagerie_model::{error::AppError, package};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::wire::Problem;
@@ -76,4 +76,17 @@ impl From<package::PackagePlan> for PackageChange {
             plan: Some(plan.resource_version),
         }
     }
+}
+
+/// The confirmation of a change to a package or an operator.
+#[derive(Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"reason": "CHG-1051: replaced by a newer one", "plan": "84213"}))]
+pub struct ConfirmPackage {
+    /// The reason for the audit log; at most 500 characters. Optional in a dry run.
+    #[serde(default)]
+    #[schema(example = "CHG-1051: replaced by a newer one", nullable = false)]
+    pub reason: String,
+    /// The `plan` value from a dry run. If set, the request fails if the plan has changed.
+    pub plan: Option<String>,
 }

@@ -18,27 +18,27 @@ use crate::wire::Problem;
     "repository": "registry.example:443", "project": "middleware", "watch": "orders", "reason": "CHG-1060: the operator of orders", "plan": null}))]
 pub struct NewOperator {
     /// An existing namespace.
-    namespace: String,
+    pub namespace: String,
     /// The name. It must be unique in the cluster, because the operator's cluster-wide permissions are bound under it.
-    name: String,
+    pub name: String,
     /// `standard` (one operator pod) or `highly-available` (three). It does not affect the size of ensembles.
     #[serde(default)]
     #[schema(nullable = false, example = "standard")]
-    topology: Option<String>,
+    pub topology: Option<String>,
     /// The registry of the operator's image, optionally with a port.
-    repository: String,
+    pub repository: String,
     /// The project in the registry. Defaults to `middleware`.
     #[serde(default)]
     #[schema(nullable = false)]
-    project: Option<String>,
+    pub project: Option<String>,
     /// The namespaces to watch, separated by commas. Defaults to all namespaces.
-    watch: Option<String>,
+    pub watch: Option<String>,
     /// The reason for the audit log; at most 500 characters. Optional in a dry run.
     #[serde(default)]
     #[schema(nullable = false)]
-    reason: String,
+    pub reason: String,
     /// The `plan` value from a dry run. If set, the request fails if the plan has changed.
-    plan: Option<String>,
+    pub plan: Option<String>,
 }
 
 impl NewOperator {

@@ -1,5 +1,5 @@
 use menagerie_model::{error::AppError, package};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::wire::Problem;
@@ -39,4 +39,21 @@ impl PackageUpdate {
             state,
         }
     }
+}
+
+/// A request to update an ensemble's package.
+#[derive(Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+#[schema(example = json!({"takeBack": false, "reason": "CHG-1052: the newest package", "plan": "84213"}))]
+pub struct ChangePackage {
+    /// Withdraw a requested version that OpenSaola has not applied.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    pub take_back: bool,
+    /// The reason for the audit log; at most 500 characters. Optional in a dry run.
+    #[serde(default)]
+    #[schema(example = "CHG-1052: the newest package", nullable = false)]
+    pub reason: String,
+    /// The `plan` value from a dry run. If set, the request fails if the plan has changed.
+    pub plan: Option<String>,
 }
