@@ -6,13 +6,13 @@ use axum::{Extension, Json, extract::State, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::access::{TokenForm, TokenId, Verb};
 use menagerie_service::Services;
+use menagerie_wire::{Me, NewPassword, NewToken, Page, Secret, Token};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
     ensembles::single_page,
     extract::{ApiJson, ApiPath},
-    wire::{Me, NewPassword, NewToken, Page, Secret, Token},
 };
 use crate::problem::ApiError;
 

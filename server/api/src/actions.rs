@@ -13,13 +13,13 @@ use axum::{
 use menagerie_core::context::RequestContext;
 use menagerie_model::{EnsembleName, plan::Intent};
 use menagerie_service::Services;
+use menagerie_wire::{Confirm, Delete, NewEnsemble, Operation, Plan, ReplaceMember, Restart, ScaleTo, UpgradeTo};
 
 use super::{
     change_options::{DryRunParams, check_if_match},
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
     operations::respond_accepted,
-    wire::{Confirm, Delete, NewEnsemble, Operation, Plan, ReplaceMember, Restart, ScaleTo, UpgradeTo},
 };
 use crate::problem::ApiError;
 

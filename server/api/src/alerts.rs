@@ -6,6 +6,7 @@ use axum::{Extension, Json, extract::State, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::access::Scope;
 use menagerie_service::Services;
+use menagerie_wire::{Alert, AlertRule, Created, Mute, NewMute, NewThreshold, Page, Threshold};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
@@ -13,7 +14,6 @@ use super::{
     access::IdPath,
     ensembles::single_page,
     extract::{ApiJson, ApiPath, ApiQuery},
-    wire::{Alert, AlertRule, Created, Mute, NewMute, NewThreshold, Page, Threshold},
 };
 use crate::problem::ApiError;
 

@@ -9,14 +9,11 @@ use menagerie_core::{
 };
 use menagerie_model::{audit::AuditQuery, error::AppError};
 use menagerie_service::{Services, audit::unreadable};
+use menagerie_wire::{AuditChain, AuditEvent, Page};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
-use super::{
-    cursor,
-    extract::ApiQuery,
-    wire::{AuditChain, AuditEvent, Page},
-};
+use super::{cursor, extract::ApiQuery};
 use crate::problem::ApiError;
 
 const CURSOR_KIND: &str = "audit";

@@ -12,12 +12,12 @@ use axum::{
 use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::audit::AuditQuery;
 use menagerie_service::Services;
+use menagerie_wire::AuditEvent;
 use tracing::error;
 
 use super::{
     audit::{Filters, parse_filters},
     extract::ApiQuery,
-    wire::AuditEvent,
 };
 use crate::problem::ApiError;
 

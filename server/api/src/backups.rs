@@ -5,13 +5,13 @@ use std::sync::Arc;
 use axum::{Extension, Json, extract::State, http::StatusCode, response::Response};
 use menagerie_core::context::RequestContext;
 use menagerie_service::Services;
+use menagerie_wire::{Backup, NewRestore, Page, Restore};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
     ensembles::{EnsemblePath, single_page},
     extract::{ApiJson, ApiPath, ApiQuery},
-    wire::{Backup, NewRestore, Page, Restore},
 };
 use crate::{download::attachment, problem::ApiError};
 

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use axum::{Extension, Json, extract::State};
 use menagerie_core::context::RequestContext;
 use menagerie_service::Services;
+use menagerie_wire::{Client, Page};
 
 use super::{
     ensembles::{EnsemblePath, single_page},
     extract::ApiPath,
-    wire::{Client, Page},
 };
 use crate::problem::ApiError;
 

@@ -5,11 +5,9 @@ use std::sync::Arc;
 use axum::{Extension, Json, extract::State};
 use menagerie_core::context::RequestContext;
 use menagerie_service::Services;
+use menagerie_wire::{Cluster, Offer, Package, Page, PlatformAction, PlatformOperator};
 
-use super::{
-    ensembles::single_page,
-    wire::{Cluster, Offer, Package, Page, PlatformAction, PlatformOperator},
-};
+use super::ensembles::single_page;
 use crate::problem::ApiError;
 
 /// Lists the clusters in which the caller can view anything, with their connection status.

@@ -6,12 +6,12 @@ use axum::{Extension, Json, extract::State, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::access::{CredentialForm, CredentialId};
 use menagerie_service::{Services, access::Secrets};
+use menagerie_wire::{ConfirmCredential, Created, Credential, NewCredential, Page};
 
 use super::{
     access::IdPath,
     ensembles::single_page,
     extract::{ApiJson, ApiPath},
-    wire::{ConfirmCredential, Created, Credential, NewCredential, Page},
 };
 use crate::problem::ApiError;
 

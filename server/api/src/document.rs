@@ -12,6 +12,7 @@ use axum::{
     routing::get,
 };
 use menagerie_routes as routes;
+use menagerie_wire::Problem;
 use tower_http::set_header::SetResponseHeaderLayer;
 use utoipa::{
     PartialSchema, ToSchema,
@@ -25,7 +26,6 @@ use utoipa::{
 use utoipa_swagger_ui::{Config, SwaggerUi};
 
 use self::error_responses::{ErrorResponse, applies_to, header};
-use super::wire::Problem;
 
 /// Builds the document's title, security scheme and shared responses. The handlers add the paths.
 pub(super) fn build_base() -> OpenApi {

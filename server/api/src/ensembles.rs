@@ -18,13 +18,13 @@ use menagerie_service::{
     Services,
     fleet::{PageRequest, ResponseCache},
 };
+use menagerie_wire::{Ensemble, EnsembleRow, KubeEvent, Member, Page};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
 use super::{
     cursor,
     extract::{ApiPath, ApiQuery},
-    wire::{Ensemble, EnsembleRow, KubeEvent, Member, Page},
 };
 use crate::problem::ApiError;
 

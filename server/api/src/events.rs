@@ -18,15 +18,12 @@ use futures::Stream;
 use menagerie_core::context::RequestContext;
 use menagerie_model::{OperationId, operation::page::OperationPage};
 use menagerie_service::{Services, fleet::VisibleEnsembles};
+use menagerie_wire::{EnsembleRow, Operation, StreamEvent};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 use tokio::time::{Instant, sleep, sleep_until};
 
-use super::{
-    extract::ApiPath,
-    operations::OperationPath,
-    wire::{EnsembleRow, Operation, StreamEvent},
-};
+use super::{extract::ApiPath, operations::OperationPath};
 use crate::problem::ApiError;
 
 /// How long changes are batched, so that a cluster restart doesn't send a thousand events.

@@ -6,13 +6,13 @@ use axum::{Extension, Json, extract::State, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::{EnsembleName, fleet::findings::AcceptForm};
 use menagerie_service::Services;
+use menagerie_wire::{FindingKind, Page};
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 
 use super::{
     ensembles::single_page,
     extract::{ApiJson, ApiPath},
-    wire::{FindingKind, Page},
 };
 use crate::problem::ApiError;
 

@@ -6,12 +6,12 @@ use axum::{Extension, Json, extract::State, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::access::{GroupRuleForm, GroupRuleId};
 use menagerie_service::Services;
+use menagerie_wire::{Created, GroupRule, NewGroupRule, Page};
 
 use super::{
     access::IdPath,
     ensembles::single_page,
     extract::{ApiJson, ApiPath},
-    wire::{Created, GroupRule, NewGroupRule, Page},
 };
 use crate::problem::ApiError;
 

@@ -44,7 +44,6 @@ mod status_links;
 mod timeline;
 mod users;
 mod what_if;
-mod wire;
 mod znode_changes;
 mod znode_convert;
 mod znode_records;
@@ -63,7 +62,6 @@ use axum::{
 use menagerie_service::Services;
 use utoipa::openapi::OpenApi;
 use utoipa_axum::router::OpenApiRouter;
-pub use wire::Problem;
 pub use znode_records::parse_record;
 
 use self::route::route;

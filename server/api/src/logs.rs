@@ -6,13 +6,13 @@ use axum::{Extension, Json, extract::State, response::Response};
 use menagerie_core::context::RequestContext;
 use menagerie_model::ensemble::log_page::LogQuery;
 use menagerie_service::Services;
+use menagerie_wire::Logs;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
     ensembles::EnsemblePath,
     extract::{ApiPath, ApiQuery},
-    wire::Logs,
 };
 use crate::{download::attachment, problem::ApiError};
 

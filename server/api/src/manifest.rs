@@ -6,13 +6,13 @@ use axum::{Extension, Json, extract::State};
 use menagerie_core::context::RequestContext;
 use menagerie_model::kubernetes::manifest::ManifestQuery;
 use menagerie_service::Services;
+use menagerie_wire::Manifest;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
     ensembles::EnsemblePath,
     extract::{ApiPath, ApiQuery},
-    wire::Manifest,
 };
 use crate::problem::ApiError;
 

@@ -6,6 +6,7 @@ use axum::{Extension, Json, extract::State};
 use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::{EnsembleName, error::AppError, fleet::object_action::ObjectAction};
 use menagerie_service::Services;
+use menagerie_wire::{ObjectChange, OtherObject, Page};
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 
@@ -13,7 +14,6 @@ use super::{
     change_options::DryRunParams,
     ensembles::single_page,
     extract::{ApiJson, ApiPath, ApiQuery},
-    wire::{ObjectChange, OtherObject, Page},
 };
 use crate::problem::ApiError;
 

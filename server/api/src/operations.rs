@@ -14,6 +14,7 @@ use menagerie_model::{
     operation::{ControlRequest, OperationState, page::OperationQuery},
 };
 use menagerie_service::Services;
+use menagerie_wire::{Operation, OperationRow, Page};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
@@ -21,7 +22,6 @@ use super::{
     cursor,
     ensembles::{check_allowed, page_size},
     extract::{ApiPath, ApiQuery},
-    wire::{Operation, OperationRow, Page},
 };
 use crate::problem::ApiError;
 

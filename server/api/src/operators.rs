@@ -14,6 +14,7 @@ use menagerie_service::{
     Services,
     package::{ChangeOutcome, Confirmation, OperatorRequest},
 };
+use menagerie_wire::{ConfirmPackage, NewOperator, OperatorChange};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
@@ -21,7 +22,6 @@ use super::{
     change_options::DryRunParams,
     extract::{ApiJson, ApiPath, ApiQuery},
     packages::{ClusterPath, status_code},
-    wire::{ConfirmPackage, NewOperator, OperatorChange},
 };
 use crate::problem::ApiError;
 

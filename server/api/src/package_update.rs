@@ -8,12 +8,12 @@ use menagerie_service::{
     Services,
     package::{ChangeOutcome, UpdateConfirmation},
 };
+use menagerie_wire::{ChangePackage, PackageUpdate};
 
 use super::{
     change_options::DryRunParams,
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
-    wire::{ChangePackage, PackageUpdate},
 };
 use crate::problem::ApiError;
 

@@ -14,13 +14,13 @@ use menagerie_service::{
     Services, package,
     package::{ChangeOutcome, Confirmation, MAX_UPLOAD_BYTES},
 };
+use menagerie_wire::{ConfirmPackage, PackageChange, PackageCheck};
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 
 use super::{
     change_options::DryRunParams,
     extract::{ApiJson, ApiPath, ApiQuery, read_bytes},
-    wire::{ConfirmPackage, PackageChange, PackageCheck},
 };
 use crate::problem::ApiError;
 

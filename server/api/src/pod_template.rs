@@ -17,13 +17,13 @@ use menagerie_model::{
     error::AppError,
 };
 use menagerie_service::Services;
+use menagerie_wire::{ChangePodTemplate, FieldValue, Operation, Plan, PodTemplate};
 
 use super::{
     change_options::{DryRunParams, check_if_match},
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
     operations::respond_accepted,
-    wire::{ChangePodTemplate, FieldValue, Operation, Plan, PodTemplate},
 };
 use crate::problem::ApiError;
 

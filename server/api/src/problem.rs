@@ -13,10 +13,9 @@ use menagerie_core::{
     error::{Error, panic_message},
 };
 use menagerie_model::error::AppError;
+use menagerie_wire::Problem;
 use parking_lot::Mutex;
 use tracing::{error, warn};
-
-use crate::Problem;
 
 /// Pages log their errors here too, so the target is outside the REST API's modules.
 const LOG_TARGET: &str = "server::http::problem";

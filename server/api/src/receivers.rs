@@ -5,13 +5,9 @@ use std::sync::Arc;
 use axum::{Extension, Json, extract::State};
 use menagerie_core::context::RequestContext;
 use menagerie_service::Services;
+use menagerie_wire::{Delivery, Page, Receiver};
 
-use super::{
-    access::IdPath,
-    ensembles::single_page,
-    extract::ApiPath,
-    wire::{Delivery, Page, Receiver},
-};
+use super::{access::IdPath, ensembles::single_page, extract::ApiPath};
 use crate::problem::ApiError;
 
 /// Lists the configured receivers.

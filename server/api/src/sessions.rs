@@ -6,15 +6,11 @@ use axum::{Extension, Json, extract::State, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::access::AccountId;
 use menagerie_service::Services;
+use menagerie_wire::{Page, Session};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
-use super::{
-    access::IdPath,
-    ensembles::single_page,
-    extract::ApiPath,
-    wire::{Page, Session},
-};
+use super::{access::IdPath, ensembles::single_page, extract::ApiPath};
 use crate::problem::ApiError;
 
 /// Lists a user's web sessions, newest first. Only administrators of the whole fleet can list another user's.

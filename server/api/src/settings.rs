@@ -17,13 +17,13 @@ use menagerie_model::{
     error::AppError,
 };
 use menagerie_service::Services;
+use menagerie_wire::{Configure, Operation, Plan, SettingValue, Settings};
 
 use super::{
     change_options::{DryRunParams, check_if_match},
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
     operations::respond_accepted,
-    wire::{Configure, Operation, Plan, SettingValue, Settings},
 };
 use crate::problem::ApiError;
 

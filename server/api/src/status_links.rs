@@ -9,6 +9,7 @@ use menagerie_model::{
     ensemble::{status_link, status_link::StatusLinkForm},
 };
 use menagerie_service::Services;
+use menagerie_wire::Page;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -16,7 +17,6 @@ use super::{
     access,
     ensembles::{EnsemblePath, single_page},
     extract::{ApiJson, ApiPath},
-    wire::Page,
 };
 use crate::problem::ApiError;
 

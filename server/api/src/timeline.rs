@@ -6,13 +6,13 @@ use axum::{Extension, Json, extract::State};
 use menagerie_core::context::RequestContext;
 use menagerie_model::ensemble::timeline::TimelineQuery;
 use menagerie_service::Services;
+use menagerie_wire::{Series, Timeline};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
     ensembles::EnsemblePath,
     extract::{ApiPath, ApiQuery},
-    wire::{Series, Timeline},
 };
 use crate::problem::ApiError;
 

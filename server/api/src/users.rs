@@ -6,6 +6,7 @@ use axum::{Extension, Json, extract::State, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::access::{AccountForm, AccountId, BindingId, UsersQuery};
 use menagerie_service::Services;
+use menagerie_wire::{Account, NewAccount, NewBinding, Page, Secret};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
@@ -13,7 +14,6 @@ use super::{
     access::IdPath,
     cursor,
     extract::{ApiJson, ApiPath, ApiQuery},
-    wire::{self, Account, NewAccount, NewBinding, Page, Secret},
 };
 use crate::problem::ApiError;
 
@@ -115,15 +115,15 @@ pub(super) async fn reset_password(
 
 /// Binds a role to an account.
 #[utoipa::path(post, path = "/people/{id}/bindings", tag = "access", operation_id = "bindRole", params(IdPath), request_body = NewBinding,
-    responses((status = 201, body = wire::Binding)))]
+    responses((status = 201, body = menagerie_wire::Binding)))]
 pub(super) async fn bind(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<IdPath>,
     ApiJson(body): ApiJson<NewBinding>,
-) -> Result<(StatusCode, Json<wire::Binding>), ApiError> {
+) -> Result<(StatusCode, Json<menagerie_wire::Binding>), ApiError> {
     let (id, binding) = services.bind_role(&cx, &AccountId(path.id), &body.role, &body.scope).await?;
-    Ok((StatusCode::CREATED, Json(wire::Binding { id: Some(id.0), ..(&binding).into() })))
+    Ok((StatusCode::CREATED, Json(menagerie_wire::Binding { id: Some(id.0), ..(&binding).into() })))
 }
 
 /// Removes a role binding.

@@ -6,10 +6,11 @@ use axum::{Extension, Json, extract::State};
 use menagerie_core::context::RequestContext;
 use menagerie_model::fleet::{what_if, what_if::WhatIfQuery};
 use menagerie_service::Services;
+use menagerie_wire::variant_name;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-use super::{extract::ApiQuery, wire::variant_name};
+use super::extract::ApiQuery;
 
 /// The outage to simulate.
 #[derive(Default, Deserialize, IntoParams)]

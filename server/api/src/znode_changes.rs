@@ -16,6 +16,10 @@ use menagerie_model::{
     znode::change::{ZnodeAction, ZnodeChange, ZnodeForm},
 };
 use menagerie_service::{Services, znode::Confirmation};
+use menagerie_wire::{
+    ClearZnode, CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl, SetZnodeQuota, UndoZnodeChange, WriteZnode, ZnodeChangeResult,
+    ZnodeChangeRow,
+};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
@@ -23,10 +27,6 @@ use super::{
     change_options::DryRunParams,
     ensembles::{EnsemblePath, single_page},
     extract::{ApiJson, ApiPath, ApiQuery},
-    wire::{
-        ClearZnode, CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl, SetZnodeQuota, UndoZnodeChange, WriteZnode, ZnodeChangeResult,
-        ZnodeChangeRow,
-    },
     znode_convert::{self, describe_change, parse_confirmation},
 };
 use crate::problem::ApiError;

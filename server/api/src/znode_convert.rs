@@ -6,12 +6,11 @@ use menagerie_model::{
     action::create::{Field, FieldError},
     znode::{
         Acl, ZnodePath,
-        change::{ClearOutcome, InputFormat, MAX_ZNODES, NoUndo, ZnodeAction, ZnodeChange, ZnodeForm, ZnodeInputError},
+        change::{ClearOutcome, InputFormat, MAX_ZNODES, ZnodeAction, ZnodeChange, ZnodeForm, ZnodeInputError},
     },
 };
 use menagerie_service::znode::{AppliedChange, Confirmation, Counter, ImportSummary, Record, invalid};
-
-use super::wire::{
+use menagerie_wire::{
     ChildrenCleared, ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, SetZnodeQuota, WriteZnode, ZnodeChangeResult,
     ZnodeCounter, ZnodeRecord, ZnodesImported,
 };
@@ -106,7 +105,7 @@ pub fn describe_change(change: AppliedChange) -> ZnodeChangeResult {
         number: Some(change.number),
         path: change.path.to_string(),
         below: None,
-        no_undo: change.no_undo.map(NoUndo::key),
+        no_undo: change.no_undo.map(|reason| reason.key().to_owned()),
         locks_out: false,
         counters_behind: change.counters_behind.into_iter().map(String::from).collect(),
         cleared: change.cleared.map(|ClearOutcome { deleted, skipped, remaining }| ChildrenCleared { deleted, skipped, remaining }),

@@ -21,6 +21,7 @@ use menagerie_service::{
     Services,
     znode::{Record, parse_substitute_acl, substitute_hidden_digests},
 };
+use menagerie_wire::{ImportZnodes, ZnodesImported};
 use serde::Deserialize;
 use tracing::error;
 use utoipa::IntoParams;
@@ -29,7 +30,6 @@ use super::{
     change_options::DryRunParams,
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
-    wire::{ImportZnodes, ZnodesImported},
     znode_convert::{describe_import, invalid_field, parse_counter, parse_znode},
 };
 use crate::problem::ApiError;

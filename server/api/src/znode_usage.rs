@@ -5,13 +5,13 @@ use std::sync::Arc;
 use axum::{Extension, Json, extract::State};
 use menagerie_core::context::RequestContext;
 use menagerie_service::Services;
+use menagerie_wire::ZnodeUsage;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
     ensembles::EnsemblePath,
     extract::{ApiPath, ApiQuery},
-    wire::ZnodeUsage,
 };
 use crate::problem::ApiError;
 

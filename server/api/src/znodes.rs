@@ -6,6 +6,7 @@ use axum::{Extension, Json, extract::State};
 use menagerie_core::context::RequestContext;
 use menagerie_model::znode::{CHILDREN_PAGE_SIZE, ChildrenPage, DisplayMode, ZnodeQuery, compare::CompareQuery, search::FindQuery};
 use menagerie_service::Services;
+use menagerie_wire::{Child, Page, Znode, ZnodeDifference, ZnodeHit};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
@@ -13,7 +14,6 @@ use super::{
     cursor,
     ensembles::{EnsemblePath, check_allowed},
     extract::{ApiPath, ApiQuery},
-    wire::{Child, Page, Znode, ZnodeDifference, ZnodeHit},
 };
 use crate::problem::ApiError;
 

@@ -11,6 +11,7 @@ use menagerie_model::{
     plan::GuardFact,
     znode::{PathError, ZnodePath, change::ZnodeBlocker},
 };
+use menagerie_wire::Problem;
 use utoipa::{
     ToSchema,
     openapi::{
@@ -20,8 +21,6 @@ use utoipa::{
         schema::{ObjectBuilder, Type},
     },
 };
-
-use super::super::wire::Problem;
 
 /// An error response that several operations share.
 pub(super) struct ErrorResponse {

@@ -9,7 +9,7 @@ use menagerie_model::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::wire::Problem;
+use crate::Problem;
 
 /// A request to create a MiddlewareOperator.
 #[derive(Deserialize, ToSchema)]

@@ -54,8 +54,8 @@ impl From<plan::LastRun> for LastRun {
     }
 }
 
-impl From<menagerie_model::plan::Plan> for Plan {
-    fn from(plan: menagerie_model::plan::Plan) -> Self {
+impl From<plan::Plan> for Plan {
+    fn from(plan: plan::Plan) -> Self {
         Self {
             action: plan.intent.action().key(),
             verdict: variant_name(&plan.verdict),

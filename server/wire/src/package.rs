@@ -5,9 +5,9 @@ mod platform;
 mod update;
 
 pub use change::{ConfirmPackage, PackageChange, PackageWrite};
-pub use check::PackageCheck;
+pub use check::{PackageCheck, PackageError, ReplacedPackage};
 use menagerie_model::package::PackageRow;
-pub use operator::{NewOperator, OperatorChange};
+pub use operator::{FieldOverride, NewOperator, OperatorChange};
 pub use platform::{PlatformAction, PlatformOperator};
 use serde::Serialize;
 pub use update::{ChangePackage, PackageUpdate};

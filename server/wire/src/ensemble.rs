@@ -5,7 +5,7 @@ use menagerie_model::{EnsembleName, Maintenance, Timestamp, ensemble::page::Ense
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use self::spare_volume::SpareVolume;
+pub use self::spare_volume::SpareVolume;
 
 /// A summary of an ensemble.
 #[derive(Serialize, ToSchema)]

@@ -2,7 +2,7 @@ use menagerie_model::{error::AppError, package};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::wire::Problem;
+use crate::Problem;
 
 /// A planned or applied update of an OpenSaola ensemble's package.
 #[derive(Serialize, ToSchema)]

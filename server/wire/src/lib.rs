@@ -1,0 +1,75 @@
+//! Request and response types. They are separate from the model, so that additions to it don't leak into the API.
+//!
+//! Field names are camelCase, times are RFC 3339 in UTC, and enum values are the model's keys.
+
+mod access;
+mod action;
+mod alert;
+mod audit;
+mod backup;
+mod client;
+mod cluster;
+mod credential;
+mod ensemble;
+mod finding;
+mod group_rule;
+mod log;
+mod manifest;
+mod member;
+mod object;
+mod operation;
+mod package;
+mod page;
+mod plan;
+mod pod_template;
+mod problem;
+mod receiver;
+mod setting;
+mod stream;
+mod timeline;
+mod user;
+mod znode;
+mod znode_change;
+mod znode_quota;
+mod znode_record;
+mod znode_request;
+mod znode_usage;
+
+pub use access::{Binding, Me, NewToken, Secret, Token};
+pub use action::{
+    ChangePodTemplate, Configure, Confirm, Delete, FieldValue, NewEnsemble, ReplaceMember, Restart, RestartStrategy, ScaleTo, SettingValue,
+    UpgradeTo,
+};
+pub use alert::{Alert, AlertRule, Mute, NewMute, NewThreshold, Threshold};
+pub use audit::{AuditChain, AuditEvent};
+pub use backup::{Backup, NewRestore, Restore};
+pub use client::Client;
+pub use cluster::{Cluster, Offer, OfferedCluster};
+pub use credential::{ConfirmCredential, Credential, NewCredential};
+pub use ensemble::{Ability, Ensemble, EnsembleRow, Finding, KubeEvent, Layer, SpareVolume};
+pub use finding::{FindingKind, FoundIn};
+pub use group_rule::{Created, GroupRule, NewGroupRule};
+pub use log::{LogEntry, Logs};
+pub use manifest::Manifest;
+pub use member::{Member, variant_name};
+pub use object::{ObjectChange, OtherObject};
+pub use operation::{Evidence, Operation, OperationRow, Step};
+pub use package::{
+    ChangePackage, ConfirmPackage, FieldOverride, NewOperator, OperatorChange, Package, PackageChange, PackageCheck, PackageError,
+    PackageUpdate, PackageUser, PackageWrite, PlatformAction, PlatformOperator, ReplacedPackage,
+};
+pub use page::Page;
+pub use plan::{GuardResult, LastRun, ObjectDiff, Plan, PlanStep};
+pub use pod_template::{PodField, PodTemplate};
+pub use problem::Problem;
+pub use receiver::{Delivery, Receiver};
+pub use setting::{Setting, Settings};
+pub use stream::StreamEvent;
+pub use timeline::{Series, SeriesLine, Timeline, TimelineEntry};
+pub use user::{Account, NewAccount, NewBinding, NewPassword, Session};
+pub use znode::{AclEntry, Child, Data, Stat, Znode, ZnodeDifference, ZnodeHit};
+pub use znode_change::{ChildrenCleared, Subtree, ZnodeChangeResult, ZnodeChangeRow};
+pub use znode_quota::{SetZnodeQuota, ZnodeQuota};
+pub use znode_record::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
+pub use znode_request::{ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, UndoZnodeChange, WriteZnode};
+pub use znode_usage::{WideZnode, ZnodeBranch, ZnodeUsage};
