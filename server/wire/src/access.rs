@@ -1,3 +1,5 @@
+//! The caller, role bindings and API tokens.
+
 use menagerie_model::{access, access::TokenRow};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -1,3 +1,5 @@
+//! Alerts, their rules, mutes and thresholds.
+
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     Timestamp, alert,

@@ -1,3 +1,5 @@
+//! Audit events and the result of verifying their chain.
+
 use menagerie_model::audit::ChainStatus;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -1,3 +1,5 @@
+//! Backups of znodes, and restores.
+
 use menagerie_model::{backup, backup::RestoreForm};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -1,3 +1,5 @@
+//! The clients connected to an ensemble.
+
 use menagerie_model::ensemble::client::ClientSession;
 use serde::Serialize;
 use utoipa::ToSchema;

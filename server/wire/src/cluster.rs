@@ -1,3 +1,5 @@
+//! Kubernetes clusters and their options for new ensembles.
+
 use menagerie_model::{
     action::create::{ClusterOffer, CreateOffer, platform::MissingPrerequisite},
     ensemble::driver::DriverKind,

@@ -1,3 +1,5 @@
+//! The credentials that Menagerie uses to connect to ensembles.
+
 use menagerie_model::access;
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};

@@ -1,3 +1,5 @@
+//! Ensembles, with their owners, findings and Kubernetes events.
+
 mod spare_volume;
 
 use menagerie_i18n::ENGLISH;

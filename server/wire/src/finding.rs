@@ -1,3 +1,5 @@
+//! Findings, grouped by kind.
+
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{Timestamp, fleet::findings::FindingGroup};
 use serde::Serialize;

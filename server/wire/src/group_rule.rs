@@ -1,3 +1,5 @@
+//! Rules that grant roles to OIDC groups.
+
 use menagerie_model::access;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

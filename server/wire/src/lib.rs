@@ -1,4 +1,7 @@
-//! Request and response types. They are separate from the model, so that additions to it don't leak into the API.
+//! The request and response types of the REST API, shared by the server and the command.
+//!
+//! They are separate from the model, so that additions to it don't leak into the API. Lists are a [`Page`], and errors a [`Problem`]. This
+//! crate must not depend on the services or on an HTTP framework.
 //!
 //! Field names are camelCase, times are RFC 3339 in UTC, and enum values are the model's keys.
 

@@ -1,3 +1,5 @@
+//! The logs of an ensemble's pods.
+
 use std::collections::BTreeMap;
 
 use menagerie_i18n::ENGLISH;

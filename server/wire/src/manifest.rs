@@ -1,3 +1,5 @@
+//! An ensemble's Kubernetes manifest.
+
 use menagerie_model::kubernetes::manifest;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -1,3 +1,5 @@
+//! The members of an ensemble.
+
 use menagerie_model::ensemble::member::PeerType;
 use serde::Serialize;
 use utoipa::ToSchema;

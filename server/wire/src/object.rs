@@ -1,3 +1,5 @@
+//! Kubernetes objects that are not listed as ensembles, and changes to them.
+
 use menagerie_model::fleet::objects::{HiddenRow, ObjectPlan, RetainedRow};
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -1,3 +1,5 @@
+//! Operations and the progress of their steps.
+
 use menagerie_i18n::ENGLISH;
 use menagerie_model::operation::{Check, FailureReason, StepRecord, page::OperationPage};
 use serde::Serialize;

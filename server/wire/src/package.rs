@@ -1,3 +1,5 @@
+//! OpenSaola packages and their users.
+
 mod change;
 mod check;
 mod operator;

@@ -1,3 +1,5 @@
+//! The envelope of every list.
+
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -1,3 +1,5 @@
+//! Plans, with their guards, steps and diffs.
+
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     plan,

@@ -1,3 +1,5 @@
+//! An ensemble's pod template.
+
 use menagerie_model::action::{forms::PodTemplatePage, pod_template::CurrentPodField};
 use serde::Serialize;
 use utoipa::ToSchema;

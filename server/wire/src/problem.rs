@@ -1,3 +1,5 @@
+//! The body of every error response.
+
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{error::AppError, znode::change::ZnodeBlocker};
 use serde::Serialize;

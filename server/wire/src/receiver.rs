@@ -1,3 +1,5 @@
+//! Alert receivers and deliveries to them.
+
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{alert, alert::page};
 use serde::Serialize;

@@ -1,3 +1,5 @@
+//! An ensemble's ZooKeeper settings.
+
 use menagerie_model::action::{
     forms::ConfigurePage,
     setting::{CurrentSetting, SettingEffect},

@@ -1,3 +1,5 @@
+//! The schema of server-sent events. Only the OpenAPI document uses it; axum writes the events.
+
 use utoipa::ToSchema;
 
 /// A server-sent event.

@@ -1,3 +1,5 @@
+//! An ensemble's timeline and metric series.
+
 use menagerie_i18n::ENGLISH;
 use menagerie_model::ensemble::{
     series,

@@ -1,3 +1,5 @@
+//! Accounts, passwords and sessions.
+
 use menagerie_model::access::{AccountRow, SessionRow};
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};

@@ -1,3 +1,5 @@
+//! The results of reading, searching and comparing znodes.
+
 use menagerie_model::znode::{Acl, compare::Difference, page::ZnodePage, search::Hit};
 use serde::Serialize;
 use utoipa::ToSchema;

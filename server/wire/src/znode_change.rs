@@ -1,3 +1,5 @@
+//! The results and history of znode changes.
+
 use menagerie_model::znode::{
     change,
     change::{NoUndo, ZnodeChangeRecord},

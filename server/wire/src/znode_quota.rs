@@ -1,3 +1,5 @@
+//! Quotas on subtrees.
+
 use menagerie_model::znode::change::{Quota, QuotaLimit};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

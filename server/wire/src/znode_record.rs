@@ -1,3 +1,5 @@
+//! Exports and imports of znodes.
+
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

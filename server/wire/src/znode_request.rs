@@ -1,3 +1,5 @@
+//! Request bodies of znode changes.
+
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -1,3 +1,5 @@
+//! The sizes of subtrees.
+
 use menagerie_model::znode::{
     usage::{Branch, WideParent},
     usage_page::UsagePage,

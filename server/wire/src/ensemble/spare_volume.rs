@@ -1,3 +1,5 @@
+//! Volumes that no member uses.
+
 use menagerie_i18n::ENGLISH;
 use serde::Serialize;
 use utoipa::ToSchema;

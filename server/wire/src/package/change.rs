@@ -1,3 +1,5 @@
+//! Changes to packages.
+
 use menagerie_model::{error::AppError, package};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

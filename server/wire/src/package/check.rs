@@ -1,3 +1,5 @@
+//! The validation of package archives.
+
 use menagerie_i18n::ENGLISH;
 use menagerie_model::package;
 use serde::Serialize;

@@ -1,3 +1,5 @@
+//! Changes to MiddlewareOperators.
+
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     error::AppError,

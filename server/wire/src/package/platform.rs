@@ -1,3 +1,5 @@
+//! The operators and actions that OpenSaola runs.
+
 use menagerie_model::package;
 use serde::Serialize;
 use utoipa::ToSchema;

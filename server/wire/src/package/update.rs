@@ -1,3 +1,5 @@
+//! Updates of an ensemble's package.
+
 use menagerie_model::{error::AppError, package};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
