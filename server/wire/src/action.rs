@@ -6,11 +6,11 @@ use menagerie_model::{
     action::create::{CreateForm, REQUIRED},
     plan::RestartBy,
 };
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// The confirmation of an action.
-#[derive(Default, Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"reason": "CHG-1042: new certificates", "plan": "3f1c9a"}))]
 pub struct Confirm {
@@ -23,7 +23,7 @@ pub struct Confirm {
 }
 
 /// A request to change the number of voters.
-#[derive(Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"members": 5, "reason": "CHG-1043: third zone", "plan": "3f1c9a"}))]
 pub struct ScaleTo {
@@ -37,7 +37,7 @@ pub struct ScaleTo {
 }
 
 /// A request to replace a lost member.
-#[derive(Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"member": 2, "reason": "INC-207: node-7 is gone", "plan": "3f1c9a"}))]
 pub struct ReplaceMember {
@@ -51,7 +51,7 @@ pub struct ReplaceMember {
 }
 
 /// A request to restart all members.
-#[derive(Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"by": "panel", "reason": "CHG-1042: new certificates", "plan": "3f1c9a"}))]
 pub struct Restart {
@@ -70,7 +70,7 @@ pub struct Restart {
 /// - `panel`: Menagerie restarts one pod at a time, leader last.
 /// - `owner`: the ensemble's operator or controller restarts the pods, through its own trigger.
 /// - `annotation`: like `owner`, but triggered by a pod annotation. Only OpenSaola has this in addition to its own trigger.
-#[derive(Clone, Copy, Default, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = By)]
 pub enum RestartStrategy {
@@ -91,7 +91,7 @@ impl From<RestartStrategy> for RestartBy {
 }
 
 /// A request to delete an ensemble.
-#[derive(Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"volumes": false, "reason": "CHG-1045: moved to another cluster", "plan": "3f1c9a"}))]
 pub struct Delete {
@@ -106,7 +106,7 @@ pub struct Delete {
 }
 
 /// A request to change the ZooKeeper version.
-#[derive(Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"version": "3.9.4", "reason": "CHG-1045: the newest release", "plan": "3f1c9a"}))]
 pub struct UpgradeTo {
@@ -120,12 +120,13 @@ pub struct UpgradeTo {
 }
 
 /// A request to create an ensemble. Omitted fields have the same defaults as in the web UI.
-#[derive(Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "orders", "name": "zk-new", "members": 3, "version": "3.9.4", "cpu": "250m",
     "memory": "512Mi", "heapMb": 256, "storage": "1Gi", "storageClass": null, "reason": "CHG-1044: a queue for the shop"}))]
 pub struct NewEnsemble {
     /// `stateful_set` (the default), `open_saola`, `pravega` or `stackable`.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "stateful_set")]
     pub driver: Option<String>,
     #[schema(example = "alpha")]
@@ -139,37 +140,49 @@ pub struct NewEnsemble {
     pub members: u16,
     #[schema(example = "3.9.4")]
     pub version: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "250m")]
     pub cpu: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "512Mi")]
     pub memory: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = 256)]
     pub heap_mb: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "1Gi")]
     pub storage: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub storage_class: Option<String>,
     /// The volume policy: `retain` (the default), `delete`, or `ephemeral` (pravega only).
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "retain")]
     pub volumes: Option<String>,
     /// Whether a NetworkPolicy restricts all non-client ports to the members and Menagerie. Defaults to true. For `stateful_set` only.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = true)]
     pub network_policy: Option<bool>,
     /// Required node labels as `key=value`, one per line.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "disk=ssd")]
     pub node_selector: Option<String>,
     /// Tolerated node taints in kubectl syntax, one per line.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "dedicated=zk:NoSchedule")]
     pub tolerations: Option<String>,
     /// `off`, `preferred`, `preferred_hostname`, `preferred_zone`, `required_hostname` or `required_zone`.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "required_hostname")]
     pub anti_affinity: Option<String>,
     /// Pod labels as `key=value`, one per line.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "team=orders")]
     pub labels: Option<String>,
     /// Pod annotations as `key=value`, one per line.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub annotations: Option<String>,
     /// Reuse the volumes and data left by a deleted ensemble of the same name. See `listObjects`.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "crate::is_default")]
     #[schema(example = false)]
     pub take_over: bool,
     #[serde(default)]
@@ -211,7 +224,7 @@ impl NewEnsemble {
 }
 
 /// A request to change settings.
-#[derive(Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"settings": {"syncLimit": "12", "maxClientCnxns": null}, "later": false, "reason": "CHG-1046: slow disks", "plan": "3f1c9a"}))]
 pub struct Configure {
@@ -229,7 +242,7 @@ pub struct Configure {
 }
 
 /// The JSON types that a setting accepts.
-#[derive(Deserialize)]
+#[derive(Serialize, Deserialize)]
 #[serde(untagged)]
 pub enum SettingValue {
     Number(i64),
@@ -240,7 +253,7 @@ pub enum SettingValue {
 }
 
 /// A request to change the pod template.
-#[derive(Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"fields": {"cpu": "500m", "heapMb": "512", "labels": "team=orders\ntier=1", "tolerations": "dedicated=zk:NoSchedule"},
     "reason": "CHG-1051: more heap", "plan": "3f1c9a"}))]
@@ -258,7 +271,7 @@ pub struct ChangePodTemplate {
 }
 
 /// The JSON types that a field accepts.
-#[derive(Deserialize)]
+#[derive(Serialize, Deserialize)]
 #[serde(untagged)]
 pub enum FieldValue {
     Number(i64),

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// A copy of an ensemble's znodes.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"at": "2026-12-22T02:00:04Z", "state": "done", "complete": true, "znodes": 12345, "bytes": 418000, "denied": 0,
     "hiddenDigests": 0, "precedesDrop": false, "error": null}))]
@@ -14,18 +14,21 @@ pub struct Backup {
     #[schema(format = DateTime)]
     pub at: String,
     /// `running`, `done` or `failed`.
-    pub state: &'static str,
+    pub state: String,
     /// Whether the backup finished without denied branches or hidden digests.
-    pub complete: bool,
+    #[schema(required = true, nullable = false)]
+    pub complete: Option<bool>,
     pub znodes: u64,
     /// The file size.
     pub bytes: u64,
     /// The number of subtrees skipped because an ACL denied access.
     pub denied: u64,
     /// Znodes whose ACL has hidden digests. Restoring them needs `substituteAcl`.
-    pub hidden_digests: u64,
+    #[schema(required = true, nullable = false)]
+    pub hidden_digests: Option<u64>,
     /// Whether retention keeps it because the next backup was much smaller.
-    pub precedes_drop: bool,
+    #[schema(required = true, nullable = false)]
+    pub precedes_drop: Option<bool>,
     /// Why it failed.
     pub error: Option<String>,
 }
@@ -36,20 +39,20 @@ impl From<backup::Backup> for Backup {
         let backup::Backup { at, state, znodes, bytes, denied, hidden_digests, precedes_drop, .. } = backup;
         Self {
             at: at.rfc3339(),
-            state: state.key(),
-            complete,
+            state: state.key().into(),
+            complete: Some(complete),
             znodes,
             bytes,
             denied,
-            hidden_digests,
-            precedes_drop,
+            hidden_digests: Some(hidden_digests),
+            precedes_drop: Some(precedes_drop),
             error: state.failure_reason().map(str::to_owned),
         }
     }
 }
 
 /// A request to restore a backup.
-#[derive(Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"at": "2026-12-22T02:00:04Z", "into": "alpha/orders/zk-new", "reason": "monthly rehearsal"}))]
 pub struct NewRestore {
@@ -59,7 +62,7 @@ pub struct NewRestore {
     /// An empty ensemble, as `cluster/namespace/name`.
     pub into: String,
     /// ACL entries such as `sasl:kafka:cdrwa`, to replace those whose digests are missing from the backup.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub substitute_acl: Vec<String>,
     pub reason: String,
 }
@@ -71,7 +74,7 @@ impl From<NewRestore> for RestoreForm {
 }
 
 /// A restore of a backup.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"number": 812, "backupAt": "2026-12-22T02:00:04Z", "into": "alpha/orders/zk-new", "actor": "mei", "at": "2026-12-22T09:14:30Z",
     "state": "done", "written": 12344, "same": 12345, "different": 0, "identical": true, "denied": 0, "substituted": 0, "hasCounters": true,
@@ -87,7 +90,7 @@ pub struct Restore {
     #[schema(format = DateTime)]
     pub at: String,
     /// `running`, `done` or `failed`.
-    pub state: &'static str,
+    pub state: String,
     /// Znodes that were created.
     pub written: u64,
     /// Znodes whose data matched the backup when read back.
@@ -95,18 +98,32 @@ pub struct Restore {
     /// Znodes that were missing or had different data when read back.
     pub different: u64,
     /// Whether the target is known to hold everything that the original held. Switch clients to it only if this is true.
+    #[serde(default)]
+    #[schema(required = true)]
     pub identical: bool,
     /// Branches missing from the backup.
+    #[serde(default)]
+    #[schema(required = true)]
     pub denied: u64,
     /// Znodes that got the substitute ACL.
+    #[serde(default)]
+    #[schema(required = true)]
     pub substituted: u64,
     /// Whether the backup records sequence counters; older ones don't.
+    #[serde(default)]
+    #[schema(required = true)]
     pub has_counters: bool,
     /// Parents whose sequence counters could not be advanced.
+    #[serde(default)]
+    #[schema(required = true)]
     pub counters_behind_count: u64,
     /// The first 20 parents whose sequence counters could not be advanced.
+    #[serde(default)]
+    #[schema(required = true)]
     pub counters_behind: Vec<String>,
     /// Whether the backup holds BookKeeper's metadata. Bookies that switch to it delete all newer ledgers.
+    #[serde(default)]
+    #[schema(required = true)]
     pub has_ledgers: bool,
     /// Why it failed.
     pub error: Option<String>,
@@ -123,7 +140,7 @@ impl From<backup::Restore> for Restore {
             into,
             actor,
             at,
-            state: state.key(),
+            state: state.key().into(),
             written,
             same,
             different,

@@ -4,13 +4,13 @@ mod spare_volume;
 
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{EnsembleName, Maintenance, Timestamp, ensemble::page::EnsemblePage, fleet::FleetRow};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 pub use self::spare_volume::SpareVolume;
 
 /// A summary of an ensemble.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "orders", "name": "zk-orders", "health": "serves", "since": "2026-11-25T14:02:17Z", "underway": null,
     "voters": 3, "needed": 2, "survives": 1, "driver": "stateful_set", "version": "3.9.4", "znodes": 1842, "clients": 12, "operation": null}))]
@@ -23,13 +23,13 @@ pub struct EnsembleRow {
     pub name: String,
     /// `no_quorum`, `at_risk`, `degraded`, `unknown`, `serves` or `stopped`.
     #[schema(example = "serves")]
-    pub health: &'static str,
+    pub health: String,
     /// When the health last changed, as observed by this replica.
     #[schema(format = DateTime)]
     pub since: String,
     /// The maintenance that explains the current health: `creating`, `starting`, `stopping`, `deleting`, `restarting`, `upgrading`,
     /// `scaling`, `repairing` or `changing`. Null if none explains it, or if the maintenance has failed.
-    pub underway: Option<&'static str>,
+    pub underway: Option<String>,
     /// The number of voting members.
     #[schema(example = 3)]
     pub voters: u16,
@@ -41,7 +41,7 @@ pub struct EnsembleRow {
     /// How the ensemble is managed: `open_saola`, `pravega`, `stackable`, `stateful_set`, or `foreign` for an owner that Menagerie does not
     /// control.
     #[schema(example = "stateful_set")]
-    pub driver: &'static str,
+    pub driver: String,
     /// The ZooKeeper version.
     #[schema(example = "3.9.4")]
     pub version: Option<String>,
@@ -58,13 +58,13 @@ impl From<FleetRow> for EnsembleRow {
             cluster,
             namespace,
             name,
-            health: row.health.key(),
+            health: row.health.key().into(),
             since: row.since.rfc3339(),
-            underway: row.maintenance.map(Maintenance::key),
+            underway: row.maintenance.map(Maintenance::key).map(String::from),
             voters: row.quorum_bar.voters.len() as u16,
             needed: row.quorum_bar.needed,
             survives: row.survives,
-            driver: row.driver.key(),
+            driver: row.driver.key().into(),
             version: row.version,
             znodes: row.znodes,
             clients: row.clients,
@@ -74,7 +74,7 @@ impl From<FleetRow> for EnsembleRow {
 }
 
 /// The details of an ensemble.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "orders", "name": "zk-orders", "health": "degraded", "since": "2026-11-25T14:02:17Z", "underway": null, "voters": 3,
     "serving": 3, "needed": 2, "survives": 1, "leader": "zk-orders-1", "driver": "stateful_set", "version": "3.9.4",
@@ -86,11 +86,11 @@ pub struct Ensemble {
     pub cluster: String,
     pub namespace: String,
     pub name: String,
-    pub health: &'static str,
+    pub health: String,
     #[schema(format = DateTime)]
     pub since: String,
     /// The maintenance that explains the current health, as in `listEnsembles`.
-    pub underway: Option<&'static str>,
+    pub underway: Option<String>,
     /// The number of voting members.
     pub voters: u16,
     /// The number of serving voters.
@@ -100,7 +100,7 @@ pub struct Ensemble {
     pub survives: Option<u16>,
     /// The leader's pod.
     pub leader: Option<String>,
-    pub driver: &'static str,
+    pub driver: String,
     pub version: Option<String>,
     pub image: Option<String>,
     /// `host:port` for clients inside the cluster.
@@ -130,15 +130,15 @@ impl From<EnsemblePage> for Ensemble {
             cluster: status.name.cluster,
             namespace: status.name.namespace,
             name: status.name.name,
-            health: status.health.key(),
+            health: status.health.key().into(),
             since: status.since.rfc3339(),
-            underway: status.maintenance.map(Maintenance::key),
+            underway: status.maintenance.map(Maintenance::key).map(String::from),
             voters: status.quorum.voters,
             serving: status.quorum.serving,
             needed: status.quorum.needed(),
             survives,
             leader,
-            driver: status.driver.key(),
+            driver: status.driver.key().into(),
             version: status.version,
             image: status.image,
             client_endpoint: status.client_endpoint,
@@ -155,7 +155,7 @@ impl From<EnsemblePage> for Ensemble {
 }
 
 /// An object in the pods' ownership chain. Its self-reported status is informational and does not determine the ensemble's health.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"kind": "ZookeeperCluster", "apiVersion": "zookeeper.pravega.io/v1beta1", "name": "zk-orders", "says": "3 of 3 ready",
     "replicas": 3, "behind": false}))]
@@ -183,38 +183,38 @@ impl From<menagerie_model::ensemble::driver::Layer> for Layer {
 }
 
 /// A problem detected in an ensemble.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"fact": "Member 3 is 1,204 transactions behind the leader.", "advice": "Look at its disk and network.", "severity": "degraded"}))]
 pub struct Finding {
     /// The problem and its evidence.
     pub fact: String,
     /// The recommended action; empty if none is needed.
-    pub advice: &'static str,
+    pub advice: String,
     /// The severity, as a `health` value.
-    pub severity: &'static str,
+    pub severity: String,
 }
 
 impl Finding {
     fn new(finding: &menagerie_model::ensemble::finding::Finding, now: Timestamp) -> Self {
         let text = &ENGLISH.finding;
-        Self { fact: (text.fact)(finding, now), advice: (text.advice)(finding), severity: finding.severity().key() }
+        Self { fact: (text.fact)(finding, now), advice: (text.advice)(finding).into(), severity: finding.severity().key().into() }
     }
 }
 
 /// An action and whether it is blocked.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"action": "scale", "blockedBy": null}))]
 pub struct Ability {
     /// The action, such as `scale` or `restart`.
-    pub action: &'static str,
+    pub action: String,
     /// The first reason why the action is blocked; null if it can be planned.
     pub blocked_by: Option<String>,
 }
 
 impl From<menagerie_model::ensemble::page::ActionAvailability> for Ability {
     fn from(ability: menagerie_model::ensemble::page::ActionAvailability) -> Self {
-        Self { action: ability.action.key(), blocked_by: ability.blocked_by.map(|fact| (ENGLISH.plan.guard)(&fact)) }
+        Self { action: ability.action.key().into(), blocked_by: ability.blocked_by.map(|fact| (ENGLISH.plan.guard)(&fact)) }
     }
 }
 

@@ -4,6 +4,12 @@
 //! crate must not depend on the services or on an HTTP framework.
 //!
 //! Field names are camelCase, times are RFC 3339 in UTC, and enum values are the model's keys.
+//!
+//! The command must work with older servers, so a field that is added to a released type needs care:
+//!
+//! - In a request, give it `skip_serializing_if`, because servers reject unknown fields.
+//! - In a response, give it `#[serde(default)]`, or make it an `Option` if the default would mislead. `#[schema(required = true)]` keeps it
+//!   required in the OpenAPI document.
 
 mod access;
 mod action;
@@ -76,3 +82,7 @@ pub use znode_quota::{SetZnodeQuota, ZnodeQuota};
 pub use znode_record::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
 pub use znode_request::{ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, UndoZnodeChange, WriteZnode};
 pub use znode_usage::{WideZnode, ZnodeBranch, ZnodeUsage};
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}

@@ -1,11 +1,11 @@
 //! The members of an ensemble.
 
 use menagerie_model::ensemble::member::PeerType;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// A ZooKeeper server in an ensemble. The values it reported are as of `askedAt`.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"myid": 1, "pod": "zk-orders-0", "votes": true, "state": "follower", "behind": 0, "zxid": "0x100000042",
     "latencyAvgMs": 0.4, "connections": 4, "outstanding": 0, "version": "3.9.4", "askedAt": "2026-11-25T14:02:17Z", "askedBy": "srvr",

@@ -2,13 +2,13 @@
 
 use menagerie_i18n::ENGLISH;
 use menagerie_model::operation::{Check, FailureReason, StepRecord, page::OperationPage};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{member::variant_name, plan::Plan};
 
 /// A summary of an operation.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000001", "cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "action": "restart",
     "state": "running", "stepsDone": 1, "steps": 4, "askedBy": "mei", "askedAt": "2026-11-25T14:02:17Z", "endedAt": null}))]
@@ -19,9 +19,9 @@ pub struct OperationRow {
     pub namespace: String,
     pub ensemble: String,
     /// `create`, `scale`, `restart`, `configure`, `pod_template`, `upgrade`, `repair`, `replace`, `stop`, `start` or `delete`.
-    pub action: &'static str,
+    pub action: String,
     /// `queued`, `running`, `paused`, `succeeded`, `failed` or `aborted`.
-    pub state: &'static str,
+    pub state: String,
     /// The number of finished steps.
     pub steps_done: u16,
     pub steps: u16,
@@ -39,8 +39,8 @@ impl From<menagerie_model::operation::OperationRow> for OperationRow {
             cluster: row.ensemble.cluster,
             namespace: row.ensemble.namespace,
             ensemble: row.ensemble.name,
-            action: row.action.key(),
-            state: row.state.key(),
+            action: row.action.key().into(),
+            state: row.state.key().into(),
             steps_done: row.done,
             steps: row.steps,
             asked_by: row.requested_by,
@@ -51,7 +51,7 @@ impl From<menagerie_model::operation::OperationRow> for OperationRow {
 }
 
 /// The details of an operation: what it is waiting for or where it stopped, and every step with its evidence.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000001", "cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "action": "restart",
     "state": "running", "stepsDone": 1, "steps": 4, "askedBy": "mei", "askedAt": "2026-11-25T14:02:17Z", "endedAt": null, "headline": "Restarting: step 2 of 4", "reason": "CHG-1042: new certificates",
@@ -72,11 +72,11 @@ pub struct Operation {
     pub plan: Plan,
     pub progress: Vec<Step>,
     /// The pending control request, if any: `pause`, `continue` or `abort`.
-    pub wish: Option<&'static str>,
+    pub wish: Option<String>,
     /// Why the operation failed or stalled: `kubernetes_refused`, `conflict`, `reconfig_refused`, `timed_out`, `guard_failed`,
     /// `ensemble_gone`, `deletion_hangs`, `image_not_pulled`, `pod_not_placed`, `pod_not_as_written`, `data_lost`, `owner_idle` or
     /// `trigger_unheard`.
-    pub trouble: Option<&'static str>,
+    pub trouble: Option<String>,
     /// A human-readable explanation of `trouble`.
     pub why: Option<String>,
     #[schema(format = DateTime)]
@@ -97,8 +97,8 @@ impl From<OperationPage> for Operation {
             reason: operation.reason,
             request_id: operation.request_id,
             plan: operation.plan.into(),
-            wish: operation.control_request.map(|request| request.key()),
-            trouble: operation.failure.as_ref().map(failure_key),
+            wish: operation.control_request.map(|request| request.key().into()),
+            trouble: operation.failure.as_ref().map(failure_key).map(String::from),
             why: operation.failure.as_ref().map(ENGLISH.operation.failure),
             started_at: operation.started_at.map(|at| at.rfc3339()),
             longest_leaderless_ms: operation.longest_leaderless_ms,
@@ -126,7 +126,7 @@ const fn failure_key(failure: &FailureReason) -> &'static str {
 }
 
 /// A step and its progress.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"says": "Member 1 · zk-orders-0", "state": "done", "startedAt": "2026-11-25T14:02:17Z", "endedAt": "2026-11-25T14:02:41Z",
     "checks": [{"condition": "synced_with_leader", "met": true, "evidence": "zk-orders-0 follows, 0 transactions behind", "at": "2026-11-25T14:02:17Z"}]}))]
@@ -154,7 +154,7 @@ impl From<StepRecord> for Step {
 }
 
 /// A condition that a step waits for, with its latest observation.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"condition": "synced_with_leader", "met": true, "evidence": "zk-orders-0 follows, 0 transactions behind", "at": "2026-11-25T14:02:17Z"}))]
 pub struct Evidence {
     /// The condition's identifier.

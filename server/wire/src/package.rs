@@ -11,12 +11,12 @@ pub use check::{PackageCheck, PackageError, ReplacedPackage};
 use menagerie_model::package::PackageRow;
 pub use operator::{FieldOverride, NewOperator, OperatorChange};
 pub use platform::{PlatformAction, PlatformOperator};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 pub use update::{ChangePackage, PackageUpdate};
 use utoipa::ToSchema;
 
 /// An OpenSaola ZooKeeper package in a cluster.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "name": "zookeeper-1.3.1-1.0.0", "version": "1.3.1-1.0.0", "state": "enabled", "threatens": null, "errors": [],
     "users": [{"namespace": "orders", "name": "zk-orders"}], "operators": [{"namespace": "middleware-operator", "name": "zk-operator"}],
@@ -33,7 +33,7 @@ pub struct Package {
     /// - `installing`: OpenSaola has not responded yet.
     /// - `failed`: it could not be installed.
     /// - `gone`: it no longer exists, but is still referenced.
-    pub state: &'static str,
+    pub state: String,
     /// The enabled package that OpenSaola will uninstall at its next start, when it retries installing this one. Heal this package to
     /// prevent that.
     pub threatens: Option<String>,
@@ -44,11 +44,11 @@ pub struct Package {
     /// The MiddlewareOperators that reference the package.
     pub operators: Vec<PackageUser>,
     /// The actions currently available to the caller.
-    pub deeds: Vec<&'static str>,
+    pub deeds: Vec<String>,
 }
 
 /// An ensemble or an operator that uses a package.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"namespace": "orders", "name": "zk-orders"}))]
 pub struct PackageUser {
@@ -65,12 +65,12 @@ impl Package {
             cluster: cluster.to_owned(),
             name: row.name,
             version: row.version,
-            state: row.state.key(),
+            state: row.state.key().into(),
             threatens: row.would_replace,
             errors: row.errors,
             users: row.users.into_iter().map(user).collect(),
             operators: row.operators.iter().filter_map(operator).collect(),
-            deeds: row.actions.iter().map(|action| action.key()).collect(),
+            deeds: row.actions.iter().map(|action| action.key().into()).collect(),
         }
     }
 }

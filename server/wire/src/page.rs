@@ -1,10 +1,10 @@
 //! The envelope of every list.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// A page of a list.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct Page<T> {
     /// The items on this page, in list order.
     pub items: Vec<T>,

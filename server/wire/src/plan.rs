@@ -5,13 +5,13 @@ use menagerie_model::{
     plan,
     plan::{DiffLine, Guard, PlannedStep, Write},
 };
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::member::variant_name;
 
 /// A preview of a change.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "action": "restart", "verdict": "allowed",
     "guards": [{"outcome": "passes", "fact": "All 3 voters serve.", "note": ""}],
@@ -22,7 +22,7 @@ pub struct Plan {
     pub namespace: String,
     pub ensemble: String,
     /// `create`, `scale`, `restart`, `configure`, `pod_template`, `upgrade`, `repair`, `replace`, `stop`, `start` or `delete`.
-    pub action: &'static str,
+    pub action: String,
     /// `allowed`, `warned` or `blocked`.
     pub verdict: String,
     pub guards: Vec<GuardResult>,
@@ -37,7 +37,7 @@ pub struct Plan {
 }
 
 /// The timings of an action's last successful run.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"endedAt": "2026-07-01T09:12:44Z", "tookS": 48, "longestLeaderlessMs": 1240}))]
 #[schema(as = LastTime)]
@@ -59,7 +59,7 @@ impl From<plan::LastRun> for LastRun {
 impl From<plan::Plan> for Plan {
     fn from(plan: plan::Plan) -> Self {
         Self {
-            action: plan.intent.action().key(),
+            action: plan.intent.action().key().into(),
             verdict: variant_name(&plan.verdict),
             guards: plan.guards.into_iter().map(GuardResult::from).collect(),
             steps: plan.steps.into_iter().map(PlanStep::from).collect(),
@@ -75,7 +75,7 @@ impl From<plan::Plan> for Plan {
 }
 
 /// The result of a safety check.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"outcome": "passes", "fact": "All 3 voters serve.", "note": ""}))]
 #[schema(as = GuardSaid)]
 pub struct GuardResult {
@@ -97,7 +97,7 @@ impl From<Guard> for GuardResult {
 }
 
 /// A planned step and the quorum while it runs.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"says": "Member 1 · zk-orders-0", "quorum": "3 voters, 2 serving, 2 needed, 1 down; survives 0", "aboutS": 20}))]
 #[schema(as = Planned)]
@@ -117,7 +117,7 @@ impl From<PlannedStep> for PlanStep {
 }
 
 /// The diff of an object that would be written. It never contains secrets.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"object": "StatefulSet orders/zk-orders", "step": 1, "diff": ["-  replicas: 3", "+  replicas: 5"]}))]
 #[schema(as = Written)]
 pub struct ObjectDiff {

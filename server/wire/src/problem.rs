@@ -1,27 +1,36 @@
-//! The body of every error response.
+//! The body of every error response. Every field has a default, because a proxy may send a JSON error of its own.
 
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{error::AppError, znode::change::ZnodeBlocker};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// An error response (RFC 9457).
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"type": "urn:menagerie:busy", "title": "Not started: another operation is running on this ensemble.", "status": 409,
     "detail": "Wait until it has finished.", "kind": "busy", "operation": "0199c0de-0000-7000-8000-000000000001"}))]
 pub struct Problem {
     /// `urn:menagerie:` followed by the kind.
+    #[serde(default)]
+    #[schema(required = true)]
     pub r#type: String,
     /// A human-readable summary.
+    #[serde(default)]
+    #[schema(required = true)]
     pub title: String,
     /// The HTTP status.
+    #[serde(default)]
+    #[schema(required = true)]
     pub status: u16,
     /// A human-readable explanation, with the recommended action.
+    #[serde(default)]
+    #[schema(required = true)]
     pub detail: String,
     /// A stable identifier.
-    #[schema(schema_with = kind_schema)]
-    pub kind: &'static str,
+    #[serde(default)]
+    #[schema(schema_with = kind_schema, required = true)]
+    pub kind: String,
     /// The invalid field or parameter.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -61,7 +70,7 @@ impl Problem {
             title: message.message,
             status: kind.status(),
             detail: message.advice,
-            kind: key,
+            kind: key.into(),
             field,
             operation,
             request_id,

@@ -1,13 +1,13 @@
 //! The results of reading, searching and comparing znodes.
 
 use menagerie_model::znode::{Acl, compare::Difference, page::ZnodePage, search::Hit};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::znode_quota::ZnodeQuota;
 
 /// A znode with its stat, its data in a readable form, and its ACL.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"path": "/brokers/ids/1", "stat": {"czxid": "0x100000002", "mzxid": "0x100000042", "pzxid": "0x100000002", "ctime": "2026-11-25T14:02:17Z", "mtime": "2026-11-25T14:02:17Z",
     "version": 3, "cversion": 0, "aversion": 0, "ephemeralOwner": null, "dataLength": 18, "numChildren": 0},
@@ -23,6 +23,8 @@ pub struct Znode {
     /// The ACL; null if reading it is denied.
     pub acl: Option<Vec<AclEntry>>,
     /// Whether the members are known to skip all ACL checks (`skipACL=yes`), so that the ACL has no effect.
+    #[serde(default)]
+    #[schema(required = true)]
     pub acl_skipped: bool,
     /// The quota that applies, set on this znode or on an ancestor; null if there is none.
     pub quota: Option<ZnodeQuota>,
@@ -33,7 +35,7 @@ pub struct Znode {
 }
 
 /// ZooKeeper's stat.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"czxid": "0x100000002", "mzxid": "0x100000042", "pzxid": "0x100000002", "ctime": "2026-11-25T14:02:17Z", "mtime": "2026-11-25T14:02:17Z",
     "version": 3, "cversion": 0, "aversion": 0, "ephemeralOwner": null, "dataLength": 18, "numChildren": 0}))]
@@ -55,16 +57,18 @@ pub struct Stat {
 }
 
 /// A znode's data in the requested format, or in the first format that fits.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"bytes": 18, "null": false, "packing": null, "form": "json", "text": "{\n  \"port\": 9092\n}", "shownBytes": 18}))]
 pub struct Data {
     /// The size of the stored data.
     pub bytes: u64,
     /// Whether the data is null instead of empty.
+    #[serde(default)]
+    #[schema(required = true)]
     pub null: bool,
     /// The compression, such as `gzip`; null if there is none. If set, `text` is the decompressed data.
-    pub packing: Option<&'static str>,
+    pub packing: Option<String>,
     /// `json`, `text`, `hex`, `raw` or `decoded`.
     pub form: String,
     pub text: String,
@@ -73,7 +77,7 @@ pub struct Data {
 }
 
 /// An ACL entry.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"scheme": "world", "id": "anyone", "read": true, "write": true, "create": true, "delete": true, "admin": true}))]
 pub struct AclEntry {
     #[schema(example = "world")]
@@ -100,7 +104,7 @@ impl From<ZnodePage> for Znode {
         let data = page.data.map(|data| Data {
             bytes: data.bytes,
             null: data.is_null,
-            packing: data.compression.map(|(packing, _)| packing.name()),
+            packing: data.compression.map(|(packing, _)| packing.name().into()),
             form: data.form.key().to_owned(),
             text: data.text,
             shown_bytes: data.shown_bytes,
@@ -131,7 +135,7 @@ impl From<ZnodePage> for Znode {
 }
 
 /// A child of a znode.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"name": "1", "numChildren": 0, "ephemeral": true}))]
 pub struct Child {
@@ -148,7 +152,7 @@ impl From<menagerie_model::znode::Child> for Child {
 }
 
 /// A znode that matches a search.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"path": "/consumers/billing", "excerpt": "{\"topic\":\"orders.v3\"}", "bytes": 21, "version": 0, "ephemeral": true, "changedAt": "2026-11-25T14:02:17Z"}))]
 pub struct ZnodeHit {

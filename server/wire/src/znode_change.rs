@@ -5,11 +5,11 @@ use menagerie_model::znode::{
     change::{NoUndo, ZnodeChangeRecord},
     page::ZnodeChangePage,
 };
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// A planned or applied znode change.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"number": 4711, "path": "/config/orders", "below": null, "noUndo": null, "locksOut": false, "countersBehind": [], "cleared": null}))]
 #[schema(as = ZnodeChangeMade)]
@@ -23,17 +23,21 @@ pub struct ZnodeChangeResult {
     /// A summary of the subtree; null if there is none, or once the change has been applied.
     pub below: Option<Subtree>,
     /// Why the change cannot be undone: `too_large`, `secret`, `unreadable`, `ephemeral` or `nothing_deleted`. Null if it can.
-    pub no_undo: Option<&'static str>,
+    pub no_undo: Option<String>,
     /// In a dry run of an ACL change, whether Menagerie could lose READ or ADMIN and so be unable to undo it.
+    #[serde(default)]
+    #[schema(required = true)]
     pub locks_out: bool,
     /// Parents whose sequence counters are not carried over, so new sequential children would reuse numbers.
+    #[serde(default)]
+    #[schema(required = true)]
     pub counters_behind: Vec<String>,
     /// The result of `clearZnode`.
     pub cleared: Option<ChildrenCleared>,
 }
 
 /// The result of deleting a batch of children.
-#[derive(Serialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"deleted": 50000, "skipped": 2, "remaining": 949998}))]
 pub struct ChildrenCleared {
     pub deleted: u64,
@@ -44,7 +48,7 @@ pub struct ChildrenCleared {
 }
 
 /// A summary of a znode and its descendants.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"count": 2, "bytes": 18, "ephemeral": 0, "first": ["/config/orders", "/config/orders/eu"], "newest": "0x100000042"}))]
 #[schema(as = ZnodesBelow)]
 pub struct Subtree {
@@ -61,7 +65,7 @@ pub struct Subtree {
 }
 
 /// An entry in a znode's change history.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"number": 4711, "at": "2026-12-21T14:02:17Z", "actor": "mei", "action": "write_znode", "path": "/config/orders", "result": "done",
     "undoable": true, "undone": false}))]
 pub struct ZnodeChangeRow {
@@ -72,11 +76,11 @@ pub struct ZnodeChangeRow {
     pub actor: String,
     /// The action, as named in the audit log.
     #[schema(example = "write_znode")]
-    pub action: &'static str,
+    pub action: String,
     pub path: String,
     /// `started`, `done`, `refused` or `failed`.
     #[schema(example = "done")]
-    pub result: &'static str,
+    pub result: String,
     /// Whether the change can be undone, provided that the znodes have not been modified since.
     pub undoable: bool,
     pub undone: bool,
@@ -88,7 +92,7 @@ impl ZnodeChangeResult {
             number: None,
             path: page.path.to_string(),
             below: page.subtree.map(Subtree::from),
-            no_undo: page.no_undo.map(NoUndo::key),
+            no_undo: page.no_undo.map(NoUndo::key).map(String::from),
             locks_out: page.locks_out,
             counters_behind: page.counters_behind.into_iter().map(String::from).collect(),
             cleared: None,
@@ -115,9 +119,9 @@ impl From<ZnodeChangeRecord> for ZnodeChangeRow {
             number: change.number,
             at: change.at.rfc3339(),
             actor: change.actor,
-            action: change.action.key(),
+            action: change.action.key().into(),
             path: change.path.to_string(),
-            result: change.result.key(),
+            result: change.result.key().into(),
             undoable: change.undoable,
             undone: change.undone,
         }

@@ -1,10 +1,10 @@
 //! Request bodies of znode changes.
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// A request to create a znode.
-#[derive(Default, Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase", default)]
 #[schema(example = json!({"path": "/config/orders", "text": "{\"retries\": 3}", "reason": "CHG-1102"}))]
 pub struct CreateZnode {
@@ -15,15 +15,19 @@ pub struct CreateZnode {
     #[schema(example = "persistent", nullable = false)]
     pub mode: String,
     /// The time after which ZooKeeper deletes the znode if it is unchanged and has no children.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub ttl_seconds: Option<u32>,
     /// Data as text.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub text: Option<String>,
     /// Data as base64, in place of `text`.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub base64: Option<String>,
     /// Store null instead of empty data.
+    #[serde(skip_serializing_if = "crate::is_default")]
     pub null: bool,
     /// ACL entries such as `sasl:kafka:cdrwa`. Defaults to the parent's ACL.
     #[schema(nullable = false)]
@@ -34,7 +38,7 @@ pub struct CreateZnode {
 }
 
 /// A request to replace a znode's data.
-#[derive(Default, Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(example = json!({"path": "/config/orders", "version": 3, "text": "{\"retries\": 5}", "reason": "CHG-1103"}))]
 pub struct WriteZnode {
@@ -44,21 +48,25 @@ pub struct WriteZnode {
     #[schema(example = 3)]
     pub version: i32,
     /// Data as text.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub text: Option<String>,
     /// Data as base64, in place of `text`.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub base64: Option<String>,
     /// Store null instead of empty data.
+    #[serde(skip_serializing_if = "crate::is_default")]
     pub null: bool,
     /// The expected `stat.czxid`. The request conflicts if the znode has been recreated.
+    #[serde(skip_serializing_if = "String::is_empty")]
     #[schema(example = "0x100000002", nullable = false)]
     pub czxid: String,
     /// The znode's name, required as confirmation if a client session or an operator owns it.
     #[schema(nullable = false)]
     pub confirm: String,
     /// Reject the change if no undo data can be stored.
-    #[serde(rename = "needsUndo")]
+    #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
     /// The reason for the audit log; at most 500 characters.
     #[schema(example = "CHG-1103")]
@@ -66,7 +74,7 @@ pub struct WriteZnode {
 }
 
 /// A request to replace a znode's ACL.
-#[derive(Default, Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(example = json!({"path": "/config/orders", "version": 0, "acl": ["sasl:orders:cdrwa", "world:anyone:r"], "reason": "CHG-1104"}))]
 pub struct SetZnodeAcl {
@@ -78,19 +86,22 @@ pub struct SetZnodeAcl {
     /// ACL entries such as `sasl:kafka:cdrwa`.
     pub acl: Vec<String>,
     /// To set the ACL recursively, the number of znodes in the subtree: `below.count` from a dry run.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub below: Option<u64>,
     /// The expected `stat.czxid`. The request conflicts if the znode has been recreated.
+    #[serde(skip_serializing_if = "String::is_empty")]
     #[schema(example = "0x100000002", nullable = false)]
     pub czxid: String,
     /// The znode's name, required as confirmation if a client session or an operator owns it.
     #[schema(nullable = false)]
     pub confirm: String,
     /// `below.newest` from a dry run. The request conflicts if a descendant has been created since.
+    #[serde(skip_serializing_if = "String::is_empty")]
     #[schema(example = "0x100000042", nullable = false)]
     pub newest: String,
     /// Reject the change if no undo data can be stored.
-    #[serde(rename = "needsUndo")]
+    #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
     /// The reason for the audit log; at most 500 characters.
     #[schema(example = "CHG-1104")]
@@ -98,7 +109,7 @@ pub struct SetZnodeAcl {
 }
 
 /// A request to copy or move a subtree.
-#[derive(Default, Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(example = json!({"path": "/config/orders", "to": "/config/orders-2", "reason": "CHG-1105"}))]
 pub struct CopyZnode {
@@ -108,13 +119,14 @@ pub struct CopyZnode {
     #[schema(example = "/config/orders-2")]
     pub to: String,
     /// The expected `stat.czxid`. The request conflicts if the znode has been recreated.
+    #[serde(skip_serializing_if = "String::is_empty")]
     #[schema(example = "0x100000002", nullable = false)]
     pub czxid: String,
     /// The znode's name, required as confirmation if a client session or an operator owns it.
     #[schema(nullable = false)]
     pub confirm: String,
     /// Reject the change if no undo data can be stored.
-    #[serde(rename = "needsUndo")]
+    #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
     /// The reason for the audit log; at most 500 characters.
     #[schema(example = "CHG-1105")]
@@ -122,29 +134,33 @@ pub struct CopyZnode {
 }
 
 /// A request to delete a znode.
-#[derive(Default, Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(example = json!({"path": "/config/orders", "version": 4, "reason": "CHG-1106"}))]
 pub struct DeleteZnode {
     #[schema(example = "/config/orders")]
     pub path: String,
     /// The expected `stat.version`. If omitted, any version matches.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = 4, nullable = false)]
     pub version: Option<i32>,
     /// To delete recursively, the number of znodes in the subtree: `below.count` from a dry run.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub below: Option<u64>,
     /// The expected `stat.czxid`. The request conflicts if the znode has been recreated.
+    #[serde(skip_serializing_if = "String::is_empty")]
     #[schema(example = "0x100000002", nullable = false)]
     pub czxid: String,
     /// The znode's name, required as confirmation if a client session or an operator owns it.
     #[schema(nullable = false)]
     pub confirm: String,
     /// `below.newest` from a dry run. The request conflicts if a descendant has been created since.
+    #[serde(skip_serializing_if = "String::is_empty")]
     #[schema(example = "0x100000042", nullable = false)]
     pub newest: String,
     /// Reject the change if no undo data can be stored.
-    #[serde(rename = "needsUndo")]
+    #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
     /// The reason for the audit log; at most 500 characters.
     #[schema(example = "CHG-1106")]
@@ -152,16 +168,18 @@ pub struct DeleteZnode {
 }
 
 /// A request to delete a znode's children.
-#[derive(Default, Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(example = json!({"path": "/queue", "batch": 50000, "pzxid": "0x100000042", "confirm": "queue", "reason": "CHG-1108"}))]
 pub struct ClearZnode {
     #[schema(example = "/queue")]
     pub path: String,
     /// The maximum number of children to delete, up to the default of 100,000.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub batch: Option<u32>,
     /// The expected `stat.czxid`. The request conflicts if the znode has been recreated.
+    #[serde(skip_serializing_if = "String::is_empty")]
     #[schema(example = "0x100000002", nullable = false)]
     pub czxid: String,
     /// The `stat.pzxid` that was read. Children created since then are not deleted.
@@ -175,7 +193,7 @@ pub struct ClearZnode {
 }
 
 /// A request to undo a change.
-#[derive(Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"number": 4711}))]
 pub struct UndoZnodeChange {

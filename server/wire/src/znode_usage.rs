@@ -4,11 +4,11 @@ use menagerie_model::znode::{
     usage::{Branch, WideParent},
     usage_page::UsagePage,
 };
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// A breakdown of a subtree's size.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"total": {"path": "/config", "bytes": 21, "znodes": 1, "children": 0, "estimated": false, "earlierBytes": 21, "earlierZnodes": 1},
     "branches": [], "wide": [], "read": 1, "partial": false, "earlierAt": "2026-12-22T00:04:10Z"}))]
@@ -28,7 +28,7 @@ pub struct ZnodeUsage {
 }
 
 /// The size of a znode and its descendants.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"path": "/brokers", "bytes": 918000, "znodes": 7210, "children": 3, "estimated": false, "earlierBytes": 902000, "earlierZnodes": 7090}))]
 pub struct ZnodeBranch {
@@ -46,7 +46,7 @@ pub struct ZnodeBranch {
 }
 
 /// A znode with very many children.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"path": "/overseer/queue", "children": 50000, "listBytes": 850020}))]
 pub struct WideZnode {

@@ -1,11 +1,11 @@
 //! Volumes that no member uses.
 
 use menagerie_i18n::ENGLISH;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// A volume that no desired member uses.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"claim": "data-zk-orders-3", "phase": "Bound", "size": "10Gi", "storageClass": "standard", "pod": "zk-orders-3", "members": 4,
     "made": "2026-11-25T14:02:17Z", "ofEarlier": false, "usedAgain": "by zk-orders-3, once the StatefulSet has 4 replicas"}))]

@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 use crate::Problem;
 
 /// A planned or applied change to a package.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "package": "zookeeper-1.3.1-1.0.1", "deed": "heal", "state": "planned", "writes": [
     {"secret": "zookeeper-1.3.1-1.0.1", "delete": true, "annotate": null},
@@ -17,9 +17,9 @@ pub struct PackageChange {
     pub cluster: String,
     pub package: String,
     /// `publish`, `enable`, `disable`, `remove` or `heal`.
-    pub deed: &'static str,
+    pub deed: String,
     /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but OpenSaola has not responded yet).
-    pub state: &'static str,
+    pub state: String,
     /// The planned writes, in order.
     pub writes: Vec<PackageWrite>,
     /// The currently enabled package that would be uninstalled.
@@ -31,7 +31,7 @@ pub struct PackageChange {
 }
 
 /// A write to a package's Secret.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"secret": "zookeeper-1.3.1-1.0.0", "delete": false, "annotate": "middleware.cn/install=true"}))]
 pub struct PackageWrite {
     pub secret: String,
@@ -43,12 +43,12 @@ pub struct PackageWrite {
 
 impl PackageChange {
     /// Describes a change that has been written.
-    pub fn new(cluster: &str, package: &str, action: &'static str, is_done: bool) -> Self {
+    pub fn new(cluster: &str, package: &str, action: &str, is_done: bool) -> Self {
         Self {
             cluster: cluster.to_owned(),
             package: package.to_owned(),
-            deed: action,
-            state: if is_done { "done" } else { "waiting" },
+            deed: action.into(),
+            state: if is_done { "done" } else { "waiting" }.into(),
             writes: Vec::new(),
             replaces: None,
             blocked_by: None,
@@ -70,8 +70,8 @@ impl From<package::PackagePlan> for PackageChange {
         Self {
             cluster: plan.cluster,
             package: plan.package,
-            deed: plan.action.key(),
-            state: "planned",
+            deed: plan.action.key().into(),
+            state: "planned".into(),
             writes: plan.writes.into_iter().map(write).collect(),
             replaces: plan.replaces,
             blocked_by,
@@ -81,7 +81,7 @@ impl From<package::PackagePlan> for PackageChange {
 }
 
 /// The confirmation of a change to a package or an operator.
-#[derive(Default, Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"reason": "CHG-1051: replaced by a newer one", "plan": "84213"}))]
 pub struct ConfirmPackage {

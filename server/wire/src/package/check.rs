@@ -2,13 +2,13 @@
 
 use menagerie_i18n::ENGLISH;
 use menagerie_model::package;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::PackageUser;
 
 /// The result of validating a package archive.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "name": "zookeeper-1.3.1-1.0.1", "component": "ZooKeeper", "version": "1.3.1-1.0.1",
     "appVersions": ["3.7.2"], "files": 27, "bytes": 54210, "sha256": "9f2c61", "brings": ["MiddlewareBaseline zookeeper-cluster"],
@@ -42,7 +42,7 @@ pub struct PackageCheck {
 }
 
 /// A package that would be replaced.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"name": "zookeeper-1.3.1-1.0.0", "users": [{"namespace": "orders", "name": "zk-orders"}], "lacks": []}))]
 pub struct ReplacedPackage {
     pub name: String,
@@ -53,14 +53,14 @@ pub struct ReplacedPackage {
 }
 
 /// A validation error in a package.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"file": "metadata.yaml", "kind": "field", "detail": "`version` is missing, or is not like `1.3.1-1.0.0`."}))]
 #[schema(as = PackageFault)]
 pub struct PackageError {
     /// The file within the package; empty for the archive itself.
     pub file: String,
     /// A stable identifier.
-    pub kind: &'static str,
+    pub kind: String,
     /// A human-readable description.
     pub detail: String,
 }
@@ -69,7 +69,7 @@ impl From<package::PackageCheck> for PackageCheck {
     fn from(check: package::PackageCheck) -> Self {
         let error = |error: package::PackageError| PackageError {
             detail: (ENGLISH.publish.describe_error)(&error.kind),
-            kind: error.kind.key(),
+            kind: error.kind.key().into(),
             file: error.file,
         };
         let user = |name: menagerie_model::EnsembleName| PackageUser { namespace: name.namespace, name: name.name };

@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 use crate::Problem;
 
 /// A request to create a MiddlewareOperator.
-#[derive(Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"namespace": "middleware-operator", "name": "zk-operator", "topology": "highly-available",
     "repository": "registry.example:443", "project": "middleware", "watch": "orders", "reason": "CHG-1060: the operator of orders", "plan": null}))]
@@ -24,16 +24,17 @@ pub struct NewOperator {
     /// The name. It must be unique in the cluster, because the operator's cluster-wide permissions are bound under it.
     pub name: String,
     /// `standard` (one operator pod) or `highly-available` (three). It does not affect the size of ensembles.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, example = "standard")]
     pub topology: Option<String>,
     /// The registry of the operator's image, optionally with a port.
     pub repository: String,
     /// The project in the registry. Defaults to `middleware`.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub project: Option<String>,
     /// The namespaces to watch, separated by commas. Defaults to all namespaces.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub watch: Option<String>,
     /// The reason for the audit log; at most 500 characters. Optional in a dry run.
     #[serde(default)]
@@ -62,7 +63,7 @@ impl NewOperator {
 }
 
 /// A planned or applied change to a MiddlewareOperator.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "middleware-operator", "name": "zk-operator", "deed": "upgrade", "state": "planned",
     "baseline": "zookeeper-operator-standard", "from": "zookeeper-1.3.1-1.0.0", "to": "zookeeper-1.3.1-1.0.1",
@@ -73,9 +74,9 @@ pub struct OperatorChange {
     pub namespace: String,
     pub name: String,
     /// `create`, `upgrade`, `restore` or `remove`.
-    pub deed: &'static str,
+    pub deed: String,
     /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but OpenSaola has not responded yet).
-    pub state: &'static str,
+    pub state: String,
     pub baseline: Option<String>,
     /// The current package.
     pub from: Option<String>,
@@ -86,6 +87,8 @@ pub struct OperatorChange {
     /// The fields that override the baseline. An upgrade drops them, so Menagerie reapplies them.
     pub own: Vec<FieldOverride>,
     /// Human-readable warnings about operators that already watch the same namespaces.
+    #[serde(default)]
+    #[schema(required = true)]
     pub warnings: Vec<String>,
     /// A human-readable reason why the change is blocked.
     pub blocked_by: Option<String>,
@@ -94,7 +97,7 @@ pub struct OperatorChange {
 }
 
 /// A field in which an operator overrides its baseline.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"path": "spec.replicas", "value": "2"}))]
 #[schema(as = OwnField)]
 pub struct FieldOverride {
@@ -110,8 +113,8 @@ impl OperatorChange {
             cluster: cluster.to_owned(),
             namespace: namespace.to_owned(),
             name: name.to_owned(),
-            deed: action.key(),
-            state: if is_done { "done" } else { "waiting" },
+            deed: action.key().into(),
+            state: if is_done { "done" } else { "waiting" }.into(),
             baseline: None,
             from: None,
             to: None,
@@ -129,7 +132,7 @@ impl From<operator::OperatorPlan> for OperatorChange {
         let non_empty = |text: String| Some(text).filter(|text| !text.is_empty());
         let to_override = |field: operator::FieldOverride| FieldOverride { path: field.path, value: field.value };
         Self {
-            state: "planned",
+            state: "planned".into(),
             baseline: non_empty(plan.baseline),
             from: non_empty(plan.from),
             to: non_empty(plan.to),

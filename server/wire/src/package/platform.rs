@@ -1,11 +1,11 @@
 //! The operators and actions that OpenSaola runs.
 
 use menagerie_model::package;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// A ZooKeeper operator that OpenSaola runs.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "middleware-operator", "name": "zk-operator", "package": "zookeeper-1.3.1-1.0.0",
     "baseline": "zookeeper-operator-standard", "watches": ["orders"], "ready": true, "available": "1/1", "runtime": "Ready", "trouble": null,
@@ -31,7 +31,7 @@ pub struct PlatformOperator {
     /// The reconcile error reported by OpenSaola, verbatim.
     pub trouble: Option<String>,
     /// The actions currently available to the caller.
-    pub deeds: Vec<&'static str>,
+    pub deeds: Vec<String>,
 }
 
 /// An action on an ensemble that was requested from OpenSaola.
@@ -71,7 +71,7 @@ impl PlatformOperator {
             available: row.available,
             runtime: row.runtime,
             trouble: Some(row.failure).filter(|failure| !failure.is_empty()),
-            deeds: row.actions.iter().map(|action| action.key()).collect(),
+            deeds: row.actions.iter().map(|action| action.key().into()).collect(),
         }
     }
 }

@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 use crate::Problem;
 
 /// A planned or applied update of an OpenSaola ensemble's package.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"from": "zookeeper-1.3.1-1.0.0", "to": "zookeeper-1.3.1-1.0.1", "asked": null, "said": null, "blockedBy": null,
     "plan": "84213", "state": "planned"}))]
@@ -25,11 +25,11 @@ pub struct PackageUpdate {
     /// The plan's fingerprint. Send it back as `plan` to apply only this exact plan.
     pub plan: String,
     /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but OpenSaola has not responded yet).
-    pub state: &'static str,
+    pub state: String,
 }
 
 impl PackageUpdate {
-    pub fn new(update: package::PackageUpdate, state: &'static str) -> Self {
+    pub fn new(update: package::PackageUpdate, state: &str) -> Self {
         let blocked_by = update.blocker.map(|blocker| Problem::new(&AppError::PackageBlocked { blocker }).detail);
         Self {
             from: update.from,
@@ -38,13 +38,13 @@ impl PackageUpdate {
             said: update.message,
             blocked_by,
             plan: update.observed_version,
-            state,
+            state: state.into(),
         }
     }
 }
 
 /// A request to update an ensemble's package.
-#[derive(Default, Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"takeBack": false, "reason": "CHG-1052: the newest package", "plan": "84213"}))]
 pub struct ChangePackage {
