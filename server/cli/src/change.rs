@@ -1,6 +1,7 @@
 //! Arguments of the subcommands that change an ensemble.
 
 use clap::{Args, Subcommand, ValueEnum};
+use menagerie_wire::RestartStrategy;
 
 use super::Create;
 
@@ -67,13 +68,12 @@ pub enum RestartMethod {
     Annotation,
 }
 
-impl RestartMethod {
-    /// Returns the value that the REST API expects.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            RestartMethod::Panel => "panel",
-            RestartMethod::Owner => "owner",
-            RestartMethod::Annotation => "annotation",
+impl From<RestartMethod> for RestartStrategy {
+    fn from(method: RestartMethod) -> Self {
+        match method {
+            RestartMethod::Panel => Self::Panel,
+            RestartMethod::Owner => Self::Owner,
+            RestartMethod::Annotation => Self::Annotation,
         }
     }
 }

@@ -6,7 +6,12 @@ use std::{
     time::{Duration, Instant},
 };
 
+use menagerie_wire::Problem;
 use reqwest::{Client, Method, RequestBuilder, Response, Url};
+use serde::{
+    Deserialize, Deserializer, Serialize,
+    de::{DeserializeOwned, Error as _},
+};
 use serde_json::Value;
 
 use super::{ClientArgs, Failure, wait::Timeouts};
@@ -39,7 +44,7 @@ impl ApiClient {
         Ok(Self { client, server, token, timeouts })
     }
 
-    pub async fn get(&self, path: &[&str], query: &[(&str, &str)]) -> Result<Value, Failure> {
+    pub async fn get<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)]) -> Result<T, Failure> {
         fetch_json(self.request(Method::GET, path)?.query(query)).await
     }
 
@@ -54,11 +59,11 @@ impl ApiClient {
         }
     }
 
-    pub async fn post(&self, path: &[&str], query: &[(&str, &str)], body: &Value) -> Result<Value, Failure> {
+    pub async fn post<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)], body: &impl Serialize) -> Result<T, Failure> {
         fetch_json(self.request(Method::POST, path)?.query(query).json(body)).await
     }
 
-    pub async fn post_bytes(&self, path: &[&str], query: &[(&str, &str)], bytes: Vec<u8>) -> Result<Value, Failure> {
+    pub async fn post_bytes<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)], bytes: Vec<u8>) -> Result<T, Failure> {
         let request = self.request(Method::POST, path)?.query(query);
         fetch_json(request.header("content-type", "application/octet-stream").body(bytes)).await
     }
@@ -86,6 +91,20 @@ impl ApiClient {
             Some(token) => request.bearer_auth(token),
             None => request,
         })
+    }
+}
+
+/// A parsed response with its original JSON, so that `--output json` includes fields that `T` doesn't know.
+pub struct Reply<T> {
+    pub body: T,
+    pub json: Value,
+}
+
+impl<'de, T: DeserializeOwned> Deserialize<'de> for Reply<T> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let json = Value::deserialize(deserializer)?;
+        let body = T::deserialize(&json).map_err(D::Error::custom)?;
+        Ok(Self { body, json })
     }
 }
 
@@ -135,7 +154,7 @@ async fn fetch_lines(request: RequestBuilder) -> Result<Lines, Failure> {
     Ok(Lines { response: execute(request).await?, buffer: Vec::new(), is_finished: false })
 }
 
-async fn fetch_json(request: RequestBuilder) -> Result<Value, Failure> {
+async fn fetch_json<T: DeserializeOwned>(request: RequestBuilder) -> Result<T, Failure> {
     let response = execute(request).await?;
     response.json().await.map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
 }
@@ -146,8 +165,24 @@ async fn execute(request: RequestBuilder) -> Result<Response, Failure> {
         return Ok(response);
     }
     let status = response.status();
-    match response.json::<Value>().await {
+    match response.json::<Problem>().await {
         Ok(problem) => Err(Failure::Refused(Box::new(problem))),
         Err(_) => Err(Failure::Failed(format!("the server returned {status} and doesn't appear to be Menagerie: check --server"))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use menagerie_wire::{Child, Page};
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn reply_keeps_unknown_fields() {
+        let child = json!({"name": "a", "ephemeral": false, "addedLater": 1});
+        let page: Page<Reply<Child>> = serde_json::from_value(json!({"items": [child], "next": null})).unwrap();
+        assert_eq!(page.items[0].body.name, "a");
+        assert_eq!(page.items[0].json, child);
     }
 }

@@ -1,6 +1,7 @@
 //! The `create` subcommand's arguments and request body.
 
 use clap::Args;
+use menagerie_wire::NewEnsemble;
 use serde_json::{Map, Value, json};
 
 use super::{Confirm, Failure, change::parse_key_value, run::split_name};
@@ -24,14 +25,24 @@ pub struct Create {
 }
 
 impl Create {
-    /// Builds the request body.
-    pub(super) fn body(&self) -> Result<Value, Failure> {
+    /// Builds the request body. The `field=value` arguments are passed on by name, so the server decides which ones exist.
+    pub(super) fn body(&self, reason: String, plan: Option<String>) -> Result<Value, Failure> {
         let [cluster, namespace, name] = split_name(&self.ensemble, "cluster/namespace/name")?;
         let fields = self.fields.iter().map(|(key, value)| Ok((key.clone(), parse_field(key, value.as_deref())?)));
         let mut body = fields.collect::<Result<Map<String, Value>, Failure>>()?;
-        let name_fields = [("cluster", json!(cluster)), ("namespace", json!(namespace)), ("name", json!(name))];
-        let spec_fields = [("version", json!(self.version)), ("members", json!(self.members))];
-        body.extend(name_fields.into_iter().chain(spec_fields).map(|(key, value)| (key.to_owned(), value)));
+        let ensemble = NewEnsemble {
+            cluster: cluster.into(),
+            namespace: namespace.into(),
+            name: name.into(),
+            version: self.version.clone(),
+            members: self.members,
+            reason,
+            plan,
+            ..NewEnsemble::default()
+        };
+        if let Value::Object(fixed_fields) = json!(ensemble) {
+            body.extend(fixed_fields);
+        }
         Ok(Value::Object(body))
     }
 }

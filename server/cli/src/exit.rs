@@ -11,7 +11,7 @@
 
 use std::{fmt, process::ExitCode};
 
-use serde_json::Value;
+use menagerie_wire::Problem;
 
 /// The reason why a subcommand failed.
 #[derive(Debug)]
@@ -19,7 +19,7 @@ pub enum Failure {
     /// The arguments are invalid.
     Usage(String),
     /// The server rejected the request with this problem response.
-    Refused(Box<Value>),
+    Refused(Box<Problem>),
     /// A guard blocks the plan.
     Blocked(String),
     /// The server didn't respond.
@@ -37,7 +37,7 @@ impl Failure {
     pub(super) fn is_transient(&self) -> bool {
         match self {
             Self::Unreachable(_) => true,
-            Self::Refused(problem) => matches!(problem["status"].as_u64(), Some(502..=504)),
+            Self::Refused(problem) => matches!(problem.status, 502..=504),
             _ => false,
         }
     }
@@ -50,12 +50,12 @@ impl Failure {
             Self::Blocked(_) => 3,
             Self::Unreachable(_) => 6,
             Self::Unfinished(_) => 7,
-            Self::Refused(problem) => match (problem["status"].as_u64(), problem["kind"].as_str()) {
-                (Some(404), _) => 4,
-                (_, Some("blocked" | "package_blocked" | "operator_blocked")) => 3,
-                (_, Some("platform_refused")) => 1,
-                (Some(409 | 412), _) => 5,
-                (Some(500..), _) => 1,
+            Self::Refused(problem) => match (problem.status, problem.kind.as_str()) {
+                (404, _) => 4,
+                (_, "blocked" | "package_blocked" | "operator_blocked") => 3,
+                (_, "platform_refused") => 1,
+                (409 | 412, _) => 5,
+                (500.., _) => 1,
                 _ => 3,
             },
         })
@@ -70,10 +70,9 @@ impl fmt::Display for Failure {
             }
             Self::OutputClosed => f.write_str("output closed"),
             Self::Refused(problem) => {
-                let text = |key: &str| problem[key].as_str().unwrap_or_default().to_owned();
-                write!(f, "{} ({}). {}", text("title").trim_end_matches('.'), text("kind"), text("detail"))?;
-                for (name, key) in [("Field", "field"), ("Operation", "operation"), ("Request", "requestId")] {
-                    if let Some(value) = problem[key].as_str() {
+                write!(f, "{} ({}). {}", problem.title.trim_end_matches('.'), problem.kind, problem.detail)?;
+                for (name, value) in [("Field", &problem.field), ("Operation", &problem.operation), ("Request", &problem.request_id)] {
+                    if let Some(value) = value {
                         write!(f, " {name}: {value}.")?;
                     }
                 }

@@ -1,12 +1,17 @@
 //! Runs each subcommand: sends its requests and prints the result in the chosen format.
 
-use std::io::Write;
+use std::{collections::BTreeMap, io::Write};
 
+use menagerie_wire::{self as wire, FieldValue, Member, Operation, Page, Plan, SettingValue};
+use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
 
 use super::{
-    Change, ClientArgs, ClientCommand, Configure, Confirm, Ensembles, Failure, Operations, Output, PodTemplate, client::ApiClient,
-    platform, table, wait::wait, watch, znode,
+    Change, ClientArgs, ClientCommand, Configure, Confirm, Ensembles, Failure, Operations, Output, PodTemplate,
+    client::{ApiClient, Reply},
+    platform, table,
+    wait::wait,
+    watch, znode,
 };
 
 impl ClientCommand {
@@ -18,76 +23,67 @@ impl ClientCommand {
 
 async fn run(args: &ClientArgs, command: &ClientCommand) -> Result<(), Failure> {
     let (client, output) = (ApiClient::new(args)?, args.output);
+    let is_dry_run = matches!(command, ClientCommand::Plan(_));
+    let actions = Actions { client: &client, output, is_dry_run };
     match command {
         ClientCommand::Ensembles(Ensembles::List { health, cluster, namespace, q }) => {
             let filters = [("health", health), ("cluster", cluster), ("namespace", namespace), ("q", q)];
             let query: Vec<(&str, &str)> = filters.iter().filter_map(|(key, value)| Some((*key, value.as_deref()?))).collect();
-            show(output, &fetch_all(&client, &["ensembles"], &query).await?, table::ensembles)
+            show_list(output, fetch_all(&client, &["ensembles"], &query).await?, table::ensembles)
         }
         ClientCommand::Ensembles(Ensembles::Get { ensemble }) => {
             let response = client.get(&ensemble_path(ensemble, &[])?, &[]).await?;
-            let members = client.get(&ensemble_path(ensemble, &["members"])?, &[]).await?;
-            show(output, &response, |response| table::ensemble(response, &members["items"]))
+            let members: Page<Member> = client.get(&ensemble_path(ensemble, &["members"])?, &[]).await?;
+            show(output, &response, |response| table::ensemble(response, &members.items))
         }
         ClientCommand::Ensembles(Ensembles::Watch) => watch::ensembles(&client, output).await,
-        ClientCommand::Plan(Change::Create(create)) => {
-            show_plan(&client, output, &["ensembles"], &format!("create {}", create.ensemble), create.body()?).await
+        ClientCommand::Create(args) | ClientCommand::Plan(Change::Create(args)) => {
+            let (reason, plan) = actions.confirmation(&args.confirm);
+            actions.post(&["ensembles"], &format!("create {}", args.ensemble), &args.body(reason, plan)?, args.confirm.wait).await
         }
-        ClientCommand::Create(create) => start_operation(&client, output, &["ensembles"], create.body()?, &create.confirm).await,
-        ClientCommand::Plan(Change::Scale(scale)) => {
-            plan(&client, output, &scale.ensemble, "scale", json!({ "members": scale.members })).await
+        ClientCommand::Scale(args) | ClientCommand::Plan(Change::Scale(args)) => {
+            let body = |reason, plan| wire::ScaleTo { members: args.members, reason, plan };
+            actions.submit(&args.ensemble, "scale", &args.confirm, body).await
         }
-        ClientCommand::Plan(Change::Restart(restart)) => {
-            plan(&client, output, &restart.ensemble, "restart", json!({ "by": restart.by.as_str() })).await
+        ClientCommand::Restart(args) | ClientCommand::Plan(Change::Restart(args)) => {
+            let body = |reason, plan| wire::Restart { by: args.by.into(), reason, plan };
+            actions.submit(&args.ensemble, "restart", &args.confirm, body).await
         }
-        ClientCommand::Plan(Change::Stop(stop)) => plan(&client, output, &stop.ensemble, "stop", json!({})).await,
-        ClientCommand::Plan(Change::Start(start)) => plan(&client, output, &start.ensemble, "start", json!({})).await,
-        ClientCommand::Plan(Change::Delete(delete)) => {
-            plan(&client, output, &delete.ensemble, "delete", json!({ "volumes": delete.volumes })).await
+        ClientCommand::Stop(args) | ClientCommand::Plan(Change::Stop(args)) => {
+            actions.submit(&args.ensemble, "stop", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
         }
-        ClientCommand::Plan(Change::Upgrade(upgrade)) => {
-            plan(&client, output, &upgrade.ensemble, "upgrade", json!({ "version": upgrade.version })).await
+        ClientCommand::Start(args) | ClientCommand::Plan(Change::Start(args)) => {
+            actions.submit(&args.ensemble, "start", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
         }
-        ClientCommand::Plan(Change::Repair(repair)) => plan(&client, output, &repair.ensemble, "repair", json!({})).await,
-        ClientCommand::Plan(Change::Replace(replace)) => {
-            plan(&client, output, &replace.ensemble, "replace", json!({ "member": replace.member })).await
+        ClientCommand::Delete(args) | ClientCommand::Plan(Change::Delete(args)) => {
+            let body = |reason, plan| wire::Delete { volumes: args.volumes, reason, plan };
+            actions.submit(&args.ensemble, "delete", &args.confirm, body).await
         }
-        ClientCommand::Plan(Change::Configure(filters)) => {
-            plan(&client, output, &filters.ensemble, "configure", configure_body(filters)).await
+        ClientCommand::Upgrade(args) | ClientCommand::Plan(Change::Upgrade(args)) => {
+            let body = |reason, plan| wire::UpgradeTo { version: args.version.clone(), reason, plan };
+            actions.submit(&args.ensemble, "upgrade", &args.confirm, body).await
         }
-        ClientCommand::Plan(Change::PodTemplate(filters)) => {
-            plan(&client, output, &filters.ensemble, "pod-template", pod_template_body(filters)).await
+        ClientCommand::Repair(args) | ClientCommand::Plan(Change::Repair(args)) => {
+            actions.submit(&args.ensemble, "repair", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
         }
-        ClientCommand::Scale(scale) => {
-            change(&client, output, &scale.ensemble, "scale", json!({ "members": scale.members }), &scale.confirm).await
+        ClientCommand::Replace(args) | ClientCommand::Plan(Change::Replace(args)) => {
+            let body = |reason, plan| wire::ReplaceMember { member: args.member, reason, plan };
+            actions.submit(&args.ensemble, "replace", &args.confirm, body).await
         }
-        ClientCommand::Restart(restart) => {
-            change(&client, output, &restart.ensemble, "restart", json!({ "by": restart.by.as_str() }), &restart.confirm).await
+        ClientCommand::Configure(args) | ClientCommand::Plan(Change::Configure(args)) => {
+            let body = |reason, plan| wire::Configure { settings: setting_values(args), later: args.later, reason, plan };
+            actions.submit(&args.ensemble, "configure", &args.confirm, body).await
         }
-        ClientCommand::Stop(stop) => change(&client, output, &stop.ensemble, "stop", json!({}), &stop.confirm).await,
-        ClientCommand::Start(start) => change(&client, output, &start.ensemble, "start", json!({}), &start.confirm).await,
-        ClientCommand::Delete(delete) => {
-            change(&client, output, &delete.ensemble, "delete", json!({ "volumes": delete.volumes }), &delete.confirm).await
-        }
-        ClientCommand::Upgrade(upgrade) => {
-            change(&client, output, &upgrade.ensemble, "upgrade", json!({ "version": upgrade.version }), &upgrade.confirm).await
-        }
-        ClientCommand::Repair(repair) => change(&client, output, &repair.ensemble, "repair", json!({}), &repair.confirm).await,
-        ClientCommand::Replace(replace) => {
-            change(&client, output, &replace.ensemble, "replace", json!({ "member": replace.member }), &replace.confirm).await
-        }
-        ClientCommand::Configure(filters) => {
-            change(&client, output, &filters.ensemble, "configure", configure_body(filters), &filters.confirm).await
+        ClientCommand::PodTemplate(args) | ClientCommand::Plan(Change::PodTemplate(args)) => {
+            let body = |reason, plan| wire::ChangePodTemplate { fields: field_values(args), reason, plan };
+            actions.submit(&args.ensemble, "pod-template", &args.confirm, body).await
         }
         ClientCommand::Package(package) => platform::package(&client, output, package).await,
         ClientCommand::Operator(operator) => platform::operator(&client, output, operator).await,
-        ClientCommand::PodTemplate(filters) => {
-            change(&client, output, &filters.ensemble, "pod-template", pod_template_body(filters), &filters.confirm).await
-        }
         ClientCommand::Operations(Operations::List { state }) => {
             let query: Vec<(&str, &str)> = state.iter().map(|state| ("state", state.as_str())).collect();
-            let page = client.get(&["operations"], &query).await?;
-            show(output, &page["items"], table::operations)
+            let page: Page<_> = client.get(&["operations"], &query).await?;
+            show_list(output, page.items, table::operations)
         }
         ClientCommand::Operations(Operations::Get { id }) => show(output, &client.get(&["operations", id], &[]).await?, table::operation),
         ClientCommand::Operations(Operations::Wait { id }) => wait(&client, output, id).await,
@@ -98,59 +94,70 @@ async fn run(args: &ClientArgs, command: &ClientCommand) -> Result<(), Failure> 
     }
 }
 
-/// Fetches every page of a list and returns the items as one array.
-pub(super) async fn fetch_all(client: &ApiClient, path: &[&str], query: &[(&str, &str)]) -> Result<Value, Failure> {
+/// Fetches every page of a list and returns the items.
+pub(super) async fn fetch_all<T: DeserializeOwned>(client: &ApiClient, path: &[&str], query: &[(&str, &str)]) -> Result<Vec<T>, Failure> {
     let (mut items, mut cursor) = (Vec::new(), None::<String>);
     loop {
         let mut page_query = query.to_vec();
         page_query.extend(cursor.as_deref().map(|cursor| ("cursor", cursor)));
-        let mut page = client.get(path, &page_query).await?;
-        if let Value::Array(page_items) = page["items"].take() {
-            items.extend(page_items);
-        }
-        cursor = page["next"].as_str().map(str::to_owned);
+        let page: Page<T> = client.get(path, &page_query).await?;
+        items.extend(page.items);
+        cursor = page.next;
         if cursor.is_none() {
-            return Ok(Value::Array(items));
+            return Ok(items);
         }
     }
 }
 
-fn configure_body(args: &Configure) -> Value {
-    let settings: serde_json::Map<String, Value> = args.settings.iter().map(|(key, value)| (key.clone(), json!(value))).collect();
-    json!({ "settings": settings, "later": args.later })
+fn setting_values(args: &Configure) -> BTreeMap<String, SettingValue> {
+    args.settings.iter().map(|(key, value)| (key.clone(), value.clone().map_or(SettingValue::Default, SettingValue::Text))).collect()
 }
 
-/// Builds the request body. Expands `\n`, because line breaks are awkward to type in a shell.
-fn pod_template_body(args: &PodTemplate) -> Value {
-    let unescape = |value: &Option<String>| value.as_ref().map(|value| value.replace("\\n", "\n"));
-    let fields: serde_json::Map<String, Value> = args.fields.iter().map(|(key, value)| (key.clone(), json!(unescape(value)))).collect();
-    json!({ "fields": fields })
+/// Expands `\n` in the values, because line breaks are awkward to type in a shell.
+fn field_values(args: &PodTemplate) -> BTreeMap<String, FieldValue> {
+    let unescape = |value: &str| FieldValue::Text(value.replace("\\n", "\n"));
+    args.fields.iter().map(|(key, value)| (key.clone(), value.as_deref().map_or(FieldValue::Nothing, unescape))).collect()
 }
 
-async fn plan(client: &ApiClient, output: Output, ensemble: &str, action: &str, body: Value) -> Result<(), Failure> {
-    show_plan(client, output, &ensemble_path(ensemble, &[action])?, &format!("{action} {ensemble}"), body).await
+/// Starts ensemble actions, or shows their plans in a dry run.
+struct Actions<'a> {
+    client: &'a ApiClient,
+    output: Output,
+    is_dry_run: bool,
 }
 
-async fn show_plan(client: &ApiClient, output: Output, path: &[&str], description: &str, body: Value) -> Result<(), Failure> {
-    let plan = client.post(path, &[("dryRun", "true")], &body).await?;
-    show(output, &plan, table::plan)?;
-    match plan["verdict"].as_str() {
-        Some("blocked") => Err(Failure::Blocked(format!("blocked by a check: {description} would be rejected"))),
-        _ => Ok(()),
+impl Actions<'_> {
+    /// Returns the reason and the plan's fingerprint. A dry run ignores both options.
+    fn confirmation(&self, confirm: &Confirm) -> (String, Option<String>) {
+        if self.is_dry_run { (String::new(), None) } else { (confirm.reason.clone(), confirm.plan.clone()) }
     }
-}
 
-async fn change(client: &ApiClient, output: Output, ensemble: &str, action: &str, body: Value, confirm: &Confirm) -> Result<(), Failure> {
-    start_operation(client, output, &ensemble_path(ensemble, &[action])?, body, confirm).await
-}
+    async fn submit<B: Serialize>(
+        &self,
+        ensemble: &str,
+        action: &str,
+        confirm: &Confirm,
+        body: impl FnOnce(String, Option<String>) -> B,
+    ) -> Result<(), Failure> {
+        let (reason, plan) = self.confirmation(confirm);
+        self.post(&ensemble_path(ensemble, &[action])?, &format!("{action} {ensemble}"), &body(reason, plan), confirm.wait).await
+    }
 
-async fn start_operation(client: &ApiClient, output: Output, path: &[&str], mut body: Value, confirm: &Confirm) -> Result<(), Failure> {
-    body["reason"] = confirm.reason.clone().into();
-    body["plan"] = confirm.plan.clone().into();
-    let operation = client.post(path, &[], &body).await?;
-    match operation["id"].as_str() {
-        Some(id) if confirm.wait => wait(client, output, id).await,
-        _ => show(output, &operation, table::operation),
+    async fn post(&self, path: &[&str], description: &str, body: &impl Serialize, should_wait: bool) -> Result<(), Failure> {
+        if self.is_dry_run {
+            let plan: Reply<Plan> = self.client.post(path, &[("dryRun", "true")], body).await?;
+            show(self.output, &plan, table::plan)?;
+            return match plan.body.verdict.as_str() {
+                "blocked" => Err(Failure::Blocked(format!("blocked by a check: {description} would be rejected"))),
+                _ => Ok(()),
+            };
+        }
+        let operation: Reply<Operation> = self.client.post(path, &[], body).await?;
+        if should_wait {
+            wait(self.client, self.output, &operation.body.row.id).await
+        } else {
+            show(self.output, &operation, table::operation)
+        }
     }
 }
 
@@ -158,11 +165,16 @@ async fn control_operation(client: &ApiClient, output: Output, id: &str, request
     show(output, &client.post(&["operations", id, request], &[], &json!({})).await?, table::operation)
 }
 
-pub(super) fn show(output: Output, response: &Value, table: impl FnOnce(&Value) -> String) -> Result<(), Failure> {
+pub(super) fn show<T>(output: Output, reply: &Reply<T>, table: impl FnOnce(&T) -> String) -> Result<(), Failure> {
     print(&match output {
-        Output::Json => response.to_string(),
-        Output::Table => table(response),
+        Output::Json => reply.json.to_string(),
+        Output::Table => table(&reply.body),
     })
+}
+
+pub(super) fn show_list<T>(output: Output, items: Vec<Reply<T>>, table: impl FnOnce(&[T]) -> String) -> Result<(), Failure> {
+    let (body, json): (Vec<T>, Vec<Value>) = items.into_iter().map(|item| (item.body, item.json)).unzip();
+    show(output, &Reply { body, json: Value::Array(json) }, |items| table(items.as_slice()))
 }
 
 /// Prints a line to stdout.

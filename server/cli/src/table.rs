@@ -2,7 +2,10 @@
 
 use comfy_table::{Table, presets::NOTHING};
 use menagerie_model::znode::escape_invisible;
-use serde_json::Value;
+use menagerie_wire::{
+    Backup, Child, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan, Znode, ZnodeChangeResult, ZnodeChangeRow, ZnodeHit,
+    ZnodeQuota, ZnodeUsage, ZnodesImported,
+};
 
 pub(super) fn table(header: &[&str]) -> Table {
     let mut table = Table::new();
@@ -10,198 +13,199 @@ pub(super) fn table(header: &[&str]) -> Table {
     table
 }
 
-pub(super) fn field(value: &Value, key: &str) -> String {
-    match &value[key] {
-        Value::Null => "-".into(),
-        Value::String(text) => text.clone(),
-        Value::Bool(flag) => if *flag { "yes" } else { "no" }.into(),
-        other => other.to_string(),
-    }
+pub(super) fn or_dash(value: Option<impl ToString>) -> String {
+    value.map_or_else(|| "-".into(), |value| value.to_string())
 }
 
-pub(super) fn rows(items: &Value) -> impl Iterator<Item = &Value> {
-    items.as_array().into_iter().flatten()
+pub(super) fn yes_no(flag: bool) -> String {
+    if flag { "yes" } else { "no" }.into()
 }
 
-/// Returns `cluster/namespace/name`. Operations and plans have the name in their `ensemble` field.
-fn full_name(value: &Value) -> String {
-    let name = if value["ensemble"].is_string() { "ensemble" } else { "name" };
-    ["cluster", "namespace", name].map(|key| field(value, key)).join("/")
+pub(super) fn full_name(cluster: &str, namespace: &str, name: &str) -> String {
+    format!("{cluster}/{namespace}/{name}")
 }
 
-pub fn ensembles(items: &Value) -> String {
+pub fn ensembles(items: &[EnsembleRow]) -> String {
     let mut table = table(&["ENSEMBLE", "HEALTH", "VOTERS", "SURVIVES", "VERSION", "ZNODES", "SINCE"]);
-    for item in rows(items) {
-        let columns = ["health", "voters", "survives", "version", "znodes", "since"].map(|key| field(item, key));
-        table.add_row([vec![full_name(item)], columns.to_vec()].concat());
+    for item in items {
+        table.add_row(ensemble_cells(item));
     }
     table.trim_fmt()
 }
 
-/// Formats one stream event as a line.
-pub fn event(kind: &str, row: &Value) -> String {
-    match kind {
-        "gone" => format!("{} gone", full_name(row)),
-        _ => {
-            let columns = ["health", "voters", "survives", "version", "znodes", "since"].map(|key| field(row, key));
-            format!("{} {}", full_name(row), columns.join(" "))
-        }
-    }
+pub fn ensemble_cells(row: &EnsembleRow) -> [String; 7] {
+    [
+        full_name(&row.cluster, &row.namespace, &row.name),
+        row.health.clone(),
+        row.voters.to_string(),
+        or_dash(row.survives),
+        or_dash(row.version.as_ref()),
+        or_dash(row.znodes),
+        row.since.clone(),
+    ]
 }
 
-pub fn ensemble(ensemble: &Value, members: &Value) -> String {
+pub fn ensemble(ensemble: &Ensemble, members: &[Member]) -> String {
     let mut table = table(&["MYID", "POD", "STATE", "VOTES", "ZXID", "BEHIND", "CLIENTS", "NODE"]);
-    for member in rows(members) {
-        table.add_row(["myid", "pod", "state", "votes", "zxid", "behind", "connections", "node"].map(|key| field(member, key)));
+    for member in members {
+        table.add_row([
+            member.myid.to_string(),
+            member.pod.clone(),
+            member.state.clone(),
+            yes_no(member.votes),
+            or_dash(member.zxid.as_ref()),
+            or_dash(member.behind),
+            or_dash(member.connections),
+            or_dash(member.node.as_ref()),
+        ]);
     }
-    let [health, serving, voters, needed, since] = ["health", "serving", "voters", "needed", "since"].map(|key| field(ensemble, key));
-    let head = format!("{}: {health}, {serving} of {voters} voters serving, {needed} needed, since {since}", full_name(ensemble));
-    let findings = rows(&ensemble["findings"]).map(|finding| format!("\n{} {}", field(finding, "fact"), field(finding, "advice")));
+    let Ensemble { cluster, namespace, name, health, serving, voters, needed, since, .. } = ensemble;
+    let head = format!("{cluster}/{namespace}/{name}: {health}, {serving} of {voters} voters serving, {needed} needed, since {since}");
+    let findings = ensemble.findings.iter().map(|finding| format!("\n{} {}", finding.fact, finding.advice));
     format!("{head}\n\n{}\n{}", table.trim_fmt(), findings.collect::<String>())
 }
 
-pub fn plan(plan: &Value) -> String {
+pub fn plan(plan: &Plan) -> String {
     let mut steps = table(&["STEP", "WHAT", "QUORUM DURING", "ABOUT"]);
-    for (number, step) in rows(&plan["steps"]).enumerate() {
-        steps.add_row([(number + 1).to_string(), field(step, "says"), field(step, "quorum"), format!("{} s", field(step, "aboutS"))]);
+    for (number, step) in plan.steps.iter().enumerate() {
+        steps.add_row([(number + 1).to_string(), step.says.clone(), step.quorum.clone(), format!("{} s", step.about_s)]);
     }
-    let guards =
-        rows(&plan["guards"]).map(|guard| format!("{:7} {} {}", field(guard, "outcome"), field(guard, "fact"), field(guard, "note")));
-    let guards: Vec<String> = guards.collect();
-    let head = format!("{} {}: {}", field(plan, "action"), full_name(plan), field(plan, "verdict"));
-    format!("{head}\n\n{}\n\n{}\n\nTo confirm exactly this: --plan {}", guards.join("\n"), steps.trim_fmt(), field(plan, "fingerprint"))
+    let guards: Vec<String> = plan.guards.iter().map(|guard| format!("{:7} {} {}", guard.outcome, guard.fact, guard.note)).collect();
+    let head = format!("{} {}: {}", plan.action, full_name(&plan.cluster, &plan.namespace, &plan.ensemble), plan.verdict);
+    format!("{head}\n\n{}\n\n{}\n\nTo confirm exactly this: --plan {}", guards.join("\n"), steps.trim_fmt(), plan.fingerprint)
 }
 
-pub fn operations(items: &Value) -> String {
+pub fn operations(items: &[OperationRow]) -> String {
     let mut table = table(&["ID", "WHAT", "ENSEMBLE", "STATE", "STEPS", "BY", "ASKED"]);
-    for item in rows(items) {
-        let steps = format!("{}/{}", field(item, "stepsDone"), field(item, "steps"));
-        table.add_row([
-            field(item, "id"),
-            field(item, "action"),
-            full_name(item),
-            field(item, "state"),
-            steps,
-            field(item, "askedBy"),
-            field(item, "askedAt"),
-        ]);
+    for item in items {
+        let name = full_name(&item.cluster, &item.namespace, &item.ensemble);
+        let steps = format!("{}/{}", item.steps_done, item.steps);
+        table.add_row([&item.id, &item.action, &name, &item.state, &steps, &item.asked_by, &item.asked_at]);
     }
     table.trim_fmt()
 }
 
-pub fn operation(operation: &Value) -> String {
+pub fn operation(operation: &Operation) -> String {
     let mut steps = table(&["STEP", "WHAT", "STATE", "ENDED"]);
-    for (number, step) in rows(&operation["progress"]).enumerate() {
-        steps.add_row([(number + 1).to_string(), field(step, "says"), field(step, "state"), field(step, "endedAt")]);
+    for (number, step) in operation.progress.iter().enumerate() {
+        steps.add_row([(number + 1).to_string(), step.says.clone(), step.state.clone(), or_dash(step.ended_at.as_ref())]);
     }
-    let head = format!("{} {} {}: {}", field(operation, "id"), field(operation, "action"), full_name(operation), field(operation, "state"));
-    let reason = operation["why"].as_str().map(|reason| format!("\n{reason}")).unwrap_or_default();
-    format!("{head}\n{}{reason}\n\n{}", field(operation, "headline"), steps.trim_fmt())
+    let row = &operation.row;
+    let head = format!("{} {} {}: {}", row.id, row.action, full_name(&row.cluster, &row.namespace, &row.ensemble), row.state);
+    let reason = operation.why.as_ref().map(|reason| format!("\n{reason}")).unwrap_or_default();
+    format!("{head}\n{}{reason}\n\n{}", operation.headline, steps.trim_fmt())
 }
 
-pub fn znode(znode: &Value) -> String {
-    let stat = &znode["stat"];
-    let [version, bytes, children, change_result] = ["version", "dataLength", "numChildren", "mtime"].map(|key| field(stat, key));
-    let head = format!(
-        "{}  version {version}  {bytes} bytes  {children} children  changed {change_result}",
-        escape_invisible(&field(znode, "path"))
-    );
-    let quota = quota(&znode["quota"]);
-    match znode["data"]["text"].as_str() {
-        Some(_) if znode["data"]["null"] == true => format!("{head}  null data{quota}\n"),
-        Some(text) => format!("{head}{quota}\n{text}"),
+pub fn znode(znode: &Znode) -> String {
+    let stat = &znode.stat;
+    let path = escape_invisible(&znode.path);
+    let head =
+        format!("{path}  version {}  {} bytes  {} children  changed {}", stat.version, stat.data_length, stat.num_children, stat.mtime);
+    let quota = znode.quota.as_ref().map(quota).unwrap_or_default();
+    match &znode.data {
+        Some(data) if data.null => format!("{head}  null data{quota}\n"),
+        Some(data) => format!("{head}{quota}\n{}", data.text),
         None => format!("{head}{quota}\n(the ACL doesn't permit Menagerie to read the data)"),
     }
 }
 
 /// Formats usage against the lower of the soft and hard limits.
-fn quota(quota: &Value) -> String {
-    let format_limit = |name: &str, [used, soft, hard]: [&str; 3]| {
-        let max = [soft, hard].into_iter().filter_map(|limit| quota[limit].as_u64()).min()?;
-        Some(format!("{} of {max} {name}", field(quota, used)))
+fn quota(quota: &ZnodeQuota) -> String {
+    let format_limit = |name: &str, used: Option<u64>, limits: [Option<u64>; 2]| {
+        let max = limits.into_iter().flatten().min()?;
+        Some(format!("{} of {max} {name}", or_dash(used)))
     };
-    let limits =
-        [format_limit("znodes", ["usedZnodes", "znodes", "hardZnodes"]), format_limit("bytes", ["usedBytes", "bytes", "hardBytes"])];
+    let limits = [
+        format_limit("znodes", quota.used_znodes, [quota.znodes, quota.hard_znodes]),
+        format_limit("bytes", quota.used_bytes, [quota.bytes, quota.hard_bytes]),
+    ];
     let limits: Vec<String> = limits.into_iter().flatten().collect();
     if limits.is_empty() { String::new() } else { format!("\nquota {}", limits.join(", ")) }
 }
 
-pub fn children(items: &Value) -> String {
+pub fn children(items: &[Child]) -> String {
     let mut table = table(&["NAME", "CHILDREN", "EPHEMERAL"]);
-    for item in rows(items) {
-        table.add_row([escape_invisible(&field(item, "name")), field(item, "numChildren"), field(item, "ephemeral")]);
+    for item in items {
+        table.add_row([escape_invisible(&item.name), or_dash(item.num_children), yes_no(item.ephemeral)]);
     }
     table.trim_fmt()
 }
 
-pub fn hits(items: &Value) -> String {
+pub fn hits(items: &[ZnodeHit]) -> String {
     let mut table = table(&["PATH", "FOUND IN", "BYTES", "VERSION"]);
-    for item in rows(items) {
-        let found_in = item["excerpt"].as_str().map_or_else(|| "name".to_owned(), str::to_owned);
-        table.add_row([escape_invisible(&field(item, "path")), found_in, field(item, "bytes"), field(item, "version")]);
+    for item in items {
+        let found_in = item.excerpt.as_deref().unwrap_or("name").to_owned();
+        table.add_row([escape_invisible(&item.path), found_in, item.bytes.to_string(), item.version.to_string()]);
     }
     table.trim_fmt()
 }
 
-pub fn change_result(change: &Value) -> String {
-    let no_undo = change["noUndo"].as_str().map(|reason| format!("  can't be undone: {}", reason.replace('_', " "))).unwrap_or_default();
-    format!("{}  change {}{no_undo}{}", escape_invisible(&field(change, "path")), field(change, "number"), counter_warning(change))
+pub fn change_result(change: &ZnodeChangeResult) -> String {
+    let no_undo = change.no_undo.as_ref().map(|reason| format!("  can't be undone: {}", reason.replace('_', " "))).unwrap_or_default();
+    format!("{}  change {}{no_undo}{}", escape_invisible(&change.path), or_dash(change.number), counter_warning(&change.counters_behind))
 }
 
-pub fn deletion_plan(plan: &Value) -> String {
-    let undo = plan["noUndo"].as_str().map_or("can be undone".into(), |reason| format!("can't be undone: {}", reason.replace('_', " ")));
-    let subtree = &plan["below"];
-    let head = format!("{}  {undo}", escape_invisible(&field(plan, "path")));
-    if subtree.is_null() {
-        return head;
-    }
-    let paths: String = rows(&subtree["first"]).filter_map(Value::as_str).map(|path| format!("\n  {}", escape_invisible(path))).collect();
-    format!("{head}{paths}\n\nTo delete exactly these: --all {} --newest {}", field(subtree, "count"), field(subtree, "newest"))
+pub fn deletion_plan(plan: &ZnodeChangeResult) -> String {
+    let undo = plan.no_undo.as_ref().map_or("can be undone".into(), |reason| format!("can't be undone: {}", reason.replace('_', " ")));
+    let head = format!("{}  {undo}", escape_invisible(&plan.path));
+    let Some(subtree) = &plan.below else { return head };
+    let paths: String = subtree.first.iter().map(|path| format!("\n  {}", escape_invisible(path))).collect();
+    format!("{head}{paths}\n\nTo delete exactly these: --all {} --newest {}", subtree.count, or_dash(subtree.newest.as_ref()))
 }
 
 /// Formats a warning that lists the parents whose sequence counters weren't carried over.
-pub(super) fn counter_warning(response: &Value) -> String {
-    let parents: String =
-        rows(&response["countersBehind"]).filter_map(Value::as_str).map(|parent| format!("\n  {}", escape_invisible(parent))).collect();
+pub(super) fn counter_warning(parents: &[String]) -> String {
+    let parents: String = parents.iter().map(|parent| format!("\n  {}", escape_invisible(parent))).collect();
     if parents.is_empty() { parents } else { format!("\nwarning: sequence counters were reset, so numbers will be reused below:{parents}") }
 }
 
-pub fn changes(items: &Value) -> String {
+pub fn changes(items: &[ZnodeChangeRow]) -> String {
     let mut table = table(&["NUMBER", "AT", "ACTOR", "ACTION", "PATH", "RESULT", "UNDONE"]);
-    for item in rows(items) {
-        table.add_row(["number", "at", "actor", "action", "path", "result", "undone"].map(|key| field(item, key)));
+    for item in items {
+        table.add_row([&item.number.to_string(), &item.at, &item.actor, &item.action, &item.path, &item.result, &yes_no(item.undone)]);
     }
     table.trim_fmt()
 }
 
-pub fn backups(items: &Value) -> String {
+pub fn backups(items: &[Backup]) -> String {
     let mut table = table(&["AT", "STATE", "ZNODES", "BYTES", "ERROR", "DENIED BRANCHES", "HIDDEN DIGESTS", "BEFORE A DROP"]);
-    for item in rows(items) {
-        let mut row = ["at", "state", "znodes", "bytes", "error", "denied", "hiddenDigests", "precedesDrop"].map(|key| field(item, key));
-        if item["state"] == "done" && item["complete"] == false {
-            row[1] = "incomplete".into();
-        }
-        table.add_row(row);
+    for item in items {
+        let state = if item.state == "done" && item.complete == Some(false) { "incomplete".into() } else { item.state.clone() };
+        table.add_row([
+            item.at.clone(),
+            state,
+            item.znodes.to_string(),
+            item.bytes.to_string(),
+            or_dash(item.error.as_ref()),
+            item.denied.to_string(),
+            or_dash(item.hidden_digests),
+            or_dash(item.precedes_drop.map(yes_no)),
+        ]);
     }
     table.trim_fmt()
 }
 
-pub fn import_totals(totals: &Value) -> String {
-    let [created, replaced, same, conflicts] = ["created", "replaced", "same", "conflicts"].map(|key| field(totals, key));
-    let conflict_paths = rows(&totals["first"]).map(|path| format!("\n  {}", path.as_str().unwrap_or_default())).collect::<String>();
+pub fn import_totals(totals: &ZnodesImported) -> String {
+    let ZnodesImported { created, replaced, same, conflicts, .. } = totals;
+    let conflict_paths: String = totals.first.iter().map(|path| format!("\n  {path}")).collect();
     format!(
         "created {created}, replaced {replaced}, unchanged {same}, skipped because their data differs {conflicts}{conflict_paths}{}",
-        counter_warning(totals)
+        counter_warning(&totals.counters_behind)
     )
 }
 
-pub fn usage(usage: &Value) -> String {
+pub fn usage(usage: &ZnodeUsage) -> String {
     let mut table = table(&["PATH", "BYTES", "ZNODES", "CHILDREN", "ESTIMATED"]);
-    for branch in [&usage["total"]].into_iter().chain(rows(&usage["branches"])) {
-        table.add_row(["path", "bytes", "znodes", "children", "estimated"].map(|key| field(branch, key)));
+    for branch in [&usage.total].into_iter().chain(&usage.branches) {
+        table.add_row([
+            branch.path.clone(),
+            branch.bytes.to_string(),
+            branch.znodes.to_string(),
+            branch.children.to_string(),
+            yes_no(branch.estimated),
+        ]);
     }
-    let wide = rows(&usage["wide"])
-        .map(|wide| format!("\n{}: its list of children takes {} bytes", field(wide, "path"), field(wide, "listBytes")));
-    let partial = if usage["partial"] == true { "\nnot everything could be read: these are lower bounds" } else { "" };
+    let wide = usage.wide.iter().map(|wide| format!("\n{}: its list of children takes {} bytes", wide.path, wide.list_bytes));
+    let partial = if usage.partial { "\nnot everything could be read: these are lower bounds" } else { "" };
     table.trim_fmt() + &wide.collect::<String>() + partial
 }

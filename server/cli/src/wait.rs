@@ -2,9 +2,14 @@
 
 use std::time::{Duration, Instant};
 
-use serde_json::Value;
+use menagerie_wire::Operation;
 
-use super::{Failure, Output, client::ApiClient, run::show, table};
+use super::{
+    Failure, Output,
+    client::{ApiClient, Reply},
+    run::show,
+    table,
+};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How long an operation may stay paused before the wait ends. A user may have paused it only briefly.
@@ -40,10 +45,12 @@ fn wait_state(state: &str, paused_for: Duration) -> WaitState {
 pub(crate) async fn wait(client: &ApiClient, output: Output, id: &str) -> Result<(), Failure> {
     let (start, mut paused_since) = (Instant::now(), None::<Instant>);
     loop {
-        let response = client.with_retries(async || client.get(&["operations", id], &[]).await).await?;
-        let state = response["state"].as_str().unwrap_or_default();
+        let response: Reply<Operation> = client.with_retries(async || client.get(&["operations", id], &[]).await).await?;
+        let operation = &response.body;
+        let state = operation.row.state.as_str();
         paused_since = (state == "paused").then(|| paused_since.unwrap_or_else(Instant::now));
-        let (paused_for, detail) = (paused_since.map_or(Duration::ZERO, |since| since.elapsed()), status_detail(&response));
+        let paused_for = paused_since.map_or(Duration::ZERO, |since| since.elapsed());
+        let detail = status_detail(&operation.headline, operation.why.as_deref(), operation.trouble.as_deref());
         match wait_state(state, paused_for) {
             WaitState::Succeeded => return show(output, &response, table::operation),
             WaitState::Failed => {
@@ -65,24 +72,21 @@ pub(crate) async fn wait(client: &ApiClient, output: Output, id: &str) -> Result
 }
 
 /// Formats the operation's headline and failure reason. Older servers send only the code in `trouble`.
-fn status_detail(response: &Value) -> String {
-    let parts = [response["headline"].as_str(), response["why"].as_str().or(response["trouble"].as_str())];
+fn status_detail(headline: &str, why: Option<&str>, trouble: Option<&str>) -> String {
+    let parts = [Some(headline), why.or(trouble)];
     parts.into_iter().flatten().map(|parts| format!(": {}", parts.trim_end_matches('.'))).collect()
 }
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
     use super::*;
 
     #[test]
     fn status_detail_includes_failure_reason() {
-        let mut response = json!({"headline": "Failed at step 2: Restart", "trouble": "trigger_unheard", "why": "Nobody acts on it."});
-        assert_eq!(status_detail(&response), ": Failed at step 2: Restart: Nobody acts on it");
-        response["why"] = Value::Null;
-        assert_eq!(status_detail(&response), ": Failed at step 2: Restart: trigger_unheard", "response of an older server");
-        assert_eq!(status_detail(&json!({"headline": "Paused; nothing more is touched"})), ": Paused; nothing more is touched");
+        let failed = |why| status_detail("Failed at step 2: Restart", why, Some("trigger_unheard"));
+        assert_eq!(failed(Some("Nobody acts on it.")), ": Failed at step 2: Restart: Nobody acts on it");
+        assert_eq!(failed(None), ": Failed at step 2: Restart: trigger_unheard", "response of an older server");
+        assert_eq!(status_detail("Paused; nothing more is touched", None, None), ": Paused; nothing more is touched");
     }
 
     #[test]

@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
-use serde_json::Value;
+use menagerie_model::EnsembleName;
+use serde_json::{Map, Value};
 
-use super::{Failure, Output, client::ApiClient, run::show, table};
+use super::{Failure, Output, client::ApiClient, run, table};
 
 /// Gives a restarting server time to come up.
 const RECONNECT_DELAY: Duration = Duration::from_secs(1);
@@ -49,13 +50,22 @@ impl Event {
 }
 
 fn print(output: Output, event: &Event) -> Result<(), Failure> {
-    let mut row: Value = serde_json::from_str(&event.data).map_err(|error| Failure::Failed(format!("could not read an event: {error}")))?;
-    row["event"] = event.kind.as_str().into();
-    match event.kind.as_str() {
-        // Table output has no state to reset, and all rows follow.
-        "reset" if output == Output::Table => Ok(()),
-        kind => show(output, &row, |row| table::event(kind, row)),
-    }
+    let line = format_event(output, event).map_err(|error| Failure::Failed(format!("could not read an event: {error}")))?;
+    line.map_or(Ok(()), |line| run::print(&line))
+}
+
+fn format_event(output: Output, event: &Event) -> serde_json::Result<Option<String>> {
+    Ok(match (output, event.kind.as_str()) {
+        (Output::Json, kind) => {
+            let mut row: Map<String, Value> = serde_json::from_str(&event.data)?;
+            row.insert("event".into(), kind.into());
+            Some(Value::Object(row).to_string())
+        }
+        (Output::Table, "ensemble") => Some(table::ensemble_cells(&serde_json::from_str(&event.data)?).join(" ")),
+        (Output::Table, "gone") => Some(format!("{} gone", serde_json::from_str::<EnsembleName>(&event.data)?)),
+        // Table output has no state to reset, and all rows follow a `reset`.
+        (Output::Table, _) => None,
+    })
 }
 
 #[cfg(test)]
@@ -76,6 +86,7 @@ mod tests {
     #[test]
     fn removed_ensemble_is_printed_as_gone() {
         let row = json!({ "cluster": "alpha", "namespace": "orders", "name": "zk" });
-        assert_eq!(table::event("gone", &row), "alpha/orders/zk gone");
+        let event = Event { kind: "gone".into(), id: None, data: row.to_string() };
+        assert_eq!(format_event(Output::Table, &event).unwrap().unwrap(), "alpha/orders/zk gone");
     }
 }

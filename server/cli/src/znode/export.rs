@@ -1,6 +1,7 @@
 //! Streams an export from the server. If it is interrupted, resumes after the last znode received.
 
-use serde_json::Value;
+use menagerie_wire::ZnodeRecord;
+use serde::{Deserialize, de::DeserializeOwned};
 
 use super::super::{
     Failure,
@@ -25,16 +26,18 @@ impl<'a> Export<'a> {
         Ok(Self { client, endpoint, root, lines, last_path: None })
     }
 
-    /// Returns the next line and its parsed znode, or `None` at the end.
-    pub async fn next(&mut self) -> Result<Option<(String, Value)>, Failure> {
+    /// Returns the next znode, or `None` at the end. Fails on an unknown field, which would otherwise be lost.
+    pub async fn next(&mut self) -> Result<Option<ZnodeRecord>, Failure> {
+        self.next_line().await?.as_deref().map(parse_line).transpose()
+    }
+
+    async fn next_line(&mut self) -> Result<Option<String>, Failure> {
         loop {
             match self.lines.next().await {
                 Ok(None) => return Ok(None),
                 Ok(Some(line)) => {
-                    let parse_error = |error| Failure::Failed(format!("could not read the server's response: {error}"));
-                    let znode: Value = serde_json::from_str(&line).map_err(parse_error)?;
-                    self.last_path = znode["path"].as_str().map(str::to_owned);
-                    return Ok(Some((line, znode)));
+                    self.last_path = Some(parse_line::<Position>(&line)?.path);
+                    return Ok(Some(line));
                 }
                 Err(failure) => {
                     let after = self.last_path.take().ok_or(failure)?;
@@ -47,9 +50,19 @@ impl<'a> Export<'a> {
 
     /// Prints each line as it arrives.
     pub async fn print(mut self) -> Result<(), Failure> {
-        while let Some((line, _)) = self.next().await? {
+        while let Some(line) = self.next_line().await? {
             print(&line)?;
         }
         Ok(())
     }
+}
+
+/// The part of a line that is needed to resume. Unlike [`ZnodeRecord`], it allows unknown fields.
+#[derive(Deserialize)]
+struct Position {
+    path: String,
+}
+
+fn parse_line<T: DeserializeOwned>(line: &str) -> Result<T, Failure> {
+    serde_json::from_str(line).map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
 }

@@ -12,7 +12,7 @@ use std::{
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::znode::{ZnodePath, change::MAX_DATA_BYTES};
-use serde_json::{Value, json};
+use menagerie_wire::ZnodeRecord;
 
 use super::{super::Failure, export::Export};
 
@@ -27,8 +27,8 @@ const SEQUENCE: &str = "%sequence";
 pub(crate) async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failure> {
     let write_error = |folder: &Path, error| Failure::Failed(format!("could not write {}: {error}", folder.display()));
     let mut stale = BTreeSet::new();
-    while let Some((_, znode)) = export.next().await? {
-        let path = znode["path"].as_str().unwrap_or_default();
+    while let Some(znode) = export.next().await? {
+        let path = znode.path.as_str();
         let names = path.strip_prefix(export.root).unwrap_or(path).split('/').filter(|name| !name.is_empty());
         let folder = names.fold(to.to_owned(), |folder, name| folder.join(escape(name)));
         // If the folder exists but wasn't listed, it belongs to another znode whose name the file system treats as equal.
@@ -41,16 +41,15 @@ pub(crate) async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failu
     stale.iter().try_for_each(|folder| remove(folder).map_err(|error| write_error(folder, error)))
 }
 
-fn write_znode(folder: &Path, znode: &Value) -> io::Result<()> {
+fn write_znode(folder: &Path, znode: &ZnodeRecord) -> io::Result<()> {
     fs::create_dir_all(folder)?;
-    match znode["base64"].as_str() {
+    match &znode.base64 {
         Some(base64) => fs::write(folder.join(DATA), STANDARD.decode(base64).map_err(io::Error::other)?),
-        None => fs::write(folder.join(DATA), znode["text"].as_str().unwrap_or_default()),
+        None => fs::write(folder.join(DATA), znode.text.as_deref().unwrap_or_default()),
     }?;
-    write_or_remove(&folder.join(NULL), (znode["null"] == true).then(String::new))?;
-    write_or_remove(&folder.join(SEQUENCE), znode["sequence"].as_u64().map(|next| format!("{next}\n")))?;
-    let acl: Vec<&str> = znode["acl"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
-    fs::write(folder.join(ACL), acl.join("\n") + "\n")
+    write_or_remove(&folder.join(NULL), (znode.null == Some(true)).then(String::new))?;
+    write_or_remove(&folder.join(SEQUENCE), (znode.sequence > 0).then(|| format!("{}\n", znode.sequence)))?;
+    fs::write(folder.join(ACL), znode.acl.join("\n") + "\n")
 }
 
 fn write_or_remove(file: &Path, text: Option<String>) -> io::Result<()> {
@@ -71,13 +70,13 @@ fn remove(folder: &Path) -> io::Result<()> {
 }
 
 /// Reads the znodes in `from`, which represents the root: parents first, siblings by name. Calls `on_skip` for each skipped entry.
-pub fn read(from: PathBuf, on_skip: fn(String)) -> impl Iterator<Item = Result<Value, Failure>> {
+pub fn read(from: PathBuf, on_skip: fn(String)) -> impl Iterator<Item = Result<ZnodeRecord, Failure>> {
     let mut pending = vec![(from, ZnodePath::root())];
     std::iter::from_fn(move || {
         let (entry, path) = pending.pop()?;
         let mut read = || {
             if !entry.is_dir() {
-                return Ok(json!({ "path": path, "base64": STANDARD.encode(read_data(&entry)?) }));
+                return Ok(new_record(&path, &read_data(&entry)?));
             }
             let children = list_znodes(&entry, on_skip)?;
             if path == ZnodePath::root() && children.is_empty() && !is_exported(&entry) {
@@ -123,20 +122,24 @@ fn list_znodes(folder: &Path, on_skip: fn(String)) -> io::Result<BTreeMap<String
     Ok(znodes)
 }
 
-fn read_folder(folder: &Path, path: &ZnodePath) -> io::Result<Value> {
+fn read_folder(folder: &Path, path: &ZnodePath) -> io::Result<ZnodeRecord> {
     let read_optional = |name| ignore_error(ErrorKind::NotFound, read_data(&folder.join(name)));
     let acl = String::from_utf8(read_optional(ACL)?).map_err(|_| io::Error::other(format!("{ACL} isn't UTF-8")))?;
-    let acl: Vec<&str> = acl.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|entry| !entry.is_empty()).collect();
-    let mut znode = json!({ "path": path, "base64": STANDARD.encode(read_optional(DATA)?), "acl": acl });
+    let acl = acl.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|entry| !entry.is_empty()).map(String::from).collect();
+    let mut znode = ZnodeRecord { acl, ..new_record(path, &read_optional(DATA)?) };
     if folder.join(NULL).exists() {
-        znode["null"] = true.into();
+        znode.null = Some(true);
     } else if !is_exported(folder) {
-        znode["keepData"] = true.into();
+        znode.keep_data = true;
     }
     if let Some(next) = String::from_utf8_lossy(&read_optional(SEQUENCE)?).split_whitespace().next() {
-        znode["sequence"] = next.parse::<u32>().map_err(|_| io::Error::other(format!("{SEQUENCE} doesn't contain a number")))?.into();
+        znode.sequence = next.parse::<u32>().map_err(|_| io::Error::other(format!("{SEQUENCE} doesn't contain a number")))?;
     }
     Ok(znode)
+}
+
+fn new_record(path: &ZnodePath, data: &[u8]) -> ZnodeRecord {
+    ZnodeRecord { path: path.as_str().into(), base64: Some(STANDARD.encode(data)), ..ZnodeRecord::default() }
 }
 
 fn read_data(file: &Path) -> io::Result<Vec<u8>> {
@@ -175,7 +178,7 @@ mod tests {
     fn plain_folder_names_are_not_unescaped() {
         let folder = tempfile::tempdir().unwrap();
         fs::create_dir(folder.path().join("v1%2E0%25")).unwrap();
-        let paths: Vec<Value> = read(folder.path().into(), drop).map(|znode| znode.unwrap()["path"].take()).collect();
+        let paths: Vec<String> = read(folder.path().into(), drop).map(|znode| znode.unwrap().path).collect();
         assert_eq!(paths, ["/", "/v1%2E0%25"]);
     }
 
@@ -183,12 +186,14 @@ mod tests {
     fn read_unescapes_names_and_skips_git_folder() {
         let folder = tempfile::tempdir().unwrap();
         fs::create_dir_all(folder.path().join(".git/objects")).unwrap();
+        let znode = ZnodeRecord { text: Some("1".into()), acl: vec!["world:anyone:r".into()], ..ZnodeRecord::default() };
         for name in [".git", "%2E", "%data", "a"] {
-            write_znode(&folder.path().join("b").join(escape(name)), &json!({"text": "1", "acl": ["world:anyone:r"]})).unwrap();
+            write_znode(&folder.path().join("b").join(escape(name)), &znode).unwrap();
         }
-        let read: Vec<Value> = read(folder.path().into(), drop).map(Result::unwrap).collect();
-        let paths: Vec<&str> = read.iter().map(|znode| znode["path"].as_str().unwrap()).collect();
+        let read: Vec<ZnodeRecord> = read(folder.path().into(), drop).map(Result::unwrap).collect();
+        let paths: Vec<&str> = read.iter().map(|znode| znode.path.as_str()).collect();
         assert_eq!(paths, ["/", "/b", "/b/%2E", "/b/%data", "/b/.git", "/b/a"]);
-        assert_eq!((&read[2]["acl"], &read[2]["base64"]), (&json!(["world:anyone:r"]), &json!("MQ==")));
+        assert_eq!(read[2].acl, ["world:anyone:r"]);
+        assert_eq!(read[2].base64.as_deref(), Some("MQ=="));
     }
 }

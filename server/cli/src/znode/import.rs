@@ -2,10 +2,15 @@
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::znode::{ZnodePath, change::MAX_DATA_BYTES};
-use serde_json::{Value, json};
+use menagerie_wire::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
+use serde_json::json;
 
 use super::{
-    super::{Failure, client::ApiClient, run::ensemble_path},
+    super::{
+        Failure,
+        client::{ApiClient, Reply},
+        run::ensemble_path,
+    },
     ImportArgs,
 };
 
@@ -21,18 +26,17 @@ pub struct Import<'a> {
     /// The path of the first znode, which is mapped to `under`.
     root: Option<ZnodePath>,
     under: Option<ZnodePath>,
-    batch: Vec<Value>,
+    batch: Vec<ZnodeRecord>,
     batch_bytes: usize,
     /// Sequence counters. Sent last, because creating a child advances its parent's counter.
-    counters: Vec<Value>,
-    totals: Value,
+    counters: Vec<ZnodeCounter>,
+    totals: ZnodesImported,
 }
 
 impl<'a> Import<'a> {
     pub fn new(client: &'a ApiClient, ensemble: &'a str, options: &'a ImportArgs) -> Result<Self, Failure> {
         let under =
             options.under.as_deref().map(|under| parse_path("--under", ZnodePath::or_root(under.trim_end_matches('/')))).transpose()?;
-        let totals = json!({ "created": 0, "replaced": 0, "same": 0, "conflicts": 0, "first": [], "countersBehind": [] });
         Ok(Self {
             client,
             endpoint: ensemble_path(ensemble, &["znode", "import"])?,
@@ -42,29 +46,28 @@ impl<'a> Import<'a> {
             batch: Vec::new(),
             batch_bytes: 0,
             counters: Vec::new(),
-            totals,
+            totals: ZnodesImported::default(),
         })
     }
 
     /// Queues a znode, and sends the batch if it is full. Parents must come first.
-    pub async fn add(&mut self, mut znode: Value) -> Result<(), Failure> {
+    pub async fn add(&mut self, mut znode: ZnodeRecord) -> Result<(), Failure> {
         if let Some(under) = &self.under {
-            let source = parse_path("path", znode["path"].as_str().unwrap_or_default())?;
+            let source = parse_path("path", &znode.path)?;
             let root = self.root.get_or_insert_with(|| source.clone());
             let outside = || Failure::Usage(format!("--under: {source} is not below {root}, the first znode"));
-            znode["path"] = source.rebase(root, under).ok_or_else(outside)?.as_str().into();
+            znode.path = source.rebase(root, under).ok_or_else(outside)?.as_str().into();
         }
-        if let Some(sequence) = znode.as_object_mut().and_then(|fields| fields.remove("sequence")) {
-            self.counters.push(json!({ "path": znode["path"], "sequence": sequence }));
+        if znode.sequence > 0 {
+            self.counters.push(ZnodeCounter { path: znode.path.clone(), sequence: std::mem::take(&mut znode.sequence) });
         }
         // Escapes can double the size of text, and base64 only adds a third.
-        if let Some(text) = znode["text"].as_str().filter(|text| text.len() > MAX_BATCH_BYTES) {
-            znode["base64"] = STANDARD.encode(text).into();
-            znode["text"].take();
+        if let Some(text) = znode.text.take_if(|text| text.len() > MAX_BATCH_BYTES) {
+            znode.base64 = Some(STANDARD.encode(text));
         }
-        let bytes = znode.to_string().len();
+        let bytes = serde_json::to_vec(&znode).map_err(|error| Failure::Failed(format!("could not encode a znode: {error}")))?.len();
         if bytes > MAX_DATA_BYTES / 3 * 4 + MAX_BATCH_BYTES / 2 {
-            let path = znode["path"].as_str().unwrap_or_default();
+            let path = &znode.path;
             return Err(Failure::Usage(format!("{path} has more than {MAX_DATA_BYTES} bytes, the most that can be imported as one znode")));
         }
         if self.batch.len() >= MAX_BATCH_ZNODES || self.batch_bytes + bytes > MAX_BATCH_BYTES {
@@ -76,28 +79,37 @@ impl<'a> Import<'a> {
     }
 
     /// Sends the last batch and the counters, and returns the totals.
-    pub async fn finish(mut self) -> Result<Value, Failure> {
+    pub async fn finish(mut self) -> Result<Reply<ZnodesImported>, Failure> {
         self.send(&[]).await?;
         for counters in std::mem::take(&mut self.counters).chunks(MAX_BATCH_COUNTERS) {
             self.send(counters).await?;
         }
-        Ok(self.totals)
+        let mut json = json!(self.totals);
+        // Each batch has its own audit number, so the totals have none.
+        if let Some(fields) = json.as_object_mut() {
+            fields.remove("number");
+        }
+        Ok(Reply { body: self.totals, json })
     }
 
-    async fn send(&mut self, counters: &[Value]) -> Result<(), Failure> {
+    async fn send(&mut self, counters: &[ZnodeCounter]) -> Result<(), Failure> {
         let query: &[(&str, &str)] = if self.options.dry_run { &[("dryRun", "true")] } else { &[] };
-        let mut body = json!({ "replace": self.options.replace, "reason": self.options.reason, "counters": counters, "substituteAcl": self.options.substitute_acl });
-        (body["znodes"], self.batch_bytes) = (std::mem::take(&mut self.batch).into(), 0);
-        let response = self.client.post(&self.endpoint, query, &body).await?;
-        for key in ["created", "replaced", "same", "conflicts"] {
-            self.totals[key] = (self.totals[key].as_u64().unwrap_or_default() + response[key].as_u64().unwrap_or_default()).into();
-        }
-        if let (Some(all), Some(first)) = (self.totals["first"].as_array_mut(), response["first"].as_array()) {
-            all.extend(first.iter().take(MAX_LISTED_CONFLICTS.saturating_sub(all.len())).cloned());
-        }
-        if let (Some(all), Some(more)) = (self.totals["countersBehind"].as_array_mut(), response["countersBehind"].as_array()) {
-            all.extend_from_slice(more);
-        }
+        let body = ImportZnodes {
+            znodes: std::mem::take(&mut self.batch),
+            counters: counters.to_vec(),
+            substitute_acl: self.options.substitute_acl.clone(),
+            replace: self.options.replace,
+            reason: self.options.reason.clone(),
+        };
+        self.batch_bytes = 0;
+        let imported: ZnodesImported = self.client.post(&self.endpoint, query, &body).await?;
+        self.totals.created += imported.created;
+        self.totals.replaced += imported.replaced;
+        self.totals.same += imported.same;
+        self.totals.conflicts += imported.conflicts;
+        self.totals.first.extend(imported.first);
+        self.totals.first.truncate(MAX_LISTED_CONFLICTS);
+        self.totals.counters_behind.extend(imported.counters_behind);
         Ok(())
     }
 }

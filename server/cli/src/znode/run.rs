@@ -8,13 +8,17 @@ use std::{
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::kubernetes::quantity::Quantity;
-use serde_json::{Value, json};
+use menagerie_wire::{
+    CopyZnode, CreateZnode, DeleteZnode, NewRestore, Page, SetZnodeAcl, SetZnodeQuota, Stat, UndoZnodeChange, WriteZnode, Znode,
+    ZnodeChangeResult,
+};
+use serde::Serialize;
 
 use super::{
     super::{
         Failure, Output,
-        client::ApiClient,
-        run::{ensemble_path, fetch_all, show},
+        client::{ApiClient, Reply},
+        run::{ensemble_path, fetch_all, show, show_list},
         table,
     },
     DataArgs, TargetArgs, ZnodeCommand,
@@ -32,47 +36,83 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
         ZnodeCommand::Get { ensemble, path } => {
             show(output, &client.get(&ensemble_path(ensemble, &["znode"])?, &[("path", path)]).await?, table::znode)
         }
-        ZnodeCommand::Ls { ensemble, path } => {
-            show(output, &fetch_all(client, &ensemble_path(ensemble, &["znode", "children"])?, &[("path", path)]).await?, table::children)
-        }
+        ZnodeCommand::Ls { ensemble, path } => show_list(
+            output,
+            fetch_all(client, &ensemble_path(ensemble, &["znode", "children"])?, &[("path", path)]).await?,
+            table::children,
+        ),
         ZnodeCommand::Find { ensemble, text, below: path } => {
             let hits = fetch_all(client, &ensemble_path(ensemble, &["znode", "find"])?, &[("path", path), ("text", text)]).await?;
-            show(output, &hits, table::hits)
+            show_list(output, hits, table::hits)
         }
         ZnodeCommand::Create { at, .. } if at.czxid.is_some() => Err(Failure::Usage("--czxid: a new znode has none yet".into())),
         ZnodeCommand::Create { at, data, mode, ttl } => {
-            let mut body = json!({ "path": at.path, "mode": mode, "ttlSeconds": ttl, "null": data.null, "reason": at.reason });
-            body["base64"] = read_base64(data)?.into();
+            let body = CreateZnode {
+                path: at.path.clone(),
+                mode: mode.clone(),
+                ttl_seconds: *ttl,
+                base64: Some(read_base64(data)?),
+                null: data.null,
+                reason: at.reason.clone(),
+                ..CreateZnode::default()
+            };
             post_change(client, output, &at.ensemble, "create", &body).await
         }
         ZnodeCommand::Set { at, data, version } => {
-            let version = version_or_current(client, at, "version", *version).await?;
-            change_znode(client, output, at, "write", json!({ "version": version, "base64": read_base64(data)?, "null": data.null })).await
+            let version = version_or_current(client, at, |stat| stat.version, *version).await?;
+            let body = WriteZnode {
+                path: at.path.clone(),
+                czxid: at.czxid.clone().unwrap_or_default(),
+                confirm: at.confirm.clone(),
+                reason: at.reason.clone(),
+                version,
+                base64: Some(read_base64(data)?),
+                null: data.null,
+                ..WriteZnode::default()
+            };
+            post_change(client, output, &at.ensemble, "write", &body).await
         }
         ZnodeCommand::Acl { at, entries, version, all } => {
-            let version = version_or_current(client, at, "aversion", *version).await?;
+            let version = version_or_current(client, at, |stat| stat.aversion, *version).await?;
             warn_of_lockout(client, at, entries).await?;
-            change_znode(client, output, at, "acl", json!({ "version": version, "acl": entries, "below": all })).await
+            let body = SetZnodeAcl {
+                path: at.path.clone(),
+                czxid: at.czxid.clone().unwrap_or_default(),
+                confirm: at.confirm.clone(),
+                reason: at.reason.clone(),
+                version,
+                acl: entries.clone(),
+                below: *all,
+                ..SetZnodeAcl::default()
+            };
+            post_change(client, output, &at.ensemble, "acl", &body).await
         }
         ZnodeCommand::Quota { at, znodes, bytes, hard_znodes, hard_bytes } => {
-            let amounts = [
-                ("bytes", parse_amount("--bytes", bytes.as_deref())?),
-                ("hardBytes", parse_amount("--hard-bytes", hard_bytes.as_deref())?),
-            ];
-            let limits = [("znodes", *znodes), ("hardZnodes", *hard_znodes)].into_iter().chain(amounts);
-            let fields = limits.filter_map(|(key, max)| Some((key.to_owned(), max?.into())));
-            change_znode(client, output, at, "quota", Value::Object(fields.collect())).await
+            let body = SetZnodeQuota {
+                path: at.path.clone(),
+                czxid: at.czxid.clone().unwrap_or_default(),
+                confirm: at.confirm.clone(),
+                reason: at.reason.clone(),
+                znodes: *znodes,
+                bytes: parse_amount("--bytes", bytes.as_deref())?,
+                hard_znodes: *hard_znodes,
+                hard_bytes: parse_amount("--hard-bytes", hard_bytes.as_deref())?,
+                version: None,
+            };
+            post_change(client, output, &at.ensemble, "quota", &body).await
         }
-        ZnodeCommand::Copy { at, to } => change_znode(client, output, at, "copy", json!({ "to": to })).await,
-        ZnodeCommand::Move { at, to } => change_znode(client, output, at, "move", json!({ "to": to })).await,
+        ZnodeCommand::Copy { at, to } => post_change(client, output, &at.ensemble, "copy", &copy_body(at, to)).await,
+        ZnodeCommand::Move { at, to } => post_change(client, output, &at.ensemble, "move", &copy_body(at, to)).await,
         ZnodeCommand::Delete { at, dry_run: true, .. } => show(output, &plan_deletion(client, at).await?, table::deletion_plan),
         ZnodeCommand::Delete { at, all, newest, .. } => delete(client, output, at, *all, newest.as_deref()).await,
         ZnodeCommand::Clear { at, limit, batch } => clear(client, output, at, limit.unwrap_or(u64::MAX), *batch).await,
         ZnodeCommand::Changes { ensemble, path } => {
-            let changes = client.get(&ensemble_path(ensemble, &["znode", "changes"])?, &[("path", path)]).await?;
-            show(output, &changes["items"], table::changes)
+            let changes: Page<_> = client.get(&ensemble_path(ensemble, &["znode", "changes"])?, &[("path", path)]).await?;
+            show_list(output, changes.items, table::changes)
         }
-        ZnodeCommand::Undo { ensemble, number } => post_change(client, output, ensemble, "undo", &json!({ "number": number })).await,
+        ZnodeCommand::Undo { ensemble, number } => {
+            post_change(client, output, ensemble, "undo", &UndoZnodeChange { number: *number }).await
+        }
         ZnodeCommand::Export { ensemble, path, to } => {
             let export = Export::start(client, ensemble, path).await?;
             match to {
@@ -81,7 +121,8 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             }
         }
         ZnodeCommand::Backups { ensemble } => {
-            show(output, &client.get(&ensemble_path(ensemble, &["backups"])?, &[]).await?["items"], table::backups)
+            let backups: Page<_> = client.get(&ensemble_path(ensemble, &["backups"])?, &[]).await?;
+            show_list(output, backups.items, table::backups)
         }
         ZnodeCommand::Import { ensemble, from, options: how } => {
             let mut import = Import::new(client, ensemble, how)?;
@@ -98,14 +139,18 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
         }
         ZnodeCommand::Transfer { ensemble, path, to, options: how } => {
             let (mut import, mut export) = (Import::new(client, to, how)?, Export::start(client, ensemble, path).await?);
-            while let Some((_, znode)) = export.next().await? {
+            while let Some(znode) = export.next().await? {
                 import.add(znode).await?;
             }
             show(output, &import.finish().await?, table::import_totals)
         }
         ZnodeCommand::Restore { ensemble, into, at, substitute_acl, reason } => {
-            let request =
-                json!({ "into": into, "at": at.as_deref().unwrap_or_default(), "substituteAcl": substitute_acl, "reason": reason });
+            let request = NewRestore {
+                into: into.clone(),
+                at: at.clone().unwrap_or_default(),
+                substitute_acl: substitute_acl.clone(),
+                reason: reason.clone(),
+            };
             restore(client, output, ensemble, &request).await
         }
         ZnodeCommand::Usage { ensemble, path } => {
@@ -114,31 +159,41 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
     }
 }
 
-async fn plan_deletion(client: &ApiClient, at: &TargetArgs) -> Result<Value, Failure> {
-    client.post(&ensemble_path(&at.ensemble, &["znode", "delete"])?, &[("dryRun", "true")], &json!({ "path": at.path })).await
+async fn plan_deletion(client: &ApiClient, at: &TargetArgs) -> Result<Reply<ZnodeChangeResult>, Failure> {
+    let body = DeleteZnode { path: at.path.clone(), ..DeleteZnode::default() };
+    client.post(&ensemble_path(&at.ensemble, &["znode", "delete"])?, &[("dryRun", "true")], &body).await
 }
 
 /// Deletes a znode or subtree. Prompts first if the deletion can't be undone; otherwise requires the server to keep an undo.
 async fn delete(client: &ApiClient, output: Output, at: &TargetArgs, all: Option<u64>, newest: Option<&str>) -> Result<(), Failure> {
     let plan = plan_deletion(client, at).await?;
-    let mut body = json!({ "below": all });
-    if plan["below"]["count"].as_u64().unwrap_or(1) == all.unwrap_or(1) {
-        match plan["noUndo"].as_str() {
-            None => body["needsUndo"] = true.into(),
+    let subtree = plan.body.below.as_ref();
+    let newest = newest.or(subtree.and_then(|subtree| subtree.newest.as_deref()));
+    let mut body = DeleteZnode {
+        path: at.path.clone(),
+        czxid: at.czxid.clone().unwrap_or_default(),
+        confirm: at.confirm.clone(),
+        reason: at.reason.clone(),
+        below: all,
+        newest: newest.unwrap_or_default().into(),
+        ..DeleteZnode::default()
+    };
+    if subtree.map_or(1, |subtree| subtree.count) == all.unwrap_or(1) {
+        match &plan.body.no_undo {
+            // An older server, which omits `noUndo`, would reject `needsUndo`.
+            None => body.needs_undo = plan.json.get("noUndo").is_some(),
             Some(reason) => warn_and_confirm(&format!("this can't be undone: {}", reason.replace('_', " ")), "nothing was deleted")?,
         }
     }
-    if let Some(newest) = newest.or(plan["below"]["newest"].as_str()) {
-        body["newest"] = newest.into();
-    }
-    change_znode(client, output, at, "delete", body).await
+    post_change(client, output, &at.ensemble, "delete", &body).await
 }
 
 /// Prompts for confirmation if the ACL may lock Menagerie out.
 async fn warn_of_lockout(client: &ApiClient, at: &TargetArgs, entries: &[String]) -> Result<(), Failure> {
     let endpoint = ensemble_path(&at.ensemble, &["znode", "acl"])?;
-    let plan = client.post(&endpoint, &[("dryRun", "true")], &json!({ "path": at.path, "acl": entries })).await?;
-    if plan["locksOut"] != true {
+    let body = SetZnodeAcl { path: at.path.clone(), acl: entries.to_vec(), ..SetZnodeAcl::default() };
+    let plan: ZnodeChangeResult = client.post(&endpoint, &[("dryRun", "true")], &body).await?;
+    if !plan.locks_out {
         return Ok(());
     }
     let warning = format!("this ACL may lock Menagerie out of {}: without READ and ADMIN it can't undo the change", at.path);
@@ -158,22 +213,30 @@ fn warn_and_confirm(warning: &str, if_declined: &str) -> Result<(), Failure> {
 }
 
 /// Returns the given version, or else `field` of the znode's current stat.
-async fn version_or_current(client: &ApiClient, at: &TargetArgs, field: &str, input: Option<i64>) -> Result<Value, Failure> {
+async fn version_or_current(client: &ApiClient, at: &TargetArgs, field: fn(&Stat) -> i32, input: Option<i64>) -> Result<i32, Failure> {
     match input {
-        Some(version) => Ok(version.into()),
-        None => Ok(client.get(&ensemble_path(&at.ensemble, &["znode"])?, &[("path", &at.path)]).await?["stat"][field].take()),
+        Some(version) => i32::try_from(version).map_err(|_| Failure::Blocked(format!("--version: {version} is out of range"))),
+        None => Ok(field(&fetch_stat(client, at).await?)),
     }
 }
 
-async fn change_znode(client: &ApiClient, output: Output, at: &TargetArgs, action: &str, mut body: Value) -> Result<(), Failure> {
-    (body["path"], body["reason"], body["confirm"]) = (at.path.clone().into(), at.reason.clone().into(), at.confirm.clone().into());
-    if let Some(czxid) = &at.czxid {
-        body["czxid"] = czxid.as_str().into();
-    }
-    post_change(client, output, &at.ensemble, action, &body).await
+pub(super) async fn fetch_stat(client: &ApiClient, at: &TargetArgs) -> Result<Stat, Failure> {
+    let znode: Znode = client.get(&ensemble_path(&at.ensemble, &["znode"])?, &[("path", &at.path)]).await?;
+    Ok(znode.stat)
 }
 
-async fn post_change(client: &ApiClient, output: Output, ensemble: &str, action: &str, body: &Value) -> Result<(), Failure> {
+fn copy_body(at: &TargetArgs, to: &str) -> CopyZnode {
+    CopyZnode {
+        path: at.path.clone(),
+        czxid: at.czxid.clone().unwrap_or_default(),
+        confirm: at.confirm.clone(),
+        reason: at.reason.clone(),
+        to: to.into(),
+        needs_undo: false,
+    }
+}
+
+async fn post_change(client: &ApiClient, output: Output, ensemble: &str, action: &str, body: &impl Serialize) -> Result<(), Failure> {
     show(output, &client.post(&ensemble_path(ensemble, &["znode", action])?, &[], body).await?, table::change_result)
 }
 

@@ -13,13 +13,14 @@ use menagerie_model::{
     action::create::{Field, FieldError},
     znode::change::ZnodeInputError,
 };
+use menagerie_wire::ZnodeRecord;
 use serde_json::Value;
 
 use super::{super::Failure, folder};
 
 const LIMITS: Limits = Limits { in_memory: 256 << 20, total: u64::MAX };
 
-type Znodes = Box<dyn Iterator<Item = Result<Value, Failure>>>;
+type Znodes = Box<dyn Iterator<Item = Result<ZnodeRecord, Failure>>>;
 
 /// Returns the znodes, parents first, and warns about what is left out.
 ///
@@ -40,7 +41,11 @@ fn open(from: &Path, on_skip: fn(String)) -> Result<Znodes, Failure> {
         if from == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(from).map_err(read_error)?) };
     let file = import_file::read(source, LIMITS).map_err(to_failure)?;
     file.skipped.iter().for_each(|path| on_skip(format!("{path}: reserved by ZooKeeper")));
-    Ok(Box::new(file.znodes.map(|znode| znode.map_err(to_failure))))
+    Ok(Box::new(file.znodes.map(|znode| parse_record(znode.map_err(to_failure)?))))
+}
+
+fn parse_record(znode: Value) -> Result<ZnodeRecord, Failure> {
+    serde_json::from_value(znode).map_err(|error| Failure::Usage(format!("could not read a znode: {error}")))
 }
 
 fn to_failure(error: ZnodeInputError) -> Failure {
