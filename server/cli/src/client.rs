@@ -7,7 +7,7 @@ use std::{
 };
 
 use menagerie_wire::Problem;
-use reqwest::{Client, Method, RequestBuilder, Response, Url};
+use reqwest::{Client, Method, RequestBuilder, Response, StatusCode, Url};
 use serde::{
     Deserialize, Deserializer, Serialize,
     de::{DeserializeOwned, Error as _},
@@ -165,9 +165,17 @@ async fn execute(request: RequestBuilder) -> Result<Response, Failure> {
         return Ok(response);
     }
     let status = response.status();
-    match response.json::<Problem>().await {
-        Ok(problem) => Err(Failure::Refused(Box::new(problem))),
-        Err(_) => Err(Failure::Failed(format!("the server returned {status} and doesn't appear to be Menagerie: check --server"))),
+    Err(map_error(status, &response.bytes().await.unwrap_or_default()))
+}
+
+fn map_error(status: StatusCode, body: &[u8]) -> Failure {
+    if let Ok(problem) = serde_json::from_slice::<Problem>(body) {
+        return Failure::Refused(Box::new(problem));
+    }
+    let message = format!("the server returned {status} and doesn't appear to be Menagerie: check --server");
+    match status.as_u16() {
+        502..=504 => Failure::Gateway(message),
+        _ => Failure::Failed(message),
     }
 }
 
@@ -177,6 +185,15 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+
+    #[test]
+    fn proxy_error_page_is_transient_for_gateway_statuses() {
+        for (status, is_transient) in [(404, false), (500, false), (502, true), (503, true), (504, true), (505, false)] {
+            let failure = map_error(StatusCode::from_u16(status).unwrap(), b"<html>nginx</html>");
+            assert_eq!(failure.is_transient(), is_transient, "{status}");
+            assert_eq!(failure.exit_code(), std::process::ExitCode::from(1), "{status}");
+        }
+    }
 
     #[test]
     fn reply_keeps_unknown_fields() {

@@ -24,6 +24,8 @@ pub enum Failure {
     Blocked(String),
     /// The server didn't respond.
     Unreachable(String),
+    /// A proxy returned its own 502, 503 or 504 page, as it does while the server restarts.
+    Gateway(String),
     /// The awaited operation hasn't ended, and may need a user to intervene.
     Unfinished(String),
     /// Any other failure, such as a failed operation or an unreadable response.
@@ -36,7 +38,7 @@ impl Failure {
     /// Returns whether a server restart could cause this failure.
     pub(super) fn is_transient(&self) -> bool {
         match self {
-            Self::Unreachable(_) => true,
+            Self::Unreachable(_) | Self::Gateway(_) => true,
             Self::Refused(problem) => matches!(problem.status, 502..=504),
             _ => false,
         }
@@ -45,7 +47,7 @@ impl Failure {
     pub fn exit_code(&self) -> ExitCode {
         ExitCode::from(match self {
             Self::OutputClosed => 0,
-            Self::Failed(_) => 1,
+            Self::Failed(_) | Self::Gateway(_) => 1,
             Self::Usage(_) => 2,
             Self::Blocked(_) => 3,
             Self::Unreachable(_) => 6,
@@ -65,9 +67,12 @@ impl Failure {
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Usage(text) | Self::Failed(text) | Self::Blocked(text) | Self::Unreachable(text) | Self::Unfinished(text) => {
-                f.write_str(text)
-            }
+            Self::Usage(text)
+            | Self::Failed(text)
+            | Self::Gateway(text)
+            | Self::Blocked(text)
+            | Self::Unreachable(text)
+            | Self::Unfinished(text) => f.write_str(text),
             Self::OutputClosed => f.write_str("output closed"),
             Self::Refused(problem) => {
                 write!(f, "{} ({}). {}", problem.title.trim_end_matches('.'), problem.kind, problem.detail)?;
