@@ -86,3 +86,6 @@ pub use znode_usage::{WideZnode, ZnodeBranch, ZnodeUsage};
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
+
+#[cfg(test)]
+mod tests;
