@@ -58,7 +58,7 @@ pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> R
         credentials: Credentials::new(key.as_ref()),
         backups: Default::default(),
         archive,
-        browsing: ZnodeCaches::default(),
+        znode_caches: ZnodeCaches::default(),
         accounts: Arc::new(Accounts::new(store.clone(), clock, config.session.clone(), oidc, denial_sender)),
         clock,
         clusters,

@@ -147,7 +147,7 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
             None if has_unknown_owner => DriverKind::Foreign,
             None => DriverKind::StatefulSet,
         },
-        scaling: if size.is_some() { ScalingMethod::Operator } else { sets.layout },
+        scaling: if size.is_some() { ScalingMethod::Operator } else { sets.scaling },
         chain: evidence::chain(objects),
         evidence: evidence::collect(objects),
         stateful_set: objects.sets.first().and_then(|set| set.stateful_set.metadata.name.clone()),

@@ -101,7 +101,7 @@ pub struct Components {
     /// Storage for backup files, or `None` if backups are disabled.
     pub archive: Option<Box<dyn Archive>>,
     /// ZooKeeper sessions of users who browse znodes.
-    pub browsing: ZnodeCaches,
+    pub znode_caches: ZnodeCaches,
     /// Open event streams.
     pub streams: stream::Streams,
     /// Refreshed by `menagerie_tasks::open_operations`.

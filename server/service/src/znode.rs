@@ -101,7 +101,7 @@ impl Services {
     {
         match read().await {
             Err(ZnodeAccessError::Read(ReadError::NoResponse(_))) => {
-                self.browsing.sessions.close(name);
+                self.znode_caches.sessions.close(name);
                 read().await
             }
             result => result,

@@ -18,7 +18,7 @@ pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
         uid,
         resource_version: _,
         driver,
-        scaling: layout,
+        scaling,
         chain,
         evidence,
         health,
@@ -43,7 +43,7 @@ pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
         seen_at: _,
         events,
     } = before;
-    (name, uid, driver, layout, chain, evidence) != (&after.name, &after.uid, &after.driver, &after.scaling, &after.chain, &after.evidence)
+    (name, uid, driver, scaling, chain, evidence) != (&after.name, &after.uid, &after.driver, &after.scaling, &after.chain, &after.evidence)
         || (health, since, maintenance, quorum) != (&after.health, &after.since, &after.maintenance, &after.quorum)
         || (weights, quorum_bar, leader, replicas) != (&after.weights, &after.quorum_bar, &after.leader, &after.replicas)
         || (version, image, client_endpoint, spare_volumes) != (&after.version, &after.image, &after.client_endpoint, &after.spare_volumes)

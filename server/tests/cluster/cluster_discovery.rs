@@ -75,7 +75,7 @@ async fn member_is_reachable_directly_and_by_port_forward() {
     closed_port.port = 2999;
     // The API server may report the refusal at once, or only when the response is read.
     let outcome = match forwarded.cluster.open_stream(&closed_port).await {
-        Ok(stream) => four_letter::srvr(stream, Duration::from_secs(5)).await.unwrap_err().to_response(),
+        Ok(stream) => four_letter::srvr(stream, Duration::from_secs(5)).await.unwrap_err().to_outcome(),
         Err(error) => {
             assert!(matches!(error, ConnectError::Refused), "{error:?}");
             ProbeOutcome::Refused

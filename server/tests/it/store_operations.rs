@@ -264,9 +264,15 @@ async fn control_requests_reach_engine_between_steps() {
     db.store.finish(&id, "b", &OperationOutcome::Aborted, &progress(&resumed, 1), at(7)).await.unwrap();
     assert_eq!(request(ControlRequest::Abort, 8).await, ControlOutcome::InvalidState);
     let recorded: Vec<_> = audit_events(&db.store).await.into_iter().map(|e| (e.action, e.result)).collect();
-    use AuditAction as A;
-    use AuditResult as R;
-    assert_eq!(recorded, [(A::Abort, R::Done), (A::Continue, R::Done), (A::Pause, R::Done), (A::Restart, R::Failed)]);
+    assert_eq!(
+        recorded,
+        [
+            (AuditAction::Abort, AuditResult::Done),
+            (AuditAction::Continue, AuditResult::Done),
+            (AuditAction::Pause, AuditResult::Done),
+            (AuditAction::Restart, AuditResult::Failed)
+        ]
+    );
 }
 
 #[tokio::test]

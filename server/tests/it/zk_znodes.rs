@@ -30,8 +30,8 @@ async fn writer(members: &Members) -> Client {
     connector().connect(&members.addresses[0].to_string()).await.unwrap()
 }
 
-async fn reader(browsing: &ZnodeCaches, members: &Members) -> Session {
-    open_session(browsing, &orders(), || hosts(&members.addresses)).await
+async fn reader(znode_caches: &ZnodeCaches, members: &Members) -> Session {
+    open_session(znode_caches, &orders(), || hosts(&members.addresses)).await
 }
 
 #[tokio::test]
@@ -48,15 +48,15 @@ async fn large_child_list_is_cached_until_it_changes() {
         writes.commit().await.unwrap();
     }
 
-    let browsing = ZnodeCaches::default();
-    let session = reader(&browsing, members).await;
+    let znode_caches = ZnodeCaches::default();
+    let session = reader(&znode_caches, members).await;
     let many = path("/many");
     let stat = session.stat(&many).await.unwrap();
-    let names = browsing.names.get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES).await.unwrap().unwrap();
+    let names = znode_caches.names.get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES).await.unwrap().unwrap();
     let first = session.children(&many, &Vec::from_iter(names.range(0..200).map(str::to_owned))).await.unwrap();
     assert_eq!((names.len(), first.len(), first[0].name.as_str(), first[0].num_children), (20_000, 200, "n-00000", Some(0)));
 
-    let cached = browsing.names.get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES).await.unwrap().unwrap();
+    let cached = znode_caches.names.get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES).await.unwrap().unwrap();
     assert!(std::sync::Arc::ptr_eq(&names, &cached), "the list was fetched twice");
     client.delete("/many/n-00000", None).await.unwrap();
     let updated_stat = async {
@@ -68,7 +68,7 @@ async fn large_child_list_is_cached_until_it_changes() {
         }
     };
     let stat = timeout(Duration::from_secs(60), updated_stat).await.expect("the session's server sees the deletion");
-    let fresh = browsing.names.get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES).await.unwrap().unwrap();
+    let fresh = znode_caches.names.get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES).await.unwrap().unwrap();
     assert_eq!((fresh.len(), fresh.iter().next()), (19_999, Some("n-00001")));
 }
 
@@ -111,9 +111,10 @@ async fn reads_return_ephemeral_owner_and_large_data() {
 async fn shared_session_reconnects_through_another_member() {
     let members = Members::shared().await;
     let proxy = MemberProxy::start(members.addresses[0]).await;
-    let browsing = ZnodeCaches::default();
-    let first = open_session(&browsing, &orders(), || hosts(&[proxy.address])).await;
-    let second = browsing.sessions.get(&orders(), CredentialIds::default(), async || panic!("a second session was opened")).await.unwrap();
+    let znode_caches = ZnodeCaches::default();
+    let first = open_session(&znode_caches, &orders(), || hosts(&[proxy.address])).await;
+    let second =
+        znode_caches.sessions.get(&orders(), CredentialIds::default(), async || panic!("a second session was opened")).await.unwrap();
     assert!(second.stat(&ZnodePath::root()).await.is_ok());
 
     proxy.set_mode(proxy::Mode::Cut);
@@ -126,7 +127,7 @@ async fn shared_session_reconnects_through_another_member() {
     };
     let error = timeout(Duration::from_secs(60), first_error).await.expect("the session is lost once its connection is cut");
     assert!(matches!(error, ReadError::NoResponse(_)), "{error:?}");
-    let third = open_session(&browsing, &orders(), || hosts(&[proxy.address, members.addresses[1]])).await;
+    let third = open_session(&znode_caches, &orders(), || hosts(&[proxy.address, members.addresses[1]])).await;
     assert_eq!(third.pod, members.addresses[1].to_string());
     assert!(third.stat(&ZnodePath::root()).await.is_ok());
 }
@@ -172,8 +173,8 @@ async fn walk_visits_every_znode_once_in_order() {
     }
     paths.sort_by(|one, other| one.split('/').cmp(other.split('/')));
 
-    let browsing = ZnodeCaches::default();
-    let new = reader(&browsing, members).await;
+    let znode_caches = ZnodeCaches::default();
+    let new = reader(&znode_caches, members).await;
     let root = path(&root);
     assert_eq!(walk_in_pages(&new, &root, usize::MAX).await, paths);
     assert_eq!(walk_in_pages(&new, &root, 7).await, paths);
@@ -182,7 +183,7 @@ async fn walk_visits_every_znode_once_in_order() {
         old.hosts.hosts.iter_mut().for_each(|host| host.supports_multi_read = false);
         old
     };
-    let old = open_session(&browsing, &EnsembleName::new("test", "it", "old"), old).await;
+    let old = open_session(&znode_caches, &EnsembleName::new("test", "it", "old"), old).await;
     assert_eq!(walk_in_pages(&old, &root, usize::MAX).await, paths);
     assert_eq!((new.count(&root).await, old.count(&root).await), (Some(401), None));
 }

@@ -131,7 +131,7 @@ pub async fn srvr(address: SocketAddr) -> ProbeOutcome {
         Ok(Err(_)) => return ProbeOutcome::Refused,
         Err(_) => return ProbeOutcome::TimedOut,
     };
-    four_letter::srvr(stream, SRVR_TIMEOUT).await.unwrap_or_else(|error| error.to_response())
+    four_letter::srvr(stream, SRVR_TIMEOUT).await.unwrap_or_else(|error| error.to_outcome())
 }
 
 async fn create<T>(api: &Api<T>, object: Value)

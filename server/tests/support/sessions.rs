@@ -16,10 +16,10 @@ pub fn hosts(addresses: &[SocketAddr]) -> SessionParams {
 }
 
 /// Retries until the ensemble accepts a session. Creating one is a write, which other tests' writes can delay beyond Menagerie's timeout.
-pub async fn open_session(browsing: &ZnodeCaches, name: &EnsembleName, options: impl Fn() -> SessionParams) -> Session {
+pub async fn open_session(znode_caches: &ZnodeCaches, name: &EnsembleName, options: impl Fn() -> SessionParams) -> Session {
     let deadline = Instant::now() + Duration::from_secs(60);
     loop {
-        match browsing.sessions.get(name, CredentialIds::default(), async || options()).await {
+        match znode_caches.sessions.get(name, CredentialIds::default(), async || options()).await {
             Ok(session) => return session,
             Err(error) => assert!(Instant::now() < deadline, "{error:?}"),
         }

@@ -48,7 +48,7 @@ pub enum CommandError {
     NotWhitelisted,
 }
 
-/// Sends `srvr`. After an error the caller can try another source; [`CommandError::to_response`] gives what the error means for the member.
+/// Sends `srvr`. After an error the caller can try another source; [`CommandError::to_outcome`] gives what the error means for the member.
 pub async fn srvr(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Result<ProbeOutcome, CommandError> {
     let text = request(stream, "srvr", time_limit, srvr::is_complete, None).await?;
     match srvr::parse(&text) {
@@ -130,7 +130,7 @@ async fn request_list(
 
 impl CommandError {
     /// Converts a failed `srvr` into the member's poll result.
-    pub fn to_response(&self) -> ProbeOutcome {
+    pub fn to_outcome(&self) -> ProbeOutcome {
         match self {
             CommandError::Timeout(_) | CommandError::UnexpectedEof(_) => ProbeOutcome::TimedOut,
             CommandError::Io(error) if error.kind() == io::ErrorKind::ConnectionRefused => ProbeOutcome::Refused,
@@ -249,7 +249,7 @@ mod tests {
             drop(stream);
         });
         let error = srvr(stream, Duration::from_millis(50)).await.unwrap_err();
-        assert_eq!(error.to_response(), ProbeOutcome::TimedOut);
+        assert_eq!(error.to_outcome(), ProbeOutcome::TimedOut);
     }
 
     #[tokio::test]
@@ -267,7 +267,7 @@ mod tests {
     #[tokio::test]
     async fn other_protocol_counts_as_no_route() {
         let stream = fake_server(async |mut stream| stream.write_all(b"HTTP/1.1 400 Bad Request\r\n\r\n").await.unwrap());
-        assert!(matches!(srvr(stream, TIMEOUT).await.unwrap_err().to_response(), ProbeOutcome::NoRoute(_)));
+        assert!(matches!(srvr(stream, TIMEOUT).await.unwrap_err().to_outcome(), ProbeOutcome::NoRoute(_)));
     }
 
     #[tokio::test]

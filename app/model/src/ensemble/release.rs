@@ -36,22 +36,20 @@ const fn row(flaw: ReleaseFlaw, from: VersionNumber, to: VersionNumber, referenc
     KnownIssue { flaw, from, to, reference, fixed_in }
 }
 
-use ReleaseFlaw as F;
-
 const ANY_PATCH: u32 = u32::MAX;
 
 /// The first row that matches a release is the one reported.
 const TABLE: [KnownIssue; 10] = [
-    row(F::LosesWrites, (3, 9, 3), (3, 9, 3), "ZOOKEEPER-4925", "3.9.5"),
-    row(F::LosesWrites, (3, 9, 0), (3, 9, 1), "ZOOKEEPER-4785", "3.9.5"),
-    row(F::LosesWrites, (3, 8, 0), (3, 8, 4), "ZOOKEEPER-4785", "3.8.6"),
-    row(F::LosesWrites, (3, 7, 0), (3, 7, 2), "ZOOKEEPER-4785", "3.8.6"),
-    row(F::LosesWrites, (3, 6, 4), (3, 6, 4), "ZOOKEEPER-4785", "3.8.6"),
-    row(F::MayNotStart, (3, 9, 2), (3, 9, 2), "ZOOKEEPER-4846", "3.9.5"),
-    row(F::EndOfLife, (3, 7, 0), (3, 7, ANY_PATCH), "2024-02-02", "3.8.6"),
-    row(F::EndOfLife, (3, 6, 0), (3, 6, ANY_PATCH), "2022-12-30", "3.8.6"),
-    row(F::EndOfLife, (3, 5, 0), (3, 5, ANY_PATCH), "2022-06-01", "3.8.6"),
-    row(F::EndOfLife, (0, 0, 0), (3, 4, ANY_PATCH), "2020-06-01", "3.8.6"),
+    row(ReleaseFlaw::LosesWrites, (3, 9, 3), (3, 9, 3), "ZOOKEEPER-4925", "3.9.5"),
+    row(ReleaseFlaw::LosesWrites, (3, 9, 0), (3, 9, 1), "ZOOKEEPER-4785", "3.9.5"),
+    row(ReleaseFlaw::LosesWrites, (3, 8, 0), (3, 8, 4), "ZOOKEEPER-4785", "3.8.6"),
+    row(ReleaseFlaw::LosesWrites, (3, 7, 0), (3, 7, 2), "ZOOKEEPER-4785", "3.8.6"),
+    row(ReleaseFlaw::LosesWrites, (3, 6, 4), (3, 6, 4), "ZOOKEEPER-4785", "3.8.6"),
+    row(ReleaseFlaw::MayNotStart, (3, 9, 2), (3, 9, 2), "ZOOKEEPER-4846", "3.9.5"),
+    row(ReleaseFlaw::EndOfLife, (3, 7, 0), (3, 7, ANY_PATCH), "2024-02-02", "3.8.6"),
+    row(ReleaseFlaw::EndOfLife, (3, 6, 0), (3, 6, ANY_PATCH), "2022-12-30", "3.8.6"),
+    row(ReleaseFlaw::EndOfLife, (3, 5, 0), (3, 5, ANY_PATCH), "2022-06-01", "3.8.6"),
+    row(ReleaseFlaw::EndOfLife, (0, 0, 0), (3, 4, ANY_PATCH), "2020-06-01", "3.8.6"),
 ];
 
 impl KnownIssue {
@@ -119,15 +117,15 @@ mod tests {
             ("3.9.5", None),
             ("3.9.4", None),
             ("3.9.4-jre-17", None),
-            ("3.9.3", Some(F::LosesWrites)),
-            ("3.9.2", Some(F::MayNotStart)),
+            ("3.9.3", Some(ReleaseFlaw::LosesWrites)),
+            ("3.9.2", Some(ReleaseFlaw::MayNotStart)),
             ("3.8.6", None),
-            ("3.8.4", Some(F::LosesWrites)),
-            ("3.7.2", Some(F::LosesWrites)),
-            ("3.7.0", Some(F::LosesWrites)),
-            ("3.6.4", Some(F::LosesWrites)),
-            ("3.6.3", Some(F::EndOfLife)),
-            ("3.4.14", Some(F::EndOfLife)),
+            ("3.8.4", Some(ReleaseFlaw::LosesWrites)),
+            ("3.7.2", Some(ReleaseFlaw::LosesWrites)),
+            ("3.7.0", Some(ReleaseFlaw::LosesWrites)),
+            ("3.6.4", Some(ReleaseFlaw::LosesWrites)),
+            ("3.6.3", Some(ReleaseFlaw::EndOfLife)),
+            ("3.4.14", Some(ReleaseFlaw::EndOfLife)),
             ("latest", None),
         ] {
             assert_eq!(flaw(version), expected, "{version}");

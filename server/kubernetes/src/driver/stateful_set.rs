@@ -53,7 +53,7 @@ const DEFAULT_ADMIN_PORT: u16 = 8080;
 
 /// The combined state of an ensemble's StatefulSets.
 pub(super) struct Summary {
-    pub layout: ScalingMethod,
+    pub scaling: ScalingMethod,
     pub replicas: u16,
     pub updated_replicas: u16,
     pub rolling_out: bool,
@@ -88,7 +88,7 @@ pub(super) fn summarise(objects: &EnsembleObjects) -> Option<Summary> {
 /// Returns the summary for a custom resource that has no StatefulSet.
 fn empty_summary() -> Summary {
     Summary {
-        layout: ScalingMethod::Other,
+        scaling: ScalingMethod::Other,
         replicas: 0,
         updated_replicas: 0,
         rolling_out: false,
@@ -142,7 +142,7 @@ fn summarise_set(objects: &StatefulSetObjects, driver: DriverKind) -> Option<Sum
     let members = members::members(objects, spec, container, driver);
     let title = || format!("StatefulSet {}", set.metadata.name.as_deref().unwrap_or_default());
     Some(Summary {
-        layout: layout::layout(&set.metadata),
+        scaling: layout::scaling(&set.metadata),
         replicas: replicas(spec),
         updated_replicas: count(set.status.as_ref().and_then(|s| s.updated_replicas)),
         rolling_out: is_rolling_out(set),

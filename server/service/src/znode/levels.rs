@@ -85,7 +85,7 @@ async fn list(
     if stat.num_children > MAX_LISTED_CHILDREN {
         return Ok(None);
     }
-    match services.browsing.names.get(name, session, path, stat, free_bytes.min(MAX_CHILD_LIST_BYTES)).await {
+    match services.znode_caches.names.get(name, session, path, stat, free_bytes.min(MAX_CHILD_LIST_BYTES)).await {
         Err(ReadError::NoAuth) => Ok(None),
         listed => listed,
     }

@@ -29,7 +29,7 @@ impl Services {
     pub(super) async fn queue(&self, cx: &RequestContext, name: &EnsembleName, page: &ZnodePage) -> Option<Queue> {
         parse_entry(&page.levels.last()?.children.first()?.name)?;
         let session = self.session(cx, name, &page.path).await.ok()?;
-        let names = self.browsing.names.get(name, &session, &page.path, &page.stat, MAX_CHILD_LIST_BYTES).await.ok()??;
+        let names = self.znode_caches.names.get(name, &session, &page.path, &page.stat, MAX_CHILD_LIST_BYTES).await.ok()??;
         let (kind, order) = first_in_order(names.iter())?;
         let first: Vec<ZnodePath> = order.iter().map(|name| page.path.child(name)).collect();
         let stats = session.stats(&first).await.ok()?;

@@ -62,7 +62,7 @@ impl Services {
             let narrowest = selected.iter().copied().rfind(has_scheme).map(|encrypted| &encrypted.credential.id);
             selected.retain(|encrypted| !has_scheme(encrypted) || Some(&encrypted.credential.id) == narrowest);
         }
-        self.session_with(&self.browsing.sessions, name, selected, extra).await
+        self.session_with(&self.znode_caches.sessions, name, selected, extra).await
     }
 
     /// Opens another session with the same credentials, which lasts as long as `sessions`.

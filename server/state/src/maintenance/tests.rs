@@ -1,7 +1,7 @@
 use std::{collections::HashMap, sync::Arc};
 
 use menagerie_core::observed::Mode;
-use menagerie_model::{Health, Maintenance, Timestamp, VoterState, action::ActionKind as A, operation::OperationState as S};
+use menagerie_model::{Health, Maintenance, Timestamp, VoterState, action::ActionKind, operation::OperationState};
 
 use crate::{
     FleetState,
@@ -13,7 +13,7 @@ fn three_voters() -> EnsembleFixture {
 }
 
 fn during_restart(fixture: &EnsembleFixture) -> Option<Maintenance> {
-    fixture.maintenance(Some((A::Restart, S::Running)))
+    fixture.maintenance(Some((ActionKind::Restart, OperationState::Running)))
 }
 
 #[test]
@@ -46,8 +46,8 @@ fn restart_tolerates_brief_election() {
 #[test]
 fn paused_or_queued_operation_is_not_maintenance() {
     let one_down = three_voters().down(1);
-    for state in [S::Paused, S::Queued] {
-        assert_eq!(one_down.maintenance(Some((A::Restart, state))), None, "{state:?}");
+    for state in [OperationState::Paused, OperationState::Queued] {
+        assert_eq!(one_down.maintenance(Some((ActionKind::Restart, state))), None, "{state:?}");
     }
 }
 
@@ -78,14 +78,18 @@ fn kubernetes_rollout_is_maintenance_for_three_minutes() {
     let one_down = three_voters().rolling_out().down(3);
     assert_eq!(one_down.maintenance(None), Some(Maintenance::Restarting));
     assert_eq!(one_down.later(200_000).mode(2, Mode::Leader).mode(1, Mode::Follower).maintenance(None), None);
-    assert_eq!(three_voters().maintenance(Some((A::Restart, S::Running))), None, "a healthy ensemble needs no explanation");
+    assert_eq!(
+        three_voters().maintenance(Some((ActionKind::Restart, OperationState::Running))),
+        None,
+        "a healthy ensemble needs no explanation"
+    );
 }
 
 #[test]
 fn status_table_follows_operation_start_and_end() {
     let (state, now) = (FleetState::default(), Timestamp::from_ms(0));
     let fixture = ensemble("orders").voters(3);
-    let operation = fixture.operation(A::Create, S::Running);
+    let operation = fixture.operation(ActionKind::Create, OperationState::Running);
     let name = operation.ensemble.clone();
     state.observe(fixture.observed(), None, now);
     let maintenance = || state.statuses.find(&name).unwrap().status.maintenance;

@@ -19,11 +19,9 @@ pub enum VolumePolicy {
     Ephemeral,
 }
 
-use VolumePolicy as V;
-
 impl VolumePolicy {
     /// All policies, safest first.
-    pub const ALL: [VolumePolicy; 3] = [V::Retain, V::Delete, V::Ephemeral];
+    pub const ALL: [VolumePolicy; 3] = [VolumePolicy::Retain, VolumePolicy::Delete, VolumePolicy::Ephemeral];
 
     /// Returns the key used in forms and in the REST API.
     pub const fn key(self) -> &'static str {
@@ -39,16 +37,16 @@ impl VolumePolicy {
     pub const fn supported_by(driver: DriverKind) -> &'static [VolumePolicy] {
         match driver {
             DriverKind::Pravega => &Self::ALL,
-            DriverKind::StatefulSet | DriverKind::OpenSaola => &[V::Retain, V::Delete],
-            DriverKind::Stackable | DriverKind::Foreign => &[V::Retain],
+            DriverKind::StatefulSet | DriverKind::OpenSaola => &[VolumePolicy::Retain, VolumePolicy::Delete],
+            DriverKind::Stackable | DriverKind::Foreign => &[VolumePolicy::Retain],
         }
     }
 
     /// Returns the name of the policy in the pravega operator and in StatefulSets.
     pub const fn reclaim_policy(self) -> &'static str {
         match self {
-            V::Retain => "Retain",
-            V::Delete | V::Ephemeral => "Delete",
+            VolumePolicy::Retain => "Retain",
+            VolumePolicy::Delete | VolumePolicy::Ephemeral => "Delete",
         }
     }
 }

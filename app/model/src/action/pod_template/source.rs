@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::PodKey as K;
+use super::PodKey;
 use crate::{
     EnsembleStatus,
     ensemble::driver::{DriverKind, OwnerSize, ScalingMethod},
@@ -49,8 +49,8 @@ pub struct PodObject {
 
 impl PodTemplateSource {
     /// Returns `None` if Menagerie can't change the pod template of such an ensemble.
-    pub fn for_driver(driver: DriverKind, layout: ScalingMethod) -> Option<Self> {
-        match (driver, layout) {
+    pub fn for_driver(driver: DriverKind, scaling: ScalingMethod) -> Option<Self> {
+        match (driver, scaling) {
             (DriverKind::StatefulSet, ScalingMethod::Menagerie) => Some(Self::StatefulSet),
             (DriverKind::Pravega, _) => Some(Self::Pravega),
             (DriverKind::OpenSaola, _) => Some(Self::OpenSaola),
@@ -75,43 +75,43 @@ impl PodTemplateSource {
     }
 
     /// Returns the field's path for display, or the reason that it is read-only.
-    pub const fn path(self, key: K) -> Result<&'static str, ReadOnlyReason> {
+    pub const fn path(self, key: PodKey) -> Result<&'static str, ReadOnlyReason> {
         Ok(match (self, key) {
-            (Self::Stackable, K::HeapMb) => return Err(ReadOnlyReason::HeapByOperator),
-            (Self::Stackable, K::LogLevel) => return Err(ReadOnlyReason::LogByOperator),
-            (Self::Pravega | Self::OpenSaola, K::LogLevel) => return Err(ReadOnlyReason::LogByImage),
-            (Self::StatefulSet, K::Cpu) => "resources.requests.cpu",
-            (Self::StatefulSet, K::Memory) => "resources.{requests,limits}.memory",
-            (Self::StatefulSet, K::HeapMb) => "env.HEAP_MB",
-            (Self::StatefulSet, K::LogLevel) => "env.LOG_LEVEL",
-            (Self::StatefulSet, K::NodeSelector) => "spec.nodeSelector",
-            (Self::StatefulSet, K::Tolerations) => "spec.tolerations",
-            (Self::StatefulSet, K::AntiAffinity) => "spec.affinity.podAntiAffinity",
-            (Self::StatefulSet, K::Labels) => "metadata.labels",
-            (Self::StatefulSet, K::Annotations) => "metadata.annotations",
-            (Self::Pravega, K::Cpu) => "spec.pod.resources.requests.cpu",
-            (Self::Pravega, K::Memory) => "spec.pod.resources.{requests,limits}.memory",
-            (Self::Pravega, K::HeapMb) => "spec.pod.env.ZK_SERVER_HEAP",
-            (Self::Pravega, K::NodeSelector) => "spec.pod.nodeSelector",
-            (Self::Pravega, K::Tolerations) => "spec.pod.tolerations",
-            (Self::Pravega, K::AntiAffinity) => "spec.pod.affinity.podAntiAffinity",
-            (Self::Pravega, K::Labels) => "spec.pod.labels",
-            (Self::Pravega, K::Annotations) => "spec.pod.annotations",
-            (Self::OpenSaola, K::Cpu) => "spec.necessary.resource.zookeeper.{requests,limits}.cpu",
-            (Self::OpenSaola, K::Memory) => "spec.necessary.resource.zookeeper.{requests,limits}.memory",
-            (Self::OpenSaola, K::HeapMb) => "spec.parameters.pod.env.ZK_SERVER_HEAP",
-            (Self::OpenSaola, K::NodeSelector) => "spec.parameters.pod.nodeSelector",
-            (Self::OpenSaola, K::Tolerations) => "spec.parameters.pod.tolerations",
-            (Self::OpenSaola, K::AntiAffinity) => "spec.parameters.pod.affinity.podAntiAffinity",
-            (Self::OpenSaola, K::Labels) => "spec.parameters.pod.labels",
-            (Self::OpenSaola, K::Annotations) => "spec.parameters.pod.annotations",
-            (Self::Stackable, K::Cpu) => "config.resources.cpu",
-            (Self::Stackable, K::Memory) => "config.resources.memory.limit",
-            (Self::Stackable, K::NodeSelector) => "config.affinity.nodeSelector",
-            (Self::Stackable, K::AntiAffinity) => "config.affinity.podAntiAffinity",
-            (Self::Stackable, K::Tolerations) => "podOverrides.spec.tolerations",
-            (Self::Stackable, K::Labels) => "podOverrides.metadata.labels",
-            (Self::Stackable, K::Annotations) => "podOverrides.metadata.annotations",
+            (Self::Stackable, PodKey::HeapMb) => return Err(ReadOnlyReason::HeapByOperator),
+            (Self::Stackable, PodKey::LogLevel) => return Err(ReadOnlyReason::LogByOperator),
+            (Self::Pravega | Self::OpenSaola, PodKey::LogLevel) => return Err(ReadOnlyReason::LogByImage),
+            (Self::StatefulSet, PodKey::Cpu) => "resources.requests.cpu",
+            (Self::StatefulSet, PodKey::Memory) => "resources.{requests,limits}.memory",
+            (Self::StatefulSet, PodKey::HeapMb) => "env.HEAP_MB",
+            (Self::StatefulSet, PodKey::LogLevel) => "env.LOG_LEVEL",
+            (Self::StatefulSet, PodKey::NodeSelector) => "spec.nodeSelector",
+            (Self::StatefulSet, PodKey::Tolerations) => "spec.tolerations",
+            (Self::StatefulSet, PodKey::AntiAffinity) => "spec.affinity.podAntiAffinity",
+            (Self::StatefulSet, PodKey::Labels) => "metadata.labels",
+            (Self::StatefulSet, PodKey::Annotations) => "metadata.annotations",
+            (Self::Pravega, PodKey::Cpu) => "spec.pod.resources.requests.cpu",
+            (Self::Pravega, PodKey::Memory) => "spec.pod.resources.{requests,limits}.memory",
+            (Self::Pravega, PodKey::HeapMb) => "spec.pod.env.ZK_SERVER_HEAP",
+            (Self::Pravega, PodKey::NodeSelector) => "spec.pod.nodeSelector",
+            (Self::Pravega, PodKey::Tolerations) => "spec.pod.tolerations",
+            (Self::Pravega, PodKey::AntiAffinity) => "spec.pod.affinity.podAntiAffinity",
+            (Self::Pravega, PodKey::Labels) => "spec.pod.labels",
+            (Self::Pravega, PodKey::Annotations) => "spec.pod.annotations",
+            (Self::OpenSaola, PodKey::Cpu) => "spec.necessary.resource.zookeeper.{requests,limits}.cpu",
+            (Self::OpenSaola, PodKey::Memory) => "spec.necessary.resource.zookeeper.{requests,limits}.memory",
+            (Self::OpenSaola, PodKey::HeapMb) => "spec.parameters.pod.env.ZK_SERVER_HEAP",
+            (Self::OpenSaola, PodKey::NodeSelector) => "spec.parameters.pod.nodeSelector",
+            (Self::OpenSaola, PodKey::Tolerations) => "spec.parameters.pod.tolerations",
+            (Self::OpenSaola, PodKey::AntiAffinity) => "spec.parameters.pod.affinity.podAntiAffinity",
+            (Self::OpenSaola, PodKey::Labels) => "spec.parameters.pod.labels",
+            (Self::OpenSaola, PodKey::Annotations) => "spec.parameters.pod.annotations",
+            (Self::Stackable, PodKey::Cpu) => "config.resources.cpu",
+            (Self::Stackable, PodKey::Memory) => "config.resources.memory.limit",
+            (Self::Stackable, PodKey::NodeSelector) => "config.affinity.nodeSelector",
+            (Self::Stackable, PodKey::AntiAffinity) => "config.affinity.podAntiAffinity",
+            (Self::Stackable, PodKey::Tolerations) => "podOverrides.spec.tolerations",
+            (Self::Stackable, PodKey::Labels) => "podOverrides.metadata.labels",
+            (Self::Stackable, PodKey::Annotations) => "podOverrides.metadata.annotations",
         })
     }
 

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::SettingKey as K;
+use super::SettingKey;
 use crate::{
     EnsembleStatus,
     ensemble::driver::{DriverKind, ScalingMethod},
@@ -32,8 +32,8 @@ pub struct SettingsObject {
 
 impl SettingsSource {
     /// Returns `None` if Menagerie can't change the settings of such an ensemble.
-    pub fn for_driver(driver: DriverKind, layout: ScalingMethod) -> Option<Self> {
-        match (driver, layout) {
+    pub fn for_driver(driver: DriverKind, scaling: ScalingMethod) -> Option<Self> {
+        match (driver, scaling) {
             (DriverKind::StatefulSet, ScalingMethod::Menagerie) => Some(Self::ConfigMap),
             (DriverKind::Pravega, _) => Some(Self::Pravega),
             (DriverKind::OpenSaola, _) => Some(Self::OpenSaola),
@@ -43,22 +43,25 @@ impl SettingsSource {
 
     /// Returns whether the setting applies to such an ensemble. Members that Menagerie creates must listen on all addresses and always
     /// check ACLs.
-    pub const fn supports(self, key: K) -> bool {
-        !matches!((self, key), (Self::ConfigMap, K::SkipAcl | K::ListenOnAllIps))
+    pub const fn supports(self, key: SettingKey) -> bool {
+        !matches!((self, key), (Self::ConfigMap, SettingKey::SkipAcl | SettingKey::ListenOnAllIps))
     }
 
     /// Returns the setting's field name, or `None` if the owner doesn't pass it on.
     ///
     /// The pravega operator writes its own command whitelist after everything else.
-    pub const fn field(self, key: K) -> Option<&'static str> {
+    pub const fn field(self, key: SettingKey) -> Option<&'static str> {
         match (self, key) {
-            (Self::ConfigMap, K::SkipAcl | K::ListenOnAllIps) => None,
+            (Self::ConfigMap, SettingKey::SkipAcl | SettingKey::ListenOnAllIps) => None,
             (Self::ConfigMap, key) => Some(key.key()),
             // The pravega operator always writes `skipACL=yes`. The OpenSaola package's operator accepts either value.
-            (_, K::Whitelist) | (Self::Pravega, K::SkipAcl) => None,
-            (_, K::TickTime | K::InitLimit | K::SyncLimit | K::SkipAcl | K::ListenOnAllIps) => Some(key.key()),
-            (_, K::SnapRetainCount) => Some("autoPurgeSnapRetainCount"),
-            (_, K::PurgeInterval) => Some("autoPurgePurgeInterval"),
+            (_, SettingKey::Whitelist) | (Self::Pravega, SettingKey::SkipAcl) => None,
+            (
+                _,
+                SettingKey::TickTime | SettingKey::InitLimit | SettingKey::SyncLimit | SettingKey::SkipAcl | SettingKey::ListenOnAllIps,
+            ) => Some(key.key()),
+            (_, SettingKey::SnapRetainCount) => Some("autoPurgeSnapRetainCount"),
+            (_, SettingKey::PurgeInterval) => Some("autoPurgePurgeInterval"),
             // The package's own schema drops the others.
             (Self::OpenSaola, _) => None,
             (Self::Pravega, key) => Some(key.key()),
@@ -75,23 +78,23 @@ impl SettingsSource {
     }
 
     /// Returns the value that applies if the setting is unset. Operators and packages have their own defaults.
-    pub const fn default(self, key: K) -> Option<&'static str> {
+    pub const fn default(self, key: SettingKey) -> Option<&'static str> {
         match (self, key) {
             (Self::ConfigMap, key) => key.setting().default,
-            (Self::OpenSaola, K::SnapRetainCount) => Some("20"),
-            (Self::OpenSaola, K::PurgeInterval) => Some("48"),
-            (_, K::SkipAcl) => Some("yes"),
-            (_, K::TickTime) => Some("2000"),
-            (_, K::InitLimit) => Some("10"),
-            (_, K::SyncLimit) => Some("2"),
-            (_, K::SnapCount) => Some("10000"),
-            (_, K::PurgeInterval) => Some("1"),
+            (Self::OpenSaola, SettingKey::SnapRetainCount) => Some("20"),
+            (Self::OpenSaola, SettingKey::PurgeInterval) => Some("48"),
+            (_, SettingKey::SkipAcl) => Some("yes"),
+            (_, SettingKey::TickTime) => Some("2000"),
+            (_, SettingKey::InitLimit) => Some("10"),
+            (_, SettingKey::SyncLimit) => Some("2"),
+            (_, SettingKey::SnapCount) => Some("10000"),
+            (_, SettingKey::PurgeInterval) => Some("1"),
             (_, key) => key.setting().default,
         }
     }
 
     /// Returns the minimum and maximum, or `None` for text. Operators treat 0 as unset.
-    pub fn bounds(self, key: K) -> Option<(u32, u32)> {
+    pub fn bounds(self, key: SettingKey) -> Option<(u32, u32)> {
         let (min, max) = key.setting().bounds;
         let min = if self == Self::ConfigMap { min } else { min.max(1) };
         (max > 0).then_some((min, max))
@@ -107,7 +110,7 @@ impl SettingsSource {
     }
 
     /// Formats an assignment: `key=value` for `zoo.cfg`, otherwise `path.field: value`.
-    pub fn line(self, key: K, value: &str) -> String {
+    pub fn line(self, key: SettingKey, value: &str) -> String {
         match (self, self.field(key)) {
             (Self::ConfigMap, _) | (_, None) => format!("{}={value}", key.key()),
             (_, Some(field)) => format!("{}.{field}: {value}", self.path().join(".")),

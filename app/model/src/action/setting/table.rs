@@ -81,42 +81,39 @@ const fn row(key: SettingKey, name: &'static str, unit: SettingUnit, bounds: (u3
     Setting { key, name, unit, bounds, default }
 }
 
-use SettingKey as K;
-use SettingUnit as U;
-
 /// ZooKeeper itself raises `commitLogCount` to at least 500 and `autopurge.snapRetainCount` to at least 3.
 const TABLE: [Setting; 13] = [
-    row(K::TickTime, "tickTime", U::Milliseconds, (100, 60_000), Some("3000")),
-    row(K::InitLimit, "initLimit", U::Ticks, (1, 1_000), None),
-    row(K::SyncLimit, "syncLimit", U::Ticks, (1, 1_000), None),
-    row(K::MaxClientCnxns, "maxClientCnxns", U::Connections, (0, 100_000), Some("60")),
-    row(K::SnapCount, "snapCount", U::Transactions, (100, 100_000_000), Some("100000")),
-    row(K::SnapRetainCount, "autopurge.snapRetainCount", U::Snapshots, (3, 1_000), Some("3")),
-    row(K::PurgeInterval, "autopurge.purgeInterval", U::Hours, (0, 8_760), Some("0")),
-    row(K::GlobalOutstandingLimit, "globalOutstandingLimit", U::Requests, (10, 1_000_000), Some("1000")),
-    row(K::PreAllocSize, "preAllocSize", U::Kibibytes, (64, 1_048_576), Some("65536")),
-    row(K::CommitLogCount, "commitLogCount", U::Transactions, (500, 1_000_000), Some("500")),
-    row(K::Whitelist, "4lw.commands.whitelist", U::Commands, (0, 0), Some("srvr")),
-    row(K::SkipAcl, "skipACL", U::YesOrNo, (0, 0), Some("no")),
-    row(K::ListenOnAllIps, "quorumListenOnAllIPs", U::TrueOrFalse, (0, 0), Some("false")),
+    row(SettingKey::TickTime, "tickTime", SettingUnit::Milliseconds, (100, 60_000), Some("3000")),
+    row(SettingKey::InitLimit, "initLimit", SettingUnit::Ticks, (1, 1_000), None),
+    row(SettingKey::SyncLimit, "syncLimit", SettingUnit::Ticks, (1, 1_000), None),
+    row(SettingKey::MaxClientCnxns, "maxClientCnxns", SettingUnit::Connections, (0, 100_000), Some("60")),
+    row(SettingKey::SnapCount, "snapCount", SettingUnit::Transactions, (100, 100_000_000), Some("100000")),
+    row(SettingKey::SnapRetainCount, "autopurge.snapRetainCount", SettingUnit::Snapshots, (3, 1_000), Some("3")),
+    row(SettingKey::PurgeInterval, "autopurge.purgeInterval", SettingUnit::Hours, (0, 8_760), Some("0")),
+    row(SettingKey::GlobalOutstandingLimit, "globalOutstandingLimit", SettingUnit::Requests, (10, 1_000_000), Some("1000")),
+    row(SettingKey::PreAllocSize, "preAllocSize", SettingUnit::Kibibytes, (64, 1_048_576), Some("65536")),
+    row(SettingKey::CommitLogCount, "commitLogCount", SettingUnit::Transactions, (500, 1_000_000), Some("500")),
+    row(SettingKey::Whitelist, "4lw.commands.whitelist", SettingUnit::Commands, (0, 0), Some("srvr")),
+    row(SettingKey::SkipAcl, "skipACL", SettingUnit::YesOrNo, (0, 0), Some("no")),
+    row(SettingKey::ListenOnAllIps, "quorumListenOnAllIPs", SettingUnit::TrueOrFalse, (0, 0), Some("false")),
 ];
 
 impl SettingKey {
     /// All settings, in form order.
     pub const ALL: [SettingKey; 13] = [
-        K::TickTime,
-        K::InitLimit,
-        K::SyncLimit,
-        K::MaxClientCnxns,
-        K::SnapCount,
-        K::SnapRetainCount,
-        K::PurgeInterval,
-        K::GlobalOutstandingLimit,
-        K::PreAllocSize,
-        K::CommitLogCount,
-        K::Whitelist,
-        K::SkipAcl,
-        K::ListenOnAllIps,
+        SettingKey::TickTime,
+        SettingKey::InitLimit,
+        SettingKey::SyncLimit,
+        SettingKey::MaxClientCnxns,
+        SettingKey::SnapCount,
+        SettingKey::SnapRetainCount,
+        SettingKey::PurgeInterval,
+        SettingKey::GlobalOutstandingLimit,
+        SettingKey::PreAllocSize,
+        SettingKey::CommitLogCount,
+        SettingKey::Whitelist,
+        SettingKey::SkipAcl,
+        SettingKey::ListenOnAllIps,
     ];
 
     /// Returns the setting's definition.

@@ -106,19 +106,20 @@ fn delete_retaining_volumes_never_loses_data() {
 
 #[test]
 fn checker_detects_each_known_bug() {
-    use GuardFact as F;
     let without = |without| Engine { ignores_guard: without, ..Engine::CORRECT };
     let omitting = |omitting| Engine { omits_action: omitting, ..Engine::CORRECT };
     let with_bug = |bug| Engine { bug: Some(bug), ..Engine::CORRECT };
-    let quorum_guards = |fact: &F| matches!(fact, F::VoterDown { .. } | F::AllVotersServe { .. } | F::QuorumStops { .. });
-    let serving_guards = |fact: &F| matches!(fact, F::VoterDown { .. } | F::AllVotersServe { .. });
-    let drain_guards = |fact: &F| {
-        let is_terminating = matches!(fact, F::VoterDown { cause: Some(DownCause::Terminating), .. });
-        is_terminating || matches!(fact, F::AllVotersServe { .. } | F::QuorumStops { .. })
+    let quorum_guards =
+        |fact: &GuardFact| matches!(fact, GuardFact::VoterDown { .. } | GuardFact::AllVotersServe { .. } | GuardFact::QuorumStops { .. });
+    let serving_guards = |fact: &GuardFact| matches!(fact, GuardFact::VoterDown { .. } | GuardFact::AllVotersServe { .. });
+    let drain_guards = |fact: &GuardFact| {
+        let is_terminating = matches!(fact, GuardFact::VoterDown { cause: Some(DownCause::Terminating), .. });
+        is_terminating || matches!(fact, GuardFact::AllVotersServe { .. } | GuardFact::QuorumStops { .. })
     };
-    let replace_guards = |fact: &F| matches!(fact, F::OthersServe { .. } | F::MemberServes { .. } | F::QuorumStops { .. });
-    let data_guards = |fact: &F| matches!(fact, F::DataAtRisk(_));
-    let template_guards = |fact: &F| matches!(fact, F::Unverified { what: Unverified::Template });
+    let replace_guards =
+        |fact: &GuardFact| matches!(fact, GuardFact::OthersServe { .. } | GuardFact::MemberServes { .. } | GuardFact::QuorumStops { .. });
+    let data_guards = |fact: &GuardFact| matches!(fact, GuardFact::DataAtRisk(_));
+    let template_guards = |fact: &GuardFact| matches!(fact, GuardFact::Unverified { what: Unverified::Template });
     let only_templates = |action| !matches!(action, Action::Template(_));
     let no_repair = |action| matches!(action, Action::Repair | Action::Scale(_) | Action::Template(Template::New));
     let no_replacement = |action| matches!(action, Action::Replace(_) | Action::Scale(_));

@@ -10,7 +10,7 @@ use crate::{
     plan::GuardOutcome,
 };
 
-/// Older servers can't be upgraded to 3.5 or later, which misreads their snapshots (ZooKeeper's upgrade FAQ).
+/// Older servers can't be upgraded to 3.5 or later, because leader election between them fails.
 const MIN_UPGRADABLE_TO_3_5: VersionNumber = (3, 4, 6);
 const V3_5: VersionNumber = (3, 5, 0);
 

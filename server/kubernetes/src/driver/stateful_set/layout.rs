@@ -10,7 +10,7 @@ use super::Container;
 use crate::mark;
 
 /// Returns `Menagerie` if Menagerie created the object with a supported bundle version.
-pub(super) fn layout(meta: &ObjectMeta) -> ScalingMethod {
+pub(super) fn scaling(meta: &ObjectMeta) -> ScalingMethod {
     if mark::is_managed(meta) { ScalingMethod::Menagerie } else { ScalingMethod::Other }
 }
 

@@ -38,7 +38,7 @@ pub(super) fn members(
         owned_pods(objects).filter_map(|pod| Some((parse_ordinal(pod.metadata.name.as_deref()?, name)?, pod))).collect();
     let ordinals: BTreeSet<u16> =
         desired.clone().chain(stopped_ordinals(objects, spec)).chain(pods.iter().map(|(ordinal, _)| *ordinal)).collect();
-    let origin = storage::Origin { driver, is_managed: layout::layout(&objects.stateful_set.metadata) == ScalingMethod::Menagerie };
+    let origin = storage::Origin { driver, is_managed: layout::scaling(&objects.stateful_set.metadata) == ScalingMethod::Menagerie };
     let member = |ordinal: u16| {
         let myid = layout::myid(container, ordinal)?;
         let pod = pods.iter().find(|(pod_ordinal, _)| *pod_ordinal == ordinal).map(|(_, pod)| pod);

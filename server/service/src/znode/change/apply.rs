@@ -33,7 +33,7 @@ impl Services {
             Err(error) if is_lost(&error.cause) => error,
             Err(error) => return Err(map_refusal(session, writes, error).await),
         };
-        self.browsing.sessions.close(name);
+        self.znode_caches.sessions.close(name);
         let in_flight = &writes[error.done..error.done + error.sent];
         // The writes were sent together, so the last one shows the outcome of all.
         let was_applied = match (self.require_session(cx, name, &error.path).await, in_flight.last()) {
@@ -59,7 +59,7 @@ impl Services {
         match session.delete_unchanged(deletes, missed).await {
             Ok(()) => Ok(()),
             Err(error) if is_lost(&error.cause) => {
-                self.browsing.sessions.close(name);
+                self.znode_caches.sessions.close(name);
                 // A missing znode proves nothing here: a client may have deleted it.
                 resolve_lost_response(name, deletes.len(), (error.sent == 0).then_some(true), error)
             }

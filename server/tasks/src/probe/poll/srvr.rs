@@ -62,7 +62,7 @@ impl ActivePoll<'_> {
         if needs_fallback && let Some(response) = self.query_stats().await {
             return (response, Source::AdminServer);
         }
-        (result.unwrap_or_else(|error| error.to_response()), Source::Srvr)
+        (result.unwrap_or_else(|error| error.to_outcome()), Source::Srvr)
     }
 
     /// Queries a TLS-only member. Prefers the AdminServer, which reports the same without a handshake. A TLS failure says nothing about the
