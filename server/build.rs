@@ -63,7 +63,8 @@ fn build_bundle(out_dir: &Path) -> Result<PathBuf, Box<dyn Error>> {
     for input in ["app", "frontend/src", "Cargo.lock"] {
         println!("cargo:rerun-if-changed={}", workspace.join(input).display());
     }
-    let (target, bundle) = (out_dir.join("target"), out_dir.join("page"));
+    let target = out_dir.join("target");
+    let bundle = out_dir.join("page");
     let cargo = |flags: &str, arguments: &[&str], paths: &[&OsStr]| -> Result<(), Box<dyn Error>> {
         let mut cargo = Command::new(env::var_os("CARGO").ok_or("no CARGO")?);
         // The server's compiler flags must not apply to the frontend.

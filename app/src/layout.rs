@@ -112,7 +112,9 @@ fn LiveRegions() -> impl IntoView {
 #[component]
 fn Banners(viewer: PageResource<Viewer, RawError>) -> impl IntoView {
     let text = &messages().shell;
-    let (live, clock, path) = (use_live(), use_clock(), use_path());
+    let live = use_live();
+    let clock = use_clock();
+    let path = use_path();
     let stale = reactive(move || {
         live.lost_since().map(|since| {
             let title = (text.stale)(since, clock.now(since));
@@ -159,7 +161,8 @@ fn cordoned((cluster, nodes): (String, Vec<String>)) -> impl IntoView {
 #[component]
 fn LiveIndicator() -> impl IntoView {
     let text = &messages().shell;
-    let (live, clock) = (use_live(), use_clock());
+    let live = use_live();
+    let clock = use_clock();
     reactive(move || match (live.connection(), live.last_event_at()) {
         (Connection::Live, Some(last_event)) if live.is_page_live() => {
             let ago = (text.live_ago)(Span::between(last_event, clock.now(last_event)));

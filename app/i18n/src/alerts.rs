@@ -85,7 +85,8 @@ impl Messages {
 
     /// Returns the reason that an alert fired, and advice.
     pub fn explain_alert(&self, alert: &Alert, now: Timestamp) -> (String, &'static str) {
-        let (text, unit) = (&self.alerts, alert.rule.gauge().map_or(Unit::Count, |gauge| gauge.unit()));
+        let text = &self.alerts;
+        let unit = alert.rule.gauge().map_or(Unit::Count, |gauge| gauge.unit());
         let (fact, advice) = match &alert.evidence {
             Evidence::Plain => (String::new(), ""),
             Evidence::Finding(finding) => ((self.finding.fact)(finding, now), (self.finding.advice)(finding)),

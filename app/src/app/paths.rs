@@ -36,7 +36,8 @@ impl PossibleRouteMatch for Pattern {
     }
 
     fn test<'a>(&self, path: &'a str) -> Option<PartialPathMatch<'a>> {
-        let (mut rest, mut params) = (path, Vec::new());
+        let mut rest = path;
+        let mut params = Vec::new();
         for segment in self.segments() {
             let matched =
                 segment.strip_prefix(':').map_or_else(|| StaticSegment(segment).test(rest), |name| ParamSegment(name).test(rest))?;

@@ -51,7 +51,8 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
     let access = if viewer.has(Verb::Admin) { routes::users(&UsersQuery::default()) } else { routes::tokens() }.to_string();
     let role = role_label(&viewer);
     let count = |extract: fn(&Viewer) -> Option<u32>| Count { rendered: extract(&viewer), extract };
-    let (ensembles, open) = (count(|viewer| Some(viewer.ensembles)), count(|viewer| viewer.open_operations));
+    let ensembles = count(|viewer| Some(viewer.ensembles));
+    let open = count(|viewer| viewer.open_operations);
     let alerts = count(|viewer| Some(viewer.alerts).filter(|alerts| *alerts > 0));
     let clusters = viewer.clusters.into_iter().map(|cluster| view! { <Cluster cluster/> }).collect_view();
     let views = (!viewer.views.is_empty()).then(|| {
@@ -152,14 +153,16 @@ fn NavLink(
 /// The cluster's latest streamed state. It shows as unknown while the stream is lost.
 #[component]
 fn Cluster(cluster: ClusterState) -> impl IntoView {
-    let (live, clock) = (use_live(), use_clock());
+    let live = use_live();
+    let clock = use_clock();
     let href = routes::fleet(&FleetQuery { cluster: cluster.name.clone(), ..FleetQuery::default() }).to_string();
     reactive(move || {
         let latest = live.viewer().and_then(|viewer| viewer.clusters.into_iter().find(|other| other.name == cluster.name));
         let state = latest.unwrap_or_else(|| cluster.clone());
         let state = ClusterState { unreachable_since: live.lost_since().or(state.unreachable_since), ..state };
         let status = (messages().shell.cluster)(&state, clock.now(state.unreachable_since.unwrap_or(Timestamp::from_ms(0))));
-        let (shape, title) = (shape(&state), status.clone());
+        let shape = shape(&state);
+        let title = status.clone();
         view! {
             <a href=href.clone() title=title>
                 <span data-s=shape.key()><Mark shape/></span>

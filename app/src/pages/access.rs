@@ -61,8 +61,12 @@ fn Users(page: UsersPage, query: UsersQuery) -> impl IntoView {
     let page_url = |n: u32| routes::users(&UsersQuery { page: n.to_string(), open: String::new(), ..query.clone() }).to_string();
     let next = (page.page * 50 < page.matched).then(|| page_url(page.page + 1));
     let previous = (page.page > 1).then(|| page_url(page.page - 1));
-    let (now, matched, can_manage) = (page.now, page.matched, page.can_manage);
-    let (selected, sessions, scopes) = (page.opened, page.sessions, page.scopes);
+    let now = page.now;
+    let matched = page.matched;
+    let can_manage = page.can_manage;
+    let selected = page.opened;
+    let sessions = page.sessions;
+    let scopes = page.scopes;
     let selected_id = selected.clone().map(|account| account.id);
     let selected = selected.map(|account| view! { <AccountDetails account sessions scopes can_manage query=query.clone() now/> });
     let rows = page

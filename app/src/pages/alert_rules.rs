@@ -22,7 +22,8 @@ use crate::{
 #[component]
 pub fn AlertRules() -> impl IntoView {
     let text = &messages().alerts;
-    let (form, form_error) = (use_query::<ThresholdForm>(), use_form_error());
+    let form = use_query::<ThresholdForm>();
+    let form_error = use_form_error();
     let page = server_fns::page_resource(move || form.get(), |form| server_fns::get_alert_rules(form.scope));
     subscribe_layout();
     view! {
@@ -61,7 +62,8 @@ fn row(
     has_values: bool,
     scope: Option<&str>,
 ) -> impl IntoView + use<> {
-    let (text, description) = (&messages().alerts, messages().alert_condition(rule, effective));
+    let text = &messages().alerts;
+    let description = messages().alert_condition(rule, effective);
     let condition = match scope {
         Some(scope) => {
             let form = ThresholdForm { scope: scope.into(), rule: rule.key().into(), ..ThresholdForm::default() };

@@ -27,7 +27,8 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 #[component]
 pub fn Alerts() -> impl IntoView {
     let text = &messages().alerts;
-    let (form, form_error) = (use_query::<MuteForm>(), use_form_error());
+    let form = use_query::<MuteForm>();
+    let form_error = use_form_error();
     let page = server_fns::page_resource(move || form.get(), |form| server_fns::list_alerts(form.scope));
     subscribe_layout();
     use_interval(POLL_INTERVAL, move || {
@@ -47,7 +48,8 @@ pub fn Alerts() -> impl IntoView {
 
 #[component]
 fn Body(page: AlertsPage, form: MuteForm) -> impl IntoView {
-    let (text, now) = (&messages().alerts, page.frame.now);
+    let text = &messages().alerts;
+    let now = page.frame.now;
     let [title, detail] = text.none;
     let empty = (page.firing.is_empty() && page.frame.is_enabled).then(|| view! { <Empty icon=IconName::Check title detail/> });
     let resolved_note =

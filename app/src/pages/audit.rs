@@ -40,7 +40,8 @@ fn Body(page: AuditPage, query: AuditQuery) -> impl IntoView {
     // Links from this page must not verify the chain again.
     let query = AuditQuery { check: String::new(), ..query };
     let chain = page.chain.clone().map(|result| view! { <ChainResult result/> });
-    let (can_check, now) = (page.can_check, page.now);
+    let can_check = page.can_check;
+    let now = page.now;
     let error = page.invalid_field.clone().map(|field| view! { <Note shape=Shape::Warn title=(text.invalid_filter)(&field) detail=""/> });
     let is_filtered = AuditQuery { open: String::new(), before: String::new(), ..query.clone() } != AuditQuery::default();
     let table = if page.events.is_empty() {
@@ -76,7 +77,9 @@ fn ChainResult(result: ChainStatus) -> impl IntoView {
 #[component]
 fn Table(page: AuditPage, query: AuditQuery) -> impl IntoView {
     let text = &messages().audit;
-    let (count, matched, now) = (page.events.len() as u64, page.matched, page.now);
+    let count = page.events.len() as u64;
+    let matched = page.matched;
+    let now = page.now;
     let older = page.next_before.map(|before| AuditQuery { before: before.to_string(), open: String::new(), ..query.clone() });
     let older = older.map(|older| view! { <a href=routes::audit(&older).to_string() rel="next">{text.older}</a> });
     let newest = (!query.before.is_empty()).then(|| {

@@ -25,7 +25,8 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 #[component]
 pub fn Backups() -> impl IntoView {
     let text = &messages().backups;
-    let (name, form_error) = (use_ensemble_name(), use_form_error());
+    let name = use_ensemble_name();
+    let form_error = use_form_error();
     let page = server_fns::page_resource(move || name.get(), server_fns::get_backups);
     subscribe_layout();
     let refetch = Callback::new(move |()| page.refetch());

@@ -85,7 +85,8 @@ fn row(name: &EnsembleName, sessions: Vec<ClientSession>, max_connections: Optio
     let outstanding: u64 = sessions.iter().map(|session| session.outstanding).sum();
     let watches: Option<u64> = sessions.iter().map(|session| session.watches).sum();
     let latency = sessions.iter().map(|session| session.latency_ms).fold(0.0, f64::max);
-    let (host, requests) = (first.host().to_owned(), total_requests(&sessions));
+    let host = first.host().to_owned();
+    let requests = total_requests(&sessions);
     let znodes: Vec<_> = sessions.into_iter().flat_map(|session| session.znodes).collect();
     let count = znodes.len() as u64;
     let links = znodes.into_iter().map(|path| {

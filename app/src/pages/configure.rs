@@ -23,7 +23,9 @@ use crate::{
 
 #[component]
 pub fn Configure() -> impl IntoView {
-    let (name, pairs, form_error) = (use_ensemble_name(), use_query::<Vec<(String, String)>>(), use_form_error());
+    let name = use_ensemble_name();
+    let pairs = use_query::<Vec<(String, String)>>();
+    let form_error = use_form_error();
     let request = move || (name.get(), ConfigureForm::from_pairs(pairs.get()));
     let page = server_fns::page_resource(request, |(name, form)| server_fns::get_configure(name, form));
     let reason = RwSignal::new(form_error.read_untracked().reason.clone());
@@ -38,7 +40,8 @@ pub fn Configure() -> impl IntoView {
 #[component]
 fn Body(page: ConfigurePage, form_error: FormError, reason: RwSignal<String>, replan: Callback<()>) -> impl IntoView {
     let Some(plan) = page.plan else { return view! { <EditForm page form_error/> }.into_any() };
-    let (name, form) = (page.ensemble, page.form);
+    let name = page.ensemble;
+    let form = page.form;
     let edit = ConfigureForm { review: String::new(), ..form.clone() };
     let plan_form = PlanForm {
         action: routes::configure(&name),

@@ -29,7 +29,8 @@ use crate::{
 #[component]
 pub fn Create() -> impl IntoView {
     let text = &messages().create;
-    let (form, form_error) = (use_query::<CreateForm>(), use_form_error());
+    let form = use_query::<CreateForm>();
+    let form_error = use_form_error();
     let page = server_fns::page_resource(move || form.get(), server_fns::get_create);
     let reason = RwSignal::new(form_error.read_untracked().reason.clone());
     let replan = Callback::new(move |()| page.refetch());

@@ -48,11 +48,13 @@ pub fn Ensemble() -> impl IntoView {
 
 #[component]
 fn Body(page: EnsemblePage) -> impl IntoView {
-    let (live, announcer) = (use_live(), use_announcer());
+    let live = use_live();
+    let announcer = use_announcer();
     let stream = routes::ensemble_events(&page.status.name);
     let name = page.status.name.clone();
     Effect::new(move |_| remember(&name));
-    let (latest, is_gone) = (RwSignal::new(page), RwSignal::new(false));
+    let latest = RwSignal::new(page);
+    let is_gone = RwSignal::new(false);
     subscribe(stream, move |update: LiveUpdate<EnsemblePage>| match update {
         LiveUpdate::Page(page) => {
             announce(&latest.read_untracked(), &page, announcer);
@@ -66,8 +68,8 @@ fn Body(page: EnsemblePage) -> impl IntoView {
     let state = Signal::from(state);
     let name = latest.with_untracked(|page| page.status.name.to_string());
     let operations = routes::operations(&OperationQuery { ensemble: name, ..OperationQuery::default() }).to_string();
-    let (cluster, forbidden) =
-        (latest.with_untracked(|page| page.status.name.cluster.clone()), Memo::new(move |_| latest.with(|page| page.forbidden.clone())));
+    let cluster = latest.with_untracked(|page| page.status.name.cluster.clone());
+    let forbidden = Memo::new(move |_| latest.with(|page| page.forbidden.clone()));
     view! {
         <div class="view ensemble-page" class:over=move || is_gone.get()>
             {move || {
@@ -99,7 +101,8 @@ fn Body(page: EnsemblePage) -> impl IntoView {
 }
 
 fn announce(before: &EnsemblePage, after: &EnsemblePage, announcer: Announcer) {
-    let (text, status) = (messages(), &after.status);
+    let text = messages();
+    let status = &after.status;
     if (before.status.health, before.status.maintenance) == (status.health, status.maintenance) {
         return;
     }
@@ -160,7 +163,8 @@ fn CrashLog(state: PageState) -> impl IntoView {
     };
     let name = state.with_untracked(|page| page.status.name.clone());
     let crashed = Memo::new(move |_| state.with(|page| page.status.members.iter().find_map(crash).filter(|_| page.can_read_logs)));
-    let (logs, ensemble) = (RwSignal::new(None), name.clone());
+    let logs = RwSignal::new(None);
+    let ensemble = name.clone();
     Effect::new(move |_| {
         if let Some((pod, ..)) = crashed.get() {
             let page = server_fns::get_logs(ensemble.clone(), LogQuery { pod, ..LogQuery::default() });
@@ -176,7 +180,8 @@ fn panel(name: &EnsembleName, pod: String, page: Option<&LogPage>) -> impl IntoV
         let last = page.entries.iter().take(MAX_LINES).rev().filter(|entry| entry.pod == pod);
         last.map(|entry| view! { <LogLine entry=entry.clone() now=page.read_at/> }).collect_view()
     });
-    let (title, href) = ((text.last_lines)(&pod), routes::logs(name, &LogQuery { pod, ..LogQuery::default() }).to_string());
+    let title = (text.last_lines)(&pod);
+    let href = routes::logs(name, &LogQuery { pod, ..LogQuery::default() }).to_string();
     let end = ViewFn::from(move || view! { <a class="btn s" href=href.clone()>{text.show}</a> });
     view! { <Panel id="last-lines" title end><ol class="log">{lines}</ol></Panel> }
 }

@@ -54,7 +54,8 @@ fn Body(page: FindingsPage) -> impl IntoView {
 fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
     let text = &messages().finding;
     let first = group.rows.first()?.finding.clone();
-    let (kind, advice) = (first.kind(), (text.advice)(&first));
+    let kind = first.kind();
+    let advice = (text.advice)(&first);
     let listed = group.rows.iter().map(|item| &item.ensemble).collect::<std::collections::BTreeSet<_>>().len() as u64;
     let unlisted = u64::from(group.ensembles).saturating_sub(listed);
     let acceptable: Vec<_> = group.rows.iter().filter(|item| item.can_accept).map(|item| item.ensemble.clone()).collect();

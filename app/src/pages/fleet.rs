@@ -61,9 +61,11 @@ fn Body(
 ) -> impl IntoView {
     let text = &messages().fleet;
     let state = PageState::new(&page);
-    let (subscriber, announcer) = (state.clone(), use_announcer());
+    let subscriber = state.clone();
+    let announcer = use_announcer();
     subscribe(routes::fleet_events(&query), move |event| subscriber.apply(event, announcer));
-    let (latest, live) = (state.summary, use_live());
+    let latest = state.summary;
+    let live = use_live();
     let summary = Memo::new(move |_| {
         let summary = latest.get();
         if live.lost_since().is_some() { Summary { tally: summary.tally.into_unknown(), ..summary } } else { summary }
@@ -108,7 +110,8 @@ const MAX_LISTED: usize = 3;
 #[component]
 fn Alarm(state: PageState, refetch: Callback<()>) -> impl IntoView {
     let text = &messages().fleet;
-    let (worsened, summary) = (state.worsened, state.summary);
+    let worsened = state.worsened;
+    let summary = state.summary;
     let loaded_at = summary.with_untracked(|summary| summary.now);
     reactive(move || {
         let rows = worsened.get();

@@ -27,7 +27,8 @@ const OVERLAP_MS: i64 = 60_000;
 #[component]
 pub fn Logs() -> impl IntoView {
     let text = &messages().logs;
-    let (name, query) = (use_ensemble_name(), use_query::<LogQuery>());
+    let name = use_ensemble_name();
+    let query = use_query::<LogQuery>();
     let page = server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_logs(name, query));
     subscribe_layout();
     view! {
@@ -42,7 +43,9 @@ pub fn Logs() -> impl IntoView {
 #[component]
 fn Body(page: LogPage, query: LogQuery) -> impl IntoView {
     let text = &messages().logs;
-    let (name, now, is_newest) = (page.ensemble.clone(), page.read_at, query.before.is_empty());
+    let name = page.ensemble.clone();
+    let now = page.read_at;
+    let is_newest = query.before.is_empty();
     let filters = view! { <Filters name=name.clone() pods=page.pods.clone() query=query.clone()/> };
     let page = RwSignal::new(page);
     let follow = is_newest.then(|| view! { <Follow page query=query.clone()/> });
@@ -70,7 +73,9 @@ fn Body(page: LogPage, query: LogQuery) -> impl IntoView {
 #[component]
 fn Follow(page: RwSignal<LogPage>, query: LogQuery) -> impl IntoView {
     let text = &messages().logs;
-    let (is_on, is_polling, has_failed) = (RwSignal::new(None), RwSignal::new(false), RwSignal::new(false));
+    let is_on = RwSignal::new(None);
+    let is_polling = RwSignal::new(false);
+    let has_failed = RwSignal::new(false);
     Effect::new(move |_| is_on.set(Some(true)));
     use_interval(POLL_INTERVAL, move || {
         if is_on.get_untracked() != Some(true) || is_polling.get_untracked() {
@@ -88,8 +93,8 @@ fn Follow(page: RwSignal<LogPage>, query: LogQuery) -> impl IntoView {
             }
         });
     });
-    let (pressed, toggle) =
-        (move || (is_on.get() == Some(true)).to_string(), move |_| is_on.update(|is_on| *is_on = is_on.map(|was_on| !was_on)));
+    let pressed = move || (is_on.get() == Some(true)).to_string();
+    let toggle = move |_| is_on.update(|is_on| *is_on = is_on.map(|was_on| !was_on));
     view! {
         <span class="soft" role="status">{move || has_failed.get().then_some(text.stalled)}</span>
         <button class="btn s" hidden=move || is_on.get().is_none() aria-pressed=pressed on:click=toggle>{text.follow}</button>

@@ -14,7 +14,8 @@ use crate::{
 
 #[component]
 pub fn Manifest() -> impl IntoView {
-    let (name, query) = (use_ensemble_name(), use_query::<ManifestQuery>());
+    let name = use_ensemble_name();
+    let query = use_query::<ManifestQuery>();
     let page: server_fns::PageResource<ManifestPage> =
         server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_manifest(name, query));
     let title = move || query.with(|query| format!("{} {}", query.kind, query.object));

@@ -23,7 +23,8 @@ use crate::{
 #[component]
 pub fn NewOperator() -> impl IntoView {
     let text = &messages().operator;
-    let (params, query) = (use_params_map(), use_query::<OperatorForm>());
+    let params = use_params_map();
+    let query = use_query::<OperatorForm>();
     let cluster = Memo::new(move |_| params.with(|params| params.get("cluster").unwrap_or_default()));
     let form = move || OperatorForm { cluster: cluster.get(), ..query.get() };
     let page = server_fns::page_resource(form, server_fns::get_operator);

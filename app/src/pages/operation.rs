@@ -37,7 +37,8 @@ pub fn Operation() -> impl IntoView {
 
 #[component]
 fn Body(page: OperationPage) -> impl IntoView {
-    let (live, announcer) = (use_live(), use_announcer());
+    let live = use_live();
+    let announcer = use_announcer();
     let form_error = use_form_error().get_untracked();
     let row = page.operation.row.clone();
     let title = format!("{} {}/{}", (messages().operation.action)(&row), row.ensemble.namespace, row.ensemble.name);
@@ -76,12 +77,14 @@ fn Verdict(state: PageState) -> impl IntoView {
     reactive(move || {
         state.with(|page| {
             let operation = &page.operation;
-            let (done, steps) = (operation.row.done.to_string(), operation.row.steps.to_string());
+            let done = operation.row.done.to_string();
+            let steps = operation.row.steps.to_string();
             let meaning = (text.detail)(operation, page.now);
             let quorum = page.status.as_ref().map(|status| (text.quorum_text)(status, operation.row.state.is_open()));
             let stall_note = operator_problem(page).map(text.operator_idle);
             let bar = page.status.as_ref().map(|status| status.quorum_bar.clone());
-            let (members, now) = (page.status.as_ref().map(|status| status.members.clone()), page.now);
+            let members = page.status.as_ref().map(|status| status.members.clone());
+            let now = page.now;
             let remedy = page
                 .recovery
                 .map(|action| (routes::action(&operation.row.ensemble, action).to_string(), (messages().plan.action_title)(action)));

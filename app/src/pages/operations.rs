@@ -79,7 +79,8 @@ const PAGE_SIZE: u32 = 50;
 #[component]
 fn Table(page: OperationsPage, state: PageState, query: OperationQuery, refetch: Callback<()>) -> impl IntoView {
     let text = &messages().operation;
-    let (rows, now) = (page.rows.len() as u32, page.now);
+    let rows = page.rows.len() as u32;
+    let now = page.now;
     let offset = page.page.saturating_sub(1) * PAGE_SIZE;
     let page_url = |page: u32| routes::operations(&OperationQuery { page: page.to_string(), ..query.clone() }).to_string();
     let previous = (page.page > 1).then(|| page_url(page.page - 1));

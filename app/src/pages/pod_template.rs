@@ -23,7 +23,9 @@ use crate::{
 
 #[component]
 pub fn PodTemplate() -> impl IntoView {
-    let (name, pairs, form_error) = (use_ensemble_name(), use_query::<Vec<(String, String)>>(), use_form_error());
+    let name = use_ensemble_name();
+    let pairs = use_query::<Vec<(String, String)>>();
+    let form_error = use_form_error();
     let request = move || (name.get(), PodForm::from_pairs(pairs.get()));
     let page = server_fns::page_resource(request, |(name, form)| server_fns::get_pod_template(name, form));
     let reason = RwSignal::new(form_error.read_untracked().reason.clone());
@@ -38,7 +40,8 @@ pub fn PodTemplate() -> impl IntoView {
 #[component]
 fn Body(page: PodTemplatePage, form_error: FormError, reason: RwSignal<String>, replan: Callback<()>) -> impl IntoView {
     let Some(plan) = page.plan else { return view! { <EditForm page form_error/> }.into_any() };
-    let (name, form) = (page.ensemble, page.form);
+    let name = page.ensemble;
+    let form = page.form;
     let edit = PodForm { review: String::new(), ..form.clone() };
     let plan_form = PlanForm {
         action: routes::pod_template(&name),
@@ -85,8 +88,9 @@ fn EditForm(page: PodTemplatePage, form_error: FormError) -> impl IntoView {
 fn Notes(object: Option<PodObject>, volume: CurrentVolume) -> impl IntoView {
     let text = &messages().pod_template;
     object.map(|object| {
-        let (source, restarts, volume_note) =
-            ((text.stored_in)(&object), (text.restarts)(object.source), (text.volume_note)(object.source));
+        let source = (text.stored_in)(&object);
+        let restarts = (text.restarts)(object.source);
+        let volume_note = (text.volume_note)(object.source);
         view! {
             <Panel id="facts" title=text.facts note=text.facts_note>
                 <div class="body stack soft">

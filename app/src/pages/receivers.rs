@@ -21,7 +21,8 @@ use crate::{
 
 #[component]
 pub fn Receivers() -> impl IntoView {
-    let (text, form_error) = (&messages().alerts, use_form_error());
+    let text = &messages().alerts;
+    let form_error = use_form_error();
     let page = server_fns::page_resource(|| (), |()| server_fns::list_receivers());
     subscribe_layout();
     view! {
@@ -36,7 +37,8 @@ pub fn Receivers() -> impl IntoView {
 
 #[component]
 fn Body(page: ReceiversPage) -> impl IntoView {
-    let (text, now) = (&messages().alerts, page.frame.now);
+    let text = &messages().alerts;
+    let now = page.frame.now;
     let empty = page.deliveries.is_empty().then(|| view! { <p class="more">{text.no_deliveries}</p> });
     let receivers = (!page.receivers.is_empty()).then(|| {
         view! { <Panel id="receivers" title=text.receivers><ul class="others">{page.receivers.into_iter().map(receiver_row).collect_view()}</ul></Panel> }
@@ -57,7 +59,8 @@ fn receiver_row(receiver: Receiver) -> impl IntoView {
     notes.extend(receiver.ensembles.iter().map(messages().access.scope));
     notes.extend((!receiver.labels.is_empty()).then(|| receiver.labels.to_string()));
     notes.extend(receiver.quiet.as_deref().map(text.quiet_hours));
-    let (action, label) = (routes::test_receiver(&receiver.name).to_string(), format!("{}: {}", text.test, receiver.name));
+    let action = routes::test_receiver(&receiver.name).to_string();
+    let label = format!("{}: {}", text.test, receiver.name);
     view! {
         <li>
             <div><div class="row"><strong>{receiver.name}</strong><span class="tag">{receiver.kind}</span></div><p class="soft">{notes.join(" · ")}</p></div>

@@ -124,7 +124,8 @@ fn result_label(result: &SearchHit) -> String {
 
 /// Returns the pages whose title contains the search term.
 fn matching_pages(term: &str) -> Vec<(Href, String, String)> {
-    let (text, term) = (messages(), term.trim().to_lowercase());
+    let text = messages();
+    let term = term.trim().to_lowercase();
     let all = [
         (routes::fleet(&FleetQuery::default()), text.fleet.title),
         (routes::findings(), text.finding.title),

@@ -36,7 +36,8 @@ pub fn Sessions() -> impl IntoView {
 fn Body(page: SessionsPage) -> impl IntoView {
     let text = &messages().access;
     let page_text = &text.profile_page;
-    let (now, account) = (page.now, page.account);
+    let now = page.now;
+    let account = page.account;
     let rows = page.rows.into_iter().map(|session| view! { <Row session account=account.clone() now/> }).collect_view();
     view! {
         <Tabs active="you" can_admin=page.can_admin/>

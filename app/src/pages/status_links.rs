@@ -19,7 +19,9 @@ use crate::{
 
 #[component]
 pub fn StatusLinks() -> impl IntoView {
-    let (text, name, form_error) = (&messages().status, use_ensemble_name(), use_form_error());
+    let text = &messages().status;
+    let name = use_ensemble_name();
+    let form_error = use_form_error();
     let page = server_fns::page_resource(move || name.get(), server_fns::list_status_links);
     let form = use_query::<StatusLinkForm>();
     subscribe_layout();
@@ -35,7 +37,8 @@ pub fn StatusLinks() -> impl IntoView {
 
 #[component]
 fn Body(page: StatusLinksPage, form: StatusLinkForm) -> impl IntoView {
-    let (text, label) = (&messages().status, messages().problem.field);
+    let text = &messages().status;
+    let label = messages().problem.field;
     let empty = page.links.is_empty().then(|| view! { <p class="more">{text.none}</p> });
     let rows = page.links.into_iter().map(|link| row(&page.ensemble, link)).collect_view();
     view! {
@@ -54,7 +57,8 @@ fn Body(page: StatusLinksPage, form: StatusLinkForm) -> impl IntoView {
 
 fn row(ensemble: &EnsembleName, link: StatusLink) -> impl IntoView + use<> {
     let text = &messages().status;
-    let (action, label) = (routes::revoke_status_link(ensemble, &link.id).to_string(), format!("{} {}", text.revoke, link.name));
+    let action = routes::revoke_status_link(ensemble, &link.id).to_string();
+    let label = format!("{} {}", text.revoke, link.name);
     view! {
         <li>
             <div><strong>{link.name}</strong><p class="soft">{(text.link_summary)(&link.by, &link.until.format_utc())}</p></div>

@@ -48,7 +48,8 @@ impl PageState {
 #[component]
 pub fn Timeline() -> impl IntoView {
     let text = &messages().timeline;
-    let (name, query) = (use_ensemble_name(), use_query::<TimelineQuery>());
+    let name = use_ensemble_name();
+    let query = use_query::<TimelineQuery>();
     let page = server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_timeline(name, query));
     subscribe_layout();
     use_interval(POLL_INTERVAL, move || {

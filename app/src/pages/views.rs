@@ -15,7 +15,8 @@ use crate::{
 #[component]
 pub fn Views() -> impl IntoView {
     let text = &messages().fleet.views;
-    let (query, form_error) = (use_query::<FleetQuery>(), use_form_error());
+    let query = use_query::<FleetQuery>();
+    let form_error = use_form_error();
     let viewer = server_fns::page_resource(|| (), |()| server_fns::get_viewer());
     subscribe_layout();
     view! {

@@ -14,7 +14,8 @@ use crate::{
 
 #[component]
 pub fn WhatIf() -> impl IntoView {
-    let (text, query) = (&messages().what_if, use_query::<WhatIfQuery>());
+    let text = &messages().what_if;
+    let query = use_query::<WhatIfQuery>();
     let page = server_fns::page_resource(move || query.get(), server_fns::what_if);
     subscribe_layout();
     view! {
@@ -32,7 +33,8 @@ fn Body(page: WhatIfPage, query: WhatIfQuery) -> impl IntoView {
     let names = |is_zone: bool| {
         page.domains.iter().filter(|domain| domain.is_zone == is_zone).map(|domain| domain.name.clone()).collect::<Vec<_>>()
     };
-    let (nodes, zones) = (names(false), names(true));
+    let nodes = names(false);
+    let zones = names(true);
     let affected = page.affected.map(|ensembles| {
         let empty = ensembles.is_empty().then(|| view! { <p class="more">{text.unaffected}</p> });
         view! { <Panel id="affected" title=text.affected note=text.assumptions><ul class="others">{ensembles.into_iter().map(affected_row).collect_view()}</ul>{empty}</Panel> }
@@ -71,7 +73,8 @@ fn affected_row(affected: AffectedEnsemble) -> impl IntoView {
 }
 
 fn domain_row(domain: FailureDomain) -> impl IntoView {
-    let (text, mut query) = (&messages().what_if, WhatIfQuery { cluster: domain.cluster.clone(), ..WhatIfQuery::default() });
+    let text = &messages().what_if;
+    let mut query = WhatIfQuery { cluster: domain.cluster.clone(), ..WhatIfQuery::default() };
     (if domain.is_zone { &mut query.zones } else { &mut query.nodes }).clone_from(&domain.name);
     view! {
         <li>

@@ -29,7 +29,9 @@ use crate::{
 
 #[component]
 pub fn ZnodeChange() -> impl IntoView {
-    let (name, form, params) = (use_ensemble_name(), use_query::<ZnodeForm>(), use_params_map());
+    let name = use_ensemble_name();
+    let form = use_query::<ZnodeForm>();
+    let params = use_params_map();
     let action = Memo::new(move |_| params.with(|params| params.get("deed").unwrap_or_default()));
     let page = server_fns::page_resource(
         move || (name.get(), action.get(), form.get()),

@@ -18,7 +18,9 @@ use crate::{
 #[component]
 pub fn ZnodeCompare() -> impl IntoView {
     let text = &messages().znode_compare;
-    let (name, query, form_error) = (use_ensemble_name(), use_query::<CompareQuery>(), use_form_error());
+    let name = use_ensemble_name();
+    let query = use_query::<CompareQuery>();
+    let form_error = use_form_error();
     let page = server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::compare_znodes(name, query));
     subscribe_layout();
     let title = move || query.with(|query| (text.title)(ZnodePath::or_root(&query.path)));
@@ -67,7 +69,8 @@ fn Results(page: ComparePage) -> impl IntoView {
         return view! { <Empty icon=IconName::Check title=text.identical detail=text.identical_detail/> }.into_any();
     }
     let summary = (text.summary)(page.rows.len() as u64, page.read, next.is_none());
-    let (source, target) = (format!("{} {}", page.ensemble, page.path), format!("{} {}", page.with, page.other));
+    let source = format!("{} {}", page.ensemble, page.path);
+    let target = format!("{} {}", page.with, page.other);
     let can_copy = page.can_copy;
     let hidden = [("path", query.path), ("with", query.with), ("other", query.other)];
     let hidden = hidden.map(|(name, value)| view! { <input type="hidden" name=name value=value/> });

@@ -15,7 +15,8 @@ use crate::{
 
 #[component]
 pub fn ZnodeImport() -> impl IntoView {
-    let (name, form_error) = (use_ensemble_name(), use_form_error());
+    let name = use_ensemble_name();
+    let form_error = use_form_error();
     let page = server_fns::page_resource(move || name.get(), server_fns::get_znode_import);
     let title = move || messages().znode_import.title;
     view! {

@@ -25,7 +25,8 @@ const MAX_HITS: usize = 500;
 #[component]
 pub fn ZnodeSearch() -> impl IntoView {
     let text = &messages().znode_search;
-    let (name, query) = (use_ensemble_name(), use_query::<FindQuery>());
+    let name = use_ensemble_name();
+    let query = use_query::<FindQuery>();
     let first_batch = server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::find_znodes(name, query));
     let title = move || query.with(|query| (text.title)(ZnodePath::or_root(&query.path)));
     let body = move |page: FindPage| view! { <Search page query=query.get_untracked()/> };
@@ -57,7 +58,8 @@ fn Search(page: FindPage, query: FindQuery) -> impl IntoView {
         return view! { <p class="soft">{(text.cost)(page.total)}</p> }.into_any();
     }
     // Start as stopped: without scripts, only the link below continues the search.
-    let (results, is_running) = (RwSignal::new(page), RwSignal::new(false));
+    let results = RwSignal::new(page);
+    let is_running = RwSignal::new(false);
     let next = {
         let query = query.clone();
         move || results.with(|page| page.next.as_ref().map(|next| FindQuery { after: next.to_string(), ..query.clone() }))

@@ -29,7 +29,8 @@ use crate::{
 /// The usage page. Switching the measure reuses the same scan.
 #[component]
 pub fn ZnodeUsage() -> impl IntoView {
-    let (name, query) = (use_ensemble_name(), use_query::<UsageQuery>());
+    let name = use_ensemble_name();
+    let query = use_query::<UsageQuery>();
     let path = Memo::new(move |_| query.with(|query| ZnodePath::or_root(&query.path).to_owned()));
     let page = server_fns::page_resource(move || (name.get(), path.get()), |(name, path)| server_fns::get_znode_usage(name, path));
     subscribe_layout();
@@ -48,7 +49,8 @@ pub fn ZnodeUsage() -> impl IntoView {
 fn Body(mut page: UsagePage, by: Measure) -> impl IntoView {
     let text = &messages().znode_usage;
     page.now.branches.sort_by_key(|branch| Reverse(by.value(branch)));
-    let (name, path) = (&page.ensemble, &page.now.total.path);
+    let name = &page.ensemble;
+    let path = &page.now.total.path;
     let measures = Measure::ALL.map(|measure| {
         view! { <a class="btn" href=usage_url(name, path, measure) aria-current=(measure == by).then_some("true")>{(text.measure)(measure)}</a> }
     });
@@ -174,7 +176,8 @@ fn Treemap(page: UsagePage, by: Measure) -> impl IntoView {
 fn tile(rect: Tile, Label { name, size, growth, href }: Label) -> impl IntoView {
     let [x, y, width, height] = [rect.x / AREA.width, rect.y / AREA.height, rect.width / AREA.width, rect.height / AREA.height]
         .map(|share| format!("{:.3}%", share * 100.0));
-    let (title, class) = (format!("{name}: {size}"), growth.is_some().then_some("grew"));
+    let title = format!("{name}: {size}");
+    let class = growth.is_some().then_some("grew");
     view! {
         <foreignObject x=x y=y width=width height=height>
             <div><a href=href title=title class=class tabindex="-1"><b class="mono">{name}</b><span>{size}</span><em>{growth}</em></a></div>

@@ -32,7 +32,9 @@ use crate::{
 #[component]
 pub fn Znodes() -> impl IntoView {
     let text = &messages().znodes;
-    let (name, query, form_error) = (use_ensemble_name(), use_query::<ZnodeQuery>(), use_form_error());
+    let name = use_ensemble_name();
+    let query = use_query::<ZnodeQuery>();
+    let form_error = use_form_error();
     let page: server_fns::PageResource<ZnodePage> =
         server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_znode(name, query));
     let title = move || format!("{} {}", text.title, query.with(|query| escape_invisible(ZnodePath::or_root(&query.path))));

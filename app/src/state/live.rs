@@ -101,7 +101,8 @@ pub fn subscribe_layout() {
 fn open<P: DeserializeOwned + 'static>(url: Href, is_page_live: bool, on_update: impl Fn(LiveUpdate<P>) + Clone + 'static) {
     #[cfg(feature = "hydrate")]
     {
-        let (live, clock) = (use_live(), super::use_clock());
+        let live = use_live();
+        let clock = super::use_clock();
         Effect::new(move |_| {
             live.is_page_live.set(is_page_live);
             stream::open(url.to_string(), live, clock, on_update.clone());

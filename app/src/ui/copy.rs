@@ -11,7 +11,8 @@ use crate::{
 #[component]
 pub fn CopyButton(text: String) -> impl IntoView {
     let labels = &messages().shell;
-    let (is_available, is_copied) = (RwSignal::new(false), RwSignal::new(false));
+    let is_available = RwSignal::new(false);
+    let is_copied = RwSignal::new(false);
     Effect::new(move |_| is_available.set(can_copy()));
     let text = StoredValue::new(text);
     let on_click = move |_| {

@@ -23,7 +23,8 @@ use crate::{
 pub async fn serve(with_admin_servers: bool) -> BenchResult {
     let file_limit = getrlimit(Resource::Nofile);
     setrlimit(Resource::Nofile, Rlimit { current: file_limit.maximum, ..file_limit })?;
-    let (clients, admins) = (listen(CLIENT_PORT)?, with_admin_servers.then(|| listen(ADMIN_PORT)).transpose()?);
+    let clients = listen(CLIENT_PORT)?;
+    let admins = with_admin_servers.then(|| listen(ADMIN_PORT)).transpose()?;
     let responses = Arc::new(Responses::new());
     println!("the farm is listening");
     loop {

@@ -34,7 +34,8 @@ pub async fn client(kubeconfig: &Path) -> BenchResult<Client> {
 /// Creates any missing objects and waits until every pod is running.
 pub async fn create(kubeconfig: &Path) -> BenchResult {
     let client = client(kubeconfig).await?;
-    let (nodes, namespaces) = (Api::<Node>::all(client.clone()), Api::<Namespace>::all(client.clone()));
+    let nodes = Api::<Node>::all(client.clone());
+    let namespaces = Api::<Namespace>::all(client.clone());
     for i in 0..NODES {
         ensure(&nodes, node(i)).await?;
         ensure(&namespaces, json!({ "metadata": { "name": Ensemble(i).namespace() } })).await?;

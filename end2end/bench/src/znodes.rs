@@ -34,7 +34,8 @@ pub async fn fill(zookeeper: &str) -> BenchResult {
         }
         println!("{parent} has {count} children");
     }
-    let (root, [branches, twigs, leaves]) = (TREE, size().tree);
+    let root = TREE;
+    let [branches, twigs, leaves] = size().tree;
     client.mkdir(root, &PERSISTENT).await?;
     for branch in client.list_children(root).await?.len()..branches {
         let mut paths = vec![format!("{root}/branch-{branch:03}")];

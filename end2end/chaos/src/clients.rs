@@ -33,7 +33,8 @@ impl Clients {
     pub fn start(address: String, namespace: String, monitor: Monitor) -> Self {
         let ledger = Arc::new(Ledger::default());
         let task = tokio::spawn({
-            let (address, ledger) = (address.clone(), ledger.clone());
+            let address = address.clone();
+            let ledger = ledger.clone();
             async move {
                 loop {
                     // Start a new session, whatever ended the last one.

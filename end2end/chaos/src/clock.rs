@@ -40,7 +40,8 @@ impl Timestamp {
 
 impl Display for Timestamp {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        let (s, ms) = (self.0 / 1_000, self.0 % 1_000);
+        let s = self.0 / 1_000;
+        let ms = self.0 % 1_000;
         write!(f, "{:02}:{:02}:{:02}.{ms:03}", s / 3_600 % 24, s / 60 % 60, s % 60)
     }
 }

@@ -84,7 +84,8 @@ mod tests {
 
     #[tokio::test]
     async fn faults_and_quiet_periods_exclude_each_other() {
-        let (gate, limit) = (FaultGate::default(), Duration::from_millis(20));
+        let gate = FaultGate::default();
+        let limit = Duration::from_millis(20);
         let fault = gate.begin_fault().await;
         assert!(timeout(limit, gate.pause_faults()).await.is_err());
         drop(fault);

@@ -40,7 +40,8 @@ impl Proxy {
         let receiver = mode.subscribe();
         tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
-                let (to, mode) = (to.clone(), receiver.clone());
+                let to = to.clone();
+                let mode = receiver.clone();
                 tokio::spawn(async move {
                     if let Ok(server) = TcpStream::connect(to).await {
                         relay(client, server, mode).await;
@@ -58,7 +59,8 @@ impl Proxy {
         let receiver = mode.subscribe();
         tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
-                let (to, mode) = (to.clone(), receiver.clone());
+                let to = to.clone();
+                let mode = receiver.clone();
                 tokio::spawn(async move {
                     if let Ok(server) = UnixStream::connect(to).await {
                         relay(client, server, mode).await;
@@ -75,8 +77,10 @@ impl Proxy {
 }
 
 async fn relay(client: impl Connection, server: impl Connection, mut mode: watch::Receiver<Mode>) {
-    let ((client_read, client_write), (server_read, server_write)) = (split(client), split(server));
-    let (request_mode, response_mode) = (mode.clone(), mode.clone());
+    let (client_read, client_write) = split(client);
+    let (server_read, server_write) = split(server);
+    let request_mode = mode.clone();
+    let response_mode = mode.clone();
     tokio::select! {
         () = pump(client_read, server_write, request_mode) => {}
         () = pump(server_read, client_write, response_mode) => {}

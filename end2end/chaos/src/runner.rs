@@ -59,7 +59,8 @@ pub async fn run(harness: Arc<Harness>, kind: Kind, instance: u16) {
 impl Runner {
     fn new(harness: Arc<Harness>, kind: Kind, instance: u16) -> Self {
         let namespace = String::new();
-        let (size, version) = (3, kind.initial_version());
+        let size = 3;
+        let version = kind.initial_version();
         Self {
             harness,
             kind,

@@ -100,7 +100,8 @@ pub fn pack(folder: &Path, version: Option<&str>, crd: Option<&Path>, namespace:
     if let Some(version) = version {
         metadata["version"] = json!(version);
     }
-    let (component, version) = (metadata["name"].as_str().unwrap_or_default(), metadata["version"].as_str().unwrap_or_default());
+    let component = metadata["name"].as_str().unwrap_or_default();
+    let version = metadata["version"].as_str().unwrap_or_default();
     let root = format!("{component}-{version}");
 
     let mut files = vec![(format!("{root}/metadata.yaml"), metadata.to_string())];

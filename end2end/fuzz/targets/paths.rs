@@ -39,7 +39,8 @@ fn check_relatives(path: &ZnodePath) {
     assert_eq!(ancestry.len(), path.depth() + 1);
     assert_eq!(ancestry.last(), Some(path));
     for pair in ancestry.windows(2) {
-        let (parent, child) = (&pair[0], &pair[1]);
+        let parent = &pair[0];
+        let child = &pair[1];
         assert_eq!(child.parent().as_ref(), Some(parent));
         assert_eq!(&parent.child(child.name()), child);
         assert!(parent.contains(path) && !child.contains(parent));

@@ -51,7 +51,8 @@ pub(super) async fn watch_ensembles(
     });
     let must_reset = resumed == Some(None);
     let (mut visible, mut last_revision) = resumed.flatten().unwrap_or_default();
-    let (mut rows, mut access) = (services.state.statuses.watch(), cx.access.subscribe());
+    let mut rows = services.state.statuses.watch();
+    let mut access = cx.access.subscribe();
     let mut operations = services.open_operations.subscribe();
     let deadline = token_deadline(&services, &cx);
     let gauge = services.metrics.track_stream("rest");

@@ -27,7 +27,8 @@ pub(crate) async fn check(request: Request, next: Next) -> Response {
 
 /// Counts the commas outside of strings.
 fn count_values(json: &[u8]) -> usize {
-    let (mut commas, mut is_in_string) = (0, false);
+    let mut commas = 0;
+    let mut is_in_string = false;
     let mut bytes = json.iter();
     while let Some(byte) = bytes.next() {
         match byte {

@@ -71,7 +71,8 @@ pub(super) async fn change(
     headers: HeaderMap,
     ApiJson(body): ApiJson<ChangePodTemplate>,
 ) -> Result<Response, ApiError> {
-    let (name, form) = (ensemble.into(), to_form(&body)?);
+    let name = ensemble.into();
+    let form = to_form(&body)?;
     check_if_match(&services, &cx, &name, &headers).await?;
     if params.dry_run {
         return Ok(Json(Plan::from(services.plan_pod_template(&cx, &name, &form).await?)).into_response());

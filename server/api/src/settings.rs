@@ -70,7 +70,8 @@ pub(super) async fn configure(
     headers: HeaderMap,
     ApiJson(body): ApiJson<Configure>,
 ) -> Result<Response, ApiError> {
-    let (name, form) = (ensemble.into(), to_form(&body)?);
+    let name = ensemble.into();
+    let form = to_form(&body)?;
     check_if_match(&services, &cx, &name, &headers).await?;
     if params.dry_run {
         return Ok(Json(Plan::from(services.plan_configure(&cx, &name, &form).await?)).into_response());

@@ -22,7 +22,8 @@ impl ClientCommand {
 }
 
 async fn run(args: &ClientArgs, command: &ClientCommand) -> Result<(), Failure> {
-    let (client, output) = (ApiClient::new(args)?, args.output);
+    let client = ApiClient::new(args)?;
+    let output = args.output;
     let is_dry_run = matches!(command, ClientCommand::Plan(_));
     let actions = Actions { client: &client, output, is_dry_run };
     match command {
@@ -96,7 +97,8 @@ async fn run(args: &ClientArgs, command: &ClientCommand) -> Result<(), Failure> 
 
 /// Fetches every page of a list and returns the items.
 pub(super) async fn fetch_all<T: DeserializeOwned>(client: &ApiClient, path: &[&str], query: &[(&str, &str)]) -> Result<Vec<T>, Failure> {
-    let (mut items, mut cursor) = (Vec::new(), None::<String>);
+    let mut items = Vec::new();
+    let mut cursor = None::<String>;
     loop {
         let mut page_query = query.to_vec();
         page_query.extend(cursor.as_deref().map(|cursor| ("cursor", cursor)));

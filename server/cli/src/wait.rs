@@ -43,7 +43,8 @@ fn wait_state(state: &str, paused_for: Duration) -> WaitState {
 
 /// Polls until the operation finishes, stays paused or exceeds the timeout.
 pub(crate) async fn wait(client: &ApiClient, output: Output, id: &str) -> Result<(), Failure> {
-    let (start, mut paused_since) = (Instant::now(), None::<Instant>);
+    let start = Instant::now();
+    let mut paused_since = None::<Instant>;
     loop {
         let response: Reply<Operation> = client.with_retries(async || client.get(&["operations", id], &[]).await).await?;
         let operation = &response.body;

@@ -47,7 +47,8 @@ mod tests {
 
     #[test]
     fn decrypt_rejects_wrong_key_and_tampering() {
-        let (cipher, other) = (Cipher::from_secret(&"a".into()), Cipher::from_secret(&"b".into()));
+        let cipher = Cipher::from_secret(&"a".into());
+        let other = Cipher::from_secret(&"b".into());
         let encrypted = cipher.encrypt(&("mei", 3));
         assert_eq!(cipher.decrypt::<(String, i32)>(&encrypted), Some(("mei".into(), 3)));
         assert!(other.decrypt::<(String, i32)>(&encrypted).is_none() && !encrypted.contains("mei"));

@@ -85,7 +85,8 @@ impl Message<'_> {
 
     /// Describes the cause and the advice, or the duration of a resolved alert.
     fn description(&self, alert: &Alert) -> String {
-        let (text, (fact, advice)) = (self.messages(), self.messages().explain_alert(alert, self.now));
+        let text = self.messages();
+        let (fact, advice) = self.messages().explain_alert(alert, self.now);
         match alert.resolved_at {
             Some(end) => (text.alerts.lasted)(&(text.time.duration)(alert.since.seconds_until(end).unsigned_abs() * 1_000)),
             None => format!("{fact} {} {advice}", text.finding.advice_label).trim_start().to_owned(),
@@ -105,7 +106,8 @@ impl Message<'_> {
 
     /// Formats the first `count` alerts, followed by the number of remaining ones.
     fn format_first(&self, count: usize, render: impl Fn(&Alert) -> String) -> String {
-        let (text, more) = (&self.messages().alerts, self.alerts.len().saturating_sub(count) as u64);
+        let text = &self.messages().alerts;
+        let more = self.alerts.len().saturating_sub(count) as u64;
         let more = (more > 0).then(|| format!("{}: {}{}", (text.and_more)(more), self.origin, routes::alerts("")));
         let test = self.alerts.is_empty().then(|| text.test_message.to_owned());
         self.alerts.iter().take(count).map(render).chain(more).chain(test).collect::<Vec<_>>().join("\n\n")

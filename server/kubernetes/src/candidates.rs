@@ -69,7 +69,8 @@ impl Cluster {
             return None;
         }
         let (_, container) = driver::candidate_evidence(set)?;
-        let (namespace, name) = (set.metadata.namespace.clone()?, set.metadata.name.clone()?);
+        let namespace = set.metadata.namespace.clone()?;
+        let name = set.metadata.name.clone()?;
         let is_probeable = |pod: &Pod| pod.controller().map(|controller| &controller.uid) == Some(&uid) && pod.status.pod_ip.is_some();
         let pod = self.objects.pods.in_namespace(&namespace).into_iter().find(|pod| is_probeable(pod))?;
         Some(Candidate { uid, name, target: probe_target(&pod, driver::client_port(container))? })
@@ -101,6 +102,7 @@ impl Cluster {
 }
 
 fn probe_target(pod: &Pod, port: u16) -> Option<PodPort> {
-    let (namespace, name) = (pod.metadata.namespace.clone()?, pod.metadata.name.clone()?);
+    let namespace = pod.metadata.namespace.clone()?;
+    let name = pod.metadata.name.clone()?;
     Some(PodPort { namespace, pod: name, ip: pod.status.pod_ip.clone(), port })
 }

@@ -11,7 +11,9 @@ const MAX_NAME_LENGTH: usize = 63;
 /// Returns one cluster per context in the `KUBECONFIG` files, or in `~/.kube/config`.
 pub fn clusters_from_kubeconfigs() -> Result<Vec<ClusterConfig>, String> {
     let files = kubeconfigs();
-    let (mut taken, mut clusters, mut errors) = (HashSet::new(), Vec::new(), Vec::new());
+    let mut taken = HashSet::new();
+    let mut clusters = Vec::new();
+    let mut errors = Vec::new();
     for file in &files {
         match Kubeconfig::read_from(file) {
             Ok(kubeconfig) => {

@@ -15,7 +15,8 @@ impl Cluster {
     /// Returns the leftovers as `kind/name` arguments for kubectl, claims last. Returns none if the ensemble exists or any of the objects
     /// isn't Menagerie's.
     pub fn leftovers(&self, name: &EnsembleName) -> Vec<String> {
-        let (namespace, base) = (&name.namespace, &name.name);
+        let namespace = &name.namespace;
+        let base = &name.name;
         if self.objects.stateful_sets.find(namespace, base).is_some() || !self.objects.owners.find_by_name(namespace, base).is_empty() {
             return Vec::new();
         }

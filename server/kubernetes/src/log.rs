@@ -79,10 +79,12 @@ impl Cluster {
 
 /// Reads the next line, truncating it if it is too long and replacing invalid UTF-8.
 async fn read_line(log: &mut (impl AsyncBufRead + Unpin)) -> io::Result<Option<String>> {
-    let (mut bytes, mut length) = (Vec::new(), 0);
+    let mut bytes = Vec::new();
+    let mut length = 0;
     while let Some(chunk) = log.fill_buf().await?.split_inclusive(|byte| *byte == b'\n').next() {
         bytes.extend_from_slice(&chunk[..chunk.len().min(MAX_LINE_BYTES - bytes.len())]);
-        let (read, is_complete) = (chunk.len(), chunk.ends_with(b"\n"));
+        let read = chunk.len();
+        let is_complete = chunk.ends_with(b"\n");
         log.consume_unpin(read);
         length += read;
         if is_complete {

@@ -84,7 +84,8 @@ fn summarise_claims(ensemble: EnsembleName, by_operator: bool, mut claims: Claim
 ///
 /// Kubernetes copies the StatefulSet's selector labels to its claims, and the pravega operator adds its resource's name and UID.
 fn claim_owner(claim: &PersistentVolumeClaim) -> Option<(OwnerKey, u16)> {
-    let (name, labels) = (claim.metadata.name.as_deref()?, claim.metadata.labels.as_ref()?);
+    let name = claim.metadata.name.as_deref()?;
+    let labels = claim.metadata.labels.as_ref()?;
     let (base, ordinal) = name.strip_prefix("data-")?.rsplit_once('-')?;
     let has_label = |key: &str, value: &str| labels.get(key).is_some_and(|label| label == value);
     let by_operator = has_label("app", base) && labels.contains_key("uid");

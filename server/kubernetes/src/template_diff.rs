@@ -9,14 +9,16 @@ use super::custom::redact_secrets;
 
 /// Returns the changed lines. `format_item` formats a list element's name as a path suffix.
 pub(super) fn diff_lines(before: &Value, after: &Value, format_item: fn(&str) -> String) -> Vec<DiffLine> {
-    let (old, new) = (flatten(before, format_item), flatten(after, format_item));
+    let old = flatten(before, format_item);
+    let new = flatten(after, format_item);
     let paths = old.keys().chain(new.keys().filter(|path| !old.contains_key(*path))).filter(|path| old.get(*path) != new.get(*path));
     let redacted = |template: &Value| {
         let mut template = template.clone();
         redact_secrets(&mut template);
         flatten(&template, format_item)
     };
-    let (old_redacted, new_redacted) = (redacted(before), redacted(after));
+    let old_redacted = redacted(before);
+    let new_redacted = redacted(after);
     let line = |path: &String| {
         let format_line = |value: &String| format!("{path}: {value}");
         let removed = old_redacted.get(path).map(format_line).map(DiffLine::Removed);

@@ -161,7 +161,8 @@ impl Accounts {
 
     /// Returns whether this is the caller's password. Attempts are rate-limited like sign-ins.
     pub async fn verify_password(&self, cx: &RequestContext, password: SecretString) -> Result<bool> {
-        let (origin, now) = (rate_limit_key(&cx.origin), self.clock.now());
+        let origin = rate_limit_key(&cx.origin);
+        let now = self.clock.now();
         if let Attempt::Throttled { wait_s, .. } = self.store.begin_attempt(&cx.actor, &origin, now).await? {
             return Err(Error::new(AppError::SignInThrottled { wait_s }, "could not verify a password so soon after failures"));
         }

@@ -71,7 +71,8 @@ impl Services {
 
     /// Lists firing alerts: unmuted first, then by severity, then unacknowledged first, then newest first.
     pub fn list_alerts(&self, cx: &RequestContext, scope: &str) -> Vec<AlertRow> {
-        let (rights, now) = (cx.rights(), self.clock.now());
+        let rights = cx.rights();
+        let now = self.clock.now();
         let row = |alert: Alert| AlertRow {
             muted_until: self.alerting.muted_until(&alert, now),
             can_change: rights.may_within(Verb::Configure, &alert.scope),
@@ -92,14 +93,18 @@ impl Services {
 
     /// Lists mutes, each with whether the caller may end it.
     pub fn list_mutes(&self, cx: &RequestContext, scope: &str) -> Vec<(Mute, bool)> {
-        let (scopes, rights, now, mutes) = (visible_scopes(cx, scope), cx.rights(), self.clock.now(), self.alerting.mutes.borrow().clone());
+        let scopes = visible_scopes(cx, scope);
+        let rights = cx.rights();
+        let now = self.clock.now();
+        let mutes = self.alerting.mutes.borrow().clone();
         let active = mutes.iter().filter(|mute| now < mute.until && overlaps(&scopes, &mute.scope));
         active.map(|mute| (mute.clone(), rights.may_within(Verb::Configure, &mute.scope))).collect()
     }
 
     /// Counts the unmuted firing alerts whose scope overlaps one of `scopes`.
     pub(super) fn count_alerts(&self, scopes: &[Scope]) -> u32 {
-        let (alerts, now) = (self.alerting.alerts.borrow().clone(), self.clock.now());
+        let alerts = self.alerting.alerts.borrow().clone();
+        let now = self.clock.now();
         firing(&alerts, scopes).filter(|alert| self.alerting.muted_until(alert, now).is_none()).count() as u32
     }
 

@@ -83,7 +83,8 @@ impl Services {
         task: impl Future<Output = Result<T>> + Send + 'static,
         to_outcome: fn(&T, Timestamp) -> AuditOutcome,
     ) -> JoinHandle<Result<T>> {
-        let (services, request_id) = (self.clone(), cx.request_id.clone());
+        let services = self.clone();
+        let request_id = cx.request_id.clone();
         tokio::spawn(async move {
             let result = task.await;
             let now = services.clock.now();

@@ -146,7 +146,8 @@ impl Services {
             let address = self.status_of(&restore.into).ok().and_then(|status| status.client_endpoint.clone());
             (restore, address)
         };
-        let (rights, config) = (cx.rights(), &self.config.backup);
+        let rights = cx.rights();
+        let config = &self.config.backup;
         Ok(BackupsPage {
             ensemble: name.clone(),
             schedule: (self.is_backed_up(name) && self.status_of(name).is_ok()).then_some((config.every_hours, config.keep)),

@@ -79,7 +79,9 @@ impl Services {
     async fn fetch_clients(&self, name: &EnsembleName, targets: &[(PodPort, Option<u16>)]) -> Snapshot {
         let reported = join_all(targets.iter().map(|(target, admin_port)| self.query_connections(name, target, *admin_port))).await;
         let mut unreachable = Vec::new();
-        let (mut sessions, mut ephemerals, mut max_per_address) = (Vec::new(), PathsBySession::new(), None);
+        let mut sessions = Vec::new();
+        let mut ephemerals = PathsBySession::new();
+        let mut max_per_address = None;
         for ((target, _), reported) in targets.iter().zip(reported) {
             let Some(MemberReport { connections, znodes, limit_per_address }) = reported else {
                 unreachable.push(target.pod.clone());

@@ -37,8 +37,10 @@ impl Services {
         let can_hide = !hideable_sets(&status).is_empty() && rights.may(Verb::Configure, name);
         let backups = self.backup_summary(&rights, name);
         let forbidden = self.clusters.find(&name.cluster).map(|cluster| cluster.forbidden()).unwrap_or_default();
-        let (actions, accepted) = (self.recent_actions(&status.name), self.accepted_findings(&status.name));
-        let (status, now) = ((*status).clone(), self.clock.now());
+        let actions = self.recent_actions(&status.name);
+        let accepted = self.accepted_findings(&status.name);
+        let status = (*status).clone();
+        let now = self.clock.now();
         Ok(EnsemblePage {
             abilities,
             can_read_znodes,

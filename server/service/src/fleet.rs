@@ -101,9 +101,11 @@ impl Services {
         let scopes = cx.rights().scopes(Verb::View);
         let open = self.open_operations.borrow().clone();
         let revision = self.state.statuses.revision();
-        let (mut rows, mut visible) = (Vec::new(), VisibleEnsembles::new());
+        let mut rows = Vec::new();
+        let mut visible = VisibleEnsembles::new();
         for row in self.state.statuses.rows().into_iter().filter(|row| covers(&scopes, &row.status.name)) {
-            let (name, operation) = (row.status.name.clone(), open_operation_id(open.as_deref(), &row.status.name));
+            let name = row.status.name.clone();
+            let operation = open_operation_id(open.as_deref(), &row.status.name);
             if row.listed > since || previous.get(&name) != Some(&operation) {
                 rows.push(menagerie_state::fleet::row(&row.status, open.as_deref()));
             }

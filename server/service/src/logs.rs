@@ -39,7 +39,9 @@ impl Services {
     /// Returns the newest matching entries.
     pub async fn read_logs(&self, cx: &RequestContext, name: &EnsembleName, query: &LogQuery) -> Result<LogPage> {
         cx.authorize(Verb::LogRead, name)?;
-        let (status, filter, read_at) = (self.status_of(name)?, Filter::from_query(query)?, self.clock.now());
+        let status = self.status_of(name)?;
+        let filter = Filter::from_query(query)?;
+        let read_at = self.clock.now();
         let sources = self.log_sources(&status, &query.pod)?;
         let read = join_all(sources.iter().map(|source| timeout(READ_TIMEOUT, source.read_newest(&filter)))).await;
         let pods = status.members.iter().map(|member| member.pod.clone()).collect();
@@ -61,9 +63,11 @@ impl Services {
     /// Exports all matching entries as a file, oldest first. Its first lines name the logs that could not be read.
     pub async fn export_logs(&self, cx: &RequestContext, name: &EnsembleName, query: &LogQuery) -> Result<Download> {
         cx.authorize(Verb::LogRead, name)?;
-        let (status, filter) = (self.status_of(name)?, Filter::from_query(query)?);
+        let status = self.status_of(name)?;
+        let filter = Filter::from_query(query)?;
         let sources = self.log_sources(&status, &query.pod)?;
-        let (mut readers, mut missing) = (Vec::new(), Vec::new());
+        let mut readers = Vec::new();
+        let mut missing = Vec::new();
         for (source, opened) in sources.iter().zip(join_all(sources.iter().map(|source| source.open(&filter, MAX_TAIL_LINES))).await) {
             match opened {
                 Ok(reader) => readers.push(reader),
@@ -79,7 +83,8 @@ impl Services {
 
     /// Returns the containers to read. `pod` must be empty or one of the ensemble's pods.
     fn log_sources<'a>(&'a self, status: &'a EnsembleStatus, pod: &str) -> Result<Vec<Source<'a>>> {
-        let (cluster, namespace) = (self.cluster(&status.name.cluster)?, &status.name.namespace);
+        let cluster = self.cluster(&status.name.cluster)?;
+        let namespace = &status.name.namespace;
         let refuse = |kind| Err(Error::new(kind, format!("could not read the logs of {}", status.name)));
         if !cluster.has_permissions(&[READ_LOG], namespace) {
             return refuse(AppError::ServerForbidden { permission: READ_LOG });

@@ -132,7 +132,8 @@ pub(super) fn hideable_sets(status: &EnsembleStatus) -> Vec<String> {
 }
 
 async fn execute(cluster: &Cluster, plan: &ObjectPlan) -> Result<ChangeOutcome> {
-    let (name, namespace) = (&plan.ensemble, plan.ensemble.namespace.as_str());
+    let name = &plan.ensemble;
+    let namespace = plan.ensemble.namespace.as_str();
     let map_error = |error: WriteError| map_write_error(name, error);
     for object in &plan.objects {
         match plan.action {

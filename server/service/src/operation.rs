@@ -57,7 +57,10 @@ impl Services {
         match SizeError::check(to) {
             Ok(to) => self.request(cx, name, Intent::Scale { to }, reason, fingerprint).await,
             Err(error) => {
-                let result = cx.authorize(Verb::Scale, name).and(Err(invalid(Field::Members, FieldError::Members(error))));
+                let result = match cx.authorize(Verb::Scale, name) {
+                    Ok(()) => Err(invalid(Field::Members, FieldError::Members(error))),
+                    Err(denied) => Err(denied),
+                };
                 self.audit_refused_request(cx, ActionKind::Scale, name, reason, result).await
             }
         }
@@ -78,7 +81,10 @@ impl Services {
             return self.request(cx, name, intent, reason, fingerprint).await;
         }
         let error = FieldError::NameMismatch { name: expected };
-        let result = cx.authorize(required_verb(intent.action()), name).and(Err(invalid(Field::Name, error)));
+        let result = match cx.authorize(required_verb(intent.action()), name) {
+            Ok(()) => Err(invalid(Field::Name, error)),
+            Err(denied) => Err(denied),
+        };
         self.audit_refused_request(cx, intent.action(), name, reason, result).await
     }
 

@@ -39,7 +39,9 @@ impl Services {
     ) -> Result<(StatusLink, OneTimeSecret)> {
         cx.authorize(Verb::Configure, name)?;
         let uid = self.status_of(name)?.uid.clone();
-        let (now, key, label) = (self.clock.now(), secret::generate_url_safe(), validate::name(&form.name)?);
+        let now = self.clock.now();
+        let key = secret::generate_url_safe();
+        let label = validate::name(&form.name)?;
         let until = now.plus_ms(i64::from(validate::days(&form.days)?) * DAY);
         let link = StatusLink { id: Uuid::now_v7().to_string(), name: label, by: cx.actor.clone(), until };
         let after = json!({ "link": link.name, "until": until.rfc3339() });

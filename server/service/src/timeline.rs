@@ -50,7 +50,8 @@ impl Services {
             Some(at) => Some(self.timeline_snapshot(name, since, at.into()).await?),
             None => None,
         };
-        let (is_recording, can_read_logs) = (self.config.history.enabled, cx.rights().may(Verb::LogRead, name));
+        let is_recording = self.config.history.enabled;
+        let can_read_logs = cx.rights().may(Verb::LogRead, name);
         Ok(TimelinePage {
             ensemble: name.clone(),
             is_recording,
@@ -114,8 +115,8 @@ impl Services {
         let range = RANGES.iter().find(|(key, _)| query.range.is_empty() || query.range == *key);
         let (_, span) =
             range.ok_or_else(|| bad_parameter("range", &format!("Expected one of {}.", RANGES.map(|(key, _)| key).join(", "))))?;
-        let (step, end) =
-            (span / CHART_POINTS, parse_time("at", &query.at)?.map_or(now, |at| Timestamp::from(at).plus_ms(span / 2).min(now)));
+        let step = span / CHART_POINTS;
+        let end = parse_time("at", &query.at)?.map_or(now, |at| Timestamp::from(at).plus_ms(span / 2).min(now));
         Ok(Series::new(end.floor(step).plus_ms(step - span), *span, step))
     }
 
@@ -141,7 +142,8 @@ impl Services {
     }
 
     async fn timeline_snapshot(&self, name: &EnsembleName, since: Timestamp, at: Timestamp) -> Result<PointInTime> {
-        let (now, after) = (self.clock.now(), at.floor_to_second().plus_ms(1_000));
+        let now = self.clock.now();
+        let after = at.floor_to_second().plus_ms(1_000);
         let hour =
             self.store.read_series(name, Series::new(at.floor(MINUTE).plus_ms(MINUTE - HOUR), HOUR, MINUTE)).await?.without_before(since);
         let mut metrics = Series::new(at.floor(MINUTE), MINUTE, MINUTE);

@@ -151,11 +151,16 @@ impl Services {
             unless_denied(session.acl(path)),
             session.quota(&visible),
         )?;
-        let (ensemble, member, read_at) = (name.clone(), Some(session.pod.clone()), self.clock.now());
+        let ensemble = name.clone();
+        let member = Some(session.pod.clone());
+        let read_at = self.clock.now();
         let identities = session.user_names.to_vec();
         let acl_skipped = self.state.observed(name).is_some_and(|observed| observed.startup.acls_skipped.is_some());
         let acl = acl.map(|acl| acl.into_iter().map(Acl::masked).collect());
-        let (actions, changes, ephemeral_owner, queue) = (Vec::new(), None, SessionOwner::Unknown, None);
+        let actions = Vec::new();
+        let changes = None;
+        let ephemeral_owner = SessionOwner::Unknown;
+        let queue = None;
         Ok(ZnodePage {
             ensemble,
             path: path.clone(),
@@ -189,7 +194,8 @@ async fn join_within_bytes<T, E>(
     size_of: impl Fn(&T) -> usize,
 ) -> Result<Vec<T>, E> {
     let mut pending = stream::iter(requests).buffered(MAX_CONCURRENT_READS);
-    let (mut responses, mut bytes) = (Vec::new(), 0);
+    let mut responses = Vec::new();
+    let mut bytes = 0;
     while bytes <= max_bytes
         && let Some(response) = pending.try_next().await?
     {

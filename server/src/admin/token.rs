@@ -38,10 +38,13 @@ pub struct NewToken {
 }
 
 pub(super) async fn create(store: &Store, new: &NewToken) -> Result<Report> {
-    let (name, limit, days) = (validate::name(&new.name)?, validate::binding(&new.role, &new.scope)?, validate::days(&new.days)?);
+    let name = validate::name(&new.name)?;
+    let limit = validate::binding(&new.role, &new.scope)?;
+    let days = validate::days(&new.days)?;
     store.migrate().await?;
     let account = ensure_service_account(store, &name, &limit).await?;
-    let (generated, expires_at) = (secret::generate_token(), Clock.now().plus_ms(i64::from(days) * DAY_MS));
+    let generated = secret::generate_token();
+    let expires_at = Clock.now().plus_ms(i64::from(days) * DAY_MS);
     let after = json!({ "account": name, "token": name, "hint": generated.hint, "role": limit.role, "scope": limit.scope, "expires_at": expires_at.rfc3339() });
     let new = menagerie_store::NewToken {
         id: Uuid::now_v7(),

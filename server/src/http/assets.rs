@@ -27,7 +27,8 @@ const SCRIPTS: [&str; 2] = ["pkg/menagerie.js", "pkg/menagerie.wasm"];
 pub fn router(state: &AppState) -> Router<AppState> {
     // File names have no content hash, so browsers must revalidate. A font never changes without a new name.
     let cache_control = |value| SetResponseHeaderLayer::if_not_present(header::CACHE_CONTROL, HeaderValue::from_static(value));
-    let (revalidate, immutable) = (cache_control("no-cache"), cache_control("public, max-age=31536000, immutable"));
+    let revalidate = cache_control("no-cache");
+    let immutable = cache_control("public, max-age=31536000, immutable");
     let Some(root) = &state.services.config.site_root else {
         return Router::new()
             .route("/pkg/{file}", get(embedded::serve).layer((revalidate.clone(), CompressionLayer::new())))

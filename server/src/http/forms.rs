@@ -175,7 +175,8 @@ pub(crate) async fn configure(
     Path(name): EnsemblePath,
     Form(pairs): Form<Vec<(String, String)>>,
 ) -> Response {
-    let (reason, fingerprint) = (form_field(&pairs, "reason"), form_field(&pairs, "fingerprint"));
+    let reason = form_field(&pairs, "reason");
+    let fingerprint = form_field(&pairs, "fingerprint");
     let form = ConfigureForm::from_pairs(pairs);
     let result = services.request_configure(&cx, &name, &form, &reason, Some(&fingerprint)).await;
     redirect_to_operation(result, &cx, |kind| routes::configure_with(&name, &form).with_problem(kind, &reason))

@@ -32,7 +32,8 @@ const HEALTH_PATHS: [&str; 2] = ["/healthz", "/readyz"];
 /// Assigns a request ID, sets the common response headers, and logs and counts the request.
 pub(crate) async fn trace_request(State(services): State<Arc<Services>>, mut request: Request, next: Next) -> Response {
     let id = Uuid::now_v7().simple().to_string();
-    let (method, path) = (request.method().clone(), request.uri().path().to_owned());
+    let method = request.method().clone();
+    let path = request.uri().path().to_owned();
     let value = HeaderValue::from_str(&id).unwrap_or_else(|_| HeaderValue::from_static(""));
     request.headers_mut().insert(REQUEST_ID, value.clone());
     request.extensions_mut().insert(RequestId(id.clone()));

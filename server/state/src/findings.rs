@@ -83,7 +83,10 @@ fn check_leadership(views: &[MemberView<'_>], leader: Option<usize>) -> Option<F
 
 fn check_member(view: &MemberView<'_>, has_leader: bool, now: Timestamp) -> Option<Finding> {
     let member = &view.member;
-    let (myid, pod, votes, since) = (member.myid, member.pod.clone(), member.votes(), member.since);
+    let myid = member.myid;
+    let pod = member.pod.clone();
+    let votes = member.votes();
+    let since = member.since;
     match member.state {
         MemberState::Down => Some(Finding::MemberDown { myid, pod, votes, since, cause: projection::down_cause(member.facts.as_ref()) }),
         MemberState::NotServing if has_leader && fails_to_rejoin(member, now) => {

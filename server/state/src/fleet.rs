@@ -57,7 +57,8 @@ pub fn rows_after<'a>(
     limit: usize,
 ) -> (Vec<FleetRow>, usize) {
     let filter = Filter::from_query(query);
-    let (mut rows, mut matched) = (Vec::new(), 0);
+    let mut rows = Vec::new();
+    let mut matched = 0;
     for status in statuses.filter(|status| filter.matches(status, operations)) {
         matched += 1;
         if rows.len() < limit && name.is_none_or(|name| status.name > *name) {

@@ -83,7 +83,8 @@ impl Metrics {
     pub fn record_request(&self, method: &str, route: &str, status: u16, duration: Duration) {
         let method =
             ["GET", "POST", "HEAD", "DELETE", "PUT", "PATCH", "OPTIONS"].into_iter().find(|known| *known == method).unwrap_or("other");
-        let (method, route) = (("method", method.to_owned()), ("route", route.to_owned()));
+        let method = ("method", method.to_owned());
+        let route = ("route", route.to_owned());
         self.request_seconds.get_or_create(&[method.clone(), route.clone()]).observe(duration.as_secs_f64());
         self.requests.get_or_create(&[method, route, ("class", format!("{}xx", status / 100))]).inc();
     }

@@ -50,7 +50,8 @@ fn find_matches(statuses: &[Arc<EnsembleStatus>], terms: &[String], scorer: Scor
                 && terms.iter().any(is_pod_specific)
                 && terms.iter().all(|term| scorer(term, &member.pod) > 0)
             {
-                let (ensemble, pod) = (status.name.clone(), member.pod.clone());
+                let ensemble = status.name.clone();
+                let pod = member.pod.clone();
                 members.push((90, SearchHit::Member { ensemble, myid: member.myid, pod, node: node.map(str::to_owned) }));
             }
         }

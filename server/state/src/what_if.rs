@@ -18,7 +18,8 @@ pub fn simulate(statuses: &[Arc<EnsembleStatus>], nodes: &Nodes, query: &WhatIfQ
     let mut affected = Vec::new();
     for status in statuses.iter().filter(|status| query.cluster.is_empty() || status.name.cluster == query.cluster) {
         let mut is_lost = |member: &&Member| {
-            let ([node, zone], pod) = (node_and_zone(status, member, nodes), format!("{}/{}", status.name.namespace, member.pod));
+            let [node, zone] = node_and_zone(status, member, nodes);
+            let pod = format!("{}/{}", status.name.namespace, member.pod);
             let names = [(0, node), (1, zone), (2, Some(pod.as_str())), (2, Some(member.pod.as_str()))];
             names.into_iter().filter_map(|(kind, name)| selected[kind].get_mut(name?).map(|is_matched| *is_matched = true)).count() > 0
         };
@@ -77,9 +78,10 @@ fn failure_domains(statuses: &[Arc<EnsembleStatus>], nodes: &Nodes) -> Vec<Failu
         }
     }
     let domain = |((cluster, is_zone, name), losses): ((&str, bool, &str), Vec<Loss>)| {
-        let (worst, node) = (*losses.iter().min()?, nodes.get(cluster).and_then(|nodes| nodes.get(name)));
-        let (ensembles, is_cordoned) =
-            (losses.iter().filter(|loss| **loss == worst).count() as u32, !is_zone && node.is_some_and(|node| node.1));
+        let worst = *losses.iter().min()?;
+        let node = nodes.get(cluster).and_then(|nodes| nodes.get(name));
+        let ensembles = losses.iter().filter(|loss| **loss == worst).count() as u32;
+        let is_cordoned = !is_zone && node.is_some_and(|node| node.1);
         Some(FailureDomain { cluster: cluster.into(), name: name.into(), is_zone, is_cordoned, worst, ensembles })
     };
     let mut domains: Vec<FailureDomain> = losses.into_iter().filter_map(domain).collect();

@@ -64,7 +64,8 @@ impl Store {
     /// administrator already exists.
     pub async fn redeem_setup_link(&self, secret_hash: &[u8; 32], password_hash: &str, intent: &AuditIntent) -> Result<bool> {
         run_query("create the first administrator from a setup link", async {
-            let (mut tx, now) = (self.begin().await?, intent.at);
+            let mut tx = self.begin().await?;
+            let now = intent.at;
             let delete_links = sqlx::query!(
                 "delete from first_link where exists (select from first_link where secret_hash = $1 and expires_at > $2)",
                 &secret_hash[..],

@@ -184,7 +184,8 @@ async fn create_account(tx: &mut PgConnection, identity: &Identity, intent: &Aud
     if let Some(linked) = find_account(tx, identity).await? {
         return Ok(linked);
     }
-    let (account, base_name) = (Uuid::now_v7(), sanitize_text(identity.name.trim(), 90).trim().to_owned());
+    let account = Uuid::now_v7();
+    let base_name = sanitize_text(identity.name.trim(), 90).trim().to_owned();
     let base_name = if base_name.is_empty() { "somebody".to_owned() } else { base_name };
     let free_name = sqlx::query_scalar!(
         r#"select name as "name!" from (

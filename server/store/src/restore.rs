@@ -73,7 +73,9 @@ impl Store {
                 return Err(Error::Unreadable { what: "the ensemble of a restore", value: row.target });
             };
             let [written, same, different] = [row.written, row.same, row.different].map(i64::cast_unsigned);
-            let (backup_at, at, state) = (row.backup_at.into(), row.alive_at.into(), parse_state(&row.state, row.why)?);
+            let backup_at = row.backup_at.into();
+            let at = row.alive_at.into();
+            let state = parse_state(&row.state, row.why)?;
             let [denied, substituted, counters_behind] = [row.denied, row.substituted, row.counters_behind].map(i64::cast_unsigned);
             let parse = |path: String| ZnodePath::parse(&path).map_err(|_| Error::Unreadable { what: "a path", value: path });
             let parents_behind = row.parents_behind.into_iter().map(parse).collect::<Result<_>>()?;

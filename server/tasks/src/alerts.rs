@@ -46,7 +46,9 @@ struct AlertState {
 
 /// Runs the alert loops until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
-    let (holder, state, started_at) = (Uuid::now_v7(), Mutex::new(AlertState::default()), Instant::now());
+    let holder = Uuid::now_v7();
+    let state = Mutex::new(AlertState::default());
+    let started_at = Instant::now();
     if !services.config.alerts.enabled {
         return;
     }

@@ -82,7 +82,8 @@ pub(super) async fn refresh(services: &Services, name: &EnsembleName) -> bool {
     let now = services.clock.now();
     if let Some(Some(config)) = &response {
         let hosts = |role| config.hosts(role);
-        let (voters, observers) = (hosts(PeerType::Participant), hosts(PeerType::Observer));
+        let voters = hosts(PeerType::Participant);
+        let observers = hosts(PeerType::Observer);
         let committed = CommittedConfig { at: now, voters, observers, votes: config.votes.clone() };
         services.state.set_config(name, committed.clone(), now);
         save(services, name, &committed).await;

@@ -43,7 +43,8 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
             () = sleep(POLL_INTERVAL) => {}
         }
         read_at.retain(|_, at| at.elapsed() < READ_INTERVAL);
-        let (statuses, now) = (services.state.statuses.statuses(), services.clock.now());
+        let statuses = services.state.statuses.statuses();
+        let now = services.clock.now();
         let candidates = statuses.iter().flat_map(|status| members_to_read(status, now).map(move |member| (status, member)));
         let is_due = |status: &EnsembleStatus, member: &Member| {
             read_at.get(uid(member)).is_none_or(|at| at.elapsed() >= read_interval(status, member, now))
@@ -90,7 +91,8 @@ async fn read_log(services: &Services, status: &EnsembleStatus, member: &Member)
     let Some(cluster) = cluster else { return };
     match cluster.log_tail(&name.namespace, &member.pod, facts.image.as_deref()).await {
         Ok(lines) => {
-            let (crash_log, now) = (log::diagnose(&lines), services.clock.now());
+            let crash_log = log::diagnose(&lines);
+            let now = services.clock.now();
             services.state.record_probe(name, &member.pod, now, |memory| {
                 memory.bind_to_pod(&facts.uid);
                 memory.crash_log = Some((now, crash_log));

@@ -36,7 +36,8 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let interval = Duration::from_secs(services.config.probe.survey_interval_s);
     let mut last_polls: HashMap<String, LastPoll> = HashMap::new();
     while !interval.is_zero() && stop.run_until_cancelled(sleep(POLL_INTERVAL.min(interval))).await.is_some() {
-        let (previous, mut polls) = (std::mem::take(&mut last_polls), Vec::new());
+        let previous = std::mem::take(&mut last_polls);
+        let mut polls = Vec::new();
         for status in services.state.statuses.statuses() {
             for (index, member) in status.members.iter().enumerate() {
                 let Some(uid) = member.facts.as_ref().map(|facts| facts.uid.clone()) else { continue };
@@ -45,7 +46,8 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
                 // A TLS-only member without an AdminServer is never seen serving, but its certificate still expires.
                 let is_reachable = member.state.is_serving() || services.state.is_tls_only(&status.name, &member.pod, &uid);
                 if is_reachable && last_poll.is_none_or(|last_poll| last_poll.at.elapsed() >= interval || may_be_near_limit(member)) {
-                    let (services, status) = (services.clone(), status.clone());
+                    let services = services.clone();
+                    let status = status.clone();
                     polls.push(async move { poll_member(&services, &status.name, &status.members[index], last_poll).await });
                 }
             }
@@ -64,14 +66,16 @@ fn may_be_near_limit(member: &Member) -> bool {
 }
 
 async fn poll_member(services: &Services, name: &EnsembleName, member: &Member, last_poll: Option<LastPoll>) -> Option<(String, LastPoll)> {
-    let (cluster, observed, facts) = (services.clusters.find(&name.cluster)?, services.state.observed(name)?, member.facts.as_ref()?);
+    let cluster = services.clusters.find(&name.cluster)?;
+    let observed = services.state.observed(name)?;
+    let facts = member.facts.as_ref()?;
     let meter = Meter::default();
     let open = async |port: Option<u16>| {
         let target = PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip: facts.ip.clone(), port: port? };
         Some(meter.track_new(timeout(REQUEST_TIMEOUT, cluster.open_stream(&target)).await.ok()?.ok()?))
     };
-    let (mut diagnostics, mut certificate_at) =
-        (member.diagnostics, last_poll.map_or_else(Instant::now, |last_poll| last_poll.certificate_at));
+    let mut diagnostics = member.diagnostics;
+    let mut certificate_at = last_poll.map_or_else(Instant::now, |last_poll| last_poll.certificate_at);
     let before = services.clock.now();
     if let Some(stream) = open(observed.admin_port).await
         && let Ok((limit, remote_time)) = admin_server::max_client_connections_and_time(stream, REQUEST_TIMEOUT).await

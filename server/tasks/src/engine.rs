@@ -89,7 +89,8 @@ async fn lease_next(services: &Services, holder: &str) -> Option<Operation> {
 ///
 /// If a lease is lost, the work is dropped at its next await point. That is safe because the next engine checks the state before it acts.
 async fn execute(services: Arc<Services>, holder: Arc<str>, operation: Operation, stop: CancellationToken) {
-    let (id, name) = (operation.row.id.clone(), operation.row.ensemble.clone());
+    let id = operation.row.id.clone();
+    let name = operation.row.ensemble.clone();
     info!(operation.id = %id, ensemble.name = %name, "running {} on `{name}`", operation.row.action.key());
     let mut run = Run::new(&services, &holder, operation, &stop);
     let halt = tokio::select! {

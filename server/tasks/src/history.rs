@@ -41,7 +41,9 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     if !services.config.history.enabled || stop.run_until_cancelled(sleep(WARM_UP)).await.is_none() {
         return;
     }
-    let (holder, recording, mut outbox) = (Uuid::now_v7(), Mutex::new(Recording::default()), Outbox::default());
+    let holder = Uuid::now_v7();
+    let recording = Mutex::new(Recording::default());
+    let mut outbox = Outbox::default();
     let sample_loop = async {
         loop {
             sleep(SAMPLE_INTERVAL).await;

@@ -27,7 +27,8 @@ pub(crate) async fn run(services: Arc<Services>, cluster: Arc<Cluster>, stop: Ca
 
 async fn process_changes(services: &Services, cluster: &Cluster) {
     let every = |period| interval_at(Instant::now() + period, period);
-    let (mut resyncs, mut stall_checks) = (every(RESYNC_INTERVAL), every(STALL_CHECK_INTERVAL));
+    let mut resyncs = every(RESYNC_INTERVAL);
+    let mut stall_checks = every(STALL_CHECK_INTERVAL);
     loop {
         let changed = tokio::select! {
             changed = cluster.changed() => changed,

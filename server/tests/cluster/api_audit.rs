@@ -37,7 +37,8 @@ fn requests_use_only_granted_permissions() {
     let refused: Vec<_> = audit.iter().filter(|audit| audit.is_forbidden()).collect();
     assert!(refused.is_empty(), "{} of {} requests were refused: {refused:#?}", refused.len(), audit.len());
 
-    let (used, granted) = (used_permissions(&audit), all_granted_permissions());
+    let used = used_permissions(&audit);
+    let granted = all_granted_permissions();
     let not_granted: Vec<_> = used.difference(&granted).filter(|permission| !PUBLIC_PERMISSIONS.contains(permission)).collect();
     assert!(not_granted.is_empty(), "used but not granted by the roles: {not_granted:?}");
     let urls: BTreeSet<_> = audit.iter().filter(|audit| audit.permissions().is_empty()).map(|audit| audit.uri.as_str()).collect();
@@ -48,7 +49,8 @@ fn requests_use_only_granted_permissions() {
 #[test]
 #[ignore = "reads the audit log of all other tests, including long ones: `make test-all` runs it after them"]
 fn every_granted_permission_is_used() {
-    let (used, granted) = (used_permissions(&AuditedRequest::by_user(SERVICE_ACCOUNT)), all_granted_permissions());
+    let used = used_permissions(&AuditedRequest::by_user(SERVICE_ACCOUNT));
+    let granted = all_granted_permissions();
     let unused: Vec<_> = granted.difference(&used).filter(|permission| !UNUSED_LOCALLY.contains(permission)).collect();
     assert!(unused.is_empty(), "granted but never used: {unused:?}");
 }

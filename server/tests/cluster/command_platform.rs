@@ -39,7 +39,8 @@ async fn enabled_package(server: &TestServer, shell: &Shell) -> String {
 async fn package_commands_check_publish_enable_and_remove() {
     let _lock = lock_platform().await;
     let (server, _database) = signed_in().await;
-    let (admin, viewer) = (shell(&server, "admin").await, shell(&server, "viewer").await);
+    let admin = shell(&server, "admin").await;
+    let viewer = shell(&server, "viewer").await;
     let original = enabled_package(&server, &admin).await;
     let good = write_package(&example("1.3.1-7.2.0"));
     let good = good.path().to_str().unwrap();
@@ -88,7 +89,8 @@ async fn package_commands_check_publish_enable_and_remove() {
 async fn operator_commands_create_and_remove() {
     let _lock = lock_platform().await;
     let (server, _database) = signed_in().await;
-    let (admin, env) = (shell(&server, "admin").await, OperatorNamespace::new().await);
+    let admin = shell(&server, "admin").await;
+    let env = OperatorNamespace::new().await;
     enabled_package(&server, &admin).await;
     server.wait_until("its namespace is known", async || env.is_known(&server).await).await;
     let name = format!("test/{}/{}", env.namespace, env.name("sh"));

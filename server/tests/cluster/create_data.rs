@@ -42,7 +42,8 @@ pub async fn assert_pod_options(ensemble: &TestEnsemble, terms: &str) {
     assert!(!pods.is_empty());
     for pod in pods {
         let (pod, _) = operation_pod_template::pod_and_container(&pod);
-        let (spec, metadata) = (&pod["spec"], &pod["metadata"]);
+        let spec = &pod["spec"];
+        let metadata = &pod["metadata"];
         assert_eq!(spec["nodeSelector"], json!({"kubernetes.io/os": "linux"}));
         let toleration = json!({"key": "dedicated", "operator": "Equal", "value": "zk", "effect": "NoSchedule"});
         assert!(spec["tolerations"].as_array().unwrap().contains(&toleration), "{}", spec["tolerations"]);
@@ -61,7 +62,8 @@ async fn delete_policy_removes_volumes_and_blocks_retention() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     let form = with_pod_options(CreateForm { volumes: "delete".into(), ..form(&name, 1) }, "required_hostname");
     assert_succeeded(&create_from_form(services, &form, "StatefulSet").await);
     wait_until_healthy(services, &name).await;
@@ -80,7 +82,8 @@ async fn ephemeral_storage_raises_finding() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     let form = CreateForm {
         driver: "pravega".into(),
         version: "3.8.6".into(),

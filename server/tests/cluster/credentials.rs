@@ -18,7 +18,8 @@ async fn super_credential_is_used_only_for_admins() {
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     server.sign_in().await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 1).await);
     let path = create_protected(&ensemble.client_address().await, "app:open sesame").await;
     let url = format!("/ensembles/test/{}/zk", ensemble.namespace);

@@ -94,7 +94,8 @@ async fn annotate(ensemble: &TestEnsemble, annotations: Value) {
 }
 
 pub async fn create(services: &Services, ensemble: &TestEnsemble) {
-    let (form, name) = (form(ensemble), ensemble.name());
+    let form = form(ensemble);
+    let name = ensemble.name();
     let is_offered = async || {
         let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|c| c.namespaces.contains(&name.namespace) && c.drivers.contains(&DriverKind::OpenSaola))
@@ -129,7 +130,8 @@ async fn opensaola_lifecycle_goes_through_middleware() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
 
     create(services, &ensemble).await;
     wait_until_healthy(services, &name).await;
@@ -187,7 +189,8 @@ async fn opensaola_lifecycle_goes_through_middleware() {
 /// and the new package name.
 async fn check_package_update(server: &TestServer, ensemble: &TestEnsemble) -> (String, String) {
     let services = &server.app.services;
-    let (name, before) = (ensemble.name(), ensemble.pod_uids().await);
+    let name = ensemble.name();
+    let before = ensemble.pod_uids().await;
     let archive = tar_gz(&example("1.3.1-8.0.1"));
     let (check, outcome) = services.publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("the package is valid");
     assert_eq!(outcome, ChangeOutcome::Done);
@@ -233,7 +236,8 @@ async fn check_pod_template_change(services: &Services, ensemble: &TestEnsemble)
     for pod in operation_pod_template::list_pods(ensemble).await {
         let (pod, container) = operation_pod_template::pod_and_container(&pod);
         assert_eq!(container["resources"]["requests"]["cpu"], json!("25m"));
-        let (labels, annotations) = (&pod["metadata"]["labels"], &pod["metadata"]["annotations"]);
+        let labels = &pod["metadata"]["labels"];
+        let annotations = &pod["metadata"]["annotations"];
         assert_eq!((&labels["team"], &labels["middleware"]), (&json!("payments"), &json!("zookeeper")), "the package's labels remain");
         assert_eq!(annotations["example.org/note"], json!("true"));
     }

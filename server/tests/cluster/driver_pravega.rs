@@ -87,7 +87,8 @@ async fn patch(ensemble: &TestEnsemble, change: Value) {
 }
 
 pub async fn create(services: &Services, ensemble: &TestEnsemble) {
-    let (form, name) = (form(ensemble), ensemble.name());
+    let form = form(ensemble);
+    let name = ensemble.name();
     let is_offered = async || {
         let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|c| c.namespaces.contains(&name.namespace) && c.drivers.contains(&DriverKind::Pravega))
@@ -107,7 +108,8 @@ async fn pravega_lifecycle_goes_through_zookeeper_cluster() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
 
     create(services, &ensemble).await;
     wait_until_healthy(services, &name).await;
@@ -232,7 +234,8 @@ async fn template_change_reaches_failing_member() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     create(services, &ensemble).await;
     wait_until_healthy(services, &name).await;
     // Break the lowest ordinal. Kubernetes starts with the highest, and replaces no pod while any is not Ready.
@@ -252,7 +255,8 @@ async fn unpullable_image_is_reported_and_blocks_changes() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     create(services, &ensemble).await;
     wait_until_healthy(services, &name).await;
 
@@ -275,7 +279,8 @@ async fn pravega_upgrade_is_verified_on_pods() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     create(services, &ensemble).await;
     wait_until_healthy(services, &name).await;
     let upgrade_to = |version: &str| Intent::Upgrade { version: version.into(), image: String::new() };
@@ -318,7 +323,8 @@ async fn failed_upgrade_repair_replaces_only_stuck_pod() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     create(services, &ensemble).await;
     wait_until_healthy(services, &name).await;
     let blocker = async || services.plan(&admin(), &name, &Intent::Repair).await.unwrap().blocker().cloned();

@@ -55,7 +55,8 @@ async fn scale_down_removes_vote_of_killed_member() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     create_directly(&ensemble, 5).await;
     let votes = || services.state.statuses.find(&name).map(|row| (row.status.quorum.voters, row.status.quorum.serving));
     wait_until("all five vote", 300, async || votes() == Some((5, 5))).await;

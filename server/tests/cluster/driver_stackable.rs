@@ -107,7 +107,8 @@ async fn set_replicas(ensemble: &TestEnsemble, replicas: i32) {
 }
 
 async fn create(services: &Services, ensemble: &TestEnsemble) {
-    let (form, name) = (form(ensemble), ensemble.name());
+    let form = form(ensemble);
+    let name = ensemble.name();
     let is_offered = async || {
         let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|c| c.namespaces.contains(&name.namespace) && c.drivers.contains(&DriverKind::Stackable))
@@ -177,7 +178,8 @@ async fn stackable_lifecycle_waits_for_operator() {
     let image = "oci.stackable.tech/sdp/zookeeper:3.9.4-stackable26.7.0".to_owned();
     server_config.versions.push(VersionOffer { version: "3.9.4".into(), image, driver: DriverKind::Stackable });
     let server = TestServer::start(server_config).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     create(services, &ensemble).await;
     wait_until_healthy(services, &name).await;
     let endpoint = async || services.state.statuses.find(&name).and_then(|row| row.status.client_endpoint.clone());
@@ -201,7 +203,8 @@ async fn stackable_lifecycle_waits_for_operator() {
     wait_until_healthy(services, &name).await;
 
     // Kubernetes rolls the StatefulSet of the only role group. The `ZookeeperCluster` is unchanged.
-    let (pods, original_spec) = (ensemble.pod_uids().await, spec(&ensemble).await);
+    let pods = ensemble.pod_uids().await;
+    let original_spec = spec(&ensemble).await;
     let id = start_operation(services, &name, Intent::Restart { by: RestartBy::Owner }).await.expect("the plan has only warnings");
     assert_succeeded(&wait_for_end(services, &id, 240).await);
     assert!(ensemble.pod_uids().await.iter().all(|uid| !pods.contains(uid)), "every pod was replaced");

@@ -20,7 +20,8 @@ use crate::support::{
 async fn namespaced_server_needs_only_namespace_permissions() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let (name, namespace) = (ensemble.name(), &ensemble.namespace);
+    let name = ensemble.name();
+    let namespace = &ensemble.namespace;
     let tenant = Identity::new(&ensemble.client, namespace).await.with_namespace_role("menagerie-read").await;
     let tenant = tenant.with_namespace_role("menagerie-act").await.with_namespace_role("menagerie-secrets").await;
     let cluster = ClusterConfig { namespace: Some(namespace.clone()), ..direct_cluster(&tenant) };

@@ -55,7 +55,8 @@ async fn chart_upgrade_during_operation_loses_no_request() {
     let namespace = ensemble.namespace.as_str();
     tokio::task::block_in_place(import_images);
     let image = format!("image.repository={MENAGERIE_IMAGE}");
-    let (postgres, scope) = (format!("postgres.image={POSTGRES_IMAGE}"), format!("cluster.namespace={namespace}"));
+    let postgres = format!("postgres.image={POSTGRES_IMAGE}");
+    let scope = format!("cluster.namespace={namespace}");
     let settings = ["settings.operation.steady_s=4", "settings.operation.watch_s=2", "postgres.enabled=true", "cluster.name=test"];
     let install = |verb: &str, version: &str| {
         let tag = format!("image.tag={version}");

@@ -26,10 +26,12 @@ SERVER_JVMFLAGS='-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1' exe
 async fn logs_are_merged_searched_explained_and_masked() {
     let shape =
         EnsembleOptions { zoo_cfg: "maxClientCnxns=20\n", files: vec![("start.sh", START_SCRIPT.into())], ..EnsembleOptions::default() };
-    let (ensemble, database) = (TestEnsemble::with_options(&test_cluster(), 2, &shape).await, TestDatabase::new().await);
+    let ensemble = TestEnsemble::with_options(&test_cluster(), 2, &shape).await;
+    let database = TestDatabase::new().await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     server.sign_in().await;
-    let (operator, logs) = (api_client(&server, "operator", "*").await, format!("/ensembles/{}/logs", ensemble.name()));
+    let operator = api_client(&server, "operator", "*").await;
+    let logs = format!("/ensembles/{}/logs", ensemble.name());
     let status = || server.app.services.status_of(&ensemble.name());
     wait_until("both members are serving", 300, async || {
         status().is_ok_and(|status| status.members.iter().all(|member| member.state.is_serving() && member.facts.as_ref().unwrap().ready))
@@ -48,7 +50,8 @@ async fn logs_are_merged_searched_explained_and_masked() {
     assert!(page.contains("&lt;script&gt;needle") && !page.contains("<script>needle"));
 
     // The search matches lines 2, 20 to 29, 200 to 299 and 2000 to 2499 of both pods.
-    let (mut entries, mut before) = (Vec::new(), Some(String::new()));
+    let mut entries = Vec::new();
+    let mut before = Some(String::new());
     while let Some(time) = before {
         let (_, page) = operator.get(&format!("{logs}?text=filler+2&before={time}")).await;
         entries.extend(
@@ -63,7 +66,8 @@ async fn logs_are_merged_searched_explained_and_masked() {
 
     let address = format!("{}:2181", status().unwrap().members[0].facts.clone().unwrap().ip.unwrap());
     // A server counts a connection a moment after accepting it, so a burst may exceed the limit.
-    let (mut connections, recent) = (Vec::new(), format!("pod=zk-0&level=warn&since={}", server.app.services.clock.now().rfc3339()));
+    let mut connections = Vec::new();
+    let recent = format!("pod=zk-0&level=warn&since={}", server.app.services.clock.now().rfc3339());
     wait_until("the limit is explained", 10, async || {
         connections.extend(join_all((0..5).map(|_| TcpStream::connect(&address))).await);
         search(&recent).await.iter().any(|entry| explains(entry, "maxClientCnxns"))

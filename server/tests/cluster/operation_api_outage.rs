@@ -19,7 +19,8 @@ async fn restart_resumes_after_api_server_outage() {
     let ensemble = TestEnsemble::plain(&direct, 3).await;
     let mut proxy = ApiProxy::start(&direct).await;
     let server = TestServer::start(config(&database.url(), vec![proxy.cluster(&direct)])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
 
     let id = start_operation(services, &name, Intent::RESTART).await.unwrap();

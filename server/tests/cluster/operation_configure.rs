@@ -79,10 +79,12 @@ async fn configure_restarts_each_member_leader_last() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 3).await);
     wait_until_healthy(services, &name).await;
-    let (before, text) = (ensemble.pod_uids().await, zoo_cfg(&ensemble).await);
+    let before = ensemble.pod_uids().await;
+    let text = zoo_cfg(&ensemble).await;
     let writer = Writer::start(&ensemble.client_address().await).await;
 
     let form = settings_form(&[(SettingKey::SyncLimit, "12"), (SettingKey::MaxClientCnxns, "77")], false);
@@ -113,11 +115,13 @@ async fn configure_validates_fields_and_can_defer_restart() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     server.sign_in().await;
     assert_succeeded(&create(services, &name, 1).await);
     wait_until_healthy(services, &name).await;
-    let (before, text) = (ensemble.pod_uids().await, zoo_cfg(&ensemble).await);
+    let before = ensemble.pod_uids().await;
+    let text = zoo_cfg(&ensemble).await;
     let page_url = format!("/ensembles/test/{}/zk/configure", name.namespace);
 
     let redirect = server.post(&page_url, &[("syncLimit", "soon"), ("snapCount", "5000"), ("review", "yes"), ("reason", "CHG-9")]).await;
@@ -166,7 +170,8 @@ async fn configure_does_not_overwrite_concurrent_edit() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 1).await);
     wait_until_healthy(services, &name).await;
     let form = settings_form(&[(SettingKey::SyncLimit, "12")], true);

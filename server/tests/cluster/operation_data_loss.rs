@@ -176,7 +176,8 @@ async fn terminating_volume_blocks_stop_until_restart() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 3).await);
     let client = connector().connect(&ensemble.client_address().await).await.expect("a session");
     for i in 0..ZNODE_COUNT {

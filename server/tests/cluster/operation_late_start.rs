@@ -57,7 +57,8 @@ async fn late_ensemble_never_forms_quorum_without_data() {
     let defaults = config(&database.url(), vec![ensemble.cluster()]);
     let operation = menagerie_core::config::OperationConfig { step_timeout_s: 20, ..defaults.operation.clone() };
     let server = TestServer::start(Config { operation, ..defaults }).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
 
     set_pod_quota(&ensemble, 1).await;
     let timed_out = create(services, &name, 3).await;

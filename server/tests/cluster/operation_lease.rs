@@ -21,19 +21,24 @@ use crate::support::{
 #[tokio::test(flavor = "multi_thread")]
 async fn lease_pauses_second_servers_operation() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
-    let (one, other) = (TestDatabase::new().await, TestDatabase::new().await);
+    let one = TestDatabase::new().await;
+    let other = TestDatabase::new().await;
     let one = TestServer::start(config(&one.url(), vec![ensemble.cluster()])).await;
     let other = TestServer::start(config(&other.url(), vec![ensemble.cluster()])).await;
-    let (one, other, name) = (&one.app.services, &other.app.services, ensemble.name());
+    let one = &one.app.services;
+    let other = &other.app.services;
+    let name = ensemble.name();
     wait_until_healthy(one, &name).await;
     wait_until_healthy(other, &name).await;
-    let (plan, other_plan) = (wait_for_plan(one, &name, &Intent::RESTART).await, wait_for_plan(other, &name, &Intent::RESTART).await);
+    let plan = wait_for_plan(one, &name, &Intent::RESTART).await;
+    let other_plan = wait_for_plan(other, &name, &Intent::RESTART).await;
     assert_eq!(plan.fingerprint, other_plan.fingerprint);
 
     let cx = admin();
     let confirm = |services| Services::request(services, &cx, &name, Intent::RESTART, "CHG-1", Some(&plan.fingerprint));
     let (id, second_id) = tokio::join!(confirm(one), confirm(other));
-    let (id, second_id) = (id.expect("the request is accepted"), second_id.expect("the second request is accepted"));
+    let id = id.expect("the request is accepted");
+    let second_id = second_id.expect("the second request is accepted");
     let lost_race = async |services: &Services, id: &OperationId| {
         let is_decided = |operation: &Operation| operation.row.done > 0 || operation.row.state == OperationState::Paused;
         wait_for_state(services, id, 60, is_decided).await.row.state == OperationState::Paused

@@ -77,7 +77,8 @@ async fn template_change_reaches_every_pod_leader_last() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 3).await);
     wait_until_healthy(services, &name).await;
     let before = ensemble.pod_uids().await;
@@ -137,7 +138,8 @@ async fn unschedulable_template_affects_only_first_member() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 3).await);
     wait_until_healthy(services, &name).await;
     let before = ensemble.pod_uids().await;
@@ -180,7 +182,8 @@ async fn template_change_rejects_bad_fields_and_stale_plan() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     server.sign_in().await;
     assert_succeeded(&create(services, &name, 1).await);
     wait_until_healthy(services, &name).await;

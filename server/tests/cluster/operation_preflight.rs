@@ -71,7 +71,8 @@ async fn restart_is_blocked_if_pod_cannot_be_recreated() {
     assert!(adds_line(&unblocked, "env[PASSWORD]"), "the plan shows the difference: {:?}", unblocked.writes);
 
     // With a different image, a restart would be an unplanned upgrade.
-    let (old, new) = ("docker.io/local/zookeeper:3.9.4", "docker.io/local/zookeeper:3.7.2");
+    let old = "docker.io/local/zookeeper:3.9.4";
+    let new = "docker.io/local/zookeeper:3.7.2";
     patch(&ensemble, container_patch(json!({"image": new}))).await;
     let upgrade = wait_until_blocked(services, &ensemble, |fact| matches!(fact, GuardFact::OtherTemplate { .. })).await;
     let image = Some((old.to_owned(), new.to_owned()));
@@ -100,7 +101,8 @@ async fn restart_pauses_when_secret_is_deleted() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 3).await);
     let before = ensemble.pod_uids().await;
     let id = start_operation(services, &name, Intent::RESTART).await.expect("the request is accepted");

@@ -29,7 +29,8 @@ async fn restarting_decisive_voter_needs_confirmation() {
     let shape = EnsembleOptions { zoo_cfg: include_str!("../fixtures/weighted.cfg"), ..EnsembleOptions::default() };
     let ensemble = TestEnsemble::with_options(&test_cluster(), 3, &shape).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let status = || services.state.statuses.find(&name).expect("the ensemble is known").status;
     wait_until("the weights are known", 60, async || status().weights.is_some()).await;
@@ -71,7 +72,8 @@ async fn node_drain_during_restart_keeps_quorum() {
     let shape = EnsembleOptions { has_disruption_budget: true, pre_stop_delay_s: 5, ..EnsembleOptions::default() };
     let ensemble = TestEnsemble::with_options(&test_cluster(), 3, &shape).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let id = start_operation(services, &name, Intent::RESTART).await.expect("the plan is not blocked");
     let monitor = tokio::spawn(assert_two_pods_stay_ready(server.app.services.clone(), ensemble.pods()));
@@ -85,7 +87,8 @@ async fn node_drain_during_restart_keeps_quorum() {
     };
     // Evict the last member after the first has restarted, when the second is next in line.
     let order = restarts(&get_operation(services, &id).await);
-    let (first, drained) = (order[0].0.clone(), order[2].0.clone());
+    let first = order[0].0.clone();
+    let drained = order[2].0.clone();
     let uid = async || ensemble.pods().get_opt(&first).await.unwrap().and_then(|pod| pod.metadata.uid);
     let before = uid().await;
     wait_until("the first pod is replaced", 120, async || uid().await.is_some_and(|current| Some(current) != before)).await;

@@ -28,7 +28,8 @@ async fn operation_locks_ensemble_and_obeys_control_requests() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
 
     let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
@@ -70,7 +71,8 @@ async fn plan_is_outdated_after_pod_or_ensemble_is_deleted() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
 
     let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
@@ -96,7 +98,8 @@ async fn postgres_outage_stops_operations_but_not_reads() {
     let mut proxy = PostgresProxy::start(&database.url());
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
     let server = TestServer::start(config(&proxy.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
     let before = ensemble.pod_uids().await;
@@ -130,7 +133,8 @@ async fn abort_interrupts_waiting_step() {
     config.operation.watch_s = 500;
     config.operation.step_timeout_s = 600;
     let server = TestServer::start(config).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
     let id = services.request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap();

@@ -67,7 +67,8 @@ async fn repair_restores_image_after_failed_upgrade() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     create_on_old_version(services, &name).await;
     let writer = Writer::start(&ensemble.client_address().await).await;
     assert_eq!(plan_blocker(services, &name, &Intent::Repair).await, Some(GuardFact::NothingToRepair));

@@ -48,7 +48,8 @@ async fn replace_and_verify(services: &Services, ensemble: &TestEnsemble, myid: 
     let name = ensemble.name();
     let ordinal = usize::from(myid) - 1;
     let claim = format!("data-zk-{ordinal}");
-    let (pods, volume) = (ensemble.pod_uids().await, claim_uid(ensemble, &claim).await);
+    let pods = ensemble.pod_uids().await;
+    let volume = claim_uid(ensemble, &claim).await;
     let plan = wait_for_plan(services, &name, &Intent::Replace { myid }).await;
     assert!(
         plan.guards.iter().any(|guard| matches!(&guard.fact, GuardFact::DataReplaced { claim: Some(listed), .. } if listed == claims)),
@@ -75,7 +76,8 @@ async fn replace_recovers_two_corrupt_members_of_five() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 5).await);
     let writer = Writer::start(&ensemble.client_address().await).await;
     let healthy = services.plan(&admin(), &name, &Intent::Replace { myid: 2 }).await.unwrap();
@@ -110,7 +112,8 @@ async fn replace_recovers_corrupt_pravega_member() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(driver_pravega::server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     driver_pravega::create(services, &ensemble).await;
     wait_until_healthy(services, &name).await;
     let _writer = Writer::start(&ensemble.client_address().await).await;
@@ -125,7 +128,8 @@ async fn replace_renews_both_volumes_of_a_member() {
     let ensemble =
         TestEnsemble::with_options(&test_cluster(), 3, &EnsembleOptions { has_log_volume: true, ..EnsembleOptions::default() }).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let _writer = Writer::start(&ensemble.client_address().await).await;
     let log_claims = async || [claim_uid(&ensemble, "log-zk-0").await.unwrap(), claim_uid(&ensemble, "log-zk-1").await.unwrap()];

@@ -40,7 +40,8 @@ async fn stop_then_start_keeps_voters_and_data() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 3).await);
     let writer = Writer::start(&ensemble.client_address().await).await;
     let has_clients = async || services.state.statuses.find(&name).and_then(|row| row.status.clients).is_some_and(|clients| clients > 0);
@@ -109,7 +110,8 @@ async fn start_checks_data_loss_despite_failed_stop_lookup() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 1).await);
     let stop = wait_for_end(services, &start_operation(services, &name, Intent::Stop).await.unwrap(), 60).await;
     assert_succeeded(&stop);
@@ -128,7 +130,8 @@ async fn start_restores_manually_removed_voter() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 3).await);
     let scale_down = Patch::Merge(json!({"spec": {"replicas": 2}}));
     ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &scale_down).await.expect("replicas are patched");
@@ -148,7 +151,8 @@ async fn stop_needs_typed_name_and_start_undoes_manual_stop() {
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     server.sign_in().await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 1).await);
     let url = menagerie_routes::stop(&name).to_string();
     let plan = wait_for_plan(services, &name, &Intent::Stop).await;
@@ -185,7 +189,8 @@ async fn stop_is_blocked_for_foreign_stateful_set() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let plan = services.plan(&admin(), &name, &Intent::Stop).await.unwrap();
     assert_eq!(plan.blocker(), Some(&GuardFact::StopUnsupported { driver: DriverKind::StatefulSet }));

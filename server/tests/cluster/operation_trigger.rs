@@ -54,7 +54,8 @@ fn has_begun(operation: &Operation) -> bool {
 
 /// Lets one replica trigger the restart, kills it once the restart has begun, and lets a second replica finish the operation.
 async fn run_with_failover(database: &TestDatabase, ensemble: &TestEnsemble, id: &OperationId) {
-    let (before, revisions_before) = (ensemble.pod_uids().await, count_revisions(ensemble).await);
+    let before = ensemble.pod_uids().await;
+    let revisions_before = count_revisions(ensemble).await;
     let writer = Writer::start(&ensemble.client_address().await).await;
     let first = ServerProcess::start(&database.url(), &test_cluster());
     wait_until("the restart has begun", 90, async || has_begun(&load_operation(&database.store, id).await)).await;
@@ -88,7 +89,8 @@ async fn rollout_is_triggered_once_across_failover() {
     run_with_failover(&database, &ensemble, &id).await;
 
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let assert_blocked_by = async |strategy: Value, hold: RolloutBlocker| {
         let patch = Patch::Merge(json!({"spec": {"updateStrategy": strategy}}));
@@ -122,7 +124,8 @@ async fn ignored_opensaola_action_times_out_and_cleans_up() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(driver_opensaola::server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     driver_opensaola::create(services, &ensemble).await;
     wait_until_healthy(services, &name).await;
     let before = ensemble.pod_uids().await;
@@ -171,7 +174,8 @@ async fn page_cli_and_rest_accept_restart_method() {
     wait_for_plan(&server.app.services, &ensemble.name(), &BY_OWNER).await;
     let url = format!("{}/ensembles/test/{}/zk/restart", server.url, ensemble.namespace);
     let get_page = async |url: &str| server.client.get(url).header("accept-language", "en").send().await.unwrap().text().await.unwrap();
-    let (by_menagerie, by_owner) = (get_page(&url).await, get_page(&format!("{url}?by=owner")).await);
+    let by_menagerie = get_page(&url).await;
+    let by_owner = get_page(&format!("{url}?by=owner")).await;
     let radio = |by: &str, checked: &str| format!(r#"<input type="radio" name="by" value="{by}"{checked}>"#);
     assert!(by_menagerie.contains(&radio("panel", " checked")) && by_menagerie.contains(&radio("owner", "")), "{by_menagerie}");
     assert!(by_owner.contains(&radio("owner", " checked")) && by_owner.contains("be paused once started."), "{by_owner}");

@@ -71,7 +71,8 @@ async fn upgrade_reaches_every_member_leader_last() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     create_on_old_version(services, &name).await;
     assert_eq!(versions(services, &name), ["3.8.6"; 3]);
     let before = ensemble.pod_uids().await;
@@ -115,7 +116,8 @@ async fn unpullable_image_fails_upgrade_at_first_member() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     create_on_old_version(services, &name).await;
 
     let id = start_operation(services, &name, upgrade_to(UNPULLABLE_VERSION)).await.expect("the plan only warns");

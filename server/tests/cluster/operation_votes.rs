@@ -37,7 +37,8 @@ async fn scale_succeeds_despite_lost_reconfig_responses() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 3).await);
     wait_until_healthy(services, &name).await;
 
@@ -63,7 +64,8 @@ async fn scale_repairs_manual_scaling_in_both_directions() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 3).await);
     wait_until_healthy(services, &name).await;
     scale_and_wait(services, &name, 5).await;
@@ -91,7 +93,8 @@ async fn scale_down_removes_lost_voter_in_same_reconfig() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 3).await);
     wait_until_healthy(services, &name).await;
     // The pod is never recreated, because its claim is stuck on a finalizer that no controller handles.

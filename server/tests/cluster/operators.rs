@@ -67,7 +67,8 @@ async fn forms_create_operator_and_remove_it_once_unused() {
     let _lock = lock_platform().await;
     let (server, _database) = signed_in().await;
     let services = &server.app.services;
-    let (package, fixture) = (wait_for_enabled_package(services).await, OperatorNamespace::new().await);
+    let package = wait_for_enabled_package(services).await;
+    let fixture = OperatorNamespace::new().await;
     wait_until("the namespace is known", 20, async || fixture.is_known(&server).await).await;
     let name = fixture.name("made");
 
@@ -83,7 +84,8 @@ async fn forms_create_operator_and_remove_it_once_unused() {
     assert!(review.contains(&format!("MiddlewareOperator {}/{name}: created", fixture.namespace)) && review.contains(&package), "{review}");
     assert!(find_operator(services, &fixture, &name).is_none(), "a review writes nothing");
     let started = Instant::now();
-    let (fingerprint, namespace) = (hidden_field(&review, "seen"), fixture.namespace.as_str());
+    let fingerprint = hidden_field(&review, "seen");
+    let namespace = fixture.namespace.as_str();
     let fields = [
         ("namespace", namespace),
         ("name", &name),
@@ -139,9 +141,11 @@ async fn ha_operator_has_three_pods_and_unique_name() {
     let (server, _database) = signed_in().await;
     let services = &server.app.services;
     wait_for_enabled_package(services).await;
-    let (fixture, other_fixture) = (OperatorNamespace::new().await, OperatorNamespace::new().await);
+    let fixture = OperatorNamespace::new().await;
+    let other_fixture = OperatorNamespace::new().await;
     wait_until("both namespaces are known", 20, async || fixture.is_known(&server).await && other_fixture.is_known(&server).await).await;
-    let (admin, name) = (api_client(&server, "admin", "test").await, fixture.name("ha"));
+    let admin = api_client(&server, "admin", "test").await;
+    let name = fixture.name("ha");
     let body = |fixture: &OperatorNamespace, name: &str| {
         json!({"namespace": fixture.namespace, "name": name, "topology": "highly-available", "repository": "saola.local", "watch": fixture.namespace,
             "reason": "CHG-62"})
@@ -189,10 +193,12 @@ async fn second_operator_in_namespace_waits_for_first() {
     let _lock = lock_platform().await;
     let (server, _database) = signed_in().await;
     wait_for_enabled_package(&server.app.services).await;
-    let (fixture, other_fixture) = (OperatorNamespace::new().await, OperatorNamespace::new().await);
+    let fixture = OperatorNamespace::new().await;
+    let other_fixture = OperatorNamespace::new().await;
     wait_until("both namespaces are known", 20, async || fixture.is_known(&server).await && other_fixture.is_known(&server).await).await;
     let admin = api_client(&server, "admin", "test").await;
-    let (first, second) = (fixture.name("first"), fixture.name("second"));
+    let first = fixture.name("first");
+    let second = fixture.name("second");
     let locks = kube::Api::<ConfigMap>::namespaced(members::kube_client().await, &fixture.namespace);
     for (name, watched) in [(&first, &fixture), (&second, &other_fixture)] {
         let operator =
@@ -223,9 +229,11 @@ mod exclusive {
         let _lock = lock_platform().await;
         let (server, _database) = signed_in().await;
         let services = &server.app.services;
-        let (original, fixture) = (wait_for_enabled_package(services).await, OperatorNamespace::new().await);
+        let original = wait_for_enabled_package(services).await;
+        let fixture = OperatorNamespace::new().await;
         wait_until("the namespace is known", 20, async || fixture.is_known(&server).await).await;
-        let (client, name) = (api_client(&server, "admin", "test").await, fixture.name("up"));
+        let client = api_client(&server, "admin", "test").await;
+        let name = fixture.name("up");
         let body = json!({"namespace": fixture.namespace, "name": name, "repository": "saola.local", "watch": fixture.namespace, "reason": "CHG-63"});
         assert_eq!(client.post("/clusters/test/operators", &body).await.0, 201);
         let archive = tar_gz(&example("1.3.1-7.1.0"));

@@ -74,12 +74,14 @@ async fn package_can_be_published_disabled_and_removed() {
     let _lock = lock_platform().await;
     let (server, _database) = signed_in().await;
     let services = &server.app.services;
-    let (original, version) = (enabled_package(services).await, "1.3.1-7.0.1");
+    let original = enabled_package(services).await;
+    let version = "1.3.1-7.0.1";
     let new = format!("zookeeper-{version}");
 
     let page = upload(&server, &[("archive", &tar_gz(&example(version)))]).await.text().await.unwrap();
     assert!(page.contains(&format!("{new} can be published.")) && page.contains(&original), "{page}");
-    let (upload_id, replaces) = (hidden_field(&page, "kept"), hidden_field(&page, "replaces"));
+    let upload_id = hidden_field(&page, "kept");
+    let replaces = hidden_field(&page, "replaces");
     assert_eq!((replaces.as_str(), package_state(services, &new)), (original.as_str(), None), "a check writes nothing");
     let started = Instant::now();
     let fields: [(&str, &[u8]); 3] = [("kept", upload_id.as_bytes()), ("replaces", replaces.as_bytes()), ("reason", b"CHG-50")];

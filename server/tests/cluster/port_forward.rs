@@ -25,14 +25,17 @@ const CHILD_COUNT: usize = 4_000;
 #[tokio::test(flavor = "multi_thread")]
 async fn import_usage_and_restore_can_be_retried_after_disconnect() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let (database, folder, (proxy, kubeconfig)) = (TestDatabase::new().await, tempfile::tempdir().unwrap(), proxied_kubeconfig().await);
+    let database = TestDatabase::new().await;
+    let folder = tempfile::tempdir().unwrap();
+    let (proxy, kubeconfig) = proxied_kubeconfig().await;
     let cluster = ClusterConfig { kubeconfig: Some(kubeconfig.path().into()), route: Route::PortForward, ..ensemble.cluster() };
     let mut config = config(&database.url(), vec![cluster]);
     config.backup = BackupConfig { folder: Some(folder.path().into()), every_hours: u16::MAX, ..BackupConfig::default() };
     let server = TestServer::start(config).await;
     server.sign_in().await;
     wait_until_healthy(&server.app.services, &ensemble.name()).await;
-    let (proxy, name) = (Arc::new(proxy), ensemble.name().to_string());
+    let proxy = Arc::new(proxy);
+    let name = ensemble.name().to_string();
     let [admin, editor] = [api_client(&server, "admin", "*").await, api_client(&server, "editor", "*").await];
     let client = connector().connect(&ensemble.client_address().await).await.unwrap();
     let reconnect = async || {
@@ -40,8 +43,9 @@ async fn import_usage_and_restore_can_be_retried_after_disconnect() {
         wait_until("there is a session", 180, async || admin.get(&format!("/ensembles/{name}/znode?path=/")).await.0 == 200).await;
     };
     let interrupt_and_retry = async |secret: &str, arguments: &[&str]| {
-        let (shell, proxy, (_, first_write)) =
-            (Shell::new(&server.url, secret), proxy.clone(), client.check_and_watch_stat("/t").await.unwrap());
+        let shell = Shell::new(&server.url, secret);
+        let proxy = proxy.clone();
+        let (_, first_write) = client.check_and_watch_stat("/t").await.unwrap();
         tokio::spawn(async move {
             first_write.changed().await;
             proxy.set_mode(Mode::Cut);

@@ -33,7 +33,8 @@ async fn delete_retaining_volumes(services: &Services, ensemble: &TestEnsemble, 
 
 /// Creates an ensemble with data, deletes it but not its volumes, and recreates it from them.
 async fn check_takeover(form: CreateForm, kind: &str, server: &TestServer, ensemble: &TestEnsemble) {
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create_from_form(services, &form, kind).await);
     wait_until_healthy(services, &name).await;
     let client = connector().connect(&ensemble.client_address().await).await.expect("a session");
@@ -56,7 +57,8 @@ async fn retained_volumes_can_be_taken_over_or_deleted() {
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![test_cluster()])).await;
     server.sign_in().await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     check_takeover(form(&name, 3), "StatefulSet", &server, &ensemble).await;
 
     delete_retaining_volumes(services, &ensemble, &form(&name, 3), 3).await;
@@ -89,7 +91,8 @@ async fn takeover_uses_last_size_and_corrects_record() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(crate::driver_pravega::server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     let form = CreateForm { driver: "pravega".into(), version: "3.8.6".into(), memory: "384Mi".into(), ..form(&name, 3) };
     assert_succeeded(&create_from_form(services, &form, "ZookeeperCluster").await);
     wait_until_healthy(services, &name).await;
@@ -110,7 +113,8 @@ async fn takeover_reports_unwritable_size_record() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(crate::driver_pravega::server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     let form = CreateForm { driver: "pravega".into(), version: "3.8.6".into(), memory: "384Mi".into(), ..form(&name, 1) };
     assert_succeeded(&create_from_form(services, &form, "ZookeeperCluster").await);
     wait_until_healthy(services, &name).await;

@@ -55,7 +55,8 @@ async fn changes_below_middleware_are_reported_and_block_plans() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(driver_opensaola::server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     driver_opensaola::create(services, &ensemble).await;
     wait_until_healthy(services, &name).await;
     let middlewares = dynamic_api(&ensemble, "middleware.cn", "v1", "Middleware");
@@ -119,7 +120,8 @@ async fn stateful_set_of_deleted_owner_is_not_listed() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(crate::driver_pravega::server_config(&database.url(), &ensemble)).await;
-    let (services, namespace) = (&server.app.services, &ensemble.namespace);
+    let services = &server.app.services;
+    let namespace = &ensemble.namespace;
     let owner = json!([{"apiVersion": "zookeeper.pravega.io/v1beta1", "kind": "ZookeeperCluster", "name": "zk", "uid": "gone", "controller": true}]);
     let unknown_owner =
         json!([{"apiVersion": "example.com/v1", "kind": "ZookeeperThing", "name": "zk", "uid": "gone", "controller": true}]);

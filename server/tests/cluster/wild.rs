@@ -146,7 +146,8 @@ async fn wait_for_faults(server: &TestServer, name: &EnsembleName) -> Vec<(Vec<M
 #[tokio::test(flavor = "multi_thread")]
 async fn unknown_hosts_and_swapped_ids_are_diagnosed() {
     let (server, _database) = signed_in().await;
-    let (isolated, swapped) = (deploy_sample("members-never-meet").await, deploy_sample("ids-swapped").await);
+    let isolated = deploy_sample("members-never-meet").await;
+    let swapped = deploy_sample("ids-swapped").await;
     let faults = wait_for_faults(&server, &swapped.name("poplar")).await;
     assert!(
         matches!(&faults[..], [(members, ServerFault::IdAddressMismatch { .. })] if members.iter().all(|myid| *myid < 3)),

@@ -86,7 +86,8 @@ async fn one_reconfig_changes_several_voters_including_leader() {
         assert_eq!(three_voters.voters(), [1, 2, 3], "{version}: from one to three");
 
         // The leader hands over to the remaining member, which breaks the session. That is a lost response, not a refusal.
-        let (remaining, leaving) = (others[0], [leader, others[1]]);
+        let remaining = others[0];
+        let leaving = [leader, others[1]];
         let response = user.remove_voters(&leaving, three_voters.version).await;
         assert!(response.as_ref().err().is_none_or(|error| !error.is_from_server() && error.is_retryable()), "{version}: {response:?}");
         assert_eq!(read_config(&members).await.voters(), [remaining], "{version}: the change was applied");

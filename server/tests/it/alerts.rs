@@ -15,8 +15,11 @@ use crate::support::{
 
 #[tokio::test(flavor = "multi_thread")]
 async fn failing_receivers_are_retried_without_blocking_others() {
-    let (database, healthy, refusing) = (TestDatabase::new().await, Webhook::start(200).await, Webhook::start(503).await);
-    let (slow, garbled) = (TcpListener::bind("127.0.0.1:0").await.unwrap(), TcpListener::bind("127.0.0.1:0").await.unwrap());
+    let database = TestDatabase::new().await;
+    let healthy = Webhook::start(200).await;
+    let refusing = Webhook::start(503).await;
+    let slow = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let garbled = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let [slow_address, garbled_address] = [&slow, &garbled].map(|listener| listener.local_addr().unwrap());
     tokio::spawn(async move {
         let mut connections = Vec::new();

@@ -18,7 +18,8 @@ use crate::support::bucket::TestBucket;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn put_stores_file_atomically() {
-    let (bucket, folder) = (TestBucket::start().await, tempfile::tempdir().unwrap());
+    let bucket = TestBucket::start().await;
+    let folder = tempfile::tempdir().unwrap();
     // Large enough for a multipart upload of more than two parts.
     let chunks: Vec<Bytes> = (0..11).map(|n| vec![n; 1 << 20].into()).collect();
     for config in [&bucket.config, &BackupConfig { folder: Some(folder.path().into()), ..BackupConfig::default() }] {

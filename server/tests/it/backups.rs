@@ -27,7 +27,8 @@ use crate::support::{
 
 #[tokio::test(flavor = "multi_thread")]
 async fn scheduled_backup_can_be_downloaded_and_imported() {
-    let (database, folder) = (TestDatabase::new().await, tempfile::tempdir().unwrap());
+    let database = TestDatabase::new().await;
+    let folder = tempfile::tempdir().unwrap();
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     server.sign_in().await;
@@ -37,7 +38,8 @@ async fn scheduled_backup_can_be_downloaded_and_imported() {
     assert_eq!(admin.post("/credentials", &credential).await.0, 201);
 
     let owner = connector().with_auth("digest", b"app:open-sesame").connect(&ensemble.client_address().await).await.unwrap();
-    let (open, restricted) = (CreateMode::Persistent.with_acls(Acls::anyone_all()), CreateMode::Persistent.with_acls(Acls::creator_all()));
+    let open = CreateMode::Persistent.with_acls(Acls::anyone_all());
+    let restricted = CreateMode::Persistent.with_acls(Acls::creator_all());
     for (path, data, options) in [("/app", "", &open), ("/app/secret", "plan", &restricted), ("/app/secret/below", "\u{1}ü", &restricted)]
     {
         owner.create(path, data.as_bytes(), options).await.unwrap();
@@ -66,7 +68,8 @@ async fn scheduled_backup_can_be_downloaded_and_imported() {
     for path in ["/app/secret/below", "/app/secret", "/app/alive", "/app"] {
         owner.delete(path, None).await.unwrap();
     }
-    let (name, shell) = (format!("test/{}/zk", ensemble.namespace), Shell::new(&replica.url, &editor.secret));
+    let name = format!("test/{}/zk", ensemble.namespace);
+    let shell = Shell::new(&replica.url, &editor.secret);
     let (code, output) = shell.run(&["znodes", "import", &name, file.to_str().unwrap(), "--reason", "restore"]).await;
     assert!(code == 0 && output.starts_with("created 3, replaced 0, unchanged 1"), "{code} {output}");
     assert_eq!(owner.get_data("/app/secret/below").await.unwrap().0, "\u{1}ü".as_bytes());
@@ -125,9 +128,12 @@ async fn backup_claim_is_exclusive_until_abandoned() {
 #[tokio::test(flavor = "multi_thread")]
 async fn bucket_restore_needs_empty_target_and_is_verified() {
     let no_snapshots = EnsembleOptions { zoo_cfg: "admin.snapshot.enabled=false\n", ..EnsembleOptions::default() };
-    let (old, new) = (TestEnsemble::plain(&test_cluster(), 1).await, TestEnsemble::with_options(&test_cluster(), 1, &no_snapshots).await);
-    let (database, bucket) = (TestDatabase::new().await, TestBucket::start().await);
-    let (from, into) = (old.name().to_string(), new.name().to_string());
+    let old = TestEnsemble::plain(&test_cluster(), 1).await;
+    let new = TestEnsemble::with_options(&test_cluster(), 1, &no_snapshots).await;
+    let database = TestDatabase::new().await;
+    let bucket = TestBucket::start().await;
+    let from = old.name().to_string();
+    let into = new.name().to_string();
     let mut config = config(&database.url(), vec![test_cluster()]);
     config.backup = BackupConfig { keep: 1, every_hours: u16::MAX, ensembles: vec![from.parse().unwrap()], ..bucket.config.clone() };
     let server = TestServer::start(config).await;
@@ -142,7 +148,8 @@ async fn bucket_restore_needs_empty_target_and_is_verified() {
     }
     writes.commit().await.unwrap();
 
-    let (admin, backups_url) = (api_client(&server, "admin", "*").await, format!("/ensembles/{from}/backups"));
+    let admin = api_client(&server, "admin", "*").await;
+    let backups_url = format!("/ensembles/{from}/backups");
     let mut timestamps = Vec::new();
     for _ in 0..2 {
         wait_until("a backup begins", 120, async || admin.post(&backups_url, &json!({})).await.0 == 201).await;

@@ -100,7 +100,8 @@ async fn create_form_marks_invalid_field_and_keeps_input() {
 async fn second_confirmation_conflicts_with_running_operation() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (server, _database) = start_server(vec![ensemble.cluster()]).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
     let restart_url = format!("/ensembles/test/{}/zk/restart", ensemble.namespace);

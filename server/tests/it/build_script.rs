@@ -62,7 +62,8 @@ fn release_build_passes_erase_setting_to_frontend() {
 #[test]
 fn release_build_rejects_mismatched_prebuilt_frontend() {
     assert!(fs::read_to_string(repository("frontend/src/lib.rs")).unwrap().contains(&format!("pub fn {MARKER}()")));
-    let (script, page) = (BuildScript::compile(), tempfile::tempdir().unwrap());
+    let script = BuildScript::compile();
+    let page = tempfile::tempdir().unwrap();
     for (server_erases, page_erases) in [(true, true), (true, false), (false, true), (false, false)] {
         fs::write(page.path().join("menagerie.js"), if page_erases { MARKER } else { "" }).unwrap();
         let output = script.run_for_release(server_erases, Some(page.path()));

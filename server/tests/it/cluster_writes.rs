@@ -62,7 +62,8 @@ async fn stale_writes_and_takeovers_are_conflicts() {
     let observed = site
         .wait_for("the ensemble's pod", async || site.observe_with_pods("zk-one").filter(|observed| !observed.members.is_empty()))
         .await;
-    let (pod, uid) = (observed.members[0].pod.clone(), observed.members[0].facts.clone().unwrap().uid);
+    let pod = observed.members[0].pod.clone();
+    let uid = observed.members[0].facts.clone().unwrap().uid;
     let other_uid = "00000000-0000-0000-0000-000000000000";
     assert_eq!(cluster.delete_pod(&site.namespace, &pod, other_uid, false).await.unwrap(), DeleteOutcome::Replaced);
     assert_eq!(cluster.delete_pod(&site.namespace, "zk-one-7", other_uid, false).await.unwrap(), DeleteOutcome::Absent);

@@ -25,7 +25,8 @@ async fn credential_is_used_only_for_permitted_roles() {
     let [viewer, editor, admin] =
         [api_client(&server, "viewer", "*").await, api_client(&server, "editor", "*").await, api_client(&server, "admin", "*").await];
     let path = create_protected(&Members::shared().await.addresses[0].to_string(), "app:open sesame").await;
-    let (allowed, denied) = ((200, json!("a secret plan")), (403, json!("znode_denied")));
+    let allowed = (200, json!("a secret plan"));
+    let denied = (403, json!("znode_denied"));
     assert_eq!([read(&viewer, &ensemble, &path).await, read(&editor, &ensemble, &path).await], [denied.clone(), denied.clone()]);
 
     let credential =
@@ -101,7 +102,8 @@ async fn path_editor_uses_credential_only_within_scope() {
     let admin = api_client(&server, "admin", "*").await;
     server.wait_until("the ensemble is serving", async || admin.get(&ensemble).await.1["health"] == "serves").await;
     let member = Members::shared().await.addresses[0].to_string();
-    let (own_path, other_path) = (create_protected(&member, "app:sesame").await, create_protected(&member, "app:sesame").await);
+    let own_path = create_protected(&member, "app:sesame").await;
+    let other_path = create_protected(&member, "app:sesame").await;
     add(&admin, json!({"kind": "digest", "name": "app", "password": "sesame", "scope": "test", "usedFor": "znode_write"})).await;
     let mei = signed_in_user(&server, "mei", "viewer", "test").await;
     let response =
@@ -114,7 +116,8 @@ async fn path_editor_uses_credential_only_within_scope() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn znode_copy_does_not_leak_credential_hash() {
-    let (database, cluster) = (TestDatabase::new().await, test_cluster());
+    let database = TestDatabase::new().await;
+    let cluster = test_cluster();
     let (source, target) = tokio::join!(TestEnsemble::plain(&cluster, 1), TestEnsemble::plain(&cluster, 1));
     let server = TestServer::start(config(&database.url(), vec![cluster])).await;
     server.sign_in().await;

@@ -40,7 +40,8 @@ async fn add_certificates(admin: &ApiClient, certificates: &str) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn tls_only_ensemble_explains_certificate_errors() {
-    let (database, authority) = (TestDatabase::new().await, Authority::new());
+    let database = TestDatabase::new().await;
+    let authority = Authority::new();
     let ensemble = tls_ensemble(&authority, 2181).await;
     let (server, admin, url) = start_server(&database, &ensemble).await;
     let read = async || {
@@ -66,7 +67,8 @@ async fn tls_only_ensemble_explains_certificate_errors() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn client_certificate_satisfies_x509_acl() {
-    let (database, authority) = (TestDatabase::new().await, Authority::new());
+    let database = TestDatabase::new().await;
+    let authority = Authority::new();
     let ensemble = tls_ensemble(&authority, 2281).await;
     let (_server, admin, url) = start_server(&database, &ensemble).await;
     let acl = [Acl::new(Permission::ALL, AuthId::new("x509", "CN=panel"))];
@@ -83,7 +85,8 @@ async fn client_certificate_satisfies_x509_acl() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn tls_only_ensemble_is_unknown_without_certificate() {
-    let (database, authority) = (TestDatabase::new().await, Authority::new());
+    let database = TestDatabase::new().await;
+    let authority = Authority::new();
     let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
     let zoo_cfg = format!("{SETTINGS}admin.enableServer=false\n").leak();
     let shape = EnsembleOptions { zoo_cfg, secure_port: Some(9_443), has_no_plain_port: true, files, ..EnsembleOptions::default() };

@@ -53,11 +53,13 @@ async fn postgres_connection_honours_tls_options_in_url() {
     let name = options.get_database().unwrap();
     let file = |name: &str| tls.join(name).display().to_string();
     let url = |mode: &str, ca: &str| {
-        let (key, certificate) = (file("menagerie.key"), file("menagerie.crt"));
+        let key = file("menagerie.key");
+        let certificate = file("menagerie.crt");
         format!("postgres://menagerie@{}/{name}?sslmode={mode}&sslrootcert={ca}&sslcert={certificate}&sslkey={key}", address.trim())
     };
     let connect = async |url: String| Store::connect_lazy(&SecretString::from(url)).unwrap().migrate().await;
-    let (ca, wrong_ca) = (file("ca.crt"), file("menagerie.crt"));
+    let ca = file("ca.crt");
+    let wrong_ca = file("menagerie.crt");
     for mode in ["require", "verify-ca", "verify-full"] {
         connect(url(mode, &ca)).await.unwrap_or_else(|error| panic!("{mode}: {error:?}"));
     }

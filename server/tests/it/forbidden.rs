@@ -40,7 +40,8 @@ async fn read_only_server_reports_missing_permissions() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let reader = Identity::new(&ensemble.client, &ensemble.namespace).await.with_cluster_role("menagerie-read").await;
     let server = TestServer::start(config(&database.url(), vec![direct_cluster(&reader)])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let plan = async |intent: &Intent| services.plan(&admin(), &name, intent).await.unwrap();
     // Until the permissions are loaded, planning tries the first write, which is denied.

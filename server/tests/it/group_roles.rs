@@ -38,7 +38,8 @@ async fn token_loses_group_roles_a_day_after_the_last_sign_in() {
     let form = GroupRuleForm { group: "ops".into(), role: "viewer".into(), scope: "*".into() };
     let rule = services.add_group_rule(&admin, &form).await.unwrap();
     services.set_group_rule_enabled(&admin, &rule, true).await.unwrap();
-    let (recent, old) = (&tokens[0], &tokens[1]);
+    let recent = &tokens[0];
+    let old = &tokens[1];
 
     services.accounts.renew_oidc_sessions().await.unwrap();
     server.wait_until("the old role has expired", async || !old.can_view().await).await;

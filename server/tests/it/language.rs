@@ -39,7 +39,8 @@ async fn every_page_is_fully_translated_to_chinese() {
     let server = TestServer::start(config(&database.url(), vec![test_cluster()])).await;
     server.sign_in().await;
     shared_ensemble_path(&server).await;
-    let (sentences, parameters) = (english_sentences(), ["test", shared.namespace.as_str(), "zk", "remove"]);
+    let sentences = english_sentences();
+    let parameters = ["test", shared.namespace.as_str(), "zk", "remove"];
     assert!(sentences.len() > 200);
     let english = AhoCorasick::new(&sentences).unwrap();
     let mut untranslated = Vec::new();

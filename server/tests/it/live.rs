@@ -27,7 +27,8 @@ fn pod_in_state(status: &EnsembleStatus, state: MemberState) -> String {
 #[tokio::test(flavor = "multi_thread")]
 async fn status_tracks_pod_loss_and_recovery() {
     let members = Members::start("kill", 3, "3.9.4").await;
-    let (name, reader) = (ensemble_name(&members), Reader::start(Route::Auto).await);
+    let name = ensemble_name(&members);
+    let reader = Reader::start(Route::Auto).await;
     // A member may briefly count a connection that has just closed. If probes counted as clients, the count would never reach zero.
     let is_polled_and_idle = |status: &EnsembleStatus| status.data_size.is_some() && status.clients == Some(0);
     let (healthy, _) = reader
@@ -43,7 +44,8 @@ async fn status_tracks_pod_loss_and_recovery() {
 
     let since =
         Timestamp::from_ms(recovered.members.iter().filter_map(|member| member.srvr.as_ref()).map(|sample| sample.at.ms()).max().unwrap());
-    let (mut serving, mut attempts) = (recovered, 0);
+    let mut serving = recovered;
+    let mut attempts = 0;
     let without_leader = loop {
         attempts += 1;
         assert!(attempts <= 5, "a member was also unreachable in every attempt");
@@ -83,7 +85,8 @@ async fn znode_children_are_paginated() {
     }
     client.create("/blob", &vec![0xfe; 1_000_000], &options).await.unwrap();
 
-    let (name, reader) = (ensemble_name(&members), Reader::start(Route::Auto).await);
+    let name = ensemble_name(&members);
+    let reader = Reader::start(Route::Auto).await;
     reader.wait_for_status(&name, "the ensemble is serving", |status| status.health == Health::Healthy).await;
     let first = reader.znode(&name, |query| query.path = "/solr/docs".into()).await.unwrap();
     let last = &first.levels[2];

@@ -17,10 +17,12 @@ async fn accepted_finding_is_hidden_until_reopened() {
     let database = TestDatabase::new().await;
     let server = TestServer::start(config(&database.url(), vec![members.cluster()])).await;
     server.sign_in().await;
-    let (services, name) = (&server.app.services, menagerie_model::EnsembleName::new("test", &members.namespace, "zk"));
+    let services = &server.app.services;
+    let name = menagerie_model::EnsembleName::new("test", &members.namespace, "zk");
     wait_until_healthy(services, &name).await;
     let scope = format!("test/{}", members.namespace);
-    let (operator, viewer) = (api_client(&server, "operator", &scope).await, api_client(&server, "viewer", &scope).await);
+    let operator = api_client(&server, "operator", &scope).await;
+    let viewer = api_client(&server, "viewer", &scope).await;
     let is_listed = async || {
         let (_, page) = operator.get("/findings").await;
         page["items"].as_array().unwrap().iter().any(|item| item["kind"] == "single_member")
@@ -78,14 +80,16 @@ async fn global_auditor_exports_and_verifies_audit_log() {
 #[tokio::test(flavor = "multi_thread")]
 async fn saved_view_is_private_until_shared() {
     let (server, _database) = signed_in_to(empty_namespace()).await;
-    let (mei, jonas) = (signed_in_user(&server, "mei", "viewer", "*").await, signed_in_user(&server, "jonas", "viewer", "*").await);
+    let mei = signed_in_user(&server, "mei", "viewer", "*").await;
+    let jonas = signed_in_user(&server, "jonas", "viewer", "*").await;
     let save = async |name: &str, shared: &str| {
         let response = mei.post("/views", &[("view", name), ("query", "?cluster=beta"), ("shared", shared)]).await;
         assert_eq!(TestServer::location(&response), "/?cluster=beta");
     };
     save("Mine alone", "").await;
     save("For the team", "yes").await;
-    let (owner_page, colleague_page) = (mei.get_text("/views").await, jonas.get_text("/views").await);
+    let owner_page = mei.get_text("/views").await;
+    let colleague_page = jonas.get_text("/views").await;
     assert!(owner_page.contains("Mine alone") && owner_page.contains("For the team") && owner_page.contains("href=\"/?cluster=beta\""));
     assert!(!colleague_page.contains("Mine alone") && colleague_page.contains("For the team"));
     assert!(owner_page.contains("/remove") && !colleague_page.contains("/remove"), "a shared view still belongs to its creator");

@@ -42,7 +42,8 @@ async fn post(kind: ReceiverKind, response: &'static str) -> (Option<DeliveryErr
 
 #[tokio::test]
 async fn error_code_in_200_response_fails_delivery() {
-    let (dingtalk_error, feishu_error) = (r#"{"errcode":310000,"errmsg":"sign not match"}"#, r#"{"code":19021,"msg":"sign match fail"}"#);
+    let dingtalk_error = r#"{"errcode":310000,"errmsg":"sign not match"}"#;
+    let feishu_error = r#"{"code":19021,"msg":"sign match fail"}"#;
     for (kind, response, code) in [
         (ReceiverKind::Dingtalk, dingtalk_error, Some(310_000)),
         (ReceiverKind::Wecom, dingtalk_error, Some(310_000)),

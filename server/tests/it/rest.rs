@@ -111,7 +111,8 @@ async fn restart_is_planned_confirmed_and_streamed() {
     let body = json!({ "reason": "test", "plan": plan["fingerprint"] });
     let send_restart = || ci.request("POST", &format!("{url}/restart")).header("idempotency-key", "one").json(&body).send();
     let (first, second) = tokio::join!(send_restart(), send_restart());
-    let (first, second) = (first.unwrap(), second.unwrap());
+    let first = first.unwrap();
+    let second = second.unwrap();
     let location = first.headers()["location"].to_str().unwrap().trim_start_matches("/api/v1").to_owned();
     assert_eq!((first.status().as_u16(), second.status().as_u16()), (202, 202));
     assert_eq!(first.headers()["location"], second.headers()["location"], "two requests with one key are one restart");

@@ -125,8 +125,10 @@ async fn forged_revoked_or_out_of_scope_tokens_are_rejected() {
 #[tokio::test(flavor = "multi_thread")]
 async fn expired_token_is_rejected_and_its_stream_closes() {
     let (server, _database) = signed_in_to(empty_namespace()).await;
-    let (services, admin) = (&server.app.services, actor::admin("admin"));
-    let (account, secret) = (services.list_users(&admin, &Default::default()).await.unwrap().rows.remove(0).id, "mng_for-three-seconds");
+    let services = &server.app.services;
+    let admin = actor::admin("admin");
+    let account = services.list_users(&admin, &Default::default()).await.unwrap().rows.remove(0).id;
+    let secret = "mng_for-three-seconds";
     let now = services.clock.now();
     let new_token = NewToken {
         id: uuid::Uuid::now_v7(),

@@ -22,7 +22,8 @@ use crate::support::{
 
 /// Creates a client for a service account, so that no user's sign-in counts against its rate limit.
 async fn service_client(server: &TestServer) -> ApiClient {
-    let (services, admin) = (&server.app.services, actor::admin("admin"));
+    let services = &server.app.services;
+    let admin = actor::admin("admin");
     let form = AccountForm { name: "ci".into(), kind: "service".into(), role: "viewer".into(), scope: "*".into() };
     let (account, _) = services.add_account(&admin, &form).await.unwrap();
     let form = TokenForm { name: "t".into(), role: "viewer".into(), scope: "*".into(), days: "1".into(), account: account.0 };
@@ -72,7 +73,9 @@ async fn flood(address: SocketAddr, request: &str, count: usize) -> Vec<(u16, us
         }
         writer
     });
-    let (mut statuses, mut text, mut bytes) = (std::collections::BTreeMap::new(), Vec::new(), vec![0; 65_536]);
+    let mut statuses = std::collections::BTreeMap::new();
+    let mut text = Vec::new();
+    let mut bytes = vec![0; 65_536];
     let mut responses = 0;
     while responses < count {
         let read = reader.read(&mut bytes).await.unwrap();
@@ -98,15 +101,18 @@ async fn request_flood_leaks_no_memory() {
     let server = ServerProcess::start(&database.url(), &empty_namespace());
     let address = server.address().await;
     let request = |path: &str, token: &str| format!("GET {path} HTTP/1.1\r\nhost: {address}\r\nauthorization: Bearer {token}\r\n\r\n");
-    let (anonymous, forged) = (request("/login", ""), request("/api/v1/ensembles", "mng_forged"));
+    let anonymous = request("/login", "");
+    let forged = request("/api/v1/ensembles", "mng_forged");
     let round = async || join_all([flood(address, &anonymous, 5_000), flood(address, &forged, 5_000)]).await.concat();
     round().await;
-    let (before, started_at) = (server.resident_kb(), Instant::now());
+    let before = server.resident_kb();
+    let started_at = Instant::now();
     let mut responses = Vec::new();
     for _ in 0..3 {
         responses.extend(round().await);
     }
-    let (after, elapsed) = (server.resident_kb(), started_at.elapsed());
+    let after = server.resident_kb();
+    let elapsed = started_at.elapsed();
     let count_status = |expected: u16| responses.iter().filter(|(status, _)| *status == expected).map(|(_, count)| count).sum::<usize>();
     println!("30,000 requests in {elapsed:?}: {} refused, resident before {before} kB, after {after} kB", count_status(429));
     assert_eq!(count_status(200) + count_status(401) + count_status(429), 30_000, "{responses:?}");

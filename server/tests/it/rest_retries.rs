@@ -61,7 +61,8 @@ async fn retry_after_disconnect_gets_original_response() {
     let (server, _database) = signed_in_to(empty_namespace()).await;
     let admin = api_client(&server, "admin", "*").await;
     for number in 0..10 {
-        let (name, key) = (format!("worker-{number}"), format!("k-{number}"));
+        let name = format!("worker-{number}");
+        let key = format!("k-{number}");
         let body = json!({ "name": name, "kind": "service" });
         let add = || admin.request("POST", "/people").header("idempotency-key", &key).json(&body).send();
         // Disconnect at some point between connecting and the response, a little later each time.

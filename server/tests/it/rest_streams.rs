@@ -72,7 +72,8 @@ async fn stream_follows_permission_changes() {
     let (server, _database) = signed_in().await;
     let url = shared_ensemble_path(&server).await;
     let scope = url.trim_start_matches("/ensembles/").trim_end_matches("/zk").to_owned();
-    let (services, admin) = (&server.app.services, actor::admin("admin"));
+    let services = &server.app.services;
+    let admin = actor::admin("admin");
     let mei = signed_in_user(&server, "mei", "viewer", &scope).await;
     let form = [("name", "hers"), ("role", "viewer"), ("scope", scope.as_str()), ("days", "1")];
     let page = mei.post("/access/tokens", &form).await.text().await.unwrap();
@@ -99,7 +100,8 @@ async fn stream_follows_permission_changes() {
 async fn operation_stream_resumes_and_ends_with_204() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (server, _database) = signed_in_to(ensemble.cluster()).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let ci = api_client(&server, "operator", &format!("test/{}", ensemble.namespace)).await;
     let mut fleet = watch(&ci, "/events/ensembles", None).await;

@@ -104,7 +104,8 @@ async fn unknown_name_takes_as_long_as_wrong_password() {
         started_at.elapsed()
     };
     // Other tests add timing noise in both directions. The medians converge unless an unknown name skips the password comparison.
-    let (mut known, mut unknown) = (Vec::new(), Vec::new());
+    let mut known = Vec::new();
+    let mut unknown = Vec::new();
     for round in 0..20 {
         known.push(time("admin").await);
         unknown.push(time("nobody").await);
@@ -200,7 +201,8 @@ async fn postgres_outage_keeps_sessions_but_blocks_sign_in() {
     let db = TestDatabase::new().await;
     let mut proxy = PostgresProxy::start(&db.url());
     let server = SignInServer::start(&proxy.url()).await;
-    let (cookie, other) = (server.cookie().await, server.cookie().await);
+    let cookie = server.cookie().await;
+    let other = server.cookie().await;
     proxy.cut().await;
     let started_at = Instant::now();
     assert_eq!(server.current_user(&cookie).await, "admin");

@@ -35,7 +35,8 @@ async fn embedded_assets_are_served_with_cache_headers() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn site_root_overrides_embedded_assets() {
-    let (database, folder) = (TestDatabase::new().await, tempfile::tempdir().unwrap());
+    let database = TestDatabase::new().await;
+    let folder = tempfile::tempdir().unwrap();
     std::fs::create_dir(folder.path().join("pkg")).unwrap();
     for name in ["menagerie.js", "menagerie.wasm", "menagerie.css"] {
         std::fs::write(folder.path().join("pkg").join(name), name).unwrap();

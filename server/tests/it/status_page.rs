@@ -16,9 +16,11 @@ use crate::support::{
 #[tokio::test(flavor = "multi_thread")]
 async fn status_link_is_public_until_revoked_or_expired() {
     let (server, database) = signed_in_to(Members::shared().await.cluster()).await;
-    let (links, operator) = (shared_ensemble_path(&server).await + "/status-links", api_client(&server, "operator", "*").await);
+    let links = shared_ensemble_path(&server).await + "/status-links";
+    let operator = api_client(&server, "operator", "*").await;
     let name = EnsembleName::new("test", &Members::shared().await.namespace, "zk");
-    let (quorum_bar, noon) = (server.app.services.status_of(&name).unwrap().quorum_bar.clone(), Clock.now().floor(DAY).plus_ms(-DAY / 2));
+    let quorum_bar = server.app.services.status_of(&name).unwrap().quorum_bar.clone();
+    let noon = Clock.now().floor(DAY).plus_ms(-DAY / 2);
     let state = |(ms, health): (i64, Health)| {
         let state = json!({"at": noon.plus_ms(ms), "is_first": false, "health": health, "strip": quorum_bar, "replicas": 3, "members": [], "findings": []});
         TimelineRow::state(&name, &serde_json::from_value::<PastState>(state).unwrap())
@@ -33,7 +35,8 @@ async fn status_link_is_public_until_revoked_or_expired() {
         let response = client_builder().build().unwrap().get(format!("{}/status?key={key}", server.url)).send().await.unwrap();
         (response.status().as_u16(), response.text().await.unwrap())
     };
-    let ((id, revoked), (_, expiring)) = (create_link("shop").await, create_link("billing").await);
+    let (id, revoked) = create_link("shop").await;
+    let (_, expiring) = create_link("billing").await;
     wait_until("the ensemble is available", 120, async || read(&revoked).await.1.contains(r#"data-s="ok" class="now""#)).await;
     let (_, page) = read(&expiring).await;
     assert!(page.contains(&format!("{} · unavailable for 1 min 30 s", noon.to_datetime().date())) && !page.contains("zk-0"), "{page}");
@@ -50,7 +53,8 @@ async fn status_link_is_public_until_revoked_or_expired() {
 #[tokio::test(flavor = "multi_thread")]
 async fn what_if_uses_real_pods_and_respects_scope() {
     let (server, _database) = signed_in().await;
-    let (ensemble, namespace) = (shared_ensemble_path(&server).await, &Members::shared().await.namespace);
+    let ensemble = shared_ensemble_path(&server).await;
+    let namespace = &Members::shared().await.namespace;
     let (viewer, outsider) =
         (api_client(&server, "viewer", &format!("test/{namespace}")).await, api_client(&server, "viewer", "test/shop").await);
     let wait_for_loss = async |query: String, loss: &str| {

@@ -229,7 +229,8 @@ async fn cancelled_write_leaves_no_open_transaction() {
     let open = "select count(*) from pg_stat_activity where datname = current_database() and state like 'idle in transaction%'";
     let count = async || sqlx::query_scalar::<_, i64>(open).fetch_one(&db.pool).await.unwrap();
     for polls in 1..=12 {
-        let (mut polls_left, intent) = (polls, sign_in_intent("mei", 0));
+        let mut polls_left = polls;
+        let intent = sign_in_intent("mei", 0);
         let mut write = Box::pin(async { db.store.begin_audit(&intent).await.map(drop) });
         std::future::poll_fn(|cx| {
             polls_left -= 1;

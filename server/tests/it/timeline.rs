@@ -31,15 +31,18 @@ use crate::support::{
 
 #[tokio::test(flavor = "multi_thread")]
 async fn timeline_survives_postgres_outage_and_failover() {
-    let (ensemble, database) = (TestEnsemble::plain(&test_cluster(), 3).await, TestDatabase::new().await);
-    let (mut proxy, name) = (PostgresProxy::start(&database.url()), ensemble.name());
+    let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
+    let database = TestDatabase::new().await;
+    let mut proxy = PostgresProxy::start(&database.url());
+    let name = ensemble.name();
     let start_replica = async |url: String| {
         let mut config = config(&url, vec![ensemble.cluster()]);
         (config.history.enabled, config.probe.mntr_interval_ms) = (true, 4_000);
         TestServer::start(config).await
     };
     let event_times = async |server: &TestServer, expected: &Event| -> Vec<Timestamp> {
-        let (mut times, mut query) = (Vec::new(), TimelineQuery::default());
+        let mut times = Vec::new();
+        let mut query = TimelineQuery::default();
         while let Ok(page) = server.app.services.list_timeline(&admin(), &name, &query).await {
             times.extend(page.items.iter().filter(|(_, event)| event == expected).map(|(at, _)| *at));
             let Some(older) = page.older else { break };
@@ -102,10 +105,12 @@ async fn timeline_survives_postgres_outage_and_failover() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn external_setting_change_is_recorded_with_both_values() {
-    let (ensemble, database) = (TestEnsemble::plain(&test_cluster(), 1).await, TestDatabase::new().await);
+    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
+    let database = TestDatabase::new().await;
     let mut config = config(&database.url(), vec![ensemble.cluster()]);
     config.history.enabled = true;
-    let (server, name) = (TestServer::start(config).await, ensemble.name());
+    let server = TestServer::start(config).await;
+    let name = ensemble.name();
     let recorded = async || {
         let states = database.store.states_before(std::slice::from_ref(&name), Clock.now()).await.unwrap();
         states.values().any(|state| state.members.iter().any(|member| member.settings[3].is_some()))
@@ -131,8 +136,10 @@ async fn external_setting_change_is_recorded_with_both_values() {
 /// Two replicas downsample the rows while late rows arrive and a client reads.
 #[tokio::test(flavor = "multi_thread")]
 async fn concurrent_downsampling_never_hides_peaks() {
-    let (database, now) = (TestDatabase::new().await, Clock.now());
-    let (store, hour) = (&database.store, now.plus_ms(-3 * DAY).floor(HOUR));
+    let database = TestDatabase::new().await;
+    let now = Clock.now();
+    let store = &database.store;
+    let hour = now.plus_ms(-3 * DAY).floor(HOUR);
     let names: Vec<_> = (0..8).map(|number| EnsembleName::new("alpha", "orders", format!("zk-{number}"))).collect();
     let peaks = async |name| store.read_series(name, Series::new(hour, HOUR, MINUTE)).await.unwrap().peaks(Metric::Lag);
     let is_written = CancellationToken::new();
@@ -163,7 +170,9 @@ async fn concurrent_downsampling_never_hides_peaks() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn downsampling_keeps_peaks_and_survives_clock_jump() {
-    let (database, name, now) = (TestDatabase::new().await, EnsembleName::new("alpha", "orders", "zk"), Clock.now());
+    let database = TestDatabase::new().await;
+    let name = EnsembleName::new("alpha", "orders", "zk");
+    let now = Clock.now();
     let store = &database.store;
     // Each age is paired with the number of 10 s points that the spike covers after downsampling.
     let ages = [(3 * HOUR, 1), (3 * DAY, 6), (30 * DAY, 60), (400 * DAY, 0)].map(|(age, points)| (now.plus_ms(-age).floor(HOUR), points));
@@ -188,7 +197,9 @@ async fn downsampling_keeps_peaks_and_survives_clock_jump() {
 
 #[tokio::test]
 async fn events_are_deduplicated_and_capped_per_ensemble() {
-    let (database, name, now) = (TestDatabase::new().await, EnsembleName::new("alpha", "orders", "zk"), Clock.now().floor(HOUR));
+    let database = TestDatabase::new().await;
+    let name = EnsembleName::new("alpha", "orders", "zk");
+    let now = Clock.now().floor(HOUR);
     let insert_events = "insert into timeline select 'alpha/orders/' || name, 'event', int4send(n), now() - interval '1 day' - n * interval '1 s', '\"settings\"'
                 from generate_series(1, 10100) as n, unnest('{zk,other}'::text[]) as name";
     database.pool.execute(insert_events).await.unwrap();
@@ -205,7 +216,9 @@ async fn events_are_deduplicated_and_capped_per_ensemble() {
 
 #[tokio::test]
 async fn cluster_is_recorded_by_one_replica_at_a_time() {
-    let (database, one, other) = (TestDatabase::new().await, uuid::Uuid::new_v4(), uuid::Uuid::new_v4());
+    let database = TestDatabase::new().await;
+    let one = uuid::Uuid::new_v4();
+    let other = uuid::Uuid::new_v4();
     let clusters = ["alpha", "beta", "alpha"].map(String::from);
     let lease = async |holder, count: usize| database.store.lease_history(holder, &clusters[..count]).await.unwrap().join(" ");
     assert_eq!([lease(one, 1).await, lease(other, 2).await, lease(one, 2).await], ["alpha", "beta", "alpha"]);

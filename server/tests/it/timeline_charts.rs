@@ -20,7 +20,8 @@ const NOON: Timestamp = Timestamp::from_ms(1_795_435_200_000);
 fn incident() -> Series {
     let mut series = Series::new(NOON, HOUR, MINUTE);
     for (minute, myid) in (0..60).filter(|minute| !(40..45).contains(minute)).flat_map(|minute| [1, 2, 3].map(|myid| (minute, myid))) {
-        let (at, is_outage) = (series.at(minute), (20..25).contains(&minute));
+        let at = series.at(minute);
+        let is_outage = (20..25).contains(&minute);
         let is_leader = myid == if minute < 20 { 1 } else { 2 };
         if is_outage && myid == 1 {
             series.record(Metric::Role, myid, at, 7);

@@ -22,7 +22,8 @@ async fn notification_follows_alert_in_any_write_order() {
     let name = EnsembleName::new("test", shared_ensemble_path(&server).await.split('/').nth(3).unwrap(), "zk");
     let sent = |is_resolved| AlertEvent::Sent { receiver: "on-call".into(), is_resolved };
     let newest_first = [sent(true), AlertEvent::Resolved, sent(false), AlertEvent::Fired];
-    let (scope, at) = (Scope::Ensemble(name.clone()), Clock.now().plus_ms(-MINUTE));
+    let scope = Scope::Ensemble(name.clone());
+    let at = Clock.now().plus_ms(-MINUTE);
     for index in [1, 3, 0, 2] {
         let row = TimelineRow::alert(&scope, at, Some(Rule::Unreachable), newest_first[index].clone());
         database.store.save_timeline(&[row]).await.unwrap();

@@ -253,7 +253,8 @@ async fn probe_prefers_admin_server_over_client_port() {
     fixture
         .wait_until("all members are serving and fully polled", |status| status.health == Health::Healthy && status.data_size.is_some())
         .await;
-    let (client_connections, admin_connections) = (|| fixture.proxy(0).connections().0, || fixture.admin_proxies[0].connections().0);
+    let client_connections = || fixture.proxy(0).connections().0;
+    let admin_connections = || fixture.admin_proxies[0].connections().0;
     let wait_for_count = async |count: &dyn Fn() -> usize, min: usize| {
         let reached = async {
             while count() < min {

@@ -20,7 +20,8 @@ pub async fn connect_session(address: std::net::SocketAddr) -> Session {
 async fn write_with_lost_response_is_detected_as_applied() {
     let members = Members::shared().await;
     let proxy = MemberProxy::start(members.addresses[0]).await;
-    let (proxied, direct) = (connect_session(proxy.address).await, connect_session(members.addresses[2]).await);
+    let proxied = connect_session(proxy.address).await;
+    let direct = connect_session(members.addresses[2]).await;
     let root = format!("/writes-{:08x}", rand::random::<u32>());
     let path = |subpath: &str| ZnodePath::parse(&format!("{root}{subpath}")).unwrap();
     let acl = vec!["world:anyone:cdrwa".parse().unwrap()];

@@ -142,7 +142,9 @@ async fn session_fails_fast_without_reachable_member() {
 
 /// Walks a tree, resuming after every `page_size` znodes as a paginating client does.
 async fn walk_in_pages(session: &Session, root: &ZnodePath, page_size: usize) -> Vec<String> {
-    let (mut paths, mut walk, mut remaining) = (Vec::new(), Walk::new(root), page_size);
+    let mut paths = Vec::new();
+    let mut walk = Walk::new(root);
+    let mut remaining = page_size;
     while let Some(step) = walk.next(session).await.unwrap() {
         let Step::Found(found) = step else { panic!("nothing is hidden here") };
         paths.push(found.path.to_string());

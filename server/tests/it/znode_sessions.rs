@@ -16,10 +16,12 @@ use crate::{
 #[tokio::test]
 async fn watch_reports_changes_between_sessions() {
     let member = Members::shared().await.addresses[0];
-    let (proxy, client) = (MemberProxy::start(member).await, connector().connect(&member.to_string()).await.unwrap());
+    let proxy = MemberProxy::start(member).await;
+    let client = connector().connect(&member.to_string()).await.unwrap();
     let path = ZnodePath::parse(&format!("/watched-{:08x}", rand::random::<u32>())).unwrap();
     client.create(path.as_str(), b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
-    let (mut watches, lost) = (Watches::new(vec![path.clone()]), connect_session(proxy.address).await);
+    let mut watches = Watches::new(vec![path.clone()]);
+    let lost = connect_session(proxy.address).await;
     assert_eq!(watches.poll(&lost).await.unwrap(), []);
     proxy.set_mode(Mode::Hang);
     client.set_data(path.as_str(), b"new", None).await.unwrap();

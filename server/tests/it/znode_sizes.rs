@@ -27,7 +27,8 @@ async fn writes_follow_jute_maxbuffer() {
     let start = async |bytes| {
         TestEnsemble::with_options(&test_cluster(), 1, &EnsembleOptions { max_buffer: Some(bytes), ..EnsembleOptions::default() }).await
     };
-    let (raised, lowered) = (start(4_000_000).await, start(100_000).await);
+    let raised = start(4_000_000).await;
+    let lowered = start(100_000).await;
     let (server, _database) = signed_in().await;
     for ensemble in [&raised, &lowered] {
         wait_until_healthy(&server.app.services, &ensemble.name()).await;
@@ -43,7 +44,8 @@ async fn writes_follow_jute_maxbuffer() {
     assert_eq!(kazoo(&raised.client_address().await, "/", &["result = len(zk.get('/large')[0])"]).await, 3_100_000);
 
     let shell = Shell::new(&server.url, &editor.secret);
-    let (from, to) = (raised.name().to_string(), lowered.name().to_string());
+    let from = raised.name().to_string();
+    let to = lowered.name().to_string();
     let (code, output) = shell.run(&["znodes", "transfer", &from, "/large", &to, "--reason", "x"]).await;
     assert!(code != 0 && output.contains("/large has 3") && output.contains("jute.maxbuffer"), "{output}");
     let (code, output) = shell.run(&["znodes", "transfer", &from, "/small", &to, "--reason", "x"]).await;

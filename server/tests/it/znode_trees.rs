@@ -45,7 +45,8 @@ async fn tree_commands_agree_with_kazoo_across_releases() {
     let folder = folder.path().to_str().unwrap();
     for (source, target) in [(0, 1), (1, 2), (2, 0)] {
         let expected = kazoo(&ensembles[source], &["/t", &source.to_string()]).await;
-        let (name, other) = (names[source].to_string(), names[target].to_string());
+        let name = names[source].to_string();
+        let other = names[target].to_string();
         let hits = znodes(&["find", &name, "needle"]).await;
         let hits: BTreeSet<&str> = hits.as_array().unwrap().iter().filter_map(|hit| hit["path"].as_str()?.strip_prefix("/t")).collect();
         assert_eq!(
@@ -72,11 +73,14 @@ async fn tree_commands_agree_with_kazoo_across_releases() {
 async fn tree_walks_resume_after_session_loss() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (server, _database) = signed_in_to(ensemble.cluster()).await;
-    let (services, name, cx) = (&server.app.services, ensemble.name(), admin());
+    let services = &server.app.services;
+    let name = ensemble.name();
+    let cx = admin();
     wait_until_healthy(services, &name).await;
     let client = connector().connect(&ensemble.client_address().await).await.unwrap();
     let mut paths: Vec<String> = ["/t".to_owned()].into_iter().chain((0..5_000).map(|n| format!("/t/{n:04}"))).collect();
-    let (mut writes, open) = (client.new_multi_writer(), CreateMode::Persistent.with_acls(Acls::anyone_all()));
+    let mut writes = client.new_multi_writer();
+    let open = CreateMode::Persistent.with_acls(Acls::anyone_all());
     for path in &paths {
         writes.add_create(path, b"needle", &open).unwrap();
     }

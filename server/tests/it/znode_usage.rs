@@ -15,10 +15,11 @@ use crate::support::{
 async fn usage_reports_size_growth_and_wide_parents() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (server, database) = signed_in_to(ensemble.cluster()).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
-    let (client, open) =
-        (connector().connect(&ensemble.client_address().await).await.unwrap(), CreateMode::Persistent.with_acls(Acls::anyone_all()));
+    let client = connector().connect(&ensemble.client_address().await).await.unwrap();
+    let open = CreateMode::Persistent.with_acls(Acls::anyone_all());
     client.create("/queue", b"", &open).await.unwrap();
     services.measure_daily(&name).await.unwrap();
     sqlx::query("update znode_usage set day = day - 1").execute(&database.pool).await.unwrap();

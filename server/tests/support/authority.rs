@@ -26,7 +26,8 @@ impl Authority {
 
     /// Issues a key and its certificate as one PEM text, as servers and clients expect them.
     pub fn issue(&self, name: &str) -> String {
-        let (subject, [key, request, certificate]) = (format!("/CN={name}"), ["key", "csr", "crt"].map(|kind| format!("{name}.{kind}")));
+        let subject = format!("/CN={name}");
+        let [key, request, certificate] = ["key", "csr", "crt"].map(|kind| format!("{name}.{kind}"));
         self.openssl(&["req", "-subj", &subject, "-keyout", &key, "-out", &request], &KEY_ARGS);
         let sign_args = ["x509", "-req", "-days", "30", "-CA", "own.crt", "-CAkey", "own.key", "-CAcreateserial", "-extfile", "leaf"];
         self.openssl(&sign_args, &["-in", &request, "-out", &certificate]);

@@ -20,7 +20,8 @@ pub struct TestBucket {
 
 impl TestBucket {
     pub async fn start() -> Self {
-        let (address, data) = (free_address(), tempfile::tempdir().unwrap());
+        let address = free_address();
+        let data = tempfile::tempdir().unwrap();
         std::fs::create_dir(data.path().join("backups")).unwrap();
         let mut command = program("minio");
         command.args(["server", "--address", &address.to_string()]).arg(data.path()).stdout(Stdio::null()).stderr(Stdio::null());

@@ -95,7 +95,8 @@ impl Identity {
 
     /// Deletes the cluster-scoped objects, which aren't removed with the namespace.
     pub async fn remove(self) {
-        let (roles, bindings): (Api<ClusterRole>, Api<ClusterRoleBinding>) = (Api::all(self.client.clone()), Api::all(self.client.clone()));
+        let roles: Api<ClusterRole> = Api::all(self.client.clone());
+        let bindings: Api<ClusterRoleBinding> = Api::all(self.client.clone());
         let delete = DeleteParams::default();
         drop(roles.delete(&format!("part-{}", self.namespace), &delete).await);
         for role in ["menagerie-read".to_owned(), format!("part-{}", self.namespace)] {

@@ -51,7 +51,8 @@ impl Kubelet {
         if crate::TIER == Tier::Node {
             return None;
         }
-        let (namespace, stop) = (namespace.to_owned(), CancellationToken::new());
+        let namespace = namespace.to_owned();
+        let stop = CancellationToken::new();
         let stopped = stop.clone();
         // Use a separate runtime, because the test's may be blocked or gone when the pods have to be removed.
         let thread = thread::spawn(move || {

@@ -76,7 +76,8 @@ impl MemberProxy {
         let shared = state.clone();
         let accept_task = tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
-                let (shared, mode_receiver) = (shared.clone(), mode_receiver.clone());
+                let shared = shared.clone();
+                let mode_receiver = mode_receiver.clone();
                 tokio::spawn(async move {
                     let connection = Connection(shared.clone(), shared.total.fetch_add(1, Ordering::SeqCst));
                     shared.peak.fetch_max(shared.open.fetch_add(1, Ordering::SeqCst) + 1, Ordering::SeqCst);
@@ -124,7 +125,8 @@ async fn forward(client: TcpStream, server: SocketAddr, mut mode: watch::Receive
         return;
     }
     let Ok(upstream) = TcpStream::connect(server).await else { return };
-    let ((client_read, client_write), (upstream_read, upstream_write)) = (client.into_split(), upstream.into_split());
+    let (client_read, client_write) = client.into_split();
+    let (upstream_read, upstream_write) = upstream.into_split();
     tokio::select! {
         () = pump(client_read, upstream_write, mode.clone(), &[Mode::Hang], connection) => {}
         () = pump(upstream_read, client_write, mode.clone(), &[Mode::Hang, Mode::HoldResponses], connection) => {}

@@ -22,8 +22,10 @@ impl Pooler {
     /// Starts PgBouncer for this database, in `session` or `transaction` mode.
     pub async fn start(url: &str, mode: &str) -> Self {
         let options = PgConnectOptions::from_str(url).unwrap();
-        let (folder, address) = (tempfile::tempdir().unwrap(), free_address());
-        let (socket, database) = (options.get_socket().unwrap().display().to_string(), options.get_database().unwrap().to_owned());
+        let folder = tempfile::tempdir().unwrap();
+        let address = free_address();
+        let socket = options.get_socket().unwrap().display().to_string();
+        let database = options.get_database().unwrap().to_owned();
         let file = folder.path().join("pgbouncer.ini");
         let text = format!(
             "[databases]\n{database} = host={socket} user=menagerie\n[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {}\nunix_socket_dir =\n\

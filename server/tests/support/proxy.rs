@@ -17,7 +17,8 @@ impl Proxy {
     /// Starts the proxy. It stops with the test's runtime.
     pub async fn start() -> Self {
         let listener = TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
-        let (address, targets) = (listener.local_addr().unwrap(), Arc::<Mutex<Vec<String>>>::default());
+        let address = listener.local_addr().unwrap();
+        let targets = Arc::<Mutex<Vec<String>>>::default();
         let shared_targets = targets.clone();
         tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {

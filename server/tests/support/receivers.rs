@@ -39,8 +39,10 @@ pub struct Webhook {
 
 impl Webhook {
     pub async fn start(status: u16) -> Self {
-        let (status, requests) = (Arc::new(AtomicU16::new(status)), Arc::<Mutex<Vec<_>>>::default());
-        let (shared_status, shared_requests) = (status.clone(), requests.clone());
+        let status = Arc::new(AtomicU16::new(status));
+        let requests = Arc::<Mutex<Vec<_>>>::default();
+        let shared_status = status.clone();
+        let shared_requests = requests.clone();
         let handler = async move |headers: HeaderMap, body: String| {
             shared_requests.lock().push((headers, body));
             StatusCode::from_u16(shared_status.load(Ordering::SeqCst)).unwrap()
@@ -85,7 +87,8 @@ pub struct Tool {
 
 impl Tool {
     pub async fn alertmanager() -> Self {
-        let (folder, address) = (tempfile::tempdir().unwrap(), free_address());
+        let folder = tempfile::tempdir().unwrap();
+        let address = free_address();
         std::fs::write(folder.path().join("alertmanager.yml"), "route: {receiver: nobody}\nreceivers: [{name: nobody}]\n").unwrap();
         let flags = [
             "--config.file=alertmanager.yml",
@@ -98,9 +101,11 @@ impl Tool {
 
     /// Starts Mailpit on this SMTP address. It accepts the user `menagerie`, whose password is `SECRET` with hyphens for spaces.
     pub async fn mailpit(smtp: SocketAddr) -> Self {
-        let (folder, address) = (tempfile::tempdir().unwrap(), free_address());
+        let folder = tempfile::tempdir().unwrap();
+        let address = free_address();
         std::fs::write(folder.path().join("users"), format!("menagerie:{}\n", SECRET.replace(' ', "-"))).unwrap();
-        let (http, smtp) = (format!("--listen={address}"), format!("--smtp={smtp}"));
+        let http = format!("--listen={address}");
+        let smtp = format!("--smtp={smtp}");
         let flags =
             [&http, &smtp, "--smtp-auth-file=users", "--smtp-auth-allow-insecure", "--smtp-disable-rdns", "--disable-version-check"];
         Self::start("mailpit", &flags, folder, address, "/readyz").await
@@ -108,7 +113,8 @@ impl Tool {
 
     /// Starts Prometheus with the chart's rules, backfilled with these OpenMetrics samples.
     pub async fn prometheus(samples: &str) -> Self {
-        let (folder, address) = (tempfile::tempdir().unwrap(), free_address());
+        let folder = tempfile::tempdir().unwrap();
+        let address = free_address();
         let rules = concat!(env!("CARGO_MANIFEST_DIR"), "/../deploy/chart/files/rules.yaml");
         std::fs::write(folder.path().join("prometheus.yml"), format!("rule_files: [{rules:?}]\n")).unwrap();
         std::fs::write(folder.path().join("past"), format!("{samples}# EOF\n")).unwrap();

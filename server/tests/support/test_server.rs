@@ -134,12 +134,14 @@ impl TestServer {
         let _ = rustls::crypto::ring::default_provider().install_default();
         // The log is shown if the test fails. The first server of a process installs the subscriber.
         let _ = tracing_subscriber::fmt().with_max_level(tracing::Level::WARN).with_ansi(false).with_test_writer().try_init();
-        let (stop, tasks) = (CancellationToken::new(), TaskTracker::new());
+        let stop = CancellationToken::new();
+        let tasks = TaskTracker::new();
         let stall_timeout = Duration::from_secs(config.limits.stalled_s.into());
         let listener = TcpListener::bind(config.listen).await.expect("a free port");
         let app = server::build(config, &tasks, &stop).expect("the server starts");
         let url = format!("http://{}", listener.local_addr().expect("an address"));
-        let (router, stopped) = (app.router.clone(), stop.clone());
+        let router = app.router.clone();
+        let stopped = stop.clone();
         tokio::spawn(async move {
             axum::serve(http::listener::with_stall_timeout(listener, stall_timeout), http::make_service(router))
                 .with_graceful_shutdown(stopped.cancelled_owned())

@@ -41,7 +41,8 @@ pub async fn api_client(server: &TestServer, role: &str, scope: &str) -> ApiClie
     }
     let name = format!("{role} {:08x}", rand::random::<u32>());
     let response = server.post("/access/tokens", &[("name", &name), ("role", role), ("scope", scope), ("days", "1")]).await;
-    let (status, location) = (response.status(), TestServer::location(&response));
+    let status = response.status();
+    let location = TestServer::location(&response);
     let page = response.text().await.unwrap();
     let secret = page.split("class=\"secret\"").nth(1).and_then(|rest| rest.split_once('>')).map(|(_, rest)| rest[..47].to_owned());
     ApiClient::new(&server.url, &secret.unwrap_or_else(|| panic!("no secret is shown: {status} {location} {page}")))
@@ -49,7 +50,8 @@ pub async fn api_client(server: &TestServer, role: &str, scope: &str) -> ApiClie
 
 /// Lets the administrator change znodes, which no role but `editor` allows.
 pub async fn grant_editor_role(server: &TestServer) {
-    let (services, admin) = (&server.app.services, actor::admin("admin"));
+    let services = &server.app.services;
+    let admin = actor::admin("admin");
     let users = services.list_users(&admin, &UsersQuery { q: "admin".into(), ..UsersQuery::default() }).await.unwrap();
     let account = users.rows.iter().find(|row| row.name == "admin").unwrap();
     if !account.bindings.iter().any(|bound| bound.binding.role == Role::Editor) {

@@ -133,7 +133,10 @@ impl From<backup::Restore> for Restore {
     fn from(restore: backup::Restore) -> Self {
         let identical = restore.is_identical();
         let backup::Restore { number, backup_at, into, actor, at, state, written, same, different, gaps, has_ledgers, .. } = restore;
-        let (backup_at, into, at, error) = (backup_at.rfc3339(), into.to_string(), at.rfc3339(), state.failure_reason().map(str::to_owned));
+        let backup_at = backup_at.rfc3339();
+        let into = into.to_string();
+        let at = at.rfc3339();
+        let error = state.failure_reason().map(str::to_owned);
         Self {
             number,
             backup_at,

@@ -123,7 +123,8 @@ pub struct Ensemble {
 
 impl From<EnsemblePage> for Ensemble {
     fn from(page: EnsemblePage) -> Self {
-        let (status, now) = (page.status, page.now);
+        let status = page.status;
+        let now = page.now;
         let survives = status.fault_tolerance();
         let leader = status.leader.and_then(|i| status.members.get(usize::from(i))).map(|member| member.pod.clone());
         Self {

@@ -38,7 +38,9 @@ impl FindingKind {
     pub fn from_group(group: FindingGroup, now: Timestamp) -> Option<Self> {
         let text = &ENGLISH.finding;
         let first = &group.rows.first()?.finding;
-        let (kind, advice, severity) = (first.kind(), (text.advice)(first), first.severity().key());
+        let kind = first.kind();
+        let advice = (text.advice)(first);
+        let severity = first.severity().key();
         let found = group.rows.iter().map(|found| FoundIn { ensemble: found.ensemble.to_string(), fact: (text.fact)(&found.finding, now) });
         Some(Self { kind, advice, severity, ensembles: group.ensembles, found: found.collect() })
     }

@@ -46,7 +46,8 @@ pub struct Member {
 
 impl From<menagerie_model::Member> for Member {
     fn from(member: menagerie_model::Member) -> Self {
-        let (srvr, facts) = (member.srvr.as_ref(), member.facts.as_ref());
+        let srvr = member.srvr.as_ref();
+        let facts = member.facts.as_ref();
         let stats = srvr.map(|sample| &sample.value);
         Self {
             myid: member.myid,

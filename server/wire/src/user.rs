@@ -76,7 +76,8 @@ pub struct Session {
 
 impl From<SessionRow> for Session {
     fn from(row: SessionRow) -> Self {
-        let (started_at, expires_at) = (row.started_at.rfc3339(), row.expires_at.rfc3339());
+        let started_at = row.started_at.rfc3339();
+        let expires_at = row.expires_at.rfc3339();
         Self { key: row.key, started_at, expires_at, origin: row.origin, own: row.is_own }
     }
 }

@@ -84,7 +84,8 @@ fn parse_connection(line: &str) -> Option<Connection> {
 
 /// Parses the ephemeral znodes in the output of `dump`.
 pub fn parse_dump(text: &str) -> PathsBySession {
-    let (mut paths, mut session_id) = (PathsBySession::new(), None);
+    let mut paths = PathsBySession::new();
+    let mut session_id = None;
     for line in text.lines().skip_while(|line| !line.starts_with("Sessions with Ephemerals")).skip(1) {
         match line.strip_prefix('\t') {
             Some(path) => paths.entry(session_id.unwrap_or_default()).or_default().push(path.to_owned()),
@@ -108,7 +109,8 @@ mod tests {
     #[test]
     fn cons_matches_admin_server() {
         let admin: Connections = serde_json::from_str(include_str!("fixtures/3.8.0-follower.connections.json")).unwrap();
-        let (parsed, admin) = (parse_cons(include_str!("fixtures/3.8.0-follower.cons.txt")), admin.into_sessions());
+        let parsed = parse_cons(include_str!("fixtures/3.8.0-follower.cons.txt"));
+        let admin = admin.into_sessions();
         assert_eq!(parsed, admin);
         assert_eq!((admin[0].address.as_str(), admin[0].session, admin[0].timeout_ms), ("127.0.0.1:47776", 0x0100_002d_52c2_0001, 30_000));
     }
@@ -116,7 +118,8 @@ mod tests {
     #[test]
     fn dump_matches_admin_server() {
         let admin: Dump = serde_json::from_str(include_str!("fixtures/3.9.4-standalone.dump.json")).unwrap();
-        let (parsed, admin) = (parse_dump(include_str!("fixtures/3.9.4-standalone.dump.txt")), admin.into_paths());
+        let parsed = parse_dump(include_str!("fixtures/3.9.4-standalone.dump.txt"));
+        let admin = admin.into_paths();
         assert_eq!(parsed, admin);
         assert_eq!(admin[&0x0100_0242_1002_0001], ["/app/brokers/ids/2", "/app/locks/lock-0000000000"]);
     }

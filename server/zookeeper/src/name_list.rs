@@ -68,7 +68,8 @@ impl NameList {
 
     /// Returns the range that lists the names from this index on again, if there are any.
     pub fn range_from(&self, index: usize) -> Option<NameRange> {
-        let (first, last) = (self.spans.get(index)?, self.spans.last()?);
+        let first = self.spans.get(index)?;
+        let last = self.spans.last()?;
         Some(NameRange { first: self.name(*first).to_owned(), last: Some(self.name(*last).to_owned()) })
     }
 

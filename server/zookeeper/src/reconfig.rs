@@ -165,7 +165,8 @@ impl SuperUser {
     }
 
     async fn reconfig(&self, joining: &[String], leaving: &[String], version: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
-        let (joinings, leavings) = (joining.iter().map(String::as_str), leaving.iter().map(String::as_str));
+        let joinings = joining.iter().map(String::as_str);
+        let leavings = leaving.iter().map(String::as_str);
         let update = EnsembleUpdate::Incremental { joinings, leavings };
         let (data, _) = with_timeout(self.client.update_ensemble(update, Some(version.0))).await?;
         parse_config(&data)

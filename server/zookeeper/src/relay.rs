@@ -251,9 +251,11 @@ mod tests {
         };
         let sent = reply(&["名字", "b ", "a"]);
         for capacity in 1..=sent.len() {
-            let (listings, pending) = (Listings::default(), PendingReads::default());
+            let listings = Listings::default();
+            let pending = PendingReads::default();
             let ticket = listings.register("/queue", Selection::new(NameRange::default(), 1_000));
-            let (mut to_server, mut to_client) = (Vec::new(), Vec::new());
+            let mut to_server = Vec::new();
+            let mut to_client = Vec::new();
             let requests = [frame(&[b"handshake"]), request(&ticket.path)].concat();
             forward_requests(BufReader::new(requests.as_slice()), &mut to_server, &pending, &listings).await.unwrap_err();
             assert!(to_server.ends_with(&request("/queue")));
@@ -279,7 +281,8 @@ mod tests {
         };
         for (lengths, forwarded) in [([600_000, 600_000, 5], [600_000, 0, 5]), ([0, 3_000_000, 5], [0, 3_000_000, 0])] {
             let sent = [reply(&lengths.map(|length| (length, length))), frame(&[&ints(&[10])])].concat();
-            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, PendingRead::Limited(MULTI_READ))])));
+            let mut received = Vec::new();
+            let pending = Mutex::new(HashMap::from([(9, PendingRead::Limited(MULTI_READ))]));
             forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending).await.unwrap_err();
             let expected: Vec<_> = forwarded.into_iter().zip(lengths).collect();
             assert!(received == [reply(&expected), frame(&[&ints(&[10])])].concat(), "{lengths:?}");
@@ -303,7 +306,8 @@ mod tests {
         };
         let sent = reply(0);
         for capacity in 1..=sent.len() {
-            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, PendingRead::Limited(MULTI_READ))])));
+            let mut received = Vec::new();
+            let pending = Mutex::new(HashMap::from([(9, PendingRead::Limited(MULTI_READ))]));
             forward_replies(BufReader::with_capacity(capacity, sent.as_slice()), &mut received, &pending).await.unwrap_err();
             assert_eq!(received, reply(NULL), "{capacity}");
         }

@@ -206,7 +206,8 @@ async fn connect(hosts: &[Host], logins: &[(Credential, SecretString)], credenti
 }
 
 fn add_auth(connector: Connector, (credential, password): &(Credential, SecretString)) -> Connector {
-    let (user, password) = (credential.user.clone(), password.expose_secret());
+    let user = credential.user.clone();
+    let password = password.expose_secret();
     match credential.scheme {
         Scheme::Sasl => connector.with_sasl(SaslOptions::digest_md5(user, password.to_owned())),
         Scheme::Digest | Scheme::Super => connector.with_auth("digest", format!("{user}:{password}").as_bytes()),

@@ -79,8 +79,10 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     },
     polling: "Polling",
     polling_text: |polling| {
-        let (requests, size) = (count(polling.used.requests, "request", "requests"), bytes(polling.used.bytes));
-        let (connections, budget) = (count(polling.used.connections, "new connection", "new connections"), polling.budget);
+        let requests = count(polling.used.requests, "request", "requests");
+        let size = bytes(polling.used.bytes);
+        let connections = count(polling.used.connections, "new connection", "new connections");
+        let budget = polling.budget;
         let [at_rest, max] = [budget.at_rest, budget.max].map(|requests| thousands(requests.into()));
         format!("{requests}, {connections} and {size} in the last minute. Budget: {at_rest} requests at rest, {max} at most.")
     },

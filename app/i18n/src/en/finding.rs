@@ -165,7 +165,8 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             format!("Members {} both claim to be the leader.", list(members))
         }
         Finding::ZnodeCountDiffers { myid, znodes, leader_znodes } => {
-            let (member_count, leader_count) = (count(*znodes, "znode", "znodes"), thousands(*leader_znodes));
+            let member_count = count(*znodes, "znode", "znodes");
+            let leader_count = thousands(*leader_znodes);
             format!("Member {myid} has {member_count}, the leader {leader_count}, at the same zxid: their data differs.")
         }
         Finding::DigestDiffers { myid, transactions } => {

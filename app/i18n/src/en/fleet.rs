@@ -148,7 +148,8 @@ fn has_or_have(n: u32) -> &'static str {
 
 fn unreachable(cluster: &ClusterState, now: Timestamp) -> Option<String> {
     let since = cluster.unreachable_since?;
-    let (name, since) = (&cluster.name, (TIME.timestamp)(since, now));
+    let name = &cluster.name;
+    let since = (TIME.timestamp)(since, now);
     let unknown = match cluster.ensembles {
         0 => "what it holds is unknown".into(),
         n => format!("{} {} unknown", count(n, "ensemble", "ensembles"), is_or_are(n)),

@@ -5,7 +5,8 @@ use menagerie_model::ensemble::release::{KnownIssue, ReleaseFlaw, vulnerabilitie
 /// Describes a release's known issue in one sentence. Returns an empty string if there is none.
 pub fn known_issue(version: &str) -> String {
     let Some(issue) = KnownIssue::for_version(version) else { return String::new() };
-    let (since, fixed) = (issue.reference, issue.fixed_in);
+    let since = issue.reference;
+    let fixed = issue.fixed_in;
     match issue.flaw {
         ReleaseFlaw::LosesWrites => format!("ZooKeeper {version} can lose writes when members restart ({since}); {fixed} does not."),
         ReleaseFlaw::MayNotStart => {

@@ -18,7 +18,9 @@ pub fn fact(finding: &Finding) -> String {
             "{percent}% of this epoch's transaction IDs are used. At 100% the leader steps down, and clients are disconnected during the election."
         ),
         Finding::VolumeFills { pod, free_mb, per_day_mb, days } => {
-            let (time_left, growth, free) = (super::count(*days, "day", "days"), bytes(per_day_mb * 1_000_000), bytes(free_mb * 1_000_000));
+            let time_left = super::count(*days, "day", "days");
+            let growth = bytes(per_day_mb * 1_000_000);
+            let free = bytes(free_mb * 1_000_000);
             format!("The volume of {pod} will be full within {time_left}: it grew by {growth} in the last day, and {free} are free.")
         }
         Finding::ConnectionsNearLimit { pod, connections, limit } => {

@@ -7,7 +7,8 @@ use crate::number::thousands;
 
 /// Describes the fault in a full sentence.
 pub fn fact(members: &[MyId], fault: &ServerFault) -> String {
-    let (subject, is_plural) = (member_list(members), members.len() != 1);
+    let subject = member_list(members);
+    let is_plural = members.len() != 1;
     let (has, is) = if is_plural { ("have", "are") } else { ("has", "is") };
     match fault {
         ServerFault::DiskFull { volumes } if volumes.is_empty() => format!("{subject} {has} no disk space left."),

@@ -33,7 +33,8 @@ fn hint(setting: &CurrentSetting) -> String {
     let default = setting.default.as_deref().map_or_else(|| "必须设置".to_owned(), |default| format!("默认 {default}"));
     match setting.bounds {
         Some((min, max)) => {
-            let (min, max) = (thousands(u64::from(min)), thousands(u64::from(max)));
+            let min = thousands(u64::from(min));
+            let max = thousands(u64::from(max));
             format!("{}{}，{min} 到 {max}。{default}。", meaning(setting.key), unit(setting.key.setting().unit))
         }
         None => format!("{}{}。{default}。", meaning(setting.key), unit(setting.key.setting().unit)),

@@ -81,8 +81,10 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     },
     polling: "轮询开销",
     polling_text: |polling| {
-        let (requests, size) = (polling.used.requests, bytes(polling.used.bytes));
-        let (connections, budget) = (polling.used.connections, polling.budget);
+        let requests = polling.used.requests;
+        let size = bytes(polling.used.bytes);
+        let connections = polling.used.connections;
+        let budget = polling.budget;
         let [at_rest, max] = [budget.at_rest, budget.max].map(|requests| thousands(requests.into()));
         format!("最近一分钟 {requests} 个请求、{connections} 个新连接、{size}。预算：空闲时 {at_rest} 个请求，上限 {max} 个。")
     },

@@ -151,7 +151,8 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             format!("成员 {} 都声称自己是 Leader。", list(members))
         }
         Finding::ZnodeCountDiffers { myid, znodes, leader_znodes } => {
-            let (member_count, leader_count) = (count(*znodes, "个 znode"), thousands(*leader_znodes));
+            let member_count = count(*znodes, "个 znode");
+            let leader_count = thousands(*leader_znodes);
             format!("在同一 zxid 上，成员 {myid} 有 {member_count}，Leader 有 {leader_count} 个：它们的数据不一致。")
         }
         Finding::DigestDiffers { myid, transactions } => {

@@ -140,7 +140,8 @@ fn headline(tally: &Tally) -> String {
 
 fn unreachable(cluster: &ClusterState, now: Timestamp) -> Option<String> {
     let since = cluster.unreachable_since?;
-    let (name, since) = (&cluster.name, (TIME.timestamp)(since, now));
+    let name = &cluster.name;
+    let since = (TIME.timestamp)(since, now);
     let unknown = match cluster.ensembles {
         0 => "其内容未知".into(),
         n => format!("{}状态未知", count(n, "个集群")),

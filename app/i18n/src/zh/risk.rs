@@ -18,7 +18,8 @@ pub fn fact(finding: &Finding) -> String {
             format!("当前 epoch 的事务 ID 已用 {percent}%。用尽时 Leader 会主动退出并触发重新选举，期间客户端会断开。")
         }
         Finding::VolumeFills { pod, free_mb, per_day_mb, days } => {
-            let (growth, free) = (bytes(per_day_mb * 1_000_000), bytes(free_mb * 1_000_000));
+            let growth = bytes(per_day_mb * 1_000_000);
+            let free = bytes(free_mb * 1_000_000);
             format!("{pod} 的存储卷将在 {days} 天内写满：最近一天增长 {growth}，剩余 {free}。")
         }
         Finding::ConnectionsNearLimit { pod, connections, limit } => {

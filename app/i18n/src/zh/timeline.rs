@@ -58,7 +58,9 @@ fn event(text: &Messages, event: &Event, at: Timestamp) -> String {
         Event::Operation(row) => format!("{}，由 {} 发起", (text.operation.action)(row), row.requested_by),
         Event::Alert { rule, event: change } => (text.alerts.event)(*rule, change),
         Event::Spike { myid, metric, from, to } => {
-            let (name, from, to) = (text.timeline.metric(*metric), quantity(*metric, *from), quantity(*metric, *to));
+            let name = text.timeline.metric(*metric);
+            let from = quantity(*metric, *from);
+            let to = quantity(*metric, *to);
             format!("成员 {myid} 的{name}从 {from} 升至 {to}")
         }
     }

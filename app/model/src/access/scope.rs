@@ -58,7 +58,8 @@ impl Scope {
 
     /// Returns the intersection, or `None` if the scopes are disjoint.
     pub fn intersect(&self, other: &Scope) -> Option<Scope> {
-        let (this, that) = (self.ensembles(), other.ensembles());
+        let this = self.ensembles();
+        let that = other.ensembles();
         let ensembles = narrower(this, that, Scope::contains)?;
         let path = match (self.path(), other.path()) {
             (Some(this), Some(other)) => Some(narrower(this, other, ZnodePath::contains)?),
@@ -140,7 +141,9 @@ impl FromStr for Scope {
             return Ok(Scope::Everything);
         }
         let mut parts = text.split('/').map(|part| is_valid_name(part).then(|| part.to_owned()).ok_or(ScopeError));
-        let (cluster, namespace, ensemble) = (parts.next().transpose()?, parts.next().transpose()?, parts.next().transpose()?);
+        let cluster = parts.next().transpose()?;
+        let namespace = parts.next().transpose()?;
+        let ensemble = parts.next().transpose()?;
         match parts.next() {
             None => Scope::from_parts(cluster, namespace, ensemble),
             Some(_) => Err(ScopeError),

@@ -90,7 +90,8 @@ impl Gauge {
 
     /// Returns the member's current value, if known.
     pub fn read(self, member: &Member, now: Timestamp) -> Option<f64> {
-        let (srvr, diagnostics) = (member.current_srvr().map(|observed| &observed.value), &member.diagnostics);
+        let srvr = member.current_srvr().map(|observed| &observed.value);
+        let diagnostics = &member.diagnostics;
         let mntr = srvr.and(member.mntr.as_ref()).map(|observed| &observed.value);
         let percent = |part: u64, total: u64| (total > 0).then(|| part as f64 * 100.0 / total as f64);
         Some(match self {

@@ -150,7 +150,8 @@ impl Load {
 
 /// Returns the mean between two samples in tenths of a millisecond, or `None` if the counters were reset.
 fn mean(before: Option<Timing>, after: Option<Timing>) -> Option<u64> {
-    let (count, ms) = (after?.count.checked_sub(before?.count)?, after?.ms.checked_sub(before?.ms)?);
+    let count = after?.count.checked_sub(before?.count)?;
+    let ms = after?.ms.checked_sub(before?.ms)?;
     Some(ms.saturating_mul(10).div_ceil(count.max(1)))
 }
 

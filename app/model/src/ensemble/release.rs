@@ -98,7 +98,8 @@ pub fn has_snapshot_commands(version: &str) -> bool {
 pub fn parse_version(version: &str) -> Option<VersionNumber> {
     let digits = |part: &str| -> Option<u32> { part.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok() };
     let mut parts = version.trim().split('.');
-    let (major, minor) = (digits(parts.next()?)?, digits(parts.next()?)?);
+    let major = digits(parts.next()?)?;
+    let minor = digits(parts.next()?)?;
     let patch = match parts.next() {
         Some(part) => digits(part)?,
         None => 0,

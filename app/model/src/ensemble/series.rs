@@ -195,8 +195,9 @@ mod tests {
         for (ms, value) in [(99, 500), (100, 1), (121, 80), (129, 2), (189, 0), (190, 500)] {
             fine.record(Metric::Lag, 1, at(ms), value);
         }
-        let (mut coarse, mut upsampled, mut gap) =
-            (Series::new(at(100), 90, 30), Series::new(at(110), 30, 10), Series::new(at(130), 30, 30));
+        let mut coarse = Series::new(at(100), 90, 30);
+        let mut upsampled = Series::new(at(110), 30, 10);
+        let mut gap = Series::new(at(130), 30, 30);
         coarse.merge(&fine);
         assert_eq!(coarse.peaks(Metric::Lag), [Some(80), None, Some(0)]);
         upsampled.merge(&coarse);

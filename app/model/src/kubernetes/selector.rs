@@ -61,7 +61,8 @@ fn parse_term(text: &str) -> Option<Term> {
         },
         None => text.strip_prefix('!').map_or((text, None, false), |key| (key, None, true)),
     };
-    let (key, value) = (key.trim(), value.map(str::trim));
+    let key = key.trim();
+    let value = value.map(str::trim);
     let is_valid = |text: &str| text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c));
     (!key.is_empty() && is_valid(key) && value.is_none_or(is_valid)).then(|| Term {
         key: key.into(),
@@ -73,7 +74,8 @@ fn parse_term(text: &str) -> Option<Term> {
 impl fmt::Display for Selector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (index, Term { key, value, is_negated }) in self.0.iter().enumerate() {
-            let (comma, not) = (if index > 0 { "," } else { "" }, if *is_negated { "!" } else { "" });
+            let comma = if index > 0 { "," } else { "" };
+            let not = if *is_negated { "!" } else { "" };
             match value {
                 Some(value) => write!(f, "{comma}{key}{not}={value}"),
                 None => write!(f, "{comma}{not}{key}"),

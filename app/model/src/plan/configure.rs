@@ -90,7 +90,8 @@ fn simulate(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool) -> Quo
     let mut sim = QuorumSimulation::new(cx);
     let Some(object) = SettingsObject::for_ensemble(cx.status, cx.stateful_set).filter(|_| !changes.is_empty()) else { return sim };
     sim.push(Step::Recheck, 1);
-    let (source, title) = (object.source, format!("{} {}/{}", object.source.kind(), cx.status.name.namespace, object.name));
+    let source = object.source;
+    let title = format!("{} {}/{}", object.source.kind(), cx.status.name.namespace, object.name);
     sim.push(Step::WriteSettings { object }, if source == SettingsSource::ConfigMap { CONFIG_MAP_WRITE_S } else { OPERATOR_WRITE_S });
     sim.record_write(title, changes.iter().flat_map(|change| diff_lines(source, change)).collect());
     if !later {

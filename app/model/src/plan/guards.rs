@@ -111,7 +111,8 @@ fn no_rollout(cx: &PlanContext<'_>) -> Option<Guard> {
 /// Scaling has finished when the declared size, the StatefulSet's replicas, the member count and the voter count are equal.
 fn size_settled(cx: &PlanContext<'_>) -> Option<Guard> {
     let size = cx.size?;
-    let (replicas, voters) = (cx.status.replicas, cx.voters().count() as u16);
+    let replicas = cx.status.replicas;
+    let voters = cx.voters().count() as u16;
     let declared = size.declared.unwrap_or(replicas);
     let settled = declared == replicas && cx.status.members.len() == usize::from(replicas) && voters == declared;
     (!settled).then(|| Guard::blocks(GuardFact::SizeUnsettled { object: size.object.clone(), declared, replicas, voters }))

@@ -129,7 +129,8 @@ impl LastKnownGood {
     ///
     /// Kubernetes reports start times in whole seconds, so the result is `None` for a start within the same second.
     fn has_loaded_settings(&self, member: &Member) -> Option<bool> {
-        let (written, started) = (self.settings_at?.floor_to_second(), member.facts.as_ref()?.started_at?);
+        let written = self.settings_at?.floor_to_second();
+        let started = member.facts.as_ref()?.started_at?;
         (started != written).then_some(started > written)
     }
 }

@@ -105,7 +105,8 @@ fn previous_image<'a>(cx: &PlanContext<'a>) -> Option<&'a str> {
         let members = cx.status.members.iter().filter(move |member| member.state.is_serving() == serving);
         members.filter_map(|member| member.facts.as_ref()?.image.as_deref()).collect()
     };
-    let (serving, others) = (images(true), images(false));
+    let serving = images(true);
+    let others = images(false);
     let mut good = serving.difference(&others);
     // With a single member, only the operator's object knows the previous image.
     let reported = cx.last_good.image.as_deref().filter(|_| serving.is_empty());

@@ -167,7 +167,8 @@ pub(super) fn writes_pause(cx: &PlanContext<'_>) -> Option<Guard> {
 
 /// Warns of members without which there is no quorum: either of two voters, or one with a decisive weight.
 pub(super) fn quorum_stops(cx: &PlanContext<'_>) -> Option<Guard> {
-    let (votes, all) = (cx.status.votes(), cx.voters().map(|voter| voter.myid).collect::<Vec<_>>());
+    let votes = cx.status.votes();
+    let all = cx.voters().map(|voter| voter.myid).collect::<Vec<_>>();
     let pods: Vec<String> = cx.voters().filter(|voter| votes.is_critical(&all, voter.myid)).map(|voter| voter.pod.clone()).collect();
     (!pods.is_empty()).then(|| Guard::warns(GuardFact::QuorumStops { pods }))
 }

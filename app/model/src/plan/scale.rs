@@ -136,7 +136,8 @@ fn check_transitions(cx: &PlanContext<'_>, steps: &[super::PlannedStep]) -> Vec<
 /// Warns of the redundancy and the volumes that scaling down loses.
 fn check_losses(cx: &PlanContext<'_>, steps: &[super::PlannedStep], to: u16) -> Vec<Guard> {
     let survives = |voters: u16| Quorum { voters, serving: voters }.fault_tolerance().unwrap_or_default();
-    let (before, after) = (survives(cx.voters().count() as u16), survives(to));
+    let before = survives(cx.voters().count() as u16);
+    let after = survives(to);
     let mut guards = Vec::new();
     if after < before && steps.len() > 1 {
         guards.push(Guard::warns(GuardFact::RedundancyFalls { from: before, to: after }));

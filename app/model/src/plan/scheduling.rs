@@ -56,7 +56,8 @@ fn check_current_spread(cx: &PlanContext<'_>, zones: bool) -> Guard {
     let mut nodes: Vec<&str> = cx.status.members.iter().filter_map(|member| member.facts.as_ref()?.node.as_deref()).collect();
     nodes.sort_unstable();
     nodes.dedup();
-    let (members, nodes) = (cx.status.members.len() as u16, nodes.len() as u16);
+    let members = cx.status.members.len() as u16;
+    let nodes = nodes.len() as u16;
     let fact = GuardFact::AntiAffinityNodes { members, nodes, zones };
     if nodes >= members && !zones { Guard::passes(fact) } else { Guard::warns(fact) }
 }

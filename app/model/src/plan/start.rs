@@ -63,7 +63,8 @@ fn rollback_revision<'a>(cx: &PlanContext<'a>) -> Option<&'a str> {
 
 /// Checks the number of members to start. Warns if it was inferred from the volumes, because it may differ from the previous size.
 fn check_member_count(stopped: &Stopped) -> Guard {
-    let (members, recorded) = (stopped.members, stopped.is_recorded);
+    let members = stopped.members;
+    let recorded = stopped.is_recorded;
     let outcome = match (members, recorded) {
         (0, _) => GuardOutcome::Blocks,
         (_, true) => GuardOutcome::Passes,

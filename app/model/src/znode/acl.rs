@@ -75,7 +75,8 @@ impl FromStr for Acl {
             return Err(ParseAclError);
         }
         let has = |letter| letters.contains(letter);
-        let (scheme, id) = (scheme.to_owned(), id.to_owned());
+        let scheme = scheme.to_owned();
+        let id = id.to_owned();
         Ok(Self { scheme, id, read: has('r'), write: has('w'), create: has('c'), delete: has('d'), admin: has('a') })
     }
 }

@@ -33,13 +33,15 @@ type PlanInputs = (Option<u16>, Vec<(MyId, bool, bool)>, Vec<ActionAvailability>
 impl Drift {
     /// Subscribes to the events of the plan's ensemble.
     pub fn watch(plan: &Plan) -> Self {
-        let (latest, is_outdated) = (RwSignal::new(None), RwSignal::new(false));
+        let latest = RwSignal::new(None);
+        let is_outdated = RwSignal::new(false);
         let drift = Self { latest, is_outdated: is_outdated.into() };
         if matches!(plan.intent, Intent::Create(_)) {
             subscribe_layout();
             return drift;
         }
-        let (plan, last) = (StoredValue::new(plan.clone()), StoredValue::new(None));
+        let plan = StoredValue::new(plan.clone());
+        let last = StoredValue::new(None);
         subscribe(routes::ensemble_events(&plan.read_value().ensemble), move |update: LiveUpdate<EnsemblePage>| match update {
             LiveUpdate::Page(page) => {
                 let inputs = Some(plan_inputs(&page));

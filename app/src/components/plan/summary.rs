@@ -30,8 +30,10 @@ pub fn Summary(plan: Plan, drift: Drift) -> impl IntoView {
     let is_outdated = drift.is_outdated;
     let is_new = plan.now.voters.is_empty();
     // There is no quorum to show after a deletion.
-    let (verdict_shape, hides_after) = (Shape::from(plan.verdict), plan.steps.is_empty() || plan.after.voters.is_empty());
-    let (before, after) = (plan.now.clone(), plan.after.clone());
+    let verdict_shape = Shape::from(plan.verdict);
+    let hides_after = plan.steps.is_empty() || plan.after.voters.is_empty();
+    let before = plan.now.clone();
+    let after = plan.after.clone();
     let current = Memo::new(move |_| {
         drift.latest.with(|current| current.as_ref().map_or_else(|| before.clone(), |status| status.quorum_bar.clone()))
     });

@@ -29,7 +29,8 @@ pub fn AccountDetails(
     let disabled = account.disabled_at.map(|_| view! { <Badge shape=Shape::Stopped label=page_text.disabled/> });
     let bindings = account.bindings.iter().cloned().map(|row| view! { <BindingItem row/> }).collect_view();
     let sessions = (!sessions.is_empty()).then(|| view! { <Sessions account=account.id.clone() sessions now/> });
-    let (kind, is_disabled) = (account.kind, account.disabled_at.is_some());
+    let kind = account.kind;
+    let is_disabled = account.disabled_at.is_some();
     view! {
         <section class="panel" aria-labelledby="opened">
             <header>

@@ -39,7 +39,8 @@ fn row((threshold, can_remove): (Threshold, bool)) -> impl IntoView {
 }
 
 fn threshold_form(scopes: Vec<String>, ThresholdForm { scope, labels, rule, limit, seconds, off }: ThresholdForm) -> impl IntoView {
-    let (text, label) = (&messages().alerts, messages().problem.field);
+    let text = &messages().alerts;
+    let label = messages().problem.field;
     view! {
         <form method="post" action=routes::alert_rules(&ThresholdForm::default()).to_string() class="body fields">
             <Field name="rule" label=label(create::Field::Rule) value=rule choices=rule_choices().collect()/>

@@ -38,7 +38,8 @@ fn row((mute, can_unmute): (Mute, bool)) -> impl IntoView {
 
 /// Renders the form, collapsed unless the URL fills in a rule, duration or reason.
 fn mute_form(scopes: Vec<String>, MuteForm { scope, rule, hours, reason }: MuteForm) -> impl IntoView {
-    let (text, label) = (&messages().alerts, messages().problem.field);
+    let text = &messages().alerts;
+    let label = messages().problem.field;
     let is_prefilled = !rule.is_empty() || !hours.is_empty() || !reason.is_empty();
     let rules = std::iter::once(Choice { value: String::new(), label: text.all_rules.into() }).chain(rule_choices()).collect();
     view! {

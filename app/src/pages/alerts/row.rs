@@ -17,7 +17,8 @@ use crate::{
 
 /// Renders a firing alert with its actions.
 pub fn firing(AlertRow { alert, muted_until, can_change }: AlertRow, now: Timestamp) -> impl IntoView {
-    let (text, severity) = (&messages().alerts, alert.rule.severity());
+    let text = &messages().alerts;
+    let severity = alert.rule.severity();
     let shape = if muted_until.is_some() {
         Shape::Stopped
     } else if severity == Severity::Critical {
@@ -55,7 +56,8 @@ fn alert_summary(alert: Alert, badge: AnyView, mut notes: Vec<String>, now: Time
     let (fact, advice) = text.explain_alert(&alert, now);
     let advice = alert.resolved_at.is_none().then(|| format!(" {} {advice}", text.finding.advice_label));
     notes.extend(alert.acknowledged_by.as_deref().map(text.alerts.acknowledged));
-    let (subject, since) = (text.alert_subject(&alert.scope), view! { <TimeOfDay at=alert.since now/> });
+    let subject = text.alert_subject(&alert.scope);
+    let since = view! { <TimeOfDay at=alert.since now/> };
     let (subject, since) = match &alert.scope {
         Scope::Ensemble(name) => {
             let timeline_url =

@@ -26,7 +26,9 @@ pub fn BackupList(page: BackupsPage) -> impl IntoView {
 
 fn backup_row(page: &BackupsPage, backup: &Backup) -> AnyView {
     let text = &messages().ensemble;
-    let (file, at, now) = (routes::backup(&page.ensemble, backup.at).to_string(), backup.at, page.read_at);
+    let file = routes::backup(&page.ensemble, backup.at).to_string();
+    let at = backup.at;
+    let now = page.read_at;
     let file = (page.can_manage && backup.state == BackupState::Done)
         .then(|| view! { <a class="btn s" rel="external" download="" href=file>{text.download}</a> });
     let retention_note = backup.precedes_drop.then(|| view! { <p class="soft">{messages().backups.precedes_drop}</p> });
@@ -73,7 +75,8 @@ fn restore_row(page: &BackupsPage, restore: &Restore, address: Option<String>) -
 }
 
 fn gap_notes(restore: &Restore) -> AnyView {
-    let (text, gaps) = (&messages().backups, &restore.gaps);
+    let text = &messages().backups;
+    let gaps = &restore.gaps;
     let sentences = [
         (gaps.denied > 0).then(|| (text.denied)(gaps.denied)),
         (gaps.substituted > 0).then(|| (text.substituted)(gaps.substituted)),

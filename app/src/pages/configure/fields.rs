@@ -28,7 +28,9 @@ const DISK: [SettingKey; 5] =
 pub fn Fields(page: ConfigurePage) -> impl IntoView {
     let text = &messages().configure;
     let group = |keys: &[SettingKey]| keys.iter().filter_map(|key| field(&page, *key)).collect_view();
-    let (time, clients, disk) = (group(&TIME), group(&CLIENTS), group(&DISK));
+    let time = group(&TIME);
+    let clients = group(&CLIENTS);
+    let disk = group(&DISK);
     view! {
         <Panel id="time" title=text.time note=text.time_note>
             <div class="body g3">{time}</div>

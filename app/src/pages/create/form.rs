@@ -45,7 +45,8 @@ fn plain_choice(value: &str) -> Choice {
 #[component]
 fn NameFields(page: CreatePage) -> impl IntoView {
     let text = messages();
-    let (form, errors) = (page.form, page.errors);
+    let form = page.form;
+    let errors = page.errors;
     let label = text.problem.field;
     let clusters = page.offer.clusters.iter().map(|cluster| plain_choice(&cluster.name)).collect();
     let mut namespaces: Vec<String> = page.offer.clusters.iter().flat_map(|cluster| cluster.namespaces.clone()).collect();
@@ -63,7 +64,9 @@ fn NameFields(page: CreatePage) -> impl IntoView {
 #[component]
 fn Resources(page: CreatePage) -> impl IntoView {
     let text = messages();
-    let (form, errors, label) = (page.form, page.errors, text.problem.field);
+    let form = page.form;
+    let errors = page.errors;
+    let label = text.problem.field;
     let volumes =
         VolumePolicy::ALL.map(|volumes| Choice { value: volumes.key().into(), label: (text.create.volume_policy)(volumes).into() }).into();
     let network = [("yes", true), ("no", false)]

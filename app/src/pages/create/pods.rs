@@ -41,7 +41,8 @@ pub fn PodFields(page: CreatePage) -> impl IntoView {
 fn field(page: &CreatePage, key: PodKey, value: String) -> AnyView {
     let text = &messages().pod_template;
     let name = key.key();
-    let (label, hint) = ((text.label)(key), (text.hint)(&CurrentPodField { key, value: None, refused: None }));
+    let label = (text.label)(key);
+    let hint = (text.hint)(&CurrentPodField { key, value: None, refused: None });
     let error = field_error(&page.errors, FieldName::Pod(key));
     match key.format() {
         PodValueFormat::OneOf(options) => {

@@ -37,7 +37,8 @@ pub fn Members(state: PageState) -> impl IntoView {
 
 #[component]
 fn Columns() -> impl IntoView {
-    let (text, columns) = (&messages().ensemble, &messages().ensemble.column);
+    let text = &messages().ensemble;
+    let columns = &messages().ensemble.column;
     view! {
         <thead>
             <tr>

@@ -16,12 +16,11 @@ pub fn Verdict(state: PageState) -> impl IntoView {
     reactive(move || {
         state.with(|page| {
             let verdict = (messages().verdict)(&page.status, page.now);
-            let (headline, shape, bar) = (
-                verdict.headline.clone(),
-                Shape::for_health(page.status.health, page.status.maintenance),
-                Some(page.status.quorum_bar.clone()),
-            );
-            let (members, now) = (page.status.members.clone(), page.now);
+            let headline = verdict.headline.clone();
+            let shape = Shape::for_health(page.status.health, page.status.maintenance);
+            let bar = Some(page.status.quorum_bar.clone());
+            let members = page.status.members.clone();
+            let now = page.now;
             let snapshot = page.clone();
             let explanation = move || view! { <Explanation page=snapshot.clone()/> };
             let footer = move || view! { <MemberCards members=members.clone() now/> };

@@ -18,7 +18,8 @@ pub fn AcceptedFindings(rows: Vec<(Acceptance, bool)>) -> impl IntoView {
 
 fn row(acceptance: Acceptance, can_reopen: bool) -> impl IntoView {
     let text = &messages().finding.fleet;
-    let (title, description) = ((text.kind)(&acceptance.kind), (text.acceptance)(&acceptance));
+    let title = (text.kind)(&acceptance.kind);
+    let description = (text.acceptance)(&acceptance);
     let name = acceptance.ensemble.to_string();
     let reopen = can_reopen.then(|| {
         let label = format!("{} {title} {name}", text.reopen);

@@ -28,7 +28,8 @@ pub fn Filters(facets: Facets, clusters: Vec<ClusterState>, query: FleetQuery) -
     let current = FleetQuery { page: String::new(), ..query.clone() };
     let save = (current != FleetQuery::default())
         .then(|| view! { <a class="btn plain s end" href=routes::save_view(&current).to_string()>{text.views.save}</a> });
-    let (search, field) = (use_search(current), NodeRef::<leptos::html::Input>::new());
+    let search = use_search(current);
+    let field = NodeRef::<leptos::html::Input>::new();
     sync_with_url(field);
     let search_now = search.clone();
     let submit = move |ev: leptos::ev::SubmitEvent| {

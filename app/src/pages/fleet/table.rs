@@ -103,7 +103,8 @@ fn SortHeader(sort: Sort, class: &'static str, query: FleetQuery) -> impl IntoVi
 #[component]
 fn Footer(state: PageState, query: FleetQuery, page: u32, refetch: Callback<()>) -> impl IntoView {
     let text = &messages().fleet;
-    let (new_rows, count) = (state.new_rows, state.rows.len() as u32);
+    let new_rows = state.new_rows;
+    let count = state.rows.len() as u32;
     let matched = state.summary.with_untracked(|summary| summary.matched);
     let offset = (page.saturating_sub(1)) * PAGE_ROWS;
     let page_url = |page: u32| routes::fleet(&FleetQuery { page: page.to_string(), ..query.clone() }).to_string();

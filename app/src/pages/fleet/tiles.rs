@@ -25,7 +25,8 @@ fn tiles(tally: &Tally, query: &FleetQuery) -> impl IntoView + use<> {
     let is_unfiltered = query.health.is_empty() && query.operation.is_empty();
     let healths = Health::ALL.into_iter().map(|health| {
         let href = routes::fleet(&FleetQuery { health: health.key().into(), ..unfiltered.clone() }).to_string();
-        let (shape, count) = (Shape::from(health), tally.count(health));
+        let shape = Shape::from(health);
+        let count = tally.count(health);
         let current = (query.health == health.key()).then_some("true");
         view! {
             <a class="tile" class:zero=count == 0 data-s=shape.key() href=href aria-current=current>

@@ -14,7 +14,8 @@ use crate::{
 
 #[component]
 pub fn FormFields(page: OperatorPage) -> impl IntoView {
-    let (text, label) = (&messages().operator, messages().problem.field);
+    let text = &messages().operator;
+    let label = messages().problem.field;
     let OperatorPage { namespaces, form, errors, .. } = page;
     let fields = [FieldName::Namespace, FieldName::Name, FieldName::Watch, FieldName::Topology, FieldName::Repository, FieldName::Project];
     let [namespace_error, name_error, watch_error, topology_error, repository_error, project_error] =

@@ -57,7 +57,8 @@ fn Row(user: OidcUser, rules: Vec<GroupRule>, now: Timestamp) -> impl IntoView {
             .collect::<Vec<_>>()
             .join(", ")
     };
-    let (granted, pending) = (roles(true), roles(false));
+    let granted = roles(true);
+    let pending = roles(false);
     let groups = user.groups.iter().map(|group| {
         let href = routes::oidc_rule_form(&GroupRuleForm { group: group.clone(), ..GroupRuleForm::default() }).to_string();
         view! { <a class="bind" title=page_text.add_group_rule href=href>{group.clone()}</a> }

@@ -35,7 +35,9 @@ fn RequestDetails(state: PageState) -> impl IntoView {
     let text = &messages().operation;
     reactive(move || {
         state.with(|page| {
-            let (operation, row, now) = (&page.operation, &page.operation.row, page.now);
+            let operation = &page.operation;
+            let row = &page.operation.row;
+            let now = page.now;
             let started = operation.started_at.map(|at| view! { <dt>{text.started}</dt><dd><Ago at now/></dd> });
             let ended = row.ended_at.map(|at| view! { <dt>{text.ended}</dt><dd><Ago at now/></dd> });
             view! {

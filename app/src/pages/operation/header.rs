@@ -19,7 +19,8 @@ pub fn Header(state: PageState) -> impl IntoView {
     let text = &messages().operation;
     reactive(move || {
         state.with(|page| {
-            let (operation, row) = (&page.operation, &page.operation.row);
+            let operation = &page.operation;
+            let row = &page.operation.row;
             let buttons = allowed_requests(row.state, operation.control_request)
                 .iter()
                 .map(|request| control_button(row.id.clone(), *request, row.state))

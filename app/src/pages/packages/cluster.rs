@@ -18,7 +18,8 @@ pub fn Cluster(cluster: ClusterPackages) -> impl IntoView {
     let text = &messages().package;
     let ClusterPackages { cluster, namespace, secrets_unreadable: is_unreadable, can_manage, missing, packages, operators, actions } =
         cluster;
-    let (heading, id) = (format!("packages-{cluster}"), format!("packages-{cluster}"));
+    let heading = format!("packages-{cluster}");
+    let id = format!("packages-{cluster}");
     let publish = can_manage.then(|| {
         view! { <span class="row end"><a class="btn s" href=routes::publish(&cluster).to_string()>{messages().publish.link}</a></span> }
     });

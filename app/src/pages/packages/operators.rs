@@ -49,7 +49,8 @@ fn Row(cluster: String, operator: OperatorRow, can_manage: bool) -> impl IntoVie
     let unfinished = operator.is_unfinished.then(|| text.operator.unfinished.to_owned());
     let notes = [requested, unfinished, Some(operator.failure.clone()).filter(|notes| !notes.is_empty())];
     let notes = notes.into_iter().flatten().map(|note| view! { <p class="dim small">{note}</p> }).collect_view();
-    let (namespace, name) = (operator.namespace.clone(), operator.name.clone());
+    let namespace = operator.namespace.clone();
+    let name = operator.name.clone();
     let action = move |action: OperatorAction| {
         let href = routes::operator(&cluster, &namespace, &name, action).to_string();
         view! { <a class="btn s" href=href>{(messages().operator.action_label)(action)}</a> }

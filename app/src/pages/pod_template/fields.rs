@@ -24,7 +24,10 @@ const ROWS: u8 = 4;
 pub fn Fields(page: PodTemplatePage) -> impl IntoView {
     let text = &messages().pod_template;
     let group = |keys: &[PodKey]| keys.iter().filter_map(|key| field(&page, *key)).collect_view();
-    let (resources, scheduling, metadata, log) = (group(&RESOURCES), group(&SCHEDULING), group(&METADATA), group(&LOG));
+    let resources = group(&RESOURCES);
+    let scheduling = group(&SCHEDULING);
+    let metadata = group(&METADATA);
+    let log = group(&LOG);
     view! {
         <Panel id="resources" title=text.resources note=text.resources_note>
             <div class="body g3">{resources}</div>
@@ -47,8 +50,11 @@ fn field(page: &PodTemplatePage, key: PodKey) -> Option<AnyView> {
     let current: &CurrentPodField = page.fields.iter().find(|field| field.key == key)?;
     let current_value = current.value.clone().unwrap_or_default();
     let value = page.form.value(key).map_or_else(|| current_value.clone(), str::to_owned);
-    let (name, label, hint) = (key.key(), (text.label)(key), (text.hint)(current));
-    let (error, disabled) = (field_error(&page.errors, FieldName::Pod(key)), current.refused.is_some());
+    let name = key.key();
+    let label = (text.label)(key);
+    let hint = (text.hint)(current);
+    let error = field_error(&page.errors, FieldName::Pod(key));
+    let disabled = current.refused.is_some();
     Some(match key.format() {
         PodValueFormat::OneOf(options) => {
             let choices = choices(key, options, &current_value);

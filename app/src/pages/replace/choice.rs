@@ -21,7 +21,8 @@ pub fn MemberChoice() -> impl IntoView {
 
 #[component]
 fn Members(page: EnsemblePage) -> impl IntoView {
-    let (text, plan_text) = (&messages().replace, &messages().plan);
+    let text = &messages().replace;
+    let plan_text = &messages().plan;
     let status = page.status;
     let name = status.name.clone();
     let data_differs = status.findings.iter().any(|finding| finding.diverged_member().is_some());

@@ -21,8 +21,9 @@ pub(super) fn EntryList(timeline: PageState, entries: Vec<Entry>) -> impl IntoVi
 }
 
 fn row(timeline: PageState, (at, event): Entry) -> impl IntoView {
-    let (text, shape, now) =
-        ((messages().timeline.event)(messages(), &event, at), shape(&event), timeline.page.with_value(|page| page.now));
+    let text = (messages().timeline.event)(messages(), &event, at);
+    let shape = shape(&event);
+    let now = timeline.page.with_value(|page| page.now);
     let mark = shape.map_or_else(|| view! { <Icon name=icon(&event)/> }.into_any(), |shape| view! { <Mark shape/> }.into_any());
     let text = match event {
         Event::Operation(row) => {

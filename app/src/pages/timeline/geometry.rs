@@ -2,7 +2,8 @@
 
 /// Builds a step line from left to right, with gaps where values are missing.
 pub fn step_path(values: &[Option<u32>], max: u32) -> String {
-    let (mut path, mut is_open) = (String::new(), false);
+    let mut path = String::new();
+    let mut is_open = false;
     for (from, to, value) in runs(values) {
         if let Some(value) = value {
             let y = 100 - u64::from(value) * 100 / u64::from(max);

@@ -33,7 +33,8 @@ pub(super) fn Plot(timeline: PageState, label: String, paths: Vec<(&'static str,
 pub(super) fn Axis(timeline: PageState, intervals: usize) -> impl IntoView {
     let label = |tick| {
         timeline.page.with_value(|page| {
-            let (series, span) = (&page.series, page.series.span());
+            let series = &page.series;
+            let span = page.series.span();
             let part = if span.start.plus_ms(DAY) < span.end { 0..10 } else { 11..16 };
             view! { <span>{series.at(series.points * tick / intervals).rfc3339().get(part).map(str::to_owned)}</span> }
         })

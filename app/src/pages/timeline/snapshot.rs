@@ -23,7 +23,8 @@ use crate::{
 
 #[component]
 pub(super) fn SnapshotView(timeline: PageState, snapshot: PointInTime) -> impl IntoView {
-    let (text, PointInTime { at, state, metrics: series, suspects }) = (&messages().timeline, snapshot);
+    let text = &messages().timeline;
+    let PointInTime { at, state, metrics: series, suspects } = snapshot;
     let links = timeline.page.with_value(|page| {
         let logs = routes::logs(&page.ensemble, &LogQuery { before: at.plus_ms(1_000).rfc3339(), ..LogQuery::default() });
         let step = |ms, label| Some(at.plus_ms(ms)).filter(|at| *at <= page.now).map(|at| (timeline.url_at(Some(at)), label));
@@ -44,7 +45,8 @@ pub(super) fn SnapshotView(timeline: PageState, snapshot: PointInTime) -> impl I
 
 #[component]
 fn State(state: PastState, series: Series, at: Timestamp) -> impl IntoView {
-    let (text, shape) = (messages(), Shape::for_health(state.health, state.maintenance));
+    let text = messages();
+    let shape = Shape::for_health(state.health, state.maintenance);
     let metrics: Vec<Metric> = Metric::charted().filter(|metric| series.lines_for(*metric).next().is_some()).collect();
     let headings = metrics.iter().map(|metric| view! { <th scope="col" class="n">{text.timeline.metric(*metric)}</th> }).collect_view();
     let serious = state.findings.iter().filter(|finding| finding.severity().needs_attention());

@@ -28,7 +28,8 @@ pub fn VersionChoice() -> impl IntoView {
 
 #[component]
 fn Versions(page: UpgradePage) -> impl IntoView {
-    let (text, plan_text) = (&messages().upgrade, &messages().plan);
+    let text = &messages().upgrade;
+    let plan_text = &messages().plan;
     let UpgradePage { name, version, choices, blocked_by, .. } = page;
     let blocker = blocked_by.map(|fact| {
         let title = (messages().ensemble.blocked)(&[ActionKind::Upgrade], &(plan_text.guard)(&fact));

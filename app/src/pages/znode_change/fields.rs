@@ -95,7 +95,8 @@ pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
         ),
         ZnodeAction::Quota => {
             let field = |limit: QuotaLimit| {
-                let (value, error) = (form.limit(limit).to_owned(), error_for(FormField::Quota(limit)));
+                let value = form.limit(limit).to_owned();
+                let error = error_for(FormField::Quota(limit));
                 view! { <Field name=limit.key() label=(text.limit)(limit) value hint=(text.limit_hint)(limit) error/> }
             };
             EitherOf7::F(view! {

@@ -14,7 +14,9 @@ pub struct Tile {
 pub fn squarify(mut sizes: &[f64], mut free: Tile) -> Vec<Tile> {
     let mut tiles = Vec::with_capacity(sizes.len());
     while !sizes.is_empty() {
-        let (total, short, long) = (sizes.iter().sum::<f64>(), free.width.min(free.height), free.width.max(free.height));
+        let total = sizes.iter().sum::<f64>();
+        let short = free.width.min(free.height);
+        let long = free.width.max(free.height);
         let worst_ratio = |row: &[f64]| {
             let sum: f64 = row.iter().sum();
             row.iter().map(|size| (short * size / sum) / (long * sum / total)).map(|ratio| ratio.max(1.0 / ratio)).fold(1.0, f64::max)

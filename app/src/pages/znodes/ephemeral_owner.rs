@@ -9,7 +9,8 @@ use crate::{i18n::messages, ui::Panel};
 /// The panel. Renders nothing for a persistent znode.
 #[component]
 pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
-    let (text, client_text) = (&messages().znodes, &messages().clients);
+    let text = &messages().znodes;
+    let client_text = &messages().clients;
     let session = page.stat.ephemeral_owner?;
     let server =
         u64::from_str_radix(session.trim_start_matches("0x"), 16).ok().and_then(|id| u8::try_from(id >> 56).ok()).filter(|id| *id > 0);

@@ -81,7 +81,8 @@ impl Responses {
     }
 
     fn counters(&self, member: Member) -> Counters {
-        let (number, seconds) = (u64::from(member.ensemble.0), self.started.elapsed().as_secs());
+        let number = u64::from(member.ensemble.0);
+        let seconds = self.started.elapsed().as_secs();
         Counters {
             version: member.ensemble.version(),
             mode: if member.role() == Role::Leader { "leader" } else { "follower" },
@@ -94,7 +95,8 @@ impl Responses {
 
 /// Returns the text of `/zookeeper/config`.
 pub fn config(ensemble: Ensemble) -> String {
-    let (name, namespace) = (ensemble.name(), ensemble.namespace());
+    let name = ensemble.name();
+    let namespace = ensemble.namespace();
     let server = |ordinal: u8| {
         format!(
             "server.{}={name}-{ordinal}.{name}.{namespace}.svc.cluster.local:2888:3888:participant;0.0.0.0:{CLIENT_PORT}\n",

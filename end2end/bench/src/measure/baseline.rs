@@ -16,7 +16,8 @@ pub async fn serve(body: Bytes, content_type: HeaderValue) -> BenchResult<String
     let listener = TcpListener::bind(("127.0.0.1", 0)).await?;
     let url = format!("http://{}/", listener.local_addr()?);
     let handler = move || {
-        let (body, content_type) = (body.clone(), content_type.clone());
+        let body = body.clone();
+        let content_type = content_type.clone();
         async move { ([(header::CONTENT_TYPE, content_type)], body).into_response() }
     };
     tokio::spawn(async move { axum::serve(listener, Router::new().route("/", get(handler))).await });

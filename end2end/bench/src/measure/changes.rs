@@ -37,7 +37,8 @@ pub async fn measure(server: &Server, arguments: &Arguments, api: &ApiClient, re
         streams.spawn(listen(api.get_with_cookie("/events/fleet").await?, expected_name.subscribe(), arrivals_tx.clone()));
     }
     sleep(Duration::from_secs(3)).await;
-    let (cpu_before, started) = (process::cpu_time(server.pid())?, Instant::now());
+    let cpu_before = process::cpu_time(server.pid())?;
+    let started = Instant::now();
     let mut delays = Vec::new();
     for ensemble in visible_ensembles(api).await?.into_iter().take(size().deleted_pods) {
         expected_name.send_replace(ensemble.name());
@@ -80,7 +81,8 @@ async fn delete_follower(client: &Client, ensemble: Ensemble) -> BenchResult<Ins
 
 /// Reads an event stream and sends the arrival time of the first unhealthy row of each expected ensemble.
 async fn listen(mut stream: Response, expected_name: watch::Receiver<String>, arrivals_tx: mpsc::UnboundedSender<Instant>) -> BenchResult {
-    let (mut buffer, mut last) = (Vec::new(), String::new());
+    let mut buffer = Vec::new();
+    let mut last = String::new();
     while let Some(chunk) = stream.chunk().await? {
         buffer.extend_from_slice(&chunk);
         let at = Instant::now();

@@ -59,7 +59,8 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
     tokio::time::sleep(size().settle.saturating_sub(server.started.elapsed())).await;
     let mut times = Vec::new();
     for ensemble in Ensemble::all().step_by(10) {
-        let (path, started) = (format!("/ensembles/bench/{}/{}/timeline?range=7d", ensemble.namespace(), ensemble.name()), Instant::now());
+        let path = format!("/ensembles/bench/{}/{}/timeline?range=7d", ensemble.namespace(), ensemble.name());
+        let started = Instant::now();
         let page = api.get_with_cookie(&path).await?.text().await?;
         times.push(started.elapsed().as_secs_f64() * 1e3);
         if page.matches("<figure").count() < 8 {
@@ -76,7 +77,8 @@ fn sample_rows(now: u64) -> BenchResult<String> {
     let at = |hour: u64| k8s_openapi::jiff::Timestamp::from_second((hour * HOUR_S).cast_signed());
     let mut rows = String::new();
     for ensemble in Ensemble::all().take(3) {
-        let (name, mut members) = (format!("bench/{}/{}", ensemble.namespace(), ensemble.name()), synthetic::Generator::new(ensemble));
+        let name = format!("bench/{}/{}", ensemble.namespace(), ensemble.name());
+        let mut members = synthetic::Generator::new(ensemble);
         for hour in now - HOURS..now {
             rows += &format!("0\t{name}\t{}\t{}\t\\\\x{}\n", at(hour)?, at(hour + 1)?, hex::encode(members.next_hour()?));
         }

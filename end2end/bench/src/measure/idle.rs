@@ -8,7 +8,8 @@ use crate::{BenchResult, size::size};
 /// Measures CPU and memory. `targets` are a percentage of a core and megabytes.
 pub async fn measure(server: &Server, label: &str, targets: Option<[f64; 2]>, report: &mut Report) -> BenchResult {
     tokio::time::sleep(size().settle).await;
-    let (used, started) = (process::cpu_time(server.pid())?, Instant::now());
+    let used = process::cpu_time(server.pid())?;
+    let started = Instant::now();
     tokio::time::sleep(size().idle).await;
     let used = process::cpu_time(server.pid())?.saturating_sub(used);
     let percent = used.as_secs_f64() / started.elapsed().as_secs_f64() * 100.0;

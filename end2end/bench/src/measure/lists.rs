@@ -58,9 +58,11 @@ async fn compare(server: &str, path: &str, header: &str, response: Response) -> 
         return Err(format!("{path} doesn't list the fleet").into());
     }
     let target = |url| Target { url, headers: vec![header.to_owned()], connections: CONNECTIONS };
-    let (server, memory) = (target(format!("{server}{path}")), target(baseline::serve(bytes, content_type).await?));
+    let server = target(format!("{server}{path}"));
+    let memory = target(baseline::serve(bytes, content_type).await?);
     load::run(&server, 1).await?;
-    let (mut server_runs, mut baseline_runs) = (Vec::new(), Vec::new());
+    let mut server_runs = Vec::new();
+    let mut baseline_runs = Vec::new();
     for _ in 0..ROUNDS {
         baseline_runs.push(load::run(&memory, size().load_s).await?);
         server_runs.push(load::run(&server, size().load_s).await?);

@@ -30,7 +30,8 @@ pub fn resident_mb(pid: u32) -> BenchResult<f64> {
 
 /// Runs `work` and also returns the process's peak resident memory during that time, in MB.
 pub async fn with_peak_memory<T>(pid: u32, work: impl Future<Output = BenchResult<T>>) -> BenchResult<(T, f64)> {
-    let (mut work, mut peak) = (pin!(work), 0.0);
+    let mut work = pin!(work);
+    let mut peak = 0.0;
     loop {
         tokio::select! {
             result = &mut work => return result.map(|result| (result, peak)),

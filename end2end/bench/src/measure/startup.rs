@@ -16,7 +16,8 @@ const ROUNDS: usize = 3;
 
 /// Restarts the server several times and returns the last instance, still running.
 pub async fn measure(mut server: Server, arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult<Server> {
-    let (mut listed_s, mut health_known_s) = (Vec::new(), Vec::new());
+    let mut listed_s = Vec::new();
+    let mut health_known_s = Vec::new();
     for _ in 0..ROUNDS {
         drop(server);
         server = Server::start(arguments, server::SLOW_POLLING)?;

@@ -30,8 +30,10 @@ const ENSEMBLE: &str = "/api/v1/ensembles/bench/legacy/zk-single";
 const BATCH_SIZE: usize = 1_000;
 
 pub async fn measure(server: &Server, arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
-    let (client, root) = (Client::connect(&arguments.zookeeper).await?, TREE);
-    let (tree_size, import_size) = (tree_znodes(), size().imported_znodes);
+    let client = Client::connect(&arguments.zookeeper).await?;
+    let root = TREE;
+    let tree_size = tree_znodes();
+    let import_size = size().imported_znodes;
     let mut times: [Vec<f64>; 8] = Default::default();
     let [search_ms, walk_ms, usage_ms, export_ms, kazoo_ms, java_ms, import_ms, create_ms] = &mut times;
     for _ in 0..FAST_ROUNDS {
@@ -79,7 +81,8 @@ pub async fn measure(server: &Server, arguments: &Arguments, api: &ApiClient, re
 async fn search(api: &ApiClient) -> BenchResult<f64> {
     let started = Instant::now();
     let first = format!("{ENSEMBLE}/znode/find?path={TREE}&text=branch-{:03}", size().tree[0] - 1);
-    let (mut next, mut hits) = (first.clone(), 0);
+    let mut next = first.clone();
+    let mut hits = 0;
     loop {
         let page: Value = api.get_with_token(&next).await?.json().await?;
         hits += page["items"].as_array().map_or(0, Vec::len);

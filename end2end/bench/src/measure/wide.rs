@@ -22,7 +22,9 @@ const ENSEMBLE: &str = "/ensembles/bench/legacy/zk-single";
 pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
     let client = Client::connect(&arguments.zookeeper).await?;
     for (parent, count) in &wide_znodes() {
-        let (mut list_ms, mut cold_ms, mut cached_ms) = (Vec::new(), Vec::new(), Vec::new());
+        let mut list_ms = Vec::new();
+        let mut cold_ms = Vec::new();
+        let mut cached_ms = Vec::new();
         for _ in 0..ROUNDS {
             touch_children(&client, parent).await?;
             list_ms.push(timed(async { Ok(client.list_children(parent).await.map(drop)?) }).await?);

@@ -41,7 +41,8 @@ const FAULTS: [(u8, Fault); 8] = [
 pub async fn inject(harness: &Harness, rng: &mut Rng) -> ChaosResult {
     // Losing a member while an API request is stalled would be two faults at once.
     let Ok(_guard) = harness.fault_lock.try_lock() else { return Ok(()) };
-    let (fault, duration) = (rng.choose_weighted(&FAULTS).unwrap_or(Fault::Deleted), rng.seconds(2.0, 15.0));
+    let fault = rng.choose_weighted(&FAULTS).unwrap_or(Fault::Deleted);
+    let duration = rng.seconds(2.0, 15.0);
     let Some((namespace, ensemble)) = choose_victim(harness, rng) else { return Ok(()) };
     let members = harness.monitor.with(|timeline| timeline.current_pods(&namespace));
     let (name, uid, ip, _) = &members[rng.below(members.len())];

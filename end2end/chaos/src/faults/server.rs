@@ -46,7 +46,8 @@ const FAULTS: [(u8, Fault); 13] = [
 pub async fn inject(harness: &Harness, rng: &mut Rng) -> ChaosResult {
     let Some(fault) = rng.choose_weighted(&FAULTS) else { return Ok(()) };
     let (target, other) = if rng.percent(50) { (0, 1) } else { (1, 0) };
-    let (replica, duration) = (&harness.replicas[target], rng.seconds(2.0, 12.0));
+    let replica = &harness.replicas[target];
+    let duration = rng.seconds(2.0, 12.0);
     for replica in harness.replicas.iter().filter(|replica| replica.has_exited()) {
         harness.log.violation(ALL, 0, format!("replica {} exited unexpectedly: see its log", replica.name));
         replica.start()?;

@@ -47,7 +47,8 @@ mod tests {
     use super::*;
 
     fn deletion(s: u64, actor: Actor) -> ApiWrite {
-        let (verb, resource) = ("delete".into(), "pods".into());
+        let verb = "delete".into();
+        let resource = "pods".into();
         ApiWrite { at: Timestamp(s * 1_000), actor, verb, resource, namespace: "harm-own".into(), name: "zk-0".into() }
     }
 

@@ -52,8 +52,10 @@ impl ApiWrite {
         }
         let event: Value = serde_json::from_str(line).ok()?;
         let text = |path: &str| event.pointer(path).and_then(Value::as_str).unwrap_or_default().to_owned();
-        let (verb, code) = (text("/verb"), event.pointer("/responseStatus/code").and_then(Value::as_u64)?);
-        let (resource, subresource) = (text("/objectRef/resource"), text("/objectRef/subresource"));
+        let verb = text("/verb");
+        let code = event.pointer("/responseStatus/code").and_then(Value::as_u64)?;
+        let resource = text("/objectRef/resource");
+        let subresource = text("/objectRef/subresource");
         let is_write = matches!(verb.as_str(), "create" | "update" | "patch" | "delete" | "deletecollection");
         // Connecting to a member through the API server is also logged as `create`.
         let is_connection = matches!(subresource.as_str(), "portforward" | "exec" | "log");
@@ -80,7 +82,9 @@ impl ApiWrite {
 
 /// Tails the log until the receiver is dropped. Skips entries from before this run.
 pub async fn follow(log: PathBuf, sender: UnboundedSender<ApiWrite>) {
-    let (mut reader, mut line, started) = (None, String::new(), Timestamp::now());
+    let mut reader = None;
+    let mut line = String::new();
+    let started = Timestamp::now();
     while !sender.is_closed() {
         let lines = reader.get_or_insert_with(|| File::open(&log).map(BufReader::new));
         let read = lines.as_mut().map_or(0, |lines| lines.read_line(&mut line).unwrap_or_default());

@@ -30,7 +30,8 @@ fn record(monitor: &Monitor, pod: Pod, is_deleted: bool) {
     if !namespace.starts_with(NAMESPACE_PREFIX) || !name.starts_with("zk-") {
         return;
     }
-    let (at, is_terminating) = (Timestamp::now(), pod.metadata.deletion_timestamp.is_some());
+    let at = Timestamp::now();
+    let is_terminating = pod.metadata.deletion_timestamp.is_some();
     let ip = pod.status.and_then(|status| status.pod_ip).unwrap_or_default();
     monitor.with(|timeline| {
         if is_deleted {

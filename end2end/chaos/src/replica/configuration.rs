@@ -43,7 +43,8 @@ pub fn proxied_kubeconfig(kubeconfig: &Path) -> ChaosResult<(impl FnOnce(SocketA
 
 /// Returns the contents of `menagerie.toml`.
 pub fn render(listen: SocketAddr, folder: &Path, password: &Path) -> String {
-    let (folder, password) = (folder.display(), password.display());
+    let folder = folder.display();
+    let password = password.display();
     let settings = format!(
         "listen = '{listen}'\ndatabase_url = 'postgres:///menagerie?host={folder}&user=menagerie'\n\
          first_admin = {{ name = 'admin', password_file = '{password}' }}\nsession = {{ secure_cookie = false }}\n\

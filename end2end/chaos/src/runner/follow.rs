@@ -30,8 +30,12 @@ pub fn random_interruption(rng: &mut Rng) -> Option<Interruption> {
 impl Runner {
     /// Waits for the operation to end and returns its final state, or `open` if it is stuck.
     pub async fn follow(&self, id: &str, action: &Action, mut interruption: Option<Interruption>) -> ChaosResult<String> {
-        let (harness, label, started) = (&self.harness, self.label, Instant::now());
-        let (mut quiet, mut continues, mut steps_done) = (None, 0, Value::Null);
+        let harness = &self.harness;
+        let label = self.label;
+        let started = Instant::now();
+        let mut quiet = None;
+        let mut continues = 0;
+        let mut steps_done = Value::Null;
         let operation = loop {
             let operation = match harness.rest.get(&format!("/operations/{id}")).await {
                 Ok(operation) => operation,
@@ -88,9 +92,11 @@ impl Runner {
 
     /// Checks and records a finished operation, and returns its final state.
     fn check_operation(&self, action: &Action, operation: &Value) -> String {
-        let (harness, label) = (&self.harness, self.label);
+        let harness = &self.harness;
+        let label = self.label;
         let text = |key: &str| operation[key].as_str().unwrap_or_default().to_owned();
-        let (state, failure) = (text("state"), text("trouble"));
+        let state = text("state");
+        let failure = text("trouble");
         let timestamp = |value: &Value| value.as_str().and_then(Timestamp::parse);
         for step in operation["progress"].as_array().into_iter().flatten() {
             if let (Some(from), Some(to), Some(clients)) = (timestamp(&step["startedAt"]), timestamp(&step["endedAt"]), &self.clients) {

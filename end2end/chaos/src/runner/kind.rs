@@ -49,8 +49,10 @@ impl Kind {
     pub fn random_action(self, runner: &Runner, rng: &mut Rng) -> Action {
         let size =
             rng.choose_weighted(&[(2, 1), (5, 3), (3, 5)].map(|(weight, size)| (if size == runner.size { 0 } else { weight }, size)));
-        let (is_own, is_pravega, is_saola, is_external) =
-            (self == Self::Own, self == Self::Pravega, self == Self::Saola, self == Self::Others);
+        let is_own = self == Self::Own;
+        let is_pravega = self == Self::Pravega;
+        let is_saola = self == Self::Saola;
+        let is_external = self == Self::Others;
         let weight_if = |condition: bool, weight: u8| if condition { weight } else { 0 };
         let is_managed = !is_external;
         let actions = [

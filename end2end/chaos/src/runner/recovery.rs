@@ -14,7 +14,8 @@ const MAX_ATTEMPTS: u8 = 5;
 impl Runner {
     /// Tries remedies in turn and returns whether the ensemble recovered. The caller must pause faults.
     pub async fn recover(&mut self) -> ChaosResult<bool> {
-        let (harness, label) = (self.harness.clone(), self.label);
+        let harness = self.harness.clone();
+        let label = self.label;
         let mut tried = Vec::new();
         while tried.len() < usize::from(MAX_ATTEMPTS) {
             let has_quorum = harness.monitor.with(|timeline| timeline.has_quorum(&self.namespace, Timestamp::now()));

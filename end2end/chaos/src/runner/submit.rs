@@ -22,7 +22,9 @@ const DATA_LOSS_WARNING: &str = "can lose writes when members restart";
 
 impl Runner {
     pub async fn submit(&mut self, action: &Action) -> Submission {
-        let (path, mut body, harness) = (action.path(self), action.body(self), self.harness.clone());
+        let path = action.path(self);
+        let mut body = action.body(self);
+        let harness = self.harness.clone();
         let rest = &harness.rest;
         let mut reason = String::new();
         for attempt in 0..MAX_ATTEMPTS {
@@ -71,7 +73,8 @@ fn diff_plans(old: &Value, new: &Value) -> String {
         let parts = ["guards", "steps", "writes"].into_iter().flat_map(|part| plan[part].as_array().cloned().unwrap_or_default());
         parts.map(|part| part.to_string()).collect::<Vec<_>>()
     };
-    let (old, new) = (parts(old), parts(new));
+    let old = parts(old);
+    let new = parts(new);
     let subtract =
         |left: &[String], right: &[String]| left.iter().filter(|part| !right.contains(part)).cloned().collect::<Vec<_>>().join(" ");
     format!("- {} + {}", subtract(&old, &new), subtract(&new, &old))

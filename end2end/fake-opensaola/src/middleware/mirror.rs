@@ -27,7 +27,8 @@ pub async fn update_status(
     if !platform.is_tracked(api::label(middleware, PACKAGE_NAME)) {
         return Ok(None);
     }
-    let (namespace, name) = (middleware.namespace().unwrap_or_default(), middleware.name_any());
+    let namespace = middleware.namespace().unwrap_or_default();
+    let name = middleware.name_any();
     let Some(cluster) = api::objects(&platform.client, &namespace, &api::clusters()).get_opt(&name).await.unwrap_or_default() else {
         status.fields.entry("customResources").or_insert_with(|| json!({"include": {}, "resources": {}}));
         return Ok(None);

@@ -86,7 +86,8 @@ fn check_required(required: &Value, given: &Value, path: &str) -> Result<(), Ope
 
 /// Renders the credential Secret. As in the real OpenSaola, its endpoint names a Service that the operator doesn't create.
 pub fn credential(middleware: &DynamicObject) -> Value {
-    let (name, namespace) = (middleware.name_any(), middleware.namespace().unwrap_or_default());
+    let name = middleware.name_any();
+    let namespace = middleware.namespace().unwrap_or_default();
     let mut labels = api::inherited_labels(middleware);
     labels.insert("middleware.cn/app".into(), json!(name));
     json!({"apiVersion": "v1", "kind": "Secret", "type": "Opaque",
@@ -120,7 +121,8 @@ fn resource_name(middleware: &DynamicObject) -> String {
 /// Formats an error that occurred before anything was sent to the API server.
 pub fn template_error(middleware: &DynamicObject, error: &OperatorError) -> String {
     let resource = resource_name(middleware);
-    let (generation, package) = (api::generation(middleware), api::label(middleware, PACKAGE_NAME));
+    let generation = api::generation(middleware);
+    let package = api::label(middleware, PACKAGE_NAME);
     let baseline = format!("MiddlewareBaseline {package}/{}", text(middleware, "/spec/baseline"));
     let cause = error.to_string();
     if let Some(path) = cause.strip_prefix("required parameter missing: ") {
@@ -140,7 +142,9 @@ pub fn template_error(middleware: &DynamicObject, error: &OperatorError) -> Stri
 
 /// Formats a rejection by the API server, quoting its message.
 pub fn apply_error(middleware: &DynamicObject, error: &kube::Error) -> String {
-    let (resource, name, namespace) = (resource_name(middleware), middleware.name_any(), middleware.namespace().unwrap_or_default());
+    let resource = resource_name(middleware);
+    let name = middleware.name_any();
+    let namespace = middleware.namespace().unwrap_or_default();
     let (reason, code, causes, cause) = match error {
         kube::Error::Api(status) => {
             let causes = status.details.iter().flat_map(|details| &details.causes);

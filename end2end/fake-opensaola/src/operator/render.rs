@@ -19,7 +19,8 @@ pub fn deployments() -> ApiResource {
 }
 
 pub fn operator(operator: &DynamicObject, baseline: &Value) -> Result<Rendered, String> {
-    let (name, namespace) = (operator.name_any(), operator.namespace().unwrap_or_default());
+    let name = operator.name_any();
+    let namespace = operator.namespace().unwrap_or_default();
     let mut globe = baseline["spec"]["globe"].clone();
     deep_merge(&mut globe, operator.data.pointer("/spec/globe").unwrap_or(&json!({})));
     deep_merge(&mut globe, &json!({"Name": name, "Namespace": namespace}));

@@ -12,7 +12,8 @@ use crate::{
 };
 
 pub async fn update_status(platform: &Platform, operator: &DynamicObject, status: &mut Status) -> Result<(), OperatorError> {
-    let (namespace, name) = (operator.namespace().unwrap_or_default(), operator.name_any());
+    let namespace = operator.namespace().unwrap_or_default();
+    let name = operator.name_any();
     let Some(deployment) = api::objects(&platform.client, &namespace, &render::deployments()).get_opt(&name).await? else { return Ok(()) };
     let deployment_status = deployment.data.get("status").cloned().unwrap_or_default();
     let desired = deployment.data.pointer("/spec/replicas").and_then(Value::as_i64).unwrap_or(1);
@@ -40,8 +41,10 @@ fn diagnose(operator: &DynamicObject, pod: &Pod) -> Option<String> {
     let (container, state) = containers.into_iter().find_map(|container| waiting(container).map(|state| (container, state)))?;
     let reason = state.reason.unwrap_or_default();
     let category = if reason.contains("Image") { "ImagePull" } else { "Container" };
-    let (namespace, name) = (operator.namespace().unwrap_or_default(), operator.name_any());
-    let (pod_name, generation) = (pod.name_any(), api::generation(operator));
+    let namespace = operator.namespace().unwrap_or_default();
+    let name = operator.name_any();
+    let pod_name = pod.name_any();
+    let generation = api::generation(operator);
     Some(format!(
         "phase=workload-readiness; controller=middlewareoperator-runtime; resource=middleware.cn/v1/MiddlewareOperator {namespace}/{name}; \
          failedObject=v1/Pod {namespace}/{pod_name}; ownerRef=apps/v1/Deployment {namespace}/{name}; \

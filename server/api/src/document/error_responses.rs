@@ -33,7 +33,8 @@ pub(super) struct ErrorResponse {
 
 /// Returns whether the response called `name` applies to an operation.
 pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_match: bool) -> bool {
-    let (is_post, is_delete) = (*method == HttpMethod::Post, *method == HttpMethod::Delete);
+    let is_post = *method == HttpMethod::Post;
+    let is_delete = *method == HttpMethod::Delete;
     let is_access = ["/people", "/tokens", "/bindings", "/group-rules", "/credentials", "/me"].iter().any(|part| path.contains(part));
     let is_operator = path.contains("/clusters/{cluster}/operators");
     let is_backup = ["/backup", "/backups", "/restores", "/snapshot"].iter().any(|suffix| path.ends_with(suffix));

@@ -28,8 +28,11 @@ pub(crate) async fn clear(client: &ApiClient, output: Output, at: &TargetArgs, l
         confirm: at.confirm.clone(),
         reason: at.reason.clone(),
     };
-    let (mut deleted, mut skipped, mut remaining) = (0, 0, u64::try_from(stat.num_children).unwrap_or_default());
-    let (mut has_started, mut idle_batches) = (false, 0);
+    let mut deleted = 0;
+    let mut skipped = 0;
+    let mut remaining = u64::try_from(stat.num_children).unwrap_or_default();
+    let mut has_started = false;
+    let mut idle_batches = 0;
     while remaining > 0 && deleted < limit {
         body.batch = Some(u32::try_from(batch.min(limit - deleted)).unwrap_or(u32::MAX));
         let response: ZnodeChangeResult = match client.post(&ensemble_path(&at.ensemble, &["znode", "clear"])?, &[], &body).await {

@@ -138,7 +138,8 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             Err(Failure::Usage("within one ensemble, use `menagerie znodes copy`".into()))
         }
         ZnodeCommand::Transfer { ensemble, path, to, options: how } => {
-            let (mut import, mut export) = (Import::new(client, to, how)?, Export::start(client, ensemble, path).await?);
+            let mut import = Import::new(client, to, how)?;
+            let mut export = Export::start(client, ensemble, path).await?;
             while let Some(znode) = export.next().await? {
                 import.add(znode).await?;
             }

@@ -132,7 +132,8 @@ mod tests {
         };
         let explicit: Vec<_> =
             rows.iter().copied().filter(|(_, default)| !default.is_empty() && !default.starts_with("or")).chain(required.clone()).collect();
-        let (mut documented, mut defaults) = (load(&explicit), load(&required));
+        let mut documented = load(&explicit);
+        let mut defaults = load(&required);
         assert!(explicit.len() > 25, "{explicit:?}");
         // The docs only show the first version.
         defaults.versions.truncate(1);

@@ -147,7 +147,8 @@ impl Config {
 impl Config {
     /// Reads the key that encrypts passwords in Postgres, if one is configured. Rejects a key that is short enough to guess.
     pub fn read_encryption_key(&self) -> Result<Option<SecretString>, ConfigError> {
-        let (inline, file) = (self.encryption_key.as_ref(), self.encryption_key_file.as_deref());
+        let inline = self.encryption_key.as_ref();
+        let file = self.encryption_key_file.as_deref();
         if inline.is_none() && file.is_none() {
             return Ok(None);
         }

@@ -15,7 +15,8 @@ const PERMISSIONS: [(char, u64, &str); 5] =
 
 /// Refuses JSON whose values would take more than 20 times the limit for its text, as a long list of tiny objects does.
 pub fn check_parsed_size(text: &str, max_text_bytes: usize) -> Result<()> {
-    let (mut parsed_bytes, mut is_in_string) = (0, false);
+    let mut parsed_bytes = 0;
+    let mut is_in_string = false;
     let mut bytes = text.bytes();
     while let Some(byte) = bytes.next() {
         match byte {

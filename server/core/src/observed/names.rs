@@ -13,7 +13,9 @@ impl HostNames {
     /// Returns whether `host` from a server list refers to this pod, given the pod's namespace and IP address.
     pub fn matches(&self, host: &str, namespace: &str, address: Option<&str>) -> bool {
         let mut labels = host.split('.');
-        let (first, second, third) = (labels.next().unwrap_or_default(), labels.next(), labels.next());
+        let first = labels.next().unwrap_or_default();
+        let second = labels.next();
+        let third = labels.next();
         let in_namespace = |label: Option<&str>| label.is_none_or(|label| label == namespace);
         let by_name =
             || first == self.host && in_namespace(third) || self.services.iter().any(|service| service == first) && in_namespace(second);

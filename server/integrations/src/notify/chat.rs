@@ -15,7 +15,8 @@ const MAX_BYTES: usize = 16_000;
 
 pub(super) async fn dingtalk(message: &Message<'_>, mut url: Url, secret: Option<SecretString>) -> Result<(), DeliveryError> {
     if let Some(secret) = secret {
-        let (secret, now_ms) = (secret.expose_secret(), message.now.ms().to_string());
+        let secret = secret.expose_secret();
+        let now_ms = message.now.ms().to_string();
         url.query_pairs_mut().append_pair("timestamp", &now_ms).append_pair("sign", &sign(secret, &format!("{now_ms}\n{secret}")));
     }
     send(url, json!({ "msgtype": "text", "text": { "content": format_text(message, MAX_BYTES) } })).await

@@ -51,7 +51,8 @@ fn transport(message: &Message<'_>, url: &Url, password: Option<SecretString>) -
 ///
 /// Succeeds if any recipient is accepted and none failed temporarily.
 async fn deliver(server: &Transport, mail: &lettre::Message) -> Result<(), DeliveryError> {
-    let (envelope, text) = (mail.envelope(), mail.formatted());
+    let envelope = mail.envelope();
+    let text = mail.formatted();
     let Err(error) = server.send_raw(envelope, &text).await else { return Ok(()) };
     let mut delivered = Err(classify(&error));
     let mut deferred = None;

@@ -23,7 +23,9 @@ pub(super) async fn send(message: &Message<'_>, url: Url, secret: &SecretString)
             "title": message.title(alert), "text": message.description(alert), "url": message.link(alert),
         })
     };
-    let (id, seconds, alerts) = (message.id(), message.now.ms() / 1_000, message.alerts.iter().map(to_json).collect::<Vec<_>>());
+    let id = message.id();
+    let seconds = message.now.ms() / 1_000;
+    let alerts = message.alerts.iter().map(to_json).collect::<Vec<_>>();
     let body = json!({ "type": if alerts.is_empty() { "test" } else { "alerts" }, "timestamp": message.now.rfc3339(), "alerts": alerts })
         .to_string();
     let signature = sign(secret.expose_secret(), &format!("{id}.{seconds}.{body}")).ok_or(DeliveryError::Misconfigured)?;

@@ -50,7 +50,8 @@ impl<'a> AsyncHttpClient<'a> for Transport {
         let last_status = self.last_status.clone();
         Box::pin(async move {
             let upstream = client.execute(request.try_into()?).await?;
-            let (status, headers) = (upstream.status(), upstream.headers().clone());
+            let status = upstream.status();
+            let headers = upstream.headers().clone();
             last_status.store(status.as_u16(), Ordering::Relaxed);
             let mut response = HttpResponse::new(upstream.bytes().await?.to_vec());
             (*response.status_mut(), *response.headers_mut()) = (status, headers);

@@ -12,7 +12,8 @@ impl Prometheus<'_> {
     /// Fetches the metrics of these pods for the time range and step of `template`.
     pub async fn history(self, namespace: &str, pods: &[(&str, MyId)], template: &Series) -> Result<Series, PrometheusError> {
         let names: Vec<&str> = pods.iter().map(|(pod, _)| *pod).collect();
-        let (matchers, step) = (self.matchers(&[("namespace", &[namespace]), ("pod", &names)]), template.step_ms / 1_000);
+        let matchers = self.matchers(&[("namespace", &[namespace]), ("pod", &names)]);
+        let step = template.step_ms / 1_000;
         let fetch = async |(metric, query): (Metric, String)| {
             // A sample covers the interval that ends at its timestamp.
             let form =

@@ -23,7 +23,8 @@ impl Cluster {
 
     /// Like [`Cluster::name_conflict`], for an ensemble that adopts existing volumes.
     pub fn name_conflict_ignoring_volumes(&self, name: &EnsembleName) -> Option<String> {
-        let (namespace, base) = (&name.namespace, &name.name);
+        let namespace = &name.namespace;
+        let base = &name.name;
         let services = [format!("{base}-headless"), format!("{base}-client")];
         let set = self.objects.stateful_sets.find(namespace, base).map(|_| format!("StatefulSet {base}"));
         let owner = self.objects.owners.find_by_name(namespace, base).first().map(|owner| format!("{} {base}", owner.kind));

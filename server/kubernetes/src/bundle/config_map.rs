@@ -29,7 +29,8 @@ const LOOKUP_TRUE_ON_TIMEOUT: &str = r#"resolves() {
 
 /// Replaces a faulty lookup in an older script with the current one. Returns `None` if there is nothing to replace.
 pub(super) fn upgrade_script(script: &str) -> Option<String> {
-    let (start, end) = ("resolves() {\n", "\n}\n");
+    let start = "resolves() {\n";
+    let end = "\n}\n";
     let lookup = &START_SCRIPT[START_SCRIPT.find(start)?..];
     let lookup = &lookup[..lookup.find(end)? + end.len()];
     [LOOKUP_ALWAYS_TRUE, LOOKUP_TRUE_ON_TIMEOUT].into_iter().find(|old| script.contains(old)).map(|old| script.replace(old, lookup))

@@ -22,11 +22,14 @@ impl Cluster {
     ///
     /// Idempotent. Objects that Menagerie didn't create are left unchanged.
     pub async fn mark_formed(&self, name: &EnsembleName, uid: &str) -> Result<(), WriteError> {
-        let (set, map) = (name.name.clone(), format!("{}-start", name.name));
+        let set = name.name.clone();
+        let map = format!("{}-start", name.name);
         self.get_owned_metadata::<StatefulSet>(name, &set, uid).await?;
-        let (maps, description): (Api<ConfigMap>, _) = (Api::namespaced(self.client.clone(), &name.namespace), format!("ConfigMap {map}"));
+        let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &name.namespace);
+        let description = format!("ConfigMap {map}");
         let ConfigMap { data, metadata, .. } = with_timeout(description.clone(), maps.get_opt(&map)).await?.unwrap_or_default();
-        let (data, current) = (data.unwrap_or_default(), require_owned(description, Some(metadata), None)?);
+        let data = data.unwrap_or_default();
+        let current = require_owned(description, Some(metadata), None)?;
         let mut patch = json!({"data": {config_map::FORMED_KEY: "yes"}});
         if let Some(upgraded) = data.get(config_map::SCRIPT_KEY).and_then(|script| config_map::upgrade_script(script)) {
             patch["data"][config_map::SCRIPT_KEY] = upgraded.into();

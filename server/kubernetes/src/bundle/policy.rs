@@ -61,10 +61,12 @@ mod tests {
 
     #[test]
     fn policy_opens_only_the_ports_each_peer_needs() {
-        let (ensemble, spec) = (EnsembleName::new("alpha", "prod", "zk-new"), spec());
+        let ensemble = EnsembleName::new("alpha", "prod", "zk-new");
+        let spec = spec();
         let bundle = Bundle { ensemble: &ensemble, spec: &spec };
         let member = json!(bundle.labels());
-        let (other, no_labels) = (json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk-old"}), json!({}));
+        let other = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk-old"});
+        let no_labels = json!({});
         let open =
             |poller: PollSource, from: (&str, &Value)| [2181, 2888, 3888, 8080].map(|port| reaches(&body(&bundle, &poller), from, port));
         let inside = || PollSource::Namespace("menagerie".into());

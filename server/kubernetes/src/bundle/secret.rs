@@ -44,7 +44,8 @@ mod tests {
 
     #[test]
     fn passwords_are_random_and_hidden_from_debug() {
-        let (first, second) = (generate_password(), generate_password());
+        let first = generate_password();
+        let second = generate_password();
         assert_ne!(first.expose_secret(), second.expose_secret());
         assert_eq!(first.expose_secret().len(), PASSWORD_LENGTH);
         assert!(!format!("{first:?}").contains(first.expose_secret()));

@@ -26,7 +26,8 @@ pub(super) fn unapplied_pod_fields(owner: &OwnerObject, objects: &EnsembleObject
     let Some(spec) = objects.sets.first().and_then(|set| set.stateful_set.spec.as_ref()) else { return Vec::new() };
     let object = pod_object(PodTemplateSource::Pravega, owner);
     let template = serde_json::to_value(&spec.template).unwrap_or_default();
-    let (declared, actual) = (declared_pod_values(&object, &owner.body.spec), template_pod_values(&object, &template));
+    let declared = declared_pod_values(&object, &owner.body.spec);
+    let actual = template_pod_values(&object, &template);
     // The operator replaces these fields entirely, so removed entries must be gone too.
     let is_leftover = |key: &PodKey| matches!(key, PodKey::NodeSelector | PodKey::Tolerations) && !is_applied(*key, &actual, &declared);
     PodKey::ALL.into_iter().filter(|key| !is_applied(*key, &declared, &actual) || is_leftover(key)).collect()
@@ -34,7 +35,8 @@ pub(super) fn unapplied_pod_fields(owner: &OwnerObject, objects: &EnsembleObject
 
 /// Returns the fields in which a `ZookeeperCluster` differs from its `Middleware`.
 pub(super) fn edited_fields(parent: &OwnerObject, child: &OwnerObject) -> Vec<DriftedField> {
-    let (declared, actual) = (&parent.body.spec, &child.body.spec);
+    let declared = &parent.body.spec;
+    let actual = &child.body.spec;
     [size_drift(declared, actual), tag_drift(declared, actual)]
         .into_iter()
         .flatten()

@@ -59,7 +59,8 @@ pub(super) fn unknown_owner<'a>(objects: &EnsembleObjects, set: &'a StatefulSetO
 }
 
 fn stateful_set_layer(set: &StatefulSet) -> Option<Layer> {
-    let (spec, status) = (set.spec.as_ref()?, set.status.as_ref());
+    let spec = set.spec.as_ref()?;
+    let status = set.status.as_ref();
     let desired = stateful_set::replicas(spec);
     let ready = status.and_then(|status| status.ready_replicas).unwrap_or_default();
     Some(Layer {
@@ -86,7 +87,8 @@ pub(super) fn conditions(status: &serde_json::Value) -> Vec<LayerCondition> {
     let text = |condition: &serde_json::Value, key: &str| Some(condition.get(key)?.as_str()?.to_owned()).filter(|text| !text.is_empty());
     let parse = |condition: &serde_json::Value| {
         let is_pod_entry = condition.get("instanceIP").is_some() || condition.get("name").is_some();
-        let (kind, status) = (text(condition, "type")?, text(condition, "status")?);
+        let kind = text(condition, "type")?;
+        let status = text(condition, "status")?;
         (!is_pod_entry).then(|| LayerCondition { kind, status, reason: text(condition, "reason"), message: text(condition, "message") })
     };
     lists.map(|list| list.iter().filter_map(parse).collect::<Vec<_>>()).find(|found| !found.is_empty()).unwrap_or_default()

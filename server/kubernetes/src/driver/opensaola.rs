@@ -58,7 +58,9 @@ impl Driver for OpenSaola {
     }
 
     fn problems(&self, owner: &OwnerObject, objects: &EnsembleObjects) -> Vec<OperatorProblem> {
-        let (status, layer, object) = (&owner.body.status, self.layer(owner), title(owner));
+        let status = &owner.body.status;
+        let layer = self.layer(owner);
+        let object = title(owner);
         let mut problems = Vec::new();
         let refusal = ["Checked", "TemplateParseWithBaseline", "BuildExtraResource", "ApplyCluster"]
             .iter()

@@ -29,11 +29,13 @@ pub(super) struct Pravega;
 
 impl Driver for Pravega {
     fn layer(&self, owner: &OwnerObject) -> Layer {
-        let (spec, status) = (&owner.body.spec, &owner.body.status);
+        let spec = &owner.body.spec;
+        let status = &owner.body.status;
         let conditions = conditions(status);
         // Only the fork has a phase. Upstream, the ready count is more informative than the conditions, though it may be 30 s old.
         let summary = str_at(status, &["phase"]).map(str::to_owned).or_else(|| {
-            let (ready, total) = (count_at(status, &["readyReplicas"])?, count_at(status, &["replicas"])?);
+            let ready = count_at(status, &["readyReplicas"])?;
+            let total = count_at(status, &["replicas"])?;
             Some(format!("{ready} of {total} ready"))
         });
         Layer { summary, replicas: count_at(spec, &["replicas"]), conditions, ..layer(owner.kind, &owner.api_version, &owner.metadata) }
@@ -52,7 +54,8 @@ impl Driver for Pravega {
     }
 
     fn is_reconciled(&self, owner: &OwnerObject) -> bool {
-        let (status, layer) = (&owner.body.status, self.layer(owner));
+        let status = &owner.body.status;
+        let layer = self.layer(owner);
         let ready = ["replicas", "readyReplicas"].iter().all(|key| count_at(status, &[key]) == layer.replicas);
         layer.replicas.is_some() && ready && is_condition_true(&layer, "PodsReady") && !is_condition_true(&layer, "Upgrading")
     }
@@ -70,13 +73,16 @@ impl Driver for Pravega {
 
     /// `currentVersion` keeps the old tag until the upgrade has finished.
     fn previous_image(&self, owner: &OwnerObject) -> Option<String> {
-        let (repository, tag) = (str_at(&owner.body.spec, &["image", "repository"])?, str_at(&owner.body.status, &["currentVersion"])?);
+        let repository = str_at(&owner.body.spec, &["image", "repository"])?;
+        let tag = str_at(&owner.body.status, &["currentVersion"])?;
         str_at(&owner.body.status, &["targetVersion"]).filter(|target| *target != tag)?;
         Some(format!("{repository}:{tag}"))
     }
 
     fn problems(&self, owner: &OwnerObject, objects: &EnsembleObjects) -> Vec<OperatorProblem> {
-        let (spec, status, layer) = (&owner.body.spec, &owner.body.status, self.layer(owner));
+        let spec = &owner.body.spec;
+        let status = &owner.body.status;
+        let layer = self.layer(owner);
         let object = title(owner);
         let mut problems = upgrade_problems(owner, &layer);
         if let Some(finalizer) = first_finalizer(owner).filter(|_| layer.deleting_since.is_some() && has_pods(objects)) {

@@ -58,9 +58,12 @@ impl Driver for Stackable {
     }
 
     fn problems(&self, owner: &OwnerObject, objects: &EnsembleObjects) -> Vec<OperatorProblem> {
-        let (spec, layer, object) = (&owner.body.spec, self.layer(owner), title(owner));
+        let spec = &owner.body.spec;
+        let layer = self.layer(owner);
+        let object = title(owner);
         let mut problems = Vec::new();
-        let (stopped, paused) = (self.is_stopped(owner), is_true(spec, &["clusterOperation", "reconciliationPaused"]));
+        let stopped = self.is_stopped(owner);
+        let paused = is_true(spec, &["clusterOperation", "reconciliationPaused"]);
         if stopped {
             problems.push(OperatorProblem::Stopped { object: object.clone() });
         }

@@ -94,7 +94,8 @@ impl Cluster {
 /// Sets the row's state from the Secret's labels and annotations.
 fn apply_secret_state(row: &mut PackageRow, secret: &ObjectMeta) {
     let annotation = |key: &str| secret.annotations.as_ref().and_then(|annotations| annotations.get(key)).cloned();
-    let (install_error, uninstall_error) = (annotation(INSTALL_ERROR), annotation(UNINSTALL_ERROR));
+    let install_error = annotation(INSTALL_ERROR);
+    let uninstall_error = annotation(UNINSTALL_ERROR);
     row.state = match (label(secret, ENABLED).as_deref(), &install_error) {
         (_, Some(_)) => PackageState::Failed,
         (Some("true"), None) => PackageState::Enabled,

@@ -24,7 +24,8 @@ fn pod_usage(quota: ResourceQuota) -> Vec<QuotaUsage> {
     if spec.scope_selector.is_some() || spec.scopes.is_some_and(|scopes| !scopes.is_empty()) {
         return Vec::new();
     }
-    let (name, status) = (quota.metadata.name.unwrap_or_default(), quota.status.unwrap_or_default());
+    let name = quota.metadata.name.unwrap_or_default();
+    let status = quota.status.unwrap_or_default();
     let used = status.used.unwrap_or_default();
     let pod_limits = status.hard.unwrap_or_default().into_iter().filter(|(resource, _)| is_pod_resource(resource));
     pod_limits

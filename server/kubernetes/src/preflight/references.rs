@@ -54,7 +54,8 @@ impl Cluster {
 
 /// Returns the names of the required Secrets and ConfigMaps.
 fn required_references(pod: &PodSpec) -> (BTreeSet<String>, BTreeSet<String>) {
-    let (mut secrets, mut maps) = (BTreeSet::new(), BTreeSet::new());
+    let mut secrets = BTreeSet::new();
+    let mut maps = BTreeSet::new();
     let mut add = |is_secret: bool, name: Option<&String>, optional: Option<bool>| {
         let names = if is_secret { &mut secrets } else { &mut maps };
         names.extend(name.filter(|name| !name.is_empty() && optional != Some(true)).cloned());

@@ -25,7 +25,8 @@ impl Cluster {
         facts: &PodFacts,
     ) -> Option<TemplateChange> {
         let namespace = &observed.name.namespace;
-        let (current, next) = (facts.revision.as_ref()?, next_revision(set, pod)?);
+        let current = facts.revision.as_ref()?;
+        let next = next_revision(set, pod)?;
         if *current == next {
             return None;
         }
@@ -54,7 +55,8 @@ impl Cluster {
 ///
 /// That is the current revision for a pod below the partition or not yet reached by a rollout, and otherwise the update revision.
 fn next_revision(set: &StatefulSet, pod: &str) -> Option<String> {
-    let (spec, status) = (set.spec.as_ref()?, set.status.as_ref()?);
+    let spec = set.spec.as_ref()?;
+    let status = set.status.as_ref()?;
     if set.metadata.generation.is_some_and(|generation| status.observed_generation.is_none_or(|observed| observed < generation)) {
         return None;
     }

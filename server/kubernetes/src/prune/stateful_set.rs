@@ -132,7 +132,8 @@ fn prune_container(container: Container) -> Container {
 
 /// Keeps the CPU and memory requests and the memory limit. As in Kubernetes, a missing request defaults to the limit.
 fn prune_resources(resources: ResourceRequirements) -> Option<ResourceRequirements> {
-    let (mut requests, limits) = (resources.requests.unwrap_or_default(), resources.limits.unwrap_or_default());
+    let mut requests = resources.requests.unwrap_or_default();
+    let limits = resources.limits.unwrap_or_default();
     let memory_limit = limits.get_key_value("memory").map(|(name, limit)| [(name.clone(), limit.clone())].into());
     for (name, limit) in limits {
         requests.entry(name).or_insert(limit);

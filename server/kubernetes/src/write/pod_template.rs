@@ -47,7 +47,8 @@ impl Cluster {
             let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
             let Some(set) = with_timeout(object.title(), sets.get_opt(&object.name)).await? else { return Ok(None) };
             let unsupported = self.unsupported_pod_fields(namespace, &object.name).await?;
-            let (metadata, is_effective) = (set.metadata.clone(), read::is_effective(&set));
+            let metadata = set.metadata.clone();
+            let is_effective = read::is_effective(&set);
             let body = serde_json::to_value(&set).unwrap_or_default();
             return Ok(Some(live_template(object, metadata, body, is_effective, unsupported)));
         }

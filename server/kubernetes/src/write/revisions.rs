@@ -166,7 +166,8 @@ mod tests {
 
     #[test]
     fn diff_names_changed_field() {
-        let (current, previous) = (revision_data("zookeeper:9.9.9", "300"), revision_data("zookeeper:3.8.4", "300"));
+        let current = revision_data("zookeeper:9.9.9", "300");
+        let previous = revision_data("zookeeper:3.8.4", "300");
         let template_in = |data: &Value| data.pointer("/spec/template").unwrap().clone();
         let lines = [
             DiffLine::Removed("spec.containers.zookeeper.image: zookeeper:9.9.9".into()),

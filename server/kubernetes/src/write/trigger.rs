@@ -57,7 +57,8 @@ impl Cluster {
         trigger: &RestartTrigger,
         request: &RestartRequest,
     ) -> Result<Option<LiveTrigger>, WriteError> {
-        let (object, name) = (trigger.object(), target_name(trigger));
+        let object = trigger.object();
+        let name = target_name(trigger);
         if let RestartTrigger::Template { .. } = trigger {
             let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
             let found = with_timeout(object, sets.get_opt(name)).await?;
@@ -94,7 +95,9 @@ impl Cluster {
         }
         let mut patch = trigger_patch(trigger, request);
         patch["metadata"]["resourceVersion"] = json!(live.resource_version);
-        let (object, name, patch) = (trigger.object(), target_name(trigger), Patch::Merge(&patch));
+        let object = trigger.object();
+        let name = target_name(trigger);
+        let patch = Patch::Merge(&patch);
         if let RestartTrigger::Template { .. } = trigger {
             let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
             return with_timeout(object, sets.patch_metadata(name, &params, &patch)).await.map(|_| ());

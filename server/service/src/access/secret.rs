@@ -41,7 +41,8 @@ mod tests {
 
     #[test]
     fn tokens_are_unique_with_a_short_hint() {
-        let (first, second) = (generate_token(), generate_token());
+        let first = generate_token();
+        let second = generate_token();
         assert_ne!(first.secret, second.secret);
         assert_eq!((first.secret.len(), first.hint.len()), (47, 8));
         assert!(first.secret.starts_with(&first.hint) && first.hint.starts_with("mng_"));

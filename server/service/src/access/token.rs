@@ -23,7 +23,8 @@ impl Services {
     ///
     /// A token with narrower permissions sees only itself, so that a leaked one doesn't reveal its owner's other tokens.
     pub async fn list_tokens(&self, cx: &RequestContext) -> Result<TokensPage> {
-        let (rights, now) = (cx.rights(), self.clock.now());
+        let rights = cx.rights();
+        let now = self.clock.now();
         let is_admin = rights.may_everywhere(Verb::Admin);
         let mut rows = self.store.list_tokens((!is_admin).then(|| cx.account()), now).await?;
         rows.retain(|row| is_admin || may_access_token(cx, &row.id.0));
@@ -47,7 +48,9 @@ impl Services {
         if cx.access.token().is_some() {
             return Err(Error::forbidden(Verb::Admin));
         }
-        let (name, limit, days) = (validate::name(&form.name)?, validate::binding(&form.role, &form.scope)?, validate::days(&form.days)?);
+        let name = validate::name(&form.name)?;
+        let limit = validate::binding(&form.role, &form.scope)?;
+        let days = validate::days(&form.days)?;
         let account = match form.account.trim() {
             "" => cx.account(),
             other => validate::id(other, AppError::NoAccount)?,

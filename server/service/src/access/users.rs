@@ -20,7 +20,8 @@ impl Services {
     /// Lists one page of accounts. An administrator of a scope sees every name, but only the bindings within that scope.
     pub async fn list_users(&self, cx: &RequestContext, query: &UsersQuery) -> Result<UsersPage> {
         cx.authorize_somewhere(Verb::Admin)?;
-        let (rights, now) = (cx.rights(), self.clock.now());
+        let rights = cx.rights();
+        let now = self.clock.now();
         let (rows, matched, page) = self.store.list_accounts(&query.q, &query.page, now).await?;
         let can_manage = rights.may_everywhere(Verb::Admin);
         let opened = match Uuid::parse_str(&query.open) {
@@ -56,7 +57,8 @@ impl Services {
     /// Adds an account. A user account gets a generated password, which is returned only once.
     pub async fn add_account(&self, cx: &RequestContext, form: &AccountForm) -> Result<(AccountId, Option<OneTimeSecret>)> {
         self.authorize_global_admin(cx)?;
-        let (name, kind) = (validate::name(&form.name)?, validate::kind(&form.kind)?);
+        let name = validate::name(&form.name)?;
+        let kind = validate::kind(&form.kind)?;
         let binding = if form.role.trim().is_empty() { None } else { Some(validate::binding(&form.role, &form.scope)?) };
         let id = Uuid::now_v7();
         let (password_hash, initial_password) = match kind {

@@ -28,13 +28,17 @@ const FOR_SECONDS_RANGE: (u16, u16) = (1, 64_800);
 impl Services {
     /// Loads the rules page, for `scope` if that is a valid scope.
     pub fn alert_rules(&self, cx: &RequestContext, scope: &str) -> RulesPage {
-        let (scopes, thresholds, now) = (visible_scopes(cx, scope), self.list_thresholds(cx, scope), self.clock.now());
+        let scopes = visible_scopes(cx, scope);
+        let thresholds = self.list_thresholds(cx, scope);
+        let now = self.clock.now();
         let on = scope.parse().ok().filter(|on| overlaps(&scopes, on)).unwrap_or(Scope::Everything);
         let name = if let Scope::Ensemble(name) = &on { Some(name) } else { None };
-        let (status, observed) = (name.and_then(|name| self.status_of(name).ok()), name.and_then(|name| self.state.observed(name)));
+        let status = name.and_then(|name| self.status_of(name).ok());
+        let observed = name.and_then(|name| self.state.observed(name));
         let labels = observed.map(|observed| observed.labels.clone()).unwrap_or_default();
         let has_source = on.parts()[0].map_or(!self.config.prometheus.is_empty(), |cluster| self.config.prometheus_for(cluster).is_some());
-        let (alerts, overrides) = (self.alerting.alerts.borrow().clone(), self.alerting.thresholds.borrow().clone());
+        let alerts = self.alerting.alerts.borrow().clone();
+        let overrides = self.alerting.thresholds.borrow().clone();
         let firing: Vec<Rule> = super::firing(&alerts, &scopes).map(|alert| alert.rule).collect();
         let row = |rule: Rule| RuleRow {
             rule,
@@ -49,7 +53,9 @@ impl Services {
 
     /// Lists thresholds, each with whether the caller may remove it.
     pub fn list_thresholds(&self, cx: &RequestContext, scope: &str) -> Vec<(Threshold, bool)> {
-        let (scopes, rights, all) = (visible_scopes(cx, scope), cx.rights(), self.alerting.thresholds.borrow().clone());
+        let scopes = visible_scopes(cx, scope);
+        let rights = cx.rights();
+        let all = self.alerting.thresholds.borrow().clone();
         all.iter()
             .filter(|threshold| overlaps(&scopes, &threshold.scope))
             .map(|threshold| (threshold.clone(), rights.may_within(Verb::Configure, &threshold.scope)))
@@ -64,7 +70,8 @@ impl Services {
         let number = |field, bounds, input: &str| {
             (!input.trim().is_empty()).then(|| validate::number(field, bounds, input).map(u32::from)).transpose()
         };
-        let (limit, for_s) = (number(Field::Limit, (0, u16::MAX), &form.limit)?, number(Field::Seconds, FOR_SECONDS_RANGE, &form.seconds)?);
+        let limit = number(Field::Limit, (0, u16::MAX), &form.limit)?;
+        let for_s = number(Field::Seconds, FOR_SECONDS_RANGE, &form.seconds)?;
         match (limit, rule.limit()) {
             (Some(_), None) => return Err(invalid(Field::Limit, FieldError::NoLimit)),
             _ if !labels.is_empty() && !rule.is_ensemble_rule() => return Err(invalid(Field::Labels, FieldError::ScopeTooNarrow)),

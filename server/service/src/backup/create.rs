@@ -60,7 +60,8 @@ impl Services {
             }
         }
         let number = audited?;
-        let (services, backup) = (self.clone(), Backup::started(at));
+        let services = self.clone();
+        let backup = Backup::started(at);
         self.spawn_and_record(cx, number, async move { services.create_backup(&claim).await }, |(), now| AuditOutcome::done(now));
         Ok(backup)
     }
@@ -74,7 +75,8 @@ impl Services {
     }
 
     async fn create_backup(&self, claim: &BackupClaim) -> Result<()> {
-        let (export, encoder) = (Export::new(claim.name.clone()), Some(GzEncoder::new(Vec::new(), Compression::default())));
+        let export = Export::new(claim.name.clone());
+        let encoder = Some(GzEncoder::new(Vec::new(), Compression::default()));
         let mut writer =
             BackupWriter { services: self, claim, export, encoder, backup: Backup::started(claim.at), reported_at: Instant::now() };
         let content = stream::try_unfold(&mut writer, |writer| async { Ok(writer.next().await?.map(|bytes| (bytes, writer))) }).boxed();

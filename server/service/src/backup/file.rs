@@ -75,7 +75,8 @@ mod tests {
 
     async fn read(file: &[u8], chunk_size: usize) -> io::Result<Vec<Record>> {
         let chunks: Vec<_> = file.chunks(chunk_size).map(|chunk| Ok(Bytes::copy_from_slice(chunk))).collect();
-        let (mut reader, mut all) = (RecordReader::new(stream::iter(chunks).boxed()), Vec::new());
+        let mut reader = RecordReader::new(stream::iter(chunks).boxed());
+        let mut all = Vec::new();
         while let Some(chunk) = reader.next().await? {
             all.extend(chunk);
         }

@@ -67,7 +67,8 @@ impl Services {
         if !is_empty && self.resumable_targets(&attempts).await?.is_empty() {
             return Err(blocked(BackupBlocker::NotEmpty));
         }
-        let (at, details) = (self.clock.now(), json!({ "of": name.to_string(), "backup": backup_at.rfc3339() }));
+        let at = self.clock.now();
+        let details = json!({ "of": name.to_string(), "backup": backup_at.rfc3339() });
         let intent = AuditIntent::new(cx, AuditAction::RestoreBackup, at)
             .with_ensemble(&target)
             .with_reason(reason)
@@ -88,7 +89,11 @@ impl Services {
             target_uid: None,
         };
         self.store.save_restore(name, &initial).await?;
-        let (services, actor, name, reason, mut restore) = (self.clone(), cx.clone(), name.clone(), reason.to_owned(), initial.clone());
+        let services = self.clone();
+        let actor = cx.clone();
+        let name = name.clone();
+        let reason = reason.to_owned();
+        let mut restore = initial.clone();
         let task = async move {
             let result = passes::run(&services, &actor, &name, &reason, &substitute, &attempts, &mut restore).await;
             services.store.save_restore(&name, &Restore { state: state_after(&result), at: services.clock.now(), ..restore }).await?;

@@ -24,7 +24,9 @@ impl Services {
         let target = self.snapshot_target(name).ok_or_else(|| blocked(BackupBlocker::NoSnapshots))?;
         let intent = AuditIntent::new(cx, AuditAction::TakeSnapshot, self.clock.now()).with_ensemble(name);
         let number = self.store.begin_audit(&intent.with_change(None, Some(json!({ "member": target.pod })))).await?;
-        let (services, actor, name) = (self.clone(), cx.clone(), name.clone());
+        let services = self.clone();
+        let actor = cx.clone();
+        let name = name.clone();
         self.run_and_record(cx, number, async move { services.fetch_snapshot(&actor, &name, &target).await }, |_, now| {
             AuditOutcome::done(now)
         })

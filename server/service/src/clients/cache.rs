@@ -51,7 +51,9 @@ mod tests {
 
     #[tokio::test]
     async fn requests_share_a_fetch_within_max_age() {
-        let (cache, name, fetches) = (FetchCache::default(), EnsembleName::new("a", "b", "c"), AtomicU32::new(0));
+        let cache = FetchCache::default();
+        let name = EnsembleName::new("a", "b", "c");
+        let fetches = AtomicU32::new(0);
         let get = |max_age| cache.get(&name, max_age, async { fetches.fetch_add(1, Ordering::SeqCst) + 1 });
         assert!(join_all((0..50).map(|_| get(IDLE_TIMEOUT))).await.iter().all(|response| **response == 1));
         assert_eq!(*get(Duration::ZERO).await, 2);

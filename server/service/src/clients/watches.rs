@@ -35,7 +35,8 @@ impl Services {
     }
 
     async fn fetch_watches(&self, name: &EnsembleName, target: &PodPort, admin_port: Option<u16>) -> Option<PathsBySession> {
-        let (cluster, target) = (self.clusters.find(&name.cluster)?, PodPort { port: admin_port?, ..target.clone() });
+        let cluster = self.clusters.find(&name.cluster)?;
+        let target = PodPort { port: admin_port?, ..target.clone() };
         let open = async || timeout(QUERY_TIMEOUT, cluster.open_stream(&target)).await.ok()?.ok();
         admin_server::watch_count(open().await?, QUERY_TIMEOUT).await.ok()?.filter(|count| *count <= MAX_WATCHES)?;
         admin_server::watches(open().await?, QUERY_TIMEOUT).await.ok()?

@@ -33,7 +33,8 @@ pub(super) struct Filter {
 impl Filter {
     pub fn from_query(query: &LogQuery) -> Result<Self> {
         let level = LogLevel::ALL.into_iter().find(|level| query.level.is_empty() || query.level.eq_ignore_ascii_case(level.key()));
-        let (since, before) = (parse_time("since", &query.since)?, parse_time("before", &query.before)?);
+        let since = parse_time("since", &query.since)?;
+        let before = parse_time("before", &query.before)?;
         Ok(Self {
             level: level.ok_or_else(|| bad_parameter("level", "Expected debug, info, warn or error."))?,
             text: search_pattern(&query.text),

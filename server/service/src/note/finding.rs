@@ -19,7 +19,8 @@ use crate::{Services, access::validate::days, operation::validate_reason};
 impl Services {
     /// Lists the findings of the ensembles visible to the caller.
     pub fn list_findings(&self, cx: &RequestContext) -> FindingsPage {
-        let (rights, now) = (cx.rights(), self.clock.now());
+        let rights = cx.rights();
+        let now = self.clock.now();
         let statuses = self.visible_statuses(&rights.scopes(Verb::View));
         let accepted = self.notes.accepted.borrow().clone();
         let is_open = |name: &EnsembleName, finding: &_| !accepted.iter().any(|accepted| accepted.covers(name, finding, now));
@@ -44,7 +45,8 @@ impl Services {
         if !is_acceptable {
             return Err(unknown_finding(&form.kind, "This ensemble has no such finding that can be accepted."));
         }
-        let (reason, days) = (validate_reason(&form.reason)?, days(&form.days)?);
+        let reason = validate_reason(&form.reason)?;
+        let days = days(&form.days)?;
         let now = self.clock.now();
         let until = now.plus_ms(i64::from(days) * DAY);
         let accepted =

@@ -22,7 +22,8 @@ const MAX_QUERY_CHARS: u16 = 2_000;
 impl Services {
     /// Returns the caller's views, and those shared by users whose scopes overlap the caller's.
     pub(crate) fn saved_views(&self, cx: &RequestContext) -> Vec<SavedView> {
-        let (account, is_admin) = (cx.account(), cx.rights().may_everywhere(Verb::Admin));
+        let account = cx.account();
+        let is_admin = cx.rights().may_everywhere(Verb::Admin);
         let views = self.notes.views.borrow().clone();
         let scopes = cx.rights().scopes(Verb::View);
         let shares_scope = |author| {

@@ -68,7 +68,8 @@ fn window_size(header: &[u8]) -> Option<u64> {
     let descriptor = *header.first()?;
     let is_single = descriptor & 0x20 != 0;
     if !is_single {
-        let (exponent, mantissa) = (header.get(1)? >> 3, u64::from(header.get(1)? & 7));
+        let exponent = header.get(1)? >> 3;
+        let mantissa = u64::from(header.get(1)? & 7);
         let base = 1u64 << (10 + exponent);
         return Some(base + base / 8 * mantissa);
     }

@@ -114,7 +114,9 @@ pub struct Batch {
 
 /// Reads the next batch, masking the digests that `is_hidden` selects.
 pub(super) async fn read_batch(session: &Session, walk: &mut Walk, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Batch, ZnodeAccessError> {
-    let (mut found, mut bytes, mut batch) = (Vec::new(), 0, Batch::default());
+    let mut found = Vec::new();
+    let mut bytes = 0;
+    let mut batch = Batch::default();
     batch.denied.extend(walk.denied_ancestor.take());
     while let Some(step) = walk.next(session).await? {
         match step {

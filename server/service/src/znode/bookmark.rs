@@ -22,7 +22,8 @@ impl Services {
 
     /// Returns the bookmarks that the caller may still read, or `None` if Postgres is unavailable.
     pub(super) async fn bookmarks(&self, cx: &RequestContext, name: &EnsembleName) -> Option<Vec<ZnodePath>> {
-        let (all, rights) = (timeout(DATABASE_TIMEOUT, self.store.bookmarks(cx.account(), name)).await.ok()?.ok()?, cx.rights());
+        let all = timeout(DATABASE_TIMEOUT, self.store.bookmarks(cx.account(), name)).await.ok()?.ok()?;
+        let rights = cx.rights();
         Some(all.into_iter().filter(|path| rights.may_at(Verb::ZnodeRead, name, path)).collect())
     }
 }

@@ -153,7 +153,11 @@ impl Services {
             .with_change(None, Some(record.details));
         let uid = self.status_of(name)?.uid.clone();
         let number = self.store.begin_znode_change(&intent, (name, &uid, &record.path), full_undo.as_deref()).await?;
-        let (services, actor, name, path, undoes) = (self.clone(), cx.clone(), name.clone(), record.path, record.undoes);
+        let services = self.clone();
+        let actor = cx.clone();
+        let name = name.clone();
+        let path = record.path;
+        let undoes = record.undoes;
         let counters: Vec<Counter> = counters::from_writes(&writes).chain(record.counters).collect();
         let clears = record.clears;
         let task = async move {

@@ -99,9 +99,11 @@ impl Services {
         // An export of the target must not reveal a hash that an export of the source hides.
         let [mut hidden_users, hidden_in_target] = [name, &target_name].map(|name| self.users_of_wider_credentials(&cx.rights(), name));
         hidden_users.retain(|user| !hidden_in_target.contains(user));
-        let (mut records, mut bytes) = (Vec::new(), 0);
+        let mut records = Vec::new();
+        let mut bytes = 0;
         for relative_path in selected {
-            let (from, to) = (join(&path, relative_path)?, join(&b, relative_path)?);
+            let from = join(&path, relative_path)?;
+            let to = join(&b, relative_path)?;
             cx.authorize_at(Verb::ZnodeRead, name, &from)?;
             cx.authorize_at(Verb::ZnodeWrite, &target_name, &to)?;
             let session = self.require_session(cx, name, &from).await?;

@@ -73,7 +73,9 @@ async fn find_differences(session: &Session, root: &ZnodePath, records: &[Record
         }))
     });
     let mut rows: Vec<Difference> = file_rows.await?.into_iter().flatten().collect();
-    let (in_file, mut walk, deadline) = (paths.into_iter().collect::<HashSet<_>>(), Walk::new(root), Instant::now() + PAGE_TIME_LIMIT);
+    let in_file = paths.into_iter().collect::<HashSet<_>>();
+    let mut walk = Walk::new(root);
+    let deadline = Instant::now() + PAGE_TIME_LIMIT;
     while rows.len() <= MAX_ROWS && Instant::now() < deadline {
         let Some(step) = walk.next(session).await? else { return Ok((rows, true)) };
         if is_compared(root, &step)

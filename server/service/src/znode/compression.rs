@@ -50,7 +50,8 @@ mod tests {
 
     fn compress_all(data: &[u8]) -> [(DataCompression, Vec<u8>); 5] {
         let write_to = |mut writer: Box<dyn Write + '_>| writer.write_all(data).unwrap();
-        let (mut lz4, mut snappy) = (lz4_flex::frame::FrameEncoder::new(Vec::new()), Vec::new());
+        let mut lz4 = lz4_flex::frame::FrameEncoder::new(Vec::new());
+        let mut snappy = Vec::new();
         lz4.write_all(data).unwrap();
         write_to(Box::new(snap::write::FrameEncoder::new(&mut snappy)));
         let mut gzip = GzEncoder::new(Vec::new(), Compression::default());

@@ -100,7 +100,8 @@ impl Services {
         let session = self.require_session(cx, name, &first).await?;
         let existing =
             read_target_states(&session, &records).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, &first))?;
-        let (mut summary, mut writes) = (ImportSummary::default(), Vec::new());
+        let mut summary = ImportSummary::default();
+        let mut writes = Vec::new();
         let mut counters = Vec::new();
         for (record, existing) in records.into_iter().zip(existing) {
             counters.extend(record.counter().filter(|_| !matches!(existing, TargetState::Protected)));
@@ -227,7 +228,8 @@ pub fn parse_substitute_acl(text: &str) -> Result<Vec<Acl>> {
 /// Replaces hidden digests with `substitute`, and returns the number of records changed.
 pub fn substitute_hidden_digests(records: &mut [Record], substitute: &[Acl]) -> Result<u64> {
     let mut hidden: Vec<_> = records.iter_mut().filter(|record| !substitute.is_empty() && record.has_hidden_digests()).collect();
-    let (bytes, max) = (acl_bytes(substitute) as u64, (MAX_SUBSTITUTED_BYTES / hidden.len().max(1)) as u64);
+    let bytes = acl_bytes(substitute) as u64;
+    let max = (MAX_SUBSTITUTED_BYTES / hidden.len().max(1)) as u64;
     if bytes > max {
         return Err(invalid((Field::Acl, FieldError::Znode(ZnodeInputError::TooLong { bytes, max }))));
     }

@@ -6,7 +6,8 @@ pub fn json(text: &str) -> String {
     let mut out = String::with_capacity(text.len() * 2);
     let mut depth = 0_usize;
     let mut chars = text.chars().peekable();
-    let (mut in_string, mut escaped) = (false, false);
+    let mut in_string = false;
+    let mut escaped = false;
     while let Some(c) = chars.next() {
         if in_string {
             out.push(c);

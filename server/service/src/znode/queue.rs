@@ -46,7 +46,8 @@ impl Services {
 
 /// Returns the names with the lowest numbers, if all names belong to one kind of queue.
 fn first_in_order<'a>(names: impl Iterator<Item = &'a str>) -> Option<(QueueKind, Vec<&'a str>)> {
-    let (mut queue_kind, mut first) = (None, BTreeSet::new());
+    let mut queue_kind = None;
+    let mut first = BTreeSet::new();
     for name in names {
         let (kind, number) = parse_entry(name)?;
         if *queue_kind.get_or_insert(kind) != kind {

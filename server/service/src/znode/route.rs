@@ -161,7 +161,8 @@ impl Services {
     }
 
     async fn hosts(&self, name: &EnsembleName, tls_policy: &TlsPolicy) -> Hosts {
-        let (mut hosts, mut endpoints) = (Vec::new(), Vec::new());
+        let mut hosts = Vec::new();
+        let mut endpoints = Vec::new();
         let members = self.connectable_members(name);
         for transport in tls_policy.transports() {
             for member in &members {

@@ -94,7 +94,8 @@ pub(crate) async fn bookmark_znode(
     Path(name): Path<EnsembleName>,
     Form(pairs): Pairs,
 ) -> Response {
-    let (path, removed) = (form_field(&pairs, "path"), form_field(&pairs, "remove"));
+    let path = form_field(&pairs, "path");
+    let removed = form_field(&pairs, "remove");
     let is_set = removed.is_empty();
     redirect(services.bookmark_znode(&cx, &name, if is_set { &path } else { &removed }, is_set).await, &cx, &routes::znode(&name, &path))
 }

@@ -21,7 +21,8 @@ pub(crate) async fn pod_template(
     Path(name): EnsemblePath,
     Form(pairs): Form<Vec<(String, String)>>,
 ) -> Response {
-    let (reason, fingerprint) = (form_field(&pairs, "reason"), form_field(&pairs, "fingerprint"));
+    let reason = form_field(&pairs, "reason");
+    let fingerprint = form_field(&pairs, "fingerprint");
     let form = PodForm::from_pairs(pairs);
     let result = services.request_pod_template(&cx, &name, &form, &reason, Some(&fingerprint)).await;
     redirect_to_operation(result, &cx, |kind| routes::pod_template_with(&name, &form).with_problem(kind, &reason))

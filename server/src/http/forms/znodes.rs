@@ -127,7 +127,8 @@ async fn read_form(mut request: Request) -> Result<(ZnodeForm, Option<Vec<u8>>)>
         let form = Form::<ZnodeForm>::from_request(request, &()).await;
         return form.map(|Form(form)| (form, None)).map_err(|error| multipart::form_error(error.status().as_u16()).with_source(error));
     }
-    let (mut pairs, mut file) = (serde_json::Map::new(), None);
+    let mut pairs = serde_json::Map::new();
+    let mut file = None;
     let parts = multipart::parts(request).await?;
     if parts.iter().filter(|part| part.name != "file").map(|part| part.bytes.len()).sum::<usize>() > ZNODE_FIELDS_LIMIT {
         return Err(multipart::form_error(413));

@@ -104,7 +104,8 @@ impl Stream for PageBody {
 
 /// Renders a page on one task, from its first poll to its last byte.
 pub(super) async fn run_page(page: impl Future<Output = Response>) -> Response {
-    let (mut tasks, mut page) = (Tasks::default(), pin!(page));
+    let mut tasks = Tasks::default();
+    let mut page = pin!(page);
     let response = poll_fn(|cx| tasks.poll_with(cx, |cx| page.as_mut().poll(cx))).await;
     response.map(|body| Body::from_stream(PageBody { tasks, page: body.into_data_stream() }))
 }

@@ -86,7 +86,8 @@ fn evaluate_gauge(gauge: Gauge, limit: u32, status: &EnsembleStatus, now: Timest
 pub fn evaluate_cluster(cluster: &ClusterState, statuses: &[&Arc<EnsembleStatus>]) -> [(Rule, Evaluation); 2] {
     let count =
         |predicate: fn(Health) -> bool| statuses.iter().filter(|status| status.maintenance.is_none() && predicate(status.health)).count();
-    let (unknown, running) = (count(|health| health == Health::Unknown), count(|health| health != Health::Stopped));
+    let unknown = count(|health| health == Health::Unknown);
+    let running = count(|health| health != Health::Stopped);
     let is_unreachable = !cluster.ready || cluster.unreachable_since.is_some();
     let network = if is_unreachable { Evaluation::Undecided } else { Evaluation::from_bool(unknown > 1 && unknown * 2 > running) };
     [(Rule::ClusterSilent, Evaluation::from_bool(is_unreachable)), (Rule::Network, network)]

@@ -57,8 +57,10 @@ fn summary(alerts: &[Alert]) -> String {
 
 #[test]
 fn incident_notifies_once_with_worst_rule() {
-    let (mut harness, healthy, at_risk, no_quorum) =
-        (Harness::default(), three_voters().status(), three_voters().down(3).status(), three_voters().down(3).down(1).status());
+    let mut harness = Harness::default();
+    let healthy = three_voters().status();
+    let at_risk = three_voters().down(3).status();
+    let no_quorum = three_voters().down(3).down(1).status();
     assert_eq!(harness.sent(50, &at_risk), "", "a short outage must not alert");
     assert_eq!(harness.sent(1, &healthy) + &harness.sent(60, &at_risk), "");
     assert_eq!(harness.sent(1, &at_risk), "+at_risk");
@@ -82,7 +84,8 @@ fn incident_notifies_once_with_worst_rule() {
 
 #[test]
 fn later_cause_updates_evidence_without_resending() {
-    let (mut harness, at_risk) = (Harness::default(), three_voters().down(3).status());
+    let mut harness = Harness::default();
+    let at_risk = three_voters().down(3).status();
     assert_eq!(harness.sent(61, &at_risk), "+at_risk");
     for member in &at_risk.members {
         let later = Finding::MemberUnreachable { myid: member.myid, pod: member.pod.clone(), since: None };
@@ -93,7 +96,9 @@ fn later_cause_updates_evidence_without_resending() {
 
 #[test]
 fn flapping_alerts_once_and_maintenance_never() {
-    let (mut harness, at_risk, no_quorum) = (Harness::default(), three_voters().down(3).status(), three_voters().down(3).down(1).status());
+    let mut harness = Harness::default();
+    let at_risk = three_voters().down(3).status();
+    let no_quorum = three_voters().down(3).down(1).status();
     assert_eq!(harness.sent(3_600, &EnsembleStatus { maintenance: Some(Maintenance::Restarting), ..at_risk.clone() }), "");
     let sent: String = (0..20).map(|_| harness.sent(10, &no_quorum) + &harness.sent(3, &at_risk)).collect();
     assert_eq!(sent, "+at_risk");
@@ -101,7 +106,8 @@ fn flapping_alerts_once_and_maintenance_never() {
 
 #[test]
 fn gauge_alert_resolves_only_well_below_limit() {
-    let (mut harness, waiting) = (Harness::default(), |requests| three_voters().srvr(2, |srvr| srvr.outstanding = requests).status());
+    let mut harness = Harness::default();
+    let waiting = |requests| three_voters().srvr(2, |srvr| srvr.outstanding = requests).status();
     assert_eq!(harness.sent(600, &waiting(10)), "");
     assert_eq!(harness.sent(61, &waiting(11)), "+outstanding_requests");
     assert_eq!(harness.sent(600, &waiting(10)) + &harness.sent(600, &waiting(11)), "");
@@ -117,7 +123,8 @@ fn cluster_alert_inhibits_unreachable_ensemble_alert() {
     harness.has_cluster_alert = false;
     assert_eq!(harness.sent(1, &unknown), "+unreachable");
 
-    let (unknown, healthy) = (Arc::new(unknown), Arc::new(three_voters().status()));
+    let unknown = Arc::new(unknown);
+    let healthy = Arc::new(three_voters().status());
     let cluster =
         ClusterState { name: "alpha".into(), ensembles: 3, unreachable_since: None, no_access: None, ready: true, forbidden: vec![] };
     let active_rules = |cluster: &ClusterState, statuses: &[&Arc<EnsembleStatus>]| {
@@ -130,7 +137,8 @@ fn cluster_alert_inhibits_unreachable_ensemble_alert() {
 
 #[test]
 fn clock_jump_neither_fires_nor_delays_alert() {
-    let (mut harness, at_risk) = (Harness::default(), three_voters().down(3).status());
+    let mut harness = Harness::default();
+    let at_risk = three_voters().down(3).status();
     harness.advance(30, &at_risk);
     harness.jump_ms = HOUR;
     assert_eq!(harness.sent(15, &at_risk), "");
@@ -141,7 +149,8 @@ fn clock_jump_neither_fires_nor_delays_alert() {
 #[test]
 fn narrowest_threshold_wins_and_disabled_rule_is_ignored() {
     let threshold = |scope: &str, labels: &str, rule, for_s, is_off| {
-        let (scope, labels) = (scope.parse().unwrap(), labels.parse().unwrap());
+        let scope = scope.parse().unwrap();
+        let labels = labels.parse().unwrap();
         Threshold { id: String::new(), scope, labels, rule, settings: RuleSettings { limit: None, for_s, is_off }, by: "mei".into() }
     };
     let thresholds = vec![
@@ -152,13 +161,16 @@ fn narrowest_threshold_wins_and_disabled_rule_is_ignored() {
         threshold("alpha/prod", "tier=live", Rule::MemberDown, 5, false),
         threshold("alpha/shop", "", Rule::MemberDown, 5, false),
     ];
-    let (mut harness, at_risk) = (Harness { thresholds, ..Harness::default() }, three_voters().down(3).status());
+    let mut harness = Harness { thresholds, ..Harness::default() };
+    let at_risk = three_voters().down(3).status();
     assert_eq!([harness.sent(20, &at_risk), harness.sent(1, &at_risk)], ["", "+member_down"]);
 }
 
 #[test]
 fn resolution_goes_only_to_possibly_notified_receivers() {
-    let (mut harness, healthy, at_risk) = (Harness::default(), three_voters().status(), three_voters().down(3).status());
+    let mut harness = Harness::default();
+    let healthy = three_voters().status();
+    let at_risk = three_voters().down(3).status();
     harness.advance(61, &at_risk);
     assert_eq!(
         summary(&harness.tracker.due("muted", |_| false, |_| true)) + &summary(&harness.tracker.due("asleep", |_| true, |_| false)),
@@ -178,7 +190,8 @@ fn resolution_goes_only_to_possibly_notified_receivers() {
 
 #[test]
 fn alert_is_due_again_after_a_failed_repeat() {
-    let (mut harness, at_risk) = (Harness::default(), three_voters().down(3).status());
+    let mut harness = Harness::default();
+    let at_risk = three_voters().down(3).status();
     assert_eq!(harness.sent(61, &at_risk), "+at_risk");
     let firing: Vec<Alert> = harness.tracker.alerts().cloned().collect();
     harness.tracker.mark_repeat_failed("another receiver", &firing);

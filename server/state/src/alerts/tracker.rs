@@ -68,8 +68,8 @@ impl Tracker {
     fn transition(&mut self, scope: &Scope, rule: Rule, settings: RuleSettings, evaluation: Evaluation, now: Now) -> bool {
         let Some(subject) = self.subjects.get_mut(scope) else { return false };
         let is_open = |alert: &Alert| alert.rule == rule && alert.resolved_at.is_none();
-        let (is_firing, is_active) =
-            (subject.alerts.iter().any(is_open), matches!(evaluation, Evaluation::Active(_) | Evaluation::Inhibited));
+        let is_firing = subject.alerts.iter().any(is_open);
+        let is_active = matches!(evaluation, Evaluation::Active(_) | Evaluation::Inhibited);
         // The cause is often found after the alert has fired. Update the evidence without notifying again.
         if let Evaluation::Active(evidence @ Evidence::Finding(_)) = &evaluation
             && let Some(alert) = subject.alerts.iter_mut().find(|alert| is_open(alert))

@@ -81,7 +81,8 @@ fn check_pods(views: &[MemberView<'_>]) -> Vec<Finding> {
 }
 
 fn find_missing(facts: &PodFacts) -> Option<Missing> {
-    let (reason, message) = (facts.reason.as_deref()?, facts.message.as_deref().unwrap_or_default());
+    let reason = facts.reason.as_deref()?;
+    let message = facts.message.as_deref().unwrap_or_default();
     if IMAGE_PULL_REASONS.contains(&reason) {
         let detail = message
             .rsplit(": ")

@@ -108,7 +108,8 @@ fn peer_fault(observed: &ObservedEnsemble, views: &[MemberView<'_>], (read_at, l
     }
     let outdated = |peer: &&UnreachablePeer| {
         let member = observed.members.iter().find(|member| member.myid == peer.myid)?;
-        let (address, ip) = (peer.address.clone()?, member.facts.as_ref()?.ip.as_deref()?);
+        let address = peer.address.clone()?;
+        let ip = member.facts.as_ref()?.ip.as_deref()?;
         // A Service's address differs from the pod's by design.
         let is_pod_host = peer.host.split('.').next() == Some(member.names.host.as_str());
         let fault = ServerFault::AddressOutdated { myid: peer.myid, host: peer.host.clone(), address: address.clone() };

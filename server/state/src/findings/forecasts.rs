@@ -14,11 +14,13 @@ pub fn check(views: &[MemberView<'_>], now: Timestamp) -> impl Iterator<Item = F
 }
 
 fn finding(rule: Rule, member: &Member) -> Option<Finding> {
-    let (pod, diagnostics) = (member.pod.clone(), &member.diagnostics);
+    let pod = member.pod.clone();
+    let diagnostics = &member.diagnostics;
     Some(match rule {
         Rule::VolumeFills => {
             let filling = diagnostics.usage.growth?;
-            let (free_mb, per_day_mb) = (filling.free / 1_000_000, filling.per_day.div_ceil(1_000_000));
+            let free_mb = filling.free / 1_000_000;
+            let per_day_mb = filling.per_day.div_ceil(1_000_000);
             Finding::VolumeFills { pod, free_mb, per_day_mb, days: (filling.days_until_full().ceil() as u32).max(1) }
         }
         Rule::Certificate => Finding::CertificateExpiry { pod, at: diagnostics.certificate?.until },

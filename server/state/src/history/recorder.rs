@@ -31,7 +31,8 @@ impl Recorder {
 
     /// Returns the current state if it differs from the last one. States keep their order when the clock goes back.
     pub fn new_state(&mut self, status: &EnsembleStatus, observed: &ObservedEnsemble, now: Timestamp) -> Option<PastState> {
-        let (before, is_first) = (self.state.as_ref(), !std::mem::replace(&mut self.has_run, true));
+        let before = self.state.as_ref();
+        let is_first = !std::mem::replace(&mut self.has_run, true);
         // If the clock was far ahead, the correct time matters more than the order.
         let earliest = before.map(|before| before.at.plus_ms(1_000)).filter(|earliest| *earliest < now.plus_ms(HOUR));
         let state = PastState {

@@ -61,7 +61,8 @@ fn find_spike(series: &Series, line: &Line) -> Option<Entry> {
         Metric::Lag | Metric::Znodes | Metric::Bytes => 1_000,
     };
     let (before, recent) = line.values.split_at(series.point(series.span().end.plus_ms(-RECENT_MS))?);
-    let (from, to) = (*before.iter().flatten().max()?, *recent.iter().flatten().max()?);
+    let from = *before.iter().flatten().max()?;
+    let to = *recent.iter().flatten().max()?;
     let start = recent.iter().position(|value| *value >= Some(from.saturating_mul(SPIKE_FACTOR).max(threshold)))?;
     Some((series.at(before.len() + start), Event::Spike { myid: line.myid, metric: line.metric, from, to }))
 }

@@ -46,7 +46,8 @@ fn setting_event_requires_both_values() {
         status.members[0].diagnostics.settings[0] = tick_time;
         recorder.new_state(&status, &three_voters().observed(), NOON)
     };
-    let (unknown, reported) = (record(None).unwrap(), record(Some(2_000)).unwrap());
+    let unknown = record(None).unwrap();
+    let reported = record(Some(2_000)).unwrap();
     assert_eq!((events_between(Some(&unknown), &reported), record(None)), (vec![], None));
     let change = MemberEvent::Setting { key: "tickTime".into(), from: 2_000, to: 3_000 };
     assert_eq!(events_between(Some(&reported), &record(Some(3_000)).unwrap()), [Event::Member { pod: "orders-0".into(), event: change }]);
@@ -54,10 +55,12 @@ fn setting_event_requires_both_values() {
 
 #[test]
 fn sampler_records_interval_latency_with_gaps() {
-    let (mut sampler, mut status) = (Sampler::default(), three_voters().down(3).status());
+    let mut sampler = Sampler::default();
+    let mut status = three_voters().down(3).status();
     let mut memory = ProbeState::default();
     for (point, (count, ms)) in [(1_000, 90_000), (1_100, 90_050), (1_100, 90_050), (5, 5), (6, 45)].into_iter().enumerate() {
-        let (at, load) = (NOON.plus_ms(point as i64 * 10_000), Load { requests: Some(Timing { count, ms }), ..Load::default() });
+        let at = NOON.plus_ms(point as i64 * 10_000);
+        let load = Load { requests: Some(Timing { count, ms }), ..Load::default() };
         memory.record_mntr(Observation { value: Mntr { load, ..Mntr::default() }, at, from: Source::Mntr });
         status.members[0].mntr.clone_from(&memory.mntr);
         assert_eq!(sampler.sample(&status, at, NOON), None);

@@ -87,7 +87,8 @@ fn kubernetes_rollout_is_maintenance_for_three_minutes() {
 
 #[test]
 fn status_table_follows_operation_start_and_end() {
-    let (state, now) = (FleetState::default(), Timestamp::from_ms(0));
+    let state = FleetState::default();
+    let now = Timestamp::from_ms(0);
     let fixture = ensemble("orders").voters(3);
     let operation = fixture.operation(ActionKind::Create, OperationState::Running);
     let name = operation.ensemble.clone();

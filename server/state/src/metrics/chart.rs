@@ -24,10 +24,8 @@ fn expression(rule: Rule) -> String {
     let verdict = |health: &str| format!(r#"max by ({ENSEMBLE_LABELS}) (menagerie_ensemble_verdict{{health=~"{health}"}})"#);
     let not_serving = format!("min by ({ENSEMBLE_LABELS}) (menagerie_member_serving) == 0");
     let count = |health: &str| format!("count by (cluster) ({})", verdict(health));
-    let (unreachable, network) = (
-        "max by (cluster) (menagerie_cluster_silent) == 1 or max by (cluster) (menagerie_cluster_ready) == 0",
-        format!("{0} > 1 and {0} * 2 > {1}", count("unknown"), count("no_quorum|at_risk|degraded|unknown|serves")),
-    );
+    let unreachable = "max by (cluster) (menagerie_cluster_silent) == 1 or max by (cluster) (menagerie_cluster_ready) == 0";
+    let network = format!("{0} > 1 and {0} * 2 > {1}", count("unknown"), count("no_quorum|at_risk|degraded|unknown|serves"));
     let condition = match (rule, rule.gauge().zip(rule.limit())) {
         (_, Some((gauge, limit))) => {
             let (aggregation, comparison) = if gauge.is_lower_worse() { ("min", '<') } else { ("max", '>') };
@@ -52,10 +50,13 @@ fn rules() -> String {
             _ if rule.is_ensemble_rule() => "{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: ",
             _ => "{{ $labels.cluster }}: ",
         };
-        let (title, advice) = ((ENGLISH.alerts.rule)(rule), (ENGLISH.alerts.advice)(rule));
+        let title = (ENGLISH.alerts.rule)(rule);
+        let advice = (ENGLISH.alerts.advice)(rule);
         let annotations =
             json!({ "summary": format!("{subject}{title}"), "description": format!("{} {advice}", ENGLISH.finding.advice_label) });
-        let (name, expression, severity) = (rule.alert_name(), expression(rule), rule.severity().key());
+        let name = rule.alert_name();
+        let expression = expression(rule);
+        let severity = rule.severity().key();
         format!(
             "      - alert: {name}\n        expr: '{expression}'\n        for: {}s\n        labels: {{severity: {severity}}}\n        annotations: {annotations}\n",
             rule.for_s()
@@ -95,7 +96,8 @@ fn dashboard() -> String {
     let names = [("cluster", ""), ("namespace", r#"cluster="$cluster""#), ("ensemble", r#"cluster="$cluster", namespace="$namespace""#)];
     let variables = [json!({ "name": "source", "type": "datasource", "query": "prometheus" })].into_iter().chain(names.map(variable));
     let lines = |values: Vec<Value>| values.iter().map(|value| format!("  {value}")).collect::<Vec<_>>().join(",\n");
-    let (variables, panels) = (lines(variables.collect()), lines(Gauge::ALL.into_iter().enumerate().map(grafana_panel).collect()));
+    let variables = lines(variables.collect());
+    let panels = lines(Gauge::ALL.into_iter().enumerate().map(grafana_panel).collect());
     let head = r#""uid":"menagerie-ensemble","title":"ZooKeeper ensemble","schemaVersion":39,"graphTooltip":1,"refresh":"30s","time":{"from":"now-6h","to":"now"}"#;
     format!("{{{head},\n\"templating\":{{\"list\":[\n{variables}\n]}},\n\"panels\":[\n{panels}\n]}}\n")
 }

@@ -156,7 +156,8 @@ impl EnsembleFixture {
     }
 
     pub fn responds(mut self, myid: MyId, response: ProbeOutcome) -> Self {
-        let (pod, now) = (self.pod(myid), self.now);
+        let pod = self.pod(myid);
+        let now = self.now;
         let uid = self.facts(myid).map_or_else(|| format!("uid-{myid}"), |facts| facts.uid.clone());
         self.probes.entry(pod).or_default().record_srvr(&uid, TIMEOUT_MS, now, response, Source::Srvr);
         self
@@ -213,7 +214,8 @@ impl EnsembleFixture {
 
     /// Records a member's `mntr` values and their source.
     pub fn mntr(mut self, myid: MyId, value: Mntr, from: Source) -> Self {
-        let (pod, at) = (self.pod(myid), self.now);
+        let pod = self.pod(myid);
+        let at = self.now;
         self.probes.entry(pod).or_default().record_mntr(Observation { value, at, from });
         self
     }
@@ -235,7 +237,8 @@ impl EnsembleFixture {
     }
 
     pub fn quorum_size(mut self, myid: MyId, size: u16) -> Self {
-        let (pod, at) = (self.pod(myid), self.now);
+        let pod = self.pod(myid);
+        let at = self.now;
         let value = Mntr { quorum_size: Some(size), ..Mntr::default() };
         self.probes.entry(pod).or_default().mntr = Some(Observation { value, at, from: Source::Mntr });
         self
@@ -252,14 +255,16 @@ impl EnsembleFixture {
     }
 
     pub fn past_zxid(mut self, myid: MyId, ms_ago: i64, zxid: Zxid) -> Self {
-        let (pod, at) = (self.pod(myid), self.now.plus_ms(-ms_ago));
+        let pod = self.pod(myid);
+        let at = self.now.plus_ms(-ms_ago);
         self.probes.get_mut(&pod).unwrap().zxid_history.insert(0, (at, zxid));
         self
     }
 
     /// Sets the member's crash log, as if it was just read.
     pub fn crash_log(mut self, myid: MyId, log: CrashLog) -> Self {
-        let (pod, now) = (self.pod(myid), self.now);
+        let pod = self.pod(myid);
+        let now = self.now;
         self.probes.entry(pod).or_default().crash_log = Some((now, log));
         self
     }

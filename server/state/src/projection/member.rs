@@ -85,7 +85,8 @@ pub fn voter_state(member: &Member, has_leader: bool) -> VoterState {
 /// Returns why a member is down, according to Kubernetes.
 pub fn down_cause(facts: Option<&PodFacts>) -> DownCause {
     let Some(facts) = facts else { return DownCause::PodMissing };
-    let (reason, message) = (facts.reason.clone(), facts.message.clone());
+    let reason = facts.reason.clone();
+    let message = facts.message.clone();
     match (facts.phase.as_str(), reason) {
         _ if facts.terminating => DownCause::Terminating,
         ("Pending", reason) => DownCause::PodPending { reason, message },

@@ -510,7 +510,8 @@ fn bad_peer_address_is_reported_after_a_minute() {
     assert!(matches!(listening_on("orders-0.nodes"), Finding::Faulty { fault: ServerFault::CannotListen { .. }, .. }));
     assert!(matches!(listening_on("orders-1.nodes"), Finding::Faulty { fault: ServerFault::IdAddressMismatch { .. }, .. }));
     let old = prolonged.clone().crash_log(3, connect_failure(2, "orders-1.nodes", Some("10.0.0.9"))).status().findings;
-    let (host, address) = ("orders-1.nodes".into(), "10.0.0.9".into());
+    let host = "orders-1.nodes".into();
+    let address = "10.0.0.9".into();
     assert_eq!(old[0], faulty(&[3], ServerFault::AddressOutdated { myid: 2, host, address }));
     // A Service has its own IP address, and a member without a pod is unreachable at any address.
     assert!(

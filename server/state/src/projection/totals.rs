@@ -30,7 +30,9 @@ impl QuorumStatus {
         let ids = |predicate: fn(&Member) -> bool| -> Vec<MyId> {
             views.iter().map(|view| &view.member).filter(|member| member.votes() && predicate(member)).map(|member| member.myid).collect()
         };
-        let (all, staying, serving) = (ids(|_| true), ids(Member::keeps_serving), ids(|member| member.state.is_serving()));
+        let all = ids(|_| true);
+        let staying = ids(Member::keeps_serving);
+        let serving = ids(|member| member.state.is_serving());
         let serving_or_unknown = ids(|member| member.state.is_serving() || member.state == MemberState::Unknown);
         let equal = Votes::equal(all.iter().copied());
         let votes = weights.unwrap_or(&equal);

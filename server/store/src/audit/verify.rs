@@ -44,7 +44,8 @@ struct StoredRow {
 impl Store {
     /// Checks the whole chain.
     pub async fn verify_chain(&self) -> Result<ChainState> {
-        let (mut last, mut previous): (i64, Hash) = (0, GENESIS_HASH);
+        let mut last: i64 = 0;
+        let mut previous: Hash = GENESIS_HASH;
         loop {
             let rows = self.chain_rows_after(last).await?;
             if rows.is_empty() {

@@ -49,7 +49,9 @@ impl PackedSeries {
         let lines = read_array_len(rest).ok()?;
         for _ in 0..lines {
             read_array_len(rest).ok().filter(|fields| *fields == 3)?;
-            let (metric, myid, values) = (read_int::<usize, _>(rest).ok()?, read_int(rest).ok()?, read_values(rest)?);
+            let metric = read_int::<usize, _>(rest).ok()?;
+            let myid = read_int(rest).ok()?;
+            let values = read_values(rest)?;
             series.lines.extend(Metric::ALL.get(metric).map(|&metric| Line { metric, myid, values }));
         }
         let is_complete = series.lines.len() == lines as usize;
@@ -61,7 +63,8 @@ impl PackedSeries {
 fn read_values(rest: &mut &[u8]) -> Option<Vec<Option<u32>>> {
     const NIL: i8 = 0xc0_u8.cast_signed();
     let count = read_array_len(rest).ok().map(|count| count as usize).filter(|count| *count <= rest.len())?;
-    let (mut values, mut last) = (vec![None; count], 0_i64);
+    let mut values = vec![None; count];
+    let mut last = 0_i64;
     for value in &mut values {
         let (first, after) = rest.split_first()?;
         let delta = match first.cast_signed() {
@@ -94,7 +97,8 @@ mod tests {
         for _ in 0..200 {
             let mut series = Series::new(Timestamp::from_ms(0), 60_000, 10_000);
             for _ in 0..rng.random_range(1..150) {
-                let (metric, at) = (Metric::ALL[rng.random_range(0..9)], Timestamp::from_ms(rng.random_range(0..60_000)));
+                let metric = Metric::ALL[rng.random_range(0..9)];
+                let at = Timestamp::from_ms(rng.random_range(0..60_000));
                 series.record(metric, rng.random_range(0..3), at, [0, u32::MAX, rng.random()][rng.random_range(0..3)]);
             }
             let mut packed = PackedSeries::pack(&series).unwrap();

@@ -100,7 +100,8 @@ impl Store {
             );
             let Some(oldest) = oldest.fetch_optional(&mut *tx).await? else { return tx.commit().await.map(|()| false) };
             let empty = Series::new(Timestamp::from(oldest.starts_at).floor(rule.span_ms), rule.span_ms, rule.step_ms);
-            let (from, to) = (empty.from.to_datetime(), empty.span().end.to_datetime());
+            let from = empty.from.to_datetime();
+            let to = empty.span().end.to_datetime();
             let rows = sqlx::query_as!(
                 Row,
                 "delete from series where tier = $1 and ensemble = $2 and starts_at >= $3 and starts_at < $4 returning starts_at, ends_at, packed",

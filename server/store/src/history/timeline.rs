@@ -38,7 +38,8 @@ impl TimelineRow {
     }
 
     pub fn event(name: &EnsembleName, event: KubeEvent) -> Self {
-        let (key, at) = (json!(event.dedup_key()).to_string(), event.at.floor_to_second().max(Timestamp::from_ms(0)));
+        let key = json!(event.dedup_key()).to_string();
+        let at = event.at.floor_to_second().max(Timestamp::from_ms(0));
         Self { ensemble: name.to_string(), kind: "event", key, at, body: json!(Event::Kubernetes(event)).to_string() }
     }
 

@@ -7,8 +7,9 @@ use menagerie_service::Services;
 use menagerie_state::alerts::{Evaluation, Now, Tracker, evaluate_cluster, evaluate_ensemble};
 
 pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now) {
-    let (thresholds, statuses, no_labels) =
-        (services.alerting.thresholds.borrow().clone(), services.state.statuses.statuses(), Labels::new());
+    let thresholds = services.alerting.thresholds.borrow().clone();
+    let statuses = services.state.statuses.statuses();
+    let no_labels = Labels::new();
     let with_threshold =
         |scope: &Scope, (rule, signal): (Rule, Evaluation)| (rule, rule.effective_settings(&thresholds, scope, &no_labels), signal);
     let is_database_down = services.open_operations.borrow().is_none();
@@ -30,7 +31,8 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
         let is_unreachable = signals.iter().any(|(_, threshold, signal)| !threshold.is_off && matches!(signal, Evaluation::Active(_)));
         tracker.update(&scope, signals, now);
         for status in ensembles {
-            let (scope, observed) = (Scope::Ensemble(status.name.clone()), services.state.observed(&status.name));
+            let scope = Scope::Ensemble(status.name.clone());
+            let observed = services.state.observed(&status.name);
             let signals = rules().map(|rule| {
                 let threshold =
                     rule.effective_settings(&thresholds, &scope, observed.as_ref().map_or(&no_labels, |observed| &observed.labels));

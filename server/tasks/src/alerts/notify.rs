@@ -21,7 +21,9 @@ const MAX_BACKOFF: Duration = Duration::from_secs(60);
 const RESEND_INTERVAL: Duration = Duration::from_secs(60);
 
 pub(super) async fn run(services: &Services, receiver: &ReceiverConfig, shared: &Mutex<AlertState>) {
-    let (mut delay, mut resent_at, mut failed) = (BATCH_INTERVAL, Instant::now(), None::<Delivery>);
+    let mut delay = BATCH_INTERVAL;
+    let mut resent_at = Instant::now();
+    let mut failed = None::<Delivery>;
     loop {
         sleep(std::mem::replace(&mut delay, BATCH_INTERVAL)).await;
         let (now, mut state) = (services.clock.now(), shared.lock().await);

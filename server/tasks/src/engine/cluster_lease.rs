@@ -24,7 +24,9 @@ pub(super) async fn acquire(run: &mut Run<'_>) -> Result<(), Halt> {
     if run.plan.intent.action() == ActionKind::Create {
         return Ok(());
     }
-    let (cluster, set, duration) = (run.cluster()?, run.services.stateful_set(&run.name), lease_duration(run.services));
+    let cluster = run.cluster()?;
+    let set = run.services.stateful_set(&run.name);
+    let duration = lease_duration(run.services);
     run.renew_deadline();
     let mut first_seen: Option<(String, Instant)> = None;
     loop {

@@ -155,7 +155,8 @@ pub(super) const fn is_clearly_fewer(znodes: u64, baseline: u64) -> bool {
 
 /// Checks that the member has about as many znodes as the leader. This reveals a wiped volume before the next pod is touched.
 pub(super) fn znodes_equal(snapshot: &Snapshot, member: &Member) -> Check {
-    let (srvr, leader) = (serving_srvr(member), snapshot.leader().and_then(serving_srvr));
+    let srvr = serving_srvr(member);
+    let leader = snapshot.leader().and_then(serving_srvr);
     let (met, evidence) = match (srvr, leader) {
         (Some(srvr), Some(leader)) => {
             let tolerance = ZNODE_TOLERANCE.0 + leader.znodes / ZNODE_TOLERANCE.1;

@@ -57,7 +57,9 @@ pub(super) async fn await_serving(run: &mut Run<'_>, voters: u16) -> Result<(), 
     if !is_native {
         return Ok(());
     }
-    let (cluster, name, uid) = (run.cluster()?, run.name.clone(), run.plan.uid.clone());
+    let cluster = run.cluster()?;
+    let name = run.name.clone();
+    let uid = run.plan.uid.clone();
     run.with_retry(|| cluster.mark_formed(&name, &uid)).await
 }
 
@@ -69,7 +71,8 @@ async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<Option<Check>, H
     if !spec.reuses_volumes || !matches!(spec.driver, DriverKind::Pravega | DriverKind::OpenSaola) {
         return Ok(None);
     }
-    let (cluster, name) = (run.cluster()?, run.name.clone());
+    let cluster = run.cluster()?;
+    let name = run.name.clone();
     while !run.with_retry(|| cluster.mark_meta_root_created(&name.namespace, &name.name)).await? && Instant::now() < run.deadline {
         sleep(POLL_INTERVAL).await;
     }

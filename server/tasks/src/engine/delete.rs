@@ -52,7 +52,9 @@ pub(super) async fn delete_object(run: &mut Run<'_>, object: &ObjectRef, statefu
 
 /// Removes a finalizer that no controller handles, before it can block the deletion.
 pub(super) async fn remove_finalizer(run: &mut Run<'_>, object: &ObjectRef, finalizer: &str) -> Result<(), Halt> {
-    let (cluster, namespace, uid) = (run.cluster()?, run.name.namespace.clone(), run.plan.uid.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
+    let uid = run.plan.uid.clone();
     guard::ensure_allowed(run).await?;
     while let Err(error) = cluster.remove_finalizer(&namespace, object, &uid, finalizer).await {
         match error {
@@ -69,7 +71,8 @@ pub(super) async fn remove_finalizer(run: &mut Run<'_>, object: &ObjectRef, fina
 
 /// Fails if one of the deleted StatefulSets has been recreated, because the claim then belongs to its member.
 pub(super) async fn ensure_not_recreated(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     for set in stateful_sets(run) {
         if run.with_retry(|| cluster.fetch_replicas(&namespace, &set)).await?.is_some() {
             return Err(Halt::Failed(FailureReason::Conflict { object: format!("PersistentVolumeClaim {claim}") }));
@@ -96,12 +99,16 @@ pub(super) async fn delete_related(run: &mut Run<'_>, include_secret: bool) -> R
 }
 
 async fn request_deletion(run: &mut Run<'_>, object: &ObjectRef) -> Result<DeleteOutcome, Halt> {
-    let (cluster, namespace, uid) = (run.cluster()?, run.name.namespace.clone(), run.plan.uid.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
+    let uid = run.plan.uid.clone();
     run.with_retry(|| cluster.delete_object(&namespace, object, &uid, false)).await
 }
 
 async fn pending_finalizers(run: &mut Run<'_>, object: &ObjectRef) -> Result<Option<Vec<String>>, Halt> {
-    let (cluster, namespace, uid) = (run.cluster()?, run.name.namespace.clone(), run.plan.uid.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
+    let uid = run.plan.uid.clone();
     run.with_retry(|| cluster.pending_finalizers(&namespace, object, &uid)).await
 }
 

@@ -26,7 +26,8 @@ const RETRY_DELAY: Duration = Duration::from_secs(3);
 ///
 /// Deletes it instead if the member isn't serving, because a PodDisruptionBudget could block the eviction forever.
 pub(super) async fn remove_pod(run: &mut Run<'_>, myid: MyId, (pod, uid): (&str, &str)) -> Result<(), Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     loop {
         guard::await_pass(run, Target::Member(myid)).await?;
         let is_serving = run.snapshot().await?.and_then(|snapshot| snapshot.member(myid).map(|member| member.state.is_serving()));
@@ -54,7 +55,9 @@ pub(super) async fn remove_pod(run: &mut Run<'_>, myid: MyId, (pod, uid): (&str,
 pub(super) async fn force_delete_on_lost_node(run: &mut Run<'_>, snapshot: &Snapshot) -> Result<(), Halt> {
     let (Step::StopMember { pod, .. } | Step::ShrinkByOwner { pod, .. }) = &run.progress.steps[run.step_index].step else { return Ok(()) };
     let Some(facts) = snapshot.pod(pod).filter(|facts| facts.terminating) else { return Ok(()) };
-    let (cluster, namespace, pod) = (run.cluster()?, run.name.namespace.clone(), pod.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
+    let pod = pod.clone();
     if facts.node.as_deref().is_some_and(|node| cluster.is_node_lost(node) == Some(true)) {
         run.with_retry(|| cluster.terminate_pod(&namespace, &pod, &facts.uid, true)).await?;
     }

@@ -15,7 +15,8 @@ pub(super) async fn record(run: &mut Run<'_>) -> Result<(), Halt> {
     else {
         return Ok(());
     };
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     write_best_effort(run, || cluster.record_last_known_good(&namespace, &object, &update)).await
 }
 
@@ -24,7 +25,8 @@ pub(super) async fn record_settings(run: &mut Run<'_>, changes: &[SettingChange]
     let Some(snapshot) = run.snapshot().await? else { return Ok(()) };
     let Some(object) = ObjectRef::top(&snapshot.status) else { return Ok(()) };
     let pending = snapshot.observed.last_known_good.merge_settings(changes);
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     write_best_effort(run, || cluster.record_settings_before(&namespace, &object, &pending)).await
 }
 

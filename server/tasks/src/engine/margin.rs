@@ -128,7 +128,9 @@ mod tests {
 
     /// Returns the second of a 300 s step at which the wait for a voter ends. Each phase starts with its duration in seconds.
     fn given_up_after(phases: &[(u64, MemberState, &PodFacts)]) -> Option<u64> {
-        let (member, started_at, mut since) = (snapshot().status.members[2].clone(), Instant::now(), None);
+        let member = snapshot().status.members[2].clone();
+        let started_at = Instant::now();
+        let mut since = None;
         let seconds = phases.iter().flat_map(|(seconds, state, pod)| (0..*seconds).map(move |_| (*state, Some((*pod).clone()))));
         let at = |second| started_at + Duration::from_secs(second);
         (0..).zip(seconds).find_map(|(second, (state, facts))| {

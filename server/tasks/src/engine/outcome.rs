@@ -52,7 +52,8 @@ impl Run<'_> {
     }
 
     async fn write_outcome(&mut self, halt: &Halt) -> menagerie_store::Result<Lease> {
-        let (store, now) = (&self.services.store, self.services.clock.now());
+        let store = &self.services.store;
+        let now = self.services.clock.now();
         let outcome = match halt {
             Halt::LeaseLost => return Ok(Lease::Lost),
             Halt::ShuttingDown => {

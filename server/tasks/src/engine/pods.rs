@@ -47,7 +47,8 @@ pub(super) async fn write(run: &mut Run<'_>, object: &PodObject) -> Result<(), H
 
 /// Rechecks the guards and writes the changes, unless they are already applied.
 async fn apply_changes(run: &mut Run<'_>, object: &PodObject, changes: &[PodChange]) -> Result<(), Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     let conflict = || Halt::Failed(FailureReason::Conflict { object: object.title() });
     let mut guards_passed = false;
     for _ in 0..MAX_ATTEMPTS {
@@ -75,7 +76,8 @@ async fn apply_changes(run: &mut Run<'_>, object: &PodObject, changes: &[PodChan
 }
 
 async fn read_template(run: &mut Run<'_>, object: &PodObject) -> Result<LivePodTemplate, Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     let current = run.with_retry(|| cluster.pod_template(&namespace, object)).await?;
     // An object recreated under the same name belongs to a different ensemble.
     current.filter(|current| current.uid == run.plan.uid).ok_or(Halt::Failed(FailureReason::EnsembleGone))
@@ -83,7 +85,8 @@ async fn read_template(run: &mut Run<'_>, object: &PodObject) -> Result<LivePodT
 
 /// Reads the values from the pod itself. Returns `None` if there is no pod with this UID.
 async fn pod_values(run: &mut Run<'_>, object: &PodObject, pod: &str, uid: &str) -> Result<Option<PodValues>, Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     run.with_retry(|| cluster.pod_values(&namespace, object, (pod, uid))).await
 }
 

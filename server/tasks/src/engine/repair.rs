@@ -14,7 +14,8 @@ const MAX_ATTEMPTS: usize = 8;
 /// Writes the image, unless it is already set.
 pub(super) async fn restore_image(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
     let name = object_name(run).await?;
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     let source = ImageTarget::Pravega(name);
     let mut guards_passed = false;
     for _ in 0..MAX_ATTEMPTS {
@@ -40,7 +41,8 @@ pub(super) async fn restore_image(run: &mut Run<'_>, image: &str) -> Result<(), 
 /// Resets the operator's status as often as necessary, and waits until the StatefulSet names the image.
 pub(super) async fn clear_upgrade(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
     let name = object_name(run).await?;
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     loop {
         let current = run.with_retry(|| cluster.fetch_upgrade(&namespace, &name)).await?;
         let current = current.filter(|current| current.uid == run.plan.uid).ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
@@ -54,7 +56,8 @@ pub(super) async fn clear_upgrade(run: &mut Run<'_>, image: &str) -> Result<(), 
         }
         let snapshot = run.snapshot().await?;
         let observed_image = snapshot.as_ref().and_then(|snapshot| snapshot.observed.image.clone());
-        let (met, now) = (observed_image.as_deref() == Some(image), run.services.clock.now());
+        let met = observed_image.as_deref() == Some(image);
+        let now = run.services.clock.now();
         let status = check(Condition::StatusCleared, !current.is_blocked, if current.is_blocked { "Error, Upgrading" } else { "" }, now);
         run.save_checks(vec![status, check(Condition::ImageWritten, met, observed_image.unwrap_or_default(), now)]).await?;
         if met && !current.is_blocked {

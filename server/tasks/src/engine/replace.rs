@@ -28,7 +28,8 @@ pub(super) async fn replace_member(run: &mut Run<'_>, lost: &LostMember) -> Resu
     }
     await_gone(run, lost).await?;
     run.renew_deadline();
-    let (planned, down) = (run.plan.now.voters.len() as u16, run.planned_down_voters());
+    let planned = run.plan.now.voters.len() as u16;
+    let down = run.planned_down_voters();
     let steady_s = run.services.config.operation.steady_s;
     let uid = lost.uid.as_deref().unwrap_or_default();
     let mut target_zxid: Option<Zxid> = None;
@@ -69,7 +70,8 @@ fn pod_uid(snapshot: &Snapshot, myid: MyId) -> Option<String> {
 }
 
 async fn claim_exists(run: &mut Run<'_>, lost: &LostMember) -> Result<bool, Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     for claim in lost.claims() {
         if run.with_retry(|| cluster.claim_uid(&namespace, &claim.name)).await?.as_ref() == Some(&claim.uid) {
             return Ok(true);
@@ -85,12 +87,14 @@ pub(super) async fn ensure_formed(run: &mut Run<'_>) -> Result<(), Halt> {
     if (snapshot.status.driver, snapshot.status.scaling) != (DriverKind::StatefulSet, ScalingMethod::Menagerie) {
         return Ok(());
     }
-    let (cluster, name) = (run.cluster()?, run.name.clone());
+    let cluster = run.cluster()?;
+    let name = run.name.clone();
     run.with_retry(|| cluster.mark_formed(&name, &snapshot.status.uid)).await
 }
 
 async fn delete_old_objects(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     for claim in lost.claims() {
         run.with_retry(|| cluster.delete_claim(&namespace, &claim.name, &claim.uid)).await?;
     }

@@ -30,7 +30,9 @@ fn is_newest(snapshot: &Snapshot, revision: &str) -> bool {
 }
 
 async fn write_template(run: &mut Run<'_>, revision: &str) -> Result<(), Halt> {
-    let (cluster, namespace, set) = (run.cluster()?, run.name.namespace.clone(), stateful_set(run));
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
+    let set = stateful_set(run);
     let mut guards_passed = false;
     for _ in 0..MAX_ATTEMPTS {
         let current = run.with_retry(|| cluster.fetch_replicas(&namespace, &set)).await?;
@@ -56,14 +58,17 @@ async fn write_template(run: &mut Run<'_>, revision: &str) -> Result<(), Halt> {
 /// Restores the earlier settings, and removes the annotations that record the newer ones.
 pub(super) async fn restore_settings(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
     settings::write_changes(run, object, changes).await?;
-    let (cluster, namespace, set) = (run.cluster()?, run.name.namespace.clone(), stateful_set(run));
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
+    let set = stateful_set(run);
     run.with_retry(|| cluster.clear_settings_annotations(&namespace, &set)).await
 }
 
 /// Deletes the planned pods that still aren't serving, and waits until each has been replaced.
 pub(super) async fn replace_pods(run: &mut Run<'_>, pods: &[PlannedPod]) -> Result<(), Halt> {
     guard::ensure_allowed(run).await?;
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     for planned in pods {
         if run.snapshot().await?.is_some_and(|snapshot| !is_serving(&snapshot, planned)) {
             run.with_retry(|| cluster.delete_pod(&namespace, &planned.pod, &planned.uid, false)).await?;

@@ -21,7 +21,8 @@ use super::{
 /// timeout.
 pub(super) async fn await_rollout(run: &mut Run<'_>, version: &str) -> Result<(), Halt> {
     let Intent::Upgrade { image, .. } = run.plan.intent.clone() else { return Err(Halt::Failed(FailureReason::EnsembleGone)) };
-    let (voters, members) = (run.plan.now.voters.len() as u16, run.plan.now.voters.len() + run.plan.now.observers.len());
+    let voters = run.plan.now.voters.len() as u16;
+    let members = run.plan.now.voters.len() + run.plan.now.observers.len();
     for required in 1..=members {
         run.renew_deadline();
         run.wait_until(0, |snapshot| rollout_checks(snapshot, &image, version, (required, members))).await?;
@@ -41,7 +42,8 @@ fn rollout_checks(snapshot: &Snapshot, image: &str, version: &str, (required, to
     };
     let reports_version = |member: &&Member| serving_srvr(member).is_some_and(|srvr| is_same_version(&srvr.version, version));
     let pods = snapshot.status.members.iter().filter(is_new);
-    let (updated, reporting) = (pods.clone().count(), pods.filter(reports_version).count());
+    let updated = pods.clone().count();
+    let reporting = pods.filter(reports_version).count();
     vec![
         check(Condition::PodsUpgraded, updated >= required, format!("{updated} of {total}"), snapshot.at),
         check(Condition::VersionReported, reporting >= required, format!("{reporting} of {total}"), snapshot.at),

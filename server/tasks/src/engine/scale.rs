@@ -96,8 +96,8 @@ pub(super) fn joined(snapshot: &Snapshot, myid: MyId) -> Vec<Check> {
 /// Checks that the leader counts all non-voting members as synced. If the leader can't be queried, relies on their own responses.
 fn non_voters_synced(snapshot: &Snapshot) -> Check {
     let non_voters = snapshot.status.members.iter().filter(|member| !member.votes() && member.facts.is_some());
-    let (total, serving_count) =
-        (non_voters.clone().count() as u16, non_voters.filter(|member| serving_srvr(member).is_some()).count() as u16);
+    let total = non_voters.clone().count() as u16;
+    let serving_count = non_voters.filter(|member| serving_srvr(member).is_some()).count() as u16;
     let synced = match snapshot.leader_counts() {
         LeaderCounts::Current(counts) => counts.synced_non_voting.unwrap_or(serving_count),
         LeaderCounts::Stale => 0,
@@ -135,7 +135,8 @@ async fn write_replicas(run: &mut Run<'_>, from: u16, to: u16, is_done: impl Fn(
 
 async fn read_replicas(run: &mut Run<'_>) -> Result<menagerie_kubernetes::LiveReplicas, Halt> {
     let cluster = run.cluster()?;
-    let (namespace, set) = (run.name.namespace.clone(), stateful_set(run));
+    let namespace = run.name.namespace.clone();
+    let set = stateful_set(run);
     run.with_retry(|| cluster.fetch_replicas(&namespace, &set)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))
 }
 

@@ -104,8 +104,10 @@ async fn apply_changes(run: &mut Run<'_>, object: &SettingsObject, changes: &[Se
 
 /// Records the time of the write, so that any replica can tell, however much later, that members started before it have the old values.
 async fn record_write_time(run: &mut Run<'_>, object: &SettingsObject) -> Result<(), Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    let (set, clock) = (stateful_set(run), run.services.clock);
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
+    let set = stateful_set(run);
+    let clock = run.services.clock;
     run.with_retry(|| cluster.record_settings_written(&namespace, object, &set, clock.now())).await
 }
 
@@ -119,7 +121,8 @@ async fn prepare_write(run: &mut Run<'_>, changes: &[SettingChange]) -> Result<(
 }
 
 async fn read(run: &mut Run<'_>, object: &SettingsObject) -> Result<LiveSettings, Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     let current = run.with_retry(|| cluster.settings(&namespace, object)).await?;
     // An object recreated under the same name belongs to a different ensemble.
     let matching = current.filter(|current| object.source == SettingsSource::ConfigMap || current.uid == run.plan.uid);
@@ -127,7 +130,8 @@ async fn read(run: &mut Run<'_>, object: &SettingsObject) -> Result<LiveSettings
 }
 
 async fn read_effective(run: &mut Run<'_>, object: &SettingsObject) -> Result<Option<SettingValues>, Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     run.with_retry(|| cluster.rendered_settings(&namespace, object)).await
 }
 

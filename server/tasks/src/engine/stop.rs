@@ -57,7 +57,8 @@ async fn write(
     is_as_planned: impl Fn(&LiveStopState) -> bool,
 ) -> Result<(), Halt> {
     let target = find_target(run).await?;
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     let conflict = || Halt::Failed(FailureReason::Conflict { object: target.title() });
     let mut guards_passed = false;
     for _ in 0..MAX_ATTEMPTS {
@@ -97,6 +98,7 @@ async fn find_target(run: &mut Run<'_>) -> Result<StopTarget, Halt> {
 }
 
 async fn read(run: &mut Run<'_>, target: &StopTarget) -> Result<LiveStopState, Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     run.with_retry(|| cluster.fetch_stop_state(&namespace, target)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))
 }

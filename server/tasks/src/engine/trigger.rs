@@ -57,7 +57,8 @@ pub(super) async fn await_restart(run: &mut Run<'_>, pods: &[PlannedPod]) -> Res
         run.wait_until(0, |snapshot| vec![pods_replaced(snapshot, pods, required)]).await?;
     }
     run.renew_deadline();
-    let (voters, steady_s) = (run.plan.now.voters.len() as u16, run.services.config.operation.steady_s);
+    let voters = run.plan.now.voters.len() as u16;
+    let steady_s = run.services.config.operation.steady_s;
     run.wait_until(steady_s, |snapshot| {
         let all = pods_replaced(snapshot, pods, pods.len());
         let ended = Check { met: all.met && !snapshot.observed.rolling_out, ..all };
@@ -88,7 +89,8 @@ fn pods_replaced(snapshot: &Snapshot, pods: &[PlannedPod], required: usize) -> C
 
 /// Rechecks the guards and writes the trigger, unless it is already set.
 async fn write(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartRequest) -> Result<(), Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     let mut guards_passed = false;
     for _ in 0..MAX_ATTEMPTS {
         let current = read(run, trigger, request).await?;
@@ -111,18 +113,21 @@ async fn write(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartReq
 }
 
 async fn read(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartRequest) -> Result<LiveTrigger, Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     run.with_retry(|| cluster.fetch_trigger(&namespace, trigger, request)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))
 }
 
 async fn refusal_reason(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartRequest) -> Result<Option<String>, Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     run.with_retry(|| cluster.restart_action_error(&namespace, trigger, request)).await
 }
 
 /// Removes the trigger, records that as evidence, and returns the step's failure.
 async fn withdraw(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartRequest, written: &Check) -> Result<Halt, Halt> {
-    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
     let removed = loop {
         match cluster.withdraw_trigger(&namespace, trigger, request).await {
             Ok(removed) => break removed,

@@ -104,7 +104,8 @@ async fn is_applied(run: &mut Run<'_>, credentials: &Credentials, change: &VoteC
 ///
 /// Each round first reads the configuration, because the change may have been committed despite a lost response or a refusal.
 async fn apply(run: &mut Run<'_>, credentials: &Credentials, change: &VoteChange) -> Result<(), Halt> {
-    let (mut guards_passed, mut last_error) = (false, None);
+    let mut guards_passed = false;
+    let mut last_error = None;
     let voters = loop {
         let ReconfigSession { user, config, targets } = match connect(run, credentials).await {
             Ok(session) => session,

@@ -35,7 +35,9 @@ mod tests {
 
     #[test]
     fn long_delay_warns_once_per_five_minutes() {
-        let (mut delays, start, seconds) = (DelayMonitor::new(Duration::from_secs(2)), Instant::now(), Duration::from_secs);
+        let mut delays = DelayMonitor::new(Duration::from_secs(2));
+        let start = Instant::now();
+        let seconds = Duration::from_secs;
         let warnings =
             [(0, 8), (1, 9), (2, 20), (300, 9), (301, 9)].map(|(at, delay)| delays.should_warn(seconds(delay), start + seconds(at)));
         assert_eq!(warnings, [false, true, false, false, true]);

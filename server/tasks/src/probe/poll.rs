@@ -71,7 +71,8 @@ struct ActivePoll<'a> {
 impl Poll {
     /// Sends the due commands, and passes the responses to the fleet state.
     pub async fn run(self, prober: &Prober, budget: &ConnectionBudget) -> Report {
-        let (meter, request_timeout) = (Meter::default(), Duration::from_millis(prober.config.timeout_ms));
+        let meter = Meter::default();
+        let request_timeout = Duration::from_millis(prober.config.timeout_ms);
         let is_routine = prober.state.is_calm(&self.name, prober.clock.now());
         let mut active = ActivePoll { poll: self, prober, budget, meter: &meter, request_timeout, is_routine };
         let mode = if active.poll.srvr { active.poll_srvr().await } else { None };
@@ -79,7 +80,8 @@ impl Poll {
             Box::pin(active.poll_mntr()).await;
         }
         let has_conf = active.poll.conf && Box::pin(active.poll_conf()).await;
-        let (ActivePoll { poll, is_routine, .. }, traffic) = (active, meter.read());
+        let ActivePoll { poll, is_routine, .. } = active;
+        let traffic = meter.read();
         prober.state.costs.add(&poll.name, traffic, prober.clock.now());
         Report { poll, mode, has_conf, was_routine: is_routine, requests: traffic.requests }
     }

@@ -86,7 +86,8 @@ fn open_snapshots_need_reachable_admin_server() {
         assert_eq!(status.health, Health::Healthy);
         status.findings.contains(&Finding::SnapshotsOpen { port: 8080 })
     };
-    let (newer, older) = ((SRVR, MNTR), (SRVR_3_8, MNTR_3_8));
+    let newer = (SRVR, MNTR);
+    let older = (SRVR_3_8, MNTR_3_8);
     assert!(is_reported(three_members(newer, Source::Mntr, startup(true))), "the AdminServer reported the voting view");
     assert!(
         is_reported(three_members(newer, Source::AdminServer, startup(true)).without_admin_server()),

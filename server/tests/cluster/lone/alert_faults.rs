@@ -41,9 +41,12 @@ impl Scenario {
         inject: impl AsyncFnOnce() -> T,
         repair: impl AsyncFnOnce(T),
     ) {
-        let (services, name) = (&self.server.app.services, self.ensemble.name());
+        let services = &self.server.app.services;
+        let name = self.ensemble.name();
         let (rule, text) = alert.unzip();
-        let (since, started, before) = (Clock.now().floor_to_second(), Instant::now(), self.webhook.alerts().len());
+        let since = Clock.now().floor_to_second();
+        let started = Instant::now();
+        let before = self.webhook.alerts().len();
         let alerts_in = |state: &str| -> Vec<_> {
             self.webhook
                 .alerts()
@@ -106,14 +109,17 @@ fn run_on_node(script: &str) {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "takes minutes, and a busy node causes extra faults: `make test-all` runs it on a dedicated cluster"]
 async fn each_fault_alerts_once_and_resolves() {
-    let (ensemble, database, webhook) =
-        (TestEnsemble::plain(&test_cluster(), 3).await, TestDatabase::new().await, Webhook::start(200).await);
-    let (postgres, api) = (PostgresProxy::start(&database.url()), ApiProxy::start(&ensemble.cluster()).await);
+    let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
+    let database = TestDatabase::new().await;
+    let webhook = Webhook::start(200).await;
+    let postgres = PostgresProxy::start(&database.url());
+    let api = ApiProxy::start(&ensemble.cluster()).await;
     let mut config = config(&postgres.url(), vec![api.cluster(&ensemble.cluster())]);
     config.alerts = AlertsConfig { enabled: true, receivers: vec![receiver("pager", ReceiverKind::Webhook, &webhook.url)] };
     config.history.enabled = true;
     let scenario = Scenario { ensemble, server: TestServer::start(config).await, webhook };
-    let (services, name) = (&scenario.server.app.services, scenario.ensemble.name());
+    let services = &scenario.server.app.services;
+    let name = scenario.ensemble.name();
     wait_until_healthy(services, &name).await;
     let states = async || database.store.states_before(std::slice::from_ref(&name), Clock.now()).await.unwrap();
     wait_until("recording has begun", 120, async || !states().await.is_empty()).await;
@@ -122,7 +128,8 @@ async fn each_fault_alerts_once_and_resolves() {
         .check_fault("kill -9", None, "restarted after exit code 137", async || scenario.signal("zk-2", "KILL").await, async |()| ())
         .await;
     let at_risk = |text| Some((Rule::AtRisk, text));
-    let (stop, resume) = (async || scenario.signal("zk-2", "STOP").await, async |()| scenario.signal("zk-2", "CONT").await);
+    let stop = async || scenario.signal("zk-2", "STOP").await;
+    let resume = async |()| scenario.signal("zk-2", "CONT").await;
     scenario.check_fault("SIGSTOP", at_risk("unreachable"), "“At risk” sent to pager", stop, resume).await;
 
     let cut = async || {
@@ -161,7 +168,8 @@ async fn each_fault_alerts_once_and_resolves() {
     };
     scenario.check_fault("snapshots wiped", at_risk("snapshot"), "restarted after exit code 1", wipe, empty).await;
 
-    let (api, postgres) = (Mutex::new(api), Mutex::new(postgres));
+    let api = Mutex::new(api);
+    let postgres = Mutex::new(postgres);
     let (disconnect, reconnect) = (async || api.lock().await.disconnect().await, async |()| api.lock().await.reconnect().await);
     scenario
         .check_fault(

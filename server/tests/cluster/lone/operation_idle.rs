@@ -72,7 +72,8 @@ async fn stopped_operator_is_reported_and_operations_wait() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     create(services, &ensemble).await;
     wait_until_healthy(services, &name).await;
 
@@ -109,7 +110,8 @@ async fn stopped_operator_is_reported_and_operations_wait() {
 /// Checks that settings and pod template changes wait for the operator and continue once it runs. No member may restart with the old
 /// settings or the old template.
 async fn check_changes_wait_for_operator(services: &Services, ensemble: &TestEnsemble) {
-    let (name, before) = (ensemble.name(), ensemble.pod_uids().await);
+    let name = ensemble.name();
+    let before = ensemble.pod_uids().await;
     wait_until_healthy(services, &name).await;
     scale_operator(ensemble, 0).await;
     let settings = vec![SettingInput { key: SettingKey::MaxClientCnxns, value: "77".into() }];

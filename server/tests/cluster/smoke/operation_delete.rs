@@ -33,7 +33,9 @@ use crate::support::{
 
 /// Lists the kind and name of each object left in the ensemble's namespace.
 async fn remaining_objects(ensemble: &TestEnsemble) -> Vec<String> {
-    let (client, namespace, all) = (&ensemble.client, &ensemble.namespace, ListParams::default());
+    let client = &ensemble.client;
+    let namespace = &ensemble.namespace;
+    let all = ListParams::default();
     let mut remaining = Vec::new();
     let mut add = |kind: &str, names: Vec<Option<String>>| {
         let names = names.into_iter().flatten().filter(|name| name != "kube-root-ca.crt");
@@ -60,7 +62,8 @@ async fn delete_removes_volumes_only_on_request() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![test_cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     assert_succeeded(&create(services, &name, 1).await);
 
     let id = start_operation(services, &name, Intent::Delete { volumes: false }).await.expect("the plan is not blocked");
@@ -92,7 +95,8 @@ async fn deleting_foreign_ensemble_reports_stuck_finalizer() {
     let mut short_timeout = config(&database.url(), vec![ensemble.cluster()]);
     short_timeout.operation.step_timeout_s = 15;
     let server = TestServer::start(short_timeout).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     set_finalizers(&ensemble, &json!(["example.com/backup"])).await;
 
@@ -127,7 +131,8 @@ async fn delete_form_requires_typed_name() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     server.sign_in().await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let url = menagerie_routes::delete(&name, false).to_string();
     let plan = wait_for_plan(services, &name, &Intent::Delete { volumes: false }).await;

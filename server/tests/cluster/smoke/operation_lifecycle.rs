@@ -27,7 +27,8 @@ async fn scaling_up_and_down_keeps_client_session() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
 
     assert_succeeded(&create(services, &name, 3).await);
     wait_until_healthy(services, &name).await;
@@ -50,7 +51,8 @@ async fn scaling_between_one_and_three_skips_two_voters() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
 
     assert_succeeded(&create(services, &name, 1).await);
     wait_until_healthy(services, &name).await;

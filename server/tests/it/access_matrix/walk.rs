@@ -177,7 +177,8 @@ fn matrix_plans_every_simple_action() {
 
 /// Runs a restart of the single-member ensemble to its end, and returns the operation's ID.
 async fn run_restart(server: &TestServer, namespace: &str) -> OperationId {
-    let (services, name) = (&server.app.services, EnsembleName::new("test", namespace, "zk"));
+    let services = &server.app.services;
+    let name = EnsembleName::new("test", namespace, "zk");
     wait_until_healthy(services, &name).await;
     let id = operations::start_operation(services, &name, Intent::RESTART).await.unwrap();
     operations::wait_for_end(services, &id, 120).await;
@@ -214,7 +215,8 @@ async fn every_role_gets_expected_outcome_on_every_route() {
         (Placeholders { namespace: &outside.namespace, operation: &outside_operation, admin }, false),
     ];
     let rest_operations = documented_operations();
-    let (mut cells, mut mismatches) = (0, Vec::new());
+    let mut cells = 0;
+    let mut mismatches = Vec::new();
     for role in [None].into_iter().chain(Role::ALL.map(Some)) {
         let role_key = role.map_or("", Role::key);
         let mut check = |label: String, response: &Response, requirement: Requirement, expected: Outcome| {

@@ -23,7 +23,8 @@ struct Source {
 
 impl Source {
     async fn start(tree: &[&str], shape: &EnsembleOptions) -> Self {
-        let (database, folder) = (TestDatabase::new().await, tempfile::tempdir().unwrap());
+        let database = TestDatabase::new().await;
+        let folder = tempfile::tempdir().unwrap();
         let ensemble = TestEnsemble::with_options(&test_cluster(), 1, shape).await;
         let mut config = config(&database.url(), vec![test_cluster()]);
         let ensembles = vec![ensemble.name().to_string().parse().unwrap()];
@@ -239,7 +240,8 @@ async fn refused_restore_does_not_resume_after_concurrent_write() {
     source.back_up().await;
     let (target, into) = source.start_target().await;
     let client = connector().connect(&target.client_address().await).await.unwrap();
-    let (open, pool) = (Acls::anyone_all(), source.database.pool.clone());
+    let open = Acls::anyone_all();
+    let pool = source.database.pool.clone();
 
     // The lock holds the restore between its check that the target is empty and its first write.
     let mut lock = pool.begin().await.unwrap();

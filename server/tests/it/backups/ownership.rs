@@ -20,18 +20,21 @@ async fn recreate(ensemble: &TestEnsemble) -> String {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
-    let (database, folder) = (TestDatabase::new().await, tempfile::tempdir().unwrap());
+    let database = TestDatabase::new().await;
+    let folder = tempfile::tempdir().unwrap();
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let mut config = config(&database.url(), vec![ensemble.cluster()]);
     config.backup = BackupConfig { folder: Some(folder.path().into()), keep: 1, ..BackupConfig::default() };
     let server = TestServer::start(config).await;
     server.sign_in().await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let create_protected = "zk.create('/guarded', b'x', acl=[make_digest_acl('app', 'sesame', all=True)])";
     kazoo(&ensemble.client_address().await, "/", &[create_protected]).await;
     let team = format!("test/{}", ensemble.namespace);
-    let (admin, editor) = (api_client(&server, "admin", &team).await, api_client(&server, "editor", &team).await);
+    let admin = api_client(&server, "admin", &team).await;
+    let editor = api_client(&server, "editor", &team).await;
     let cluster_admin = api_client(&server, "admin", "test").await;
     let api_path = |rest: &str| format!("/ensembles/{name}/{rest}");
     let backups =

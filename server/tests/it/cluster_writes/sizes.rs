@@ -17,7 +17,8 @@ async fn restart_warns_of_pod_resized_in_place() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let warning = Guard::warns(GuardFact::PodsResized { pods: vec!["zk-0".into()] });
     assert!(!wait_for_plan(services, &name, &Intent::RESTART).await.guards.contains(&warning));

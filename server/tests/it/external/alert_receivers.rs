@@ -20,9 +20,12 @@ use crate::support::{
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Alertmanager: `make test-external`"]
 async fn receivers_are_notified_once_across_replica_change() {
-    let (database, smtp) = (TestDatabase::new().await, free_address());
+    let database = TestDatabase::new().await;
+    let smtp = free_address();
     let (alertmanager, mail) = tokio::join!(Tool::alertmanager(), Tool::mailpit(smtp));
-    let (hook, chat, unmatched_hook) = (Webhook::start(204).await, Webhook::start(200).await, Webhook::start(200).await);
+    let hook = Webhook::start(204).await;
+    let chat = Webhook::start(200).await;
+    let unmatched_hook = Webhook::start(200).await;
     let unmatched_receiver = |name| receiver(name, ReceiverKind::Webhook, &unmatched_hook.url);
     let receivers = [
         ReceiverConfig {
@@ -60,7 +63,8 @@ async fn receivers_are_notified_once_across_replica_change() {
     assert_eq!(api_client(&first, "viewer", "*").await.post(&acknowledge, &json!({})).await.0, 403);
     assert_eq!(admin.post(&acknowledge, &json!({})).await.0, 204);
     let second = start_replica(&database, &receivers).await;
-    let (admin, outsider) = (admin.with_url(&second.url), outsider.with_url(&second.url));
+    let admin = admin.with_url(&second.url);
+    let outsider = outsider.with_url(&second.url);
     drop(first);
     set_file_threshold(&admin, 99).await;
     wait_until("the resolution is delivered", 120, async || database.store.unsettled_alerts().await.unwrap().is_empty()).await;
@@ -68,7 +72,8 @@ async fn receivers_are_notified_once_across_replica_change() {
     assert_eq!((hook.states(), unmatched_hook.requests().len()), (["firing", "resolved"].map(String::from).into(), 0));
     assert!(alertmanager.get("/api/v2/alerts").await.as_array().unwrap().is_empty());
     assert!(chat.requests().len() == 2 && chat.requests()[0].1.contains("[严重]"), "{:?}", chat.requests());
-    let (mails, title) = (mail.get("/api/v1/messages").await, format!("{}: File descriptors", alert["scope"].as_str().unwrap()));
+    let mails = mail.get("/api/v1/messages").await;
+    let title = format!("{}: File descriptors", alert["scope"].as_str().unwrap());
     let subjects: Vec<_> = mails["messages"].as_array().unwrap().iter().map(|mail| mail["Subject"].as_str().unwrap()).collect();
     assert_eq!(subjects, [format!("[Resolved] {title}"), format!("[Critical] {title}")]);
     let (headers, body) = hook.requests().remove(0);

@@ -29,7 +29,8 @@ fn sample_history(namespace: &str) -> String {
     type Value<'a> = &'a dyn Fn(i64) -> f64;
     const POINTS: i64 = 3 * DAY / (2 * MINUTE);
     let used = |point: i64| 5e9 + point as f64 * 1e9 / 720.0 + (point % 30) as f64 * 1e6;
-    let (claim, pod) = (r#"persistentvolumeclaim="data-zk-0""#, r#"pod="zk-0",container="zookeeper""#);
+    let claim = r#"persistentvolumeclaim="data-zk-0""#;
+    let pod = r#"pod="zk-0",container="zookeeper""#;
     let series: [(&str, String, Value<'_>); 10] = [
         ("kubelet_volume_stats_used_bytes", claim.into(), &used),
         ("kubelet_volume_stats_available_bytes", claim.into(), &|point| 1e10 - used(point)),
@@ -43,7 +44,8 @@ fn sample_history(namespace: &str) -> String {
         ("fsynctime_count", pod.into(), &|point| point as f64 * 10.0),
     ];
     // The last samples are in the future, so that a rate can be computed however long the test takes.
-    let (start_s, mut text) = (Clock.now().plus_ms(-3 * DAY).ms() / 1_000, String::new());
+    let start_s = Clock.now().plus_ms(-3 * DAY).ms() / 1_000;
+    let mut text = String::new();
     for (name, labels, value) in series {
         for (cluster, factor) in [("test", 1.0), ("other", if name.contains("capacity") { 1.0 } else { 9.0 })] {
             for point in 0..POINTS + 10 {
@@ -63,19 +65,23 @@ fn sample_history(namespace: &str) -> String {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs promtool: `make test-external`"]
 async fn prometheus_feeds_forecasts_and_backfills_timeline() {
-    let (database, authority) = (TestDatabase::new().await, Authority::new());
+    let database = TestDatabase::new().await;
+    let authority = Authority::new();
     let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
     let shape = EnsembleOptions { zoo_cfg: SETTINGS, secure_port: Some(2281), files, ..EnsembleOptions::default() };
     let ensemble = TestEnsemble::with_options(&test_cluster(), 1, &shape).await;
     let prometheus = Tool::prometheus(&sample_history(&ensemble.namespace)).await;
     let mut config = config(&database.url(), vec![ensemble.cluster()]);
     config.probe.survey_interval_s = 3;
-    let (url, matchers) = (prometheus.url.clone().into(), r#"cluster="test""#.into());
+    let url = prometheus.url.clone().into();
+    let matchers = r#"cluster="test""#.into();
     config.prometheus = vec![PrometheusConfig { cluster: "test".into(), url, matchers, token_file: None, tenant: None }];
     let server = TestServer::start(config).await;
-    let (services, name) = (&server.app.services, ensemble.name());
+    let services = &server.app.services;
+    let name = ensemble.name();
     wait_until_healthy(services, &name).await;
-    let (address, mut clients) = (ensemble.client_address().await, Vec::new());
+    let address = ensemble.client_address().await;
+    let mut clients = Vec::new();
     wait_until("one address has 17 sessions", 120, async || {
         clients.extend(connector().connect(&address).await);
         clients.len() == 17
@@ -100,7 +106,8 @@ async fn prometheus_feeds_forecasts_and_backfills_timeline() {
     let week = TimelineQuery { range: "7d".into(), ..TimelineQuery::default() };
     wait_until("Prometheus responds in time", 120, async || {
         let page = services.get_timeline_page(&admin(), &name, &week).await.unwrap();
-        let (znodes, fsync) = (page.series.peaks(Metric::Znodes), page.series.peaks(Metric::Fsync));
+        let znodes = page.series.peaks(Metric::Znodes);
+        let fsync = page.series.peaks(Metric::Fsync);
         let spike = page.series.point(Clock.now().plus_ms(-3 * DAY + 200 * MINUTE)).unwrap();
         assert!(page.prometheus_failed || (znodes[spike - 1..=spike].contains(&Some(777)) && znodes[50].is_none()), "{znodes:?}");
         assert!(page.prometheus_failed || matches!(fsync[150], Some(40 | 41)), "{fsync:?}");

@@ -20,7 +20,8 @@ use crate::support::{
 };
 
 async fn start_server(renew_s: u32) -> (TestServer, Provider, TestDatabase) {
-    let (database, listen) = (TestDatabase::new().await, free_address());
+    let database = TestDatabase::new().await;
+    let listen = free_address();
     let url = format!("http://{listen}");
     let provider = Provider::start(&url).await;
     let oidc: OidcConfig = serde_json::from_value(serde_json::json!({
@@ -38,7 +39,8 @@ async fn start_server(renew_s: u32) -> (TestServer, Provider, TestDatabase) {
 async fn oidc_user_gets_roles_from_enforced_group_rules() {
     let shared = Members::shared().await;
     let (server, _provider, _database) = start_server(600).await;
-    let (services, admin) = (&server.app.services, actor::admin("admin"));
+    let services = &server.app.services;
+    let admin = actor::admin("admin");
     let mei = Browser::new(&server.url);
     let login_page = mei.get("/login?next=%2Faudit").await.text().await.unwrap();
     assert!(login_page.contains("Sign in with Acme") && login_page.contains("/login/company?next=%2Faudit"), "{login_page}");
@@ -88,10 +90,12 @@ async fn oidc_user_gets_roles_from_enforced_group_rules() {
 #[ignore = "needs dex: `make test-external`"]
 async fn oidc_sign_in_is_bound_to_browser_and_own_account() {
     let (server, _provider, _database) = start_server(600).await;
-    let (services, admin) = (&server.app.services, actor::admin("admin"));
+    let services = &server.app.services;
+    let admin = actor::admin("admin");
     let local = menagerie_model::access::AccountForm { name: "Mei".into(), kind: "person".into(), role: "admin".into(), scope: "*".into() };
     services.add_account(&admin, &local).await.unwrap();
-    let (mei, other) = (Browser::new(&server.url), Browser::new(&server.url));
+    let mei = Browser::new(&server.url);
+    let other = Browser::new(&server.url);
     let callback_url = mei.authorize("/").await;
     assert!(TestServer::location(&other.get(&callback_url).await).contains("problem=sign_in_forgotten"));
     assert_eq!(TestServer::location(&mei.get(&callback_url).await), "/");

@@ -48,8 +48,10 @@ async fn assert_matches_backup(ensemble: &TestEnsemble) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn released_backup_is_restored_from_the_archive() {
-    let (database, folder) = (TestDatabase::new().await, tempfile::tempdir().unwrap());
-    let (old, new) = (TestEnsemble::plain(&test_cluster(), 1).await, TestEnsemble::plain(&test_cluster(), 1).await);
+    let database = TestDatabase::new().await;
+    let folder = tempfile::tempdir().unwrap();
+    let old = TestEnsemble::plain(&test_cluster(), 1).await;
+    let new = TestEnsemble::plain(&test_cluster(), 1).await;
     place_backup(&database, folder.path(), &old.name()).await;
     let mut config = config(&database.url(), vec![test_cluster()]);
     // Match no ensemble, so that no new backup replaces the old one.
@@ -82,7 +84,8 @@ async fn place_backup(database: &TestDatabase, folder: &std::path::Path, name: &
 
 #[tokio::test(flavor = "multi_thread")]
 async fn released_backup_is_imported_by_the_command() {
-    let (database, ensemble) = (TestDatabase::new().await, TestEnsemble::plain(&test_cluster(), 1).await);
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     server.sign_in().await;
     wait_until_healthy(&server.app.services, &ensemble.name()).await;

@@ -124,7 +124,8 @@ async fn stop_aging(database: &TestDatabase) {
 #[tokio::test(flavor = "multi_thread")]
 async fn released_database_gives_recorded_responses() {
     // As in a real upgrade, the ensemble exists before the migrations run.
-    let (ensemble, backups) = (TestEnsemble::plain_in(&recording().namespace, &test_cluster(), 1).await, tempfile::tempdir().unwrap());
+    let ensemble = TestEnsemble::plain_in(&recording().namespace, &test_cluster(), 1).await;
+    let backups = tempfile::tempdir().unwrap();
     let (database, recording) = restore_and_migrate().await;
     extend_lifetimes(&database, &recording).await;
     stop_aging(&database).await;
@@ -134,7 +135,8 @@ async fn released_database_gives_recorded_responses() {
     let server = TestServer::start(config).await;
     wait_until_healthy(&server.app.services, &ensemble.name()).await;
     server.app.services.refresh_alerts().await.unwrap();
-    let (admin, ensemble_url) = (ApiClient::new(&server.url, &recording.token), format!("/ensembles/{}", ensemble.name()));
+    let admin = ApiClient::new(&server.url, &recording.token);
+    let ensemble_url = format!("/ensembles/{}", ensemble.name());
 
     let ignored = [VOLATILE, AGE_DEPENDENT].concat();
     let mut mismatches = Vec::new();
@@ -178,7 +180,8 @@ async fn released_database_gives_recorded_responses() {
 #[tokio::test]
 async fn store_reads_all_of_released_database() {
     let (database, recording) = restore_and_migrate().await;
-    let (store, counts) = (&database.store, row_counts(&database).await);
+    let store = &database.store;
+    let counts = row_counts(&database).await;
     let name = EnsembleName::new("test", &recording.namespace, "zk");
 
     assert_eq!(verify_audit(store).await.code, 0);

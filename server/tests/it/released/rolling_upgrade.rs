@@ -49,7 +49,8 @@ struct Environment {
 
 impl Environment {
     async fn start() -> Self {
-        let (database, listen) = (TestDatabase::without_schema().await, free_address());
+        let database = TestDatabase::without_schema().await;
+        let listen = free_address();
         // Only the first release wrote to `ensemble_history`.
         restore_dump(&database, "database-0019.sql.gz");
         database.store.migrate().await.unwrap();
@@ -89,7 +90,8 @@ impl Environment {
             issuer = self.provider.issuer(),
         );
         let process = ServerProcess::start_binary(&binary, listen, &config, &[]);
-        let (client, ready) = (client_builder().build().unwrap(), format!("http://{}/readyz", process.address().await));
+        let client = client_builder().build().unwrap();
+        let ready = format!("http://{}/readyz", process.address().await);
         let is_ready = async || client.get(&ready).send().await.is_ok_and(|response| response.status() == 200);
         wait_until("the server is ready", 60, is_ready).await;
         process
@@ -252,10 +254,13 @@ fn record(database: &TestDatabase, recording: &Recording) {
 #[ignore = "needs a build of commit 8ac5f9c, and dex: `make test-all PARTS=released`"]
 async fn released_and_current_builds_agree_on_shared_database() {
     let env = Environment::start().await;
-    let (source, target) = (TestEnsemble::plain(&test_cluster(), 1).await, TestEnsemble::plain(&test_cluster(), 1).await);
-    let (url, ensemble) = (format!("http://{}", env.listen), format!("/ensembles/{}", source.name()));
+    let source = TestEnsemble::plain(&test_cluster(), 1).await;
+    let target = TestEnsemble::plain(&test_cluster(), 1).await;
+    let url = format!("http://{}", env.listen);
+    let ensemble = format!("/ensembles/{}", source.name());
     let token = create_token(&env.database, "heir", "admin");
-    let (admin, editor) = (ApiClient::new(&url, &token), ApiClient::new(&url, &create_token(&env.database, "writer", "editor")));
+    let admin = ApiClient::new(&url, &token);
+    let editor = ApiClient::new(&url, &create_token(&env.database, "writer", "editor"));
 
     let released = env.serve_released(false).await;
     wait_until_serving(&admin, &ensemble).await;
@@ -286,7 +291,9 @@ async fn released_and_current_builds_agree_on_shared_database() {
     let paths = rest_paths(&admin, &ensemble).await;
     let released_responses = fetch_all(&admin, &paths).await;
     if std::env::var_os("MENAGERIE_RECORD").is_some() {
-        let (at, namespace, responses) = (Clock.now(), source.namespace.clone(), released_responses.clone());
+        let at = Clock.now();
+        let namespace = source.namespace.clone();
+        let responses = released_responses.clone();
         record(&env.database, &Recording { at, namespace, token, password, cookie, answers: responses });
     }
 
@@ -308,6 +315,7 @@ async fn released_and_current_builds_agree_on_shared_database() {
     let paths = rest_paths(&current, &ensemble).await;
     let has_both_mutes = async |client: &ApiClient| client.get("/alert-mutes").await.1["total"] == 2;
     wait_until("the released build has read the new mute", 30, async || has_both_mutes(&admin).await).await;
-    let (released_responses, current_responses) = (fetch_all(&admin, &paths).await, fetch_all(&current, &paths).await);
+    let released_responses = fetch_all(&admin, &paths).await;
+    let current_responses = fetch_all(&current, &paths).await;
     assert_eq!(differences(&json!(released_responses), &json!(current_responses), VOLATILE), [""; 0]);
 }

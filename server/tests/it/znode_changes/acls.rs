@@ -37,7 +37,8 @@ async fn lockout_warning_appears_despite_unreadable_child() {
     fixture.apply("create", json!({ "path": fixture.path("/a/closed"), "acl": [restricted_acl] })).await;
     let page = fixture.form("acl", "/a").await;
     assert!(page.contains("Save ACL"), "{page}");
-    let (ensemble, path) = (fixture.ensemble_url.trim_start_matches("/ensembles/"), fixture.path("/a"));
+    let ensemble = fixture.ensemble_url.trim_start_matches("/ensembles/");
+    let path = fixture.path("/a");
     let arguments = ["znodes", "acl", ensemble, &path, restricted_acl, "--reason", "x", "2>&1"];
     let (code, output) = Shell::new(&fixture.server.url, &fixture.editor.secret).run_piped(&arguments, "cat").await;
     assert!(code == 0 && output.contains("may lock Menagerie out"), "{code} {output}");

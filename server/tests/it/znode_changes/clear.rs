@@ -81,7 +81,8 @@ async fn clear_skips_child_that_is_being_written() {
         "t.commit()",
     ];
     fixture.kazoo(&fill).await;
-    let (worker, busy) = (fixture.zk_client().await, fixture.path("/q/busy"));
+    let worker = fixture.zk_client().await;
+    let busy = fixture.path("/q/busy");
     worker.sync("/").await.unwrap();
     let work = async {
         while worker.set_data(&busy, b"", None).await.is_ok() {}
@@ -100,7 +101,8 @@ async fn clear_skips_child_that_is_being_written() {
 async fn command_succeeds_if_parent_empties_between_batches() {
     let fixture = Fixture::new("clear-drained").await;
     fixture.kazoo(&["for n in range(100): zk.create(f'{root}/q/{n:02}', makepath=True)"]).await;
-    let (consumer, queue) = (fixture.zk_client().await, fixture.path("/q"));
+    let consumer = fixture.zk_client().await;
+    let queue = fixture.path("/q");
     let items: Vec<String> = (0..100).map(|n| format!("{queue}/{n:02}")).collect();
     consumer.sync("/").await.unwrap();
     let consumer_task = tokio::spawn(async move {
@@ -122,7 +124,8 @@ async fn command_stops_if_child_keeps_changing() {
     for attempt in 0..5 {
         let parent = fixture.path(&format!("/{attempt}/q"));
         fixture.kazoo(&[&format!("for name in ['busy', 'later']: zk.create(f'{parent}/{{name}}', makepath=True)")]).await;
-        let (worker, busy) = (fixture.zk_client().await, format!("{parent}/busy"));
+        let worker = fixture.zk_client().await;
+        let busy = format!("{parent}/busy");
         worker.sync("/").await.unwrap();
         let worker_task = tokio::spawn(async move { while worker.set_data(&busy, b"", None).await.is_ok() {} });
         let (code, output) = fixture.command("clear", &[&parent, "--confirm", "q", "--reason", "x", "--batch", "1"]).await;

@@ -44,7 +44,8 @@ async fn page_is_notified_of_znode_change_and_deletion() {
 #[tokio::test(flavor = "multi_thread")]
 async fn lock_shows_holder_and_waiters() {
     let fixture = Fixture::new("queue").await;
-    let (first, second) = (fixture.zk_client().await, fixture.zk_client().await);
+    let first = fixture.zk_client().await;
+    let second = fixture.zk_client().await;
     first.create(&fixture.path("/lock"), b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
     let options = CreateMode::EphemeralSequential.with_acls(Acls::anyone_all());
     // The names sort by their prefix, but the queue is ordered by sequence number.

@@ -20,7 +20,8 @@ async fn copy_move_undo_and_import_keep_sequence_counters() {
     assert_eq!(fixture.undo(&deleted).await.0, 200);
 
     let folder = tempfile::tempdir().unwrap();
-    let (file, folder) = (folder.path().join("export"), folder.path().join("folder"));
+    let file = folder.path().join("export");
+    let folder = folder.path().join("folder");
     let lines = fixture.command("export", &[&fixture.path("/t")]).await.1;
     std::fs::write(&file, &lines).unwrap();
     assert_eq!(fixture.command("export", &[&fixture.path("/t"), "--to", folder.to_str().unwrap()]).await.0, 0);

@@ -21,7 +21,8 @@ async fn spaces_around_name_are_preserved() {
     grant_editor_role(&fixture.server).await;
     fixture.seed("/blue", b"in use").await;
     for name in ["/blue ", "/ blue", "/blue\u{3000}", "/ "] {
-        let (path, moved) = (fixture.path(name), format!("/moved{} ", &name[1..]));
+        let path = fixture.path(name);
+        let moved = format!("/moved{} ", &name[1..]);
         fixture.apply("create", json!({ "path": path, "text": "new" })).await;
         fixture.apply("write", json!({ "path": path, "version": 0, "text": "changed" })).await;
         fixture.apply("acl", json!({ "path": path, "version": 0, "acl": ["world:anyone:ra"] })).await;

@@ -19,7 +19,8 @@ async fn null_data_survives_every_write_path() {
     }
 
     let folder = tempfile::tempdir().unwrap();
-    let (file, folder) = (folder.path().join("export"), folder.path().join("folder"));
+    let file = folder.path().join("export");
+    let folder = folder.path().join("folder");
     std::fs::write(&file, fixture.command("export", &[&fixture.path("/t")]).await.1).unwrap();
     assert_eq!(fixture.command("export", &[&fixture.path("/t"), "--to", folder.to_str().unwrap()]).await.0, 0);
     for (from, target) in [(&file, "/by-file"), (&folder, "/by-folder")] {

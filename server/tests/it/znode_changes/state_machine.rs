@@ -224,8 +224,10 @@ impl Machine {
     /// Exports the tree and imports it again, alternating between a file and a folder.
     async fn export_and_import(&mut self) {
         self.imports += 1;
-        let (fixture, folder) = (&self.fixture, tempfile::tempdir().unwrap());
-        let (source, copy) = (folder.path().join("export"), format!("/copy-{}", self.imports));
+        let fixture = &self.fixture;
+        let folder = tempfile::tempdir().unwrap();
+        let source = folder.path().join("export");
+        let copy = format!("/copy-{}", self.imports);
         let source_path = source.to_str().unwrap();
         let through_disk = async {
             if self.imports % 2 == 1 {
@@ -248,8 +250,10 @@ impl Machine {
     async fn assert_restored(&self) {
         let cluster = test_cluster();
         let (source, target) = tokio::join!(TestEnsemble::plain(&cluster, 1), TestEnsemble::plain(&cluster, 1));
-        let (from, into) = (source.name().to_string(), target.name().to_string());
-        let (database, folder) = (TestDatabase::new().await, tempfile::tempdir().unwrap());
+        let from = source.name().to_string();
+        let into = target.name().to_string();
+        let database = TestDatabase::new().await;
+        let folder = tempfile::tempdir().unwrap();
         let mut config = config(&database.url(), vec![cluster]);
         let ensembles = vec![from.parse().unwrap()];
         config.backup = BackupConfig { folder: Some(folder.path().into()), ensembles, ..BackupConfig::default() };
@@ -261,7 +265,8 @@ impl Machine {
         for ensemble in [&source, &target] {
             wait_until_healthy(&server.app.services, &ensemble.name()).await;
         }
-        let (admin, backups) = (api_client(&server, "admin", "*").await, format!("/ensembles/{from}/backups"));
+        let admin = api_client(&server, "admin", "*").await;
+        let backups = format!("/ensembles/{from}/backups");
         let back_up = async {
             wait_until("a backup begins", 120, async || admin.post(&backups, &json!({})).await.0 == 201).await;
             wait_until("the backup is done", 120, async || admin.get(&backups).await.1["items"][0]["state"] == "done").await;
@@ -282,7 +287,8 @@ impl Machine {
 
 /// Runs `work` while a client keeps creating and deleting an ephemeral child, which no export or backup may contain.
 async fn while_locking(client: &Client, parent: &str, work: impl Future<Output = ()>) {
-    let (client, path) = (client.clone(), format!("{parent}/lock"));
+    let client = client.clone();
+    let path = format!("{parent}/lock");
     let (running, stopped) = oneshot::channel::<()>();
     let lock_task = tokio::spawn(async move {
         client.sync("/").await.unwrap();

@@ -24,7 +24,8 @@ async fn path_scope_exposes_only_subtree_and_ancestors() {
     assert_eq!(scoped_client.post(&format!("{}/znode/copy", fixture.ensemble_url), &copy).await.0, 404);
     assert_eq!(scoped_client.get(&format!("{}/znode/changes?path={}", fixture.ensemble_url, fixture.root)).await.0, 404);
 
-    let (our_path, their_path) = (fixture.path("/ours"), fixture.path("/theirs"));
+    let our_path = fixture.path("/ours");
+    let their_path = fixture.path("/theirs");
     for query in [
         "find?text=hush&path",
         "export?path",
@@ -60,7 +61,8 @@ async fn viewer_cannot_copy_a_digest_to_a_path_that_they_edit() {
     let user = signed_in_user(&fixture.server, "ours", "editor", &format!("{ensemble}:{}", fixture.path("/ours"))).await;
     fixture.server.app.services.bind_role(&crate::support::actor::admin("admin"), &user.id, "viewer", ensemble).await.unwrap();
     let copy = async |from: &str| {
-        let (from, to) = (fixture.path(from), fixture.path("/ours/copy"));
+        let from = fixture.path(from);
+        let to = fixture.path("/ours/copy");
         let form = [("path", from.as_str()), ("to", to.as_str()), ("reason", "x")];
         user.post(&format!("{}/znodes/copy", fixture.ensemble_url), &form).await.status()
     };
@@ -72,7 +74,8 @@ async fn viewer_cannot_copy_a_digest_to_a_path_that_they_edit() {
 #[tokio::test(flavor = "multi_thread")]
 async fn paginated_search_finds_each_match_once() {
     let fixture = Fixture::new("found").await;
-    let (client, options) = (fixture.zk_client().await, CreateMode::Persistent.with_acls(Acls::anyone_all()));
+    let client = fixture.zk_client().await;
+    let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
     for group in 0..4 {
         client.create(&fixture.path(&format!("/g{group}")), b"", &options).await.unwrap();
         let mut writes = client.new_multi_writer();
@@ -86,7 +89,8 @@ async fn paginated_search_finds_each_match_once() {
     let hidden = [zookeeper_client::Acl::new(zookeeper_client::Permission::ALL, zookeeper_client::AuthId::new("ip", "203.0.113.1"))];
     client.create(&fixture.path("/g2/secret-needle"), b"", &CreateMode::Persistent.with_acls(Acls::new(&hidden))).await.unwrap();
 
-    let (mut found, mut cursor) = (Vec::new(), String::new());
+    let mut found = Vec::new();
+    let mut cursor = String::new();
     loop {
         let url = format!("{}/znode/find?path={}&text=needle{cursor}", fixture.ensemble_url, fixture.root);
         let (status, page) = fixture.editor.get(&url).await;
@@ -109,7 +113,8 @@ async fn paginated_search_finds_each_match_once() {
 #[tokio::test(flavor = "multi_thread")]
 async fn tree_round_trips_through_export_and_import() {
     let fixture = Fixture::new("taken").await;
-    let (client, options) = (fixture.zk_client().await, CreateMode::Persistent.with_acls(Acls::anyone_all()));
+    let client = fixture.zk_client().await;
+    let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
     client.create(&fixture.path("/binary"), &[0, 255], &options).await.unwrap();
     client.create(&fixture.path("/held"), b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
     let mut writes = client.new_multi_writer();
@@ -190,7 +195,8 @@ async fn page_previews_file_before_import() {
 #[tokio::test(flavor = "multi_thread")]
 async fn comparison_paginates_and_copies_differences() {
     let fixture = Fixture::new("compared").await;
-    let (client, options) = (fixture.zk_client().await, CreateMode::Persistent.with_acls(Acls::anyone_all()));
+    let client = fixture.zk_client().await;
+    let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
     for side in ["/one", "/two"] {
         client.create(&fixture.path(side), b"", &options).await.unwrap();
         let mut writes = client.new_multi_writer();
@@ -205,7 +211,8 @@ async fn comparison_paginates_and_copies_differences() {
     client.create(&fixture.path("/two/only"), b"there", &options).await.unwrap();
     client.set_data(&fixture.path("/two/n000"), b"other data", None).await.unwrap();
     let differences = async || {
-        let (mut found, mut cursor) = (Vec::new(), String::new());
+        let mut found = Vec::new();
+        let mut cursor = String::new();
         loop {
             let url =
                 format!("{}/znode/compare?path={}&other={}{cursor}", fixture.ensemble_url, fixture.path("/one"), fixture.path("/two"));
@@ -222,7 +229,8 @@ async fn comparison_paginates_and_copies_differences() {
     assert_eq!(found[301], json!({ "below": "only", "here": null, "there": 5 }));
 
     grant_editor_role(&fixture.server).await;
-    let (one, two) = (fixture.path("/one"), fixture.path("/two"));
+    let one = fixture.path("/one");
+    let two = fixture.path("/two");
     let form = [("path", one.as_str()), ("other", two.as_str()), ("on", "n000"), ("on", "n001"), ("reason", "CHG-10")];
     let response = fixture.server.post(&format!("{}/znodes/carry", fixture.ensemble_url), &form).await;
     let page = fixture.server.get(&TestServer::location(&response)).await.text().await.unwrap();
@@ -266,7 +274,8 @@ async fn comparison_of_deep_tree_terminates() {
     let fixture = Fixture::new("deep").await;
     fixture.kazoo(&["zk.create(root + '/two')", "for depth in range(451): zk.create(root + '/one' + '/a' * depth)"]).await;
     fixture.apply("create", json!({ "path": fixture.path("/caught-up") })).await;
-    let (mut differences, mut cursor) = (0, String::new());
+    let mut differences = 0;
+    let mut cursor = String::new();
     loop {
         let url = format!("{}/znode/compare?path={}&other={}{cursor}", fixture.ensemble_url, fixture.path("/one"), fixture.path("/two"));
         let (status, page) = fixture.editor.get(&url).await;

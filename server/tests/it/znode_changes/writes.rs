@@ -5,7 +5,8 @@ use super::*;
 #[tokio::test(flavor = "multi_thread")]
 async fn write_and_undo_check_the_version() {
     let fixture = Fixture::new("written").await;
-    let (path, other) = (fixture.path("/a"), fixture.zk_client().await);
+    let path = fixture.path("/a");
+    let other = fixture.zk_client().await;
     let created = fixture.apply("create", json!({ "path": path, "text": "one" })).await;
     assert_eq!(created["path"], path.as_str());
     let written = fixture.apply("write", json!({ "path": path, "version": 0, "base64": "dHdv" })).await;
@@ -64,7 +65,8 @@ async fn copy_keeps_source_and_move_removes_it() {
     for below in ["/from", "/from/a", "/from/b"] {
         fixture.apply("create", json!({ "path": fixture.path(below), "text": below })).await;
     }
-    let (from, to) = (fixture.path("/from"), fixture.path("/to"));
+    let from = fixture.path("/from");
+    let to = fixture.path("/to");
     assert!(fixture.expect_refusal("copy", json!({ "path": from, "to": format!("{from}/a/x") })).await.contains("inside the znode itself"));
     fixture.apply("copy", json!({ "path": from, "to": to })).await;
     assert_eq!((fixture.text("/to/b").await, fixture.text("/from/b").await), ("/from/b".into(), "/from/b".into()));
@@ -78,7 +80,8 @@ async fn copy_keeps_source_and_move_removes_it() {
 #[tokio::test(flavor = "multi_thread")]
 async fn ephemeral_and_reserved_znodes_are_protected() {
     let fixture = Fixture::new("kept").await;
-    let (ephemeral, other) = (fixture.path("/held"), fixture.zk_client().await);
+    let ephemeral = fixture.path("/held");
+    let other = fixture.zk_client().await;
     other.create(&ephemeral, b"mine", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
     let refused = fixture.expect_refusal("delete", json!({ "path": ephemeral })).await;
     assert!(refused.contains("A client holds"), "{refused}");
@@ -195,7 +198,8 @@ async fn write_conflict_keeps_input_and_shows_both_edits() {
 #[tokio::test(flavor = "multi_thread")]
 async fn quota_can_be_set_changed_and_removed() {
     let fixture = Fixture::new("quota").await;
-    let (top, below) = (fixture.path("/q"), fixture.path("/q/a"));
+    let top = fixture.path("/q");
+    let below = fixture.path("/q/a");
     for path in [&top, &below] {
         fixture.apply("create", json!({ "path": path, "text": "12345" })).await;
     }

@@ -23,7 +23,8 @@ const ACTIONS: [(&str, &str); 12] = [
 pub fn decode_entry(_: &str, bytes: &[u8]) -> Option<String> {
     let [b'1'..=b'7', b'\n', ..] = bytes.strip_prefix(b"format version: ")? else { return None };
     let mut rest = as_text(bytes)?.lines().peekable();
-    let (mut lines, mut has_source) = (Lines::default(), false);
+    let mut lines = Lines::default();
+    let mut has_source = false;
     while let Some(line) = rest.next_if(|line| line.contains(':')) {
         has_source |= line.starts_with("source replica:");
         lines.add(0, format_args!("{}", line.trim_end()));

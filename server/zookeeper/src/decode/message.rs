@@ -39,7 +39,9 @@ pub enum Kind {
 ///
 /// Returns `None` if the bytes aren't a message that a protobuf library would write. Libraries write fields in numeric order.
 pub fn write(lines: &mut Lines, depth: usize, bytes: &[u8], schema: Schema) -> Option<usize> {
-    let (mut rest, mut last_number, mut text_bytes) = (bytes, 0, 0);
+    let mut rest = bytes;
+    let mut last_number = 0;
+    let mut text_bytes = 0;
     while !rest.is_empty() {
         let (number, value, after) = wire::read_field(rest)?;
         if number < last_number || number > MAX_FIELD_NUMBER {
@@ -93,7 +95,8 @@ fn write_delimited(lines: &mut Lines, depth: usize, name: &str, bytes: &[u8]) ->
         lines.add(depth, format_args!("{name}: {}", quote_if_empty(text)));
         return if text.len() < MIN_TEXT_BYTES { 0 } else { text.len() };
     }
-    let (was_full, end) = (lines.is_full(), lines.position());
+    let was_full = lines.is_full();
+    let end = lines.position();
     if depth < MAX_DEPTH {
         lines.add(depth, format_args!("{name}"));
         if let Some(text) = write(lines, depth + 1, bytes, &[]) {

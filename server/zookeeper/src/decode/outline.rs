@@ -40,7 +40,8 @@ fn write<'a>(lines: &mut Lines, names: &mut Vec<&'a str>, object: &'a Json, styl
             return;
         }
         names.push(name);
-        let (name, field_style) = (quote_if_empty(name), style(names, value));
+        let name = quote_if_empty(name);
+        let field_style = style(names, value);
         let note = if let Style::Note(note) = &field_style { format!(" ({note})") } else { String::new() };
         if let (Style::Time, Some(time)) = (&field_style, value.text().and_then(parse_millis)) {
             lines.add(depth, format_args!("{name}: {}", MaybeTimestamp(time)));

@@ -12,7 +12,9 @@ const WHITESPACE: [char; 2] = [' ', '\t'];
 pub fn decode(path: &str, bytes: &[u8]) -> Option<String> {
     let text = as_text(bytes).filter(|text| !is_json(text))?.replace("\r\n", "\n");
     let has_extension = path.ends_with(".properties");
-    let (mut lines, mut count, mut has_dot) = (Lines::default(), 0, false);
+    let mut lines = Lines::default();
+    let mut count = 0;
+    let mut has_dot = false;
     for entry in entries(&text) {
         let (key, rest) = split_key(&entry);
         let is_plain = rest.starts_with('=') && key.chars().all(|char| char.is_alphanumeric() || "._-[]".contains(char));
@@ -52,7 +54,8 @@ fn split_key(entry: &str) -> (&str, &str) {
 }
 
 fn unescape(text: &str) -> Option<String> {
-    let (mut units, mut chars) = (Vec::new(), text.chars());
+    let mut units = Vec::new();
+    let mut chars = text.chars();
     while let Some(first) = chars.next() {
         let is_escape = first == '\\';
         match (is_escape, if is_escape { chars.next()? } else { first }) {

@@ -98,7 +98,8 @@ fn random_bytes_are_not_decoded() {
 fn protobuf_shows_every_field() {
     let mut rng = StdRng::seed_from_u64(19);
     for _ in 0..2_000 {
-        let (mut bytes, mut expected) = (Vec::new(), String::new());
+        let mut bytes = Vec::new();
+        let mut expected = String::new();
         for number in 1..rng.random_range(2..9) {
             let word = ["orders", "zk-0", "10.0.0.7:2181"][rng.random_range(0..3)];
             let value: u8 = rng.random_range(0..0x80);

@@ -12,7 +12,9 @@ pub fn decode(_: &str, bytes: &[u8]) -> Option<String> {
     let source = as_text(bytes).map(|text| text.trim_start_matches('\u{feff}').trim()).filter(|text| text.starts_with('<'))?;
     let mut reader = Reader::from_str(source);
     let mut lines = Lines::default();
-    let (mut depth, mut roots, mut text_start) = (0_usize, 0, 0);
+    let mut depth = 0_usize;
+    let mut roots = 0;
+    let mut text_start = 0;
     // Hold back each start tag, so that an element that contains only text stays on one line.
     let mut pending_tag = None;
     loop {
@@ -22,7 +24,8 @@ pub fn decode(_: &str, bytes: &[u8]) -> Option<String> {
         if matches!(event, Event::Text(_) | Event::GeneralRef(_) | Event::CData(_)) {
             continue;
         }
-        let (text, tag) = (source.get(text_start..from)?, source.get(from..to)?);
+        let text = source.get(text_start..from)?;
+        let tag = source.get(from..to)?;
         (depth > 0 || text.trim().is_empty()).then_some(())?;
         text_start = to;
         if let Some(start) = pending_tag.take() {

@@ -105,7 +105,8 @@ pub async fn forward_reply(
 /// Reads the names that are buffered, at least one and at most `max`, and returns their number.
 async fn read_buffered_names(from: &mut (impl AsyncBufRead + Unpin), max: i32, on_name: &mut OnName) -> io::Result<i32> {
     let buffered = from.fill_buf().await?;
-    let (mut rest, mut count) = (buffered, 0);
+    let mut rest = buffered;
+    let mut count = 0;
     while count < max
         && let Some((length, tail)) = rest.split_first_chunk()
         && let Some((name, tail)) = tail.split_at_checked(u32::from_be_bytes(*length) as usize)

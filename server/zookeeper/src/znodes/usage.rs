@@ -56,8 +56,8 @@ impl Session {
 
 impl Measurement<'_> {
     async fn sample_children(&mut self, mut parents: &[Parent]) -> Result<Vec<SampledZnode>, ReadError> {
-        let (per_parent, mut level) =
-            (per_parent_limit(parents.iter().map(|(_, children)| *children).collect(), SAMPLES_PER_LEVEL), Vec::new());
+        let per_parent = per_parent_limit(parents.iter().map(|(_, children)| *children).collect(), SAMPLES_PER_LEVEL);
+        let mut level = Vec::new();
         while !parents.is_empty() && self.should_continue().await? {
             let (batch, rest) = parents.split_at(next_batch_len(parents));
             parents = rest;

@@ -153,7 +153,9 @@ impl Rounds {
 
     fn send(&mut self, session: &Session, rounds: usize, requests: usize) {
         while self.in_flight.len() < rounds {
-            let (round, batch_size, session) = (self.frontier.start_round(self.batch_size * requests), self.batch_size, session.clone());
+            let round = self.frontier.start_round(self.batch_size * requests);
+            let batch_size = self.batch_size;
+            let session = session.clone();
             if round.is_empty() {
                 return;
             }

@@ -273,7 +273,9 @@ fn create_options(acl: &[zookeeper_client::Acl], mode: ZnodeMode, ttl_s: Option<
 /// Splits writes into batches of one request each. An ACL write gets its own, because ZooKeeper doesn't allow it in a transaction.
 fn split_batches(writes: &[Write], accepted_bytes: usize) -> Vec<&[Write]> {
     let max_bytes = accepted_bytes.min(MAX_TRANSACTION_BYTES) - PER_TRANSACTION_BYTES;
-    let (mut starts, mut start, mut bytes) = (Vec::new(), 0, 0);
+    let mut starts = Vec::new();
+    let mut start = 0;
+    let mut bytes = 0;
     let is_acl = |write: &Write| matches!(write, Write::Acl { .. });
     for (index, write) in writes.iter().enumerate() {
         let is_full = bytes + write.bytes() + PER_WRITE_BYTES > max_bytes || index - start == MAX_TRANSACTION_WRITES;

@@ -68,7 +68,8 @@ impl PodForm {
         current: &PodValues,
         refused: &[(PodKey, ReadOnlyReason)],
     ) -> Result<Vec<PodChange>, Vec<InvalidField>> {
-        let (mut changes, mut errors) = (Vec::new(), Vec::new());
+        let mut changes = Vec::new();
+        let mut errors = Vec::new();
         for key in PodKey::ALL {
             let Some(input) = self.value(key) else { continue };
             let before = current.get(&key);

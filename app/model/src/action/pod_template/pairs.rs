@@ -40,7 +40,8 @@ pub(super) fn check(source: PodTemplateSource, key: PodKey, input: &str) -> Resu
     let mut entries: BTreeMap<&str, &str> = BTreeMap::new();
     for line in input.lines().map(str::trim).filter(|line| !line.is_empty()) {
         let (name, value) = line.split_once('=').ok_or_else(|| PodFieldError::NotAPair { line: line.to_owned() })?;
-        let (name, value) = (name.trim(), value.trim());
+        let name = name.trim();
+        let value = value.trim();
         if !is_qualified_name(name) {
             return Err(PodFieldError::NotAKey { key: name.to_owned() });
         }

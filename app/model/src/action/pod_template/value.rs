@@ -23,7 +23,8 @@ impl PodKey {
         let lines = |text: Option<&str>| text.unwrap_or_default().lines().map(str::to_owned).collect::<BTreeSet<_>>();
         // Memory can be two quantities separated by a slash.
         let same = |one: &str, other: &str| {
-            let (one, other): (Vec<_>, Vec<_>) = (one.split('/').collect(), other.split('/').collect());
+            let one: Vec<_> = one.split('/').collect();
+            let other: Vec<_> = other.split('/').collect();
             one.len() == other.len() && one.into_iter().zip(other).all(|(one, other)| self.is_equivalent(one, other))
         };
         match declared {

@@ -72,7 +72,8 @@ impl ConfigureForm {
 
     /// Returns the requested changes, or all validation errors.
     pub fn changes(&self, source: SettingsSource, current: &SettingValues) -> Result<Vec<SettingChange>, Vec<InvalidField>> {
-        let (mut changes, mut errors) = (Vec::new(), Vec::new());
+        let mut changes = Vec::new();
+        let mut errors = Vec::new();
         for key in SettingKey::ALL {
             let Some(input) = self.value(key) else { continue };
             let before = current.get(&key);

@@ -30,7 +30,8 @@ impl EnsembleStatus {
 
     /// Returns the voters whose loss alone would lose the quorum.
     pub fn critical_voters(&self) -> Vec<MyId> {
-        let (votes, serving) = (self.votes(), self.voters(Member::keeps_serving));
+        let votes = self.votes();
+        let serving = self.voters(Member::keeps_serving);
         serving.iter().copied().filter(|myid| votes.is_critical(&serving, *myid)).collect()
     }
 

@@ -49,7 +49,8 @@ fn delete(row: &PackageRow) -> PackageWrite {
 
 /// Returns the blocker, if any. Users must be checked here, because the Secret has no finalizer to protect them.
 fn find_blocker(row: &PackageRow, action: PackageAction, is_stuck: bool) -> Option<PackageBlocker> {
-    let (by, removes_package) = (users(row), matches!(action, PackageAction::Disable | PackageAction::Remove));
+    let by = users(row);
+    let removes_package = matches!(action, PackageAction::Disable | PackageAction::Remove);
     if !action.applies_to(row.state) {
         Some(PackageBlocker::State { state: row.state })
     } else if removes_package && !by.is_empty() {

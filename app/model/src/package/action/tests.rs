@@ -97,7 +97,8 @@ fn enable_reports_replaced_package() {
 
 #[test]
 fn failed_install_is_never_left_to_retry() {
-    let (failed, good) = (|users| row("zookeeper-9", PackageState::Failed, users), |state| row("zookeeper-1", state, 1));
+    let failed = |users| row("zookeeper-9", PackageState::Failed, users);
+    let good = |state| row("zookeeper-1", state, 1);
     let take_back = || PackageWrite::CancelInstall { secret: "zookeeper-9".into() };
     let install = || PackageWrite::Annotate { secret: "zookeeper-1".into(), annotation: "middleware.cn/install=true".into() };
     let enable = plan(vec![good(PackageState::Disabled), failed(0)], PackageAction::Enable);

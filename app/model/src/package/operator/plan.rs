@@ -87,7 +87,8 @@ impl OperatorPlan {
         overrides: Vec<FieldOverride>,
         observed_version: String,
     ) -> Self {
-        let (object, enabled) = (row.qualified_name(), facts.enabled.clone());
+        let object = row.qualified_name();
+        let enabled = facts.enabled.clone();
         let restore = || (!overrides.is_empty()).then(|| OperatorWrite::RestoreOverrides { object: object.clone() });
         let version = || enabled.as_ref().map(|enabled| enabled.version.clone()).unwrap_or_default();
         let writes = match action {

@@ -28,7 +28,8 @@ pub fn check_timing(source: SettingsSource, values: &SettingValues, changes: &[S
     });
     let is_touched = touches(SettingKey::TickTime) || touches(SettingKey::InitLimit);
     let init_too_short = tick.zip(init).zip(data_bytes).filter(|_| is_touched).and_then(|((tick, init), data_bytes)| {
-        let (given_ms, needed_ms) = (tick * init, data_bytes / SYNC_BYTES_PER_MS);
+        let given_ms = tick * init;
+        let needed_ms = data_bytes / SYNC_BYTES_PER_MS;
         (given_ms < needed_ms)
             .then_some(GuardFact::InitLimitShort { given_s: (given_ms / 1000) as u32, needed_s: (needed_ms / 1000) as u32 })
     });

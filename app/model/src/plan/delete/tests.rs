@@ -55,7 +55,8 @@ fn client_count_warns_but_is_not_fingerprinted() {
     few.status.clients = Some(12);
     let mut more = ensemble(3);
     more.status.clients = Some(13);
-    let (few, more) = (few.delete(false), more.delete(false));
+    let few = few.delete(false);
+    let more = more.delete(false);
     assert!(
         few.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == GuardFact::ClientsConnected { clients: 12 })
     );

@@ -34,7 +34,8 @@ impl World {
     ///
     /// This only matters if all pods can terminate at once, as in a stop, and a stop requires the newest template to be verified.
     pub fn delete_claim(&self, ordinal: usize) -> Option<Self> {
-        let (mut next, server) = (self.clone(), self.servers[ordinal]);
+        let mut next = self.clone();
+        let server = self.servers[ordinal];
         let has_volume = server.disk == Disk::Durable && server.data != Data::Empty;
         next.servers[ordinal].disk = Disk::Deleting;
         if server.pod == Pod::Missing {

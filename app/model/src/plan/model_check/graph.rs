@@ -23,7 +23,8 @@ pub struct StateGraph {
 
 impl StateGraph {
     fn new(world: World, fault_budget: u8, engine: Engine) -> Self {
-        let (mut transitions, mut states) = (Transitions::new(engine), Interner::new());
+        let mut transitions = Transitions::new(engine);
+        let mut states = Interner::new();
         states.intern(State { world: transitions.worlds.intern(world), operation: None, fault_budget });
         Self { transitions, states, reached_by: vec![None], predecessors: vec![vec![]], violation: None }
     }
@@ -72,7 +73,8 @@ impl StateGraph {
         if !transition.is_fault() {
             self.predecessors[to].push(from);
         }
-        let (before, after) = (&self.transitions.worlds[state.world], &self.transitions.worlds[next.world]);
+        let before = &self.transitions.worlds[state.world];
+        let after = &self.transitions.worlds[next.world];
         let acting =
             state.operation.filter(|_| matches!(transition, Transition::Advanced | Transition::AdvancedStale) && state.world != next.world);
         let violation = acting.and_then(|operation| violation::check(before, after, &self.transitions.operations[operation]));
@@ -134,7 +136,8 @@ impl StateGraph {
 
     /// Formats the blocker of each action in this state.
     fn blockers(&self, id: usize) -> String {
-        let (world, example) = (self.world(id), observe(self.world(id)));
+        let world = self.world(id);
+        let example = observe(self.world(id));
         Action::all(world.servers.len()).map(|action| format!("\n{action:?}: {:?}", action.plan(&example).blocker())).collect()
     }
 }

@@ -20,7 +20,8 @@ impl World {
 
     /// Applies the next lifecycle step to a pod. A stuck pod is left alone.
     pub fn reconcile(&self, ordinal: usize) -> Option<Self> {
-        let (mut next, pod) = (self.clone(), self.servers[ordinal].pod);
+        let mut next = self.clone();
+        let pod = self.servers[ordinal].pod;
         match pod {
             Pod::Terminating => next.terminate(ordinal),
             Pod::Missing if ordinal < self.replicas && self.are_ready(ordinal) => next.start(ordinal)?,
@@ -75,7 +76,9 @@ impl World {
 
     fn start(&mut self, ordinal: usize) -> Option<()> {
         let has_quorum = self.has_quorum(true);
-        let (owner, newest, server) = (self.owner, self.newest, &mut self.servers[ordinal]);
+        let owner = self.owner;
+        let newest = self.newest;
+        let server = &mut self.servers[ordinal];
         (server.template, server.pod) = (newest, if owner == Owner::Plain { Pod::Starting } else { Pod::Running });
         if newest == Template::Bad || server.disk == Disk::Lost {
             server.pod = Pod::Stuck;

@@ -39,7 +39,8 @@ pub fn check(before: &World, after: &World, operation: &Operation) -> Option<Vio
     let may_delete =
         |ordinal: usize| operation.action == Action::Replace(myid(ordinal)) || ordinal >= after.replicas && !after.servers[ordinal].votes;
     let is_wrongly_deleted = |ordinal: usize| {
-        let (old, new) = (before.servers[ordinal], after.servers[ordinal]);
+        let old = before.servers[ordinal];
+        let new = after.servers[ordinal];
         old.disk == Disk::Durable && old.data != new.data && new.data == Data::Empty && !(after.has_quorum(false) && may_delete(ordinal))
     };
     if before.has_quorum(false) && !next.has_quorum(false) && !operation.accepted_outages.iter().any(is_stopped) {

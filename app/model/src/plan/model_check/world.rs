@@ -39,7 +39,8 @@ pub struct World {
 impl World {
     /// Creates a healthy ensemble that can grow to `max_servers`.
     pub fn new(owner: Owner, voters: usize, max_servers: usize) -> Self {
-        let (disk, template) = (Disk::Durable, Template::Verified);
+        let disk = Disk::Durable;
+        let template = Template::Verified;
         let server = |ordinal| match ordinal < voters {
             true => Server { pod: Pod::Running, data: Data::Current, disk, votes: true, template },
             false => Server { pod: Pod::Missing, data: Data::Empty, disk, votes: false, template },

@@ -29,7 +29,8 @@ fn each_recreation_problem_blocks_or_warns() {
         assert_eq!(guards.len(), 1, "{guards:?}");
         guards[0].clone()
     };
-    let (blocks, warns) = (GuardOutcome::Blocks, GuardOutcome::Warns);
+    let blocks = GuardOutcome::Blocks;
+    let warns = GuardOutcome::Warns;
     for (guard, outcome) in [
         (guard_for(|preflight| preflight.missing = vec!["Secret creds".into()]), blocks),
         (guard_for(|preflight| preflight.security = Some(("restricted".into(), vec!["runAsNonRoot".into()]))), blocks),

@@ -76,7 +76,9 @@ pub(super) fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
 
 /// Returns the members that are down with an unverified template or unverified settings.
 fn stuck_members<'a>(cx: &PlanContext<'a>) -> impl Iterator<Item = &'a Member> {
-    let (members, last_good, never_ran) = (&cx.status.members, cx.last_good, never_ran(cx));
+    let members = &cx.status.members;
+    let last_good = cx.last_good;
+    let never_ran = never_ran(cx);
     members.iter().filter(move |member| {
         let is_down = !member.state.is_serving() && !matches!(member.state, MemberState::Unknown | MemberState::Starting);
         let is_unverified =

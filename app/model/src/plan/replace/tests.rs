@@ -108,7 +108,8 @@ fn replaced_member_is_tolerated_on_recheck() {
 fn log_claim_is_found_by_use_or_name() {
     let mut member = ensemble(3).status.members.remove(0);
     let claim = |template: &str| format!("{template}-{}", member.pod);
-    let (backups, txn_log) = (claim("backup-data"), claim("datalogdir"));
+    let backups = claim("backup-data");
+    let txn_log = claim("datalogdir");
     member.storage.other_claims = vec![backups, txn_log.clone()];
     member.storage.log = StorageLocation::Claim { claim: txn_log.clone(), deleting: false };
     assert_eq!(log_claim(&member), Some(&txn_log));

@@ -32,7 +32,9 @@ fn is_separator(c: char) -> bool {
 
 fn split_entries(line: &str) -> Vec<&str> {
     let mut entries = Vec::new();
-    let (mut entry_start, mut offset, mut colons) = (0, 0, 0);
+    let mut entry_start = 0;
+    let mut offset = 0;
+    let mut colons = 0;
     let mut complete_at = None;
     for chunk in line.split_inclusive(is_separator) {
         let word = chunk.trim_end_matches(is_separator);

@@ -86,7 +86,8 @@ fn split_name(name: &str) -> (String, Option<String>) {
 pub fn ChildPager(name: EnsembleName, depth: usize, level: ChildrenPage, prefix: String) -> impl IntoView {
     let text = &messages().znodes;
     let query = ZnodeQuery { path: level.path.to_string(), prefix: prefix.clone(), ..ZnodeQuery::default() };
-    let (from, count) = (level.offset, level.children.len() as u32);
+    let from = level.offset;
+    let count = level.children.len() as u32;
     let page_url = |offset: u32| routes::znodes(&name, &ZnodeQuery { offset: offset.to_string(), ..query.clone() }).to_string();
     let previous = (from > 0).then(|| page_url(from.saturating_sub(CHILDREN_PAGE_SIZE)));
     let next = (from + count < level.total).then(|| page_url(from + count));

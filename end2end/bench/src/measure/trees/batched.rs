@@ -15,7 +15,9 @@ enum Read {
 
 /// Reads every znode with its data, and returns their number.
 pub async fn walk(client: &Client, root: &str) -> BenchResult<usize> {
-    let (mut pending, mut in_flight, mut znodes) = (vec![Read::Data(root.to_owned())], FuturesUnordered::new(), 0);
+    let mut pending = vec![Read::Data(root.to_owned())];
+    let mut in_flight = FuturesUnordered::new();
+    let mut znodes = 0;
     loop {
         while in_flight.len() < MAX_IN_FLIGHT && !pending.is_empty() {
             in_flight.push(read_batch(client, pending.split_off(pending.len().saturating_sub(BATCH_SIZE))));

@@ -43,7 +43,8 @@ struct Instance {
 impl Worker for Instance {
     fn begin<'a>(&'a self, client: &'a Client) -> BoxFuture<'a, Result<(), Error>> {
         async move {
-            let (service, id) = (self.service, self.id);
+            let service = self.service;
+            let id = self.id;
             let registration =
                 format!(r#"{{"name":"{service}","id":"{id}","address":"10.0.4.17","port":8443,"serviceType":"DYNAMIC","enabled":true}}"#);
             tree::create_ephemeral(client, &format!("/services/{service}/{id}"), &registration).await

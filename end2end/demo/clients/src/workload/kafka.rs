@@ -108,6 +108,7 @@ fn state_path(topic: &str, partition: u32) -> String {
 }
 
 fn state(partition: u32, epoch: u64) -> String {
-    let (leader, other) = (leader_of(partition), leader_of(partition + 1));
+    let leader = leader_of(partition);
+    let other = leader_of(partition + 1);
     format!(r#"{{"controller_epoch":1,"leader":{leader},"version":1,"leader_epoch":{epoch},"isr":[{leader},{other}]}}"#)
 }

@@ -81,12 +81,14 @@ fn names(objects: &StatefulSetObjects, spec: &StatefulSetSpec, pod: String) -> H
 pub(super) fn spare_volumes(objects: &StatefulSetObjects, spec: &StatefulSetSpec) -> Vec<SpareVolume> {
     let set = &objects.stateful_set.metadata;
     let Some(name) = set.name.as_deref() else { return vec![] };
-    let (desired, reserved) = (desired_ordinals(spec), stopped_ordinals(objects, spec));
+    let desired = desired_ordinals(spec);
+    let reserved = stopped_ordinals(objects, spec);
     let spare = |claim: &Arc<PersistentVolumeClaim>| {
         let claim_ordinal = |template: &str| parse_ordinal(claim.metadata.name.as_deref()?, &format!("{template}-{name}"));
         let ordinal =
             claim_templates(spec).find_map(claim_ordinal).filter(|ordinal| !desired.contains(ordinal) && !reserved.contains(ordinal))?;
-        let (created, set_created) = (claim.metadata.creation_timestamp.as_ref(), set.creation_timestamp.as_ref());
+        let created = claim.metadata.creation_timestamp.as_ref();
+        let set_created = set.creation_timestamp.as_ref();
         Some(SpareVolume {
             volume: to_volume(claim)?,
             pod: format!("{name}-{ordinal}"),

@@ -34,7 +34,8 @@ type Field = (Vec<String>, Value);
 
 /// Returns the path and value of each field that a change writes.
 fn fields(object: &PodObject, body: &Value, change: &PodChange) -> Vec<Field> {
-    let (source, after) = (object.source, change.after.as_deref().unwrap_or_default());
+    let source = object.source;
+    let after = change.after.as_deref().unwrap_or_default();
     let to_path = |path: &[&str]| path.iter().map(|key| (*key).to_owned()).collect::<Vec<_>>();
     let under_root = |path: &[&str]| [to_path(&root(object)), to_path(path)].concat();
     match (source, change.key) {

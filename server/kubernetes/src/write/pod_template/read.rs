@@ -66,9 +66,11 @@ fn role_group_template(servers: &Value, group: &str) -> Value {
 
 /// Extracts the values from a pod template or a pod.
 pub(super) fn values(object: &PodObject, template: &Value) -> PodValues {
-    let (spec, metadata) = (&template["spec"], &template["metadata"]);
+    let spec = &template["spec"];
+    let metadata = &template["metadata"];
     let container = container(spec);
-    let (requests, limits) = (&container["resources"]["requests"], &container["resources"]["limits"]);
+    let requests = &container["resources"]["requests"];
+    let limits = &container["resources"]["limits"];
     let source = object.source;
     let found = [
         (PodKey::Cpu, text(&requests["cpu"]).or_else(|| text(&limits["cpu"]))),

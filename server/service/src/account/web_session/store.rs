@@ -26,7 +26,8 @@ impl SessionStore for WebSessions {
 
     /// Skips the write if the data is unchanged, because the session layer saves again after a handler has saved.
     async fn save(&self, record: &Record) -> SessionResult<()> {
-        let (key, data) = (storage_key(&record.id), encode(record)?);
+        let key = storage_key(&record.id);
+        let data = encode(record)?;
         if matches!(self.cache.find(&key, self.clock.now()).await, Lookup::Fresh(row) if row.data == data) {
             return Ok(());
         }

@@ -31,7 +31,8 @@ pub(crate) async fn create(cluster: &Cluster, spec: &OperatorSpec) -> Result<Cha
 
 /// Changes an existing operator.
 pub(crate) async fn change(cluster: &Arc<Cluster>, plan: &OperatorPlan, live: &LiveOperator) -> Result<ChangeOutcome> {
-    let (namespace, name) = (plan.namespace.as_str(), plan.name.as_str());
+    let namespace = plan.namespace.as_str();
+    let name = plan.name.as_str();
     match plan.action {
         OperatorAction::Create => Ok(ChangeOutcome::Done),
         OperatorAction::Upgrade => upgrade(cluster, plan, live).await,
@@ -44,13 +45,18 @@ pub(crate) async fn change(cluster: &Arc<Cluster>, plan: &OperatorPlan, live: &L
 }
 
 async fn upgrade(cluster: &Cluster, plan: &OperatorPlan, live: &LiveOperator) -> Result<ChangeOutcome> {
-    let (namespace, name, enabled) = (plan.namespace.as_str(), plan.name.as_str(), enabled_package(cluster)?);
+    let namespace = plan.namespace.as_str();
+    let name = plan.name.as_str();
+    let enabled = enabled_package(cluster)?;
     let result = cluster.request_operator_update(namespace, name, &enabled.version, live).await;
     result.map_err(|error| map_write_error(cluster, name, error))?;
     match wait::until_operator_updated(cluster, namespace, name, &enabled).await {
         Ok(ChangeOutcome::Done) => {}
         // OpenSaola ignores every other change until the failed update is cancelled.
-        Err(error) => return end_update(cluster, namespace, name, &plan.from).await.and(Err(error)),
+        Err(error) => {
+            end_update(cluster, namespace, name, &plan.from).await?;
+            return Err(error);
+        }
         waiting => return waiting,
     }
     end_update(cluster, namespace, name, &enabled.name).await

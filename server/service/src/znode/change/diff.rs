@@ -23,7 +23,8 @@ fn diff_lines(old: &str, new: &str) -> Vec<DiffLine> {
         return Vec::new();
     }
     let pretty = |text: &str| if is_json(old) && is_json(new) { indent::json(text) } else { text.to_owned() };
-    let (old, new) = (pretty(old), pretty(new));
+    let old = pretty(old);
+    let new = pretty(new);
     let patch = create_patch(&old, &new);
     let mut all = Vec::new();
     for (index, hunk) in patch.hunks().iter().enumerate() {

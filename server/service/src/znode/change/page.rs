@@ -86,7 +86,9 @@ impl Services {
         let ephemeral = stat.is_ephemeral() || subtree.as_ref().is_some_and(|subtree| subtree.ephemeral > 0);
         let is_modifying = !matches!(action, ZnodeAction::Create | ZnodeAction::Copy);
         let owner = if ephemeral && is_modifying { Some(ZnodeOwner::Session) } else { prepare::operator_owner(path) };
-        let (ensemble, path, read_at) = (name.clone(), path.clone(), self.clock.now());
+        let ensemble = name.clone();
+        let path = path.clone();
+        let read_at = self.clock.now();
         Ok(ZnodeChangePage { ensemble, action, path, stat, form, subtree, owner, no_undo, counters_behind, locks_out, conflict, read_at })
     }
 

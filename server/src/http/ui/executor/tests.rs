@@ -21,7 +21,8 @@ fn component(active: Arc<AtomicUsize>, peak: Arc<AtomicUsize>) -> impl IntoView 
     let resource = Resource::new_blocking(
         || (),
         move |()| {
-            let (active, peak) = (active.clone(), peak.clone());
+            let active = active.clone();
+            let peak = peak.clone();
             async move {
                 for _ in 0..3 {
                     task::spawn_blocking(|| ()).await.expect("an empty task can't fail");
@@ -43,8 +44,10 @@ async fn render(view: impl Fn() -> AnyView + Clone + Send + Sync + 'static) -> R
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 8)]
 async fn page_tasks_are_never_polled_in_parallel() {
-    let (active, peak) = (Arc::new(AtomicUsize::new(0)), Arc::new(AtomicUsize::new(0)));
-    let (view_active, view_peak) = (active.clone(), peak.clone());
+    let active = Arc::new(AtomicUsize::new(0));
+    let peak = Arc::new(AtomicUsize::new(0));
+    let view_active = active.clone();
+    let view_peak = peak.clone();
     let view = move || (0..8).map(|_| component(view_active.clone(), view_peak.clone())).collect_view().into_any();
     let text = render(view).await.into_body().collect().await.expect("the body should be complete").to_bytes();
     assert!(text.starts_with("read".repeat(8).as_bytes()), "{text:?}");

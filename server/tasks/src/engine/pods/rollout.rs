@@ -25,7 +25,8 @@ use super::{
 
 /// Waits until every pod has the new values and is serving, and the operator has caught up. Each member gets a full step timeout.
 pub(in crate::engine) async fn await_pods(run: &mut Run<'_>, object: &PodObject) -> Result<(), Halt> {
-    let (voters, members) = (run.plan.now.voters.len() as u16, run.plan.now.voters.len() + run.plan.now.observers.len());
+    let voters = run.plan.now.voters.len() as u16;
+    let members = run.plan.now.voters.len() + run.plan.now.observers.len();
     let mut tracker = PodTracker::default();
     let mut updated = 0;
     loop {
@@ -106,7 +107,8 @@ impl PodTracker {
         let pending = snapshot.status.members.iter().filter(|member| self.is_new(member)).find_map(|member| unschedulable(&member));
         run.check_scheduling_timeout(snapshot.at, pending)?;
         let Some((pod, uid)) = self.next_stuck_pod(snapshot) else { return Ok(()) };
-        let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+        let cluster = run.cluster()?;
+        let namespace = run.name.namespace.clone();
         while let Err(error) = cluster.delete_pod(&namespace, &pod, &uid, false).await {
             run.wait_to_retry(error).await?;
         }

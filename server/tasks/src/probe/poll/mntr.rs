@@ -11,11 +11,13 @@ use super::ActivePoll;
 
 impl ActivePoll<'_> {
     pub(super) async fn poll_mntr(&mut self) {
-        let (prober, started_at) = (self.prober, Instant::now());
+        let prober = self.prober;
+        let started_at = Instant::now();
         let mntr = self.query_mntr().await;
         prober.metrics.record_probe("mntr", mntr.is_some(), started_at.elapsed());
         let view = if self.should_query_view() { self.query_view().await } else { None };
-        let (poll, now) = (&self.poll, prober.clock.now());
+        let poll = &self.poll;
+        let now = prober.clock.now();
         prober.state.update_probe(&poll.name, &poll.target.pod, |memory| {
             memory.bind_to_pod(&poll.uid);
             if let Some((value, from)) = mntr {

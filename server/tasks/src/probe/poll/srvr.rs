@@ -15,7 +15,8 @@ impl ActivePoll<'_> {
     /// Polls `srvr` and records the response. A calm ensemble's status is recomputed once per interval, when its leader responds. Any
     /// change recomputes it immediately.
     pub(super) async fn poll_srvr(&mut self) -> Option<Mode> {
-        let (prober, started_at) = (self.prober, Instant::now());
+        let prober = self.prober;
+        let started_at = Instant::now();
         let (mut response, mut source) = self.query_srvr().await;
         if matches!(response, ProbeOutcome::Refused) && Box::pin(self.find_tls_port()).await {
             (response, source) = Box::pin(self.query_srvr()).await;
@@ -27,7 +28,8 @@ impl ActivePoll<'_> {
         );
         let mode = if let ProbeOutcome::Serving { mode, .. } = &response { Some(*mode) } else { None };
         let valid_for_ms = VALID_INTERVALS * i64::try_from(prober.config.srvr_interval_ms).unwrap_or(i64::MAX / VALID_INTERVALS);
-        let (Poll { name, target, uid, is_leader, .. }, now) = (&self.poll, prober.clock.now());
+        let Poll { name, target, uid, is_leader, .. } = &self.poll;
+        let now = prober.clock.now();
         let is_unchanged = prober.state.update_probe(name, &target.pod, |memory| {
             let is_unchanged = memory.is_unchanged(uid, &response);
             memory.record_srvr(uid, valid_for_ms, now, response, source);
@@ -137,7 +139,8 @@ impl ActivePoll<'_> {
 
     /// Checks whether an unresponsive port expects TLS. That doesn't change while a pod runs.
     async fn detect_tls(&mut self) {
-        let (state, clock) = (&self.prober.state, self.prober.clock);
+        let state = &self.prober.state;
+        let clock = self.prober.clock;
         if !state.should_try_tls(&self.poll.name, &self.poll.target.pod, &self.poll.uid, clock.now()) {
             return;
         }

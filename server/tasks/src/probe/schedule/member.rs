@@ -45,7 +45,8 @@ pub fn running_pod(member: &ObservedMember) -> Option<&PodFacts> {
 impl MemberSchedule {
     /// Creates a schedule whose first poll is due immediately.
     pub fn new(observed: &Arc<ObservedEnsemble>, index: usize, facts: &PodFacts, now: Instant) -> Self {
-        let (observed, facts) = (observed.clone(), facts.clone());
+        let observed = observed.clone();
+        let facts = facts.clone();
         Self {
             observed,
             index,

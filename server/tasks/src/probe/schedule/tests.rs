@@ -84,7 +84,8 @@ fn report(poll: Poll, mode: Option<Mode>) -> Report {
 
 #[test]
 fn new_member_is_polled_at_once_without_overlap() {
-    let (mut schedule, now) = (new_schedule(), Instant::now());
+    let mut schedule = new_schedule();
+    let now = Instant::now();
     let orders = [ensemble("orders", &["a", "b"])];
     assert_eq!(due_polls(&mut schedule, &orders, now).len(), 2);
     assert!(due_polls(&mut schedule, &orders, now + INTERVAL * 5).is_empty());
@@ -92,7 +93,8 @@ fn new_member_is_polled_at_once_without_overlap() {
 
 #[test]
 fn mntr_follows_first_response_and_role_change() {
-    let (mut schedule, now) = (new_schedule(), Instant::now());
+    let mut schedule = new_schedule();
+    let now = Instant::now();
     let orders = [ensemble("orders", &["a"])];
     let first = due_polls(&mut schedule, &orders, now).remove(0);
     assert!(first.srvr && !first.mntr);
@@ -108,7 +110,8 @@ fn mntr_follows_first_response_and_role_change() {
 
 #[test]
 fn changed_pod_is_polled_right_after_running_poll() {
-    let (mut schedule, now) = (new_schedule(), Instant::now());
+    let mut schedule = new_schedule();
+    let now = Instant::now();
     let poll = due_polls(&mut schedule, &[ensemble("orders", &["a"])], now).remove(0);
     let changed = [ensemble("orders", &["b"])];
     assert!(due_polls(&mut schedule, &changed, now).is_empty());
@@ -118,7 +121,9 @@ fn changed_pod_is_polled_right_after_running_poll() {
 
 #[test]
 fn unresponsive_member_gets_one_early_retry() {
-    let (mut schedule, mut now, orders) = (new_schedule(), Instant::now(), [ensemble("orders", &["a"])]);
+    let mut schedule = new_schedule();
+    let mut now = Instant::now();
+    let orders = [ensemble("orders", &["a"])];
     for mode in [Some(Mode::Follower), None] {
         now += INTERVAL * 2;
         let poll = due_polls(&mut schedule, &orders, now).remove(0);
@@ -131,7 +136,8 @@ fn unresponsive_member_gets_one_early_retry() {
 
 #[test]
 fn poll_request_makes_member_due() {
-    let (mut schedule, now) = (new_schedule(), Instant::now());
+    let mut schedule = new_schedule();
+    let now = Instant::now();
     let orders = ensemble("orders", &["a"]);
     let poll = due_polls(&mut schedule, std::slice::from_ref(&orders), now).remove(0);
     schedule.finish(report(poll, None), INTERVAL, now);
@@ -142,7 +148,8 @@ fn poll_request_makes_member_due() {
 
 #[test]
 fn late_report_of_removed_ensemble_is_dropped() {
-    let (mut schedule, now) = (new_schedule(), Instant::now());
+    let mut schedule = new_schedule();
+    let now = Instant::now();
     let poll = due_polls(&mut schedule, &[ensemble("orders", &["a"])], now).remove(0);
     assert!(due_polls(&mut schedule, &[], now).is_empty());
     schedule.finish(report(poll, None), INTERVAL, now);
@@ -151,8 +158,10 @@ fn late_report_of_removed_ensemble_is_dropped() {
 
 #[test]
 fn removing_one_ensemble_keeps_the_other() {
-    let (mut schedule, now) = (new_schedule(), Instant::now());
-    let (orders, search) = (ensemble("orders", &["a"]), ensemble("search", &["b"]));
+    let mut schedule = new_schedule();
+    let now = Instant::now();
+    let orders = ensemble("orders", &["a"]);
+    let search = ensemble("search", &["b"]);
     assert_eq!(due_polls(&mut schedule, &[orders, search.clone()], now).len(), 2);
     assert!(due_polls(&mut schedule, std::slice::from_ref(&search), now).is_empty());
     assert_eq!(schedule.ensembles.keys().collect::<Vec<_>>(), [&search.name]);
@@ -160,7 +169,9 @@ fn removing_one_ensemble_keeps_the_other() {
 
 #[test]
 fn poll_requests_respect_budget_without_starving() {
-    let (mut schedule, start, orders) = (new_schedule(), Instant::now(), [ensemble("orders", &["a"])]);
+    let mut schedule = new_schedule();
+    let start = Instant::now();
+    let orders = [ensemble("orders", &["a"])];
     let mut polls = Vec::new();
     for now in (0..6_000).map(|tick| start + Duration::from_millis(10 * tick)) {
         schedule.update(&orders, &HashSet::from([orders[0].name.clone()]), now);
@@ -175,7 +186,9 @@ fn poll_requests_respect_budget_without_starving() {
 
 #[test]
 fn conf_is_requested_once_per_server_start() {
-    let (mut schedule, mut now, mut orders) = (new_schedule(), Instant::now(), [ensemble("orders", &["a"])]);
+    let mut schedule = new_schedule();
+    let mut now = Instant::now();
+    let mut orders = [ensemble("orders", &["a"])];
     for _ in 0..2 {
         let mut conf_requests = 0;
         for _ in 0..30 {
@@ -193,7 +206,9 @@ fn conf_is_requested_once_per_server_start() {
 fn calm_in_a_large_fleet() -> (PollSchedule, [Arc<ObservedEnsemble>; 2], Instant) {
     let mut others = ensemble("others", &["x"]);
     Arc::make_mut(&mut others).members = vec![ObservedMember { facts: None, ..others.members[0].clone() }; 3_998];
-    let (mut schedule, fleet, mut now) = (new_schedule(), [ensemble("orders", &["a", "b"]), others], Instant::now());
+    let mut schedule = new_schedule();
+    let fleet = [ensemble("orders", &["a", "b"]), others];
+    let mut now = Instant::now();
     for was_routine in [false, false, true] {
         now += INTERVAL * 2;
         for poll in due_polls(&mut schedule, &fleet, now) {

@@ -73,7 +73,8 @@ impl<'a> Reader<'a> {
         let name = self.source.read_string()?;
         self.source.take(8)?;
         let handle = self.register(Referent::Named(name.clone()))?;
-        let (flags, count) = (self.source.read_byte()?, self.source.read_short()?);
+        let flags = self.source.read_byte()?;
+        let count = self.source.read_short()?;
         let fields = (0..count).map(|_| self.read_field()).collect::<Option<_>>()?;
         self.source.skip_if(END).then_some(())?;
         let parent = self.read_optional_class(depth + 1)?;
@@ -84,7 +85,8 @@ impl<'a> Reader<'a> {
     }
 
     fn read_field(&mut self) -> Option<(u8, Cow<'a, str>)> {
-        let (kind, name) = (self.source.read_byte()?, self.source.read_string()?);
+        let kind = self.source.read_byte()?;
+        let name = self.source.read_string()?;
         if OBJECT_TYPES.contains(&kind) {
             match self.source.read_byte()? {
                 STRING => {

@@ -63,7 +63,8 @@ impl Tally {
     }
 
     pub fn into_usage(mut self, at: Timestamp) -> Usage {
-        let (mut remaining, mut branches): (Vec<Branch>, _) = (self.branches.into_iter().map(Sum::into_branch).collect(), Vec::new());
+        let mut remaining: Vec<Branch> = self.branches.into_iter().map(Sum::into_branch).collect();
+        let mut branches = Vec::new();
         remaining.sort_by(|a, b| a.path.cmp(&b.path));
         for measure in Measure::ALL {
             remaining.sort_by_key(|branch| Reverse(measure.value(branch)));

@@ -165,7 +165,9 @@ impl Frontier {
         self.rounds += 1;
         let round = self.rounds;
         let mut reads = Vec::new();
-        let (mut bytes_ahead, mut expected_bytes, mut index) = (0, 0, 0);
+        let mut bytes_ahead = 0;
+        let mut expected_bytes = 0;
+        let mut index = 0;
         if self.slots.iter().map(Slot::buffered_bytes).sum::<usize>() > MAX_BUFFERED_BYTES {
             remaining = remaining.min(SAMPLE_SIZE);
         }

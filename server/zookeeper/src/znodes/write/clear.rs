@@ -133,7 +133,9 @@ fn branch_state(deletes: &[Write], stats: &[Option<Stat>]) -> BranchState {
 fn group_branches(deletes: &[Write], fits: impl Fn(usize, usize) -> bool) -> Vec<Vec<Branch<'_>>> {
     let child_depth = deletes.last().map(|child| child.path().depth());
     let mut groups: Vec<Vec<Branch<'_>>> = Vec::new();
-    let (mut first_index, mut writes, mut bytes) = (0, 0, 0);
+    let mut first_index = 0;
+    let mut writes = 0;
+    let mut bytes = 0;
     for deletes in deletes.split_inclusive(|delete| Some(delete.path().depth()) == child_depth) {
         let branch = Branch { first_index, deletes };
         first_index += deletes.len();

@@ -44,7 +44,8 @@ pub(super) fn check_storage_class(
     driver: Option<DriverKind>,
 ) -> Result<Option<String>, FieldError> {
     let Some(cluster) = cluster else { return Ok(None) };
-    let (input, needs_name) = (form.storage_class.trim(), driver == Some(DriverKind::OpenSaola));
+    let input = form.storage_class.trim();
+    let needs_name = driver == Some(DriverKind::OpenSaola);
     let mut classes = cluster.storage_classes.iter();
     let name = match input {
         // Trust the user if the classes can't be listed. Most clusters have a default class.

@@ -108,8 +108,8 @@ fn upgrade_restores_overrides() {
     let overrides = vec![FieldOverride { path: "spec.replicas".into(), value: "2".into() }];
     let plan = OperatorPlan::change(&newer(), &row("zk-operator", &[]), OperatorAction::Upgrade, overrides.clone(), "7".into());
     let object = || "middleware-operator/zk-operator".to_owned();
-    let (request, restore_overrides) =
-        (OperatorWrite::RequestUpgrade { object: object(), version: "2".into() }, OperatorWrite::RestoreOverrides { object: object() });
+    let request = OperatorWrite::RequestUpgrade { object: object(), version: "2".into() };
+    let restore_overrides = OperatorWrite::RestoreOverrides { object: object() };
     assert_eq!((plan.writes, plan.overrides, plan.blocker), (vec![request.clone(), restore_overrides.clone()], overrides.clone(), None));
     assert_eq!((plan.from.as_str(), plan.to.as_str()), ("zookeeper-1", "zookeeper-2"));
     let plain = OperatorPlan::change(&newer(), &row("zk-operator", &[]), OperatorAction::Upgrade, vec![], "7".into());

@@ -54,7 +54,9 @@ pub(crate) async fn batch(
         None => return Err(ReadError::NoNode.into()),
     };
     let child_depth = parent.depth() + 1;
-    let (mut writes, mut path_bytes, mut cleared) = (Vec::new(), 0, ClearOutcome::default());
+    let mut writes = Vec::new();
+    let mut path_bytes = 0;
+    let mut cleared = ClearOutcome::default();
     let mut next = walk.next(session).await?;
     while let Some(child) = next.take() {
         let is_new = matches!(&child, Step::Found(found) if newest.is_some_and(|newest| found.stat.czxid > newest));

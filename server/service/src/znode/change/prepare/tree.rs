@@ -52,7 +52,9 @@ async fn read(
     memory_size: impl Fn(&WalkEntry) -> usize,
 ) -> Result<Vec<WalkEntry>, ZnodeAccessError> {
     let max_bytes = if keeps_data { MAX_COPIED_BYTES } else { MAX_PATH_BYTES };
-    let (mut walk, mut found, mut bytes) = (Walk::new(path), Vec::new(), 0);
+    let mut walk = Walk::new(path);
+    let mut found = Vec::new();
+    let mut bytes = 0;
     while let Some(step) = walk.next(session).await? {
         let znode = match step {
             Step::Found(znode) if keeps_data => znode,

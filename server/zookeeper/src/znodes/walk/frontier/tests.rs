@@ -57,7 +57,8 @@ fn walk_tree(
             }
         }
     };
-    let (mut frontier, mut stats) = (Frontier::new(&ZnodePath::root()), WalkStats::default());
+    let mut frontier = Frontier::new(&ZnodePath::root());
+    let mut stats = WalkStats::default();
     let mut in_flight = VecDeque::new();
     while !frontier.is_empty() {
         in_flight.extend((in_flight.len()..concurrency).map(|_| frontier.start_round(READS_PER_ROUND)).filter(|round| !round.is_empty()));
