@@ -1,4 +1,8 @@
 //! The HTTP layer: pages, forms and event streams. The router lists every route and contains no business logic.
+//!
+//! # Invariants
+//!
+//! - Every route has a defined outcome for every role, inside and outside its scope.
 
 pub mod access;
 pub mod assets;

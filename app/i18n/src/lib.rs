@@ -5,6 +5,10 @@
 //! ZooKeeper is shown verbatim.
 //!
 //! This crate also runs in the browser. It must not depend on the UI crates or the server.
+//!
+//! # Invariants
+//!
+//! - No page mixes languages.
 
 pub mod access;
 pub mod alerts;

@@ -1,4 +1,8 @@
 //! The title of a page, as the browser's tab shows it.
+//!
+//! # Invariants
+//!
+//! - The title is computed while its page renders, so a page never gets the title of another request.
 
 use leptos::{prelude::*, text_prop::TextProp};
 use leptos_meta::Title;

@@ -1,5 +1,9 @@
 //! Message loading in the browser. The main bundle has the messages of the fleet page and the layout. Those of all other pages are in one
 //! file per language.
+//!
+//! # Invariants
+//!
+//! - The fleet page and the layout use only the messages of the main bundle.
 
 use std::sync::LazyLock;
 

@@ -1,4 +1,9 @@
 //! The OpenAPI document's metadata, the parts that all operations share, and a Swagger UI that works offline.
+//!
+//! # Invariants
+//!
+//! - Every response matches the document.
+//! - Every schema has a valid example, and so does every kind of problem that a client can receive.
 
 mod error_responses;
 mod schemas;

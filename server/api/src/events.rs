@@ -2,6 +2,10 @@
 //!
 //! Each event holds a complete object. Only the last event of a batch has an ID, so a client that is disconnected mid-batch receives the
 //! whole batch again.
+//!
+//! # Invariants
+//!
+//! - A resumed stream sends what changed in the meantime, or announces that everything is sent again.
 
 use std::{convert::Infallible, sync::Arc, time::Duration};
 

@@ -1,4 +1,8 @@
 //! The request context and its authorisation checks. Every service method takes it as its first argument, so every call has an actor.
+//!
+//! # Invariants
+//!
+//! - Denied requests are audited where the decision is made.
 
 mod access;
 mod denials;

@@ -1,4 +1,8 @@
 //! Sends one notification, once, in the receiver's protocol and language. The caller handles scheduling and retries.
+//!
+//! # Invariants
+//!
+//! - Receivers' addresses come only from the configuration.
 
 mod alertmanager;
 mod chat;

@@ -1,6 +1,10 @@
 //! Operators' custom resources, with one Rust type per kind so that each has its own watch.
 //!
 //! `spec` and `status` stay untyped, because one object with an unexpected shape must not break the watch for all others.
+//!
+//! # Invariants
+//!
+//! - Passwords are redacted before an object is cached.
 
 mod kinds;
 

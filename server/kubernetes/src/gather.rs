@@ -1,5 +1,9 @@
 //! Assembles ensembles from cached objects, without API requests. Finds the topmost supported resource, gathers its objects by owner and
 //! name, and passes them to the driver.
+//!
+//! # Invariants
+//!
+//! - An ensemble is shown once, at the topmost object that a driver knows.
 
 mod other_workloads;
 mod related;

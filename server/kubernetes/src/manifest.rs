@@ -1,4 +1,8 @@
 //! Fetches a full object on demand, since cached objects are pruned. Sensitive values never leave this crate.
+//!
+//! # Invariants
+//!
+//! - A manifest has no managed fields.
 
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::Pod};
 use kube::{

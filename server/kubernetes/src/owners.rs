@@ -2,6 +2,10 @@
 //!
 //! A kind is watched only while periodic discovery finds it, so an operator that isn't installed costs one small request. Ownership is
 //! resolved by UID, never by label, because two ensembles may have the same labels.
+//!
+//! # Invariants
+//!
+//! - The remains of a deleted object aren't an ensemble.
 
 use std::{sync::Arc, time::Duration};
 

@@ -1,5 +1,10 @@
 //! Menagerie's Kubernetes permissions, checked at start-up and every minute so that plans and pages don't have to. An unknown permission
 //! counts as granted, because a plan's dry run makes the final decision.
+//!
+//! # Invariants
+//!
+//! - Menagerie needs exactly the permissions in `deploy/kubernetes/`, and uses all of them.
+//! - Missing permissions are named before an action starts.
 
 mod actions;
 mod review;

@@ -1,4 +1,9 @@
 //! Lists the clients connected to an ensemble. Members are queried on demand.
+//!
+//! # Invariants
+//!
+//! - The list is fetched at most once a second per ensemble.
+//! - A request looks up at most 200 uncached pods.
 
 mod cache;
 mod watches;

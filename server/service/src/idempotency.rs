@@ -1,4 +1,8 @@
 //! Runs a request with an `Idempotency-Key` only once. The first request claims the key, and duplicates wait for its response.
+//!
+//! # Invariants
+//!
+//! - A request runs only once even after a lost connection or a restart.
 
 use std::time::Duration;
 

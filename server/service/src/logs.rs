@@ -1,4 +1,8 @@
 //! Reads members' logs from Kubernetes on demand. Holds at most one page of each log in memory.
+//!
+//! # Invariants
+//!
+//! - Secrets are masked before a log is searched, shown or downloaded.
 
 mod filter;
 mod source;

@@ -1,6 +1,11 @@
 //! OpenSaola packages. They are listed from memory and changed one at a time, with an audit record before and after each change.
 //!
 //! Packages are cluster-wide, so changing them takes a cluster-wide permission.
+//!
+//! # Invariants
+//!
+//! - The user confirms the version of the object that was shown.
+//! - The write and the wait for OpenSaola's response are one task, which survives a lost connection.
 
 mod action;
 mod archive;

@@ -1,5 +1,10 @@
 //! The znode browser: the tree expanded along a path, the selected znode with its formatted data, and changes to znodes. Browsing reads
 //! nothing below what was requested.
+//!
+//! # Invariants
+//!
+//! - A znode outside a user's paths is never found or hinted at, except for the ancestors that lead to those paths.
+//! - A request takes less than 64 MB, even for a walk over large znodes or for refused input.
 
 mod batch;
 mod bookmark;

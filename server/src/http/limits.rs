@@ -1,6 +1,10 @@
 //! Rate limiting per account, or per IP address for unauthenticated requests.
 //!
 //! It runs right after authentication, so any rejected request costs only a map lookup and a short response.
+//!
+//! # Invariants
+//!
+//! - A client that floods the server gets a clear response, and leaves no memory allocated.
 
 use std::{
     num::NonZeroU32,

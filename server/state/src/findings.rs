@@ -1,4 +1,10 @@
 //! Derives an ensemble's findings: its problems with their evidence, worst first.
+//!
+//! # Invariants
+//!
+//! - Each cause is reported once, with a remedy.
+//! - An operator that doesn't act is reported, with the change that waits for it.
+//! - A Service that selects two ensembles is reported.
 
 mod causes;
 mod consistency;

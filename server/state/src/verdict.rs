@@ -1,4 +1,8 @@
 //! Derives an ensemble's health from its quorum and findings. The health is unknown if no member could be polled.
+//!
+//! # Invariants
+//!
+//! - An ensemble that was stopped on purpose isn't reported as having lost its quorum.
 
 use menagerie_model::{Health, ensemble::finding::Finding};
 

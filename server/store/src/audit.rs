@@ -1,4 +1,9 @@
 //! The append-only audit log. An action and its outcome are two rows, and each row is hash-chained to the previous one.
+//!
+//! # Invariants
+//!
+//! - Rows can't be updated, deleted or truncated, and verification detects an altered row.
+//! - Replicas that write concurrently produce one chain without gaps.
 
 mod chain;
 mod filter;

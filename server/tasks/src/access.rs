@@ -1,4 +1,9 @@
 //! Keeps the access cache in sync with Postgres, and records last-seen times and denied requests.
+//!
+//! # Invariants
+//!
+//! - Database triggers increase `access_revision` with every change. It is checked twice a second, and the cache is reloaded when it
+//!   differs.
 
 use std::{sync::Arc, time::Duration};
 

@@ -1,4 +1,8 @@
 //! Runs scheduled backups. Several run at once, but only one per namespace, so that no team delays the others.
+//!
+//! # Invariants
+//!
+//! - Only one replica makes each backup. Another takes over one that was abandoned.
 
 use std::{collections::HashMap, sync::Arc, time::Duration};
 

@@ -1,5 +1,9 @@
 //! Records the timeline and metrics of the clusters whose lease this replica holds. Sampling never waits for Postgres; missed writes are
 //! made when it is back.
+//!
+//! # Invariants
+//!
+//! - One replica at a time records a cluster, even while Postgres is unavailable.
 
 mod outbox;
 

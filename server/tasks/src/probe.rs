@@ -1,6 +1,10 @@
 //! Polls every member: `srvr` often and `mntr` rarely, with jitter, and immediately after a pod change or on request.
 //!
 //! A member never gets two requests at once. This module passes responses to the fleet state, which derives the verdicts.
+//!
+//! # Invariants
+//!
+//! - A response with a change is evaluated at once. Otherwise a calm ensemble is evaluated only when its leader responds.
 
 mod delay;
 mod keep_alive;

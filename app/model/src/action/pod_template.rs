@@ -1,6 +1,10 @@
 //! The editable fields of an ensemble's pod template: resources, heap, placement, labels, annotations and log level.
 //!
 //! Defines where each driver stores them, and turns form input into validated changes.
+//!
+//! # Invariants
+//!
+//! - Fields that the operator ignores are rejected, and so are labels that select the members.
 
 mod error;
 mod form;

@@ -1,4 +1,9 @@
 //! Actions on an existing package. Each is planned from the current Secret, confirmed, and audited before and after.
+//!
+//! # Invariants
+//!
+//! - A package in use is never disabled or removed.
+//! - A failed installation is cancelled before another package is enabled, because OpenSaola's retry would remove that one.
 
 mod planning;
 

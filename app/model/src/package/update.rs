@@ -2,6 +2,10 @@
 //!
 //! The update is requested with an annotation. If OpenSaola can't find the version, it keeps retrying and ignores all other changes until
 //! the annotation is removed.
+//!
+//! # Invariants
+//!
+//! - An ensemble is only ever moved to the enabled package.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,10 @@
 //! Checks whether an action would destroy the last copy of the data, or all copies at once.
 //!
 //! Every plan that terminates pods runs this check, whether Menagerie or an owner terminates them.
+//!
+//! # Invariants
+//!
+//! - A volume that is being deleted counts as lost.
 
 use serde::{Deserialize, Serialize};
 

@@ -2,6 +2,11 @@
 //!
 //! The top-level object is deleted first, and the members with it. The auxiliary objects that Menagerie created follow, and finally the
 //! volumes, if requested. A broken ensemble can be deleted, so member health isn't checked.
+//!
+//! # Invariants
+//!
+//! - A deletion removes no auxiliary object that others created.
+//! - It is blocked if volumes that should be retained would be deleted. A new ensemble can reuse retained volumes.
 
 use super::{
     DiffLine, Guard, GuardFact, Intent, Plan, PlanContext, Step,

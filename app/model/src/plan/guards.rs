@@ -1,4 +1,8 @@
 //! Guards shared by all changes to an existing ensemble. Each checks one fact and has no side effects.
+//!
+//! # Invariants
+//!
+//! - A member that the quorum needs is removed only after the user has confirmed the outage.
 
 use super::{Guard, GuardFact, PlanContext, PlannedStep};
 use crate::{

@@ -2,6 +2,12 @@
 //!
 //! It explores every state that a small ensemble can reach while Menagerie acts on it, its owner manages its pods, and survivable faults
 //! occur. The real plans and guards make the decisions; only their environment is modelled. `tests` asserts the invariants in every state.
+//!
+//! # Invariants
+//!
+//! - Every state of one and of three members is visited, including members whose pods an owner creates and whose votes have weights.
+//! - With a guard disabled, the checker finds the fault that the guard prevents.
+//! - A new action or guard must be added to the `action` module.
 
 mod action;
 mod effect;

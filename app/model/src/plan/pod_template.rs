@@ -2,6 +2,10 @@
 //!
 //! For its own StatefulSets, Menagerie replaces the pods, the leader last. An operator replaces them from the highest ordinal down,
 //! regardless of the leader.
+//!
+//! # Invariants
+//!
+//! - A template that fits on no node takes down at most one member.
 
 use super::{
     DiffLine, Guard, GuardFact, Intent, Plan, PlanContext, Step,

@@ -1,6 +1,10 @@
 //! Checks, before a pod is deleted, that Kubernetes can recreate it.
 //!
 //! The checks use freshly read data. Anything that couldn't be read is unknown and doesn't block.
+//!
+//! # Invariants
+//!
+//! - A restart that would change the ZooKeeper version is announced as an upgrade.
 
 use super::{DiffLine, Guard, GuardFact};
 use crate::kubernetes::{node::NodeFit, quantity::Quantity};

@@ -4,6 +4,10 @@
 //!
 //! The pravega operator stops reconciling once it reports `UpgradeFailed`. The repair restores the image, resets the operator's status and
 //! replaces the stuck pod, which Kubernetes doesn't do itself (kubernetes#67250). An upgrade that only timed out is resumed.
+//!
+//! # Invariants
+//!
+//! - The template, image and settings to restore are those of the serving members.
 
 mod native;
 

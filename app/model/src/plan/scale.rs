@@ -4,6 +4,10 @@
 //! all votes before any pod stops. Scaling therefore never introduces an even number of voters.
 //!
 //! If an operator manages the ensemble, the size is written to its object instead.
+//!
+//! # Invariants
+//!
+//! - Lost voters don't block a change that removes or restores them.
 
 mod by_owner;
 mod recovery;

@@ -1,4 +1,9 @@
 //! Checks whether new pods can be scheduled. Uses the cluster's nodes if they can be read, and otherwise the nodes on which members run.
+//!
+//! # Invariants
+//!
+//! - Pods that fit on no node are rejected at the field that causes it. If nodes can be added, this is only a warning.
+//! - If nodes can't be read, the plan says so and rejects nothing.
 
 use super::{Guard, GuardFact, PlanContext};
 use crate::{

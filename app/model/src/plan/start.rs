@@ -1,4 +1,8 @@
 //! Plans a start. The size from before the stop is restored, and each member finds the voter list and its data on its own volume.
+//!
+//! # Invariants
+//!
+//! - Nothing starts without the volumes of a majority.
 
 use super::{DiffLine, Guard, GuardFact, GuardOutcome, Intent, Plan, PlanContext, Step, guards, simulation::QuorumSimulation, stop};
 use crate::{

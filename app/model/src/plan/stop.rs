@@ -1,6 +1,10 @@
 //! Plans a stop, which scales to zero and retains every volume, so that a start restores the same voters and data.
 //!
 //! A broken ensemble can be stopped, so member health isn't checked.
+//!
+//! # Invariants
+//!
+//! - A stop is blocked if data would be lost with the pods.
 
 use super::{
     DiffLine, Guard, GuardFact, Intent, Plan, PlanContext, Step,

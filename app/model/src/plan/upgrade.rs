@@ -2,6 +2,11 @@
 //!
 //! For its own StatefulSets, Menagerie writes the image and replaces the pods, the leader last. For the pravega operator it writes the tag,
 //! and the operator replaces them. Other ensembles aren't supported, because their images can't be guessed.
+//!
+//! # Invariants
+//!
+//! - While Menagerie upgrades its own StatefulSet, Kubernetes restarts no pod by itself.
+//! - An older minor or major release never replaces a newer one on its data. An older patch release only causes a warning.
 
 mod choice;
 mod steps;

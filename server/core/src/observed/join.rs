@@ -2,6 +2,10 @@
 //!
 //! The committed configuration defines an ensemble. This module matches its servers to pods, regardless of what created them, and joins the
 //! parts that were observed separately.
+//!
+//! # Invariants
+//!
+//! - Two workloads are joined only if each lists the other's servers.
 
 use std::{cmp::Reverse, sync::Arc};
 

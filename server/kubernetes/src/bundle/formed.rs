@@ -2,6 +2,10 @@
 //!
 //! From then on, a member with an empty volume joins the others, and never forms a new ensemble with members that also lost their data.
 //! Members read the marker from the ConfigMap, and Menagerie from the cached StatefulSet.
+//!
+//! # Invariants
+//!
+//! - An object that others recreated under the same name is never marked as Menagerie's own.
 
 use k8s_openapi::{
     api::{apps::v1::StatefulSet, core::v1::ConfigMap},

@@ -3,6 +3,10 @@
 //! Two strong signals are required, and a medium one counts half. The label `menagerie.dev/zookeeper` overrides the score. Applications
 //! that only connect to ZooKeeper show none of the signals. A workload with half the required score is a candidate, whose pod is probed
 //! elsewhere.
+//!
+//! # Invariants
+//!
+//! - Every workload that runs a ZooKeeper server is recognised, and no other.
 
 use k8s_openapi::{
     api::{

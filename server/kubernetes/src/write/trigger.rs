@@ -2,6 +2,10 @@
 //!
 //! A trigger is written once and identifies its operation, so an engine that takes over can tell what has been done. It can be withdrawn if
 //! no operator reacts.
+//!
+//! # Invariants
+//!
+//! - Only an operation's own, unchanged trigger is withdrawn.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::{

@@ -1,6 +1,10 @@
 //! Credentials for ensembles whose ACLs require authentication.
 //!
 //! An administrator of a scope manages its credentials. Passwords are stored encrypted, and decrypted only to start a session.
+//!
+//! # Invariants
+//!
+//! - A stored password is sent only to the ensembles for which it was confirmed.
 
 use std::sync::Arc;
 

@@ -1,4 +1,10 @@
 //! OIDC sign-in. An identity from the provider becomes an account, which stays valid as long as the provider confirms it.
+//!
+//! # Invariants
+//!
+//! - The provider only identifies users. Their groups grant roles only through enforced rules.
+//! - A sign-in never takes over an existing account with the same name, and only the browser that began it can finish it.
+//! - A provider that is unreachable signs no user out.
 
 use std::time::Duration;
 

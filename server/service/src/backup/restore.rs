@@ -1,4 +1,8 @@
 //! Restores a backup. The target must be empty, so that a restore destroys no data and can be rehearsed at any time.
+//!
+//! # Invariants
+//!
+//! - A restore brings back everything in the backup, including ACLs.
 
 mod passes;
 

@@ -1,5 +1,14 @@
 //! Changes znodes. A request becomes a list of writes, each with its expected version. The undo is read first, and stored with the audit
 //! record before the first write.
+//!
+//! # Invariants
+//!
+//! - A change or an undo never hits a znode that was recreated since it was read.
+//! - A conflict never loses the user's input.
+//! - A subtree is deleted only after its exact count was shown.
+//! - ZooKeeper's own znodes are never changed. Those of another owner are changed only after the user types their name.
+//! - A change is never reported as not made while it may still be applied.
+//! - Names, null data and sequence counters are preserved.
 
 mod apply;
 mod diff;

@@ -1,4 +1,8 @@
 //! Tracks changes to the znodes that a page shows.
+//!
+//! # Invariants
+//!
+//! - Watches are removed when their page closes.
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{

@@ -1,5 +1,9 @@
 //! Applies and audits each access change in one transaction. Changes are serialised, so that two concurrent ones can't remove the last two
 //! administrators.
+//!
+//! # Invariants
+//!
+//! - One administrator always remains.
 
 use menagerie_model::Timestamp;
 use sqlx::{PgConnection, types::Uuid};

@@ -1,5 +1,10 @@
 //! Time series of member metrics. Rows are immutable. As they age they are merged into a row of the next tier, and a read merges all rows
 //! that overlap its time range.
+//!
+//! # Invariants
+//!
+//! - Merging loses no peak, even for a concurrent reader.
+//! - A clock that jumps ahead deletes nothing.
 
 use std::fmt::Display;
 

@@ -2,6 +2,10 @@
 //!
 //! Every write checks the lease, so an engine that was presumed dead can't overwrite its successor. Expiry uses the Postgres clock, because
 //! the replicas' clocks differ.
+//!
+//! # Invariants
+//!
+//! - An engine leases only operations in clusters that its replica knows.
 
 use std::time::Duration;
 

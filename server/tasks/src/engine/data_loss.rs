@@ -2,6 +2,10 @@
 //!
 //! A watermark is stored before the first pod is removed, so that the next engine has it too. Every later snapshot is compared with it. A
 //! leader's zxid never decreases, so a lower one means that writes were lost.
+//!
+//! # Invariants
+//!
+//! - An operation fails if the ensemble holds less data than before.
 
 use menagerie_model::{
     Member, MyId, Zxid,

@@ -1,4 +1,8 @@
 //! Removes a member's pod. Rechecks the guards before each attempt, and waits while a PodDisruptionBudget blocks the eviction.
+//!
+//! # Invariants
+//!
+//! - A member that the quorum needs is never removed while another member's pod is about to terminate.
 
 use std::time::Duration;
 

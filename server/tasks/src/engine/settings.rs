@@ -2,6 +2,10 @@
 //!
 //! They are written once, and only over the values that the plan saw. The step then waits for the ConfigMap that members read, which an
 //! operator updates itself. Restarting the members is a separate step.
+//!
+//! # Invariants
+//!
+//! - Members are never restarted for settings that they can't read yet.
 
 use menagerie_kubernetes::{LiveSettings, WriteError};
 use menagerie_model::{

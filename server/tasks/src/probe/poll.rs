@@ -1,4 +1,9 @@
 //! One poll of one member, which sends the due commands in sequence.
+//!
+//! # Invariants
+//!
+//! - A server that logs every four-letter command is polled often at its client port only while it isn't serving, provided that it has an
+//!   AdminServer.
 
 mod admin;
 mod conf;

@@ -1,4 +1,9 @@
 //! Decides when each member is polled next. Pure, apart from the random jitter.
+//!
+//! # Invariants
+//!
+//! - No member is polled beyond its budget, however many polls are requested.
+//! - Polls are postponed only while nothing changes and no user views the ensemble.
 
 mod member;
 mod slack;

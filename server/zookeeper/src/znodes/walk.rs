@@ -1,6 +1,10 @@
 //! Walks a subtree in pre-order, with children sorted by name. A walk can resume after any path, so paging needs no state between pages.
 //!
 //! Reads are sent in rounds, several of which are in flight at once, so that the server never waits for the walk.
+//!
+//! # Invariants
+//!
+//! - A walk's memory doesn't grow with the number of znodes, except for the names of one parent's children.
 
 mod frontier;
 

@@ -2,6 +2,10 @@
 //!
 //! The package's templates paste values into YAML unescaped, and the platform validates none of them. For example, a version of `3.7.2`, a
 //! line break and `replicas: 7` yields seven members.
+//!
+//! # Invariants
+//!
+//! - Values that OpenSaola would misread or drop are rejected at their field.
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;

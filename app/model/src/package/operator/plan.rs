@@ -1,4 +1,9 @@
 //! Plans a change to an operator.
+//!
+//! # Invariants
+//!
+//! - No operator is created or upgraded over a CRD that other objects use, or under a name whose permissions another operator has.
+//! - No operator is removed while ensembles need it.
 
 use serde::{Deserialize, Serialize};
 

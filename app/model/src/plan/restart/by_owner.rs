@@ -2,6 +2,10 @@
 //!
 //! The owner is triggered once and restarts by ordinal, regardless of the leader. It waits for pod readiness rather than for a quorum, and
 //! can't be paused. Every voter must therefore be serving beforehand.
+//!
+//! # Invariants
+//!
+//! - No restart is requested that would do nothing, or stop several members at once.
 
 use super::{quorum_stops, rejoin_s, writes_pause};
 use crate::{
