@@ -62,7 +62,8 @@ pub struct NewRestore {
     /// An empty ensemble, as `cluster/namespace/name`.
     pub into: String,
     /// ACL entries such as `sasl:kafka:cdrwa`, to replace those whose digests are missing from the backup.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    // Always sent: an older server rejects it, and wouldn't report that a restore is incomplete.
+    #[serde(default)]
     pub substitute_acl: Vec<String>,
     pub reason: String,
 }

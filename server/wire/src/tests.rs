@@ -75,7 +75,6 @@ fn requests_send_only_released_fields_by_default() {
     check::<ImportZnodes>();
     check::<NewEnsemble>();
     check::<NewOperator>();
-    check::<NewRestore>();
     check::<ReplaceMember>();
     check::<Restart>();
     check::<ScaleTo>();

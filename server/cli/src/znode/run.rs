@@ -181,8 +181,8 @@ async fn delete(client: &ApiClient, output: Output, at: &TargetArgs, all: Option
     };
     if subtree.map_or(1, |subtree| subtree.count) == all.unwrap_or(1) {
         match &plan.body.no_undo {
-            // An older server, which omits `noUndo`, would reject `needsUndo`.
-            None => body.needs_undo = plan.json.get("noUndo").is_some(),
+            // An older server rejects this field, which is safer than a deletion that it may be unable to undo.
+            None => body.needs_undo = true,
             Some(reason) => warn_and_confirm(&format!("this can't be undone: {}", reason.replace('_', " ")), "nothing was deleted")?,
         }
     }

@@ -44,8 +44,10 @@ fn open(from: &Path, on_skip: fn(String)) -> Result<Znodes, Failure> {
     Ok(Box::new(file.znodes.map(|znode| parse_record(znode.map_err(to_failure)?))))
 }
 
+/// Fails with the same exit code as a record that the server refuses.
 fn parse_record(znode: Value) -> Result<ZnodeRecord, Failure> {
-    serde_json::from_value(znode).map_err(|error| Failure::Usage(format!("could not read a znode: {error}")))
+    let path = znode["path"].to_string();
+    serde_json::from_value(znode).map_err(|error| Failure::Blocked(format!("invalid znode {path}: {error}")))
 }
 
 fn to_failure(error: ZnodeInputError) -> Failure {
