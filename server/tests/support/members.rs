@@ -30,6 +30,8 @@ const SRVR_TIMEOUT: Duration = Duration::from_secs(2);
 const IMAGE_SYNC_LIMIT: u8 = 2;
 /// On a busy machine a follower can lag for more than four seconds, and an election would fail every test that is running.
 const SHARED_SYNC_LIMIT: u8 = 15;
+/// The shared ensemble holds the large znodes of all tests, and its last 500 transactions.
+const MAX_HEAP_MB: u16 = 512;
 
 /// `DigestAuthenticationProvider.generateDigest("super:secret")`.
 const SUPER_DIGEST: &str = "super:lK75jTNcA+U9vtVEw5vB51mj/w4=";
@@ -206,8 +208,8 @@ fn stateful_set(namespace: &str, count: u16, version: &str, sync_limit: u8) -> V
                             {"name": "ZOO_SYNC_LIMIT", "value": sync_limit.to_string()},
                             {"name": "ZOO_DATA_LOG_DIR", "value": "/data/log"},
                             {"name": "ZOO_CFG_EXTRA", "value": "reconfigEnabled=true"},
-                            {"name": "ZK_SERVER_HEAP", "value": "160"},
-                            {"name": "SERVER_JVMFLAGS", "value": format!("-Dzookeeper.DigestAuthenticationProvider.superDigest={SUPER_DIGEST}")},
+                            {"name": "ZK_SERVER_HEAP", "value": MAX_HEAP_MB.to_string()},
+                            {"name": "SERVER_JVMFLAGS", "value": format!("-Dzookeeper.DigestAuthenticationProvider.superDigest={SUPER_DIGEST} -Xmx{MAX_HEAP_MB}m")},
                         ],
                         "resources": {"requests": {"cpu": "10m", "memory": "64Mi"}},
                         "volumeMounts": mounts,
