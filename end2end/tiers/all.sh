@@ -7,7 +7,7 @@ set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
 PASSED=$STATE/test-all
-PARTS=(fast static external keycloak released cluster-1 cluster-2 cluster-3 exclusive audit browser clients packages lone harm bench exhaustive)
+PARTS=(fast static crates external keycloak released cluster-1 cluster-2 cluster-3 exclusive audit browser clients packages lone harm bench exhaustive)
 export MENAGERIE_DEMO=e2e
 
 # packages: opens everything that people download, and runs the programs in it.
@@ -30,6 +30,13 @@ harm() {
   SEED=${SEED:-1} OPERATIONS=20 KILLS=8 MINUTES=2 "$LOCAL/harm.sh" run --ensembles own,others --each 2
 }
 
+# crates: each library alone. In a build of the workspace, a crate also gets the features that only other crates ask for.
+crates() {
+  local manifest
+  for manifest in app/*/Cargo.toml server/*/Cargo.toml; do timed "${manifest%/*}" cargo test --quiet --manifest-path "$manifest"; done
+  timed app cargo test --quiet -p app --features ssr
+}
+
 # exhaustive: the ignored unit tests, which search millions of states. Optimized, in a profile of their own.
 exhaustive() { cargo test --profile exhaustive -p menagerie-model --lib -- --ignored; }
 
@@ -44,7 +51,7 @@ run_part() {
     browser) "$TIERS/browser.sh" test ;;
     clients) "$TIERS/browser.sh" clients ;;
     bench) "$LOCAL/bench.sh" smoke ;;
-    packages | harm | exhaustive) "$1" ;;
+    crates | packages | harm | exhaustive) "$1" ;;
   esac
 }
 

@@ -6,9 +6,9 @@ use std::{
     time::Duration,
 };
 
+use bytes::Bytes;
 use flate2::{Compression, write::GzEncoder};
 use futures::{StreamExt, stream};
-use hyper::body::Bytes;
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},

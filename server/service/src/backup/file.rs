@@ -2,9 +2,9 @@
 
 use std::io::{self, Write};
 
+use bytes::Bytes;
 use flate2::write::GzDecoder;
 use futures::TryStreamExt;
-use hyper::body::Bytes;
 use menagerie_core::error::Error;
 use menagerie_integrations::archive::Content;
 use menagerie_model::{backup::BackupBlocker, error::AppError};
