@@ -67,7 +67,7 @@ fn advice(status: &EnsembleStatus) -> String {
         Advice::AwaitMaintenance => "等待；它会自行完成。".into(),
         Advice::Start => "启动它，或保持现状；数据不会丢失。".into(),
         Advice::CheckNetwork => "等待成员应答，或检查 Menagerie 与 Pod 之间的网络。".into(),
-        Advice::AwaitElection => "等待；选举通常在两秒内结束。".into(),
+        Advice::AwaitElection => "等待；选举通常在几秒内结束。".into(),
         Advice::RestoreQuorum(lost) => format!("恢复{}，并让它们各自使用原来的卷。", one_of(&lost)),
         Advice::RestoreVoter(lost) => format!("恢复{}。", one_of(&lost)),
         Advice::AddRedundancy => "扩容到 3 个，才能承受一次故障。".into(),
