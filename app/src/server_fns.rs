@@ -4,6 +4,7 @@ mod codec;
 mod declare;
 mod error;
 pub(crate) mod json;
+mod resource;
 
 use menagerie_model::{
     EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
@@ -50,9 +51,9 @@ use menagerie_model::{
     },
 };
 
-pub(crate) use self::codec::{PageResource, page_resource};
 use self::declare::reads;
 pub use self::error::RawError;
+pub(crate) use self::resource::{PageResource, page_resource};
 
 /// The request's backend, which the server puts into the Leptos context. `None` if no user is signed in.
 #[cfg(feature = "ssr")]

@@ -1,6 +1,7 @@
 //! Wrappers that are reactive in the browser, but evaluated once on the server. Signals don't change there, and Leptos would call a closure
 //! three times: twice to find the resources that it waits for, and once to render.
 
+use futures::future::BoxFuture;
 use leptos::prelude::*;
 
 /// Wraps a view that renders again when its signals change. All such views have one type, so the bundle contains the reactive code only
@@ -17,8 +18,13 @@ pub fn reactive<F: Fn() -> V, V>(view: F) -> V {
 }
 
 /// Wraps a view that waits for a resource. The previous content stays visible while it loads.
-pub fn suspended<F: Future<Output = AnyView> + Send + 'static>(view: impl Fn() -> F + Send + 'static) -> impl IntoView {
-    view! { <Transition>{reactive(move || Suspend::new(view()))}</Transition> }
+pub fn suspended<F: Future<Output = AnyView> + Send + 'static>(view: impl Fn() -> F + Send + 'static) -> AnyView {
+    transition(Box::new(move || Box::pin(view())))
+}
+
+/// Not generic, so that Leptos' suspense code is compiled once.
+fn transition(view: Box<dyn Fn() -> BoxFuture<'static, AnyView> + Send>) -> AnyView {
+    view! { <Transition>{reactive(move || Suspend::new(view()))}</Transition> }.into_any()
 }
 
 /// Memoises a value: it is computed again when its signals change, and notifies subscribers only if the result differs.

@@ -1,0 +1,180 @@
+//! The resource that holds a page's data.
+//!
+//! Leptos compiles a resource's memo, task and storage again for each type of source, value and future. Here all three are erased, so all
+//! pages share one copy, and [`PageResource`] restores the value's type.
+
+use std::{any::Any, convert::Infallible, sync::Arc};
+
+use futures::future::BoxFuture;
+use leptos::{
+    prelude::{FromServerFnError, Resource, ServerFnErrorErr},
+    server::codee::{Decoder, Encoder},
+};
+use menagerie_model::error::AppError;
+use serde::{Serialize, de::DeserializeOwned};
+
+use super::{codec::JsonText, error::CallError, json};
+
+/// A resource that holds a page's data. Await it to read the data.
+pub struct PageResource<T, E = AppError> {
+    resource: Resource<Payload, JsonText>,
+    read: fn(&Payload) -> Result<T, E>,
+}
+
+/// Creates a resource that fetches again whenever `source` changes. Server rendering waits for the first result, so the page works without
+/// scripts.
+pub fn page_resource<S, T, E, F>(
+    source: impl Fn() -> S + Send + Sync + 'static,
+    fetch: impl Fn(S) -> F + Clone + Send + Sync + 'static,
+) -> PageResource<T, E>
+where
+    S: Clone + PartialEq + Send + Sync + 'static,
+    Result<T, E>: Clone + Serialize + DeserializeOwned + Send + Sync + 'static,
+    CallError<E>: FromServerFnError,
+    F: Future<Output = Result<T, E>> + Send + 'static,
+{
+    PageResource {
+        resource: erased_resource(Box::new(move || Arc::new(Call { source: source(), fetch: fetch.clone() }))),
+        // Only a document from another release of the server can have data of another shape.
+        read: |payload| {
+            payload.read().unwrap_or_else(|| Err(CallError::<E>::from_server_fn_error(ServerFnErrorErr::Deserialization(String::new())).0))
+        },
+    }
+}
+
+fn erased_resource(request: Box<dyn Fn() -> Arc<dyn Request> + Send + Sync>) -> Resource<Payload, JsonText> {
+    Resource::new_with_options(request, |request| request.fetch(), true)
+}
+
+impl<T, E> PageResource<T, E> {
+    /// Fetches the data again, although the source is unchanged.
+    pub fn refetch(&self) {
+        self.resource.refetch();
+    }
+}
+
+impl<T, E> Clone for PageResource<T, E> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<T, E> Copy for PageResource<T, E> {}
+
+impl<T: 'static, E: 'static> IntoFuture for PageResource<T, E> {
+    type IntoFuture = BoxFuture<'static, Self::Output>;
+    type Output = Result<T, E>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        Box::pin(async move { (self.read)(&self.resource.await) })
+    }
+}
+
+/// A [`Call`] of any type.
+trait Request: Any + Send + Sync {
+    fn has_same_source(&self, other: &dyn Any) -> bool;
+    fn fetch(&self) -> BoxFuture<'static, Payload>;
+}
+
+impl PartialEq for dyn Request {
+    fn eq(&self, other: &Self) -> bool {
+        self.has_same_source(other)
+    }
+}
+
+/// One value of a resource's source, with the function that fetches its data.
+struct Call<S, C> {
+    source: S,
+    fetch: C,
+}
+
+impl<S, C, F> Request for Call<S, C>
+where
+    S: Clone + PartialEq + Send + Sync + 'static,
+    C: Fn(S) -> F + Send + Sync + 'static,
+    F: Future<Output: Data> + Send + 'static,
+{
+    fn has_same_source(&self, other: &dyn Any) -> bool {
+        other.downcast_ref::<Self>().is_some_and(|other| other.source == self.source)
+    }
+
+    fn fetch(&self) -> BoxFuture<'static, Payload> {
+        let data = (self.fetch)(self.source.clone());
+        Box::pin(async move { Payload::Fetched(Arc::new(data.await)) })
+    }
+}
+
+/// A page's data of any type.
+trait Data: Any + Send + Sync {
+    fn to_json(&self) -> serde_json::Result<String>;
+}
+
+impl<T: Serialize + Send + Sync + 'static> Data for T {
+    fn to_json(&self) -> serde_json::Result<String> {
+        // The constant condition keeps the serialisers out of the bundle.
+        if cfg!(feature = "ssr") { serde_json::to_string(self) } else { Err(serde::ser::Error::custom("only the server embeds data")) }
+    }
+}
+
+#[derive(Clone)]
+enum Payload {
+    Fetched(Arc<dyn Data>),
+    /// The JSON that the browser found in the document.
+    Embedded(Arc<str>),
+}
+
+impl Payload {
+    fn read<T: Clone + DeserializeOwned + 'static>(&self) -> Option<T> {
+        match self {
+            Self::Fetched(data) => <dyn Any>::downcast_ref(&**data).cloned(),
+            // The constant condition keeps the deserialisers out of the server.
+            Self::Embedded(_) if cfg!(feature = "ssr") => None,
+            Self::Embedded(text) => json::from_str(text).ok(),
+        }
+    }
+}
+
+impl Encoder<Payload> for JsonText {
+    type Encoded = String;
+    type Error = serde_json::Error;
+
+    fn encode(payload: &Payload) -> Result<String, Self::Error> {
+        match payload {
+            Payload::Fetched(data) => data.to_json(),
+            Payload::Embedded(text) => Ok(text.to_string()),
+        }
+    }
+}
+
+impl Decoder<Payload> for JsonText {
+    type Encoded = str;
+    type Error = Infallible;
+
+    fn decode(text: &str) -> Result<Payload, Infallible> {
+        Ok(Payload::Embedded(text.into()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use futures::FutureExt;
+
+    use super::*;
+
+    fn request(source: u8) -> Arc<dyn Request> {
+        Arc::new(Call { source, fetch: |source: u8| async move { vec![source] } })
+    }
+
+    #[test]
+    fn requests_are_equal_if_their_sources_are() {
+        assert!(request(1).eq(&request(1)));
+        assert!(request(1).ne(&request(2)));
+    }
+
+    #[test]
+    fn fetched_data_keeps_its_type_and_json() {
+        let payload = request(7).fetch().now_or_never().unwrap();
+        assert_eq!(payload.read(), Some(vec![7_u8]));
+        assert_eq!(JsonText::encode(&payload).unwrap(), "[7]");
+    }
+}
