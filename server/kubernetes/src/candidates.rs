@@ -48,19 +48,19 @@ impl Cluster {
         let set = self.objects.stateful_sets.find(namespace, name).and_then(|set| self.stateful_set_candidate(&set));
         let pods = self.objects.pods.in_namespace(namespace).into_iter();
         let pods = pods.filter(|pod| driver::is_candidate_pod(pod) && driver::workload_name(pod).as_deref() == Some(name));
-        let found: Vec<Candidate> = set.into_iter().chain(pods.filter_map(|pod| self.pod_candidate(&pod))).collect();
+        let candidates: Vec<Candidate> = set.into_iter().chain(pods.filter_map(|pod| self.pod_candidate(&pod))).collect();
         let mut pending = self.candidates.pending();
         pending.retain(|_, candidate| (candidate.target.namespace.as_str(), candidate.name.as_str()) != (namespace, name));
-        pending.extend(found.into_iter().map(|candidate| (candidate.uid.clone(), candidate)));
+        pending.extend(candidates.into_iter().map(|candidate| (candidate.uid.clone(), candidate)));
     }
 
     /// Rebuilds the list of candidates from all workloads.
     pub fn refresh_all_candidates(&self) {
         let sets = self.objects.stateful_sets.all().into_iter().filter_map(|set| self.stateful_set_candidate(&set));
         let pods = self.objects.pods.all().into_iter().filter(|pod| driver::is_candidate_pod(pod));
-        let found = sets.chain(pods.filter_map(|pod| self.pod_candidate(&pod)));
-        let found = found.map(|candidate| (candidate.uid.clone(), candidate)).collect();
-        *self.candidates.pending() = found;
+        let candidates = sets.chain(pods.filter_map(|pod| self.pod_candidate(&pod)));
+        let candidates = candidates.map(|candidate| (candidate.uid.clone(), candidate)).collect();
+        *self.candidates.pending() = candidates;
     }
 
     fn stateful_set_candidate(&self, set: &StatefulSet) -> Option<Candidate> {

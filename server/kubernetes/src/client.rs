@@ -87,9 +87,9 @@ impl Cluster {
     /// Runs the watches until the future is dropped.
     pub async fn watch(&self, clock: Clock) {
         let client = self.client.clone();
-        let packages = &*self.package_namespace;
+        let package_namespace = &*self.package_namespace;
         let namespace = self.namespace.as_deref();
-        let context = WatchContext { cluster: &self.name, namespace, package_namespace: packages, client, clock, changes: &self.changes };
+        let context = WatchContext { cluster: &self.name, namespace, package_namespace, client, clock, changes: &self.changes };
         tokio::join!(self.objects.watch(&context), self.run_heartbeat(clock), self.permissions.run(self));
     }
 

@@ -47,8 +47,8 @@ impl Cluster {
             None => Api::all(self.client.clone()),
         };
         let params = ListParams::default().fields(&format!("status.podIP={address}")).limit(2);
-        let found = with_timeout(format!("the pod at {address}"), pods.list(&params)).await.ok()?.items;
-        let [pod] = <[Pod; 1]>::try_from(found).ok()?;
+        let matching = with_timeout(format!("the pod at {address}"), pods.list(&params)).await.ok()?.items;
+        let [pod] = <[Pod; 1]>::try_from(matching).ok()?;
         let workload = controller(&pod.metadata).map(|owner| match owner.kind.as_str() {
             // Show the Deployment, since the hash in a ReplicaSet's name is meaningless to users.
             "ReplicaSet" => format!("Deployment {}", owner.name.rsplit_once('-').map_or(owner.name.as_str(), |(name, _)| name)),

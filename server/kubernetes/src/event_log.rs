@@ -47,10 +47,10 @@ impl EventLog {
     /// Returns the latest events across these stems, newest first.
     pub(super) fn newest(&self, stems: &[Stem]) -> Vec<KubeEvent> {
         let buckets = lock(&self.buckets);
-        let mut found: Vec<KubeEvent> = stems.iter().filter_map(|stem| buckets.get(stem)).flat_map(Bucket::values).cloned().collect();
-        found.sort_by(|a, b| b.at.cmp(&a.at).then_with(|| a.object.cmp(&b.object)));
-        found.truncate(MAX_EVENTS);
-        found
+        let mut events: Vec<KubeEvent> = stems.iter().filter_map(|stem| buckets.get(stem)).flat_map(Bucket::values).cloned().collect();
+        events.sort_by(|a, b| b.at.cmp(&a.at).then_with(|| a.object.cmp(&b.object)));
+        events.truncate(MAX_EVENTS);
+        events
     }
 }
 

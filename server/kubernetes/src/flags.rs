@@ -39,8 +39,8 @@ pub fn parse_setting(word: &str) -> Option<(&str, &str)> {
 }
 
 /// Returns whether the AdminServer's snapshot and restore commands, which copy and replace the entire database, are both disabled.
-pub fn are_snapshots_disabled<'a>(setting: impl Iterator<Item = (&'a str, &'a str)> + Clone) -> bool {
-    let is_off = |key: &&str| setting.clone().any(|(setting, value)| setting == *key && !value.eq_ignore_ascii_case("true"));
+pub fn are_snapshots_disabled<'a>(settings: impl Iterator<Item = (&'a str, &'a str)> + Clone) -> bool {
+    let is_off = |key: &&str| settings.clone().any(|(setting, value)| setting == *key && !value.eq_ignore_ascii_case("true"));
     SNAPSHOT_KEYS.iter().all(is_off)
 }
 

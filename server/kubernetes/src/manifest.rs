@@ -34,10 +34,10 @@ impl Cluster {
     pub async fn manifest(&self, namespace: &str, object: &ObjectRef) -> Result<Option<LiveObject>, WriteError> {
         let Some(resource) = resource(object) else { return Ok(None) };
         let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), namespace, &resource);
-        let found = with_timeout(format!("{} {}", object.kind, object.name), api.get_opt(&object.name)).await?;
-        Ok(found.map(|found| LiveObject {
-            resource_version: found.metadata.resource_version.clone().unwrap_or_default(),
-            value: redact(serde_json::to_value(found).unwrap_or_default()),
+        let live = with_timeout(format!("{} {}", object.kind, object.name), api.get_opt(&object.name)).await?;
+        Ok(live.map(|live| LiveObject {
+            resource_version: live.metadata.resource_version.clone().unwrap_or_default(),
+            value: redact(serde_json::to_value(live).unwrap_or_default()),
         }))
     }
 }

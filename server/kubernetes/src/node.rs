@@ -79,7 +79,7 @@ impl Resource for Node {
 
 impl Node {
     /// Converts to the model used for scheduling checks. Ignores taints with an unknown effect.
-    fn node(&self) -> node::Node {
+    fn to_model(&self) -> node::Node {
         let mut taints: Vec<node::Taint> = self.spec.taints.iter().filter_map(taint).collect();
         if self.spec.unschedulable && taints.iter().all(|taint| taint.key != CORDONED) {
             taints.push(node::Taint { key: CORDONED.into(), value: None, effect: TolerationEffect::NoSchedule });
@@ -103,7 +103,7 @@ impl Cluster {
     /// Returns the cached nodes, or `None` if their watch is forbidden, failing or not yet synced.
     pub fn nodes(&self) -> Option<Vec<node::Node>> {
         let status = self.objects.nodes.status();
-        let cached = || self.objects.nodes.all().iter().map(|node| node.node()).collect();
+        let cached = || self.objects.nodes.all().iter().map(|node| node.to_model()).collect();
         (status.ready && status.failing_since.is_none()).then(cached)
     }
 
@@ -127,7 +127,7 @@ mod tests {
             "spec": {"podCIDR": "10.0.0.0/24", "unschedulable": true, "taints": [{"key": "dedicated", "value": "db", "effect": "NoSchedule"}]},
             "status": {"allocatable": {"cpu": "1900m", "memory": "3884320Ki", "pods": "110"}, "capacity": {"cpu": "2"}, "images": [{"names": ["a"]}]},
         });
-        let node = serde_json::from_value::<Node>(raw).unwrap().node();
+        let node = serde_json::from_value::<Node>(raw).unwrap().to_model();
         assert_eq!((node.labels["disk"].as_str(), node.cpu.as_deref(), node.memory.as_deref()), ("ssd", Some("1900m"), Some("3884320Ki")));
         let taints: Vec<String> = node.taints.iter().map(ToString::to_string).collect();
         assert_eq!(taints, ["dedicated=db:NoSchedule", "node.kubernetes.io/unschedulable:NoSchedule"]);

@@ -28,17 +28,17 @@ pub struct HiddenStatefulSet {
 impl Cluster {
     /// Returns the volumes of deleted ensembles.
     pub fn retained_volumes(&self) -> Vec<RetainedVolumes> {
-        let mut found: BTreeMap<OwnerKey, Claims> = BTreeMap::new();
+        let mut by_owner: BTreeMap<OwnerKey, Claims> = BTreeMap::new();
         for claim in self.objects.claims.all() {
             if let Some((key, ordinal)) = claim_owner(&claim) {
-                found.entry(key).or_default().push((ordinal, claim));
+                by_owner.entry(key).or_default().push((ordinal, claim));
             }
         }
         let is_gone = |namespace: &str, base: &str| {
             self.objects.stateful_sets.find(namespace, base).is_none() && self.objects.owners.find_by_name(namespace, base).is_empty()
         };
-        let found = found.into_iter().filter(|((namespace, base, _), _)| is_gone(namespace, base));
-        found
+        let by_owner = by_owner.into_iter().filter(|((namespace, base, _), _)| is_gone(namespace, base));
+        by_owner
             .map(|((namespace, base, by_operator), claims)| {
                 summarise_claims(EnsembleName::new(self.name(), namespace, base), by_operator, claims)
             })

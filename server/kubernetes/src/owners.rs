@@ -192,11 +192,11 @@ impl Owners {
     async fn run_discovery(&self, context: &WatchContext<'_>) {
         loop {
             let delay = match discover_kinds(&context.client).await {
-                Ok(found) => {
-                    let kinds = format!("{found:?}");
+                Ok(discovered) => {
+                    let kinds = format!("{discovered:?}");
                     let changed = self.served.send_if_modified(|served| {
-                        let changed = served.as_ref() != Some(&found);
-                        *served = Some(found);
+                        let changed = served.as_ref() != Some(&discovered);
+                        *served = Some(discovered);
                         changed
                     });
                     if changed {
@@ -256,17 +256,17 @@ pub(super) fn controller(meta: &ObjectMeta) -> Option<&OwnerReference> {
 /// Returns the kinds that the API server serves in the versions that the drivers support.
 async fn discover_kinds(client: &Client) -> kube::Result<Vec<KindName>> {
     let groups = client.list_api_groups().await?;
-    let mut found = Vec::new();
+    let mut discovered = Vec::new();
     for (group, version, plurals) in KINDS {
         let group_version = format!("{group}/{version}");
         let versions = groups.groups.iter().filter(|g| g.name == group).flat_map(|g| &g.versions);
         if versions.into_iter().any(|v| v.group_version == group_version) {
             let resources = client.list_api_group_resources(&group_version).await?.resources;
             let available = plurals.iter().filter(|plural| resources.iter().any(|resource| resource.name == **plural));
-            found.extend(available.map(|plural| (*plural, group)));
+            discovered.extend(available.map(|plural| (*plural, group)));
         }
     }
-    Ok(found)
+    Ok(discovered)
 }
 
 fn to_owner<K: CustomKind>(driver: DriverKind, custom: &Custom<K>) -> OwnerObject {

@@ -78,24 +78,24 @@ async fn fetch_missing(cluster: &Cluster) -> Option<Missing> {
             cluster_wide.insert(permission);
         }
     }
-    let mut by_namespace = HashMap::new();
+    let mut denied = HashMap::new();
     if !cluster_wide.is_empty() {
         let namespaces = cluster.namespace.clone().map_or_else(|| cluster.namespaces(), |only| vec![only]);
         for namespace in namespaces.into_iter().take(MAX_NAMESPACES) {
             if let Some(rules) = review::fetch_rules(&cluster.client, &namespace).await? {
                 let missing = cluster_wide.iter().filter(|permission| !rules.allows(permission)).cloned().collect();
-                by_namespace.insert(namespace, missing);
+                denied.insert(namespace, missing);
             }
         }
     }
-    Some(Missing { is_known: true, cluster_wide, denied: by_namespace })
+    Some(Missing { is_known: true, cluster_wide, denied })
 }
 
 impl Cluster {
     /// Queries the permissions that no namespace grants. Returns `None` if the check fails.
     pub async fn fetch_missing_permissions(&self) -> Option<Vec<Permission>> {
-        let Missing { cluster_wide, denied: by_namespace, .. } = fetch_missing(self).await?;
-        Some(cluster_wide.into_iter().filter(|permission| by_namespace.values().all(|missing| missing.contains(permission))).collect())
+        let Missing { cluster_wide, denied, .. } = fetch_missing(self).await?;
+        Some(cluster_wide.into_iter().filter(|permission| denied.values().all(|missing| missing.contains(permission))).collect())
     }
 
     /// Returns the permissions that an action needs and Menagerie lacks in a namespace, from the cache.

@@ -76,15 +76,15 @@ impl Cluster {
     /// old one.
     pub async fn claim_uid(&self, namespace: &str, claim: &str) -> Result<Option<String>, WriteError> {
         let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
-        let found = with_timeout(format!("PersistentVolumeClaim {claim}"), claims.get_metadata_opt(claim)).await?;
-        Ok(found.and_then(|claim| claim.metadata.uid))
+        let live = with_timeout(format!("PersistentVolumeClaim {claim}"), claims.get_metadata_opt(claim)).await?;
+        Ok(live.and_then(|claim| claim.metadata.uid))
     }
 
     /// Fetches a StatefulSet's UID, resource version and `spec.replicas`.
     pub async fn fetch_replicas(&self, namespace: &str, name: &str) -> Result<Option<LiveReplicas>, WriteError> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-        let found = with_timeout(format!("StatefulSet {name}"), sets.get_opt(name)).await?;
-        Ok(found.map(|set| LiveReplicas {
+        let set = with_timeout(format!("StatefulSet {name}"), sets.get_opt(name)).await?;
+        Ok(set.map(|set| LiveReplicas {
             uid: set.metadata.uid.unwrap_or_default(),
             resource_version: set.metadata.resource_version.unwrap_or_default(),
             replicas: set.spec.and_then(|spec| spec.replicas).and_then(|replicas| u16::try_from(replicas).ok()).unwrap_or(1),

@@ -82,8 +82,8 @@ pub async fn max_client_connections(stream: impl Stream, timeout: Duration) -> R
 
 /// Returns `maxClientCnxns` and the time on the server's clock.
 pub async fn max_client_connections_and_time(stream: impl Stream, timeout: Duration) -> Result<(u32, Option<Timestamp>), AdminError> {
-    let (body, at) = exchange::get_with_date(stream, "configuration", timeout).await?;
-    Ok((response::max_client_connections(&body)?, at))
+    let (body, server_time) = exchange::get_with_date(stream, "configuration", timeout).await?;
+    Ok((response::max_client_connections(&body)?, server_time))
 }
 
 /// A stream to the AdminServer's port.

@@ -34,8 +34,8 @@ impl Certificates {
             Some(key) => Some(take_client_identity(&provider, key, &mut certificates)?),
             None => None,
         };
-        let trust = ServerVerifier::new(provider, certificates).ok_or(PemError::NoAuthority)?;
-        let config = ClientConfig::builder().dangerous().with_custom_certificate_verifier(Arc::new(trust));
+        let verifier = ServerVerifier::new(provider, certificates).ok_or(PemError::NoAuthority)?;
+        let config = ClientConfig::builder().dangerous().with_custom_certificate_verifier(Arc::new(verifier));
         let has_client_certificate = identity.is_some();
         let config = match identity {
             Some(identity) => config.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(identity))),

@@ -43,7 +43,7 @@ const MAX_ADDRESS_LEN: usize = 300;
 /// Extracts the fault and the unreachable peers from the tail of a log. The newest line of each kind wins.
 pub fn diagnose(log: &str) -> CrashLog {
     let log = &json::flatten(log);
-    let known = |table: &[(&str, ServerFault)]| {
+    let find_fault = |table: &[(&str, ServerFault)]| {
         let match_line = |line: &str| table.iter().find(|(pattern, _)| line.contains(pattern)).map(|(_, fault)| fault.clone());
         log.lines().rev().find_map(match_line)
     };
@@ -51,18 +51,18 @@ pub fn diagnose(log: &str) -> CrashLog {
         .lines()
         .rev()
         .find_map(parse_unlisted_id)
-        .or_else(|| known(&CAUSES))
+        .or_else(|| find_fault(&CAUSES))
         .or_else(|| log.lines().rev().find_map(parse_too_large))
         .or_else(|| find_bind_failure(log))
-        .or_else(|| known(&SYMPTOMS));
-    let mut unreached: Vec<UnreachablePeer> = Vec::new();
+        .or_else(|| find_fault(&SYMPTOMS));
+    let mut unreachable: Vec<UnreachablePeer> = Vec::new();
     for peer in log.lines().rev().filter_map(parse_unreachable_peer) {
-        if !unreached.iter().any(|known| known.myid == peer.myid) {
-            unreached.push(peer);
+        if !unreachable.iter().any(|known| known.myid == peer.myid) {
+            unreachable.push(peer);
         }
     }
-    unreached.sort_by_key(|peer| peer.myid);
-    CrashLog { fault, unreachable: unreached }
+    unreachable.sort_by_key(|peer| peer.myid);
+    CrashLog { fault, unreachable }
 }
 
 fn parse_unlisted_id(line: &str) -> Option<ServerFault> {

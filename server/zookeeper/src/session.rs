@@ -137,9 +137,9 @@ impl Sessions {
     ) -> Result<Session, SessionError> {
         let slot = self.slot((name.clone(), credential_ids.clone()));
         let mut entry = slot.lock().await;
-        if let Some(open) = entry.as_mut().filter(|open| is_connected(&open.session)) {
-            open.used_at = Instant::now();
-            return Ok(open.session.clone());
+        if let Some(pooled) = entry.as_mut().filter(|pooled| is_connected(&pooled.session)) {
+            pooled.used_at = Instant::now();
+            return Ok(pooled.session.clone());
         }
         *entry = None;
         let deadline = Instant::now() + OPEN_TIMEOUT;

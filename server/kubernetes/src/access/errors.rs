@@ -47,7 +47,7 @@ pub(super) fn from_client(error: &Error, program: Option<&str>) -> NoAccess {
 }
 
 pub(super) fn from_auth(error: &AuthError, program: Option<&str>) -> NoAccess {
-    let plugin_error = |end| NoAccess::ExecPlugin { program: program.unwrap_or_default().to_owned(), failure: end };
+    let plugin_error = |failure| NoAccess::ExecPlugin { program: program.unwrap_or_default().to_owned(), failure };
     match error {
         AuthError::ReadTokenFile(_, path) => NoAccess::File(path.display().to_string()),
         AuthError::AuthExecStart(error) if error.kind() == io::ErrorKind::NotFound => plugin_error(ExecFailure::Missing),

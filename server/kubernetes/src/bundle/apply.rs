@@ -60,16 +60,17 @@ impl Cluster {
     pub async fn owns_volumes(&self, name: &EnsembleName) -> Result<bool, WriteError> {
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), &name.namespace);
         let secret = mark::super_secret(&name.name);
-        let found = with_timeout(format!("Secret {secret}"), secrets.get_metadata_opt(&secret)).await?;
-        Ok(found.is_some_and(|secret| mark::is_managed(&secret.metadata)))
+        let existing = with_timeout(format!("Secret {secret}"), secrets.get_metadata_opt(&secret)).await?;
+        Ok(existing.is_some_and(|secret| mark::is_managed(&secret.metadata)))
     }
 
     /// Reads the super-user's password of an ensemble created by Menagerie.
     pub async fn read_super_secret(&self, namespace: &str, secret: &str) -> Result<SecretString, WriteError> {
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
         let object = format!("Secret {secret}");
-        let found = with_timeout(object.clone(), secrets.get(secret)).await?;
-        let password = found.data.and_then(|mut data| data.remove(secret::PASSWORD_KEY)).and_then(|bytes| String::from_utf8(bytes.0).ok());
+        let existing = with_timeout(object.clone(), secrets.get(secret)).await?;
+        let password =
+            existing.data.and_then(|mut data| data.remove(secret::PASSWORD_KEY)).and_then(|bytes| String::from_utf8(bytes.0).ok());
         password.map(SecretString::from).ok_or_else(|| {
             let message = format!("it has no key `{}` with text", secret::PASSWORD_KEY);
             WriteError::Refused { object, message }

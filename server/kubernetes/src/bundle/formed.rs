@@ -52,8 +52,8 @@ impl Cluster {
         uid: &str,
     ) -> Result<ObjectMeta, WriteError> {
         let description = format!("{} {object}", K::kind(&()));
-        let found = with_timeout(description.clone(), self.namespaced_api::<K>(name).get_metadata_opt(object)).await?;
-        require_owned(description, found.map(|found| found.metadata), Some(uid))
+        let existing = with_timeout(description.clone(), self.namespaced_api::<K>(name).get_metadata_opt(object)).await?;
+        require_owned(description, existing.map(|existing| existing.metadata), Some(uid))
     }
 
     /// Patches an object. The patch includes the UID, so it fails if the object was recreated.
@@ -75,7 +75,7 @@ impl Cluster {
     }
 }
 
-fn require_owned(description: String, found: Option<ObjectMeta>, uid: Option<&str>) -> Result<ObjectMeta, WriteError> {
+fn require_owned(description: String, existing: Option<ObjectMeta>, uid: Option<&str>) -> Result<ObjectMeta, WriteError> {
     let is_owned = |meta: &ObjectMeta| mark::is_managed(meta) && uid.is_none_or(|uid| meta.uid.as_deref() == Some(uid));
-    found.filter(is_owned).ok_or(WriteError::NotFound { object: description })
+    existing.filter(is_owned).ok_or(WriteError::NotFound { object: description })
 }

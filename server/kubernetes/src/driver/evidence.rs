@@ -19,18 +19,21 @@ use crate::owners::controller;
 pub(super) fn collect(objects: &EnsembleObjects) -> Vec<Evidence> {
     if objects.owners.is_empty() {
         let set = objects.sets.first().map(|set| &*set.stateful_set);
-        let found = set.and_then(recognise).map(|(evidence, _)| evidence);
+        let recognised = set.and_then(recognise).map(|(evidence, _)| evidence);
         let probed = || set.and_then(candidate_evidence).map(|(evidence, _)| with_probe(evidence));
-        return found.or_else(probed).unwrap_or_default();
+        return recognised.or_else(probed).unwrap_or_default();
     }
     let name = |meta: &ObjectMeta| meta.name.clone().unwrap_or_default();
-    let fact = |o: &super::OwnerObject| Evidence { strong: true, fact: format!("{} {} ({})", o.kind, name(&o.metadata), o.api_version) };
+    let fact = |owner: &super::OwnerObject| Evidence {
+        strong: true,
+        fact: format!("{} {} ({})", owner.kind, name(&owner.metadata), owner.api_version),
+    };
     objects.owners.iter().map(fact).collect()
 }
 
 /// Prepends the successful probe to a candidate's evidence.
-pub(super) fn with_probe(found: Vec<Evidence>) -> Vec<Evidence> {
-    std::iter::once(Evidence { strong: true, fact: "answers srvr".into() }).chain(found).collect()
+pub(super) fn with_probe(evidence: Vec<Evidence>) -> Vec<Evidence> {
+    std::iter::once(Evidence { strong: true, fact: "answers srvr".into() }).chain(evidence).collect()
 }
 
 /// Returns the ownership chain, topmost first. An owner of an unwatched kind appears by name only, above the object that it owns.
@@ -91,5 +94,5 @@ pub(super) fn conditions(status: &serde_json::Value) -> Vec<LayerCondition> {
         let status = text(condition, "status")?;
         (!is_pod_entry).then(|| LayerCondition { kind, status, reason: text(condition, "reason"), message: text(condition, "message") })
     };
-    lists.map(|list| list.iter().filter_map(parse).collect::<Vec<_>>()).find(|found| !found.is_empty()).unwrap_or_default()
+    lists.map(|list| list.iter().filter_map(parse).collect::<Vec<_>>()).find(|parsed| !parsed.is_empty()).unwrap_or_default()
 }

@@ -11,7 +11,7 @@ pub(super) fn value_at<'a>(value: &'a Value, path: &[&str]) -> Option<&'a Value>
 }
 
 pub(super) fn str_at<'a>(value: &'a Value, path: &[&str]) -> Option<&'a str> {
-    value_at(value, path)?.as_str().filter(|str_at| !str_at.is_empty())
+    value_at(value, path)?.as_str().filter(|text| !text.is_empty())
 }
 
 pub(super) fn is_true(value: &Value, path: &[&str]) -> bool {
@@ -20,8 +20,8 @@ pub(super) fn is_true(value: &Value, path: &[&str]) -> bool {
 
 /// Reads a member count. Also parses a string, which some templates accept.
 pub(super) fn count_at(value: &Value, path: &[&str]) -> Option<u16> {
-    let found = value_at(value, path)?;
-    found.as_u64().and_then(|number| u16::try_from(number).ok()).or_else(|| found.as_str()?.trim().parse().ok())
+    let count = value_at(value, path)?;
+    count.as_u64().and_then(|number| u16::try_from(number).ok()).or_else(|| count.as_str()?.trim().parse().ok())
 }
 
 pub(super) fn condition<'a>(layer: &'a Layer, kind: &str) -> Option<&'a LayerCondition> {

@@ -86,7 +86,7 @@ pub fn observe(cluster: &str, workload: &Workload, display_name: &str, seen_at: 
     let probed = || {
         pod_candidate_evidence(&first.metadata, &pod_containers)
             .filter(|_| workload.is_confirmed)
-            .map(|(found, container)| (evidence::with_probe(found), container))
+            .map(|(signals, container)| (evidence::with_probe(signals), container))
     };
     let (evidence, container) = recognise_pod(&first.metadata, &pod_containers).or_else(probed)?;
     let client_port = stateful_set::client_port(container);

@@ -171,8 +171,8 @@ fn port_evidence(container: &Container) -> Option<Evidence> {
 }
 
 fn label_evidence<'a>(labels: impl Iterator<Item = &'a Labels>) -> Option<Evidence> {
-    let mut found = labels.flat_map(|labels| LABELS.iter().filter_map(|(key, values)| Some((*key, labels.get(*key)?, values))));
-    let (key, value, _) = found.find(|(_, value, values)| values.contains(&value.as_str()))?;
+    let mut present = labels.flat_map(|labels| LABELS.iter().filter_map(|(key, values)| Some((*key, labels.get(*key)?, values))));
+    let (key, value, _) = present.find(|(_, value, values)| values.contains(&value.as_str()))?;
     Some(strong(format!("label {key}={value}")))
 }
 

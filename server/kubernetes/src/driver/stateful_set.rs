@@ -148,7 +148,7 @@ fn summarise_set(objects: &StatefulSetObjects, driver: DriverKind) -> Option<Sum
         rolling_out: is_rolling_out(set),
         outdated: if is_on_delete(set) { count_outdated(set, &members) } else { 0 },
         update_strategy: strategy(set).to_owned(),
-        rollout_hold: rollout_hold(set, container),
+        rollout_hold: rollout_blocker(set, container),
         membership: membership(set),
         image: image(set),
         client_port,
@@ -219,7 +219,7 @@ fn strategy(set: &StatefulSet) -> &str {
 
 /// Returns the setting that stops Kubernetes from replacing all pods one at a time. `maxUnavailable` takes effect only if its feature gate
 /// is on.
-fn rollout_hold(set: &StatefulSet, container: Option<&Container>) -> Option<RolloutBlocker> {
+fn rollout_blocker(set: &StatefulSet, container: Option<&Container>) -> Option<RolloutBlocker> {
     if is_on_delete(set) {
         return Some(RolloutBlocker::OnDelete);
     }
@@ -233,12 +233,12 @@ fn rollout_hold(set: &StatefulSet, container: Option<&Container>) -> Option<Roll
     let partition = (from > 0).then_some(RolloutBlocker::Partition { from });
     partition
         .or(max_unavailable.map(|max_unavailable| RolloutBlocker::Parallel { at_once: max_unavailable }))
-        .or(readiness_hold(set, container))
+        .or(readiness_blocker(set, container))
 }
 
 /// Detects a rollout that wouldn't wait for members. Without a readiness probe a pod is Ready as soon as it runs, so Kubernetes replaces
 /// the next one within a second unless `minReadySeconds` is set.
-fn readiness_hold(set: &StatefulSet, container: Option<&Container>) -> Option<RolloutBlocker> {
+fn readiness_blocker(set: &StatefulSet, container: Option<&Container>) -> Option<RolloutBlocker> {
     let spec = set.spec.as_ref()?;
     let waits = container?.readiness_probe.is_some() || spec.min_ready_seconds.is_some_and(|seconds| seconds >= REJOIN_SECS);
     (!waits && replicas(spec) > 1).then_some(RolloutBlocker::NoReadinessProbe)
@@ -268,8 +268,8 @@ fn ports(container: Option<&Container>) -> impl Iterator<Item = &ContainerPort> 
 }
 
 fn named_port(container: Option<&Container>, names: &[&str]) -> Option<u16> {
-    let mut found = ports(container).filter(|port| port.name.as_deref().is_some_and(|name| names.contains(&name)));
-    found.next().and_then(|port| u16::try_from(port.container_port).ok())
+    let mut matching = ports(container).filter(|port| port.name.as_deref().is_some_and(|name| names.contains(&name)));
+    matching.next().and_then(|port| u16::try_from(port.container_port).ok())
 }
 
 fn has_port(container: Option<&Container>, number: u16) -> bool {
@@ -286,8 +286,8 @@ pub fn client_port(container: Option<&Container>) -> u16 {
 /// Returns the TLS client port, if it differs from the main client port.
 fn secure_port(container: &Container) -> Option<u16> {
     let by_number = || SECURE_PORTS.into_iter().find(|number| has_port(Some(container), *number));
-    let found = named_port(Some(container), &SECURE_NAMES).or_else(by_number);
-    found.filter(|found| *found != client_port(Some(container)))
+    let port = named_port(Some(container), &SECURE_NAMES).or_else(by_number);
+    port.filter(|port| *port != client_port(Some(container)))
 }
 
 /// Returns the ports that may accept TLS clients. If no plaintext client port is declared, any port without another known purpose
@@ -320,15 +320,15 @@ pub fn has_client_service(set: &StatefulSet, services: &[std::sync::Arc<Service>
 
 /// Returns the address of the client Service. Prefers a Service with a cluster IP to a headless one, then the shortest name.
 pub(super) fn client_endpoint(services: &[std::sync::Arc<Service>], container: Option<&Container>, client_port: u16) -> Option<String> {
-    let mut found: BTreeMap<(bool, usize, &str), String> = BTreeMap::new();
+    let mut endpoints: BTreeMap<(bool, usize, &str), String> = BTreeMap::new();
     for service in services {
         let (Some(name), Some(namespace)) = (service.metadata.name.as_deref(), service.metadata.namespace.as_deref()) else { continue };
         let headless = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref()) == Some("None");
         if let Some(port) = service_port(service, container, client_port) {
-            found.insert((headless, name.len(), name), format!("{name}.{namespace}.svc:{port}"));
+            endpoints.insert((headless, name.len(), name), format!("{name}.{namespace}.svc:{port}"));
         }
     }
-    found.into_values().next()
+    endpoints.into_values().next()
 }
 
 /// Returns the Service port that targets the members' client port, by number or by name.

@@ -30,14 +30,14 @@ impl Cluster {
             }
         }
         by_workload.retain(|(_, name), _| include(name));
-        let found = by_workload.into_iter().filter_map(|((namespace, name), pods)| {
+        let ensembles = by_workload.into_iter().filter_map(|((namespace, name), pods)| {
             // Another kind of object with this name is a different ensemble.
             let is_taken = self.objects.stateful_sets.find(&namespace, &name).is_some()
                 || !self.objects.owners.find_by_name(&namespace, &name).is_empty();
             let display_name = if is_taken { DriverKind::Foreign.qualified_name(&name) } else { name.clone() };
             driver::observe_workload(self.name(), &self.gather_workload(&namespace, name, pods), &display_name, now)
         });
-        found.collect()
+        ensembles.collect()
     }
 
     fn gather_workload(&self, namespace: &str, name: String, pods: Vec<Arc<Pod>>) -> Workload {

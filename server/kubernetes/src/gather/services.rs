@@ -16,21 +16,21 @@ impl Cluster {
     /// If none targets the client port, adds the Services whose endpoints are the pods. Some endpoints are managed manually, and
     /// Stackable's Services select a label that pods only get at mount time.
     pub(super) fn services(&self, set: &StatefulSet, namespace: &str, pods: &[Arc<Pod>]) -> (Vec<Arc<Service>>, Vec<Arc<Service>>) {
-        let mut found = self.objects.services.in_namespace(namespace);
+        let mut services = self.objects.services.in_namespace(namespace);
         let name = set.metadata.name.as_deref().unwrap_or_default();
-        let pod_services = found.iter().filter(|service| selects_single_pod(service, name)).cloned().collect();
+        let pod_services = services.iter().filter(|service| selects_single_pod(service, name)).cloned().collect();
         let selector = |service: &Arc<Service>| service.spec.as_ref().and_then(|spec| spec.selector.clone()).unwrap_or_default();
-        found.retain(|service| selects(&selector(service), set));
-        if driver::has_client_service(set, &found) {
-            return (found, pod_services);
+        services.retain(|service| selects(&selector(service), set));
+        if driver::has_client_service(set, &services) {
+            return (services, pod_services);
         }
         let slices = self.objects.slices.in_namespace(namespace);
         let routing = slices.iter().filter(|slice| driver::routes_to(slice, pods));
         let name = |labels: &Labels| labels.get("kubernetes.io/service-name").cloned();
         let names = routing.filter_map(|slice| slice.metadata.labels.as_ref().and_then(name));
-        let known: Vec<_> = found.iter().filter_map(|service| service.metadata.name.clone()).collect();
-        found.extend(names.filter(|name| !known.contains(name)).filter_map(|name| self.objects.services.find(namespace, &name)));
-        (found, pod_services)
+        let known: Vec<_> = services.iter().filter_map(|service| service.metadata.name.clone()).collect();
+        services.extend(names.filter(|name| !known.contains(name)).filter_map(|name| self.objects.services.find(namespace, &name)));
+        (services, pod_services)
     }
 
     /// Returns the Services that also select another ensemble's pods, each with that ensemble's StatefulSet.

@@ -47,16 +47,16 @@ impl Cluster {
     async fn operator_baseline_package(&self, baseline: &str) -> Result<Option<String>, WriteError> {
         // The Rust type is namespaced, like all custom kinds here, but `Api::all` gives the right URL for a cluster-scoped object.
         let api: Api<Custom<MiddlewareOperatorBaseline>> = Api::all(self.client.clone());
-        let found = with_timeout(format!("MiddlewareOperatorBaseline {baseline}"), api.get_metadata_opt(baseline)).await?;
-        Ok(found.and_then(|found| label(&found.metadata, PACKAGE_NAME)))
+        let object = with_timeout(format!("MiddlewareOperatorBaseline {baseline}"), api.get_metadata_opt(baseline)).await?;
+        Ok(object.and_then(|object| label(&object.metadata, PACKAGE_NAME)))
     }
 
     /// Fetches the package and field managers of pravega's CRD, without its schema.
     async fn fetch_crd_ownership(&self) -> Result<Option<InstalledCrd>, WriteError> {
         let api: Api<CustomResourceDefinition> = Api::all(self.client.clone());
         let name = format!("{}.{}", Pravega::PLURAL, Pravega::GROUP);
-        let found = with_timeout(format!("CustomResourceDefinition {name}"), api.get_metadata_opt(&name)).await?;
-        Ok(found.map(|found| crd_ownership(&found.metadata)))
+        let crd = with_timeout(format!("CustomResourceDefinition {name}"), api.get_metadata_opt(&name)).await?;
+        Ok(crd.map(|crd| crd_ownership(&crd.metadata)))
     }
 }
 

@@ -28,8 +28,9 @@ impl Cluster {
         let pods = self.objects.pods.all();
         let runs =
             |node: &Node, image: &str| pods.iter().any(|pod| pod.spec.node_name.as_ref() == Some(&node.name) && runs_image(pod, image));
-        let unseen = |node: &&Node| images.iter().copied().find(|image| !runs(node, image));
-        if candidates.is_empty() || candidates.len() > MAX_QUERIED_NODES || candidates.iter().any(|node| unseen(node).is_none()) {
+        let first_not_running = |node: &&Node| images.iter().copied().find(|image| !runs(node, image));
+        if candidates.is_empty() || candidates.len() > MAX_QUERIED_NODES || candidates.iter().any(|node| first_not_running(node).is_none())
+        {
             return None;
         }
         let mut missing = None;
@@ -46,8 +47,8 @@ impl Cluster {
     async fn images_on(&self, node: &str) -> Option<(Vec<String>, bool)> {
         let nodes: Api<KubeNode> = Api::all(self.client.clone());
         let params = ListParams::default().fields(&format!("metadata.name={node}"));
-        let found = ok_or_log(with_timeout(format!("Node {node}"), nodes.list(&params)).await)?.items.pop()?;
-        let images = found.status?.images?;
+        let object = ok_or_log(with_timeout(format!("Node {node}"), nodes.list(&params)).await)?.items.pop()?;
+        let images = object.status?.images?;
         let is_complete = images.len() < MAX_REPORTED_IMAGES;
         Some((images.into_iter().flat_map(|image| image.names.unwrap_or_default()).collect(), is_complete))
     }

@@ -100,9 +100,9 @@ fn data_volumes(template: &Value) -> Vec<Value> {
         volumes.iter().any(|volume| volume["name"] == *name && DATALESS_VOLUME_KINDS.iter().any(|kind| !volume[*kind].is_null()))
     };
     let mounts = array(spec, "containers").into_iter().flat_map(|container| array(&container, "volumeMounts"));
-    let mut found: Vec<Value> = mounts.filter(|mount| !is_dataless(&mount["name"])).collect();
-    found.extend(volumes.iter().filter(|volume| !is_dataless(&volume["name"])).cloned());
-    found
+    let mut entries: Vec<Value> = mounts.filter(|mount| !is_dataless(&mount["name"])).collect();
+    entries.extend(volumes.iter().filter(|volume| !is_dataless(&volume["name"])).cloned());
+    entries
 }
 
 #[cfg(test)]

@@ -32,8 +32,8 @@ impl Cluster {
     /// Removes a finalizer, if present, from the object with this UID.
     pub async fn remove_finalizer(&self, namespace: &str, object: &ObjectRef, uid: &str, finalizer: &str) -> Result<(), WriteError> {
         let api = self.dynamic_api(namespace, object)?;
-        let found = with_timeout(display_name(object), api.get_metadata_opt(&object.name)).await?;
-        let Some(meta) = found.map(|found| found.metadata).filter(|meta| meta.uid.as_deref() == Some(uid)) else { return Ok(()) };
+        let live = with_timeout(display_name(object), api.get_metadata_opt(&object.name)).await?;
+        let Some(meta) = live.map(|live| live.metadata).filter(|meta| meta.uid.as_deref() == Some(uid)) else { return Ok(()) };
         let finalizers = meta.finalizers.unwrap_or_default();
         let remaining: Vec<&String> = finalizers.iter().filter(|name| *name != finalizer).collect();
         if remaining.len() == finalizers.len() {
@@ -47,8 +47,8 @@ impl Cluster {
     /// Fetches the finalizers of the object with this UID. Returns `None` once the object is gone.
     pub async fn pending_finalizers(&self, namespace: &str, object: &ObjectRef, uid: &str) -> Result<Option<Vec<String>>, WriteError> {
         let api = self.dynamic_api(namespace, object)?;
-        let found = with_timeout(display_name(object), api.get_metadata_opt(&object.name)).await?;
-        let metadata = found.map(|found| found.metadata).filter(|meta| meta.uid.as_deref() == Some(uid));
+        let live = with_timeout(display_name(object), api.get_metadata_opt(&object.name)).await?;
+        let metadata = live.map(|live| live.metadata).filter(|meta| meta.uid.as_deref() == Some(uid));
         Ok(metadata.map(|meta| meta.finalizers.unwrap_or_default()))
     }
 
@@ -81,8 +81,8 @@ impl Cluster {
     async fn delete_if_managed<K: Resource<DynamicType = ()>>(&self, name: &EnsembleName, object: &str) -> Result<u16, WriteError> {
         let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), &name.namespace, &ApiResource::erase::<K>(&()));
         let title = format!("{} {object}", K::kind(&()));
-        let found = with_timeout(title.clone(), api.get_metadata_opt(object)).await?;
-        let Some(meta) = found.map(|found| found.metadata).filter(|meta| is_part_of(meta, &name.name)) else { return Ok(0) };
+        let live = with_timeout(title.clone(), api.get_metadata_opt(object)).await?;
+        let Some(meta) = live.map(|live| live.metadata).filter(|meta| is_part_of(meta, &name.name)) else { return Ok(0) };
         let uid = meta.uid.as_deref().unwrap_or_default();
         delete_by_uid(&api, title, object, uid, false, Some(PropagationPolicy::Background)).await.map(|_| 1)
     }

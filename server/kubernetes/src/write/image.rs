@@ -70,15 +70,15 @@ impl Cluster {
         match target {
             ImageTarget::StatefulSet(name) => {
                 let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-                let found = with_timeout(target.title(), sets.get_opt(name)).await?;
-                Ok(found.map(|set| {
+                let live = with_timeout(target.title(), sets.get_opt(name)).await?;
+                Ok(live.map(|set| {
                     let is_written = stateful_set_has_image(&set, image);
                     to_live(set.metadata, is_written)
                 }))
             }
             ImageTarget::Pravega(name) => {
-                let found = with_timeout(target.title(), self.owners_api(namespace, DriverKind::Pravega).get_opt(name)).await?;
-                Ok(found.map(|object| {
+                let live = with_timeout(target.title(), self.owners_api(namespace, DriverKind::Pravega).get_opt(name)).await?;
+                Ok(live.map(|object| {
                     let is_written = pravega_has_image(&object.data, image);
                     to_live(object.metadata, is_written)
                 }))

@@ -37,13 +37,13 @@ pub struct LiveOperator {
 
 impl Cluster {
     pub async fn find_operator(&self, namespace: &str, name: &str) -> Result<Option<LiveOperator>, WriteError> {
-        let found = with_timeout(title(name), self.operators_api(namespace).get_opt(name)).await?;
-        Ok(found.map(|found| {
-            let mut annotations: BTreeMap<String, String> = found.metadata.annotations.unwrap_or_default();
+        let operator = with_timeout(title(name), self.operators_api(namespace).get_opt(name)).await?;
+        Ok(operator.map(|operator| {
+            let mut annotations: BTreeMap<String, String> = operator.metadata.annotations.unwrap_or_default();
             LiveOperator {
-                uid: found.metadata.uid.unwrap_or_default(),
-                resource_version: found.metadata.resource_version.unwrap_or_default(),
-                deployment: found.data.pointer("/spec/deployment").filter(|deployment| !is_empty(deployment)).cloned(),
+                uid: operator.metadata.uid.unwrap_or_default(),
+                resource_version: operator.metadata.resource_version.unwrap_or_default(),
+                deployment: operator.data.pointer("/spec/deployment").filter(|deployment| !is_empty(deployment)).cloned(),
                 saved_deployment: annotations
                     .remove(SAVED_DEPLOYMENT)
                     .and_then(|saved| serde_json::from_str(&saved).ok())

@@ -25,8 +25,8 @@ pub struct LiveSize {
 impl Cluster {
     /// Fetches the declared member count. Returns `None` if the resource doesn't exist.
     pub async fn fetch_owner_size(&self, namespace: &str, size: &OwnerSize) -> Result<Option<LiveSize>, WriteError> {
-        let found = with_timeout(size.object.clone(), self.owners_api(namespace, size.driver).get_opt(&size.name)).await?;
-        Ok(found.map(|object| LiveSize {
+        let owner = with_timeout(size.object.clone(), self.owners_api(namespace, size.driver).get_opt(&size.name)).await?;
+        Ok(owner.map(|object| LiveSize {
             declared: size
                 .path
                 .iter()

@@ -28,8 +28,8 @@ pub struct LivePackage {
 impl Cluster {
     /// Fetches the metadata of a package's Secret. Returns `None` if the Secret doesn't exist or isn't a package.
     pub async fn find_package(&self, name: &str) -> Result<Option<LivePackage>, WriteError> {
-        let found = with_timeout(title(name), self.package_secrets().get_metadata_opt(name)).await?;
-        Ok(found.map(|found| found.metadata).filter(is_package).map(|meta| LivePackage {
+        let secret = with_timeout(title(name), self.package_secrets().get_metadata_opt(name)).await?;
+        Ok(secret.map(|secret| secret.metadata).filter(is_package).map(|meta| LivePackage {
             uid: meta.uid.unwrap_or_default(),
             resource_version: meta.resource_version.unwrap_or_default(),
             uninstall_error: meta.annotations.and_then(|mut annotations| annotations.remove("middleware.cn/uninstallError")),

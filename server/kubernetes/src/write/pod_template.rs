@@ -52,8 +52,8 @@ impl Cluster {
             let body = serde_json::to_value(&set).unwrap_or_default();
             return Ok(Some(live_template(object, metadata, body, is_effective, unsupported)));
         }
-        let found = with_timeout(object.title(), self.pod_template_api(namespace, object.source).get_opt(&object.name)).await?;
-        Ok(found.map(|found| live_template(object, found.metadata, found.data, true, Vec::new())))
+        let owner = with_timeout(object.title(), self.pod_template_api(namespace, object.source).get_opt(&object.name)).await?;
+        Ok(owner.map(|owner| live_template(object, owner.metadata, owner.data, true, Vec::new())))
     }
 
     /// Applies the changes if the resource version still matches.
@@ -80,10 +80,10 @@ impl Cluster {
     /// Fetches the actual values of the pod with this UID. Returns `None` if it doesn't exist.
     pub async fn pod_values(&self, namespace: &str, object: &PodObject, (pod, uid): (&str, &str)) -> Result<Option<PodValues>, WriteError> {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
-        let found = with_timeout(format!("Pod {pod}"), pods.get_opt(pod)).await?;
-        let found = found.filter(|found| found.metadata.uid.as_deref() == Some(uid));
-        Ok(found.map(|found| {
-            let mut values = read::values(object, &serde_json::to_value(found).unwrap_or_default());
+        let live = with_timeout(format!("Pod {pod}"), pods.get_opt(pod)).await?;
+        let live = live.filter(|live| live.metadata.uid.as_deref() == Some(uid));
+        Ok(live.map(|live| {
+            let mut values = read::values(object, &serde_json::to_value(live).unwrap_or_default());
             // In a template, no anti-affinity means the operator's default. In a pod, it means none.
             values.entry(PodKey::AntiAffinity).or_insert_with(|| AntiAffinity::Off.key().to_owned());
             values
@@ -94,8 +94,8 @@ impl Cluster {
     async fn unsupported_pod_fields(&self, namespace: &str, stateful_set: &str) -> Result<Vec<(PodKey, ReadOnlyReason)>, WriteError> {
         let name = format!("{stateful_set}-start");
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
-        let found = with_timeout(format!("ConfigMap {name}"), maps.get_opt(&name)).await?;
-        let supports_log_level = found.and_then(|map| map.data?.remove("start.sh")).is_some_and(|script| script.contains(LOG_LEVEL));
+        let map = with_timeout(format!("ConfigMap {name}"), maps.get_opt(&name)).await?;
+        let supports_log_level = map.and_then(|map| map.data?.remove("start.sh")).is_some_and(|script| script.contains(LOG_LEVEL));
         Ok(if supports_log_level { Vec::new() } else { vec![(PodKey::LogLevel, ReadOnlyReason::LogByOldConfigMap)] })
     }
 

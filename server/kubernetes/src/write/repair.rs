@@ -25,8 +25,8 @@ impl Cluster {
     /// Fetches the upgrade status. Returns `None` if the resource doesn't exist.
     pub async fn fetch_upgrade(&self, namespace: &str, cluster: &str) -> Result<Option<LiveUpgrade>, WriteError> {
         let api = self.owners_api(namespace, DriverKind::Pravega);
-        let found = with_timeout(title(cluster), api.get_opt(cluster)).await?;
-        Ok(found.map(|object| {
+        let object = with_timeout(title(cluster), api.get_opt(cluster)).await?;
+        Ok(object.map(|object| {
             let conditions = object.data["status"]["conditions"].clone();
             LiveUpgrade {
                 is_blocked: is_blocked(&conditions),

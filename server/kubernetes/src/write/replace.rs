@@ -17,8 +17,8 @@ impl Cluster {
     pub fn is_node_lost(&self, node: &str) -> Option<bool> {
         let status = self.objects.nodes.status();
         let is_lost = || {
-            let found = self.objects.nodes.find("", node);
-            found.is_none_or(|found| found.spec.taints.iter().any(|taint| taint.key == UNREACHABLE_TAINT))
+            let cached = self.objects.nodes.find("", node);
+            cached.is_none_or(|cached| cached.spec.taints.iter().any(|taint| taint.key == UNREACHABLE_TAINT))
         };
         (status.ready && status.failing_since.is_none()).then(is_lost)
     }

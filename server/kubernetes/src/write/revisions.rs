@@ -29,11 +29,11 @@ impl Cluster {
     /// Fetches the template of the `target` revision, by default the one before the newest. Returns `None` if the revision no longer
     /// exists.
     pub async fn earlier_template(&self, namespace: &str, set: &str, target: Option<&str>) -> Result<Option<EarlierTemplate>, WriteError> {
-        let Some(found) = self.revisions(namespace, set).await? else { return Ok(None) };
-        let newest = found.all.iter().find(|revision| name(revision) == found.newest.as_deref());
-        let older = || found.all.iter().filter(|revision| newest.is_some_and(|newest| revision.revision < newest.revision));
+        let Some(revisions) = self.revisions(namespace, set).await? else { return Ok(None) };
+        let newest = revisions.all.iter().find(|revision| name(revision) == revisions.newest.as_deref());
+        let older = || revisions.all.iter().filter(|revision| newest.is_some_and(|newest| revision.revision < newest.revision));
         let earlier = match target {
-            Some(target) => found.all.iter().find(|revision| name(revision) == Some(target)),
+            Some(target) => revisions.all.iter().find(|revision| name(revision) == Some(target)),
             None => older().max_by_key(|revision| revision.revision),
         };
         Ok(earlier.and_then(|earlier| {
@@ -52,8 +52,8 @@ impl Cluster {
         dry_run: bool,
     ) -> Result<(), WriteError> {
         let title = format!("StatefulSet {set}");
-        let found = self.revisions(namespace, set).await?.ok_or_else(|| WriteError::NotFound { object: title.clone() })?;
-        let earlier = found.all.iter().find(|earlier| name(earlier) == Some(revision));
+        let revisions = self.revisions(namespace, set).await?.ok_or_else(|| WriteError::NotFound { object: title.clone() })?;
+        let earlier = revisions.all.iter().find(|earlier| name(earlier) == Some(revision));
         let data = earlier.and_then(|earlier| earlier.data.as_ref()).map(|data| data.0.clone());
         let missing_revision =
             || WriteError::Refused { object: title.clone(), message: format!("its ControllerRevision {revision} no longer exists") };
@@ -94,14 +94,14 @@ impl Cluster {
 
     async fn revisions(&self, namespace: &str, set: &str) -> Result<Option<Revisions>, WriteError> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-        let Some(found) = with_timeout(format!("StatefulSet {set}"), sets.get_opt(set)).await? else { return Ok(None) };
+        let Some(stateful_set) = with_timeout(format!("StatefulSet {set}"), sets.get_opt(set)).await? else { return Ok(None) };
         let api: Api<ControllerRevision> = Api::namespaced(self.client.clone(), namespace);
         let all = with_timeout(format!("ControllerRevisions of StatefulSet {set}"), api.list(&ListParams::default())).await?;
         let is_owned = |revision: &ControllerRevision| {
             let mut owners = revision.metadata.owner_references.iter().flatten();
-            owners.any(|owner| Some(&owner.uid) == found.metadata.uid.as_ref())
+            owners.any(|owner| Some(&owner.uid) == stateful_set.metadata.uid.as_ref())
         };
-        let newest = found.status.as_ref().and_then(|status| status.update_revision.clone());
+        let newest = stateful_set.status.as_ref().and_then(|status| status.update_revision.clone());
         Ok(Some(Revisions { newest, all: all.items.into_iter().filter(is_owned).collect() }))
     }
 }

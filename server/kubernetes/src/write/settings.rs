@@ -38,8 +38,8 @@ impl Cluster {
     /// Fetches the settings. Returns `None` if the object doesn't exist, or is a ConfigMap that Menagerie didn't create.
     pub async fn settings(&self, namespace: &str, object: &SettingsObject) -> Result<Option<LiveSettings>, WriteError> {
         if object.source == SettingsSource::ConfigMap {
-            let found = self.config_map(namespace, &object.config_map).await?.filter(|map| mark::is_managed(&map.metadata));
-            return Ok(found.map(|map| {
+            let live = self.config_map(namespace, &object.config_map).await?.filter(|map| mark::is_managed(&map.metadata));
+            return Ok(live.map(|map| {
                 let text = map.data.unwrap_or_default().remove(ZOO_CFG).unwrap_or_default();
                 LiveSettings {
                     uid: map.metadata.uid.unwrap_or_default(),
@@ -49,26 +49,26 @@ impl Cluster {
                 }
             }));
         }
-        let found = with_timeout(object.title(), self.settings_api(namespace, object.source).get_opt(&object.name)).await?;
-        Ok(found.map(|found| LiveSettings {
-            values: parse_fields(object.source, &found.data),
-            uid: found.metadata.uid.unwrap_or_default(),
-            resource_version: found.metadata.resource_version.unwrap_or_default(),
+        let live = with_timeout(object.title(), self.settings_api(namespace, object.source).get_opt(&object.name)).await?;
+        Ok(live.map(|live| LiveSettings {
+            values: parse_fields(object.source, &live.data),
+            uid: live.metadata.uid.unwrap_or_default(),
+            resource_version: live.metadata.resource_version.unwrap_or_default(),
             text: String::new(),
         }))
     }
 
     /// Fetches the settings in the ConfigMap that members read. Returns `None` if it doesn't exist.
     pub async fn rendered_settings(&self, namespace: &str, object: &SettingsObject) -> Result<Option<SettingValues>, WriteError> {
-        let found = self.config_map(namespace, &object.config_map).await?;
-        Ok(found.and_then(|map| map.data?.remove(ZOO_CFG)).map(|text| zoo_cfg::read(&text)))
+        let map = self.config_map(namespace, &object.config_map).await?;
+        Ok(map.and_then(|map| map.data?.remove(ZOO_CFG)).map(|text| zoo_cfg::read(&text)))
     }
 
     /// Checks whether `zoo.cfg` leaves the AdminServer's snapshot or restore command enabled; these copy or replace the entire database.
     /// Returns `None` if Menagerie created no such ConfigMap.
     pub async fn has_open_snapshots(&self, namespace: &str, object: &SettingsObject) -> Result<Option<bool>, WriteError> {
-        let found = self.config_map(namespace, &object.config_map).await?.filter(|map| mark::is_managed(&map.metadata));
-        let text = found.map(|map| map.data.unwrap_or_default().remove(ZOO_CFG).unwrap_or_default());
+        let map = self.config_map(namespace, &object.config_map).await?.filter(|map| mark::is_managed(&map.metadata));
+        let text = map.map(|map| map.data.unwrap_or_default().remove(ZOO_CFG).unwrap_or_default());
         Ok(text.map(|text| are_snapshots_open(&text)))
     }
 
@@ -140,8 +140,8 @@ fn are_snapshots_open(zoo_cfg: &str) -> bool {
 fn parse_fields(source: SettingsSource, object: &Value) -> SettingValues {
     let config = source.path().iter().try_fold(object, |value, key| value.get(key));
     let value = |key: SettingKey| {
-        let found = config?.get(source.field(key)?)?;
-        let text = found.as_str().map(str::to_owned).or_else(|| (found.is_i64() || found.is_boolean()).then(|| found.to_string()))?;
+        let field = config?.get(source.field(key)?)?;
+        let text = field.as_str().map(str::to_owned).or_else(|| (field.is_i64() || field.is_boolean()).then(|| field.to_string()))?;
         Some((key, text))
     };
     SettingKey::ALL.into_iter().filter_map(value).collect()

@@ -74,8 +74,8 @@ impl Cluster {
                 resource_version: live.resource_version,
             })),
             StopTarget::Stackable(name) => {
-                let found = with_timeout(target.title(), self.owners_api(namespace, DriverKind::Stackable).get_opt(name)).await?;
-                Ok(found.map(|object| LiveStopState {
+                let owner = with_timeout(target.title(), self.owners_api(namespace, DriverKind::Stackable).get_opt(name)).await?;
+                Ok(owner.map(|object| LiveStopState {
                     is_stopped: object.data.pointer("/spec/clusterOperation/stopped").and_then(Value::as_bool).unwrap_or_default(),
                     replicas: None,
                     uid: object.metadata.uid.unwrap_or_default(),

@@ -65,8 +65,8 @@ impl Cluster {
         let name = target_name(trigger);
         if let RestartTrigger::Template { .. } = trigger {
             let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-            let found = with_timeout(object, sets.get_opt(name)).await?;
-            return Ok(found.map(|set| {
+            let set = with_timeout(object, sets.get_opt(name)).await?;
+            return Ok(set.map(|set| {
                 let template = set.spec.as_ref().and_then(|spec| spec.template.metadata.as_ref()?.annotations.as_ref());
                 let is_written = template.and_then(|current| current.get(RESTARTED_AT)).is_some_and(|at| *at == request.at.rfc3339());
                 live_trigger(set.metadata, is_written)
@@ -118,8 +118,8 @@ impl Cluster {
     ) -> Result<Option<String>, WriteError> {
         let RestartTrigger::Action { middleware, .. } = trigger else { return Ok(None) };
         let name = action_name(middleware, request);
-        let found = with_timeout(format!("MiddlewareAction {name}"), self.actions_api(namespace).get_opt(&name)).await?;
-        Ok(found.and_then(|action| action_error(&action.data["status"])))
+        let action = with_timeout(format!("MiddlewareAction {name}"), self.actions_api(namespace).get_opt(&name)).await?;
+        Ok(action.and_then(|action| action_error(&action.data["status"])))
     }
 
     /// Removes a trigger that had no effect, and returns the removed fields. Returns none if it is already gone.
@@ -137,9 +137,9 @@ impl Cluster {
         };
         let marks_cluster = !matches!(trigger, RestartTrigger::Parameter { .. });
         let api = self.owners_api(namespace, if marks_cluster { DriverKind::Pravega } else { DriverKind::OpenSaola });
-        let Some(found) = with_timeout(object.clone(), api.get_opt(name)).await? else { return Ok(Vec::new()) };
-        let Some((mut patch, removed)) = withdrawal_patch(trigger, request, &found) else { return Ok(Vec::new()) };
-        patch["metadata"]["resourceVersion"] = json!(found.metadata.resource_version);
+        let Some(owner) = with_timeout(object.clone(), api.get_opt(name)).await? else { return Ok(Vec::new()) };
+        let Some((mut patch, removed)) = withdrawal_patch(trigger, request, &owner) else { return Ok(Vec::new()) };
+        patch["metadata"]["resourceVersion"] = json!(owner.metadata.resource_version);
         let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
         with_timeout(object.clone(), api.patch_metadata(name, &params, &Patch::Merge(&patch))).await?;
         Ok(removed.iter().map(|field| format!("{field} of {object}")).collect())
@@ -232,11 +232,11 @@ fn trigger_patch(trigger: &RestartTrigger, request: &RestartRequest) -> Value {
 }
 
 /// Builds the patch that removes a pending trigger, with the names of the removed fields.
-fn withdrawal_patch(trigger: &RestartTrigger, request: &RestartRequest, found: &DynamicObject) -> Option<(Value, Vec<&'static str>)> {
-    let annotation = |key: &str| found.metadata.annotations.as_ref().and_then(|annotations| annotations.get(key));
+fn withdrawal_patch(trigger: &RestartTrigger, request: &RestartRequest, owner: &DynamicObject) -> Option<(Value, Vec<&'static str>)> {
+    let annotation = |key: &str| owner.metadata.annotations.as_ref().and_then(|annotations| annotations.get(key));
     match trigger {
         RestartTrigger::Flag { .. } => {
-            let is_pending = found.data["spec"]["triggerRollingRestart"] == true && annotation(mark::RESTART) == Some(&request.id);
+            let is_pending = owner.data["spec"]["triggerRollingRestart"] == true && annotation(mark::RESTART) == Some(&request.id);
             let patch = json!({"metadata": {"annotations": {mark::RESTART: null}}, "spec": {"triggerRollingRestart": null}});
             is_pending.then_some((patch, vec!["spec.triggerRollingRestart"]))
         }
@@ -248,7 +248,7 @@ fn withdrawal_patch(trigger: &RestartTrigger, request: &RestartRequest, found: &
         }
         RestartTrigger::Parameter { .. } => {
             let patch = json!({"spec": {"parameters": {"pod": {"annotations": {mark::RESTART: null}}}}});
-            (restart_parameter(&found.data) == Some(&request.id)).then_some((patch, vec!["spec.parameters.pod.annotations"]))
+            (restart_parameter(&owner.data) == Some(&request.id)).then_some((patch, vec!["spec.parameters.pod.annotations"]))
         }
         RestartTrigger::Template { .. } => None,
     }

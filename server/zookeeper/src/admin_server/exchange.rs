@@ -19,12 +19,12 @@ pub fn request(command: &str) -> http::request::Builder {
 }
 
 /// Returns the body of `/commands/<command>`, whatever the status.
-pub async fn get(stream: impl Stream, command: &str, limit: Duration) -> Result<Bytes, AdminError> {
-    Ok(get_with_date(stream, command, limit).await?.0)
+pub async fn get(stream: impl Stream, command: &str, time_limit: Duration) -> Result<Bytes, AdminError> {
+    Ok(get_with_date(stream, command, time_limit).await?.0)
 }
 
 /// Like [`get`], and also returns the `Date` header, which is accurate to a second.
-pub async fn get_with_date(stream: impl Stream, command: &str, limit: Duration) -> Result<(Bytes, Option<Timestamp>), AdminError> {
+pub async fn get_with_date(stream: impl Stream, command: &str, time_limit: Duration) -> Result<(Bytes, Option<Timestamp>), AdminError> {
     let exchange = async {
         let (mut sender, connection) = http1::handshake(TokioIo::new(stream)).await?;
         let request = request(command).body(Empty::<Bytes>::new()).map_err(|error| AdminError::Body(error.to_string()))?;
@@ -42,7 +42,7 @@ pub async fn get_with_date(stream: impl Stream, command: &str, limit: Duration) 
             ended = connection => { ended?; result.await }
         }
     };
-    timeout(limit, exchange).await.unwrap_or(Err(AdminError::Timeout(limit)))
+    timeout(time_limit, exchange).await.unwrap_or(Err(AdminError::Timeout(time_limit)))
 }
 
 #[cfg(test)]

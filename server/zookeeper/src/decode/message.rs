@@ -96,7 +96,7 @@ fn write_delimited(lines: &mut Lines, depth: usize, name: &str, bytes: &[u8]) ->
         return if text.len() < MIN_TEXT_BYTES { 0 } else { text.len() };
     }
     let was_full = lines.is_full();
-    let end = lines.position();
+    let position = lines.position();
     if depth < MAX_DEPTH {
         lines.add(depth, format_args!("{name}"));
         if let Some(text) = write(lines, depth + 1, bytes, &[]) {
@@ -104,7 +104,7 @@ fn write_delimited(lines: &mut Lines, depth: usize, name: &str, bytes: &[u8]) ->
         }
     }
     if !was_full {
-        lines.rewind(end);
+        lines.rewind(position);
     }
     lines.add(depth, format_args!("{name}: {}", Hex(bytes)));
     0

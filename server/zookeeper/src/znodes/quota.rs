@@ -74,10 +74,10 @@ fn quota_root() -> ZnodePath {
 
 impl Session {
     /// Returns the quota of the last of these znodes that has one. Checks them all in one batch.
-    pub async fn quota(&self, path: &[ZnodePath]) -> Result<Option<Quota>, ReadError> {
-        let limits: Vec<ZnodePath> = path.iter().map(|path| record_paths(path)[0].clone()).collect();
-        let result = self.stats(&limits).await?;
-        let Some(path) = path.iter().zip(result).rev().find(|(_, result)| matches!(result, StatResult::Stat(_))).map(|(path, _)| path)
+    pub async fn quota(&self, paths: &[ZnodePath]) -> Result<Option<Quota>, ReadError> {
+        let limits: Vec<ZnodePath> = paths.iter().map(|path| record_paths(path)[0].clone()).collect();
+        let stats = self.stats(&limits).await?;
+        let Some(path) = paths.iter().zip(stats).rev().find(|(_, result)| matches!(result, StatResult::Stat(_))).map(|(path, _)| path)
         else {
             return Ok(None);
         };

@@ -97,9 +97,9 @@ pub(super) fn spare_volumes(objects: &StatefulSetObjects, spec: &StatefulSetSpec
             is_inherited: created.zip(set_created).is_some_and(|(created, set_created)| created.0 < set_created.0),
         })
     };
-    let mut found: Vec<SpareVolume> = objects.claims.iter().filter_map(spare).collect();
-    found.sort_by(|a, b| a.volume.claim.cmp(&b.volume.claim));
-    found
+    let mut volumes: Vec<SpareVolume> = objects.claims.iter().filter_map(spare).collect();
+    volumes.sort_by(|a, b| a.volume.claim.cmp(&b.volume.claim));
+    volumes
 }
 
 /// Returns the ordinals that should have a pod. `spec.ordinals.start` moves the first one (Kubernetes 1.31).

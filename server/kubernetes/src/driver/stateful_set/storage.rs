@@ -105,7 +105,7 @@ impl MountResolver<'_> {
     }
 
     fn is_being_deleted(&self, name: &str) -> bool {
-        let found = self.claims.iter().find(|claim| claim.metadata.name.as_deref() == Some(name));
-        found.is_some_and(|claim| claim.metadata.deletion_timestamp.is_some())
+        let claim = self.claims.iter().find(|claim| claim.metadata.name.as_deref() == Some(name));
+        claim.is_some_and(|claim| claim.metadata.deletion_timestamp.is_some())
     }
 }

@@ -104,10 +104,10 @@ fn replicas_parameter_overrides_necessary_size() {
 fn scaling_before_metadata_znode_is_reported() {
     let objects = pravega(include_str!("../../fixtures/pravega/scaled_before_record.yaml"), 3);
     let object = "ZookeeperCluster eph".to_owned();
-    let found = problems(&objects);
-    assert!(found.contains(&OperatorProblem::SizeNotApplied { object: object.clone(), declared: 5, replicas: 3 }), "{found:?}");
-    assert!(found.contains(&OperatorProblem::RecordMissing { object: object.clone() }));
-    assert!(found.contains(&OperatorProblem::EphemeralData { object }));
+    let reported = problems(&objects);
+    assert!(reported.contains(&OperatorProblem::SizeNotApplied { object: object.clone(), declared: 5, replicas: 3 }), "{reported:?}");
+    assert!(reported.contains(&OperatorProblem::RecordMissing { object: object.clone() }));
+    assert!(reported.contains(&OperatorProblem::EphemeralData { object }));
 }
 
 #[test]
@@ -149,9 +149,9 @@ fn unapplied_pod_fields_are_listed() {
     // A field that was removed from the resource but is still in the template.
     let mut set: Value = serde_saphyr::from_str(PRAVEGA_SET).unwrap();
     set["spec"]["template"]["spec"]["nodeSelector"] = json!({"disk": "ssd"});
-    let found = problems(&owned_objects(vec![cluster(PRAVEGA_READY, |_| {})], Some((&set.to_string(), 3))));
+    let reported = problems(&owned_objects(vec![cluster(PRAVEGA_READY, |_| {})], Some((&set.to_string(), 3))));
     let change = UnappliedChange::PodTemplate { fields: vec![PodKey::NodeSelector] };
-    assert_eq!(found, [OperatorProblem::NotReconciled { object: "ZookeeperCluster orders-zk".into(), change }]);
+    assert_eq!(reported, [OperatorProblem::NotReconciled { object: "ZookeeperCluster orders-zk".into(), change }]);
 }
 
 #[test]
@@ -223,8 +223,8 @@ fn chain(parent: impl FnOnce(&mut Value), child: impl FnOnce(&mut Value)) -> Ens
 #[test]
 fn drift_from_middleware_reports_both_values() {
     let fields_after = |change: &dyn Fn(&mut Value)| {
-        let found = problems(&chain(|_| {}, change));
-        let edited = found.into_iter().find_map(|problem| match problem {
+        let reported = problems(&chain(|_| {}, change));
+        let edited = reported.into_iter().find_map(|problem| match problem {
             OperatorProblem::Drifted { object, parent, fields } => Some((object, parent, fields)),
             _ => None,
         });
@@ -288,25 +288,25 @@ fn failed_upgrade_differs_from_running_one() {
 
 #[test]
 fn opensaola_refusal_includes_its_message() {
-    let found = problems(&owned_objects(vec![middleware(include_str!("../../fixtures/opensaola/refused.yaml"), |_| {})], None));
+    let reported = problems(&owned_objects(vec![middleware(include_str!("../../fixtures/opensaola/refused.yaml"), |_| {})], None));
     assert!(
-        matches!(&found[..], [OperatorProblem::Refused { reason, .. }, OperatorProblem::NoStatefulSet { .. }] if reason.contains("replicas")),
-        "{found:?}"
+        matches!(&reported[..], [OperatorProblem::Refused { reason, .. }, OperatorProblem::NoStatefulSet { .. }] if reason.contains("replicas")),
+        "{reported:?}"
     );
 }
 
 #[test]
 fn update_to_missing_package_is_stuck() {
-    let found = problems(&owned_objects(vec![middleware(include_str!("../../fixtures/opensaola/update_stuck.yaml"), |_| {})], None));
-    assert!(found.iter().any(|problem| matches!(problem, OperatorProblem::UpdateStuck { .. })), "{found:?}");
+    let reported = problems(&owned_objects(vec![middleware(include_str!("../../fixtures/opensaola/update_stuck.yaml"), |_| {})], None));
+    assert!(reported.iter().any(|problem| matches!(problem, OperatorProblem::UpdateStuck { .. })), "{reported:?}");
 }
 
 #[test]
 fn default_password_is_reported_but_not_cached() {
     let exposed = cluster(SAOLA_CLUSTER, |value| value["spec"]["sasl"]["password"] = json!("Hc@Cloud01"));
     assert!(!format!("{:?}", exposed.body).contains("Hc@Cloud01"));
-    let found = problems(&owned_objects(vec![exposed], Some((SAOLA_SET, 3))));
-    assert_eq!(found, [OperatorProblem::DefaultPassword { object: "ZookeeperCluster orders".into(), grants_access: None }]);
+    let reported = problems(&owned_objects(vec![exposed], Some((SAOLA_SET, 3))));
+    assert_eq!(reported, [OperatorProblem::DefaultPassword { object: "ZookeeperCluster orders".into(), grants_access: None }]);
 }
 
 #[test]
@@ -387,9 +387,9 @@ fn unapplied_ephemeral_scaling_reports_lost_metadata() {
         (value["spec"]["replicas"], value["spec"]["storageType"]) = (json!(5), json!("Ephemeral"));
     });
     let lost = OperatorProblem::RecordLost { object: "ZookeeperCluster orders-zk".into(), declared: 5, replicas: 3 };
-    let found = problems(&owned_objects(vec![scaled], Some((PRAVEGA_SET, 3))));
-    assert!(found.contains(&lost), "{found:?}");
-    assert!(!found.iter().any(|problem| matches!(problem, OperatorProblem::NotReconciled { .. })), "reported only once");
+    let reported = problems(&owned_objects(vec![scaled], Some((PRAVEGA_SET, 3))));
+    assert!(reported.contains(&lost), "{reported:?}");
+    assert!(!reported.iter().any(|problem| matches!(problem, OperatorProblem::NotReconciled { .. })), "reported only once");
 }
 
 #[test]

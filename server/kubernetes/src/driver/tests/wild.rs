@@ -105,9 +105,9 @@ fn image_only_pod_is_shown_after_probe() {
     let pod = serde_json::from_value::<Pod>(pod).unwrap();
     assert!(is_candidate_pod(&pod) && !is_zookeeper_pod(&pod) && pod.is_relevant());
     let observe_pod = |is_confirmed| {
-        let loose =
+        let workload =
             Workload { name: "den".into(), pods: vec![Arc::new(pod.clone().pruned())], claims: vec![], services: vec![], is_confirmed };
-        observe_workload("alpha", &loose, "den", Timestamp::from_ms(0))
+        observe_workload("alpha", &workload, "den", Timestamp::from_ms(0))
     };
     assert_eq!(observe_pod(false), None);
     let evidence: Vec<String> = observe_pod(true).unwrap().evidence.into_iter().map(|evidence| evidence.fact).collect();

@@ -72,7 +72,7 @@ pub(super) fn values(object: &PodObject, template: &Value) -> PodValues {
     let requests = &container["resources"]["requests"];
     let limits = &container["resources"]["limits"];
     let source = object.source;
-    let found = [
+    let fields = [
         (PodKey::Cpu, text(&requests["cpu"]).or_else(|| text(&limits["cpu"]))),
         (PodKey::Memory, memory(text(&requests["memory"]), text(&limits["memory"]))),
         (PodKey::HeapMb, variable(container, heap_var_name(source)).filter(|_| source != PodTemplateSource::Stackable)),
@@ -87,7 +87,7 @@ pub(super) fn values(object: &PodObject, template: &Value) -> PodValues {
                 .then(|| variable(container, "LOG_LEVEL").unwrap_or_else(|| DEFAULT_LOG_LEVEL.to_owned())),
         ),
     ];
-    found.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
+    fields.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
 }
 
 fn container(spec: &Value) -> &Value {
@@ -109,8 +109,8 @@ fn memory(request: Option<String>, limit: Option<String>) -> Option<String> {
 }
 
 fn variable(container: &Value, name: &str) -> Option<String> {
-    let found = container["env"].as_array()?.iter().find(|variable| variable["name"] == name)?;
-    text(&found["value"])
+    let entry = container["env"].as_array()?.iter().find(|variable| variable["name"] == name)?;
+    text(&entry["value"])
 }
 
 /// Formats a map as sorted `key=value` lines. Multi-line values are omitted, so edits leave them unchanged.
