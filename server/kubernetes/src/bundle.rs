@@ -1,17 +1,15 @@
-//! Builds the Kubernetes objects of a new ensemble, with one submodule per object.
+//! Builds the Kubernetes objects of a new ensemble.
 //!
 //! This is deterministic except for the super-user's password, which is generated once. A release that changes the members' layout must
 //! increase `BUNDLE_VERSION` and keep supporting earlier bundles.
 
 mod apply;
-mod budget;
 mod config_map;
 mod formed;
 mod opensaola;
 mod policy;
 mod pravega;
 mod secret;
-mod services;
 mod stackable;
 mod stateful_set;
 
@@ -92,9 +90,9 @@ pub(super) fn build_objects(ensemble: &EnsembleName, spec: &CreateSpec, target: 
     }
     let objects = [
         bundle.namespaced::<ConfigMap>(&bundle.config_map_name(), config_map::body(spec.reuses_volumes)),
-        bundle.namespaced::<Service>(&bundle.headless_service(), services::headless(&bundle)),
-        bundle.namespaced::<Service>(&bundle.client_service(), services::client(&bundle)),
-        bundle.namespaced::<PodDisruptionBudget>(&ensemble.name, budget::body(&bundle)),
+        bundle.namespaced::<Service>(&bundle.headless_service(), headless_service_body(&bundle)),
+        bundle.namespaced::<Service>(&bundle.client_service(), client_service_body(&bundle)),
+        bundle.namespaced::<PodDisruptionBudget>(&ensemble.name, budget_body(&bundle)),
     ];
     let policy = (spec.network_policy && !target.is_policy_forbidden)
         .then(|| bundle.namespaced::<NetworkPolicy>(&ensemble.name, policy::body(&bundle, &target.poller)));
@@ -193,6 +191,35 @@ fn build_object<K: Resource<DynamicType = ()>>(name: &str, namespace: String, me
         object.extend(body);
     }
     BundleObject { resource: ApiResource::erase::<K>(&()), name: name.into(), namespace, value, create_only: false }
+}
+
+/// Builds the headless Service for peer discovery.
+///
+/// Members must find each other before any of them serves, so addresses that are not ready are published.
+fn headless_service_body(bundle: &Bundle) -> Value {
+    json!({"spec": {
+        "clusterIP": "None",
+        "publishNotReadyAddresses": true,
+        "selector": bundle.selector(),
+        "ports": [
+            {"name": "client", "port": 2181, "targetPort": "client"},
+            {"name": "follower", "port": 2888, "targetPort": "follower"},
+            {"name": "election", "port": 3888, "targetPort": "election"},
+        ],
+    }})
+}
+
+/// Builds the client Service. It only routes to serving members, because that is what the readiness probe checks.
+fn client_service_body(bundle: &Bundle) -> Value {
+    json!({"spec": {
+        "selector": bundle.selector(),
+        "ports": [{"name": "client", "port": 2181, "targetPort": "client"}],
+    }})
+}
+
+/// Builds the PodDisruptionBudget, which lets node drains evict one member at a time.
+fn budget_body(bundle: &Bundle) -> Value {
+    json!({"spec": {"maxUnavailable": 1, "selector": {"matchLabels": bundle.selector()}}})
 }
 
 #[cfg(test)]

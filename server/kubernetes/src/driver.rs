@@ -7,13 +7,11 @@
 mod drift;
 mod evidence;
 mod facts;
-mod last_known_good;
 mod opensaola;
 mod other_workloads;
 mod pod_facts;
 mod pravega;
 mod recognise;
-mod retention;
 mod stackable;
 mod stateful_set;
 
@@ -34,7 +32,9 @@ use menagerie_model::{
         driver::{DriverKind, Layer, OwnerSize, ScalingMethod},
         operator_problem::OperatorProblem,
         status::KubeEvent,
+        stopped::Stopped,
     },
+    plan::last_good::LastKnownGood,
 };
 pub use other_workloads::{
     Workload, client_port as workload_client_port, is_candidate as is_candidate_pod, is_zookeeper_pod, observe as observe_workload,
@@ -155,10 +155,10 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
         requirements: sets.requirements,
         colocated: sets.colocated,
         size,
-        volumes_deleted_by: retention::volumes_deleted_by(objects).or(sets.volumes_deleted_by),
+        volumes_deleted_by: volumes_deleted_by(objects).or(sets.volumes_deleted_by),
         volumes_deleted_on_scale_by: sets.volumes_deleted_on_scale_by,
         stale_finalizer: objects.owners.first().and_then(|owner| driver(owner).stale_finalizer(owner)),
-        stopped: retention::stopped(objects, sets.stopped),
+        stopped: stopped_state(objects, sets.stopped),
         caught_up: objects.owners.iter().all(|owner| driver(owner).is_reconciled(owner)),
         default_password_works: None,
         operator_problems: objects
@@ -171,7 +171,7 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
         rolling_out: sets.rolling_out,
         outdated: sets.outdated,
         settings_written: mark::settings_written_at(meta),
-        last_known_good: last_known_good::from_objects(objects, meta),
+        last_known_good: last_known_good(objects, meta),
         update_strategy: sets.update_strategy,
         rollout_hold: sets.rollout_hold,
         membership: sets.membership,
@@ -198,6 +198,37 @@ pub fn created_at(meta: &ObjectMeta) -> Option<Timestamp> {
 pub fn routes_to(slice: &EndpointSlice, pods: &[Arc<Pod>]) -> bool {
     let targets = slice.endpoints.iter().filter_map(|endpoint| endpoint.target_ref.as_ref());
     targets.into_iter().any(|target| target.uid.is_some() && pods.iter().any(|pod| pod.metadata.uid == target.uid))
+}
+
+/// Returns the stopped state. Under an operator, the custom resource decides: a StatefulSet scaled to zero is an accident unless the
+/// resource declares it.
+fn stopped_state(objects: &EnsembleObjects, from_sets: Option<Stopped>) -> Option<Stopped> {
+    let Some(owner) = objects.owners.first() else { return from_sets };
+    let declared = driver(owner).size(owner).declared.filter(|members| *members > 0);
+    let counted = from_sets.map_or(0, |stopped| stopped.members);
+    let members = declared.unwrap_or(counted);
+    driver(owner).is_stopped(owner).then_some(Stopped { members, is_recorded: declared.is_some(), since: None, by: None })
+}
+
+/// Returns the topmost custom resource whose deletion also deletes the volumes.
+fn volumes_deleted_by(objects: &EnsembleObjects) -> Option<String> {
+    objects.owners.iter().find(|owner| driver(owner).deletes_volumes(owner)).map(facts::title)
+}
+
+/// Reads the annotations of `top`, the user's topmost resource. With several StatefulSets there is no single newest revision.
+fn last_known_good(objects: &EnsembleObjects, top: &ObjectMeta) -> LastKnownGood {
+    let newest = match objects.sets.as_slice() {
+        [only] => only.stateful_set.status.as_ref().and_then(|status| status.update_revision.clone()),
+        _ => None,
+    };
+    let recorded = top.annotations.as_ref().and_then(|annotations| annotations.get(mark::LAST_GOOD_REVISION));
+    LastKnownGood {
+        newest,
+        recorded: recorded.filter(|_| objects.owners.is_empty()).cloned(),
+        settings: mark::settings_before(top),
+        settings_at: mark::settings_written_at(top),
+        image: objects.owners.first().and_then(|owner| driver(owner).previous_image(owner)),
+    }
 }
 
 #[cfg(test)]

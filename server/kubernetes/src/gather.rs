@@ -6,21 +6,23 @@
 //! - An ensemble is shown once, at the topmost object that a driver knows.
 
 mod other_workloads;
-mod related;
 mod services;
 
 use std::{collections::HashMap, sync::Arc};
 
-use k8s_openapi::api::{
-    apps::v1::{StatefulSet, StatefulSetSpec},
-    core::v1::PersistentVolumeClaim,
+use k8s_openapi::{
+    api::{
+        apps::v1::{StatefulSet, StatefulSetSpec},
+        core::v1::PersistentVolumeClaim,
+    },
+    apimachinery::pkg::util::intstr::IntOrString,
 };
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{Timestamp, ensemble::driver::DriverKind};
 
 use super::{
     Cluster,
-    driver::{self, EnsembleObjects, StatefulSetObjects},
+    driver::{self, EnsembleObjects, RelatedObjects, StatefulSetObjects},
     event_log::Stem,
     owners::OwnerObject,
     pod::{Pod, VolumeKind},
@@ -162,6 +164,21 @@ impl Cluster {
         names.sort_unstable();
         names.dedup();
         names.iter().filter_map(|name| self.objects.claims.find(namespace, name)).collect()
+    }
+
+    /// Looks up objects outside the ownership chain: the package and the PodDisruptionBudget.
+    fn related_objects(&self, owners: &[OwnerObject], sets: &[Arc<StatefulSet>]) -> RelatedObjects {
+        let top = owners.first().filter(|top| top.driver == DriverKind::OpenSaola);
+        let meta = sets.first().map(|set| &set.metadata);
+        let budget = meta.and_then(|meta| self.objects.budgets.find(meta.namespace.as_deref()?, meta.name.as_deref()?));
+        let max = budget.and_then(|budget| budget.spec.as_ref()?.max_unavailable.clone());
+        RelatedObjects {
+            missing_package: top.and_then(|top| self.missing_package(&top.metadata)),
+            max_unavailable: max.map(|max| match max {
+                IntOrString::Int(max) => max.to_string(),
+                IntOrString::String(max) => max,
+            }),
+        }
     }
 }
 

@@ -2,7 +2,6 @@
 //!
 //! Most environment variable values are dropped, because they may be secrets.
 
-mod node;
 mod pod;
 mod stateful_set;
 
@@ -21,6 +20,8 @@ use k8s_openapi::{
 };
 use kube::{Resource, core::PartialObjectMeta};
 use serde::de::DeserializeOwned;
+
+use crate::node::Node;
 
 /// A kind that this crate watches and caches.
 pub(super) trait Watched: Resource<DynamicType = ()> + Clone + DeserializeOwned + Debug + Send + Sync + 'static {
@@ -152,5 +153,11 @@ impl Watched for Namespace {
 impl Watched for StorageClass {
     fn pruned(self) -> Self {
         StorageClass { metadata: prune_metadata(self.metadata), provisioner: self.provisioner, ..StorageClass::default() }
+    }
+}
+
+impl Watched for Node {
+    fn pruned(self) -> Self {
+        Node { metadata: prune_metadata(self.metadata), ..self }
     }
 }

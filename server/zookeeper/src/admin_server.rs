@@ -3,7 +3,6 @@
 //! The status code means nothing: it is 200 without a quorum, and `monitor` returns an HTML page with 500 if no server runs.
 
 mod exchange;
-mod pairs;
 mod response;
 mod snapshot;
 

@@ -7,7 +7,6 @@ mod directories;
 mod layout;
 mod members;
 mod requirements;
-mod server_list;
 mod startup;
 mod stopped;
 mod storage;

@@ -3,7 +3,6 @@
 //! The template is fetched on demand from the object that declares it. A patch holds only the changed fields, with the resource version as
 //! a precondition. A running pod's values are read from the pod.
 
-mod list;
 mod patch;
 mod read;
 

@@ -1,15 +1,19 @@
 //! Parses the AdminServer's JSON responses.
 
-use std::collections::BTreeMap;
+use std::{borrow::Cow, collections::BTreeMap, fmt};
 
 use menagerie_core::observed::{Directories, ProbeOutcome, RunningConfig};
 use menagerie_model::{
     MyId, Zxid,
     ensemble::member::{Mntr, Srvr},
 };
-use serde::{Deserialize, de::DeserializeOwned};
+use serde::{
+    Deserialize, Deserializer,
+    de::{DeserializeOwned, MapAccess, Visitor},
+};
+use serde_json::value::RawValue;
 
-use super::{AdminError, pairs::Pairs};
+use super::AdminError;
 use crate::{mntr, refusal::NOT_SERVING, srvr};
 
 #[derive(Deserialize)]
@@ -120,6 +124,43 @@ pub fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<Option<T>, AdminError> 
         Some(error) if error == NOT_SERVING => Ok(None),
         Some(error) => Err(AdminError::Reported(error)),
         None => serde_json::from_slice(body).map(Some).map_err(unexpected),
+    }
+}
+
+/// The borrowed keys and values of a flat JSON object, in document order. `monitor` has about 500, of which only 20 are needed.
+#[derive(Default)]
+struct Pairs<'a>(Vec<(Key<'a>, &'a RawValue)>);
+
+/// A key, copied only if it contains an escape.
+#[derive(Deserialize)]
+struct Key<'a>(#[serde(borrow)] Cow<'a, str>);
+
+impl<'a> Pairs<'a> {
+    /// Iterates over the pairs, without the quotes around string values.
+    fn iter(&self) -> impl DoubleEndedIterator<Item = (&str, &str)> {
+        let unquote = |raw: &&'a RawValue| raw.get().strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(raw.get());
+        self.0.iter().map(move |(key, value)| (&*key.0, unquote(value)))
+    }
+}
+
+impl<'a> Deserialize<'a> for Pairs<'a> {
+    fn deserialize<D: Deserializer<'a>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_map(Self::default())
+    }
+}
+
+impl<'a> Visitor<'a> for Pairs<'a> {
+    type Value = Self;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("an object")
+    }
+
+    fn visit_map<M: MapAccess<'a>>(mut self, mut map: M) -> Result<Self, M::Error> {
+        while let Some(pair) = map.next_entry()? {
+            self.0.push(pair);
+        }
+        Ok(self)
     }
 }
 

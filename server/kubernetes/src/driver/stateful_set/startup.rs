@@ -3,11 +3,12 @@
 
 use menagerie_core::observed::Startup;
 use menagerie_model::{
+    MyId,
     ensemble::{driver::DriverKind, finding::SkippedBy},
     kubernetes::quantity::Quantity,
 };
 
-use super::{Container, StatefulSetObjects, directories, layout::variable, secure_port, server_container, server_list, tls_candidates};
+use super::{Container, StatefulSetObjects, directories, layout::variable, secure_port, server_container, tls_candidates};
 use crate::{
     custom::HEAP_VAR,
     driver::{
@@ -51,7 +52,7 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
         snapshots_open: is_config_known
             && !flags::are_snapshots_disabled(settings.iter().map(|(key, value)| (key.as_str(), value.as_str()))),
         secure_port: secure_port(container),
-        listed_voters: server_list::voters(container, set.stateful_set.metadata.name.as_deref().unwrap_or_default()),
+        listed_voters: listed_voters(container, set.stateful_set.metadata.name.as_deref().unwrap_or_default()),
         tls_candidates: tls_candidates(container, configured_port),
     }
 }
@@ -112,4 +113,48 @@ fn additional_config(operator: &OwnerObject) -> Vec<(String, String)> {
 /// Returns whether this is the upstream operator, whose `zoo.cfg` is known. That of the fork, which OpenSaola uses, isn't.
 fn is_upstream(objects: &EnsembleObjects, operator: &OwnerObject) -> bool {
     objects.owners.len() == 1 && value_at(&operator.body.spec, &["config", flags::SKIP_ACL]).is_none()
+}
+
+/// Returns the listed voters; none if one of the servers isn't a pod of this StatefulSet.
+fn listed_voters(container: &Container, set: &str) -> Vec<MyId> {
+    let list = variable(container, "ZOO_SERVERS").or_else(|| variable(container, "ZOOKEEPER_SERVERS"));
+    list.and_then(|list| parse_server_list(list, set)).unwrap_or_default()
+}
+
+/// Parses the server list variable of the official, Bitnami and Confluent images.
+fn parse_server_list(list: &str, set: &str) -> Option<Vec<MyId>> {
+    // A semicolon precedes either the next server or a client address, which has fewer colons.
+    let servers = list.split([' ', '\t', '\n', ',', ';']).filter(|entry| entry.matches(':').count() >= 2);
+    let mut voters = Vec::new();
+    for (position, entry) in (1..=MyId::MAX).zip(servers) {
+        let (myid, address) = match (entry.strip_prefix("server.").and_then(|rest| rest.split_once('=')), entry.split_once("::")) {
+            (Some((myid, address)), _) | (None, Some((address, myid))) => (myid.parse().ok()?, address),
+            (None, None) => (position, entry),
+        };
+        address.split(['.', ':']).next()?.strip_prefix(set)?.strip_prefix('-')?.parse::<u16>().ok()?;
+        if !address.ends_with(":observer") && !voters.contains(&myid) {
+            voters.push(myid);
+        }
+    }
+    Some(voters)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parse_accepts_common_image_formats() {
+        for (list, voters) in [
+            (
+                "server.1=zk-0.zk:2888:3888;2181 server.2=zk-1.zk:2888:3888;0.0.0.0:2181\nserver.3=zk-2:2888:3888:observer;2181",
+                Some(vec![1, 2]),
+            ),
+            ("zk-0.zk:2888:3888::4 zk-1.zk:2888:3888::5", Some(vec![4, 5])),
+            ("zk-0.zk:2888:3888;zk-1.zk:2888:3888", Some(vec![1, 2])),
+            ("server.1=zk-0:2888:3888 server.2=other-0:2888:3888", None),
+        ] {
+            assert_eq!(parse_server_list(list, "zk"), voters, "{list}");
+        }
+    }
 }
