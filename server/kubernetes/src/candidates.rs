@@ -4,7 +4,7 @@
 use std::collections::HashMap;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
-use parking_lot::{Mutex, MutexGuard, RwLock};
+use parking_lot::{Mutex, RwLock};
 
 use super::{Cluster, PodPort, driver, pod::Pod};
 
@@ -28,10 +28,6 @@ pub(super) struct Candidates {
 }
 
 impl Candidates {
-    fn pending(&self) -> MutexGuard<'_, HashMap<String, Candidate>> {
-        self.pending.lock()
-    }
-
     fn probe_result(&self, uid: Option<&str>) -> Option<bool> {
         self.probe_results.read().get(uid?).copied()
     }
@@ -40,7 +36,7 @@ impl Candidates {
 impl Cluster {
     /// Returns the candidates that haven't been probed yet.
     pub fn candidates(&self) -> Vec<Candidate> {
-        self.candidates.pending().values().cloned().collect()
+        self.candidates.pending.lock().values().cloned().collect()
     }
 
     /// Re-evaluates whether the workloads with this name are candidates.
@@ -49,7 +45,7 @@ impl Cluster {
         let pods = self.objects.pods.in_namespace(namespace).into_iter();
         let pods = pods.filter(|pod| driver::is_candidate_pod(pod) && driver::workload_name(pod).as_deref() == Some(name));
         let candidates: Vec<Candidate> = set.into_iter().chain(pods.filter_map(|pod| self.pod_candidate(&pod))).collect();
-        let mut pending = self.candidates.pending();
+        let mut pending = self.candidates.pending.lock();
         pending.retain(|_, candidate| (candidate.target.namespace.as_str(), candidate.name.as_str()) != (namespace, name));
         pending.extend(candidates.into_iter().map(|candidate| (candidate.uid.clone(), candidate)));
     }
@@ -60,7 +56,7 @@ impl Cluster {
         let pods = self.objects.pods.all().into_iter().filter(|pod| driver::is_candidate_pod(pod));
         let candidates = sets.chain(pods.filter_map(|pod| self.pod_candidate(&pod)));
         let candidates = candidates.map(|candidate| (candidate.uid.clone(), candidate)).collect();
-        *self.candidates.pending() = candidates;
+        *self.candidates.pending.lock() = candidates;
     }
 
     fn stateful_set_candidate(&self, set: &StatefulSet) -> Option<Candidate> {
@@ -86,7 +82,7 @@ impl Cluster {
 
     /// Records whether the candidate's pod responded as a ZooKeeper server.
     pub fn record_probe(&self, candidate: &Candidate, is_zookeeper: bool) {
-        self.candidates.pending().remove(&candidate.uid);
+        self.candidates.pending.lock().remove(&candidate.uid);
         self.candidates.probe_results.write().insert(candidate.uid.clone(), is_zookeeper);
     }
 

@@ -49,7 +49,7 @@ impl Changes {
     /// Waits for changes and takes them. Supports only one reader: two would each get a part.
     pub(super) async fn take(&self) -> Changed {
         loop {
-            let changed = self.lock(std::mem::take);
+            let changed = std::mem::take(&mut *self.pending.lock());
             if changed != Changed::default() {
                 return changed;
             }
@@ -58,12 +58,8 @@ impl Changes {
     }
 
     fn update(&self, change: impl FnOnce(&mut Changed)) {
-        self.lock(change);
+        change(&mut self.pending.lock());
         self.wake.notify_one();
-    }
-
-    fn lock<T>(&self, f: impl FnOnce(&mut Changed) -> T) -> T {
-        f(&mut self.pending.lock())
     }
 }
 

@@ -35,18 +35,18 @@ impl EventLog {
     /// Applies a watch event and returns the affected stem. Returns `None` during the initial list.
     pub(super) fn apply(&self, event: Event<CoreEvent>) -> Option<Stem> {
         match event {
-            Event::Init => lock(&self.init_buffer).clear(),
-            Event::InitApply(event) => drop(insert(&mut lock(&self.init_buffer), &event)),
-            Event::InitDone => *lock(&self.buckets) = std::mem::take(&mut *lock(&self.init_buffer)),
-            Event::Apply(event) => return insert(&mut lock(&self.buckets), &event),
-            Event::Delete(event) => return remove(&mut lock(&self.buckets), &event),
+            Event::Init => self.init_buffer.lock().clear(),
+            Event::InitApply(event) => drop(insert(&mut self.init_buffer.lock(), &event)),
+            Event::InitDone => *self.buckets.lock() = std::mem::take(&mut *self.init_buffer.lock()),
+            Event::Apply(event) => return insert(&mut self.buckets.lock(), &event),
+            Event::Delete(event) => return remove(&mut self.buckets.lock(), &event),
         }
         None
     }
 
     /// Returns the latest events across these stems, newest first.
     pub(super) fn newest(&self, stems: &[Stem]) -> Vec<KubeEvent> {
-        let buckets = lock(&self.buckets);
+        let buckets = self.buckets.lock();
         let mut events: Vec<KubeEvent> = stems.iter().filter_map(|stem| buckets.get(stem)).flat_map(Bucket::values).cloned().collect();
         events.sort_by(|a, b| b.at.cmp(&a.at).then_with(|| a.object.cmp(&b.object)));
         events.truncate(MAX_EVENTS);
@@ -115,10 +115,6 @@ fn parse_event(event: &CoreEvent) -> Option<KubeEvent> {
         count: series.and_then(|series| series.count).or(event.count).and_then(|count| u32::try_from(count).ok()).unwrap_or(1).max(1),
         at: Timestamp::from_ms(at),
     })
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> parking_lot::MutexGuard<'_, T> {
-    mutex.lock()
 }
 
 #[cfg(test)]

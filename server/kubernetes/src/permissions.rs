@@ -57,10 +57,6 @@ impl Permissions {
             tokio::time::sleep(REFRESH_INTERVAL).await;
         }
     }
-
-    fn read<T>(&self, f: impl FnOnce(&Missing) -> T) -> T {
-        f(&self.0.read())
-    }
 }
 
 /// Waits until a permission is granted in a namespace, to avoid requests that would be denied. A failed check counts as granted.
@@ -105,10 +101,9 @@ impl Cluster {
 
     /// Returns whether the cache shows that all of these are granted in a namespace. Background work uses this to avoid denied requests.
     pub fn has_permissions(&self, required: &[Permission], namespace: &str) -> bool {
-        self.permissions.read(|missing| {
-            let denied = missing.denied.get(namespace).unwrap_or(&missing.cluster_wide);
-            missing.is_known && !required.iter().any(|permission| denied.contains(permission))
-        })
+        let missing = self.permissions.0.read();
+        let denied = missing.denied.get(namespace).unwrap_or(&missing.cluster_wide);
+        missing.is_known && !required.iter().any(|permission| denied.contains(permission))
     }
 
     /// Returns those of `required` that Menagerie lacks in a namespace, from the cache.
@@ -117,21 +112,19 @@ impl Cluster {
             || self.objects.namespaces.find("", namespace).is_some()
             || !self.objects.stateful_sets.in_namespace(namespace).is_empty();
         let required = required.iter().filter(|permission| !namespace_exists || **permission != CREATE_NAMESPACE);
-        self.permissions.read(|missing| {
-            let is_missing = |permission: &&Permission| match missing.denied.get(namespace) {
-                Some(denied) => denied.contains(*permission),
-                // A namespace that doesn't exist can't have a RoleBinding.
-                None => !namespace_exists && missing.cluster_wide.contains(*permission),
-            };
-            required.filter(is_missing).cloned().collect()
-        })
+        let missing = self.permissions.0.read();
+        let is_missing = |permission: &&Permission| match missing.denied.get(namespace) {
+            Some(denied) => denied.contains(*permission),
+            // A namespace that doesn't exist can't have a RoleBinding.
+            None => !namespace_exists && missing.cluster_wide.contains(*permission),
+        };
+        required.filter(is_missing).cloned().collect()
     }
 
     /// Returns whether port forwarding is denied in every namespace.
     pub(super) fn is_port_forward_denied(&self) -> bool {
-        self.permissions.read(|missing| {
-            let is_denied_in_all = missing.denied.values().all(|denied| denied.contains(&PORT_FORWARD));
-            missing.cluster_wide.contains(&PORT_FORWARD) && is_denied_in_all
-        })
+        let missing = self.permissions.0.read();
+        let is_denied_in_all = missing.denied.values().all(|denied| denied.contains(&PORT_FORWARD));
+        missing.cluster_wide.contains(&PORT_FORWARD) && is_denied_in_all
     }
 }

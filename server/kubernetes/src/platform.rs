@@ -61,7 +61,7 @@ impl Cluster {
         if !self.objects.owners.serves(DriverKind::OpenSaola) {
             return Err(MissingPrerequisite::Platform);
         }
-        let (name, version) = self.baseline_package().ok_or(MissingPrerequisite::Package)?;
+        let (name, version) = self.enabled_package().ok_or(MissingPrerequisite::Package)?;
         let operator = self.ready_operators().into_iter().next().ok_or(MissingPrerequisite::Operator)?.baseline;
         Ok(Package { name, version, operator })
     }
@@ -79,7 +79,7 @@ impl Cluster {
     }
 
     /// Returns the name and version of the package that owns the baseline, which is the enabled one.
-    fn baseline_package(&self) -> Option<(String, String)> {
+    pub fn enabled_package(&self) -> Option<(String, String)> {
         let baseline = self.objects.owners.platform.baselines.find("", BASELINE)?;
         label(&baseline.metadata, PACKAGE_NAME).zip(label(&baseline.metadata, PACKAGE_VERSION))
     }

@@ -39,12 +39,12 @@ pub(super) struct Watcher(Mutex<WatchStatus>);
 
 impl Watcher {
     pub(super) fn status(&self) -> WatchStatus {
-        self.lock().clone()
+        self.0.lock().clone()
     }
 
     /// Resets the status, as if the watch had never run.
     pub(super) fn reset(&self) {
-        *self.lock() = WatchStatus::default();
+        *self.0.lock() = WatchStatus::default();
     }
 
     /// Watches `api` until the future is dropped.
@@ -113,7 +113,7 @@ impl Watcher {
     }
 
     fn mark_healthy<K: Resource<DynamicType = ()>>(&self, cluster: &str) {
-        let previous = std::mem::replace(&mut *self.lock(), WatchStatus { ready: true, forbidden: None, failing_since: None });
+        let previous = std::mem::replace(&mut *self.0.lock(), WatchStatus { ready: true, forbidden: None, failing_since: None });
         if let Some(since) = previous.failing_since {
             info!(cluster.name = cluster, kind = %K::kind(&()), "watch of {} recovered; it had been failing since {}", K::plural(&()), since.format_time());
         }
@@ -121,7 +121,7 @@ impl Watcher {
 
     /// Records a failure. Logs only the first of a series.
     fn mark_failed<K: Resource<DynamicType = ()>>(&self, cluster: &str, failure: FailureKind, error: &watcher::Error, since: Timestamp) {
-        let mut status = self.lock();
+        let mut status = self.0.lock();
         let is_first = status.failing_since.is_none();
         status.failing_since.get_or_insert(since);
         status.forbidden = (failure == FailureKind::Forbidden).then(|| denied_permission::<K>(error));
@@ -131,10 +131,6 @@ impl Watcher {
             let chain = error.to_string();
             warn!(cluster.name = cluster, kind = %K::kind(&()), error = %chain, "could not watch {}", K::plural(&()));
         }
-    }
-
-    fn lock(&self) -> parking_lot::MutexGuard<'_, WatchStatus> {
-        self.0.lock()
     }
 }
 

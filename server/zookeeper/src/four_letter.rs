@@ -61,7 +61,8 @@ pub async fn srvr(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Durat
 
 /// Sends `mntr`. Returns `None` if the server isn't serving.
 pub async fn mntr(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Result<Option<Mntr>, CommandError> {
-    let text = request(stream, "mntr", time_limit, mntr::is_complete, Some(IDLE_TIMEOUT)).await?;
+    // A normal response has no final key to wait for, so it ends when the stream goes idle.
+    let text = request(stream, "mntr", time_limit, refusal::is_complete, Some(IDLE_TIMEOUT)).await?;
     match mntr::parse(&text) {
         Ok(mntr::Reply::Mntr(mntr)) => Ok(Some(*mntr)),
         Ok(mntr::Reply::NotServing) => Ok(None),

@@ -35,11 +35,6 @@ pub fn parse(text: &str) -> Result<Reply, ParseMntrError> {
     Ok(Reply::Mntr(from_pairs(pairs).into()))
 }
 
-/// Returns whether the text is a complete refusal. A normal response has no final key to wait for, so it ends when the stream goes idle.
-pub fn is_complete(text: &str) -> bool {
-    refusal::is_complete(text)
-}
-
 /// Builds the metrics from key-value pairs. The keys must not have the `zk_` prefix.
 pub fn from_pairs<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
     let mut mntr = Mntr::default();

@@ -18,7 +18,7 @@ impl Cluster {
     /// Collects the facts for planning a change to an operator with this baseline.
     pub async fn operator_facts(&self, baseline: &str) -> Result<OperatorFacts, WriteError> {
         let owners = &self.objects.owners;
-        let enabled = self.baseline_package().map(|(name, version)| EnabledPackage { name, version });
+        let enabled = self.enabled_package().map(|(name, version)| EnabledPackage { name, version });
         let is_standalone = |cluster: &&std::sync::Arc<Custom<Pravega>>| owners.ancestors(&cluster.metadata).is_empty();
         let has_baseline = match &enabled {
             Some(enabled) => self.operator_baseline_package(baseline).await?.as_ref() == Some(&enabled.name),

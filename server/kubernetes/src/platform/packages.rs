@@ -86,7 +86,7 @@ impl Cluster {
 
     /// Infers a package's state from the baseline, for when its Secret can't be read.
     fn state_from_baseline(&self, package: &ObjectMeta) -> PackageState {
-        let is_enabled = self.baseline_package().is_some_and(|(name, _)| package.name.as_ref() == Some(&name));
+        let is_enabled = self.enabled_package().is_some_and(|(name, _)| package.name.as_ref() == Some(&name));
         if is_enabled { PackageState::Enabled } else { PackageState::Disabled }
     }
 }

@@ -34,11 +34,6 @@ impl Cluster {
         let operator = self.objects.owners.platform.operators.find(namespace, name)?;
         package_status(&operator.metadata, &operator.body)
     }
-
-    /// Returns the name and version of the enabled package.
-    pub fn enabled_package(&self) -> Option<(String, String)> {
-        self.baseline_package()
-    }
 }
 
 fn package_status(meta: &ObjectMeta, body: &Body) -> Option<PackageStatus> {

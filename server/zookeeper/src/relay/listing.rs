@@ -5,7 +5,7 @@
 
 use std::{collections::HashMap, io, sync::Arc};
 
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use tokio::io::{AsyncBufRead, AsyncBufReadExt, AsyncReadExt, AsyncWrite, AsyncWriteExt, Take};
 
 use super::{BUFFER_BYTES, MAX_REQUEST_BYTES, REPLY_HEADER_BYTES, STAT_BYTES, int_at};
@@ -31,11 +31,11 @@ impl Listings {
         let sink = Arc::new(Mutex::new(Some(sink)));
         let shared = sink.clone();
         let on_name = move |name: &str| {
-            if let Some(sink) = lock(&shared).as_mut() {
+            if let Some(sink) = shared.lock().as_mut() {
                 sink.add(name);
             }
         };
-        lock(&self.0).insert(path.clone(), (parent.to_owned(), Box::new(on_name)));
+        self.0.lock().insert(path.clone(), (parent.to_owned(), Box::new(on_name)));
         Ticket { path, sink, listings: self }
     }
 
@@ -43,7 +43,7 @@ impl Listings {
     pub fn redeem(&self, request: &mut Vec<u8>) -> Option<OnName> {
         // The xid and the operation come first.
         let path_end = 12 + usize::try_from(int_at(request, 8)?).ok()?;
-        let (parent, on_name) = lock(&self.0).remove(str::from_utf8(request.get(12..path_end)?).ok()?)?;
+        let (parent, on_name) = self.0.lock().remove(str::from_utf8(request.get(12..path_end)?).ok()?)?;
         request.splice(8..path_end, (parent.len() as u32).to_be_bytes().into_iter().chain(parent.bytes()));
         Some(on_name)
     }
@@ -52,14 +52,14 @@ impl Listings {
 impl<S> Ticket<'_, S> {
     /// Takes the sink back, once the library has the reply.
     pub fn into_sink(self) -> Option<S> {
-        lock(&self.sink).take()
+        self.sink.lock().take()
     }
 }
 
 impl<S> Drop for Ticket<'_, S> {
     fn drop(&mut self) {
-        lock(&self.listings.0).remove(&self.path);
-        lock(&self.sink).take();
+        self.listings.0.lock().remove(&self.path);
+        self.sink.lock().take();
     }
 }
 
@@ -132,8 +132,4 @@ async fn read_string(from: &mut (impl AsyncBufRead + Unpin)) -> io::Result<Strin
     let mut bytes = vec![0; length];
     from.read_exact(&mut bytes).await?;
     String::from_utf8(bytes).map_err(io::Error::other)
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock()
 }
