@@ -40,6 +40,7 @@ pub use other_workloads::{
     Workload, client_port as workload_client_port, is_candidate as is_candidate_pod, is_zookeeper_pod, observe as observe_workload,
     workload_name, workload_uid,
 };
+pub(crate) use recognise::COMMANDS;
 pub use recognise::{Container, candidate_evidence, is_opted_out, recognise};
 pub use stateful_set::{POD_NAME, client_port, has_client_service, volume_from_claim};
 

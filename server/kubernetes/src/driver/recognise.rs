@@ -45,7 +45,8 @@ const VARIABLES: [&str; 7] = [
     "ZOOKEEPER_CLIENT_PORT",
     "ZOOKEEPER_SERVER_ID",
 ];
-const COMMANDS: [&str; 5] = ["zkServer.sh", "start-zookeeper", "zookeeperStart.sh", "zookeeper_run.sh", "pulsar zookeeper"];
+/// Commands that start a server. Pruning keeps the arguments that contain one.
+pub(crate) const COMMANDS: [&str; 5] = ["zkServer.sh", "start-zookeeper", "zookeeperStart.sh", "zookeeper_run.sh", "pulsar zookeeper"];
 const CLIENT_PORT: i32 = 2181;
 /// Stackable's client port with TLS.
 const SECURE_PORT: i32 = 2282;

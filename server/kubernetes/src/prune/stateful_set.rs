@@ -17,6 +17,7 @@ use k8s_openapi::{
 use super::{Watched, prune_metadata};
 use crate::{
     custom::{CustomKind, HEAP_VAR, Pravega},
+    driver::COMMANDS,
     flags,
     pod::VolumeKind,
 };
@@ -148,8 +149,7 @@ fn prune_resources(resources: ResourceRequirements) -> Option<ResourceRequiremen
 
 /// Keeps the arguments that start ZooKeeper or list its members.
 fn prune_args(args: Vec<String>) -> Vec<String> {
-    let markers = ["zkServer.sh", "start-zookeeper", "zookeeperStart", "zookeeper_run.sh", "pulsar zookeeper", "server."];
-    args.into_iter().filter(|arg| markers.iter().any(|marker| arg.contains(marker))).collect()
+    args.into_iter().filter(|arg| COMMANDS.iter().any(|command| arg.contains(command)) || arg.contains("server.")).collect()
 }
 
 fn prune_env_var(variable: EnvVar) -> EnvVar {
