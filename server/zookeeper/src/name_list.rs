@@ -26,7 +26,7 @@ pub struct NameRange {
 
 impl NameRange {
     pub fn after(name: &str) -> Self {
-        // No string lies between the two.
+        // Appending NUL gives the lowest string above `name`.
         Self { first: format!("{name}\0"), last: None }
     }
 

@@ -14,7 +14,7 @@ use super::Bundle;
 /// s, the member would be killed first.
 pub(super) const GRACE_S: u32 = 90;
 
-/// Without these, the others keep a restarted member's old address for 30 s while its elections back off to a minute.
+/// Without these, the peers keep a restarted member's old address for 30 s while its elections back off to a minute.
 const JVM_FLAGS: &str = "-Dsun.net.inetaddr.ttl=2 -Dzookeeper.fastleader.maxNotificationInterval=1600";
 
 pub(super) fn body(bundle: &Bundle<'_>) -> Value {

@@ -1,5 +1,4 @@
-//! Driver for Stackable's `ZookeeperCluster`, based on its documented schema (26.7). It hasn't been run against the real operator, which
-//! isn't available here.
+//! Driver for Stackable's `ZookeeperCluster`, based on its documented schema (26.7). It hasn't been run against the real operator.
 //!
 //! An ensemble has one StatefulSet per role group.
 

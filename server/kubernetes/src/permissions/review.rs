@@ -32,7 +32,6 @@ pub(super) async fn is_allowed(client: &Client, permission: &Permission, namespa
     response.status.map(|status| status.allowed)
 }
 
-/// The rules of a namespace.
 pub(super) struct Rules(Vec<ResourceRule>);
 
 /// Fetches the rules of a namespace. Returns `None` if the request fails, and `Some(None)` if the API server's list is incomplete.

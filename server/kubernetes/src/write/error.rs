@@ -11,7 +11,6 @@ pub enum WriteError {
     /// There was no usable response, so the write may or may not have been applied.
     #[error("the API server did not answer about {object}")]
     Unreachable { object: String, source: Option<Box<kube::Error>> },
-    /// There is no such object.
     #[error("there is no {object}")]
     NotFound { object: String },
     /// The UID or resource version no longer matches.

@@ -47,7 +47,8 @@ pub fn write(lines: &mut Lines, depth: usize, bytes: &[u8], schema: Schema) -> O
         if number < last_number || number > MAX_FIELD_NUMBER {
             return None;
         }
-        (rest, last_number) = (after, number);
+        rest = after;
+        last_number = number;
         text_bytes += match schema.iter().find(|(field_number, ..)| *field_number == number) {
             Some((_, name, kind)) => write_field(lines, depth, name, value, *kind)?,
             None => write_field(lines, depth, &number.to_string(), value, guess_kind(value))?,

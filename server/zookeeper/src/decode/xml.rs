@@ -43,7 +43,10 @@ pub fn decode(_: &str, bytes: &[u8]) -> Option<String> {
             roots += usize::from(depth == 0);
         }
         match event {
-            Event::Start(_) => (pending_tag, depth) = (Some(from), depth + 1),
+            Event::Start(_) => {
+                pending_tag = Some(from);
+                depth += 1;
+            }
             Event::End(_) => {
                 depth = depth.checked_sub(1)?;
                 add(&mut lines, depth, tag);

@@ -41,7 +41,7 @@ pub struct WalkEntry {
 }
 
 impl WalkEntry {
-    /// Returns the data, null as empty.
+    /// Returns the data, or an empty slice if it is null.
     pub fn bytes(&self) -> &[u8] {
         self.data.as_deref().unwrap_or_default()
     }

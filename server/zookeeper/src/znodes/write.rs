@@ -282,7 +282,8 @@ fn split_batches(writes: &[Write], accepted_bytes: usize) -> Vec<&[Write]> {
         let is_acl_boundary = is_acl(write) || index > start && is_acl(&writes[index - 1]);
         if index > start && (is_full || is_acl_boundary) {
             starts.push(start);
-            (start, bytes) = (index, 0);
+            start = index;
+            bytes = 0;
         }
         bytes += write.bytes() + PER_WRITE_BYTES;
     }

@@ -71,6 +71,7 @@ impl<'a> Reader<'a> {
 
     fn read_descriptor(&mut self, depth: usize) -> Option<Rc<Class<'a>>> {
         let name = self.source.read_string()?;
+        // Skip the `serialVersionUID`.
         self.source.take(8)?;
         let handle = self.register(Referent::Named(name.clone()))?;
         let flags = self.source.read_byte()?;

@@ -29,6 +29,7 @@ const READ_AHEAD_BYTES: usize = 4 << 20;
 const MAX_BUFFERED_BYTES: usize = 12 << 20;
 /// The limit for the paths of one round, which are copied into its requests.
 const MAX_ROUND_PATH_BYTES: usize = 512 << 10;
+/// Smaller data is kept even beyond the read-ahead window.
 const MIN_DROPPED_BYTES: usize = 1_000;
 /// The memory limit for the child names of all parents together. It exceeds the limit for one list.
 const MAX_NAME_BYTES: usize = MAX_LIST_BYTES + (2 << 20);
