@@ -203,11 +203,11 @@ mod tests {
 
     #[test]
     fn last_backup_with_data_is_found_behind_empty_ones() {
-        let found = |counts: &[u64]| {
+        let last_count = |counts: &[u64]| {
             let done = |znodes: &u64| Backup { state: BackupState::Done, znodes: *znodes, ..Backup::started(Timestamp::from_ms(0)) };
             Backup::last_before_emptied(&counts.iter().map(done).collect::<Vec<_>>()).map(|backup| backup.znodes)
         };
-        assert_eq!([found(&[0, 0, 40]), found(&[1, 1, 2]), found(&[3, 3, 9])], [Some(40), Some(2), Some(9)]);
-        assert_eq!([found(&[0, 0]), found(&[3, 4]), found(&[4, 900]), found(&[])], [None; 4]);
+        assert_eq!([last_count(&[0, 0, 40]), last_count(&[1, 1, 2]), last_count(&[3, 3, 9])], [Some(40), Some(2), Some(9)]);
+        assert_eq!([last_count(&[0, 0]), last_count(&[3, 4]), last_count(&[4, 900]), last_count(&[])], [None; 4]);
     }
 }

@@ -299,8 +299,8 @@ pub fn login_link(secret: &str) -> Href {
 }
 
 /// Links to the sign-in page after a failure. Carries the entered name, but never the password.
-pub fn login_retry(next: &str, first: &str, problem: &AppError, name: &str) -> String {
-    let params = [("name", name), ("first", first)].into_iter().filter(|(_, text)| !text.is_empty());
+pub fn login_retry(next: &str, setup_secret: &str, problem: &AppError, name: &str) -> String {
+    let params = [("name", name), ("first", setup_secret)].into_iter().filter(|(_, text)| !text.is_empty());
     let params: Vec<_> = params.map(|(key, text)| (key, text.to_owned())).collect();
     let page = login(next).with_problem(problem, "");
     if params.is_empty() { page } else { format!("{page}&{}", query::encode_pairs(&params)) }

@@ -151,8 +151,8 @@ impl FromStr for Scope {
     }
 }
 
-fn narrower<'a, T>(one: &'a T, other: &'a T, contains: impl Fn(&T, &T) -> bool) -> Option<&'a T> {
-    if contains(one, other) { Some(other) } else { contains(other, one).then_some(one) }
+fn narrower<'a, T>(left: &'a T, right: &'a T, contains: impl Fn(&T, &T) -> bool) -> Option<&'a T> {
+    if contains(left, right) { Some(right) } else { contains(right, left).then_some(left) }
 }
 
 fn is_valid_name(part: &str) -> bool {

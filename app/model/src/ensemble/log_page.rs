@@ -44,8 +44,8 @@ impl LogPage {
     /// Adds entries. An existing entry is replaced, because its stack trace might have grown.
     pub fn add(&mut self, mut entries: Vec<LogEntry>) {
         entries.append(&mut self.entries);
-        entries.sort_by(|one, other| other.key().cmp(&one.key()));
-        entries.dedup_by(|one, other| one.key() == other.key());
+        entries.sort_by(|a, b| b.key().cmp(&a.key()));
+        entries.dedup_by(|a, b| a.key() == b.key());
         self.has_older |= entries.len() > Self::SIZE;
         entries.truncate(Self::SIZE);
         self.entries = entries;

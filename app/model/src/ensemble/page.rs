@@ -84,11 +84,11 @@ impl EnsemblePage {
     /// Groups the unavailable actions by reason.
     pub fn blockers(&self) -> Vec<(Blocker, Vec<ActionKind>)> {
         let mut groups: Vec<(Blocker, Vec<ActionKind>)> = Vec::new();
-        for ability in self.abilities.iter().filter(|ability| ability.is_offered()) {
-            let Some(blocker) = ability.blocked_by.as_ref().map(Blocker::from) else { continue };
+        for availability in self.abilities.iter().filter(|availability| availability.is_offered()) {
+            let Some(blocker) = availability.blocked_by.as_ref().map(Blocker::from) else { continue };
             match groups.iter_mut().find(|(existing, _)| *existing == blocker) {
-                Some((_, actions)) => actions.push(ability.action),
-                None => groups.push((blocker, vec![ability.action])),
+                Some((_, actions)) => actions.push(availability.action),
+                None => groups.push((blocker, vec![availability.action])),
             }
         }
         groups

@@ -119,7 +119,7 @@ pub(super) fn check_scaling(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
 
 /// Returns a passing guard that lists the retained volumes, unless one of `guards` reports data loss.
 pub(super) fn retained_volumes(cx: &PlanContext<'_>, guards: &[Guard]) -> Option<Guard> {
-    let loses_data = guards.iter().any(|guard| matches!(&guard.fact, GuardFact::DataAtRisk(copies) if !copies.is_replicated));
+    let loses_data = guards.iter().any(|guard| matches!(&guard.fact, GuardFact::DataAtRisk(at_risk) if !at_risk.is_replicated));
     let members = || cx.status.members.iter();
     let volumes = members().filter_map(|member| member.volume.as_ref()).filter(|volume| !volume.deleting).map(|volume| &volume.claim);
     let all = volumes.chain(members().flat_map(|member| member.storage.active_claims())).chain(cx.spare_claims());

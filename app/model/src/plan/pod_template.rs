@@ -123,8 +123,8 @@ fn simulate(cx: &PlanContext<'_>, changes: &[PodChange]) -> QuorumSimulation {
     if object.source.rolls_automatically() {
         // Show the highest ordinal as restarting, because the operator starts there. The others follow within the same step.
         let first = cx.status.members.iter().map(|member| member.myid).max().unwrap_or(1);
-        let about_s = OPERATOR_S.saturating_add((cx.status.members.len() as u16).saturating_mul(rejoin_s(cx)));
-        sim.restart(Step::AwaitPods { object }, first, about_s);
+        let estimate_s = OPERATOR_S.saturating_add((cx.status.members.len() as u16).saturating_mul(rejoin_s(cx)));
+        sim.restart(Step::AwaitPods { object }, first, estimate_s);
     } else {
         restart::simulate_all(&mut sim, cx);
     }

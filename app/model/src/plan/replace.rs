@@ -103,8 +103,8 @@ pub fn candidate(cx: &PlanContext<'_>) -> Option<MyId> {
     let is_unverified = |member: &Member| cx.last_good.has_unverified_template(&cx.status.members, member);
     let diverged = cx.status.sole_diverged_voter();
     let has_bad_volume = |member: &Member| {
-        let is_cured = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if fault.is_fixed_by_replacing() && members.contains(&member.myid));
-        has_lost_volume(member) || cx.status.findings.iter().any(is_cured)
+        let is_fixable = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if fault.is_fixed_by_replacing() && members.contains(&member.myid));
+        has_lost_volume(member) || cx.status.findings.iter().any(is_fixable)
     };
     let is_lost = |member: &&Member| {
         member.state == MemberState::Down && !is_unverified(member) || has_bad_volume(member) || diverged == Some(member.myid)

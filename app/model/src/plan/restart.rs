@@ -131,7 +131,7 @@ pub fn current_first_member(plan: &Plan, members: &[Member]) -> Option<MyId> {
 fn first_deleted(plan: &Plan) -> Option<MyId> {
     plan.steps.iter().find_map(|planned| match &planned.step {
         Step::RestartMember { myid, .. } => Some(*myid),
-        Step::ReplaceMember { lost: down } => Some(down.myid),
+        Step::ReplaceMember { lost } => Some(lost.myid),
         _ => None,
     })
 }

@@ -68,8 +68,8 @@ mod tests {
                 text += parts[seed % parts.len()];
                 seed /= parts.len();
             }
-            let found = extract_path(&text);
-            assert!(ZnodePath::parse(&text).ok().is_none_or(|path| found == Some(path)), "{text}");
+            let extracted = extract_path(&text);
+            assert!(ZnodePath::parse(&text).ok().is_none_or(|path| extracted == Some(path)), "{text}");
         }
     }
 }

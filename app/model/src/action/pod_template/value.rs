@@ -10,11 +10,11 @@ use crate::{
 
 impl PodKey {
     /// Returns whether two values mean the same.
-    pub fn is_equivalent(self, one: &str, other: &str) -> bool {
+    pub fn is_equivalent(self, left: &str, right: &str) -> bool {
         let quantity = |text: &str| Quantity::parse(text);
         match self.format() {
-            PodValueFormat::Quantity if quantity(one).is_some() => quantity(one) == quantity(other),
-            _ => one == other,
+            PodValueFormat::Quantity if quantity(left).is_some() => quantity(left) == quantity(right),
+            _ => left == right,
         }
     }
 
@@ -22,10 +22,10 @@ impl PodKey {
     pub fn is_satisfied(self, declared: Option<&str>, actual: Option<&str>) -> bool {
         let lines = |text: Option<&str>| text.unwrap_or_default().lines().map(str::to_owned).collect::<BTreeSet<_>>();
         // Memory can be two quantities separated by a slash.
-        let same = |one: &str, other: &str| {
-            let one: Vec<_> = one.split('/').collect();
-            let other: Vec<_> = other.split('/').collect();
-            one.len() == other.len() && one.into_iter().zip(other).all(|(one, other)| self.is_equivalent(one, other))
+        let same = |left: &str, right: &str| {
+            let left: Vec<_> = left.split('/').collect();
+            let right: Vec<_> = right.split('/').collect();
+            left.len() == right.len() && left.into_iter().zip(right).all(|(left, right)| self.is_equivalent(left, right))
         };
         match declared {
             _ if self.is_multiline() => lines(declared).is_subset(&lines(actual)),
@@ -34,11 +34,11 @@ impl PodKey {
         }
     }
 
-    /// Returns whether quantity `one` exceeds `other`. A known quantity counts as exceeding an unknown one.
-    pub fn may_exceed(self, one: Option<&str>, other: Option<&str>) -> bool {
-        match (one.and_then(Quantity::parse), other.and_then(Quantity::parse)) {
-            (Some(one), Some(other)) => one > other,
-            (one, _) => one.is_some(),
+    /// Returns whether quantity `left` exceeds `right`. A known quantity counts as exceeding an unknown one.
+    pub fn may_exceed(self, left: Option<&str>, right: Option<&str>) -> bool {
+        match (left.and_then(Quantity::parse), right.and_then(Quantity::parse)) {
+            (Some(left), Some(right)) => left > right,
+            (left, _) => left.is_some(),
         }
     }
 

@@ -12,7 +12,7 @@ pub fn read(text: &str) -> SettingValues {
 
 /// Sets or removes one setting, leaving all other lines unchanged.
 pub fn set(text: &str, key: SettingKey, value: Option<&str>) -> String {
-    let has_key = |line: &&str| parse_line(line).is_some_and(|(found, _)| found == key);
+    let has_key = |line: &&str| parse_line(line).is_some_and(|(line_key, _)| line_key == key);
     let new_line = value.map(|value| format!("{}={value}", key.key()));
     let first_match = text.lines().position(|line| has_key(&line));
     let mut lines: Vec<String> = Vec::new();

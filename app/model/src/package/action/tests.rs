@@ -99,10 +99,10 @@ fn enable_reports_replaced_package() {
 fn failed_install_is_never_left_to_retry() {
     let failed = |users| row("zookeeper-9", PackageState::Failed, users);
     let good = |state| row("zookeeper-1", state, 1);
-    let take_back = || PackageWrite::CancelInstall { secret: "zookeeper-9".into() };
+    let cancel_install = || PackageWrite::CancelInstall { secret: "zookeeper-9".into() };
     let install = || PackageWrite::Annotate { secret: "zookeeper-1".into(), annotation: "middleware.cn/install=true".into() };
     let enable = plan(vec![good(PackageState::Disabled), failed(0)], PackageAction::Enable);
-    assert_eq!((enable.writes, enable.blocker), (vec![take_back(), install()], None), "the failed install is cancelled first");
+    assert_eq!((enable.writes, enable.blocker), (vec![cancel_install(), install()], None), "the failed install is cancelled first");
     let not_retried = PackageRow { is_retried: false, ..failed(0) };
     assert_eq!(
         plan(vec![good(PackageState::Disabled), not_retried], PackageAction::Enable).writes,
@@ -111,7 +111,7 @@ fn failed_install_is_never_left_to_retry() {
     );
 
     let used = plan(vec![failed(1), good(PackageState::Disabled)], PackageAction::Heal);
-    assert_eq!((used.writes, used.blocker), (vec![take_back(), install()], None), "a used package keeps its Secret");
+    assert_eq!((used.writes, used.blocker), (vec![cancel_install(), install()], None), "a used package keeps its Secret");
     let with_enabled = plan(vec![failed(0), good(PackageState::Enabled)], PackageAction::Heal);
     let delete = PackageWrite::Delete { secret: "zookeeper-9".into() };
     assert_eq!((with_enabled.writes, with_enabled.blocker), (vec![delete], None), "the enabled package is untouched");

@@ -73,7 +73,7 @@ fn each_blocker_is_reported() {
     assert_eq!(empty.verdict, PlanVerdict::Blocked);
     assert_eq!(empty.blocker(), Some(&GuardFact::SettingsChanged { count: 0 }));
     assert_eq!(empty.steps, []);
-    assert_eq!(ensemble(3).other_layout().configure(&sync_limit_change(), false).blocker(), Some(&unmanaged(DriverKind::StatefulSet)));
+    assert_eq!(ensemble(3).third_party().configure(&sync_limit_change(), false).blocker(), Some(&unmanaged(DriverKind::StatefulSet)));
     assert_eq!(ensemble(3).owned_by("Kafka").configure(&sync_limit_change(), true).blocker(), Some(&unmanaged(DriverKind::Foreign)));
     assert!(matches!(ensemble(3).down(2).configure(&sync_limit_change(), false).blocker(), Some(GuardFact::VoterDown { myid: 2, .. })));
     assert!(matches!(

@@ -17,13 +17,13 @@ pub fn check_timing(source: SettingsSource, values: &SettingValues, changes: &[S
         None => old_value(key),
     };
     let [tick, sync, init] = [SettingKey::TickTime, SettingKey::SyncLimit, SettingKey::InitLimit].map(new_value);
-    let tick_too_short = old_value(SettingKey::TickTime).zip(tick).zip(sync).and_then(|((old, tick), sync)| {
+    let tick_too_short = old_value(SettingKey::TickTime).zip(tick).zip(sync).and_then(|((old_tick, tick), sync)| {
         // The leader pings every half of its own tick, and a follower times out after its own tick times syncLimit. Require twice the ping
         // interval as a margin.
-        (touches(SettingKey::TickTime) && tick * sync < old).then(|| GuardFact::TickTooShort {
-            from: old as u32,
+        (touches(SettingKey::TickTime) && tick * sync < old_tick).then(|| GuardFact::TickTooShort {
+            from: old_tick as u32,
             to: tick as u32,
-            min: old.div_ceil(sync.max(1)) as u32,
+            min: old_tick.div_ceil(sync.max(1)) as u32,
         })
     });
     let is_touched = touches(SettingKey::TickTime) || touches(SettingKey::InitLimit);

@@ -31,7 +31,7 @@ fn no_voters_remain() {
 
 #[test]
 fn foreign_ensemble_deletes_only_top_object() {
-    assert_eq!(step_labels(&ensemble(3).other_layout().delete(false)), ["end StatefulSet orders"]);
+    assert_eq!(step_labels(&ensemble(3).third_party().delete(false)), ["end StatefulSet orders"]);
     assert_eq!(step_labels(&ensemble(3).run_by_pravega().delete(false)), ["end ZookeeperCluster orders"]);
 }
 

@@ -11,7 +11,7 @@ use crate::{
 };
 
 impl Example {
-    pub fn other_layout(mut self) -> Self {
+    pub fn third_party(mut self) -> Self {
         self.status.scaling = ScalingMethod::Other;
         self
     }
@@ -33,7 +33,7 @@ impl Example {
     pub fn in_stateful_sets(mut self, count: u16) -> Self {
         let set = |number| Layer { is_watched: true, ..Layer::unwatched("StatefulSet", "apps/v1", &format!("orders-{number}")) };
         self.status.chain = (1..=count).map(set).collect();
-        self.other_layout()
+        self.third_party()
     }
 
     /// Hands the ensemble to the pravega operator, with the current size declared.

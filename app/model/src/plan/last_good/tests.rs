@@ -23,7 +23,7 @@ fn revision_is_recorded_once_verified() {
         "a failed revision isn't recorded"
     );
     assert_eq!(pending_update(&ensemble(3).with_revision("b").with_recorded_revision("a")), update("b"));
-    assert_eq!(pending_update(&ensemble(3).with_revision("a").other_layout()), None);
+    assert_eq!(pending_update(&ensemble(3).with_revision("a").third_party()), None);
 }
 
 #[test]

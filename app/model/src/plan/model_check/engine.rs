@@ -123,7 +123,9 @@ impl Engine {
             Effect::DeleteVolume(ordinal) if is_in_use(*ordinal) => return false,
             Effect::GiveVotes(myids) if self.bug != Some(Bug::TrustsJoiners) && !myids.iter().all(runs) => return false,
             // A serving member is only stopped if the others have a quorum without it and none of them is down.
-            Effect::Restart(id) | Effect::ReplaceMember(id) if view.decisive.contains(id) && !operation.accepted_outages.contains(id) => {
+            Effect::Restart(id) | Effect::ReplaceMember(id)
+                if view.critical_voters.contains(id) && !operation.accepted_outages.contains(id) =>
+            {
                 Some(GuardFact::QuorumStops { pods: vec![] })
             }
             Effect::Restart(id) | Effect::ReplaceMember(id) if runs(id) && serving < voters => {

@@ -45,7 +45,7 @@ fn apply_owner(world: &World, example: Example) -> Example {
         Owner::Menagerie => return example.on_delete().with_recorded_revision(revision(Template::Verified)),
         Owner::Pravega => example.run_by_pravega(),
         Owner::Stackable => example.run_by_stackable(),
-        Owner::Plain => example.other_layout(),
+        Owner::Plain => example.third_party(),
     };
     if world.newest == Template::Verified {
         example

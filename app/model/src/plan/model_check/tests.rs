@@ -106,8 +106,8 @@ fn delete_retaining_volumes_never_loses_data() {
 
 #[test]
 fn checker_detects_each_known_bug() {
-    let without = |without| Engine { ignores_guard: without, ..Engine::CORRECT };
-    let omitting = |omitting| Engine { omits_action: omitting, ..Engine::CORRECT };
+    let without = |ignores_guard| Engine { ignores_guard, ..Engine::CORRECT };
+    let omitting = |omits_action| Engine { omits_action, ..Engine::CORRECT };
     let with_bug = |bug| Engine { bug: Some(bug), ..Engine::CORRECT };
     let quorum_guards =
         |fact: &GuardFact| matches!(fact, GuardFact::VoterDown { .. } | GuardFact::AllVotersServe { .. } | GuardFact::QuorumStops { .. });

@@ -11,14 +11,14 @@ pub struct View {
     pub world: World,
     pub quorum: Quorum,
     /// The voters without which the others have no quorum.
-    pub decisive: Vec<MyId>,
+    pub critical_voters: Vec<MyId>,
     pub blockers: Vec<(Action, Option<GuardFact>)>,
 }
 
 impl View {
     pub fn new(world: World, example: &Example) -> Self {
         let blockers = Action::all(world.servers.len()).map(|action| (action, action.blocker(example))).collect();
-        Self { world, quorum: example.status.quorum, decisive: example.status.critical_voters(), blockers }
+        Self { world, quorum: example.status.quorum, critical_voters: example.status.critical_voters(), blockers }
     }
 
     pub fn blocker(&self, requested: Action) -> Option<&GuardFact> {

@@ -131,7 +131,7 @@ fn each_blocker_is_reported() {
     let empty = ensemble(3).pod_template(&[]);
     assert_eq!(empty.blocker(), Some(&GuardFact::PodTemplateChanged { count: 0 }));
     assert_eq!(empty.steps, []);
-    assert_eq!(ensemble(3).other_layout().pod_template(&heap_change()).blocker(), Some(&unmanaged(DriverKind::StatefulSet)));
+    assert_eq!(ensemble(3).third_party().pod_template(&heap_change()).blocker(), Some(&unmanaged(DriverKind::StatefulSet)));
     assert_eq!(ensemble(3).owned_by("Kafka").pod_template(&heap_change()).blocker(), Some(&unmanaged(DriverKind::Foreign)));
     assert!(matches!(ensemble(3).busy().pod_template(&heap_change()).blocker(), Some(GuardFact::NoOtherOperation { running: Some(_) })));
 }

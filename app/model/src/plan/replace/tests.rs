@@ -62,7 +62,7 @@ fn diverged_member_is_replaceable_while_serving() {
 #[test]
 fn unverified_member_is_replaceable_without_repair() {
     let failed = || ensemble(3).with_revision("a").failing_on_revision(2, "b");
-    for example in [failed().other_layout(), failed().run_by_pravega(), failed().run_by_stackable()] {
+    for example in [failed().third_party(), failed().run_by_pravega(), failed().run_by_stackable()] {
         assert_eq!(example.replace(2).blocker(), None, "its volume may have gone with its node");
     }
 }
@@ -92,8 +92,7 @@ fn member_with_lost_volume_is_replaceable() {
 
 #[test]
 fn replace_supports_operators_and_foreign_sets() {
-    for example in
-        [ensemble(3).run_by_pravega(), ensemble(3).run_by_opensaola(), ensemble(3).run_by_stackable(), ensemble(3).other_layout()]
+    for example in [ensemble(3).run_by_pravega(), ensemble(3).run_by_opensaola(), ensemble(3).run_by_stackable(), ensemble(3).third_party()]
     {
         assert_eq!(example.down(3).replace(3).blocker(), None);
     }

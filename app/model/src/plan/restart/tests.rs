@@ -80,7 +80,7 @@ fn single_member_restart_warns_of_outage() {
 
 #[test]
 fn on_delete_strategy_neither_warns_nor_blocks() {
-    let foreign = ensemble(3).other_layout().on_delete().with_finding(Finding::RestartNeeded { waiting: 3 }).restart();
+    let foreign = ensemble(3).third_party().on_delete().with_finding(Finding::RestartNeeded { waiting: 3 }).restart();
     assert_eq!(foreign.blocker(), None);
     let outcome = |plan: &Plan| plan.guards.iter().find(|g| matches!(g.fact, GuardFact::UpdateStrategy { .. })).map(|g| g.outcome);
     assert_eq!(outcome(&foreign), Some(GuardOutcome::Passes));

@@ -55,8 +55,8 @@ fn stackable_stop_leaves_replicas_unchanged() {
 fn unsupported_driver_blocks_stop() {
     let unsupported = |driver| Some(GuardFact::StopUnsupported { driver });
     assert_eq!(ensemble(3).run_by_pravega().stop().blocker().cloned(), unsupported(DriverKind::Pravega));
-    assert_eq!(ensemble(3).other_layout().stop().blocker().cloned(), unsupported(DriverKind::StatefulSet));
-    assert_eq!(ensemble(3).other_layout().stop().steps, []);
+    assert_eq!(ensemble(3).third_party().stop().blocker().cloned(), unsupported(DriverKind::StatefulSet));
+    assert_eq!(ensemble(3).third_party().stop().steps, []);
 }
 
 #[test]

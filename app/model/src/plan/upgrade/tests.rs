@@ -82,7 +82,7 @@ fn each_blocker_is_reported() {
     let fact_for = |problem: &OperatorProblem| GuardFact::OperatorProblem { problem: problem.clone() };
     let rollout = Finding::RolloutRunning { updated: 1, replicas: 3 };
     let cases: [(Example, GuardFact); 8] = [
-        (ensemble(3).other_layout(), GuardFact::UpgradeUnsupported { driver: DriverKind::StatefulSet }),
+        (ensemble(3).third_party(), GuardFact::UpgradeUnsupported { driver: DriverKind::StatefulSet }),
         (run_by(DriverKind::OpenSaola), GuardFact::UpgradeUnsupported { driver: DriverKind::OpenSaola }),
         (run_by(DriverKind::Stackable), GuardFact::UpgradeUnsupported { driver: DriverKind::Stackable }),
         (ensemble(3).owned_by("Kafka"), GuardFact::ManagedByOther { kind: "Kafka".into(), name: "x".into() }),

@@ -90,7 +90,7 @@ fn values_are_trimmed() {
 #[test]
 fn each_error_names_its_field() {
     let not_offered = |value: &str| FieldError::NotOffered { value: value.into() };
-    let too_small = |too_small: &str| FieldError::TooSmall { min: too_small.into() };
+    let too_small = |min: &str| FieldError::TooSmall { min: min.into() };
     let no_quantity = |value: &str| FieldError::NotAQuantity { value: value.into() };
     assert_eq!(error_after(|f| f.cluster = "gamma".into()), (Field::Cluster, not_offered("gamma")));
     assert_eq!(error_after(|f| f.cluster.clear()), (Field::Cluster, FieldError::Missing));
@@ -170,7 +170,7 @@ fn driver_requires_its_operator_and_version() {
     assert_eq!(validate(&ephemeral).unwrap().1.volumes, VolumePolicy::Ephemeral, "only the pravega operator supports this");
     (form.cluster, form.storage_class) = ("bare".into(), "fast".into());
     let errors = validate(&form).unwrap_err();
-    assert!(errors.iter().any(|f| f.error == FieldError::NoOperator { driver: DriverKind::Pravega }), "{errors:?}");
+    assert!(errors.iter().any(|invalid| invalid.error == FieldError::NoOperator { driver: DriverKind::Pravega }), "{errors:?}");
 }
 
 #[test]

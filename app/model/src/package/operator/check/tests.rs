@@ -41,15 +41,15 @@ fn all_errors_are_reported_in_field_order() {
 #[test]
 fn invalid_image_parts_are_rejected() {
     for bad in ["a b", "reg/x", "reg\nname: x", "{{ .Globe.Name }}", "reg:0443", "reg:99999", "reg:", ":443", "Reg", "-reg", "a..b"] {
-        let found = errors(|form| form.repository = bad.into());
-        assert_eq!(found, [(Field::Repository, FieldError::NotAnImagePart { value: bad.into() })], "{bad}");
+        let actual = errors(|form| form.repository = bad.into());
+        assert_eq!(actual, [(Field::Repository, FieldError::NotAnImagePart { value: bad.into() })], "{bad}");
     }
     for good in ["10.10.101.172:443", "saola.local", "localhost:5000", "registry"] {
         assert_eq!(errors(|form| form.repository = good.into()), [], "{good}");
     }
     for bad in ["/x", "x/", "x//y", "X", "x:1", "x y", "{{x}}", "_x", "x..y"] {
-        let found = errors(|form| form.project = bad.into());
-        assert_eq!(found, [(Field::Project, FieldError::NotAnImagePart { value: bad.into() })], "{bad}");
+        let actual = errors(|form| form.project = bad.into());
+        assert_eq!(actual, [(Field::Project, FieldError::NotAnImagePart { value: bad.into() })], "{bad}");
     }
     for good in ["middleware", "team/middleware", "a_b-c.d"] {
         assert_eq!(errors(|form| form.project = good.into()), [], "{good}");

@@ -32,7 +32,7 @@ fn pravega_is_triggered_once_with_warnings() {
     assert_eq!((plan.verdict, warnings(&plan)), (PlanVerdict::Warned, expected.to_vec()));
     let written = (plan.writes[0].object.as_str(), plan.writes[0].step, plan.writes[0].lines.last());
     assert_eq!(written, ("ZookeeperCluster prod/orders", 1, Some(&DiffLine::Added("  triggerRollingRestart: true".into()))));
-    let foreign = ensemble(3).other_layout().restart_by(RestartBy::Owner);
+    let foreign = ensemble(3).third_party().restart_by(RestartBy::Owner);
     assert_eq!(warnings(&foreign)[2], &GuardFact::WritesPause { seconds: 30 }, "the readiness probe is unknown");
     assert!(!plan.can_pause_after(1), "a triggered restart can't be paused");
     assert!(plan.can_pause_after(0) && plan.can_pause_after(2));
@@ -70,7 +70,7 @@ fn stackable_role_groups_roll_sequentially() {
 fn unsafe_rollout_settings_block_trigger() {
     let several = RolloutBlocker::Parallel { at_once: "50%".into() };
     for blocker in [RolloutBlocker::OnDelete, RolloutBlocker::Partition { from: 2 }, several, RolloutBlocker::NoReadinessProbe] {
-        for example in [ensemble(3), ensemble(3).other_layout(), pravega(), opensaola(), ensemble(3).run_by_stackable()] {
+        for example in [ensemble(3), ensemble(3).third_party(), pravega(), opensaola(), ensemble(3).run_by_stackable()] {
             let blocked = example.with_rollout_blocker(blocker.clone());
             let plan = blocked.restart_by(RestartBy::Owner);
             assert_eq!(plan.blocker(), Some(&GuardFact::NoTrigger { why: TriggerBlocker::Rollout(blocker.clone()) }));
