@@ -12,7 +12,6 @@ mod guard;
 mod guards;
 mod intent;
 pub mod last_good;
-mod last_run;
 #[cfg(test)]
 mod model_check;
 pub mod pod_template;
@@ -35,7 +34,6 @@ pub use fingerprint::FingerprintInput;
 pub use guard::{Guard, GuardFact, GuardOutcome};
 pub use intent::Intent;
 pub use last_good::{LastKnownGood, Unverified};
-pub use last_run::LastRun;
 pub use replace::{LostMember, PlannedClaim};
 pub use scale::StaticListRisk;
 use serde::{Deserialize, Serialize};
@@ -159,4 +157,13 @@ pub fn verdict(guards: &[Guard]) -> PlanVerdict {
         Some(GuardOutcome::Warns) => PlanVerdict::Warned,
         _ => PlanVerdict::Allowed,
     }
+}
+
+/// The last successful operation of the same kind on the same ensemble, which is the best estimate of the duration.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LastRun {
+    pub ended_at: Timestamp,
+    pub took_s: u32,
+    /// The longest period without a leader during the run, if measured.
+    pub longest_leaderless_ms: Option<u64>,
 }

@@ -11,7 +11,6 @@ mod form;
 mod pairs;
 mod requirements;
 mod source;
-mod taints;
 mod value;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -5,14 +5,12 @@
 
 mod check;
 mod facts;
-mod overlap;
 mod plan;
 mod topology;
 
 pub use check::{OperatorForm, OperatorSpec, check};
 pub use facts::{EnabledPackage, InstalledCrd, OperatorBlocker, OperatorFacts};
-pub use overlap::OperatorOverlap;
-pub use plan::{FieldOverride, OperatorPlan, OperatorWrite};
+pub use plan::{FieldOverride, OperatorOverlap, OperatorPlan, OperatorWrite};
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 pub use topology::Topology;

@@ -4,15 +4,15 @@
 //! the owner performs the restart (`by_owner`).
 
 mod by_owner;
-mod methods;
 
-pub use methods::RestartMethod;
+use serde::{Deserialize, Serialize};
 
 use super::{
-    DiffLine, Guard, GuardFact, GuardOutcome, Intent, Plan, PlanContext, RestartBy, Step,
+    DiffLine, Guard, GuardFact, GuardOutcome, Intent, Plan, PlanContext, RestartBy, RestartTrigger, Step, TriggerBlocker,
     data_loss::{self, Termination},
     guards,
     simulation::QuorumSimulation,
+    trigger::triggers,
 };
 use crate::{
     MyId,
@@ -209,6 +209,30 @@ pub(super) fn simulate_matching(sim: &mut QuorumSimulation, cx: &PlanContext<'_>
             format!("Pod {}/{}", cx.status.name.namespace, member.pod),
             vec![DiffLine::Removed(format!("uid: {}", facts.uid))],
         );
+    }
+}
+
+/// A restart method and its availability.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RestartMethod {
+    pub by: RestartBy,
+    /// The first trigger to write. `None` if Menagerie restarts the members itself.
+    pub trigger: Option<RestartTrigger>,
+    /// The reason why the trigger would have no effect.
+    #[serde(rename = "why_not")]
+    pub blocker: Option<TriggerBlocker>,
+}
+
+impl RestartMethod {
+    /// Returns the methods for this kind of ensemble, leaving out those that its owner doesn't support.
+    pub fn all(cx: &PlanContext<'_>) -> Vec<Self> {
+        let method = |by| match (by, triggers(cx, by)) {
+            (RestartBy::Menagerie, _) => Some(Self { by, trigger: None, blocker: None }),
+            (_, Ok(triggers)) => Some(Self { by, trigger: triggers.into_iter().next(), blocker: None }),
+            (_, Err(TriggerBlocker::Unsupported)) => None,
+            (_, Err(reason)) => Some(Self { by, trigger: None, blocker: Some(reason) }),
+        };
+        RestartBy::ALL.into_iter().filter_map(method).collect()
     }
 }
 

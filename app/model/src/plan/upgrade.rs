@@ -8,29 +8,34 @@
 //! - While Menagerie upgrades its own StatefulSet, Kubernetes restarts no pod by itself.
 //! - An older minor or major release never replaces a newer one on its data. An older patch release only causes a warning.
 
-mod choice;
-mod steps;
 mod version;
 
-pub use choice::UpgradeChoice;
+use serde::{Deserialize, Serialize};
 pub use version::VersionChange;
 
 use super::{
-    Guard, GuardFact, Intent, LastKnownGood, Plan, PlanContext,
+    DiffLine, Guard, GuardFact, Intent, LastKnownGood, Plan, PlanContext, Step,
     data_loss::{self, Termination},
     guards,
-    restart::{ELECTION_S, quorum_stops, writes_pause},
+    restart::{ELECTION_S, quorum_stops, rejoin_s, simulate_matching, writes_pause},
     rollback,
     simulation::QuorumSimulation,
 };
 use crate::{
-    EnsembleStatus,
+    EnsembleStatus, Member,
+    action::create::VersionOffer,
     ensemble::{
         driver::{DriverKind, ScalingMethod},
         operator_problem::OperatorProblem,
         release::{KnownIssue, parse_version},
     },
+    kubernetes::image::split,
 };
+
+/// Time from writing the image until the controller has observed it.
+const WRITE_S: u16 = 2;
+/// pravega's status follows its StatefulSet every 30 s (measured: 31 s for three members).
+const OPERATOR_S: u16 = 30;
 
 /// The requested version.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +65,7 @@ pub fn plan(cx: &PlanContext<'_>, target: &Target) -> Plan {
             guards.push(Guard::warns(GuardFact::ImagePull { image: image.clone() }));
         }
         if change != VersionChange::SameImage && is_supported(cx) {
-            steps::simulate(&mut sim, cx, &version, image);
+            simulate(&mut sim, cx, &version, image);
         }
     }
     let image = target.image.clone().unwrap_or_default();
@@ -114,6 +119,83 @@ fn classify_change(status: &EnsembleStatus, from: Option<&str>, version: &str, i
         Some(current) if current == image => VersionChange::SameImage,
         _ => VersionChange::between(from, version),
     }
+}
+
+/// An offered version, and the kind of change that it would be.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UpgradeChoice {
+    pub version: String,
+    pub image: String,
+    pub change: VersionChange,
+}
+
+impl UpgradeChoice {
+    /// Classifies an offer for an ensemble that runs version `from`.
+    pub fn new(status: &EnsembleStatus, from: Option<&str>, offer: &VersionOffer) -> Self {
+        let change = classify_change(status, from, &offer.version, &offer.image);
+        Self { version: offer.version.clone(), image: offer.image.clone(), change }
+    }
+}
+
+fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, version: &str, image: &str) {
+    sim.push(Step::Recheck, 1);
+    match cx.size {
+        Some(size) => {
+            sim.push(Step::WriteImage { object: size.object.clone(), image: image.to_owned() }, WRITE_S);
+            sim.record_write(qualified_title(cx, &size.object), owner_diff(cx, image));
+            // Show the highest ordinal as restarting, because the operator starts there. The others follow within the same step.
+            let first = cx.status.members.iter().map(|member| member.myid).max().unwrap_or(1);
+            let estimate_s = OPERATOR_S.saturating_add((cx.status.members.len() as u16).saturating_mul(rejoin_s(cx)));
+            sim.restart(Step::AwaitRollout { object: size.object.clone(), version: version.to_owned() }, first, estimate_s);
+        }
+        None => {
+            let object = format!("StatefulSet {}", cx.stateful_set);
+            sim.push(Step::WriteImage { object: object.clone(), image: image.to_owned() }, WRITE_S);
+            sim.record_write(qualified_title(cx, &object), stateful_set_diff(cx, version, image));
+            // Skip members that already serve with this image, so that a rollback only touches those that were upgraded.
+            let is_up_to_date = |member: &Member| {
+                member.state.is_serving() && member.facts.as_ref().is_some_and(|facts| facts.image.as_deref() == Some(image))
+            };
+            simulate_matching(sim, cx, |member| !is_up_to_date(member));
+        }
+    }
+    sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
+}
+
+/// Converts `Kind name` to `Kind namespace/name`.
+fn qualified_title(cx: &PlanContext<'_>, object: &str) -> String {
+    let (kind, name) = object.split_once(' ').unwrap_or((object, ""));
+    format!("{kind} {}/{name}", cx.status.name.namespace)
+}
+
+fn stateful_set_diff(cx: &PlanContext<'_>, version: &str, image: &str) -> Vec<DiffLine> {
+    let text = |line: &str| DiffLine::Same(line.to_owned());
+    let mut lines =
+        vec![text("metadata:"), text("  labels:"), DiffLine::Added(format!("    app.kubernetes.io/version: {version}")), text("spec:")];
+    if cx.update_strategy != "OnDelete" {
+        lines.push(text("  updateStrategy:"));
+        lines.push(DiffLine::Removed(format!("    type: {}", cx.update_strategy)));
+        lines.push(DiffLine::Added("    type: OnDelete".into()));
+    }
+    lines.extend(["  template:", "    spec:", "      containers:", "        - name: zookeeper"].map(text));
+    lines.extend(value_diff("          image", cx.status.image.as_deref(), image));
+    lines
+}
+
+fn owner_diff(cx: &PlanContext<'_>, image: &str) -> Vec<DiffLine> {
+    let current = cx.status.image.as_deref().map(split);
+    let (repository, tag) = split(image);
+    let mut lines = vec![DiffLine::Same("spec:".into()), DiffLine::Same("  image:".into())];
+    if current.is_none_or(|(current, _)| current != repository) {
+        lines.extend(value_diff("    repository", current.map(|(current, _)| current), repository));
+    }
+    lines.extend(value_diff("    tag", current.map(|(_, current)| current), tag));
+    lines
+}
+
+fn value_diff(key: &str, from: Option<&str>, to: &str) -> Vec<DiffLine> {
+    let removed = from.map(|from| DiffLine::Removed(format!("{key}: {from}")));
+    removed.into_iter().chain([DiffLine::Added(format!("{key}: {to}"))]).collect()
 }
 
 #[cfg(test)]

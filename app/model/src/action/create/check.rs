@@ -1,27 +1,26 @@
 //! Validates the create form. All errors are reported at once, each with its field.
 
-mod names;
-mod placement;
-
-use self::{
-    names::{check_name_syntax, check_storage_class, max_name_len, required_names},
-    placement::check_placement,
-};
 use super::{
     ClusterOffer, CreateForm, CreateOffer, CreateSpec, Field, FieldError, InvalidField, VersionOffer, VolumePolicy,
-    platform::{Package, is_watched},
+    platform::{Package, is_watched, is_yaml_string},
     stackable,
 };
 use crate::{
     EnsembleName,
     action::{
-        pod_template::{PodChange, PodTemplateSource, PodValues},
+        pod_template::{AntiAffinity, PodChange, PodKey, PodTemplateSource, PodValues},
         size::SizeError,
     },
     ensemble::driver::{DriverKind, ScalingMethod},
-    kubernetes::{node::Node, quantity::Quantity},
-    name::check_label,
+    kubernetes::{
+        node::{Node, NodeFit, Unschedulable},
+        quantity::Quantity,
+    },
+    name::{LabelError, check_label},
 };
+
+/// A StatefulSet's name plus `-NN` and the controller's revision hash must fit into a label of 63 characters.
+const MAX_NAME_LEN: u8 = 52;
 
 const MAX_NAMESPACE_LEN: u8 = 63;
 /// The heap can use at most three quarters of the memory limit, because the JVM needs memory outside it.
@@ -213,6 +212,91 @@ fn check_heap(text: &str, memory: Option<Quantity>, driver: Option<DriverKind>) 
 pub(crate) fn check_heap_share(heap_mb: u32, memory: Quantity) -> Result<(), FieldError> {
     let max_mb = memory.mib().saturating_mul(MAX_HEAP_SHARE.0) / MAX_HEAP_SHARE.1;
     if u64::from(heap_mb) > max_mb { Err(FieldError::HeapTooLarge { max_mb }) } else { Ok(()) }
+}
+
+const fn max_name_len(driver: Option<DriverKind>) -> u8 {
+    match driver {
+        Some(DriverKind::Stackable) => stackable::MAX_NAME_LEN,
+        _ => MAX_NAME_LEN,
+    }
+}
+
+/// Returns the names that must be unused: the ensemble's, and the StatefulSet's if the operator names it differently.
+fn required_names(name: &EnsembleName, driver: Option<DriverKind>) -> Vec<EnsembleName> {
+    let derived =
+        (driver == Some(DriverKind::Stackable)).then(|| EnsembleName { name: stackable::stateful_set_name(&name.name), ..name.clone() });
+    std::iter::once(name.clone()).chain(derived).collect()
+}
+
+/// Applies the driver's naming rules. OpenSaola pastes names into YAML unquoted, and the Stackable operator requires a leading letter.
+fn check_name_syntax(name: &str, driver: Option<DriverKind>) -> Result<(), FieldError> {
+    if driver == Some(DriverKind::Stackable) && !name.starts_with(|c: char| c.is_ascii_lowercase()) {
+        return Err(FieldError::Label(LabelError::LetterFirst));
+    }
+    let is_misread = driver == Some(DriverKind::OpenSaola) && !is_yaml_string(name);
+    if is_misread { Err(FieldError::NotText { value: name.to_owned() }) } else { Ok(()) }
+}
+
+/// Validates the StorageClass, unless the cluster is unknown.
+///
+/// Empty input selects the cluster's default class, if it has one. OpenSaola gets that class by name, because an empty name doesn't select
+/// the default there.
+fn check_storage_class(
+    form: &CreateForm,
+    cluster: Option<&ClusterOffer>,
+    driver: Option<DriverKind>,
+) -> Result<Option<String>, FieldError> {
+    let Some(cluster) = cluster else { return Ok(None) };
+    let input = form.storage_class.trim();
+    let needs_name = driver == Some(DriverKind::OpenSaola);
+    let mut classes = cluster.storage_classes.iter();
+    let name = match input {
+        // Trust the user if the classes can't be listed. Most clusters have a default class.
+        "" if !cluster.can_list_classes && !needs_name => return Ok(None),
+        "" => &classes.find(|class| class.default).ok_or(FieldError::Missing)?.name,
+        input if !cluster.can_list_classes || classes.any(|class| class.name == input) => input,
+        input => return Err(not_offered(input)),
+    };
+    check_name_syntax(name, driver.filter(|_| needs_name))?;
+    let is_omitted = input.is_empty() && !needs_name;
+    Ok((!is_omitted).then(|| name.to_owned()))
+}
+
+/// Checks that the cluster's nodes can run the new ensemble.
+///
+/// The error is reported on the field that rules out the most nodes. If the cluster can add nodes, nothing is rejected and the plan warns
+/// instead.
+fn check_placement(spec: &CreateSpec, nodes: &[Node]) -> Option<InvalidField> {
+    let requirements = spec.pod_requirements();
+    let fit = NodeFit::evaluate(nodes, &requirements);
+    if fit.may_grow {
+        return None;
+    }
+    if fit.fit == 0 {
+        return Some(InvalidField { field: error_field(&fit), error: FieldError::NoNode { fit } });
+    }
+    let zones = requirements.anti_affinity.and_then(AntiAffinity::required_by_zone)?;
+    let domains = fit.domain_count(zones).filter(|domains| *domains < spec.members)?;
+    let error = FieldError::TooFewPlaces { members: spec.members, places: domains, zones };
+    Some(InvalidField { field: Field::Pod(PodKey::AntiAffinity), error })
+}
+
+/// Returns the field to report the error on. That is the cluster if its nodes accept no pods at all.
+fn error_field(fit: &NodeFit) -> Field {
+    match fit.reasons.first().map(|(reason, _)| reason) {
+        Some(Unschedulable::Label { .. }) => Field::Pod(PodKey::NodeSelector),
+        Some(Unschedulable::Taint { .. }) => Field::Pod(PodKey::Tolerations),
+        Some(Unschedulable::Cpu { .. }) => Field::Cpu,
+        Some(Unschedulable::Memory { .. }) => Field::Memory,
+        Some(
+            Unschedulable::Cordoned
+            | Unschedulable::NotReady
+            | Unschedulable::Volume
+            | Unschedulable::Affinity
+            | Unschedulable::AntiAffinity,
+        )
+        | None => Field::Cluster,
+    }
 }
 
 #[cfg(test)]

@@ -103,7 +103,7 @@ fn new_value(
         return Err(FieldError::Pod(PodFieldError::Refused { reason }));
     }
     if input.trim().is_empty() && !key.is_multiline() {
-        return Err(value::required_error());
+        return Err(FieldError::Pod(PodFieldError::Required));
     }
     let after = key.check(source, input)?;
     let removed = old_value.lines().find(|line| !keeps_key(key, line, &after));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{PodFieldError, PodKey, PodTemplateSource, PodValueFormat, pairs, taints};
+use super::{PodFieldError, PodKey, PodTemplateSource, PodValueFormat, Toleration, pairs};
 use crate::{
     action::create::{FieldError, MIN_CPU, MIN_HEAP_MB, MIN_MEMORY, check_heap_share, normalize_quantity, stackable},
     kubernetes::quantity::Quantity,
@@ -48,7 +48,7 @@ impl PodKey {
             PodValueFormat::Quantity => self.check_quantity(source, input.trim()),
             PodValueFormat::Mebibytes => check_heap(input.trim()),
             PodValueFormat::Pairs => pairs::check(source, self, input).map_err(FieldError::Pod),
-            PodValueFormat::Taints => taints::check(input).map_err(FieldError::Pod),
+            PodValueFormat::Taints => check_tolerations(input).map_err(FieldError::Pod),
             PodValueFormat::OneOf(choices) => match choices.iter().find(|choice| **choice == input.trim()) {
                 Some(choice) => Ok((*choice).to_owned()),
                 None => Err(FieldError::NotOffered { value: input.trim().to_owned() }),
@@ -83,6 +83,17 @@ pub(super) fn check_heap_fits(memory: Option<&str>, heap_mb: Option<&str>) -> Re
     parsed.map_or(Ok(()), |(memory, heap_mb)| check_heap_share(heap_mb, memory))
 }
 
-pub(super) const fn required_error() -> FieldError {
-    FieldError::Pod(PodFieldError::Required)
+/// Returns the tolerations as sorted lines, or the first error.
+fn check_tolerations(input: &str) -> Result<String, PodFieldError> {
+    let mut lines: Vec<String> = Vec::new();
+    for line in input.lines().map(str::trim).filter(|line| !line.is_empty()) {
+        let toleration = Toleration::parse(line).ok_or_else(|| PodFieldError::NotAToleration { line: line.to_owned() })?;
+        let normalized = toleration.to_string();
+        if lines.contains(&normalized) {
+            return Err(PodFieldError::Duplicate { key: normalized });
+        }
+        lines.push(normalized);
+    }
+    lines.sort();
+    Ok(lines.join("\n"))
 }

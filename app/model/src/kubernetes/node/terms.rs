@@ -24,9 +24,7 @@ impl NodeTerms {
     pub fn matches(&self, node: &Node) -> bool {
         self.0.is_empty() || self.0.iter().any(|term| !term.is_empty() && term.iter().all(|requirement| requirement.matches(node)))
     }
-}
 
-impl NodeTerms {
     /// Returns whether the terms name individual nodes, so that a node added later can never match.
     pub fn pins_nodes(&self) -> bool {
         let names_node =
