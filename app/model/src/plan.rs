@@ -58,9 +58,9 @@ pub struct Plan {
     pub steps: Vec<PlannedStep>,
     /// The writes to Kubernetes and to the ensemble.
     pub writes: Vec<Write>,
-    /// The StatefulSet's UID. An object recreated with the same name is a different ensemble. Empty for a creation.
+    /// The top-level object's UID. An object recreated with the same name is a different ensemble. Empty for a creation.
     pub uid: String,
-    /// The StatefulSet's resource version at planning time. Empty for a creation.
+    /// That object's resource version at planning time. Empty for a creation.
     #[serde(rename = "seen")]
     pub observed_version: String,
     /// The hex SHA-256 of [`Plan::fingerprint_input`], which the user confirms. Set by the service.

@@ -85,7 +85,7 @@ pub struct ReceiversPage {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Receiver {
     pub name: String,
-    /// As in the configuration.
+    /// The receiver's kind, as spelled in the configuration.
     pub kind: String,
     /// The scopes whose alerts are sent to this receiver.
     pub ensembles: Vec<Scope>,

@@ -26,7 +26,7 @@ pub struct Threshold {
     pub id: String,
     #[serde(rename = "on")]
     pub scope: Scope,
-    /// For ensembles with these labels.
+    /// Limits the override to ensembles with these labels.
     pub labels: Selector,
     pub rule: Rule,
     #[serde(rename = "set")]

@@ -155,7 +155,7 @@ pub enum GuardFact {
     MemberVolumesDeleted {
         claims: Vec<String>,
     },
-    /// These members have a fault that a restart alone doesn't end.
+    /// These members have a fault that a restart alone doesn't fix.
     FaultOutlivesRestart {
         members: Vec<MyId>,
         fault: ServerFault,

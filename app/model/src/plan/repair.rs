@@ -30,7 +30,7 @@ use crate::{
 const WRITE_S: u16 = 1;
 /// The pravega operator reconciles every 30 s.
 const RECONCILE_S: u16 = 30;
-/// The kubelet's reasons for a container that won't start by waiting. `ErrImagePull` appears briefly on every pull retry.
+/// The kubelet's reasons for a container that won't start without intervention. `ErrImagePull` appears briefly on every pull retry.
 const STUCK_REASONS: [&str; 5] = ["ImagePullBackOff", "ErrImagePull", "InvalidImageName", "ErrImageNeverPull", "CrashLoopBackOff"];
 
 /// Plans a repair.

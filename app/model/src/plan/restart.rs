@@ -66,7 +66,7 @@ fn plan_direct(cx: &PlanContext<'_>) -> Plan {
     let faults = check_persistent_faults(cx);
     let mut simulated = simulate(cx).finish();
     if !faults.is_empty() {
-        // The operation waits at the first faulty member, so no later step finds the ensemble better than it is now.
+        // The operation waits at the first faulty member, so all later steps show the current quorum.
         let is_faulty = |myid: &MyId| {
             faults.iter().any(|guard| matches!(&guard.fact, GuardFact::FaultOutlivesRestart { members, .. } if members.contains(myid)))
         };

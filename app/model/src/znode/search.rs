@@ -61,6 +61,8 @@ impl FindPage {
         self.read += next.read;
         self.denied += next.denied;
         self.total = next.total.or(self.total);
-        (self.throttled, self.next, self.read_at) = (next.throttled, next.next, next.read_at);
+        self.throttled = next.throttled;
+        self.next = next.next;
+        self.read_at = next.read_at;
     }
 }

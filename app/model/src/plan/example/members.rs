@@ -12,13 +12,12 @@ use crate::{
 
 impl Example {
     pub fn led_by(self, leader: MyId) -> Self {
-        self.update_members(|m| m.state != MemberState::Leader || m.myid == leader, |_| {})
-            .update_members(
-                |m| m.state == MemberState::Leader && m.myid != leader,
-                |m| (m.state, m.cell) = (MemberState::Follower, VoterState::Follower),
-            )
-            .update_members(|m| m.myid == leader, |m| (m.state, m.cell) = (MemberState::Leader, VoterState::Leader))
-            .recompute()
+        self.update_members(
+            |m| m.state == MemberState::Leader && m.myid != leader,
+            |m| (m.state, m.cell) = (MemberState::Follower, VoterState::Follower),
+        )
+        .update_members(|m| m.myid == leader, |m| (m.state, m.cell) = (MemberState::Leader, VoterState::Leader))
+        .recompute()
     }
 
     pub fn down(self, myid: MyId) -> Self {

@@ -11,6 +11,7 @@ use crate::{
 };
 
 impl Example {
+    /// Marks the StatefulSet as one that Menagerie didn't create.
     pub fn third_party(mut self) -> Self {
         self.status.scaling = ScalingMethod::Other;
         self

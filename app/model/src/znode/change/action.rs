@@ -1,3 +1,5 @@
+//! The actions on a znode, with the verb and audit action of each.
+
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 

@@ -1,3 +1,5 @@
+//! The reasons that a znode change is refused or can't be undone.
+
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
@@ -170,7 +172,7 @@ pub enum ImportFileError {
     },
     /// More JSON values than fit into memory.
     TooManyValues,
-    /// A key that its format doesn't have.
+    /// A key that the file's format doesn't define.
     UnknownKey { key: String },
     /// A key that is missing, or has a value of another type.
     WrongValue { key: String },

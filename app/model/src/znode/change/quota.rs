@@ -1,3 +1,5 @@
+//! ZooKeeper's quotas on subtrees.
+
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};

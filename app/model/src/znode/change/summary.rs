@@ -1,3 +1,5 @@
+//! Summaries of a subtree before a change, and of the outcome.
+
 use serde::{Deserialize, Serialize};
 
 use crate::{
