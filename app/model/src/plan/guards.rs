@@ -16,7 +16,7 @@ use crate::{
     },
 };
 
-/// Returns the guards shared by all plans that restart or scale members. Each plan adds its own for non-serving voters.
+/// Returns the guards shared by rolling changes and scaling. Each plan adds its own for non-serving voters.
 pub(super) fn common(cx: &PlanContext<'_>) -> Vec<Guard> {
     let permissions = missing_permissions(&cx.status.name, cx.missing);
     let members = if cx.is_stopped() {

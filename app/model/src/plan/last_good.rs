@@ -78,7 +78,7 @@ impl LastKnownGood {
         self.are_settings_unverified(members) && self.has_loaded_settings(member) != Some(false)
     }
 
-    /// Returns whether a different template or different settings may fix a down member, because it was the first to start with the current ones.
+    /// Returns whether a rollback may fix a down member, because it was the first to start with the current template or settings.
     pub fn rollback_may_fix(&self, members: &[Member], member: &Member) -> bool {
         // During a rollback, the restored settings are unverified too.
         self.has_unverified_template(members, member) || self.are_settings_unverified(members) || !self.settings.is_empty()
