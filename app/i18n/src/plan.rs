@@ -1,11 +1,11 @@
 //! Messages of the plan pages: guards, steps, writes and the confirmation form.
 
 use menagerie_model::{
-    EnsembleName, QuorumBar,
+    EnsembleName, MyId, Permission, QuorumBar,
     action::ActionKind,
     kubernetes::node::{NodeFit, Unschedulable},
     plan::{
-        Guard, GuardFact, GuardOutcome, Intent, Plan, RestartBy, Step,
+        Guard, GuardFact, GuardOutcome, Intent, LastRun, Plan, RestartBy, Step,
         data_loss::{DataAtRisk, Termination, VolatileStorage},
     },
 };
@@ -140,4 +140,121 @@ pub(crate) fn unschedulable_reasons(
         reasons.push(describe_others(others));
     }
     reasons
+}
+
+/// How many nodes could run a pod.
+pub(crate) enum FitSummary {
+    NoNodes,
+    OnlyNodeUnfit,
+    OnlyNodeFits,
+    NoneFit,
+    AllFit,
+    SomeFit(u16),
+}
+
+impl FitSummary {
+    pub(crate) fn choose(fit: &NodeFit) -> Self {
+        match (fit.nodes, fit.fit) {
+            (0, _) => Self::NoNodes,
+            (1, 0) => Self::OnlyNodeUnfit,
+            (1, _) => Self::OnlyNodeFits,
+            (_, 0) => Self::NoneFit,
+            (total, fitting) if total == fitting => Self::AllFit,
+            (_, fitting) => Self::SomeFit(fitting),
+        }
+    }
+}
+
+/// The explanation of a guard about nodes or zones.
+pub(crate) enum SchedulingNote {
+    AwaitsAutoscaler,
+    StaysPending,
+    FitIsEstimate,
+    TooFewDomains,
+    ZonesUnknown,
+    Nothing,
+}
+
+impl SchedulingNote {
+    pub(crate) fn choose(fact: &GuardFact) -> Self {
+        match fact {
+            GuardFact::NodesFit { fit } if fit.fit == 0 && fit.may_grow => Self::AwaitsAutoscaler,
+            GuardFact::NodesFit { fit } if fit.fit == 0 => Self::StaysPending,
+            GuardFact::NodesFit { .. } => Self::FitIsEstimate,
+            GuardFact::AntiAffinityDomains { members, places: Some(available), .. } if available < members => Self::TooFewDomains,
+            GuardFact::AntiAffinityDomains { places: None, .. } => Self::ZonesUnknown,
+            _ => Self::Nothing,
+        }
+    }
+}
+
+/// A plan's effect on members and clients.
+pub(crate) enum Impact {
+    NoSteps,
+    Create,
+    Delete,
+    Stop,
+    Repair,
+    Replace,
+    Start,
+    SaveOnly,
+    BriefOutage { seconds: u16 },
+    SingleMemberOutage,
+    NoDowntime,
+}
+
+impl Impact {
+    pub(crate) fn choose(plan: &Plan) -> Self {
+        match &plan.intent {
+            _ if plan.steps.is_empty() => Self::NoSteps,
+            Intent::Create(_) => Self::Create,
+            Intent::Delete { .. } => Self::Delete,
+            Intent::Stop => Self::Stop,
+            Intent::Repair => Self::Repair,
+            Intent::Replace { .. } => Self::Replace,
+            Intent::Start => Self::Start,
+            Intent::Configure { later: true, .. } => Self::SaveOnly,
+            _ => plan.guards.iter().find_map(Self::from_outage).unwrap_or(Self::NoDowntime),
+        }
+    }
+
+    fn from_outage(guard: &Guard) -> Option<Self> {
+        match guard.fact {
+            GuardFact::WritesPause { seconds } => Some(Self::BriefOutage { seconds }),
+            GuardFact::SingleMemberOutage => Some(Self::SingleMemberOutage),
+            _ => None,
+        }
+    }
+}
+
+pub(crate) fn has_form(intent: &Intent) -> bool {
+    matches!(intent, Intent::Create(_) | Intent::Configure { .. } | Intent::PodTemplate { .. })
+}
+
+pub(crate) fn has_form_input(intent: &Intent) -> bool {
+    match intent {
+        Intent::Create(_) => true,
+        Intent::Configure { changes, .. } => !changes.is_empty(),
+        Intent::PodTemplate { changes } => !changes.is_empty(),
+        _ => false,
+    }
+}
+
+pub(crate) fn leaderless_ms(last: &LastRun) -> Option<u64> {
+    last.longest_leaderless_ms.filter(|ms| *ms > 0)
+}
+
+/// Checks the kind in a step's object, which has the form `Kind name`.
+pub(crate) fn is_stateful_set(object: &str) -> bool {
+    object.starts_with("StatefulSet")
+}
+
+pub(crate) fn lacks_platform_actions(missing: &[Permission]) -> bool {
+    missing.iter().any(|permission| permission.resource == "middlewareactions")
+}
+
+pub(crate) fn sorted_ids(first: MyId, others: &[MyId]) -> Vec<MyId> {
+    let mut members: Vec<MyId> = others.iter().copied().chain([first]).collect();
+    members.sort_unstable();
+    members
 }

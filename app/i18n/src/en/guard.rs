@@ -16,6 +16,7 @@ use super::{
     release, repair, replace, restart, scale, stop,
     upgrade::UPGRADE,
 };
+use crate::plan::lacks_platform_actions;
 
 pub struct GuardMessages {
     pub fact: fn(&GuardFact) -> String,
@@ -221,7 +222,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::NotGranted { .. } => "Ask an administrator for a role that allows it.".into(),
         GuardFact::OperatorProblem { problem } => capitalise((OWNER.advice)(problem)),
         GuardFact::OwnerSizes { fits: false, .. } => "Its operator doesn't support other sizes.".into(),
-        GuardFact::MissingPermissions { missing, .. } if missing.iter().any(|permission| permission.resource == "middlewareactions") => {
+        GuardFact::MissingPermissions { missing, .. } if lacks_platform_actions(missing) => {
             "Ask a cluster administrator to bind the role menagerie-platform-actions. Restarts by Menagerie don't need it.".into()
         }
         GuardFact::MissingPermissions { .. } => {

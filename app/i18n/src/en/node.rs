@@ -6,20 +6,20 @@ use menagerie_model::{
 };
 
 use super::count;
-use crate::plan::unschedulable_reasons;
+use crate::plan::{FitSummary, SchedulingNote, unschedulable_reasons};
 
 /// Summarises which nodes fit a pod.
 ///
 /// For example `None of 3 nodes could take a pod: 2 lack the label disk=ssd, 1 has the taint dedicated=db:NoSchedule.`
 pub fn fit(fit: &NodeFit) -> String {
     let nodes = count(fit.nodes, "node", "nodes");
-    let summary = match (fit.nodes, fit.fit) {
-        (0, _) => return "The cluster has no nodes.".into(),
-        (1, 0) => "The one node could not take a pod".into(),
-        (1, _) => "The one node could take a pod".into(),
-        (_, 0) => format!("None of {nodes} could take a pod"),
-        (total, fit) if total == fit => format!("All {nodes} could take a pod"),
-        (_, fit) => format!("{fit} of {nodes} could take a pod"),
+    let summary = match FitSummary::choose(fit) {
+        FitSummary::NoNodes => return "The cluster has no nodes.".into(),
+        FitSummary::OnlyNodeUnfit => "The one node could not take a pod".into(),
+        FitSummary::OnlyNodeFits => "The one node could take a pod".into(),
+        FitSummary::NoneFit => format!("None of {nodes} could take a pod"),
+        FitSummary::AllFit => format!("All {nodes} could take a pod"),
+        FitSummary::SomeFit(fit) => format!("{fit} of {nodes} could take a pod"),
     };
     let reasons = unschedulable_reasons(fit, unschedulable, |others| format!("{others} cannot for other reasons"));
     if reasons.is_empty() { format!("{summary}.") } else { format!("{summary}: {}.", reasons.join(", ")) }
@@ -61,20 +61,16 @@ pub fn guard(fact: &GuardFact) -> String {
 }
 
 pub fn note(fact: &GuardFact) -> String {
-    match fact {
-        GuardFact::NodesFit { fit } if fit.fit == 0 && fit.may_grow => {
-            "A new pod stays Pending until an autoscaler adds a node that fits.".into()
-        }
-        GuardFact::NodesFit { fit } if fit.fit == 0 => {
+    match SchedulingNote::choose(fact) {
+        SchedulingNote::AwaitsAutoscaler => "A new pod stays Pending until an autoscaler adds a node that fits.".into(),
+        SchedulingNote::StaysPending => {
             "A new pod would stay Pending. Requests are compared with each node's allocatable resources.".into()
         }
-        GuardFact::NodesFit { .. } => "Based on labels, taints and allocatable resources, not on current usage or volume location.".into(),
-        GuardFact::AntiAffinityDomains { members, places: Some(available), .. } if available < members => {
-            "The remaining members stay Pending.".into()
+        SchedulingNote::FitIsEstimate => {
+            "Based on labels, taints and allocatable resources, not on current usage or volume location.".into()
         }
-        GuardFact::AntiAffinityDomains { places: None, .. } => {
-            "If there are too few zones, a member stays Pending and the others are not touched.".into()
-        }
-        _ => String::new(),
+        SchedulingNote::TooFewDomains => "The remaining members stay Pending.".into(),
+        SchedulingNote::ZonesUnknown => "If there are too few zones, a member stays Pending and the others are not touched.".into(),
+        SchedulingNote::Nothing => String::new(),
     }
 }

@@ -1,11 +1,11 @@
 use menagerie_model::{
     Timestamp,
     action::{ActionKind, pod_template::PodTemplateSource, setting::SettingsSource},
-    plan::{Guard, GuardFact, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
+    plan::{Guard, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
 };
 
 use super::{count, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
-use crate::plan::{PlanMessages, can_pause, count_guards, estimate_ms};
+use crate::plan::{Impact, PlanMessages, can_pause, count_guards, estimate_ms, has_form, has_form_input, is_stateful_set, leaderless_ms};
 
 pub const PLAN: PlanMessages = PlanMessages {
     title: |plan| match &plan.intent {
@@ -81,10 +81,7 @@ pub const PLAN: PlanMessages = PlanMessages {
     command_note: "Runs exactly this plan, or nothing if the ensemble has changed. Create a token under Access.",
     command_reason: "why",
     cancel: "Cancel",
-    leave: |intent| match intent {
-        Intent::Create(_) | Intent::Configure { .. } | Intent::PodTemplate { .. } => "Change the form",
-        _ => "Cancel",
-    },
+    leave: |intent| if has_form(intent) { "Change the form" } else { "Cancel" },
     blocked: |action, name| format!("Blocked: {} of {}/{}", action_noun(action), name.namespace, name.name),
     blocked_note: "Blocked by a failed check. Preview only.",
     blocked_empty: "Blocked by a failed check.",
@@ -93,12 +90,7 @@ pub const PLAN: PlanMessages = PlanMessages {
         Some(now) => format!("Now: {now}. Refresh the plan to continue."),
         None => "Refresh the plan to continue.".into(),
     },
-    back: |intent| match intent {
-        Intent::Create(_) => "Back to the form",
-        Intent::Configure { changes, .. } if !changes.is_empty() => "Back to the form",
-        Intent::PodTemplate { changes } if !changes.is_empty() => "Back to the form",
-        _ => "Back to the ensemble",
-    },
+    back: |intent| if has_form_input(intent) { "Back to the form" } else { "Back to the ensemble" },
     running: "See the running operation",
     choose_size: "Number of voters",
     choose_size_note: "more voters, more failures tolerated",
@@ -148,34 +140,28 @@ fn verdict(plan: &Plan) -> String {
 const IN_PROGRESS: &str = "Requests in progress may or may not have been applied.";
 
 fn last_run(last: &LastRun, now: Timestamp) -> String {
-    let leaderless = last.longest_leaderless_ms.filter(|ms| *ms > 0).map(|ms| format!(", {} without a leader", (TIME.duration)(ms)));
+    let leaderless = leaderless_ms(last).map(|ms| format!(", {} without a leader", (TIME.duration)(ms)));
     let took = (TIME.duration)(u64::from(last.took_s) * 1000);
     format!(" Last time ({}): {took}{}.", (TIME.timestamp)(last.ended_at, now), leaderless.unwrap_or_default())
 }
 
 fn detail(plan: &Plan) -> String {
-    let outage = plan.guards.iter().find_map(|g| match g.fact {
-        GuardFact::WritesPause { seconds } => Some(format!("All clients are disconnected for about {seconds} s. {IN_PROGRESS}")),
-        GuardFact::SingleMemberOutage => Some(format!("All clients are disconnected until the member is back. {IN_PROGRESS}")),
-        _ => None,
-    });
-    let impact = match (&plan.intent, outage) {
-        (Intent::Create(_), _) => "Existing objects are not changed.".to_owned(),
-        (Intent::Delete { .. }, _) => "Deletes every pod. Clients are disconnected for good.".to_owned(),
-        (Intent::Stop, _) => "Stops every member. Clients can't connect until the next start. No data is lost.".to_owned(),
-        (Intent::Repair, _) => {
+    let impact = match Impact::choose(plan) {
+        Impact::NoSteps => return "Nothing is written.".into(),
+        Impact::Create => "Existing objects are not changed.".to_owned(),
+        Impact::Delete => "Deletes every pod. Clients are disconnected for good.".to_owned(),
+        Impact::Stop => "Stops every member. Clients can't connect until the next start. No data is lost.".to_owned(),
+        Impact::Repair => {
             "What the healthy members run is restored, and only pods that do not serve are replaced. Healthy members are not touched."
                 .to_owned()
         }
-        (Intent::Replace { .. }, _) => "The healthy members are not touched; they copy their data to the new one.".to_owned(),
-        (Intent::Start, _) => "Clients are served again once a leader is elected.".to_owned(),
-        (Intent::Configure { later: true, .. }, _) => "No member is restarted.".to_owned(),
-        (_, Some(outage)) => outage,
-        (_, None) => "No downtime: clients of a restarting member reconnect to another one and keep their sessions.".to_owned(),
+        Impact::Replace => "The healthy members are not touched; they copy their data to the new one.".to_owned(),
+        Impact::Start => "Clients are served again once a leader is elected.".to_owned(),
+        Impact::SaveOnly => "No member is restarted.".to_owned(),
+        Impact::BriefOutage { seconds } => format!("All clients are disconnected for about {seconds} s. {IN_PROGRESS}"),
+        Impact::SingleMemberOutage => format!("All clients are disconnected until the member is back. {IN_PROGRESS}"),
+        Impact::NoDowntime => "No downtime: clients of a restarting member reconnect to another one and keep their sessions.".to_owned(),
     };
-    if plan.steps.is_empty() {
-        return "Nothing is written.".into();
-    }
     let pause_note = if can_pause(plan) { " It can be paused between steps." } else { "" };
     let last = plan.last.as_ref().map(|last| last_run(last, plan.planned_at)).unwrap_or_default();
     format!("{impact} {}.{last}{pause_note}", capitalise_about(&(TIME.about)(estimate_ms(plan))))
@@ -258,21 +244,19 @@ fn step_note(step: &Step) -> String {
         }
         Step::WritePodTemplate { .. } => "Writes only the changed fields.".into(),
         Step::AwaitPods { .. } => "Pods are replaced one at a time, highest number first, regardless of the leader.".into(),
-        Step::StopAll { object, .. } if object.starts_with("StatefulSet") => {
+        Step::StopAll { object, .. } if is_stateful_set(object) => {
             "Sets spec.replicas to 0 and remembers the number. Waits until every pod has stopped, and checks that every volume is kept."
                 .into()
         }
         Step::StopAll { object, .. } => {
             format!("Sets clusterOperation.stopped in {object}; its operator stops all pods. Checks that every volume is kept.")
         }
-        Step::StartAll { object, .. } if object.starts_with("StatefulSet") => {
+        Step::StartAll { object, .. } if is_stateful_set(object) => {
             "Restores spec.replicas. Each member finds the server list and its data on its volume.".into()
         }
         Step::StartAll { object, .. } => format!("Set in {object}; its operator starts the pods."),
         Step::Watch { .. } => "One leader and all voters synced throughout.".into(),
-        Step::WriteImage { object, .. } if object.split_whitespace().next() == Some("StatefulSet") => {
-            "The next steps restart the members.".into()
-        }
+        Step::WriteImage { object, .. } if is_stateful_set(object) => "The next steps restart the members.".into(),
         Step::WriteImage { object, .. } => format!("Sets the tag in {object}."),
         Step::RestoreImage { .. }
         | Step::ClearUpgrade { .. }

@@ -5,6 +5,9 @@ use menagerie_model::{
     plan::{GuardFact, StaticListRisk, Step},
 };
 
+use super::list;
+use crate::plan::sorted_ids;
+
 pub fn step(step: &Step) -> String {
     match step {
         Step::GiveVote { myid, also: others } if others.is_empty() => format!("Member {myid} gets its vote"),
@@ -20,10 +23,7 @@ pub fn step(step: &Step) -> String {
 }
 
 fn ids(first: MyId, others: &[MyId]) -> String {
-    let mut members: Vec<MyId> = others.iter().copied().chain([first]).collect();
-    members.sort_unstable();
-    let last = members.pop().unwrap_or(first);
-    format!("{} and {last}", members.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "))
+    list(&sorted_ids(first, others))
 }
 
 pub fn guard(fact: &GuardFact) -> String {

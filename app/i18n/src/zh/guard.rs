@@ -12,6 +12,7 @@ use super::{
     release, repair, replace, restart, scale, stop,
     upgrade::UPGRADE,
 };
+use crate::plan::lacks_platform_actions;
 
 pub struct GuardMessages {
     pub fact: fn(&GuardFact) -> String,
@@ -196,7 +197,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::NotGranted { .. } => "此集群的管理员可以绑定有此权限的角色。".into(),
         GuardFact::OperatorProblem { problem } => (OWNER.advice)(problem).into(),
         GuardFact::OwnerSizes { fits: false, .. } => "其 Operator 无法执行其他数量。".into(),
-        GuardFact::MissingPermissions { missing, .. } if missing.iter().any(|permission| permission.resource == "middlewareactions") => {
+        GuardFact::MissingPermissions { missing, .. } if lacks_platform_actions(missing) => {
             "请让 Kubernetes 集群管理员绑定角色 menagerie-platform-actions。由 Menagerie 重启不需要它。".into()
         }
         GuardFact::MissingPermissions { .. } => "Kubernetes 不允许。该集群的管理者可以绑定角色 menagerie-act 和 menagerie-secrets。".into(),

@@ -6,20 +6,20 @@ use menagerie_model::{
 };
 
 use super::count;
-use crate::plan::unschedulable_reasons;
+use crate::plan::{FitSummary, SchedulingNote, unschedulable_reasons};
 
 /// Summarises which nodes fit a pod.
 ///
 /// For example `3 个节点都不能接纳 Pod：2 个没有标签 disk=ssd，1 个有污点 dedicated=db:NoSchedule。`
 pub fn fit(fit: &NodeFit) -> String {
     let nodes = count(fit.nodes, "个节点");
-    let summary = match (fit.nodes, fit.fit) {
-        (0, _) => return "该 Kubernetes 集群没有节点。".into(),
-        (1, 0) => "唯一的节点不能接纳 Pod".into(),
-        (1, _) => "唯一的节点可以接纳 Pod".into(),
-        (_, 0) => format!("{nodes}都不能接纳 Pod"),
-        (total, fit) if total == fit => format!("{nodes}都可以接纳 Pod"),
-        (_, fit) => format!("{nodes}中有 {fit} 个可以接纳 Pod"),
+    let summary = match FitSummary::choose(fit) {
+        FitSummary::NoNodes => return "该 Kubernetes 集群没有节点。".into(),
+        FitSummary::OnlyNodeUnfit => "唯一的节点不能接纳 Pod".into(),
+        FitSummary::OnlyNodeFits => "唯一的节点可以接纳 Pod".into(),
+        FitSummary::NoneFit => format!("{nodes}都不能接纳 Pod"),
+        FitSummary::AllFit => format!("{nodes}都可以接纳 Pod"),
+        FitSummary::SomeFit(fit) => format!("{nodes}中有 {fit} 个可以接纳 Pod"),
     };
     let reasons = unschedulable_reasons(fit, unschedulable, |others| format!("{others} 个因其他原因不能"));
     if reasons.is_empty() { format!("{summary}。") } else { format!("{summary}：{}。", reasons.join("，")) }
@@ -60,16 +60,12 @@ pub fn guard(fact: &GuardFact) -> String {
 }
 
 pub fn note(fact: &GuardFact) -> String {
-    match fact {
-        GuardFact::NodesFit { fit } if fit.fit == 0 && fit.may_grow => {
-            "这些节点属于节点池，自动扩缩容可能会新增节点。在出现合适的节点之前，新的 Pod 会等待。".into()
-        }
-        GuardFact::NodesFit { fit } if fit.fit == 0 => "新的 Pod 会等待一个并不存在的节点。数量与节点可供 Pod 使用的总量比较。".into(),
-        GuardFact::NodesFit { .. } => "依据标签、污点和节点可供 Pod 使用的总量；不考虑当前空闲多少，也不考虑卷绑定在哪里。".into(),
-        GuardFact::AntiAffinityDomains { members, places: Some(available), .. } if available < members => {
-            "没有位置的成员会等待，直到出现合适的位置。".into()
-        }
-        GuardFact::AntiAffinityDomains { places: None, .. } => "没有剩余可用区的成员会等待；其他成员不受影响。".into(),
-        _ => String::new(),
+    match SchedulingNote::choose(fact) {
+        SchedulingNote::AwaitsAutoscaler => "这些节点属于节点池，自动扩缩容可能会新增节点。在出现合适的节点之前，新的 Pod 会等待。".into(),
+        SchedulingNote::StaysPending => "新的 Pod 会等待一个并不存在的节点。数量与节点可供 Pod 使用的总量比较。".into(),
+        SchedulingNote::FitIsEstimate => "依据标签、污点和节点可供 Pod 使用的总量；不考虑当前空闲多少，也不考虑卷绑定在哪里。".into(),
+        SchedulingNote::TooFewDomains => "没有位置的成员会等待，直到出现合适的位置。".into(),
+        SchedulingNote::ZonesUnknown => "没有剩余可用区的成员会等待；其他成员不受影响。".into(),
+        SchedulingNote::Nothing => String::new(),
     }
 }

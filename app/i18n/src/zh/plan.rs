@@ -1,11 +1,11 @@
 use menagerie_model::{
     Timestamp,
     action::{ActionKind, pod_template::PodTemplateSource, setting::SettingsSource},
-    plan::{Guard, GuardFact, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
+    plan::{Guard, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
 };
 
 use super::{count, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
-use crate::plan::{PlanMessages, can_pause, count_guards, estimate_ms};
+use crate::plan::{Impact, PlanMessages, can_pause, count_guards, estimate_ms, has_form, has_form_input, is_stateful_set, leaderless_ms};
 
 pub const PLAN: PlanMessages = PlanMessages {
     title: |plan| match &plan.intent {
@@ -69,10 +69,7 @@ pub const PLAN: PlanMessages = PlanMessages {
     command_note: "它只执行这个计划；如果关键之处已变化则什么都不做。令牌在“访问权限”中创建。",
     command_reason: "原因",
     cancel: "取消",
-    leave: |intent| match intent {
-        Intent::Create(_) | Intent::Configure { .. } | Intent::PodTemplate { .. } => "修改表单",
-        _ => "取消",
-    },
+    leave: |intent| if has_form(intent) { "修改表单" } else { "取消" },
     blocked: |action, name| format!("被阻止：{} {}/{}", action_noun(action), name.namespace, name.name),
     blocked_note: "检查未通过，暂时无法执行。此页仅显示计划内容。",
     blocked_empty: "检查未通过，暂时无法执行。",
@@ -81,12 +78,7 @@ pub const PLAN: PlanMessages = PlanMessages {
         Some(now) => format!("现在：{now}。请重新生成计划后再确认。"),
         None => "请重新生成计划后再确认。".into(),
     },
-    back: |intent| match intent {
-        Intent::Create(_) => "返回表单",
-        Intent::Configure { changes, .. } if !changes.is_empty() => "返回表单",
-        Intent::PodTemplate { changes } if !changes.is_empty() => "返回表单",
-        _ => "返回集群",
-    },
+    back: |intent| if has_form_input(intent) { "返回表单" } else { "返回集群" },
     running: "查看正在进行的操作",
     choose_size: "需要几个投票成员",
     choose_size_note: "按可承受的故障数选择",
@@ -136,31 +128,25 @@ fn verdict(plan: &Plan) -> String {
 const IN_PROGRESS: &str = "进行中的请求可能已执行，也可能没有执行。";
 
 fn last_run(last: &LastRun, now: Timestamp) -> String {
-    let leaderless = last.longest_leaderless_ms.filter(|ms| *ms > 0).map(|ms| format!("，其中 {}没有 Leader", (TIME.duration)(ms)));
+    let leaderless = leaderless_ms(last).map(|ms| format!("，其中 {}没有 Leader", (TIME.duration)(ms)));
     let took = (TIME.duration)(u64::from(last.took_s) * 1000);
     format!("上次（{}）用时 {took}{}。", (TIME.timestamp)(last.ended_at, now), leaderless.unwrap_or_default())
 }
 
 fn detail(plan: &Plan) -> String {
-    let outage = plan.guards.iter().find_map(|g| match g.fact {
-        GuardFact::WritesPause { seconds } => Some(format!("所有客户端将断开约 {seconds} 秒。{IN_PROGRESS}")),
-        GuardFact::SingleMemberOutage => Some(format!("唯一的成员恢复之前，所有客户端断开。{IN_PROGRESS}")),
-        _ => None,
-    });
-    let impact = match (&plan.intent, outage) {
-        (Intent::Create(_), _) => "不影响现有对象。".to_owned(),
-        (Intent::Delete { .. }, _) => "成员将结束，客户端将永久失去它。".to_owned(),
-        (Intent::Stop, _) => "所有成员结束，启动之前没有任何服务。不会丢失数据。".to_owned(),
-        (Intent::Repair, _) => "恢复正常成员所运行的内容，只替换没有服务的 Pod。正常的成员不受影响。".to_owned(),
-        (Intent::Replace { .. }, _) => "正常的成员不受影响，它们会把数据复制给新成员。".to_owned(),
-        (Intent::Start, _) => "选出 Leader 后客户端恢复服务。".to_owned(),
-        (Intent::Configure { later: true, .. }, _) => "不影响任何成员。".to_owned(),
-        (_, Some(outage)) => outage,
-        (_, None) => "写入不中断。重启成员上的客户端会切换到其他成员，会话保持。".to_owned(),
+    let impact = match Impact::choose(plan) {
+        Impact::NoSteps => return "不写入任何内容。".into(),
+        Impact::Create => "不影响现有对象。".to_owned(),
+        Impact::Delete => "成员将结束，客户端将永久失去它。".to_owned(),
+        Impact::Stop => "所有成员结束，启动之前没有任何服务。不会丢失数据。".to_owned(),
+        Impact::Repair => "恢复正常成员所运行的内容，只替换没有服务的 Pod。正常的成员不受影响。".to_owned(),
+        Impact::Replace => "正常的成员不受影响，它们会把数据复制给新成员。".to_owned(),
+        Impact::Start => "选出 Leader 后客户端恢复服务。".to_owned(),
+        Impact::SaveOnly => "不影响任何成员。".to_owned(),
+        Impact::BriefOutage { seconds } => format!("所有客户端将断开约 {seconds} 秒。{IN_PROGRESS}"),
+        Impact::SingleMemberOutage => format!("唯一的成员恢复之前，所有客户端断开。{IN_PROGRESS}"),
+        Impact::NoDowntime => "写入不中断。重启成员上的客户端会切换到其他成员，会话保持。".to_owned(),
     };
-    if plan.steps.is_empty() {
-        return "不写入任何内容。".into();
-    }
     let pause_note = if can_pause(plan) { "步骤之间可以暂停。" } else { "" };
     let last = plan.last.as_ref().map(|last| last_run(last, plan.planned_at)).unwrap_or_default();
     format!("{impact}{}。{last}{pause_note}", (TIME.about)(estimate_ms(plan)))
@@ -236,18 +222,18 @@ fn step_note(step: &Step) -> String {
         }
         Step::WritePodTemplate { .. } => "只改变化的字段，且仅当它们仍如所见。".into(),
         Step::AwaitPods { .. } => "一次替换一个 Pod，从编号最大的开始，不考虑谁是 Leader。Menagerie 读取每个新 Pod，并询问成员。".into(),
-        Step::StopAll { object, .. } if object.starts_with("StatefulSet") => {
+        Step::StopAll { object, .. } if is_stateful_set(object) => {
             "spec.replicas 变为 0，并记下原来的数量以便启动。Kubernetes 同时结束所有 Pod，从编号最大的开始。等到所有 Pod 消失，并确认每个卷仍在。".into()
         }
         Step::StopAll { object, .. } => {
             format!("在 {object} 写入 clusterOperation.stopped；其 Operator 结束所有 Pod。其数量不变，每个卷也必须保留。")
         }
-        Step::StartAll { object, .. } if object.starts_with("StatefulSet") => {
+        Step::StartAll { object, .. } if is_stateful_set(object) => {
             "spec.replicas 恢复原来的数量。每个成员在自己的卷上找到投票成员列表和数据。".into()
         }
         Step::StartAll { object, .. } => format!("写入 {object}；其 Operator 恢复 Pod。"),
         Step::Watch { .. } => "一个 Leader，所有投票成员同步，并保持如此。".into(),
-        Step::WriteImage { object, .. } if object.split_whitespace().next() == Some("StatefulSet") => {
+        Step::WriteImage { object, .. } if is_stateful_set(object) => {
             "Kubernetes 不会自行重启任何成员：由后面的步骤重启。".into()
         }
         Step::WriteImage { object, .. } => format!("把标签写入 {object}。"),

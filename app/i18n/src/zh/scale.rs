@@ -5,6 +5,8 @@ use menagerie_model::{
     plan::{GuardFact, StaticListRisk, Step},
 };
 
+use crate::{plan::sorted_ids, to_strings};
+
 pub fn step(step: &Step) -> String {
     match step {
         Step::GiveVote { myid, also: others } => format!("成员 {} 获得投票权", ids(*myid, others)),
@@ -16,9 +18,7 @@ pub fn step(step: &Step) -> String {
 }
 
 fn ids(first: MyId, others: &[MyId]) -> String {
-    let mut members: Vec<MyId> = others.iter().copied().chain([first]).collect();
-    members.sort_unstable();
-    members.iter().map(ToString::to_string).collect::<Vec<_>>().join("、")
+    to_strings(&sorted_ids(first, others)).join("、")
 }
 
 pub fn guard(fact: &GuardFact) -> String {
