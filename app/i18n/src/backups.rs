@@ -37,3 +37,23 @@ pub struct BackupMessages {
     pub compare: &'static str,
     pub switch_hint: &'static str,
 }
+
+pub(crate) enum RestoreOutcome<'a> {
+    Running { compared: u64 },
+    Identical,
+    HasGaps,
+    Different,
+    Failed { reason: &'a str },
+}
+
+impl<'a> RestoreOutcome<'a> {
+    pub(crate) fn choose(restore: &'a Restore) -> Self {
+        match &restore.state {
+            BackupState::Running => Self::Running { compared: restore.same + restore.different },
+            BackupState::Done if restore.is_identical() => Self::Identical,
+            BackupState::Done if restore.different == 0 => Self::HasGaps,
+            BackupState::Done => Self::Different,
+            BackupState::Failed { reason } => Self::Failed { reason },
+        }
+    }
+}

@@ -1,9 +1,9 @@
 //! Messages of the operations list, and of an operation's page with its steps and evidence.
 
 use menagerie_model::{
-    MyId, Timestamp,
+    EnsembleStatus, MyId, Timestamp,
     ensemble::operator_problem::OperatorProblem,
-    operation::{Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, StepRecord},
+    operation::{Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, StepRecord, StepState},
     plan::Step,
 };
 
@@ -23,7 +23,7 @@ pub struct OperationMessages {
     pub failure: fn(&FailureReason) -> String,
     pub quorum: &'static str,
     /// The state of the quorum. If the operation is still open (`true`), adds that it pauses when too few voters are left.
-    pub quorum_text: fn(&menagerie_model::EnsembleStatus, bool) -> String,
+    pub quorum_text: fn(&EnsembleStatus, bool) -> String,
     pub progress: &'static str,
     pub steps: &'static str,
     pub steps_done: fn(u16, u16) -> String,
@@ -78,14 +78,81 @@ pub struct OperationColumnMessages {
     pub duration: &'static str,
 }
 
-/// Returns the member that a step starts or restarts, and the first condition that it has not met yet.
-pub(crate) fn awaited_member(record: &StepRecord) -> Option<(MyId, Condition)> {
-    let (Step::RestartMember { myid, .. } | Step::StartMember { myid, .. }) = &record.step else { return None };
-    record.checks.iter().find(|check| !check.met).map(|check| (*myid, check.condition))
-}
-
 /// Measures from the start, or from the request if the operation has not started.
 pub(crate) fn elapsed_ms(operation: &Operation, now: Timestamp) -> u64 {
     let from = operation.started_at.unwrap_or(operation.row.requested_at);
     (operation.row.ended_at.unwrap_or(now).ms() - from.ms()).max(0) as u64
+}
+
+/// Counts from 1, and stays at the last step once all are done.
+pub(crate) fn current_step_number(row: &OperationRow) -> u16 {
+    (row.done + 1).min(row.steps)
+}
+
+/// What an operation is waiting for, or where it stopped.
+pub(crate) enum Headline<'a> {
+    Queued,
+    AwaitsBudget(MyId),
+    AwaitsPod(MyId),
+    AwaitsRejoin(MyId),
+    AwaitsSync(MyId),
+    Watches(MyId),
+    Running(&'a Step),
+    BetweenSteps,
+    PausedByFailure,
+    Paused,
+    Succeeded,
+    FailedAt { number: usize, step: &'a Step },
+    Failed,
+    Aborted,
+}
+
+impl<'a> Headline<'a> {
+    pub(crate) fn choose(operation: &'a Operation) -> Self {
+        let steps = &operation.steps;
+        match operation.row.state {
+            OperationState::Queued => Self::Queued,
+            OperationState::Running => {
+                steps.iter().find(|record| record.state == StepState::Running).map_or(Self::BetweenSteps, Self::from_running_step)
+            }
+            OperationState::Paused if operation.failure.is_some() => Self::PausedByFailure,
+            OperationState::Paused => Self::Paused,
+            OperationState::Succeeded => Self::Succeeded,
+            OperationState::Failed => match steps.iter().position(|record| record.state == StepState::Failed) {
+                Some(index) => Self::FailedAt { number: index + 1, step: &steps[index].step },
+                None => Self::Failed,
+            },
+            OperationState::Aborted => Self::Aborted,
+        }
+    }
+
+    fn from_running_step(record: &'a StepRecord) -> Self {
+        let (Step::RestartMember { myid, .. } | Step::StartMember { myid, .. }) = record.step else { return Self::Running(&record.step) };
+        match record.checks.iter().find(|check| !check.met).map(|check| check.condition) {
+            Some(Condition::BudgetAllows) => Self::AwaitsBudget(myid),
+            Some(Condition::NewPodReady) => Self::AwaitsPod(myid),
+            Some(Condition::RespondsToSrvr) => Self::AwaitsRejoin(myid),
+            Some(Condition::Steady) => Self::Watches(myid),
+            Some(_) => Self::AwaitsSync(myid),
+            None => Self::Running(&record.step),
+        }
+    }
+}
+
+pub(crate) enum Margin {
+    SingleVoter,
+    NoSpareVoter,
+    SpareVoters(u16),
+    NoQuorum,
+}
+
+impl Margin {
+    pub(crate) fn choose(status: &EnsembleStatus) -> Self {
+        match status.fault_tolerance() {
+            Some(_) if status.quorum.voters == 1 => Self::SingleVoter,
+            Some(0) => Self::NoSpareVoter,
+            Some(spare) => Self::SpareVoters(spare),
+            None => Self::NoQuorum,
+        }
+    }
 }

@@ -1,6 +1,9 @@
 use menagerie_model::backup::{BackupBlocker, BackupState, Restore};
 
-use super::{super::backups::BackupMessages, count};
+use super::{
+    super::backups::{BackupMessages, RestoreOutcome},
+    count,
+};
 
 pub const BACKUPS: BackupMessages = BackupMessages {
     title: "Backups",
@@ -45,14 +48,16 @@ pub const BACKUPS: BackupMessages = BackupMessages {
 
 fn result(restore: &Restore) -> String {
     let znodes = |n: u64| count(n, "znode", "znodes");
-    match &restore.state {
-        BackupState::Running => format!("{} written, {} compared.", znodes(restore.written), znodes(restore.same + restore.different)),
-        BackupState::Done if restore.is_identical() => format!("Identical to the backup: {}.", znodes(restore.same)),
-        BackupState::Done if restore.different == 0 => {
+    match RestoreOutcome::choose(restore) {
+        RestoreOutcome::Running { compared } => format!("{} written, {} compared.", znodes(restore.written), znodes(compared)),
+        RestoreOutcome::Identical => format!("Identical to the backup: {}.", znodes(restore.same)),
+        RestoreOutcome::HasGaps => {
             format!("Restored {}, but not everything is as in the original.", znodes(restore.same))
         }
-        BackupState::Done => format!("Different from the backup: {}. Identical: {}.", znodes(restore.different), znodes(restore.same)),
-        BackupState::Failed { reason } => format!("Stopped after {}: {reason}. Restore it again to continue.", znodes(restore.written)),
+        RestoreOutcome::Different => {
+            format!("Different from the backup: {}. Identical: {}.", znodes(restore.different), znodes(restore.same))
+        }
+        RestoreOutcome::Failed { reason } => format!("Stopped after {}: {reason}. Restore it again to continue.", znodes(restore.written)),
     }
 }
 

@@ -1,10 +1,10 @@
 use menagerie_model::{
     EnsembleStatus, Timestamp,
-    operation::{Condition, ControlRequest, FailureReason, Operation, OperationState, StepRecord, StepState},
+    operation::{Condition, ControlRequest, FailureReason, Operation, OperationState, StepState},
 };
 
 use super::{
-    super::operation::{OperationColumnMessages, OperationMessages, awaited_member, elapsed_ms},
+    super::operation::{Headline, Margin, OperationColumnMessages, OperationMessages, current_step_number, elapsed_ms},
     count, data_at_risk,
     fleet::FLEET,
     guard::GUARDS,
@@ -94,11 +94,11 @@ pub const OPERATION: OperationMessages = OperationMessages {
 fn quorum_text(status: &EnsembleStatus, is_open: bool) -> String {
     let q = status.quorum;
     let pause_note = if is_open { " If too few are left, the operation pauses." } else { "" };
-    match status.fault_tolerance() {
-        Some(_) if q.voters == 1 => format!("single voter, no redundancy.{pause_note}"),
-        Some(0) => format!("{} of {} voters up; can't lose another.{pause_note}", q.serving, q.voters),
-        Some(n) => format!("{} of {} voters up; survives the loss of {n} more.{pause_note}", q.serving, q.voters),
-        None => format!("{} of {} voters up; {} needed.", q.serving, q.voters, q.needed()),
+    match Margin::choose(status) {
+        Margin::SingleVoter => format!("single voter, no redundancy.{pause_note}"),
+        Margin::NoSpareVoter => format!("{} of {} voters up; can't lose another.{pause_note}", q.serving, q.voters),
+        Margin::SpareVoters(n) => format!("{} of {} voters up; survives the loss of {n} more.{pause_note}", q.serving, q.voters),
+        Margin::NoQuorum => format!("{} of {} voters up; {} needed.", q.serving, q.voters, q.needed()),
     }
 }
 
@@ -154,23 +154,23 @@ const fn condition(condition: Condition) -> &'static str {
 }
 
 fn headline(operation: &Operation) -> String {
-    let position_of = |step_state| operation.steps.iter().position(|s| s.state == step_state);
-    match operation.row.state {
-        OperationState::Queued => "Queued".into(),
-        OperationState::Running => match position_of(StepState::Running) {
-            Some(i) => running_step(&operation.steps[i]),
-            None => "Preparing the next step".into(),
-        },
-        OperationState::Paused if operation.failure.is_some() => "Paused automatically; no further changes".into(),
-        OperationState::Paused => "Paused; no further changes".into(),
-        OperationState::Succeeded => {
+    match Headline::choose(operation) {
+        Headline::Queued => "Queued".into(),
+        Headline::AwaitsBudget(myid) => format!("Waiting until the disruption budget allows member {myid} to stop"),
+        Headline::AwaitsPod(myid) => format!("Waiting for the new pod of member {myid}"),
+        Headline::AwaitsRejoin(myid) => format!("Waiting for member {myid} to rejoin"),
+        Headline::Watches(myid) => format!("Watching whether member {myid} stays healthy"),
+        Headline::AwaitsSync(myid) => format!("Waiting for member {myid} to catch up"),
+        Headline::Running(step) => (PLAN.step)(step),
+        Headline::BetweenSteps => "Preparing the next step".into(),
+        Headline::PausedByFailure => "Paused automatically; no further changes".into(),
+        Headline::Paused => "Paused; no further changes".into(),
+        Headline::Succeeded => {
             format!("Done: {}, {}", count(u64::from(operation.row.done), "step", "steps"), elections(operation.elections))
         }
-        OperationState::Failed => match position_of(StepState::Failed) {
-            Some(i) => format!("Failed at step {}: {}", i + 1, (PLAN.step)(&operation.steps[i].step)),
-            None => "Failed".into(),
-        },
-        OperationState::Aborted => format!("Aborted after {}", count(u64::from(operation.row.done), "step", "steps")),
+        Headline::FailedAt { number, step } => format!("Failed at step {}: {}", number, (PLAN.step)(step)),
+        Headline::Failed => "Failed".into(),
+        Headline::Aborted => format!("Aborted after {}", count(u64::from(operation.row.done), "step", "steps")),
     }
 }
 
@@ -178,23 +178,12 @@ fn elections(n: u16) -> String {
     if n == 0 { "no election".into() } else { count(n, "election", "elections") }
 }
 
-fn running_step(record: &StepRecord) -> String {
-    match awaited_member(record) {
-        Some((myid, Condition::BudgetAllows)) => format!("Waiting until the disruption budget allows member {myid} to stop"),
-        Some((myid, Condition::NewPodReady)) => format!("Waiting for the new pod of member {myid}"),
-        Some((myid, Condition::RespondsToSrvr)) => format!("Waiting for member {myid} to rejoin"),
-        Some((myid, Condition::Steady)) => format!("Watching whether member {myid} stays healthy"),
-        Some((myid, _)) => format!("Waiting for member {myid} to catch up"),
-        None => (PLAN.step)(&record.step),
-    }
-}
-
 fn detail(operation: &Operation, now: Timestamp) -> String {
     let row = &operation.row;
     let failure = operation.failure.as_ref().map(failure);
     let ms = elapsed_ms(operation, now);
     let time = if row.state.is_open() { (TIME.so_far)(ms) } else { format!("took {}", (TIME.duration)(ms)) };
-    let done = format!("Step {} of {}", (row.done + 1).min(row.steps), row.steps);
+    let done = format!("Step {} of {}", current_step_number(row), row.steps);
     match (failure, row.state) {
         (Some(failure), _) => format!("{failure} Completed steps are kept. Duration: {}.", (TIME.duration)(ms)),
         (None, OperationState::Queued) => "Starting…".into(),

@@ -1,6 +1,9 @@
 use menagerie_model::backup::{BackupBlocker, BackupState, Restore};
 
-use super::{super::backups::BackupMessages, count};
+use super::{
+    super::backups::{BackupMessages, RestoreOutcome},
+    count,
+};
 
 pub const BACKUPS: BackupMessages = BackupMessages {
     title: "备份",
@@ -42,12 +45,12 @@ pub const BACKUPS: BackupMessages = BackupMessages {
 
 fn result(restore: &Restore) -> String {
     let znodes = |n: u64| count(n, "个 znode");
-    match &restore.state {
-        BackupState::Running => format!("已写入 {}，已比较 {}。", znodes(restore.written), znodes(restore.same + restore.different)),
-        BackupState::Done if restore.is_identical() => format!("与备份一致：{}。", znodes(restore.same)),
-        BackupState::Done if restore.different == 0 => format!("已恢复 {}，但与原集群不完全相同。", znodes(restore.same)),
-        BackupState::Done => format!("{} 与备份不同，{} 一致。", znodes(restore.different), znodes(restore.same)),
-        BackupState::Failed { reason } => format!("写入 {} 后中断：{reason}。再次恢复即可继续。", znodes(restore.written)),
+    match RestoreOutcome::choose(restore) {
+        RestoreOutcome::Running { compared } => format!("已写入 {}，已比较 {}。", znodes(restore.written), znodes(compared)),
+        RestoreOutcome::Identical => format!("与备份一致：{}。", znodes(restore.same)),
+        RestoreOutcome::HasGaps => format!("已恢复 {}，但与原集群不完全相同。", znodes(restore.same)),
+        RestoreOutcome::Different => format!("{} 与备份不同，{} 一致。", znodes(restore.different), znodes(restore.same)),
+        RestoreOutcome::Failed { reason } => format!("写入 {} 后中断：{reason}。再次恢复即可继续。", znodes(restore.written)),
     }
 }
 

@@ -1,10 +1,10 @@
 use menagerie_model::{
     EnsembleStatus, Timestamp,
-    operation::{Condition, ControlRequest, FailureReason, Operation, OperationState, StepRecord, StepState},
+    operation::{Condition, ControlRequest, FailureReason, Operation, OperationState, StepState},
 };
 
 use super::{
-    super::operation::{OperationColumnMessages, OperationMessages, awaited_member, elapsed_ms},
+    super::operation::{Headline, Margin, OperationColumnMessages, OperationMessages, current_step_number, elapsed_ms},
     count, data_at_risk,
     fleet::FLEET,
     guard::GUARDS,
@@ -94,11 +94,11 @@ pub const OPERATION: OperationMessages = OperationMessages {
 fn quorum_text(status: &EnsembleStatus, is_open: bool) -> String {
     let q = status.quorum;
     let pause_note = if is_open { "如果剩余太少，会自动暂停。" } else { "" };
-    match status.fault_tolerance() {
-        Some(_) if q.voters == 1 => format!("唯一的投票成员在服务；按设计没有余量。{pause_note}"),
-        Some(0) => format!("{} 个中有 {} 个在服务；再失去一个就停止写入。{pause_note}", q.voters, q.serving),
-        Some(n) => format!("{} 个中有 {} 个在服务；还能再失去 {n} 个。{pause_note}", q.voters, q.serving),
-        None => format!("{} 个中有 {} 个在服务；需要 {} 个。", q.voters, q.serving, q.needed()),
+    match Margin::choose(status) {
+        Margin::SingleVoter => format!("唯一的投票成员在服务；按设计没有余量。{pause_note}"),
+        Margin::NoSpareVoter => format!("{} 个中有 {} 个在服务；再失去一个就停止写入。{pause_note}", q.voters, q.serving),
+        Margin::SpareVoters(n) => format!("{} 个中有 {} 个在服务；还能再失去 {n} 个。{pause_note}", q.voters, q.serving),
+        Margin::NoQuorum => format!("{} 个中有 {} 个在服务；需要 {} 个。", q.voters, q.serving, q.needed()),
     }
 }
 
@@ -154,22 +154,22 @@ const fn condition(condition: Condition) -> &'static str {
 }
 
 fn headline(operation: &Operation) -> String {
-    let position_of = |step_state| operation.steps.iter().position(|s| s.state == step_state);
     let done = count(operation.row.done, "个步骤");
-    match operation.row.state {
-        OperationState::Queued => "等待开始".into(),
-        OperationState::Running => match position_of(StepState::Running) {
-            Some(i) => running_step(&operation.steps[i]),
-            None => "正在查找下一步".into(),
-        },
-        OperationState::Paused if operation.failure.is_some() => "已自动暂停；不再继续执行".into(),
-        OperationState::Paused => "已暂停；不再继续执行".into(),
-        OperationState::Succeeded => format!("完成：{done}，{}", elections(operation.elections)),
-        OperationState::Failed => match position_of(StepState::Failed) {
-            Some(i) => format!("在第 {} 步失败：{}", i + 1, (PLAN.step)(&operation.steps[i].step)),
-            None => "失败".into(),
-        },
-        OperationState::Aborted => format!("完成 {done}后中止"),
+    match Headline::choose(operation) {
+        Headline::Queued => "等待开始".into(),
+        Headline::AwaitsBudget(myid) => format!("等待中断预算允许成员 {myid} 离开"),
+        Headline::AwaitsPod(myid) => format!("等待成员 {myid} 的新 Pod"),
+        Headline::AwaitsRejoin(myid) => format!("等待成员 {myid} 开始服务"),
+        Headline::Watches(myid) => format!("观察成员 {myid} 是否稳定"),
+        Headline::AwaitsSync(myid) => format!("等待成员 {myid} 追上"),
+        Headline::Running(step) => (PLAN.step)(step),
+        Headline::BetweenSteps => "正在查找下一步".into(),
+        Headline::PausedByFailure => "已自动暂停；不再继续执行".into(),
+        Headline::Paused => "已暂停；不再继续执行".into(),
+        Headline::Succeeded => format!("完成：{done}，{}", elections(operation.elections)),
+        Headline::FailedAt { number, step } => format!("在第 {} 步失败：{}", number, (PLAN.step)(step)),
+        Headline::Failed => "失败".into(),
+        Headline::Aborted => format!("完成 {done}后中止"),
     }
 }
 
@@ -177,23 +177,12 @@ fn elections(n: u16) -> String {
     if n == 0 { "没有选举".into() } else { format!("{n} 次选举") }
 }
 
-fn running_step(record: &StepRecord) -> String {
-    match awaited_member(record) {
-        Some((myid, Condition::BudgetAllows)) => format!("等待中断预算允许成员 {myid} 离开"),
-        Some((myid, Condition::NewPodReady)) => format!("等待成员 {myid} 的新 Pod"),
-        Some((myid, Condition::RespondsToSrvr)) => format!("等待成员 {myid} 开始服务"),
-        Some((myid, Condition::Steady)) => format!("观察成员 {myid} 是否稳定"),
-        Some((myid, _)) => format!("等待成员 {myid} 追上"),
-        None => (PLAN.step)(&record.step),
-    }
-}
-
 fn detail(operation: &Operation, now: Timestamp) -> String {
     let row = &operation.row;
     let failure = operation.failure.as_ref().map(failure);
     let ms = elapsed_ms(operation, now);
     let time = if row.state.is_open() { (TIME.so_far)(ms) } else { format!("用时 {}", (TIME.duration)(ms)) };
-    let done = format!("第 {} 步，共 {} 步", (row.done + 1).min(row.steps), row.steps);
+    let done = format!("第 {} 步，共 {} 步", current_step_number(row), row.steps);
     match (failure, row.state) {
         (Some(failure), _) => format!("{failure}已完成的保持不变；{}。", (TIME.duration)(ms)),
         (None, OperationState::Queued) => "引擎会在几秒内接手。".into(),
