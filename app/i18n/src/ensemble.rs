@@ -6,9 +6,11 @@ use menagerie_model::{
     backup::Backup,
     ensemble::{
         driver::{Layer, ScalingMethod},
+        finding::Finding,
         member::{PodFacts, Source, SpareVolume, Volume},
         polling::Polling,
         status::{Evidence, KubeEvent},
+        storage::StorageLocation,
     },
 };
 
@@ -117,4 +119,65 @@ pub(crate) fn owner_chain(status: &EnsembleStatus, list: impl Fn(&[String]) -> S
     let (workloads, owners): (Vec<&Layer>, Vec<&Layer>) = status.chain.iter().partition(|layer| layer.kind == lowest);
     let workloads = list(&workloads.into_iter().map(layer).collect::<Vec<_>>());
     std::iter::once(workloads).chain(owners.into_iter().rev().map(layer)).collect()
+}
+
+pub(crate) fn is_bound(volume: &Volume) -> bool {
+    volume.phase == "Bound"
+}
+
+pub(crate) enum PodPhase<'a> {
+    Terminating,
+    NotReady,
+    /// The reason or phase that Kubernetes reports.
+    Verbatim(&'a str),
+}
+
+impl<'a> PodPhase<'a> {
+    pub(crate) fn choose(facts: &'a PodFacts) -> Self {
+        match &facts.reason {
+            _ if facts.terminating => Self::Terminating,
+            Some(reason) => Self::Verbatim(reason),
+            None if facts.phase == "Running" && !facts.ready => Self::NotReady,
+            None => Self::Verbatim(&facts.phase),
+        }
+    }
+}
+
+pub(crate) enum DataLocation<'a> {
+    Pod,
+    Node,
+    /// A claim of which only the name is known.
+    Claim(&'a str),
+    Volume(&'a Volume),
+}
+
+impl<'a> DataLocation<'a> {
+    pub(crate) fn choose(member: &'a Member) -> Option<Self> {
+        match member.storage.least_durable() {
+            StorageLocation::Pod if member.facts.is_some() => Some(Self::Pod),
+            StorageLocation::Node => Some(Self::Node),
+            StorageLocation::Claim { claim, .. } if member.volume.is_none() => Some(Self::Claim(claim)),
+            _ => member.volume.as_ref().map(Self::Volume),
+        }
+    }
+}
+
+/// A difference between the running configuration and the declared one.
+pub(crate) enum Drift<'a> {
+    Template { waiting: u16 },
+    Settings { waiting: u16 },
+    Versions(&'a [String]),
+    Size { voters: u16, desired: u16 },
+}
+
+impl<'a> Drift<'a> {
+    pub(crate) fn from_finding(finding: &'a Finding) -> Option<Self> {
+        match *finding {
+            Finding::RestartNeeded { waiting } => Some(Self::Template { waiting }),
+            Finding::SettingsPending { waiting, .. } => Some(Self::Settings { waiting }),
+            Finding::MixedVersions { ref versions } => Some(Self::Versions(versions)),
+            Finding::VotersScaledAway { voters, desired, .. } => Some(Self::Size { voters, desired }),
+            _ => None,
+        }
+    }
 }

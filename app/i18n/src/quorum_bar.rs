@@ -15,6 +15,65 @@ pub struct QuorumBarMessages {
     pub survives: fn(&QuorumBar) -> String,
 }
 
+pub(crate) enum Description {
+    NoMembers,
+    Unknown,
+    Stopped,
+    ByState,
+}
+
+impl Description {
+    pub(crate) fn choose(bar: &QuorumBar) -> Self {
+        if bar.voters.is_empty() {
+            Self::NoMembers
+        } else if all_voters_are(bar, VoterState::Unknown) {
+            Self::Unknown
+        } else if all_voters_are(bar, VoterState::Stopped) {
+            Self::Stopped
+        } else {
+            Self::ByState
+        }
+    }
+}
+
+pub(crate) enum Needed {
+    ByWeight,
+    Majority,
+    Unmet { serving: u16 },
+}
+
+impl Needed {
+    pub(crate) fn choose(bar: &QuorumBar) -> Self {
+        if bar.by_weight.is_some() {
+            Self::ByWeight
+        } else if bar.has_quorum() || all_voters_are(bar, VoterState::Unknown) {
+            Self::Majority
+        } else {
+            Self::Unmet { serving: bar.quorum().serving }
+        }
+    }
+}
+
+pub(crate) enum Survives {
+    NoMembers,
+    Planned,
+    Unknown,
+    Losses(u16),
+    NoQuorum,
+}
+
+impl Survives {
+    pub(crate) fn choose(bar: &QuorumBar) -> Self {
+        match bar.fault_tolerance() {
+            _ if bar.voters.is_empty() => Self::NoMembers,
+            _ if all_voters_are(bar, VoterState::Planned) => Self::Planned,
+            _ if all_voters_are(bar, VoterState::Unknown) => Self::Unknown,
+            Some(losses) => Self::Losses(losses),
+            None => Self::NoQuorum,
+        }
+    }
+}
+
 /// The number of voters that a bar can still lose.
 pub(crate) enum Spare {
     Unknown,
@@ -40,6 +99,6 @@ pub(crate) fn count_states(bar: &QuorumBar, labels: &[(VoterState, &'static str)
     labels.iter().map(move |(state, label)| (bar.voters.iter().filter(|voter| *voter == state).count(), *label)).filter(|(n, _)| *n > 0)
 }
 
-pub(crate) fn all_voters_are(bar: &QuorumBar, state: VoterState) -> bool {
+fn all_voters_are(bar: &QuorumBar, state: VoterState) -> bool {
     !bar.voters.is_empty() && bar.voters.iter().all(|voter| *voter == state)
 }

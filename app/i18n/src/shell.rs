@@ -1,6 +1,6 @@
 //! Messages of the frame around every page: navigation, breadcrumbs, live indicator, keyboard shortcuts and theme.
 
-use menagerie_model::{Permission, Timestamp, access::Role, fleet::ClusterState};
+use menagerie_model::{Permission, Timestamp, access::Role, fleet::ClusterState, kubernetes::no_access::NoAccess};
 use menagerie_routes::PageKind;
 
 use super::time::Span;
@@ -82,4 +82,66 @@ pub struct ShellMessages {
     pub not_loaded_detail: &'static str,
     pub retry: &'static str,
     pub to_fleet: &'static str,
+}
+
+pub(crate) fn is_current(age: Span) -> bool {
+    // Heartbeats arrive every two seconds, so anything newer is current.
+    matches!(age, Span::Seconds(0..=2))
+}
+
+pub(crate) enum ClusterStatus<'a> {
+    NoAccess { since: Timestamp, reason: &'a NoAccess },
+    Unreachable { since: Timestamp },
+    Loading,
+    MissingPermissions,
+    Ready,
+}
+
+impl<'a> ClusterStatus<'a> {
+    pub(crate) fn choose(cluster: &'a ClusterState) -> Self {
+        match (cluster.unreachable_since, &cluster.no_access) {
+            (Some(since), Some(reason)) => Self::NoAccess { since, reason },
+            (Some(since), None) => Self::Unreachable { since },
+            (None, _) if !cluster.ready => Self::Loading,
+            (None, _) if !cluster.forbidden.is_empty() => Self::MissingPermissions,
+            (None, _) => Self::Ready,
+        }
+    }
+}
+
+/// What is unavailable without a permission. Everything else keeps working.
+pub(crate) enum Unavailable {
+    Ensembles,
+    Pods,
+    ClientAddresses,
+    Volumes,
+    Events,
+    Namespaces,
+    StorageClasses,
+    NodeFit,
+    ManualEndpoints,
+    OpenSaola,
+    DisruptionBudgets,
+    PortForward,
+    Other,
+}
+
+impl Unavailable {
+    pub(crate) fn without(permission: &Permission) -> Self {
+        match permission.resource.rsplit('/').next().unwrap_or_default() {
+            "statefulsets" => Self::Ensembles,
+            "pods" => Self::Pods,
+            "services" => Self::ClientAddresses,
+            "persistentvolumeclaims" => Self::Volumes,
+            "events" => Self::Events,
+            "namespaces" => Self::Namespaces,
+            "storageclasses" => Self::StorageClasses,
+            "nodes" => Self::NodeFit,
+            "endpointslices" => Self::ManualEndpoints,
+            "middlewarepackages" | "middlewarebaselines" | "middlewareoperators" | "middlewareactions" => Self::OpenSaola,
+            "poddisruptionbudgets" => Self::DisruptionBudgets,
+            "portforward" => Self::PortForward,
+            _ => Self::Other,
+        }
+    }
 }

@@ -3,14 +3,12 @@ use menagerie_model::{
     action::ActionKind,
     ensemble::{
         driver::ScalingMethod,
-        finding::Finding,
         member::{PodFacts, Source, SpareVolume, Volume},
-        storage::StorageLocation,
     },
 };
 
 use super::{
-    super::ensemble::{EnsembleMessages, MemberColumnMessages, SpareVolumeMessages, owner_chain},
+    super::ensemble::{DataLocation, Drift, EnsembleMessages, MemberColumnMessages, PodPhase, SpareVolumeMessages, is_bound, owner_chain},
     count, list,
     plan::PLAN,
 };
@@ -136,26 +134,25 @@ fn reuse_text(spare: &SpareVolume, method: ScalingMethod) -> String {
 }
 
 fn phase(facts: &PodFacts) -> String {
-    match (&facts.reason, facts.terminating) {
-        (_, true) => "Terminating".into(),
-        (Some(reason), _) => reason.clone(),
-        (None, _) if facts.phase == "Running" && !facts.ready => "Running, not Ready".into(),
-        (None, _) => facts.phase.clone(),
+    match PodPhase::choose(facts) {
+        PodPhase::Terminating => "Terminating".into(),
+        PodPhase::NotReady => "Running, not Ready".into(),
+        PodPhase::Verbatim(phase) => phase.into(),
     }
 }
 
 fn volume_text(volume: &Volume) -> String {
     let size = volume.size.as_deref().unwrap_or("size unknown");
-    if volume.phase == "Bound" { size.into() } else { format!("{size}, {}", volume.phase) }
+    if is_bound(volume) { size.into() } else { format!("{size}, {}", volume.phase) }
 }
 
 fn storage_text(member: &Member) -> Option<String> {
-    match member.storage.least_durable() {
-        StorageLocation::Pod if member.facts.is_some() => Some("in the pod".into()),
-        StorageLocation::Node => Some("on its node".into()),
-        StorageLocation::Claim { claim, .. } if member.volume.is_none() => Some(claim.clone()),
-        _ => member.volume.as_ref().map(volume_text),
-    }
+    DataLocation::choose(member).map(|location| match location {
+        DataLocation::Pod => "in the pod".into(),
+        DataLocation::Node => "on its node".into(),
+        DataLocation::Claim(claim) => claim.into(),
+        DataLocation::Volume(volume) => volume_text(volume),
+    })
 }
 
 const fn source(source: Source) -> &'static str {
@@ -174,14 +171,11 @@ fn action_names(actions: &[ActionKind]) -> String {
 /// Describes how the running configuration differs from the declared one.
 fn configuration_text(status: &EnsembleStatus) -> String {
     let outdated = |n: u16, subject: &str| format!("{} {subject}.", count(n, "member uses", "members use"));
-    let differences = status.findings.iter().filter_map(|finding| match finding {
-        Finding::RestartNeeded { waiting } => Some(outdated(*waiting, "the previous pod template")),
-        Finding::SettingsPending { waiting, .. } => Some(outdated(*waiting, "previous settings")),
-        Finding::MixedVersions { versions } => Some(format!("Versions: {}.", versions.join(", "))),
-        Finding::VotersScaledAway { voters, desired, .. } => {
-            Some(format!("{} configured, {desired} declared.", count(*voters, "voter", "voters")))
-        }
-        _ => None,
+    let differences = status.findings.iter().filter_map(Drift::from_finding).map(|drift| match drift {
+        Drift::Template { waiting } => outdated(waiting, "the previous pod template"),
+        Drift::Settings { waiting } => outdated(waiting, "previous settings"),
+        Drift::Versions(versions) => format!("Versions: {}.", versions.join(", ")),
+        Drift::Size { voters, desired } => format!("{} configured, {desired} declared.", count(voters, "voter", "voters")),
     });
     let differences: Vec<String> = differences.collect();
     match status.health {

@@ -1,16 +1,16 @@
 use menagerie_model::{QuorumBar, VoterState};
 
 use super::{
-    super::quorum_bar::{QuorumBarMessages, Spare, all_voters_are, count_states},
+    super::quorum_bar::{Description, Needed, QuorumBarMessages, Spare, Survives, count_states},
     count,
 };
 
 pub const QUORUM_BAR: QuorumBarMessages = QuorumBarMessages {
     describe,
-    needed: |bar| match (bar.has_quorum() || all_voters_are(bar, VoterState::Unknown), bar.quorum().serving) {
-        _ if bar.by_weight.is_some() => "counted by weight".into(),
-        (true, _) => format!("{} needed", bar.needed),
-        (false, n) => format!("{} needed, {n} up", bar.needed),
+    needed: |bar| match Needed::choose(bar) {
+        Needed::ByWeight => "counted by weight".into(),
+        Needed::Majority => format!("{} needed", bar.needed),
+        Needed::Unmet { serving: n } => format!("{} needed, {n} up", bar.needed),
     },
     spare: |bar| match Spare::choose(bar) {
         Spare::Unknown => "spare unknown".into(),
@@ -19,26 +19,26 @@ pub const QUORUM_BAR: QuorumBarMessages = QuorumBarMessages {
         Spare::NoQuorum => "none spare".into(),
     },
     observers: |n| count(n, "observer", "observers"),
-    survives: |bar| match (all_voters_are(bar, VoterState::Planned), bar.fault_tolerance()) {
-        _ if bar.voters.is_empty() => "no members".into(),
-        (true, _) => "not there yet".into(),
-        _ if all_voters_are(bar, VoterState::Unknown) => "unknown".into(),
-        (_, Some(n)) => format!("survives {n}"),
-        (_, None) => "no quorum".into(),
+    survives: |bar| match Survives::choose(bar) {
+        Survives::NoMembers => "no members".into(),
+        Survives::Planned => "not there yet".into(),
+        Survives::Unknown => "unknown".into(),
+        Survives::Losses(n) => format!("survives {n}"),
+        Survives::NoQuorum => "no quorum".into(),
     },
 };
 
 fn describe(bar: &QuorumBar) -> String {
     let voters = count(bar.voters.len() as u64, "voter", "voters");
-    if bar.voters.is_empty() {
-        return "no members".into();
+    match Description::choose(bar) {
+        Description::NoMembers => "no members".into(),
+        Description::Unknown => format!("{voters}, state unknown"),
+        Description::Stopped => format!("{voters}, stopped"),
+        Description::ByState => describe_states(bar, voters),
     }
-    if all_voters_are(bar, VoterState::Unknown) {
-        return format!("{voters}, state unknown");
-    }
-    if all_voters_are(bar, VoterState::Stopped) {
-        return format!("{voters}, stopped");
-    }
+}
+
+fn describe_states(bar: &QuorumBar, voters: String) -> String {
     let quorum = bar.quorum();
     let needed = if bar.by_weight.is_some() { "counted by weight".into() } else { format!("{} needed", bar.needed) };
     let mut parts = vec![voters, format!("{} serving", quorum.serving), needed];

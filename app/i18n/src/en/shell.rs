@@ -2,10 +2,15 @@ use menagerie_model::{Permission, access::Role};
 use menagerie_routes::PageKind;
 
 use super::{
-    super::shell::ShellMessages, access::ACCESS, alerts::ALERTS, finding::FINDINGS, no_access::no_access, objects::OBJECTS, permissions,
+    super::shell::{ClusterStatus, ShellMessages, Unavailable, is_current},
+    access::ACCESS,
+    alerts::ALERTS,
+    finding::FINDINGS,
+    no_access::no_access,
+    objects::OBJECTS,
+    permissions,
     time::TIME,
 };
-use crate::time::Span;
 
 pub const SHELL: ShellMessages = ShellMessages {
     product: "Menagerie",
@@ -43,14 +48,12 @@ pub const SHELL: ShellMessages = ShellMessages {
     },
     no_role: "no role",
     more_roles: |n| format!("+{n}"),
-    cluster: |cluster, now| match (cluster.unreachable_since, cluster.ready) {
-        (Some(since), _) => match &cluster.no_access {
-            Some(reason) => format!("no access since {}: {}", (TIME.timestamp)(since, now), no_access(reason)),
-            None => format!("has not answered since {}", (TIME.timestamp)(since, now)),
-        },
-        (None, false) => "loading".into(),
-        (None, true) if !cluster.forbidden.is_empty() => format!("missing permissions: {}", permissions(&cluster.forbidden)),
-        (None, true) => String::new(),
+    cluster: |cluster, now| match ClusterStatus::choose(cluster) {
+        ClusterStatus::NoAccess { since, reason } => format!("no access since {}: {}", (TIME.timestamp)(since, now), no_access(reason)),
+        ClusterStatus::Unreachable { since } => format!("has not answered since {}", (TIME.timestamp)(since, now)),
+        ClusterStatus::Loading => "loading".into(),
+        ClusterStatus::MissingPermissions => format!("missing permissions: {}", permissions(&cluster.forbidden)),
+        ClusterStatus::Ready => String::new(),
     },
     forbidden: |cluster, missing| format!("Menagerie lacks permission to {} on {cluster}.", permissions(missing)),
     forbidden_detail: |missing| missing.iter().map(permission_impact).collect::<Vec<_>>().join(" "),
@@ -68,11 +71,7 @@ pub const SHELL: ShellMessages = ShellMessages {
     theme_light: "Light",
     theme_dark: "Dark",
     live: "Live",
-    live_ago: |span| match span {
-        // Heartbeats arrive every two seconds, so anything newer is current.
-        Span::Seconds(0..=2) => "now".into(),
-        other => format!("{} ago", (TIME.span)(other)),
-    },
+    live_ago: |span| if is_current(span) { "now".into() } else { format!("{} ago", (TIME.span)(span)) },
     live_at: |at| format!("Last update {}", at.format_utc()),
     reconnecting: "Reconnecting",
     stale: |since, now| format!("No live updates since {}.", (TIME.timestamp)(since, now)),
@@ -128,23 +127,20 @@ pub const SHELL: ShellMessages = ShellMessages {
     to_fleet: "To the fleet",
 };
 
-/// Describes what is unavailable without a permission. Everything else keeps working.
 fn permission_impact(missing: &Permission) -> &'static str {
-    match missing.resource.rsplit('/').next().unwrap_or_default() {
-        "statefulsets" => "Ensembles there can't be found.",
-        "pods" => "Pods and their addresses are unknown.",
-        "services" => "Client addresses are unknown.",
-        "persistentvolumeclaims" => "Volumes are unknown.",
-        "events" => "Kubernetes events are not shown.",
-        "namespaces" => "The create form can't list namespaces.",
-        "storageclasses" => "The create form can't list storage classes.",
-        "nodes" => "Plans can't check whether pods fit on a node.",
-        "endpointslices" => "Some client addresses are unknown.",
-        "middlewarepackages" | "middlewarebaselines" | "middlewareoperators" | "middlewareactions" => {
-            "OpenSaola can't be offered for new ensembles."
-        }
-        "poddisruptionbudgets" => "Conflicting disruption budgets are noticed late.",
-        "portforward" => "Members without a direct route can't be polled.",
-        _ => "",
+    match Unavailable::without(missing) {
+        Unavailable::Ensembles => "Ensembles there can't be found.",
+        Unavailable::Pods => "Pods and their addresses are unknown.",
+        Unavailable::ClientAddresses => "Client addresses are unknown.",
+        Unavailable::Volumes => "Volumes are unknown.",
+        Unavailable::Events => "Kubernetes events are not shown.",
+        Unavailable::Namespaces => "The create form can't list namespaces.",
+        Unavailable::StorageClasses => "The create form can't list storage classes.",
+        Unavailable::NodeFit => "Plans can't check whether pods fit on a node.",
+        Unavailable::ManualEndpoints => "Some client addresses are unknown.",
+        Unavailable::OpenSaola => "OpenSaola can't be offered for new ensembles.",
+        Unavailable::DisruptionBudgets => "Conflicting disruption budgets are noticed late.",
+        Unavailable::PortForward => "Members without a direct route can't be polled.",
+        Unavailable::Other => "",
     }
 }

@@ -3,15 +3,13 @@ use menagerie_model::{
     action::ActionKind,
     ensemble::{
         driver::ScalingMethod,
-        finding::Finding,
         member::{PodFacts, Source, SpareVolume, Volume},
-        storage::StorageLocation,
     },
 };
 
 use super::{
     super::{
-        ensemble::{EnsembleMessages, MemberColumnMessages, SpareVolumeMessages, owner_chain},
+        ensemble::{DataLocation, Drift, EnsembleMessages, MemberColumnMessages, PodPhase, SpareVolumeMessages, is_bound, owner_chain},
         number::thousands,
     },
     count, list,
@@ -137,26 +135,25 @@ fn reuse_text(spare: &SpareVolume, method: ScalingMethod) -> String {
 }
 
 fn phase(facts: &PodFacts) -> String {
-    match (&facts.reason, facts.terminating) {
-        (_, true) => "正在终止".into(),
-        (Some(reason), _) => reason.clone(),
-        (None, _) if facts.phase == "Running" && !facts.ready => "运行中，未就绪".into(),
-        (None, _) => facts.phase.clone(),
+    match PodPhase::choose(facts) {
+        PodPhase::Terminating => "正在终止".into(),
+        PodPhase::NotReady => "运行中，未就绪".into(),
+        PodPhase::Verbatim(phase) => phase.into(),
     }
 }
 
 fn volume_text(volume: &Volume) -> String {
     let size = volume.size.as_deref().unwrap_or("大小未知");
-    if volume.phase == "Bound" { size.into() } else { format!("{size}，{}", volume.phase) }
+    if is_bound(volume) { size.into() } else { format!("{size}，{}", volume.phase) }
 }
 
 fn storage_text(member: &Member) -> Option<String> {
-    match member.storage.least_durable() {
-        StorageLocation::Pod if member.facts.is_some() => Some("在 Pod 内".into()),
-        StorageLocation::Node => Some("在节点上".into()),
-        StorageLocation::Claim { claim, .. } if member.volume.is_none() => Some(claim.clone()),
-        _ => member.volume.as_ref().map(volume_text),
-    }
+    DataLocation::choose(member).map(|location| match location {
+        DataLocation::Pod => "在 Pod 内".into(),
+        DataLocation::Node => "在节点上".into(),
+        DataLocation::Claim(claim) => claim.into(),
+        DataLocation::Volume(volume) => volume_text(volume),
+    })
 }
 
 const fn source(source: Source) -> &'static str {
@@ -175,14 +172,11 @@ fn action_names(actions: &[ActionKind]) -> String {
 /// Describes how the running configuration differs from the declared one.
 fn configuration_text(status: &EnsembleStatus) -> String {
     let outdated = |n: u16, subject: &str| format!("{}仍在使用{subject}。", count(n, "个成员"));
-    let differences = status.findings.iter().filter_map(|finding| match finding {
-        Finding::RestartNeeded { waiting } => Some(outdated(*waiting, "之前的 Pod 模板")),
-        Finding::SettingsPending { waiting, .. } => Some(outdated(*waiting, "之前的设置")),
-        Finding::MixedVersions { versions } => Some(format!("版本：{}。", versions.join("、"))),
-        Finding::VotersScaledAway { voters, desired, .. } => {
-            Some(format!("已配置 {}，声明为 {desired} 个。", count(*voters, "个投票成员")))
-        }
-        _ => None,
+    let differences = status.findings.iter().filter_map(Drift::from_finding).map(|drift| match drift {
+        Drift::Template { waiting } => outdated(waiting, "之前的 Pod 模板"),
+        Drift::Settings { waiting } => outdated(waiting, "之前的设置"),
+        Drift::Versions(versions) => format!("版本：{}。", versions.join("、")),
+        Drift::Size { voters, desired } => format!("已配置 {}，声明为 {desired} 个。", count(voters, "个投票成员")),
     });
     let differences: Vec<String> = differences.collect();
     match status.health {

@@ -1,16 +1,16 @@
 use menagerie_model::{QuorumBar, VoterState};
 
 use super::{
-    super::quorum_bar::{QuorumBarMessages, Spare, all_voters_are, count_states},
+    super::quorum_bar::{Description, Needed, QuorumBarMessages, Spare, Survives, count_states},
     count,
 };
 
 pub const QUORUM_BAR: QuorumBarMessages = QuorumBarMessages {
     describe,
-    needed: |bar| match (bar.has_quorum() || all_voters_are(bar, VoterState::Unknown), bar.quorum().serving) {
-        _ if bar.by_weight.is_some() => "按权重计算".into(),
-        (true, _) => format!("需要 {}", bar.needed),
-        (false, n) => format!("需要 {}，在服务 {n}", bar.needed),
+    needed: |bar| match Needed::choose(bar) {
+        Needed::ByWeight => "按权重计算".into(),
+        Needed::Majority => format!("需要 {}", bar.needed),
+        Needed::Unmet { serving: n } => format!("需要 {}，在服务 {n}", bar.needed),
     },
     spare: |bar| match Spare::choose(bar) {
         Spare::Unknown => "余量未知".into(),
@@ -19,26 +19,26 @@ pub const QUORUM_BAR: QuorumBarMessages = QuorumBarMessages {
         Spare::NoQuorum => "没有余量".into(),
     },
     observers: |n| count(n, "个观察者"),
-    survives: |bar| match (all_voters_are(bar, VoterState::Planned), bar.fault_tolerance()) {
-        _ if bar.voters.is_empty() => "没有成员".into(),
-        (true, _) => "尚未创建".into(),
-        _ if all_voters_are(bar, VoterState::Unknown) => "未知".into(),
-        (_, Some(n)) => format!("可再失去 {n}"),
-        (_, None) => "失去法定人数".into(),
+    survives: |bar| match Survives::choose(bar) {
+        Survives::NoMembers => "没有成员".into(),
+        Survives::Planned => "尚未创建".into(),
+        Survives::Unknown => "未知".into(),
+        Survives::Losses(n) => format!("可再失去 {n}"),
+        Survives::NoQuorum => "失去法定人数".into(),
     },
 };
 
 fn describe(bar: &QuorumBar) -> String {
     let voters = count(bar.voters.len() as u64, "个投票成员");
-    if bar.voters.is_empty() {
-        return "没有成员".into();
+    match Description::choose(bar) {
+        Description::NoMembers => "没有成员".into(),
+        Description::Unknown => format!("{voters}，全部无法联系"),
+        Description::Stopped => format!("{voters}，已停止"),
+        Description::ByState => describe_states(bar, voters),
     }
-    if all_voters_are(bar, VoterState::Unknown) {
-        return format!("{voters}，全部无法联系");
-    }
-    if all_voters_are(bar, VoterState::Stopped) {
-        return format!("{voters}，已停止");
-    }
+}
+
+fn describe_states(bar: &QuorumBar, voters: String) -> String {
     let quorum = bar.quorum();
     let needed = if bar.by_weight.is_some() { "按权重计算".into() } else { format!("需要 {} 个", bar.needed) };
     let mut parts = vec![voters, format!("{} 个在服务", quorum.serving), needed];

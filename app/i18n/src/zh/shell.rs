@@ -2,10 +2,15 @@ use menagerie_model::{Permission, access::Role};
 use menagerie_routes::PageKind;
 
 use super::{
-    super::shell::ShellMessages, access::ACCESS, alerts::ALERTS, finding::FINDINGS, no_access::no_access, objects::OBJECTS, permissions,
+    super::shell::{ClusterStatus, ShellMessages, Unavailable, is_current},
+    access::ACCESS,
+    alerts::ALERTS,
+    finding::FINDINGS,
+    no_access::no_access,
+    objects::OBJECTS,
+    permissions,
     time::TIME,
 };
-use crate::time::Span;
 
 pub const SHELL: ShellMessages = ShellMessages {
     product: "Menagerie",
@@ -43,14 +48,12 @@ pub const SHELL: ShellMessages = ShellMessages {
     },
     no_role: "没有角色",
     more_roles: |n| format!("+{n}"),
-    cluster: |cluster, now| match (cluster.unreachable_since, cluster.ready) {
-        (Some(since), _) => match &cluster.no_access {
-            Some(reason) => format!("自 {} 起无法访问：{}", (TIME.timestamp)(since, now), no_access(reason)),
-            None => format!("自 {} 起没有应答", (TIME.timestamp)(since, now)),
-        },
-        (None, false) => "正在首次读取".into(),
-        (None, true) if !cluster.forbidden.is_empty() => format!("无法完整读取，没有权限：{}", permissions(&cluster.forbidden)),
-        (None, true) => String::new(),
+    cluster: |cluster, now| match ClusterStatus::choose(cluster) {
+        ClusterStatus::NoAccess { since, reason } => format!("自 {} 起无法访问：{}", (TIME.timestamp)(since, now), no_access(reason)),
+        ClusterStatus::Unreachable { since } => format!("自 {} 起没有应答", (TIME.timestamp)(since, now)),
+        ClusterStatus::Loading => "正在首次读取".into(),
+        ClusterStatus::MissingPermissions => format!("无法完整读取，没有权限：{}", permissions(&cluster.forbidden)),
+        ClusterStatus::Ready => String::new(),
     },
     forbidden: |cluster, missing| format!("Menagerie 在 {cluster} 上没有权限：{}。", permissions(missing)),
     forbidden_detail: |missing| missing.iter().map(permission_impact).collect(),
@@ -66,11 +69,7 @@ pub const SHELL: ShellMessages = ShellMessages {
     theme_light: "浅色",
     theme_dark: "深色",
     live: "实时",
-    live_ago: |span| match span {
-        // Heartbeats arrive every two seconds, so anything newer is current.
-        Span::Seconds(0..=2) => "刚刚".into(),
-        other => format!("{}前", (TIME.span)(other)),
-    },
+    live_ago: |span| if is_current(span) { "刚刚".into() } else { format!("{}前", (TIME.span)(span)) },
     live_at: |at| format!("最近消息 {}", at.format_utc()),
     reconnecting: "正在重连",
     stale: |since, now| format!("自 {} 起没有实时更新。", (TIME.timestamp)(since, now)),
@@ -124,21 +123,20 @@ pub const SHELL: ShellMessages = ShellMessages {
     to_fleet: "前往集群总览",
 };
 
-/// Describes what is unavailable without a permission. Everything else keeps working.
 fn permission_impact(missing: &Permission) -> &'static str {
-    match missing.resource.rsplit('/').next().unwrap_or_default() {
-        "statefulsets" => "在那里找不到任何集群。",
-        "pods" => "成员的 Pod 和地址未知。",
-        "services" => "客户端地址未知。",
-        "persistentvolumeclaims" => "卷的情况未知。",
-        "events" => "不显示 Kubernetes 事件。",
-        "namespaces" => "创建时不列出命名空间。",
-        "storageclasses" => "创建时不列出存储类。",
-        "nodes" => "Pod 在等待节点之前，不知道是否有节点能接纳。",
-        "endpointslices" => "手工端点后面的客户端地址未知。",
-        "middlewarepackages" | "middlewarebaselines" | "middlewareoperators" | "middlewareactions" => "不知道 OpenSaola 能否创建集群。",
-        "poddisruptionbudgets" => "与新集群冲突的中断预算会较晚发现。",
-        "portforward" => "没有路由可达的成员无法询问。",
-        _ => "",
+    match Unavailable::without(missing) {
+        Unavailable::Ensembles => "在那里找不到任何集群。",
+        Unavailable::Pods => "成员的 Pod 和地址未知。",
+        Unavailable::ClientAddresses => "客户端地址未知。",
+        Unavailable::Volumes => "卷的情况未知。",
+        Unavailable::Events => "不显示 Kubernetes 事件。",
+        Unavailable::Namespaces => "创建时不列出命名空间。",
+        Unavailable::StorageClasses => "创建时不列出存储类。",
+        Unavailable::NodeFit => "Pod 在等待节点之前，不知道是否有节点能接纳。",
+        Unavailable::ManualEndpoints => "手工端点后面的客户端地址未知。",
+        Unavailable::OpenSaola => "不知道 OpenSaola 能否创建集群。",
+        Unavailable::DisruptionBudgets => "与新集群冲突的中断预算会较晚发现。",
+        Unavailable::PortForward => "没有路由可达的成员无法询问。",
+        Unavailable::Other => "",
     }
 }
