@@ -26,3 +26,8 @@ pub struct ClientMessages {
     /// Takes the number of znodes that are deleted if the client stops, and its session timeout in milliseconds.
     pub expiry_note: fn(u64, u32) -> String,
 }
+
+/// Interprets `maxClientCnxns`, where 0 means no limit.
+pub(crate) fn connection_limit(max: Option<u32>) -> Option<u32> {
+    max.filter(|max| *max > 0)
+}

@@ -55,3 +55,11 @@ pub struct CreateMessages {
     pub no_cluster: &'static str,
     pub no_cluster_detail: &'static str,
 }
+
+pub(crate) const fn majority(voters: u16) -> u16 {
+    voters / 2 + 1
+}
+
+pub(crate) const fn tolerated_losses(voters: u16) -> u16 {
+    (voters - 1) / 2
+}

@@ -48,3 +48,13 @@ impl FindingMessages {
         findings.iter().map(|finding| (self.fact)(finding, now)).collect::<Vec<_>>().join(self.fact_separator)
     }
 }
+
+pub(crate) fn end_date(acceptance: &Acceptance) -> String {
+    acceptance.until.rfc3339().chars().take(10).collect()
+}
+
+/// Removes a message's final full stop. Returns `None` if nothing is left.
+pub(crate) fn quotable(message: &str) -> Option<&str> {
+    let text = message.trim_end_matches('.');
+    (!text.is_empty()).then_some(text)
+}

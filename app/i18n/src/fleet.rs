@@ -135,3 +135,7 @@ impl Headline {
         }
     }
 }
+
+pub(crate) fn count_reachable(clusters: &[ClusterState]) -> u64 {
+    clusters.iter().filter(|cluster| cluster.unreachable_since.is_none()).count() as u64
+}

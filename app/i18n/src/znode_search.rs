@@ -22,3 +22,7 @@ pub struct ZnodeSearchMessages {
     pub columns: [&'static str; 5],
     pub in_name: &'static str,
 }
+
+pub(crate) fn total_if_unfinished(page: &FindPage) -> Option<u64> {
+    page.total.filter(|_| page.next.is_some())
+}

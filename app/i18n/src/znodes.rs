@@ -79,3 +79,7 @@ pub struct ZnodeMessages {
     pub no_children: &'static str,
     pub no_match: fn(&str) -> String,
 }
+
+pub(crate) fn was_changed(stat: &Stat) -> bool {
+    stat.version > 0
+}

@@ -1,4 +1,7 @@
-use super::{super::clients::ClientMessages, count, list};
+use super::{
+    super::clients::{ClientMessages, connection_limit},
+    count, list,
+};
 use crate::number::thousands;
 
 pub const CLIENTS: ClientMessages = ClientMessages {
@@ -11,9 +14,9 @@ pub const CLIENTS: ClientMessages = ClientMessages {
     none: "No clients",
     none_detail: "Nothing is connected to this ensemble right now.",
     columns: ["Client", "Workload", "Connections", "Data watches", "Requests", "Waiting", "Latency", "Ephemeral znodes"],
-    connections: |connections, max| match max {
-        Some(max) if max > 0 => format!("{} of {}", thousands(connections), thousands(max.into())),
-        _ => thousands(connections),
+    connections: |connections, max| match connection_limit(max) {
+        Some(max) => format!("{} of {}", thousands(connections), thousands(max.into())),
+        None => thousands(connections),
     },
     latency: |ms| if ms < 1.0 { "under 1 ms".into() } else { format!("{ms:.0} ms") },
     znodes: |n| count(n, "znode", "znodes"),

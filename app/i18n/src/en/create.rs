@@ -3,7 +3,10 @@ use menagerie_model::{
     ensemble::driver::DriverKind,
 };
 
-use super::{super::create::CreateMessages, count};
+use super::{
+    super::create::{CreateMessages, majority, tolerated_losses},
+    count,
+};
 
 pub const CREATE: CreateMessages = CreateMessages {
     title: "Create an ensemble",
@@ -75,11 +78,11 @@ pub const CREATE: CreateMessages = CreateMessages {
     requirements_note: "nothing is written yet",
     fault_tolerance: |n| match n {
         1 => "1 voter, survives no loss.".into(),
-        n => format!("{n} voters, survives the loss of {}.", (n - 1) / 2),
+        n => format!("{n} voters, survives the loss of {}.", tolerated_losses(n)),
     },
     write_cost: |n| match n {
         1 => "A write waits for 1 disk.".into(),
-        n => format!("A write waits for {} disks.", n / 2 + 1),
+        n => format!("A write waits for {} disks.", majority(n)),
     },
     cpu: "CPU",
     memory: "Memory",

@@ -4,7 +4,7 @@ use menagerie_model::{
 };
 
 use super::{
-    super::finding::{FindingMessages, FleetFindingMessages},
+    super::finding::{FindingMessages, FleetFindingMessages, end_date, quotable},
     count, list,
     owner::OWNER,
     release, risk, server_fault, stop,
@@ -40,7 +40,7 @@ pub const FINDINGS: FindingMessages = FindingMessages {
         accepted: "Accepted",
         accepted_note: "hidden until their end date",
         acceptance: |acceptance| {
-            let until: String = acceptance.until.rfc3339().chars().take(10).collect();
+            let until = end_date(acceptance);
             format!("until {until}, by {}: {}", acceptance.by, acceptance.reason)
         },
         reopen: "Reopen",
@@ -241,9 +241,9 @@ fn member_kind(votes: bool) -> &'static str {
 
 /// Describes why a member is down, as a clause. Kubernetes' message is quoted verbatim, without its final full stop.
 pub fn down_cause(cause: &DownCause, pod: &str) -> String {
-    let with_message = |state: String, message: &Option<String>| match message.as_deref().map(|m| m.trim_end_matches('.')) {
-        Some(message) if !message.is_empty() => format!("{state}, “{message}”"),
-        _ => state,
+    let with_message = |state: String, message: &Option<String>| match message.as_deref().and_then(quotable) {
+        Some(message) => format!("{state}, “{message}”"),
+        None => state,
     };
     match cause {
         DownCause::PodMissing => format!("pod {pod} is missing"),

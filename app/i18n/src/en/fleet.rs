@@ -6,7 +6,7 @@ use menagerie_model::{
 };
 
 use super::{
-    super::fleet::{FacetMessages, FleetMessages, Headline, SavedViewMessages},
+    super::fleet::{FacetMessages, FleetMessages, Headline, SavedViewMessages, count_reachable},
     count,
     no_access::no_access,
     time::TIME,
@@ -26,9 +26,9 @@ pub const FLEET: FleetMessages = FleetMessages {
     },
     title: "Fleet",
     headline,
-    reading: |clusters| match clusters.iter().filter(|cluster| cluster.unreachable_since.is_none()).count() {
+    reading: |clusters| match count_reachable(clusters) {
         0 => String::new(),
-        n => format!("Reading {}.", count(n as u64, "cluster", "clusters")),
+        n => format!("Reading {}.", count(n, "cluster", "clusters")),
     },
     unreachable,
     all: "All",

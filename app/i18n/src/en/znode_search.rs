@@ -1,6 +1,9 @@
 use menagerie_model::znode::search::FindPage;
 
-use super::{super::znode_search::ZnodeSearchMessages, count};
+use super::{
+    super::znode_search::{ZnodeSearchMessages, total_if_unfinished},
+    count,
+};
 use crate::number::thousands;
 
 pub const ZNODE_SEARCH: ZnodeSearchMessages = ZnodeSearchMessages {
@@ -26,9 +29,9 @@ pub const ZNODE_SEARCH: ZnodeSearchMessages = ZnodeSearchMessages {
 };
 
 fn progress(page: &FindPage) -> String {
-    let scanned = match page.total {
-        Some(total) if page.next.is_some() => format!("{} of {}", thousands(page.read), count(total, "znode", "znodes")),
-        _ => count(page.read, "znode", "znodes"),
+    let scanned = match total_if_unfinished(page) {
+        Some(total) => format!("{} of {}", thousands(page.read), count(total, "znode", "znodes")),
+        None => count(page.read, "znode", "znodes"),
     };
     let summary = format!("{} found in {scanned}", thousands(page.hits.len() as u64));
     let denied = if page.denied == 0 { String::new() } else { format!(", {} hidden by ACLs", thousands(page.denied)) };

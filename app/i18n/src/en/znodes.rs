@@ -1,6 +1,9 @@
 use menagerie_model::znode::{DataFormat, DisplayMode, page::QueueKind};
 
-use super::{super::znodes::ZnodeMessages, count, list};
+use super::{
+    super::znodes::{ZnodeMessages, was_changed},
+    count, list,
+};
 use crate::number::{bytes, thousands};
 
 pub const ZNODES: ZnodeMessages = ZnodeMessages {
@@ -94,7 +97,7 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     never: "never",
     size: "size",
     child_count: "children",
-    was_changed: |stat| stat.version > 0,
+    was_changed,
     acl: "ACL",
     acl_caption: |version| format!("Access control list, version {version}"),
     acl_denied: "Can't be read without READ or ADMIN permission.",

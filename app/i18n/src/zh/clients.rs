@@ -1,4 +1,7 @@
-use super::super::{clients::ClientMessages, number::thousands};
+use super::super::{
+    clients::{ClientMessages, connection_limit},
+    number::thousands,
+};
 
 pub const CLIENTS: ClientMessages = ClientMessages {
     title: "客户端",
@@ -10,9 +13,9 @@ pub const CLIENTS: ClientMessages = ClientMessages {
     none: "没有客户端",
     none_detail: "目前没有任何连接。",
     columns: ["客户端", "工作负载", "连接数", "数据监听", "请求数", "等待", "延迟", "临时 znode"],
-    connections: |connections, max| match max {
-        Some(max) if max > 0 => format!("{} / {}", thousands(connections), thousands(max.into())),
-        _ => thousands(connections),
+    connections: |connections, max| match connection_limit(max) {
+        Some(max) => format!("{} / {}", thousands(connections), thousands(max.into())),
+        None => thousands(connections),
     },
     latency: |ms| if ms < 1.0 { "不足 1 毫秒".into() } else { format!("{ms:.0} 毫秒") },
     znodes: |n| format!("{} 个 znode", thousands(n)),

@@ -3,7 +3,7 @@ use menagerie_model::{
     ensemble::driver::DriverKind,
 };
 
-use super::super::create::CreateMessages;
+use super::super::create::{CreateMessages, majority, tolerated_losses};
 
 pub const CREATE: CreateMessages = CreateMessages {
     title: "创建集群",
@@ -71,11 +71,11 @@ pub const CREATE: CreateMessages = CreateMessages {
     requirements_note: "尚未写入任何内容",
     fault_tolerance: |n| match n {
         1 => "1 个投票成员，承受不了任何故障。".into(),
-        n => format!("{n} 个投票成员，可承受失去 {} 个。", (n - 1) / 2),
+        n => format!("{n} 个投票成员，可承受失去 {} 个。", tolerated_losses(n)),
     },
     write_cost: |n| match n {
         1 => "每次写入等待 1 块磁盘。".into(),
-        n => format!("每次写入等待 {} 块磁盘。", n / 2 + 1),
+        n => format!("每次写入等待 {} 块磁盘。", majority(n)),
     },
     cpu: "处理器（CPU）",
     memory: "内存",

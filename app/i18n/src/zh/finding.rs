@@ -4,7 +4,7 @@ use menagerie_model::{
 };
 
 use super::{
-    super::finding::{FindingMessages, FleetFindingMessages},
+    super::finding::{FindingMessages, FleetFindingMessages, end_date, quotable},
     count, list,
     owner::OWNER,
     release, risk, server_fault, stop,
@@ -40,7 +40,7 @@ pub const FINDINGS: FindingMessages = FindingMessages {
         accepted: "已接受",
         accepted_note: "到期前不再列出",
         acceptance: |acceptance| {
-            let until: String = acceptance.until.rfc3339().chars().take(10).collect();
+            let until = end_date(acceptance);
             format!("{} 接受，有效至 {until}：{}", acceptance.by, acceptance.reason)
         },
         reopen: "重新打开",
@@ -210,9 +210,9 @@ fn member_kind(votes: bool) -> &'static str {
 
 /// Describes why a member is down, as a clause. Kubernetes' message is quoted verbatim, without its final full stop.
 pub fn down_cause(cause: &DownCause, pod: &str) -> String {
-    let with_message = |state: String, message: &Option<String>| match message.as_deref().map(|m| m.trim_end_matches('.')) {
-        Some(message) if !message.is_empty() => format!("{state}，“{message}”"),
-        _ => state,
+    let with_message = |state: String, message: &Option<String>| match message.as_deref().and_then(quotable) {
+        Some(message) => format!("{state}，“{message}”"),
+        None => state,
     };
     let reason = |reason: &Option<String>| reason.as_ref().map_or(String::new(), |r| format!("（{r}）"));
     match cause {

@@ -6,7 +6,7 @@ use menagerie_model::{
 };
 
 use super::{
-    super::fleet::{FacetMessages, FleetMessages, Headline, SavedViewMessages},
+    super::fleet::{FacetMessages, FleetMessages, Headline, SavedViewMessages, count_reachable},
     count,
     no_access::no_access,
     time::TIME,
@@ -26,9 +26,9 @@ pub const FLEET: FleetMessages = FleetMessages {
     },
     title: "集群总览",
     headline,
-    reading: |clusters| match clusters.iter().filter(|cluster| cluster.unreachable_since.is_none()).count() {
+    reading: |clusters| match count_reachable(clusters) {
         0 => String::new(),
-        n => format!("正在读取 {}。", count(n as u64, "个 Kubernetes 集群")),
+        n => format!("正在读取 {}。", count(n, "个 Kubernetes 集群")),
     },
     unreachable,
     all: "全部",

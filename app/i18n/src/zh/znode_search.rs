@@ -1,6 +1,6 @@
 use menagerie_model::znode::search::FindPage;
 
-use super::super::znode_search::ZnodeSearchMessages;
+use super::super::znode_search::{ZnodeSearchMessages, total_if_unfinished};
 use crate::number::thousands;
 
 pub const ZNODE_SEARCH: ZnodeSearchMessages = ZnodeSearchMessages {
@@ -26,9 +26,9 @@ pub const ZNODE_SEARCH: ZnodeSearchMessages = ZnodeSearchMessages {
 };
 
 fn progress(page: &FindPage) -> String {
-    let scanned = match page.total {
-        Some(total) if page.next.is_some() => format!("{} / {}", thousands(page.read), thousands(total)),
-        _ => thousands(page.read),
+    let scanned = match total_if_unfinished(page) {
+        Some(total) => format!("{} / {}", thousands(page.read), thousands(total)),
+        None => thousands(page.read),
     };
     let denied = if page.denied == 0 { String::new() } else { format!("，{} 个被 ACL 隐藏", thousands(page.denied)) };
     let throttled = if page.throttled { "，为减轻集群负载已放慢" } else { "" };

@@ -1,6 +1,9 @@
 use menagerie_model::znode::{DataFormat, DisplayMode, page::QueueKind};
 
-use super::{super::znodes::ZnodeMessages, count};
+use super::{
+    super::znodes::{ZnodeMessages, was_changed},
+    count,
+};
 use crate::{number, number::thousands};
 
 pub const ZNODES: ZnodeMessages = ZnodeMessages {
@@ -94,7 +97,7 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     never: "从未",
     size: "大小",
     child_count: "子节点",
-    was_changed: |stat| stat.version > 0,
+    was_changed,
     acl: "权限 ACL",
     acl_caption: |version| format!("访问控制列表，版本 {version}"),
     acl_denied: "无法读取：没有 READ 或 ADMIN 权限。",
