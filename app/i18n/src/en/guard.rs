@@ -192,7 +192,7 @@ fn note(fact: &GuardFact) -> String {
             "Without it there is no quorum: reads and writes fail until it is back, and clients reconnect then.".into()
         }
         GuardFact::TargetSize { error: Some(SizeError::Same), .. } => String::new(),
-        GuardFact::TargetSize { error: Some(fault), .. } => size_error(*fault).into(),
+        GuardFact::TargetSize { error: Some(error), .. } => size_error(*error).into(),
         GuardFact::TemporarilyEven { voters } => format!("An even number survives no more losses than {} would.", voters.saturating_sub(1)),
         GuardFact::RedundancyFalls { to: 0, .. } => "One restart then stops the ensemble, and one lost volume loses its data.".into(),
         GuardFact::RedundancyFalls { .. } => String::new(),

@@ -54,8 +54,8 @@ pub fn anti_affinity(members: u16, available: Option<u16>, zones: bool) -> Strin
 
 pub fn guard(fact: &GuardFact) -> String {
     match fact {
-        GuardFact::NodesFit { fit: found } => fit(found),
-        GuardFact::AntiAffinityDomains { members, places: found, zones } => anti_affinity(*members, *found, *zones),
+        GuardFact::NodesFit { fit: node_fit } => fit(node_fit),
+        GuardFact::AntiAffinityDomains { members, places: available, zones } => anti_affinity(*members, *available, *zones),
         _ => String::new(),
     }
 }

@@ -92,13 +92,13 @@ pub const OPERATION: OperationMessages = OperationMessages {
 };
 
 fn quorum_text(status: &EnsembleStatus, is_open: bool) -> String {
-    let q = status.quorum;
+    let quorum = status.quorum;
     let pause_note = if is_open { " If too few are left, the operation pauses." } else { "" };
     match Margin::choose(status) {
         Margin::SingleVoter => format!("single voter, no redundancy.{pause_note}"),
-        Margin::NoSpareVoter => format!("{} of {} voters up; can't lose another.{pause_note}", q.serving, q.voters),
-        Margin::SpareVoters(n) => format!("{} of {} voters up; survives the loss of {n} more.{pause_note}", q.serving, q.voters),
-        Margin::NoQuorum => format!("{} of {} voters up; {} needed.", q.serving, q.voters, q.needed()),
+        Margin::NoSpareVoter => format!("{} of {} voters up; can't lose another.{pause_note}", quorum.serving, quorum.voters),
+        Margin::SpareVoters(n) => format!("{} of {} voters up; survives the loss of {n} more.{pause_note}", quorum.serving, quorum.voters),
+        Margin::NoQuorum => format!("{} of {} voters up; {} needed.", quorum.serving, quorum.voters, quorum.needed()),
     }
 }
 
@@ -199,11 +199,11 @@ fn failure(failure: &FailureReason) -> String {
         FailureReason::KubernetesRefused { message } => format!("Kubernetes rejected the request: “{}”.", message.trim_end_matches('.')),
         FailureReason::Conflict { object } => format!("{object} was changed after the plan was made. Refresh the plan."),
         FailureReason::ReconfigRefused { error } => format!("ZooKeeper rejected the reconfig: {error}."),
-        FailureReason::TimedOut { condition: c, after_s } => {
-            format!("Timed out: “{}” was not met within {}.", condition(*c), (TIME.duration)(u64::from(*after_s) * 1000))
+        FailureReason::TimedOut { condition: unmet, after_s } => {
+            format!("Timed out: “{}” was not met within {}.", condition(*unmet), (TIME.duration)(u64::from(*after_s) * 1000))
         }
         FailureReason::GuardFailed { fact } => format!("A check failed: {}", (GUARDS.fact)(fact)),
-        FailureReason::OwnerIdle { problem: failure } => owner::fact_with_advice(failure),
+        FailureReason::OwnerIdle { problem } => owner::fact_with_advice(problem),
         FailureReason::DataLost { .. } => data_at_risk::data_lost(failure),
         FailureReason::EnsembleGone => "The ensemble no longer exists.".into(),
         FailureReason::DeletionHangs { object, finalizers } => {

@@ -5,12 +5,12 @@ use menagerie_model::ensemble::release::{KnownIssue, ReleaseFlaw, vulnerabilitie
 /// Describes a release's known issue in one sentence. Returns an empty string if there is none.
 pub fn known_issue(version: &str) -> String {
     let Some(issue) = KnownIssue::for_version(version) else { return String::new() };
-    let since = issue.reference;
+    let reference = issue.reference;
     let fixed = issue.fixed_in;
     match issue.flaw {
-        ReleaseFlaw::LosesWrites => format!("ZooKeeper {version} can lose writes when members restart ({since}); {fixed} does not."),
+        ReleaseFlaw::LosesWrites => format!("ZooKeeper {version} can lose writes when members restart ({reference}); {fixed} does not."),
         ReleaseFlaw::MayNotStart => {
-            format!("A member of ZooKeeper {version} may fail to load its data after a restart ({since}); {fixed} does not.")
+            format!("A member of ZooKeeper {version} may fail to load its data after a restart ({reference}); {fixed} does not.")
         }
         ReleaseFlaw::EndOfLife => end_of_life(version),
     }

@@ -169,7 +169,7 @@ fn note(fact: &GuardFact) -> String {
             "客户端会重新连接并保持会话。进行中的请求会失败，其中的写入可能已经执行。".into()
         }
         GuardFact::QuorumStops { .. } => "没有它就没有法定人数：在它恢复之前读写都会失败，之后客户端会重新连接。".into(),
-        GuardFact::TargetSize { error: Some(fault), .. } => size_error(*fault).into(),
+        GuardFact::TargetSize { error: Some(error), .. } => size_error(*error).into(),
         GuardFact::TemporarilyEven { voters } => format!("偶数能承受的故障并不比 {} 个多。", voters.saturating_sub(1)),
         GuardFact::RedundancyFalls { to: 0, .. } => "届时一次重启就会使集群停止，丢失一个卷就会丢失数据。".into(),
         GuardFact::RedundancyFalls { .. } => String::new(),

@@ -92,13 +92,13 @@ pub const OPERATION: OperationMessages = OperationMessages {
 };
 
 fn quorum_text(status: &EnsembleStatus, is_open: bool) -> String {
-    let q = status.quorum;
+    let quorum = status.quorum;
     let pause_note = if is_open { "如果剩余太少，会自动暂停。" } else { "" };
     match Margin::choose(status) {
         Margin::SingleVoter => format!("唯一的投票成员在服务；按设计没有余量。{pause_note}"),
-        Margin::NoSpareVoter => format!("{} 个中有 {} 个在服务；再失去一个就停止写入。{pause_note}", q.voters, q.serving),
-        Margin::SpareVoters(n) => format!("{} 个中有 {} 个在服务；还能再失去 {n} 个。{pause_note}", q.voters, q.serving),
-        Margin::NoQuorum => format!("{} 个中有 {} 个在服务；需要 {} 个。", q.voters, q.serving, q.needed()),
+        Margin::NoSpareVoter => format!("{} 个中有 {} 个在服务；再失去一个就停止写入。{pause_note}", quorum.voters, quorum.serving),
+        Margin::SpareVoters(n) => format!("{} 个中有 {} 个在服务；还能再失去 {n} 个。{pause_note}", quorum.voters, quorum.serving),
+        Margin::NoQuorum => format!("{} 个中有 {} 个在服务；需要 {} 个。", quorum.voters, quorum.serving, quorum.needed()),
     }
 }
 
@@ -198,11 +198,11 @@ fn failure(failure: &FailureReason) -> String {
         FailureReason::KubernetesRefused { message } => format!("Kubernetes 拒绝了：“{}”。", message.trim_end_matches('.')),
         FailureReason::Conflict { object } => format!("计划之后 {object} 被别人修改了。请重新计划。"),
         FailureReason::ReconfigRefused { error } => format!("ZooKeeper 拒绝了 reconfig：{error}。"),
-        FailureReason::TimedOut { condition: c, after_s } => {
-            format!("“{}”没有在 {} 内满足。", condition(*c), (TIME.duration)(u64::from(*after_s) * 1000))
+        FailureReason::TimedOut { condition: unmet, after_s } => {
+            format!("“{}”没有在 {} 内满足。", condition(*unmet), (TIME.duration)(u64::from(*after_s) * 1000))
         }
         FailureReason::GuardFailed { fact } => format!("有一项检查不再通过：{}", (GUARDS.fact)(fact)),
-        FailureReason::OwnerIdle { problem: failure } => owner::fact_with_advice(failure),
+        FailureReason::OwnerIdle { problem } => owner::fact_with_advice(problem),
         FailureReason::DataLost { .. } => data_at_risk::data_lost(failure),
         FailureReason::EnsembleGone => "集群已消失。".into(),
         FailureReason::DeletionHangs { object, finalizers } => {

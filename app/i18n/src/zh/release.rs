@@ -5,11 +5,11 @@ use menagerie_model::ensemble::release::{KnownIssue, ReleaseFlaw, vulnerabilitie
 /// Describes a release's known issue in one sentence. Returns an empty string if there is none.
 pub fn known_issue(version: &str) -> String {
     let Some(issue) = KnownIssue::for_version(version) else { return String::new() };
-    let since = issue.reference;
+    let reference = issue.reference;
     let fixed = issue.fixed_in;
     match issue.flaw {
-        ReleaseFlaw::LosesWrites => format!("ZooKeeper {version} 在成员重启时可能丢失写入（{since}）；{fixed} 没有此问题。"),
-        ReleaseFlaw::MayNotStart => format!("ZooKeeper {version} 的成员重启后可能无法加载自己的数据（{since}）；{fixed} 没有此问题。"),
+        ReleaseFlaw::LosesWrites => format!("ZooKeeper {version} 在成员重启时可能丢失写入（{reference}）；{fixed} 没有此问题。"),
+        ReleaseFlaw::MayNotStart => format!("ZooKeeper {version} 的成员重启后可能无法加载自己的数据（{reference}）；{fixed} 没有此问题。"),
         ReleaseFlaw::EndOfLife => end_of_life(version),
     }
 }
