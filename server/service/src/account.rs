@@ -125,8 +125,8 @@ impl Accounts {
         let now = self.clock.now();
         let intent = sign_in_intent(visitor, name, now);
         match self.store.begin_attempt(name, &rate_limit_key(&visitor.origin), now).await? {
-            Attempt::Throttled { wait_s, is_first: first } => {
-                if first {
+            Attempt::Throttled { wait_s, is_first } => {
+                if is_first {
                     self.store.record_refused(&intent, "sign_in_slowed").await?;
                 }
                 Err(Error::new(AppError::SignInThrottled { wait_s }, "could not sign in so soon after failures"))

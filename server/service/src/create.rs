@@ -154,13 +154,13 @@ impl Services {
         }
         let retained = cluster.retained_volumes_for(&name).filter(|_| spec.reuses_volumes);
         // If the lookup fails, assume that the volumes belong to something else.
-        let is_known = match spec.driver {
+        let owns_volumes = match spec.driver {
             DriverKind::StatefulSet if retained.is_some() => cluster.owns_volumes(&name).await.unwrap_or(false),
             _ => true,
         };
         let retained = retained
-            .map(|retained| (retained.volumes.into_iter().take(spec.members.into()).map(|volume| volume.claim).collect(), is_known));
-        let site = CreateContext {
+            .map(|retained| (retained.volumes.into_iter().take(spec.members.into()).map(|volume| volume.claim).collect(), owns_volumes));
+        let context = CreateContext {
             taken_by: if spec.reuses_volumes { cluster.name_conflict_ignoring_volumes(&name) } else { cluster.name_conflict(&name) },
             adopted_claims: retained,
             namespace_exists: options.namespaces.contains(&name.namespace),
@@ -176,8 +176,8 @@ impl Services {
             now: self.clock.now(),
         };
         // The API server rejects every dry run in a namespace that doesn't exist yet.
-        let can_dry_run = site.namespace_exists;
-        let mut plan = plan::create::plan(name, spec.clone(), site);
+        let can_dry_run = context.namespace_exists;
+        let mut plan = plan::create::plan(name, spec.clone(), context);
         if can_dry_run && plan.verdict != PlanVerdict::Blocked {
             let dry_run = cluster.apply_bundle(&plan.ensemble, &spec, true).await;
             plan.add_guard(dry_run_guard(dry_run.map(|_| ())));

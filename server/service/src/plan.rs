@@ -67,7 +67,7 @@ impl Services {
             Intent::Stop => Ok(plan::stop::plan(&context)),
             Intent::Start => Ok(plan::start::plan(&context)),
             Intent::Repair => Ok(plan::repair::plan(&context, &inputs.rollback)),
-            Intent::Replace { myid } => Ok(plan::replace::plan(&context, *myid, &inputs.leftovers)),
+            Intent::Replace { myid } => Ok(plan::replace::plan(&context, *myid, &inputs.resources)),
             Intent::Delete { volumes } => Ok(plan::delete::plan(&context, *volumes)),
             Intent::Configure { changes, later } => Ok(plan::configure::plan(&context, changes, *later)),
             Intent::PodTemplate { changes } => Ok(plan::pod_template::plan(&context, changes, self.nodes(&name.cluster).as_deref())),

@@ -19,19 +19,19 @@ impl Services {
         }
         let rights = cx.rights();
         let statuses = self.visible_statuses(&rights.scopes(Verb::View));
-        let mut found = menagerie_state::search(&statuses, &query);
-        found.retain(|found| !matches!(found, SearchHit::Action { ensemble, action } if !rights.may(required_verb(*action), ensemble)));
+        let mut hits = menagerie_state::search(&statuses, &query);
+        hits.retain(|hit| !matches!(hit, SearchHit::Action { ensemble, action } if !rights.may(required_verb(*action), ensemble)));
         let open = self.open_operations.borrow().clone();
         let ensembles: Vec<_> =
-            found.iter().filter_map(|found| if let SearchHit::Ensemble { name, .. } = found { Some(name) } else { None }).collect();
+            hits.iter().filter_map(|hit| if let SearchHit::Ensemble { name, .. } = hit { Some(name) } else { None }).collect();
         let running = open.iter().flat_map(|open| open.values()).filter(|row| ensembles.contains(&&row.ensemble));
         let running: Vec<SearchHit> = running.map(|row| SearchHit::Operation { row: row.clone() }).collect();
-        found.extend(running);
+        hits.extend(running);
         if rights.may_somewhere(Verb::Admin)
             && let Ok(page) = self.list_users(cx, &UsersQuery { q: query, ..UsersQuery::default() }).await
         {
-            found.extend(page.rows.into_iter().take(MAX_USER_RESULTS).map(|row| SearchHit::User { name: row.name }));
+            hits.extend(page.rows.into_iter().take(MAX_USER_RESULTS).map(|row| SearchHit::User { name: row.name }));
         }
-        found
+        hits
     }
 }

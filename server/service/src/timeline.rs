@@ -46,8 +46,8 @@ impl Services {
                     .map(|metric| (metric, earlier.peaks(metric))),
             );
         }
-        let snapshot = match parse_time("at", &query.at)? {
-            Some(at) => Some(self.timeline_snapshot(name, since, at.into()).await?),
+        let selected = match parse_time("at", &query.at)? {
+            Some(at) => Some(self.point_in_time(name, since, at.into()).await?),
             None => None,
         };
         let is_recording = self.config.history.enabled;
@@ -60,7 +60,7 @@ impl Services {
             prometheus_failed,
             yesterday,
             entries,
-            selected: snapshot,
+            selected,
             now: self.clock.now(),
         })
     }
@@ -141,7 +141,7 @@ impl Services {
         Ok(Entries { items, older })
     }
 
-    async fn timeline_snapshot(&self, name: &EnsembleName, since: Timestamp, at: Timestamp) -> Result<PointInTime> {
+    async fn point_in_time(&self, name: &EnsembleName, since: Timestamp, at: Timestamp) -> Result<PointInTime> {
         let now = self.clock.now();
         let after = at.floor_to_second().plus_ms(1_000);
         let hour =

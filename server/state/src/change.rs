@@ -69,11 +69,11 @@ fn member_differs(before: &Member, after: &Member) -> bool {
     let Member { myid, pod, peer_type, state, since, cell, behind: _, srvr, mntr, facts, volume, storage, diagnostics: _ } = before;
     (myid, pod, peer_type, state, since, cell) != (&after.myid, &after.pod, &after.peer_type, &after.state, &after.since, &after.cell)
         || (facts, volume, storage) != (&after.facts, &after.volume, &after.storage)
-        || sample_differs(srvr.as_ref(), after.srvr.as_ref(), srvr_differs)
-        || sample_differs(mntr.as_ref(), after.mntr.as_ref(), mntr_differs)
+        || observation_differs(srvr.as_ref(), after.srvr.as_ref(), srvr_differs)
+        || observation_differs(mntr.as_ref(), after.mntr.as_ref(), mntr_differs)
 }
 
-fn sample_differs<T>(before: Option<&Observation<T>>, after: Option<&Observation<T>>, differs: fn(&T, &T) -> bool) -> bool {
+fn observation_differs<T>(before: Option<&Observation<T>>, after: Option<&Observation<T>>, differs: fn(&T, &T) -> bool) -> bool {
     match (before, after) {
         // Ignore the source, because a member isn't always polled on the same port.
         (Some(a), Some(b)) => differs(&a.value, &b.value),

@@ -113,6 +113,6 @@ impl StatusBuilder {
     }
 
     pub fn zxid(self, zxid: u64) -> Self {
-        self.with(|s| s.members.iter_mut().filter_map(|m| m.srvr.as_mut()).for_each(|seen| seen.value.zxid = Zxid(zxid)))
+        self.with(|s| s.members.iter_mut().filter_map(|m| m.srvr.as_mut()).for_each(|srvr| srvr.value.zxid = Zxid(zxid)))
     }
 }

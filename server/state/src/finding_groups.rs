@@ -47,7 +47,7 @@ mod tests {
     fn fleet() -> Vec<Arc<EnsembleStatus>> {
         let three = |name: &str| ensemble(name).voters(3).leader(1);
         [three("a").down(3), ensemble("b").voters(1).leader(1), ensemble("c").voters(1).leader(1)]
-            .map(|example| Arc::new(example.status()))
+            .map(|fixture| Arc::new(fixture.status()))
             .into()
     }
 
@@ -58,7 +58,7 @@ mod tests {
         assert_eq!(counts[0], ("member_down", 1));
         assert!(counts.contains(&("single_member", 2)), "{counts:?}");
         let single = groups.iter().find(|group| group.rows[0].finding.kind() == "single_member").unwrap();
-        assert_eq!(single.rows.iter().map(|found| found.can_accept).collect::<Vec<_>>(), [true, false]);
+        assert_eq!(single.rows.iter().map(|row| row.can_accept).collect::<Vec<_>>(), [true, false]);
         let down = &groups[0].rows[0];
         assert!(!down.can_accept, "a member_down finding can't be accepted");
         let filtered = group_by_kind(&fleet(), |_, finding| finding.kind() != "single_member", |_| true);

@@ -77,7 +77,7 @@ fn check_leadership(views: &[MemberView<'_>], leader: Option<usize>) -> Option<F
     let is_second_leader = |view: &&MemberView<'_>| {
         projection::claims_leadership(view)
             && view.member.myid != views[leader].member.myid
-            && view.member.srvr.as_ref().map(|seen| seen.at) > since
+            && view.member.srvr.as_ref().map(|srvr| srvr.at) > since
     };
     let others: Vec<_> = views.iter().filter(is_second_leader).map(|view| view.member.myid).collect();
     (!others.is_empty()).then(|| {

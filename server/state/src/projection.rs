@@ -72,7 +72,7 @@ pub fn project(
     let quorum_status = QuorumStatus::new(&views, (leader.is_some(), has_unseen_leader), weights.as_ref());
     let is_stopped = observed.stopped.is_some() && observed.replicas == 0;
     let health = verdict::health(is_stopped, &quorum_status, &findings);
-    let since = previous.filter(|p| p.health == health).map_or(now, |p| p.since);
+    let since = previous.filter(|previous| previous.health == health).map_or(now, |previous| previous.since);
     let mut status = EnsembleStatus {
         name: observed.name.clone(),
         uid: observed.uid.clone(),
@@ -93,9 +93,9 @@ pub fn project(
         version: totals::version(&views, leader, observed.image.as_deref()),
         image: observed.image.clone(),
         clients: totals::clients(&views),
-        znodes: totals::leader_or_max(&views, leader, |v| v.fresh().map(|srvr| srvr.znodes)),
-        data_size: totals::leader_or_max(&views, leader, |v| v.fresh().and_then(|_| v.member.mntr.as_ref()?.value.data_size)),
-        lag: views.iter().filter(|v| v.member.votes()).filter_map(|v| v.member.behind).max(),
+        znodes: totals::leader_or_max(&views, leader, |view| view.fresh().map(|srvr| srvr.znodes)),
+        data_size: totals::leader_or_max(&views, leader, |view| view.fresh().and_then(|_| view.member.mntr.as_ref()?.value.data_size)),
+        lag: views.iter().filter(|view| view.member.votes()).filter_map(|view| view.member.behind).max(),
         client_endpoint: observed.client_endpoint.clone(),
         changed_at: now,
         seen_at: observed.seen_at,
@@ -103,7 +103,7 @@ pub fn project(
         findings: findings::filter_by_health(health, findings),
         members: views.into_iter().map(|view| view.member).collect(),
     };
-    if let Some(previous) = previous.filter(|p| !change::differs(p, &status)) {
+    if let Some(previous) = previous.filter(|previous| !change::differs(previous, &status)) {
         status.changed_at = previous.changed_at;
     }
     status
@@ -122,10 +122,12 @@ impl MemberView<'_> {
 /// serving resets the time.
 fn fill_since(views: &mut [MemberView<'_>], previous: Option<&EnsembleStatus>, now: Timestamp) {
     for MemberView { member, .. } in views {
-        let same_pod = |before: &Member| before.facts.as_ref().map(|f| &f.uid) == member.facts.as_ref().map(|f| &f.uid);
-        let before = previous.and_then(|p| p.members.iter().find(|m| m.myid == member.myid));
-        let is_unchanged = |b: &&Member| b.state == member.state && (same_pod(b) || !member.state.is_serving());
-        let since = before.filter(|b| is_unchanged(b) || (is_lost(b.state) && is_lost(member.state))).and_then(|b| b.since);
+        let same_pod = |before: &Member| before.facts.as_ref().map(|facts| &facts.uid) == member.facts.as_ref().map(|facts| &facts.uid);
+        let before = previous.and_then(|previous| previous.members.iter().find(|other| other.myid == member.myid));
+        let is_unchanged = |before: &&Member| before.state == member.state && (same_pod(before) || !member.state.is_serving());
+        let since = before
+            .filter(|before| is_unchanged(before) || (is_lost(before.state) && is_lost(member.state)))
+            .and_then(|before| before.since);
         member.since = since.or(Some(now));
     }
 }

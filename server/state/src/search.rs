@@ -19,13 +19,13 @@ pub fn search(statuses: &[Arc<EnsembleStatus>], query: &str) -> Vec<SearchHit> {
     if terms.is_empty() {
         return Vec::new();
     }
-    let mut found = find_matches(statuses, &terms, substring_score);
-    if found.is_empty() {
-        found = find_matches(statuses, &terms, fuzzy_score);
+    let mut hits = find_matches(statuses, &terms, substring_score);
+    if hits.is_empty() {
+        hits = find_matches(statuses, &terms, fuzzy_score);
     }
-    found.sort_by(|(a, _), (b, _)| b.cmp(a));
-    found.truncate(MAX_RESULTS);
-    found.into_iter().map(|(_, found)| found).collect()
+    hits.sort_by(|(a, _), (b, _)| b.cmp(a));
+    hits.truncate(MAX_RESULTS);
+    hits.into_iter().map(|(_, hit)| hit).collect()
 }
 
 /// A function that scores a term against a name. Zero means no match.
@@ -87,7 +87,9 @@ fn find_actions(statuses: &[Arc<EnsembleStatus>], terms: &[String], scorer: Scor
 /// Returns the action whose title starts with `term` in any language.
 fn parse_action(term: &str) -> Option<ActionKind> {
     let matches_title = |action: &ActionKind| {
-        Language::ALL.into_iter().any(|l| (Messages::for_language(l).plan.action_title)(*action).to_lowercase().starts_with(term))
+        Language::ALL
+            .into_iter()
+            .any(|language| (Messages::for_language(language).plan.action_title)(*action).to_lowercase().starts_with(term))
     };
     let is_long = term.chars().count() >= MIN_ACTION_CHARS || !term.is_ascii();
     ActionKind::ALL.into_iter().filter(|action| *action != ActionKind::Create && is_long).find(matches_title)

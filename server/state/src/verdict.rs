@@ -9,19 +9,19 @@ use menagerie_model::{Health, ensemble::finding::Finding};
 use super::projection::QuorumStatus;
 
 /// Returns the health. `is_stopped` means that the ensemble was scaled to zero on purpose.
-pub fn health(is_stopped: bool, totals: &QuorumStatus, findings: &[Finding]) -> Health {
+pub fn health(is_stopped: bool, status: &QuorumStatus, findings: &[Finding]) -> Health {
     if is_stopped {
         return Health::Stopped;
     }
-    if !(totals.has_leader && totals.has_quorum) {
+    if !(status.has_leader && status.has_quorum) {
         // The unreachable voters may be the majority, and may include a leader.
-        return if totals.may_have_quorum || totals.has_unseen_leader { Health::Unknown } else { Health::NoQuorum };
+        return if status.may_have_quorum || status.has_unseen_leader { Health::Unknown } else { Health::NoQuorum };
     }
     let is_inconsistent =
         findings.iter().any(|finding| matches!(finding, Finding::TwoLeaders { .. }) || finding.diverged_member().is_some());
-    let is_voter_missing = totals.quorum.serving < totals.quorum.voters;
+    let is_voter_missing = status.quorum.serving < status.quorum.voters;
     // `None` means that the quorum depends on terminating members, which keep it only briefly.
-    let next_loss_stops_writes = is_voter_missing && totals.fault_tolerance.unwrap_or(0) == 0;
+    let next_loss_stops_writes = is_voter_missing && status.fault_tolerance.unwrap_or(0) == 0;
     if is_inconsistent || next_loss_stops_writes {
         return Health::AtRisk;
     }

@@ -85,7 +85,7 @@ fn failure_domains(statuses: &[Arc<EnsembleStatus>], nodes: &Nodes) -> Vec<Failu
         Some(FailureDomain { cluster: cluster.into(), name: name.into(), is_zone, is_cordoned, worst, ensembles })
     };
     let mut domains: Vec<FailureDomain> = losses.into_iter().filter_map(domain).collect();
-    domains.sort_by_key(|entry| (!entry.is_cordoned, entry.worst, Reverse(entry.ensembles)));
+    domains.sort_by_key(|domain| (!domain.is_cordoned, domain.worst, Reverse(domain.ensembles)));
     domains
 }
 

@@ -93,9 +93,9 @@ async fn read_log(services: &Services, status: &EnsembleStatus, member: &Member)
         Ok(lines) => {
             let crash_log = log::diagnose(&lines);
             let now = services.clock.now();
-            services.state.record_probe(name, &member.pod, now, |memory| {
-                memory.bind_to_pod(&facts.uid);
-                memory.crash_log = Some((now, crash_log));
+            services.state.record_probe(name, &member.pod, now, |probe| {
+                probe.bind_to_pod(&facts.uid);
+                probe.crash_log = Some((now, crash_log));
             });
         }
         Err(error) => debug!(ensemble = %name, pod = member.pod, %error, "could not read the member's log"),

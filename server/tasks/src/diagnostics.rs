@@ -104,10 +104,10 @@ async fn poll_member(services: &Services, name: &EnsembleName, member: &Member, 
             (validity::fetch(stream, REQUEST_TIMEOUT).await.or(diagnostics.certificate), Instant::now());
     }
     services.state.costs.add(name, meter.read(), services.clock.now());
-    services.state.record_probe(name, &member.pod, services.clock.now(), |memory| {
-        if memory.pod_uid.as_ref() == Some(&facts.uid) {
-            diagnostics.usage = memory.diagnostics.usage;
-            memory.diagnostics = diagnostics;
+    services.state.record_probe(name, &member.pod, services.clock.now(), |probe| {
+        if probe.pod_uid.as_ref() == Some(&facts.uid) {
+            diagnostics.usage = probe.diagnostics.usage;
+            probe.diagnostics = diagnostics;
         }
     });
     Some((facts.uid.clone(), LastPoll { at: Instant::now(), certificate_at }))

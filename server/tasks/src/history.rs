@@ -119,8 +119,9 @@ impl Recording {
         let stale_before = now.plus_ms(services.config.probe.mntr_interval_ms.cast_signed().saturating_mul(-MAX_MISSED_POLLS));
         let point = now.floor(Sampler::STEP_MS);
         let previous = self.last_sample.replace((services.state.statuses.revision(), point));
-        let seen_revision = previous.filter(|(_, filled)| *filled == point).map_or(0, |(revision, _)| revision);
-        let updated: Vec<_> = services.state.statuses.with_rows(|rows| rows.filter(|row| row.updated > seen_revision).cloned().collect());
+        let sampled_revision = previous.filter(|(_, filled)| *filled == point).map_or(0, |(revision, _)| revision);
+        let updated: Vec<_> =
+            services.state.statuses.with_rows(|rows| rows.filter(|row| row.updated > sampled_revision).cloned().collect());
         for row in updated {
             let name = &row.status.name;
             let Some(((recorder, sampler), observed)) = self.ensembles.get_mut(name).zip(services.state.observed(name)) else { continue };

@@ -16,7 +16,7 @@ const REFRESH_INTERVAL: Duration = Duration::from_secs(1);
 /// Refreshes the cache until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     while !stop.is_cancelled() {
-        let (open, fault) = match services.store.open_operations().await {
+        let (open, database_error) = match services.store.open_operations().await {
             Ok(rows) => (Some(Arc::new(rows.into_iter().map(|row| (row.ensemble.clone(), row)).collect::<HashMap<_, _>>())), None),
             Err(error) => {
                 // The pool only reports a timeout. A separate connection reveals the cause and the address.
@@ -28,7 +28,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
                 (None, Some(cause))
             }
         };
-        services.database_error.send_replace(fault);
+        services.database_error.send_replace(database_error);
         let mut before = None;
         let changed = services.open_operations.send_if_modified(|cached| {
             before = replace(cached, open.clone());

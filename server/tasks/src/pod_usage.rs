@@ -44,7 +44,7 @@ async fn poll(services: &Services, source: &PrometheusConfig) {
             for member in &status.members {
                 let usage = usages.for_member(&status.name.namespace, member);
                 if usage != member.diagnostics.usage {
-                    services.state.record_probe(&status.name, &member.pod, services.clock.now(), |memory| memory.diagnostics.usage = usage);
+                    services.state.record_probe(&status.name, &member.pod, services.clock.now(), |probe| probe.diagnostics.usage = usage);
                 }
             }
             tokio::task::yield_now().await;

@@ -72,11 +72,11 @@ impl Services {
 
     /// Loads the credentials page.
     pub fn get_credentials(&self, cx: &RequestContext) -> Result<CredentialsPage> {
-        let stores_passwords = self.credentials.cipher.is_some();
+        let can_store_passwords = self.credentials.cipher.is_some();
         Ok(CredentialsPage {
             rows: self.list_credentials(cx)?,
             scopes: self.scopes_for(cx, Verb::View),
-            can_store_passwords: stores_passwords,
+            can_store_passwords,
             now: self.clock.now(),
         })
     }
@@ -108,7 +108,7 @@ impl Services {
         let has_password = matches!(encrypted.credential.scheme, Scheme::Digest | Scheme::Sasl);
         let is_ensemble_scoped = matches!(encrypted.credential.scope, Scope::Ensemble(_));
         let Some(observed) = self.state.observed(name) else { return false };
-        let is_older = encrypted.confirmed_before.is_some_and(|before| observed.started_at().is_none_or(|began_at| began_at <= before));
+        let is_older = encrypted.confirmed_before.is_some_and(|before| observed.started_at().is_none_or(|started_at| started_at <= before));
         !(has_password || is_ensemble_scoped) || is_older || encrypted.confirmed_uids.contains(&qualified_uid(name, &observed.uid))
     }
 

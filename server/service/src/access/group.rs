@@ -59,18 +59,18 @@ impl Services {
     }
 
     /// Enables or disables a rule. Writes and audits nothing if the rule is already in that state.
-    pub async fn set_group_rule_enabled(&self, cx: &RequestContext, id: &GroupRuleId, enabled: bool) -> Result<()> {
+    pub async fn set_group_rule_enabled(&self, cx: &RequestContext, id: &GroupRuleId, is_enabled: bool) -> Result<()> {
         let (id, rule) = self.find_group_rule(cx, id).await?;
-        if rule.enforced == enabled {
+        if rule.enforced == is_enabled {
             return Ok(());
         }
-        let action = if enabled { AuditAction::BindRole } else { AuditAction::UnbindRole };
-        let audit_json = |enabled| Some(audit_json(&rule.group, &rule.binding, enabled));
+        let action = if is_enabled { AuditAction::BindRole } else { AuditAction::UnbindRole };
+        let audit_json = |is_enabled| Some(audit_json(&rule.group, &rule.binding, is_enabled));
         self.change_access(
             cx,
             action,
-            &AccessChange::SetRuleEnabled { id, is_enabled: enabled },
-            (audit_json(rule.enforced), audit_json(enabled)),
+            &AccessChange::SetRuleEnabled { id, is_enabled },
+            (audit_json(rule.enforced), audit_json(is_enabled)),
         )
         .await
     }
@@ -95,6 +95,6 @@ impl Services {
     }
 }
 
-fn audit_json(group: &str, binding: &Binding, enabled: bool) -> Value {
-    json!({ "group": group, "role": binding.role, "scope": binding.scope, "in_force": enabled })
+fn audit_json(group: &str, binding: &Binding, is_enabled: bool) -> Value {
+    json!({ "group": group, "role": binding.role, "scope": binding.scope, "in_force": is_enabled })
 }

@@ -75,10 +75,10 @@ impl Accounts {
         Ok(self.request_context(name, token.account, AuthMethod::Token(key, token.label), visitor))
     }
 
-    fn request_context(&self, actor: String, account: Uuid, via: AuthMethod, visitor: &Visitor) -> RequestContext {
+    fn request_context(&self, actor: String, account: Uuid, method: AuthMethod, visitor: &Visitor) -> RequestContext {
         RequestContext {
             actor,
-            access: Access::new(self.cache.subscribe(), account, via),
+            access: Access::new(self.cache.subscribe(), account, method),
             request_id: visitor.request_id.clone(),
             origin: visitor.origin.clone(),
             denials: self.denials.clone(),

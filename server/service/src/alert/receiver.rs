@@ -37,11 +37,11 @@ impl Services {
     /// Sends one test message, even during quiet hours, and returns the result.
     pub async fn test_receiver(&self, cx: &RequestContext, name: &str) -> Result<Delivery> {
         cx.authorize_within(Verb::Admin, &Scope::Everything)?;
-        let to = self.config.alerts.receivers.iter().find(|receiver| receiver.name == name).ok_or_else(not_found)?;
+        let receiver = self.config.alerts.receivers.iter().find(|receiver| receiver.name == name).ok_or_else(not_found)?;
         let intent =
             self.alert_intent(cx, AuditAction::TestReceiver, &Scope::Everything).with_change(None, Some(json!({ "receiver": name })));
         self.store.change_alerts(AlertChange::Test, &intent).await?;
-        let delivery = Message { receiver: to, alerts: &[], origin: self.config.origin(), now: self.clock.now() }.send().await;
+        let delivery = Message { receiver, alerts: &[], origin: self.config.origin(), now: self.clock.now() }.send().await;
         self.store.save_delivery(&delivery).await?;
         Ok(delivery)
     }

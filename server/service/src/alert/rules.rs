@@ -31,18 +31,19 @@ impl Services {
         let scopes = visible_scopes(cx, scope);
         let thresholds = self.list_thresholds(cx, scope);
         let now = self.clock.now();
-        let on = scope.parse().ok().filter(|on| overlaps(&scopes, on)).unwrap_or(Scope::Everything);
-        let name = if let Scope::Ensemble(name) = &on { Some(name) } else { None };
+        let selected = scope.parse().ok().filter(|selected| overlaps(&scopes, selected)).unwrap_or(Scope::Everything);
+        let name = if let Scope::Ensemble(name) = &selected { Some(name) } else { None };
         let status = name.and_then(|name| self.status_of(name).ok());
         let observed = name.and_then(|name| self.state.observed(name));
         let labels = observed.map(|observed| observed.labels.clone()).unwrap_or_default();
-        let has_source = on.parts()[0].map_or(!self.config.prometheus.is_empty(), |cluster| self.config.prometheus_for(cluster).is_some());
+        let has_source =
+            selected.parts()[0].map_or(!self.config.prometheus.is_empty(), |cluster| self.config.prometheus_for(cluster).is_some());
         let alerts = self.alerting.alerts.borrow().clone();
         let overrides = self.alerting.thresholds.borrow().clone();
         let firing: Vec<Rule> = super::firing(&alerts, &scopes).map(|alert| alert.rule).collect();
         let row = |rule: Rule| RuleRow {
             rule,
-            effective: rule.effective_settings(&overrides, &on, &labels),
+            effective: rule.effective_settings(&overrides, &selected, &labels),
             value: rule.gauge().and_then(|gauge| Some(gauge.round(gauge.worst(&status.as_ref()?.members, now)?.1))),
             is_source_missing: !has_source && rule.gauge().is_some_and(|gauge| gauge.needs_prometheus()),
             firing: firing.iter().filter(|other| **other == rule).count() as u32,
@@ -64,8 +65,8 @@ impl Services {
 
     /// Sets a threshold and returns its ID.
     pub async fn set_threshold(&self, cx: &RequestContext, form: &ThresholdForm) -> Result<String> {
-        let on = parse_configurable_scope(cx, &form.scope)?;
-        let rule = parse_rule(&form.rule, &on)?;
+        let scope = parse_configurable_scope(cx, &form.scope)?;
+        let rule = parse_rule(&form.rule, &scope)?;
         let labels: Selector = form.labels.parse().map_err(|_| invalid(Field::Labels, FieldError::NotASelector))?;
         let number = |field, bounds, input: &str| {
             (!input.trim().is_empty()).then(|| validate::number(field, bounds, input).map(u32::from)).transpose()
@@ -78,7 +79,7 @@ impl Services {
             _ => {}
         }
         let settings = RuleSettings { limit: limit.or(rule.limit()), for_s: for_s.unwrap_or(rule.for_s()), is_off: !form.off.is_empty() };
-        let threshold = Threshold { id: Uuid::now_v7().to_string(), scope: on, labels, rule, settings, by: cx.actor.clone() };
+        let threshold = Threshold { id: Uuid::now_v7().to_string(), scope, labels, rule, settings, by: cx.actor.clone() };
         let intent = self.alert_intent(cx, AuditAction::SetThreshold, &threshold.scope).with_change(None, Some(threshold_json(&threshold)));
         self.change_alerts(AlertChange::SetThreshold(&threshold), &intent).await.map(|()| threshold.id)
     }

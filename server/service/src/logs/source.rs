@@ -37,8 +37,8 @@ impl Source<'_> {
     pub async fn open(&self, filter: &Filter, tail: u32) -> io::Result<Reader> {
         let Member { myid, pod, facts, .. } = self.member;
         let image = facts.as_ref().and_then(|facts| facts.image.as_deref());
-        let part = LogRequest { pod, image, previous: self.previous, tail, since: filter.since };
-        let lines = self.cluster.log_lines(self.namespace, &part).await.map_err(io::Error::other)?;
+        let request = LogRequest { pod, image, previous: self.previous, tail, since: filter.since };
+        let lines = self.cluster.log_lines(self.namespace, &request).await.map_err(io::Error::other)?;
         Ok(Reader { lines: lines.fuse(), entries: EntryParser::new(*myid, pod, self.previous), lines_read: 0 })
     }
 

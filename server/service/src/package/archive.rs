@@ -27,7 +27,7 @@ pub type Files = BTreeMap<String, Vec<u8>>;
 
 /// Returns an archive's files, or its first error.
 pub fn unpack(archive: &[u8]) -> Result<Files, PackageError> {
-    let tar = decompress(archive).map_err(|problem| PackageError { file: String::new(), kind: problem })?;
+    let tar = decompress(archive).map_err(|kind| PackageError { file: String::new(), kind })?;
     strip_root(read_files(&tar)?)
 }
 
@@ -82,7 +82,7 @@ fn window_size(header: &[u8]) -> Option<u64> {
 }
 
 fn read_files(tar: &[u8]) -> Result<Files, PackageError> {
-    let archive_error = |problem| PackageError { file: String::new(), kind: problem };
+    let archive_error = |kind| PackageError { file: String::new(), kind };
     let mut files = Files::new();
     for entry in tar::Archive::new(tar).entries().map_err(|error| archive_error(unreadable(error)))? {
         let mut entry = entry.map_err(|error| archive_error(unreadable(error)))?;
@@ -91,7 +91,7 @@ fn read_files(tar: &[u8]) -> Result<Files, PackageError> {
             continue;
         }
         let path = String::from_utf8_lossy(&entry.path_bytes()).into_owned();
-        let file_error = |problem| PackageError { file: path.clone(), kind: problem };
+        let file_error = |kind| PackageError { file: path.clone(), kind };
         if !kind.is_file() {
             return Err(file_error(PackageErrorKind::NotAFile));
         }

@@ -51,7 +51,7 @@ impl CheckedPackage {
     }
 
     fn pack(&mut self, root: &str, files: &Files) {
-        let archive_error = |problem| PackageError { file: String::new(), kind: problem };
+        let archive_error = |kind| PackageError { file: String::new(), kind };
         match archive::pack(root, files) {
             Ok(packed) if packed.len() <= MAX_SECRET_BYTES => {
                 self.check.packed = packed.len();
@@ -66,7 +66,7 @@ impl CheckedPackage {
 
 /// Returns a file's text and its parsed YAML.
 fn parse_yaml(path: &str, bytes: &[u8]) -> Result<(String, serde_json::Value), PackageError> {
-    let file_error = |problem| PackageError { file: path.to_owned(), kind: problem };
+    let file_error = |kind| PackageError { file: path.to_owned(), kind };
     let text = std::str::from_utf8(bytes).map_err(|_| file_error(PackageErrorKind::NotText))?;
     let value = serde_saphyr::from_str(text).map_err(|error| {
         let message = error.to_string();

@@ -51,17 +51,19 @@ impl Services {
             },
             Some(FirstWrite::Delete(object)) => cluster.delete_object(&name.namespace, &object, &plan.uid, true).await.map(|_| ()),
             Some(FirstWrite::Image(image)) => {
-                match (self.state.observed(name).and_then(|live| ImageTarget::from_ensemble(&live)), &plan.intent) {
+                match (self.state.observed(name).and_then(|observed| ImageTarget::from_ensemble(&observed)), &plan.intent) {
                     (Some(target), Intent::Upgrade { version, .. }) => {
                         cluster.set_image(&name.namespace, &target, (&image, version), &plan.observed_version, true).await
                     }
                     _ => return Ok(()),
                 }
             }
-            Some(FirstWrite::ImageRollback(image)) => match self.state.observed(name).and_then(|live| ImageTarget::from_ensemble(&live)) {
-                Some(target) => cluster.set_image(&name.namespace, &target, (&image, ""), &plan.observed_version, true).await,
-                None => return Ok(()),
-            },
+            Some(FirstWrite::ImageRollback(image)) => {
+                match self.state.observed(name).and_then(|observed| ImageTarget::from_ensemble(&observed)) {
+                    Some(target) => cluster.set_image(&name.namespace, &target, (&image, ""), &plan.observed_version, true).await,
+                    None => return Ok(()),
+                }
+            }
             Some(FirstWrite::TemplateRollback(revision)) => {
                 cluster.restore_template(&name.namespace, &self.stateful_set(name), &revision, &plan.observed_version, true).await
             }
@@ -79,15 +81,15 @@ impl Services {
                 Ok(None) => Err(WriteError::NotFound { object: object.title() }),
                 Err(error) => Err(error),
             },
-            Some(FirstWrite::Stop(order)) => match self.state.observed(name).and_then(|live| StopTarget::from_ensemble(&live)) {
-                Some(target) => cluster.set_stop_state(&name.namespace, &target, &order, &plan.observed_version, true).await,
+            Some(FirstWrite::Stop(command)) => match self.state.observed(name).and_then(|observed| StopTarget::from_ensemble(&observed)) {
+                Some(target) => cluster.set_stop_state(&name.namespace, &target, &command, &plan.observed_version, true).await,
                 None => return Ok(()),
             },
             Some(FirstWrite::Trigger(trigger)) => {
                 // No operation has this ID, so no object is named after it.
-                let order = RestartRequest { id: "plan".into(), at: plan.planned_at };
-                match cluster.fetch_trigger(&name.namespace, &trigger, &order).await {
-                    Ok(Some(live)) => cluster.set_trigger(&name.namespace, &trigger, &order, &live, true).await,
+                let request = RestartRequest { id: "plan".into(), at: plan.planned_at };
+                match cluster.fetch_trigger(&name.namespace, &trigger, &request).await {
+                    Ok(Some(live)) => cluster.set_trigger(&name.namespace, &trigger, &request, &live, true).await,
                     Ok(None) => Err(WriteError::NotFound { object: trigger.object() }),
                     Err(error) => Err(error),
                 }

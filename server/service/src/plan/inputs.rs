@@ -1,4 +1,4 @@
-//! Fetches the planning inputs that are not in memory: the previous template and settings for a repair, and a member's leftovers for a
+//! Fetches the planning inputs that are not in memory: the previous template and settings for a repair, and a member's resources for a
 //! replacement.
 
 use menagerie_core::error::{Error, Result};
@@ -27,7 +27,7 @@ const MAX_SEARCHED_OPERATIONS: u32 = 20;
 #[derive(Default)]
 pub(super) struct PlanInputs {
     pub rollback: RollbackTarget,
-    pub leftovers: MemberResources,
+    pub resources: MemberResources,
 }
 
 impl Services {
@@ -35,7 +35,7 @@ impl Services {
     pub(super) async fn fetch_plan_inputs(&self, name: &EnsembleName, intent: &Intent) -> Result<PlanInputs> {
         match intent {
             Intent::Repair => Ok(PlanInputs { rollback: self.rollback_target(name).await?, ..PlanInputs::default() }),
-            Intent::Replace { myid } => Ok(PlanInputs { leftovers: self.member_leftovers(name, *myid).await?, ..PlanInputs::default() }),
+            Intent::Replace { myid } => Ok(PlanInputs { resources: self.member_resources(name, *myid).await?, ..PlanInputs::default() }),
             _ => Ok(PlanInputs::default()),
         }
     }
@@ -89,7 +89,7 @@ impl Services {
     }
 
     /// Returns the current UIDs of a member's claims, and whether its node is lost.
-    async fn member_leftovers(&self, name: &EnsembleName, myid: MyId) -> Result<MemberResources> {
+    async fn member_resources(&self, name: &EnsembleName, myid: MyId) -> Result<MemberResources> {
         let status = self.status_of(name)?;
         let Some(member) = status.members.iter().find(|member| member.myid == myid) else { return Ok(MemberResources::default()) };
         let cluster = self.cluster(&name.cluster)?;

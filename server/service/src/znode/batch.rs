@@ -114,7 +114,7 @@ pub struct Batch {
 
 /// Reads the next batch, masking the digests that `is_hidden` selects.
 pub(super) async fn read_batch(session: &Session, walk: &mut Walk, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Batch, ZnodeAccessError> {
-    let mut found = Vec::new();
+    let mut znodes = Vec::new();
     let mut bytes = 0;
     let mut batch = Batch::default();
     batch.denied.extend(walk.denied_ancestor.take());
@@ -135,18 +135,18 @@ pub(super) async fn read_batch(session: &Session, walk: &mut Walk, is_hidden: &i
                 bytes += path.as_str().len() + znode.bytes().len();
                 // Prefer to end a batch at a leaf: by then the children of all its ancestors have been listed.
                 let slack = if znode.stat.num_children > 0 { 8 } else { 1 };
-                found.push(znode);
-                if found.len() >= slack * MAX_BATCH_ZNODES || bytes >= slack * MAX_BATCH_BYTES {
+                znodes.push(znode);
+                if znodes.len() >= slack * MAX_BATCH_ZNODES || bytes >= slack * MAX_BATCH_BYTES {
                     batch.next = Some(path);
                     break;
                 }
             }
         }
     }
-    let found_count = found.len();
-    let requests: Vec<_> = found.into_iter().map(|found| read_record(session, found, is_hidden)).collect();
+    let znode_count = znodes.len();
+    let requests: Vec<_> = znodes.into_iter().map(|znode| read_record(session, znode, is_hidden)).collect();
     let records = join_within_bytes(requests, MAX_ACL_BYTES, |record| record.as_ref().map_or(0, |record| acl_bytes(&record.acl))).await?;
-    batch.is_truncated = records.len() < found_count;
+    batch.is_truncated = records.len() < znode_count;
     batch.records = records.into_iter().flatten().collect();
     if let Some(last) = batch.records.last().filter(|_| batch.is_truncated) {
         batch.denied.retain(|denied| cmp_walk_order(denied.as_str(), last.path.as_str()).is_lt());
@@ -156,12 +156,12 @@ pub(super) async fn read_batch(session: &Session, walk: &mut Walk, is_hidden: &i
 }
 
 /// Returns `None` if the znode was deleted after the walk found it.
-async fn read_record(session: &Session, found: WalkEntry, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Option<Record>, ZnodeAccessError> {
+async fn read_record(session: &Session, znode: WalkEntry, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Option<Record>, ZnodeAccessError> {
     // This is read after the children were listed, so the counter is higher than every child's number.
-    let (acl, stat) = match session.acl_and_stat(&found.path).await {
+    let (acl, stat) = match session.acl_and_stat(&znode.path).await {
         Err(ReadError::NoNode) => return Ok(None),
         acl => acl?,
     };
     let acl = mask_digests(acl, is_hidden);
-    Ok(Some(Record { path: found.path, data: found.data, may_be_null: false, keeps_data: false, acl, sequence: stat.next_sequence() }))
+    Ok(Some(Record { path: znode.path, data: znode.data, may_be_null: false, keeps_data: false, acl, sequence: stat.next_sequence() }))
 }

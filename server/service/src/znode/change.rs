@@ -171,13 +171,13 @@ impl Services {
         let clears = record.clears;
         let task = async move {
             let mut created = Vec::new();
-            let mut missed = Vec::new();
+            let mut skipped = Vec::new();
             let result = match clears {
-                Some(_) => services.apply_deletes(&name, &session, &writes, &mut missed).await,
+                Some(_) => services.apply_deletes(&name, &session, &writes, &mut skipped).await,
                 None => services.apply_writes(&actor, &name, &session, &writes, &mut created).await,
             };
             if let Some(undo) = &mut undo {
-                missed.iter().for_each(|missed| undo.skip(missed.index));
+                skipped.iter().for_each(|skipped| undo.skip(skipped.index));
             }
             if undo.is_some() {
                 services.fill_czxids(&actor, &name, &mut created).await;
@@ -190,10 +190,10 @@ impl Services {
             }
             result?;
             let path = created.first().filter(|_| is_sequential(&writes)).map_or(path, |numbered| numbered.path.clone());
-            if !missed.is_empty() && missed.len() == writes.len() {
+            if !skipped.is_empty() && skipped.len() == writes.len() {
                 no_undo = Some(NoUndo::NothingDeleted);
             }
-            if !created.is_empty() || !missed.is_empty() {
+            if !created.is_empty() || !skipped.is_empty() {
                 let final_undo = undo_json(writes.len());
                 no_undo = no_undo.or(final_undo.is_none().then_some(NoUndo::Unreadable));
                 services.store.save_undo(number, &path, final_undo.as_deref()).await?;
@@ -203,7 +203,7 @@ impl Services {
             }
             let mut budget = counters::MAX_STEPS;
             let counters_behind = services.advance_counters(&name, &session, &counters, &mut budget).await;
-            let cleared = clears.map(|planned| prepare::clear::without_missed(planned, &path, &writes, &missed));
+            let cleared = clears.map(|planned| prepare::clear::without_skipped(planned, &path, &writes, &skipped));
             Ok(AppliedChange { number, next_path: path_to_show(&writes, &path), path, no_undo, cleared, counters_behind })
         };
         self.run_and_record(cx, number, task, |_, now| AuditOutcome::done(now)).await

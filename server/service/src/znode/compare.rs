@@ -92,7 +92,7 @@ impl Services {
         (query, selected): (&CompareQuery, &[String]),
         reason: &str,
     ) -> Result<ImportSummary> {
-        let (path, target_name, b) = parse_query(name, query)?;
+        let (path, target_name, target_path) = parse_query(name, query)?;
         let mut selected: Vec<&str> = selected.iter().map(String::as_str).collect();
         selected.sort_by(|a, b| cmp_walk_order(a, b));
         selected.dedup();
@@ -103,7 +103,7 @@ impl Services {
         let mut bytes = 0;
         for relative_path in selected {
             let from = join(&path, relative_path)?;
-            let to = join(&b, relative_path)?;
+            let to = join(&target_path, relative_path)?;
             cx.authorize_at(Verb::ZnodeRead, name, &from)?;
             cx.authorize_at(Verb::ZnodeWrite, &target_name, &to)?;
             let session = self.require_session(cx, name, &from).await?;
@@ -163,7 +163,7 @@ impl TreeCursor {
 /// Ephemeral znodes always differ. So do the internal znodes of ZooKeeper and its operator, which are compared only if `root` selects them
 /// explicitly.
 pub(super) fn is_compared(root: &ZnodePath, step: &Step) -> bool {
-    !matches!(step, Step::Found(found) if found.stat.is_ephemeral()) && (root.depth() > 0 || is_client_znode(step.path()))
+    !matches!(step, Step::Found(znode) if znode.stat.is_ephemeral()) && (root.depth() > 0 || is_client_znode(step.path()))
 }
 
 async fn compare_page(mut source: TreeCursor, mut target: TreeCursor, mut page: ComparePage) -> Result<ComparePage, ZnodeAccessError> {
@@ -190,9 +190,9 @@ async fn compare_page(mut source: TreeCursor, mut target: TreeCursor, mut page: 
             continue;
         }
         page.read += 1;
-        let [left, right] = [left, right].map(|entry| if let Some((_, Step::Found(found))) = entry { Some(found.data) } else { None });
+        let [left, right] = [left, right].map(|entry| if let Some((_, Step::Found(znode))) = entry { Some(znode.data) } else { None });
         if left != right {
-            let bytes = |found: Option<Option<Vec<u8>>>| found.map(|data| data.map_or(0, |bytes| bytes.len() as u64));
+            let bytes = |side: Option<Option<Vec<u8>>>| side.map(|data| data.map_or(0, |bytes| bytes.len() as u64));
             page.rows.push(Difference { relative_path: relative_path.clone(), bytes: bytes(left), other_bytes: bytes(right) });
         }
         // The root's relative path is empty, so it can't be the cursor for the next page.
@@ -219,9 +219,9 @@ fn parse_query(name: &EnsembleName, query: &CompareQuery) -> Result<(ZnodePath, 
         target_name => match target_name.parse() {
             Ok(Scope::Ensemble(target_name)) => target_name,
             _ => {
-                let why = "It is not `cluster/namespace/name`.".into();
+                let reason = "It is not `cluster/namespace/name`.".into();
                 return Err(Error::new(
-                    AppError::BadParameter { name: "with".into(), reason: why },
+                    AppError::BadParameter { name: "with".into(), reason },
                     "could not parse the name of the target ensemble",
                 ));
             }

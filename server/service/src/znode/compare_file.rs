@@ -80,9 +80,9 @@ async fn find_differences(session: &Session, root: &ZnodePath, records: &[Record
         let Some(step) = walk.next(session).await? else { return Ok((rows, true)) };
         if is_compared(root, &step)
             && !in_file.contains(step.path())
-            && let Step::Found(found) = step
+            && let Step::Found(znode) = step
         {
-            rows.push(Difference { relative_path: found.path.to_string(), bytes: None, other_bytes: Some(found.bytes().len() as u64) });
+            rows.push(Difference { relative_path: znode.path.to_string(), bytes: None, other_bytes: Some(znode.bytes().len() as u64) });
         }
     }
     Ok((rows, false))

@@ -33,7 +33,7 @@ pub fn over_budget<'a>(steps: impl IntoIterator<Item = (&'a ZnodePath, u32)>) ->
 
 /// Returns the parents whose counters a copy of this tree would lose.
 pub fn lost_by_copy(tree: &[WalkEntry]) -> Vec<ZnodePath> {
-    over_budget(tree.iter().map(|found| (&found.path, found.stat.next_sequence().saturating_sub(found.stat.num_children.unsigned_abs()))))
+    over_budget(tree.iter().map(|znode| (&znode.path, znode.stat.next_sequence().saturating_sub(znode.stat.num_children.unsigned_abs()))))
 }
 
 /// Returns the counters of the znodes that these writes create.

@@ -146,8 +146,8 @@ impl Services {
             needs_undo: false,
             clears: None,
         };
-        let changed = self.write_audited(cx, name, session, writes, audit).await?;
-        Ok(ImportSummary { audit_number: Some(changed.number), counters_behind: changed.counters_behind, ..summary })
+        let applied = self.write_audited(cx, name, session, writes, audit).await?;
+        Ok(ImportSummary { audit_number: Some(applied.number), counters_behind: applied.counters_behind, ..summary })
     }
 
     /// Returns whether an ACL depends on an entry that has a password in place of a digest.

@@ -79,10 +79,10 @@ async fn search_page(session: &Session, mut walk: Walk, pattern: &Regex, mut pag
                 page.denied += 1;
                 path
             }
-            Step::Found(found) => {
+            Step::Found(znode) => {
                 page.read += 1;
-                page.hits.extend(match_znode(&found, pattern));
-                found.path
+                page.hits.extend(match_znode(&znode, pattern));
+                znode.path
             }
         };
         if page.hits.len() >= MAX_HITS_PER_PAGE || Instant::now() >= deadline {
@@ -100,15 +100,15 @@ pub(crate) fn search_pattern(text: &str) -> Option<Regex> {
     if text.is_empty() { None } else { RegexBuilder::new(&regex::escape(&text)).case_insensitive(true).build().ok() }
 }
 
-fn match_znode(found: &WalkEntry, pattern: &Regex) -> Option<Hit> {
-    let excerpt = if pattern.is_match(found.path.name().as_bytes()) { None } else { Some(excerpt(found.bytes(), pattern)?) };
+fn match_znode(znode: &WalkEntry, pattern: &Regex) -> Option<Hit> {
+    let excerpt = if pattern.is_match(znode.path.name().as_bytes()) { None } else { Some(excerpt(znode.bytes(), pattern)?) };
     Some(Hit {
-        path: found.path.clone(),
+        path: znode.path.clone(),
         excerpt,
-        bytes: found.bytes().len() as u64,
-        version: found.stat.version,
-        ephemeral: found.stat.is_ephemeral(),
-        changed_at: found.stat.mtime,
+        bytes: znode.bytes().len() as u64,
+        version: znode.stat.version,
+        ephemeral: znode.stat.is_ephemeral(),
+        changed_at: znode.stat.mtime,
     })
 }
 

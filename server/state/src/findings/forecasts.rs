@@ -18,10 +18,10 @@ fn finding(rule: Rule, member: &Member) -> Option<Finding> {
     let diagnostics = &member.diagnostics;
     Some(match rule {
         Rule::VolumeFills => {
-            let filling = diagnostics.usage.growth?;
-            let free_mb = filling.free / 1_000_000;
-            let per_day_mb = filling.per_day.div_ceil(1_000_000);
-            Finding::VolumeFills { pod, free_mb, per_day_mb, days: (filling.days_until_full().ceil() as u32).max(1) }
+            let growth = diagnostics.usage.growth?;
+            let free_mb = growth.free / 1_000_000;
+            let per_day_mb = growth.per_day.div_ceil(1_000_000);
+            Finding::VolumeFills { pod, free_mb, per_day_mb, days: (growth.days_until_full().ceil() as u32).max(1) }
         }
         Rule::Certificate => Finding::CertificateExpiry { pod, at: diagnostics.certificate?.until },
         Rule::Connections => {
@@ -43,20 +43,20 @@ mod tests {
     use crate::ensembles::ensemble;
 
     fn finding_kinds(diagnostics: impl FnOnce(Timestamp) -> Diagnostics) -> Vec<&'static str> {
-        let example = ensemble("orders").voters(3).leader(1).srvr(2, |srvr| srvr.connections = 200);
-        let status = example.clone().diagnostics(2, diagnostics(example.status().since)).status();
+        let fixture = ensemble("orders").voters(3).leader(1).srvr(2, |srvr| srvr.connections = 200);
+        let status = fixture.clone().diagnostics(2, diagnostics(fixture.status().since)).status();
         assert_eq!(status.health, Health::Healthy);
         status.findings.iter().map(Finding::kind).collect()
     }
 
     #[test]
     fn forecast_starts_at_limit_without_changing_health() {
-        let filling = |free| Usage { growth: Some(VolumeGrowth { free, per_day: 100 }), ..Usage::default() };
+        let growing = |free| Usage { growth: Some(VolumeGrowth { free, per_day: 100 }), ..Usage::default() };
         let near = |step: u32, now: Timestamp| Diagnostics {
             clock_offset_s: Some(-5 - step.cast_signed()),
             connections: Some(ConnectionUsage { total: 199, busiest: 48 + step, limit: 60 }),
             certificate: Some(Validity { from: now.plus_ms(-76 * DAY), until: now.plus_ms(14 * DAY - i64::from(step)) }),
-            usage: filling(700 - u64::from(step)),
+            usage: growing(700 - u64::from(step)),
             ..Diagnostics::default()
         };
         assert_eq!(finding_kinds(|now| near(0, now)), [""; 0]);

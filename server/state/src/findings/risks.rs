@@ -60,8 +60,8 @@ fn check_open_snapshots(observed: &ObservedEnsemble, views: &[MemberView<'_>], r
 /// The voting view also comes from the AdminServer, but outlives the pod that reported it, so it counts only if it is newer than every pod.
 fn is_admin_server_up(views: &[MemberView<'_>], reported: &ReportedConfig) -> bool {
     let responded = |view: &MemberView<'_>| {
-        let srvr = view.member.srvr.as_ref().map(|seen| seen.from);
-        let mntr = view.member.mntr.as_ref().map(|seen| seen.from);
+        let srvr = view.member.srvr.as_ref().map(|observation| observation.from);
+        let mntr = view.member.mntr.as_ref().map(|observation| observation.from);
         view.fresh().is_some() && [srvr, mntr].contains(&Some(Source::AdminServer))
     };
     let started = views.iter().filter_map(|view| view.member.facts.as_ref()?.started_at).max();

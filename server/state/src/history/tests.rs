@@ -21,7 +21,7 @@ fn three_voters() -> EnsembleFixture {
 #[test]
 fn recorder_ignores_counters_and_keeps_states_in_order() {
     let mut recorder = Recorder::new(None);
-    let mut record = |example: EnsembleFixture, ms| recorder.new_state(&example.status(), &example.observed(), NOON.plus_ms(ms));
+    let mut record = |fixture: EnsembleFixture, ms| recorder.new_state(&fixture.status(), &fixture.observed(), NOON.plus_ms(ms));
     let healthy = record(three_voters(), 0).unwrap();
     assert_eq!(record(three_voters().srvr(1, |srvr| srvr.outstanding = 7), 2_000), None);
     let at_risk = record(three_voters().down(3), -5 * MINUTE).unwrap();
@@ -57,12 +57,12 @@ fn setting_event_requires_both_values() {
 fn sampler_records_interval_latency_with_gaps() {
     let mut sampler = Sampler::default();
     let mut status = three_voters().down(3).status();
-    let mut memory = ProbeState::default();
+    let mut probe = ProbeState::default();
     for (point, (count, ms)) in [(1_000, 90_000), (1_100, 90_050), (1_100, 90_050), (5, 5), (6, 45)].into_iter().enumerate() {
         let at = NOON.plus_ms(point as i64 * 10_000);
         let load = Load { requests: Some(Timing { count, ms }), ..Load::default() };
-        memory.record_mntr(Observation { value: Mntr { load, ..Mntr::default() }, at, from: Source::Mntr });
-        status.members[0].mntr.clone_from(&memory.mntr);
+        probe.record_mntr(Observation { value: Mntr { load, ..Mntr::default() }, at, from: Source::Mntr });
+        status.members[0].mntr.clone_from(&probe.mntr);
         assert_eq!(sampler.sample(&status, at, NOON), None);
     }
     sampler.sample(&status, NOON.plus_ms(50_000), NOON.plus_ms(45_000));

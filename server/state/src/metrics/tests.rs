@@ -30,7 +30,7 @@ fn sample_metrics() -> Metrics {
 const NOW: Timestamp = Timestamp::from_ms(1_795_442_540_000);
 
 /// Returns an ensemble whose leader has a value for every gauge.
-fn orders(health: Health, underway: Option<Maintenance>) -> Arc<EnsembleStatus> {
+fn orders(health: Health, maintenance: Option<Maintenance>) -> Arc<EnsembleStatus> {
     let load = Load { pending_syncs: Some(0), max_fds: Some(1_000), ..Load::default() };
     // With its 400 znodes, the tree takes 1 MiB.
     let mntr = Mntr { data_size: Some((1 << 20) - 400 * 300), open_fds: Some(250), load, ..Mntr::default() };
@@ -45,7 +45,7 @@ fn orders(health: Health, underway: Option<Maintenance>) -> Arc<EnsembleStatus> 
         heap_mb: Some(8),
         ..Diagnostics::default()
     };
-    Arc::new(EnsembleStatus { health, maintenance: underway, ..status })
+    Arc::new(EnsembleStatus { health, maintenance, ..status })
 }
 
 fn snapshot() -> Snapshot {

@@ -30,7 +30,7 @@ fn is_external(view: &MemberView<'_>) -> bool {
 pub fn finding(views: &[MemberView<'_>], reported: &ReportedConfig) -> Option<Finding> {
     let external = || views.iter().filter(|view| is_external(view)).map(|view| &view.member);
     let hosts: Vec<String> = external().filter_map(|member| reported.host(member.myid).map(str::to_owned)).collect();
-    let all_follow = external().all(|member| member.state == MemberState::Follower);
+    let in_sync = external().all(|member| member.state == MemberState::Follower);
     let members: Vec<_> = external().map(|member| member.myid).collect();
-    (!members.is_empty()).then_some(Finding::ExternalMembers { members, hosts, in_sync: all_follow })
+    (!members.is_empty()).then_some(Finding::ExternalMembers { members, hosts, in_sync })
 }

@@ -183,9 +183,9 @@ fn wiped_member_at_leader_zxid_is_detected() {
 
 #[test]
 fn non_serving_member_shows_as_electing_or_syncing() {
-    let cells = |fixture: EnsembleFixture| fixture.status().members.iter().map(|m| m.cell).collect::<Vec<_>>();
-    assert_eq!(cells(three_voters().not_serving(3)), [VoterState::Follower, VoterState::Leader, VoterState::Syncing]);
-    assert_eq!(cells(three_voters().not_serving(3).not_serving(2).not_serving(1)), [VoterState::Electing; 3]);
+    let voter_states = |fixture: EnsembleFixture| fixture.status().members.iter().map(|m| m.cell).collect::<Vec<_>>();
+    assert_eq!(voter_states(three_voters().not_serving(3)), [VoterState::Follower, VoterState::Leader, VoterState::Syncing]);
+    assert_eq!(voter_states(three_voters().not_serving(3).not_serving(2).not_serving(1)), [VoterState::Electing; 3]);
 }
 
 #[test]
@@ -539,8 +539,7 @@ fn external_voter_state_comes_from_leader() {
     let hosts = ["orders-0.nodes", "orders-1.nodes", "orders-2.nodes", "far-0.nodes", "far-1.nodes"];
     let local = || ensemble("orders").voters(3).leader(2).committed_config(&hosts, Votes::equal(1..=5));
     let synced_mntr = |synced| Mntr { synced_voters: Some(synced), ..Mntr::default() };
-    let external =
-        |all_follow| Finding::ExternalMembers { members: vec![4, 5], hosts: vec![hosts[3].into(), hosts[4].into()], in_sync: all_follow };
+    let external = |in_sync| Finding::ExternalMembers { members: vec![4, 5], hosts: vec![hosts[3].into(), hosts[4].into()], in_sync };
     let healthy = local().mntr(2, synced_mntr(4), Source::Mntr);
     assert_eq!((healthy.status().health, healthy.status().fault_tolerance()), (Health::Healthy, Some(2)));
     assert_eq!(healthy.status().findings, [external(true)]);

@@ -39,11 +39,11 @@ impl Voters {
         reported: &ReportedConfig,
         empty_probe: &'a ProbeState,
     ) {
-        for entry in members.iter_mut() {
-            entry.member.peer_type = if self.ids.contains(&entry.member.myid) { PeerType::Participant } else { PeerType::Observer };
+        for view in members.iter_mut() {
+            view.member.peer_type = if self.ids.contains(&view.member.myid) { PeerType::Participant } else { PeerType::Observer };
         }
         for myid in self.ids.iter().filter(|id| **id > 0) {
-            if !members.iter().any(|entry| entry.member.myid == *myid) {
+            if !members.iter().any(|view| view.member.myid == *myid) {
                 members.push(MemberView { probe: empty_probe, member: absent(*myid, observed, reported) });
             }
         }
@@ -90,7 +90,7 @@ fn infer_ids(observed: &ObservedEnsemble, members: &[MemberView<'_>]) -> Vec<MyI
             ids
         }
         // The ensemble was scaled down before any member could be polled.
-        None if is_scaled_below_list(observed) && !members.iter().any(|entry| entry.member.state.is_serving()) => {
+        None if is_scaled_below_list(observed) && !members.iter().any(|view| view.member.state.is_serving()) => {
             observed.startup.listed_voters.clone()
         }
         // All members of a stopped ensemble are expected to come back.
@@ -109,14 +109,14 @@ fn is_scaled_below_list(observed: &ObservedEnsemble) -> bool {
 /// Returns `quorum_size`, the number of voters in the running configuration (3.6 and later). Prefers the leader's value, then that of the
 /// member that responded last.
 fn quorum_size(members: &[MemberView<'_>]) -> Option<u16> {
-    let priority = |entry: &MemberView<'_>| {
-        let is_leader = matches!(entry.member.state, MemberState::Leader | MemberState::Standalone);
-        (is_leader, entry.probe.srvr.as_ref().map_or(Timestamp::from_ms(0), |srvr| srvr.at))
+    let priority = |view: &MemberView<'_>| {
+        let is_leader = matches!(view.member.state, MemberState::Leader | MemberState::Standalone);
+        (is_leader, view.probe.srvr.as_ref().map_or(Timestamp::from_ms(0), |srvr| srvr.at))
     };
-    let reported_size = |entry: &MemberView<'_>| entry.probe.mntr.as_ref()?.value.quorum_size.filter(|size| *size > 0);
+    let reported_size = |view: &MemberView<'_>| view.probe.mntr.as_ref()?.value.quorum_size.filter(|size| *size > 0);
     members
         .iter()
-        .filter_map(|entry| Some((priority(entry), reported_size(entry)?)))
+        .filter_map(|view| Some((priority(view), reported_size(view)?)))
         .max_by_key(|(priority, _)| *priority)
         .map(|(_, size)| size)
 }

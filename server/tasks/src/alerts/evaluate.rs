@@ -10,14 +10,10 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
     let thresholds = services.alerting.thresholds.borrow().clone();
     let statuses = services.state.statuses.statuses();
     let no_labels = Labels::new();
-    let with_threshold =
-        |scope: &Scope, (rule, signal): (Rule, Evaluation)| (rule, rule.effective_settings(&thresholds, scope, &no_labels), signal);
+    let with_settings =
+        |scope: &Scope, (rule, evaluation): (Rule, Evaluation)| (rule, rule.effective_settings(&thresholds, scope, &no_labels), evaluation);
     let is_database_down = services.open_operations.borrow().is_none();
-    tracker.update(
-        &Scope::Everything,
-        [with_threshold(&Scope::Everything, (Rule::Database, Evaluation::from_bool(is_database_down)))],
-        now,
-    );
+    tracker.update(&Scope::Everything, [with_settings(&Scope::Everything, (Rule::Database, Evaluation::from_bool(is_database_down)))], now);
     let rules = || Rule::ALL.into_iter().filter(|rule| rule.is_ensemble_rule());
     let mut by_cluster = HashMap::<&str, Vec<_>>::new();
     for status in statuses.iter() {
@@ -27,18 +23,19 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
     for cluster in services.clusters.iter().map(|cluster| cluster.state()) {
         let ensembles = by_cluster.remove(cluster.name.as_str()).unwrap_or_default();
         let scope = Scope::Cluster(cluster.name.clone());
-        let signals = evaluate_cluster(&cluster, &ensembles).map(|signal| with_threshold(&scope, signal));
-        let is_unreachable = signals.iter().any(|(_, threshold, signal)| !threshold.is_off && matches!(signal, Evaluation::Active(_)));
-        tracker.update(&scope, signals, now);
+        let evaluations = evaluate_cluster(&cluster, &ensembles).map(|evaluation| with_settings(&scope, evaluation));
+        let is_unreachable =
+            evaluations.iter().any(|(_, settings, evaluation)| !settings.is_off && matches!(evaluation, Evaluation::Active(_)));
+        tracker.update(&scope, evaluations, now);
         for status in ensembles {
             let scope = Scope::Ensemble(status.name.clone());
             let observed = services.state.observed(&status.name);
-            let signals = rules().map(|rule| {
-                let threshold =
+            let evaluations = rules().map(|rule| {
+                let settings =
                     rule.effective_settings(&thresholds, &scope, observed.as_ref().map_or(&no_labels, |observed| &observed.labels));
-                (rule, threshold, evaluate_ensemble(rule, threshold, status, is_unreachable, now.wall))
+                (rule, settings, evaluate_ensemble(rule, settings, status, is_unreachable, now.wall))
             });
-            tracker.update(&scope, signals, now);
+            tracker.update(&scope, evaluations, now);
         }
         if cluster.ready && cluster.unreachable_since.is_none() {
             reachable.push(cluster.name);
@@ -48,6 +45,6 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
     let is_gone =
         |scope: &Scope| matches!(scope, Scope::Ensemble(name) if reachable.contains(&name.cluster) && services.status_of(name).is_err());
     for scope in tracker.subjects().into_iter().filter(is_gone) {
-        tracker.update(&scope, rules().map(|rule| with_threshold(&scope, (rule, Evaluation::Clear))), now);
+        tracker.update(&scope, rules().map(|rule| with_settings(&scope, (rule, Evaluation::Clear))), now);
     }
 }

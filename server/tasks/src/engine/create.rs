@@ -79,8 +79,8 @@ async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<Option<Check>, H
     // The operator writes the record only when the size changes. It is set as soon as a quorum serves, before any member may stop.
     run.wait_until(0, |snapshot| vec![check(Condition::OneLeader, snapshot.leader().is_some(), "", snapshot.at)]).await?;
     loop {
-        let targets = run.services.hosts_of(&name).await;
-        let addresses: Vec<_> = targets.hosts.iter().map(|host| host.address).collect();
+        let hosts = run.services.hosts_of(&name).await;
+        let addresses: Vec<_> = hosts.hosts.iter().map(|host| host.address).collect();
         let result = async { SuperUser::connect_anonymously(&addresses).await?.record_size(&name.name, voters).await }.await;
         let Err(error) = result else { return Ok(None) };
         let evidence = format!("/zookeeper-operator/{} CLUSTER_SIZE={voters}: {}", name.name, error.code());

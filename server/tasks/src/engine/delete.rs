@@ -90,7 +90,7 @@ fn stateful_sets(run: &Run<'_>) -> Vec<String> {
 }
 
 /// Deletes the objects that Menagerie created alongside the StatefulSet.
-pub(super) async fn delete_related(run: &mut Run<'_>, include_secret: bool) -> Result<(), Halt> {
+pub(super) async fn delete_auxiliary(run: &mut Run<'_>, include_secret: bool) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let name = run.name.clone();
     let deleted = run.with_retry(|| cluster.delete_auxiliary(&name, include_secret)).await?;

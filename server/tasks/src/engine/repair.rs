@@ -16,10 +16,10 @@ pub(super) async fn restore_image(run: &mut Run<'_>, image: &str) -> Result<(), 
     let name = object_name(run).await?;
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
-    let source = ImageTarget::Pravega(name);
+    let target = ImageTarget::Pravega(name);
     let mut guards_passed = false;
     for _ in 0..MAX_ATTEMPTS {
-        let current = run.with_retry(|| cluster.fetch_image(&namespace, &source, image)).await?;
+        let current = run.with_retry(|| cluster.fetch_image(&namespace, &target, image)).await?;
         let current = current.filter(|current| current.uid == run.plan.uid).ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
         if current.is_written {
             return run.save_checks(vec![check(Condition::ImageWritten, true, image, run.services.clock.now())]).await;
@@ -29,13 +29,13 @@ pub(super) async fn restore_image(run: &mut Run<'_>, image: &str) -> Result<(), 
             guards_passed = true;
             continue;
         }
-        match cluster.set_image(&namespace, &source, (image, ""), &current.resource_version, false).await {
+        match cluster.set_image(&namespace, &target, (image, ""), &current.resource_version, false).await {
             // Either way, read the object again to see which image it has.
             Ok(()) | Err(WriteError::Conflict { .. }) => run.tick().await?,
             Err(error) => run.wait_to_retry(error).await?,
         }
     }
-    Err(Halt::Failed(FailureReason::Conflict { object: source.title() }))
+    Err(Halt::Failed(FailureReason::Conflict { object: target.title() }))
 }
 
 /// Resets the operator's status as often as necessary, and waits until the StatefulSet names the image.

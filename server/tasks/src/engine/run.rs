@@ -167,7 +167,7 @@ impl<'a> Run<'a> {
             Step::DeleteVolume { claim } => scale::delete_volume(self, &claim).await,
             Step::DeleteObject { object, stateful_sets } => delete::delete_object(self, &object, &stateful_sets).await,
             Step::RemoveFinalizer { object, finalizer } => delete::remove_finalizer(self, &object, &finalizer).await,
-            Step::DeleteAuxiliary { secret } => delete::delete_related(self, secret).await,
+            Step::DeleteAuxiliary { secret } => delete::delete_auxiliary(self, secret).await,
             Step::WriteObjects { count } => create::write_objects(self, count).await,
             Step::AwaitServing { voters } => create::await_serving(self, voters).await,
             Step::WriteSettings { object } => settings::write(self, &object).await,

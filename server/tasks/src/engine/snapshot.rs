@@ -46,7 +46,9 @@ impl Snapshot {
         let voters = self.status.members.iter().filter(|member| member.votes());
         let changed_at = voters.filter_map(|voter| voter.since).max();
         match self.leader().map(|leader| leader.mntr.as_ref()) {
-            Some(Some(reading)) if changed_at.is_none_or(|changed| reading.at >= changed) => LeaderCounts::Current(&reading.value),
+            Some(Some(observation)) if changed_at.is_none_or(|changed| observation.at >= changed) => {
+                LeaderCounts::Current(&observation.value)
+            }
             Some(Some(_)) => LeaderCounts::Stale,
             Some(None) | None => LeaderCounts::Unavailable,
         }
@@ -69,5 +71,5 @@ pub(super) enum LeaderCounts<'a> {
 
 /// Returns the member's `srvr` response if it is currently serving.
 pub(super) fn serving_srvr(member: &Member) -> Option<&Srvr> {
-    member.srvr.as_ref().filter(|_| member.state.is_serving()).map(|reading| &reading.value)
+    member.srvr.as_ref().filter(|_| member.state.is_serving()).map(|observation| &observation.value)
 }

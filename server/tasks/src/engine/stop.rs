@@ -17,22 +17,22 @@ const MAX_ATTEMPTS: usize = 8;
 pub(super) async fn stop_all(run: &mut Run<'_>, members: u16) -> Result<(), Halt> {
     last_known_good::record(run).await?;
     data_loss::record_watermark(run, None).await?;
-    let request = StopCommand::Stop { members, at: run.services.clock.now(), by: run.requested_by.clone() };
+    let command = StopCommand::Stop { members, at: run.services.clock.now(), by: run.requested_by.clone() };
     // Members beyond the planned number wouldn't be started again. Fewer means that some were removed outside Menagerie.
-    write(run, &request, |current| current.is_stopped, |current| current.replicas.is_none_or(|replicas| replicas <= members)).await?;
-    run.wait_until(0, |snapshot| vec![request_written(snapshot, true), pods_gone(snapshot), volumes_retained(snapshot, members)]).await
+    write(run, &command, |current| current.is_stopped, |current| current.replicas.is_none_or(|replicas| replicas <= members)).await?;
+    run.wait_until(0, |snapshot| vec![command_written(snapshot, true), pods_gone(snapshot), volumes_retained(snapshot, members)]).await
 }
 
 /// Starts as many members as there were before the stop.
 pub(super) async fn start_all(run: &mut Run<'_>, members: u16) -> Result<(), Halt> {
     data_loss::load_stop_watermark(run).await?;
-    let request = StopCommand::Start { members };
+    let command = StopCommand::Start { members };
     let is_done = |current: &LiveStopState| !current.is_stopped && current.replicas.is_none_or(|replicas| replicas == members);
-    write(run, &request, is_done, |current| current.is_stopped).await?;
-    run.wait_until(0, |snapshot| vec![request_written(snapshot, false)]).await
+    write(run, &command, is_done, |current| current.is_stopped).await?;
+    run.wait_until(0, |snapshot| vec![command_written(snapshot, false)]).await
 }
 
-fn request_written(snapshot: &Snapshot, stopped: bool) -> Check {
+fn command_written(snapshot: &Snapshot, stopped: bool) -> Check {
     let met = snapshot.observed.stopped.is_some() == stopped;
     check(Condition::RunStateWritten, met, format!("{} wanted", snapshot.observed.replicas), snapshot.at)
 }
@@ -49,10 +49,10 @@ fn volumes_retained(snapshot: &Snapshot, members: u16) -> Check {
     check(Condition::VolumesRetained, retained == usize::from(members), format!("{retained} of {members}"), snapshot.at)
 }
 
-/// Rechecks the guards and writes the request, unless `is_done` holds. A state that is neither done nor as planned is a conflicting change.
+/// Rechecks the guards and writes the command, unless `is_done` holds. A state that is neither done nor as planned is a conflicting change.
 async fn write(
     run: &mut Run<'_>,
-    request: &StopCommand,
+    command: &StopCommand,
     is_done: impl Fn(&LiveStopState) -> bool,
     is_as_planned: impl Fn(&LiveStopState) -> bool,
 ) -> Result<(), Halt> {
@@ -77,7 +77,7 @@ async fn write(
             guards_passed = true;
             continue;
         }
-        match cluster.set_stop_state(&namespace, &target, request, &current.resource_version, false).await {
+        match cluster.set_stop_state(&namespace, &target, command, &current.resource_version, false).await {
             Ok(()) => return Ok(()),
             // Read the object again: the conflict matters only if the replica count changed.
             Err(WriteError::Conflict { .. }) => run.tick().await?,

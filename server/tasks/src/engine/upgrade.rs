@@ -29,10 +29,10 @@ const PULL_FAILURES: [&str; 3] = ["ImagePullBackOff", "InvalidImageName", "ErrIm
 ///
 /// Then waits until the controller has seen it, because a pod deleted earlier would come back with the old image.
 pub(super) async fn write_image(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
-    let source = image_source(run).await?;
+    let target = image_target(run).await?;
     last_known_good::record(run).await?;
-    write(run, &source, image).await?;
-    let is_operator_managed = matches!(source, ImageTarget::Pravega(_));
+    write(run, &target, image).await?;
+    let is_operator_managed = matches!(target, ImageTarget::Pravega(_));
     let now = run.services.clock.now();
     if is_operator_managed {
         return run.save_checks(vec![check(Condition::ImageWritten, true, image, now)]).await;
@@ -86,7 +86,7 @@ pub(super) fn is_same_version(reported: &str, version: &str) -> bool {
     base(reported) == base(version)
 }
 
-async fn image_source(run: &mut Run<'_>) -> Result<ImageTarget, Halt> {
+async fn image_target(run: &mut Run<'_>) -> Result<ImageTarget, Halt> {
     loop {
         if let Some(snapshot) = run.snapshot().await? {
             return ImageTarget::from_ensemble(&snapshot.observed).ok_or(Halt::Failed(FailureReason::EnsembleGone));
@@ -96,13 +96,13 @@ async fn image_source(run: &mut Run<'_>) -> Result<ImageTarget, Halt> {
     }
 }
 
-async fn write(run: &mut Run<'_>, source: &ImageTarget, image: &str) -> Result<(), Halt> {
+async fn write(run: &mut Run<'_>, target: &ImageTarget, image: &str) -> Result<(), Halt> {
     let Intent::Upgrade { version, .. } = run.plan.intent.clone() else { return Err(Halt::Failed(FailureReason::EnsembleGone)) };
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     let mut guards_passed = false;
     for _ in 0..MAX_ATTEMPTS {
-        let current = read(run, source, image).await?;
+        let current = read(run, target, image).await?;
         if current.uid != run.plan.uid {
             return Err(Halt::Failed(FailureReason::EnsembleGone));
         }
@@ -114,20 +114,20 @@ async fn write(run: &mut Run<'_>, source: &ImageTarget, image: &str) -> Result<(
             guards_passed = true;
             continue;
         }
-        match cluster.set_image(&namespace, source, (image, &version), &current.resource_version, false).await {
+        match cluster.set_image(&namespace, target, (image, &version), &current.resource_version, false).await {
             Ok(()) => return Ok(()),
             // Probably just a status update, so read the object again.
             Err(WriteError::Conflict { .. }) => run.tick().await?,
             Err(error) => run.wait_to_retry(error).await?,
         }
     }
-    Err(Halt::Failed(FailureReason::Conflict { object: source.title() }))
+    Err(Halt::Failed(FailureReason::Conflict { object: target.title() }))
 }
 
-async fn read(run: &mut Run<'_>, source: &ImageTarget, image: &str) -> Result<LiveImage, Halt> {
+async fn read(run: &mut Run<'_>, target: &ImageTarget, image: &str) -> Result<LiveImage, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
-    run.with_retry(|| cluster.fetch_image(&namespace, source, image)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))
+    run.with_retry(|| cluster.fetch_image(&namespace, target, image)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))
 }
 
 #[cfg(test)]

@@ -107,7 +107,7 @@ async fn apply(run: &mut Run<'_>, credentials: &Credentials, change: &VoteChange
     let mut guards_passed = false;
     let mut last_error = None;
     let voters = loop {
-        let ReconfigSession { user, config, targets } = match connect(run, credentials).await {
+        let ReconfigSession { user, config, hosts } = match connect(run, credentials).await {
             Ok(session) => session,
             Err(error) => {
                 wait_to_retry(run, error).await?;
@@ -122,7 +122,7 @@ async fn apply(run: &mut Run<'_>, credentials: &Credentials, change: &VoteChange
             Some(error) => wait_to_retry(run, error).await?,
             // Don't hold the session during a possibly long wait. The next round reconnects and reads the configuration again.
             None if !guards_passed => {
-                drop((user, targets));
+                drop((user, hosts));
                 scale::await_guards(run).await?;
                 if change.should_vote {
                     // Waiting for the guards may have taken a long time.

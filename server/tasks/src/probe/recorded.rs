@@ -22,8 +22,8 @@ fn three_members((srvr, mntr): (&str, &str), source: Source, startup: Startup) -
     let Ok(srvr::Reply::Serving(Mode::Leader, srvr)) = srvr::parse(srvr) else { panic!("{srvr}") };
     let Ok(mntr::Reply::Mntr(mntr)) = mntr::parse(mntr) else { panic!("{mntr}") };
     let modes = [(1, Mode::Leader), (2, Mode::Follower), (3, Mode::Follower)];
-    modes.into_iter().fold(ensemble("orders").voters(3).startup(startup), |example, (myid, mode)| {
-        example.responds(myid, ProbeOutcome::Serving { mode, srvr: srvr.clone() }).mntr(myid, (*mntr).clone(), source)
+    modes.into_iter().fold(ensemble("orders").voters(3).startup(startup), |fixture, (myid, mode)| {
+        fixture.responds(myid, ProbeOutcome::Serving { mode, srvr: srvr.clone() }).mntr(myid, (*mntr).clone(), source)
     })
 }
 
@@ -40,13 +40,13 @@ fn status(startup: Startup) -> EnsembleStatus {
 #[test]
 fn heap_use_warns_above_third_and_degrades_above_half() {
     // 214 MiB of paths and data, and 57 MiB for 200,020 znodes.
-    let crowded = |heap_mb| vec![Finding::HeapPressure { data_mb: 271, heap_mb }];
+    let heap_pressure = |heap_mb| vec![Finding::HeapPressure { data_mb: 271, heap_mb }];
     for (heap_mb, health, findings) in [
         (None, Health::Healthy, vec![]),
         (Some(815), Health::Healthy, vec![]),
-        (Some(814), Health::Healthy, crowded(814)),
-        (Some(542), Health::Healthy, crowded(542)),
-        (Some(541), Health::Degraded, crowded(541)),
+        (Some(814), Health::Healthy, heap_pressure(814)),
+        (Some(542), Health::Healthy, heap_pressure(542)),
+        (Some(541), Health::Degraded, heap_pressure(541)),
     ] {
         let status = status(Startup { heap_mb, ..Startup::default() });
         assert_eq!((status.health, status.is_low_on_heap()), (health, health == Health::Degraded), "{heap_mb:?}");
@@ -81,8 +81,8 @@ fn skipped_acls_are_reported_without_degrading() {
 #[test]
 fn open_snapshots_need_reachable_admin_server() {
     let startup = |snapshots_open| Startup { snapshots_open, ..Startup::default() };
-    let is_reported = |example: EnsembleFixture| {
-        let status = example.status();
+    let is_reported = |fixture: EnsembleFixture| {
+        let status = fixture.status();
         assert_eq!(status.health, Health::Healthy);
         status.findings.contains(&Finding::SnapshotsOpen { port: 8080 })
     };

@@ -42,8 +42,8 @@ pub fn read(files: &Files, errors: &mut Vec<PackageError>) -> Option<Metadata> {
         return None;
     }
     let app_versions = app_versions(&value).unwrap_or_else(|| {
-        let problem = PackageErrorKind::Field { field: "app.version".into(), expected: "[\"3.7.2\"]".into() };
-        errors.push(PackageError { file: FILE.into(), kind: problem });
+        let kind = PackageErrorKind::Field { field: "app.version".into(), expected: "[\"3.7.2\"]".into() };
+        errors.push(PackageError { file: FILE.into(), kind });
         Vec::new()
     });
     Some(Metadata { component: component?, version: version?, app_versions })

@@ -45,8 +45,8 @@ impl Object {
         (value["kind"] == CRD).then(|| value["metadata"]["name"].as_str().unwrap_or_default().to_owned())
     }
 
-    fn error(&self, problem: PackageErrorKind) -> PackageError {
-        PackageError { file: self.file.clone(), kind: problem }
+    fn error(&self, kind: PackageErrorKind) -> PackageError {
+        PackageError { file: self.file.clone(), kind }
     }
 }
 
@@ -74,7 +74,7 @@ pub fn read(files: &Files, errors: &mut Vec<PackageError>) -> Vec<Object> {
 }
 
 fn parse_object(path: &str, bytes: &[u8], kinds: &[&str]) -> Result<Object, PackageError> {
-    let file_error = |problem| PackageError { file: path.to_owned(), kind: problem };
+    let file_error = |kind| PackageError { file: path.to_owned(), kind };
     let (text, value) = parse_yaml(path, bytes)?;
     let kind = value["kind"].as_str().unwrap_or_default().to_owned();
     if !kinds.contains(&kind.as_str()) {

@@ -10,30 +10,30 @@ const MASK: &str = "…";
 
 /// Returns every value under `spec.deployment` with its path. List items are identified by name, or else by index.
 pub fn fields(deployment: &Value) -> Vec<FieldOverride> {
-    let mut found = Vec::new();
-    walk(deployment, "", true, &mut found);
-    found
+    let mut overrides = Vec::new();
+    walk(deployment, "", true, &mut overrides);
+    overrides
 }
 
-fn walk(value: &Value, path: &str, is_visible: bool, found: &mut Vec<FieldOverride>) {
+fn walk(value: &Value, path: &str, is_visible: bool, overrides: &mut Vec<FieldOverride>) {
     match value {
         Value::Object(map) if !map.is_empty() => {
             let is_variable = path.ends_with(']') && path.contains(".env[");
             for (key, inner) in map.iter().filter(|(key, _)| !(path.ends_with(']') && *key == "name")) {
                 let is_secret =
                     key.to_ascii_lowercase().contains("password") || (is_variable && !path.ends_with(&format!("[{UNMASKED_VARIABLE}]")));
-                walk(inner, &join(path, key), is_visible && !is_secret, found);
+                walk(inner, &join(path, key), is_visible && !is_secret, overrides);
             }
         }
         Value::Array(items) if !items.is_empty() => {
             for (index, item) in items.iter().enumerate() {
                 let name = item.get("name").and_then(Value::as_str).map_or_else(|| index.to_string(), str::to_owned);
-                walk(item, &format!("{path}[{name}]"), is_visible, found);
+                walk(item, &format!("{path}[{name}]"), is_visible, overrides);
             }
         }
         leaf => {
             let text = leaf.as_str().map_or_else(|| leaf.to_string(), str::to_owned);
-            found.push(FieldOverride { path: path.to_owned(), value: if is_visible { text } else { MASK.to_owned() } });
+            overrides.push(FieldOverride { path: path.to_owned(), value: if is_visible { text } else { MASK.to_owned() } });
         }
     }
 }

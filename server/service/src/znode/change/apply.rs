@@ -48,15 +48,15 @@ impl Services {
         resolve_lost_response(name, writes.len(), was_applied, error)
     }
 
-    /// Applies deletes. Skips znodes that have changed, and appends them to `missed`.
+    /// Applies deletes. Skips znodes that have changed, and appends them to `skipped`.
     pub(super) async fn apply_deletes(
         &self,
         name: &EnsembleName,
         session: &Session,
         deletes: &[Write],
-        missed: &mut Vec<SkippedDelete>,
+        skipped: &mut Vec<SkippedDelete>,
     ) -> Result<()> {
-        match session.delete_unchanged(deletes, missed).await {
+        match session.delete_unchanged(deletes, skipped).await {
             Ok(()) => Ok(()),
             Err(error) if is_lost(&error.cause) => {
                 self.znode_caches.sessions.close(name);

@@ -64,13 +64,13 @@ impl Services {
                 tree => tree?,
             };
         let subtree = tree.as_deref().map(summarize_subtree);
-        let found = tree.unwrap_or_else(|| vec![WalkEntry { path: path.clone(), stat: stat.clone(), data: None }]);
+        let znodes = tree.unwrap_or_else(|| vec![WalkEntry { path: path.clone(), stat: stat.clone(), data: None }]);
         let recreates = matches!(action, ZnodeAction::Copy | ZnodeAction::Move);
-        let counters_behind = if recreates { counters::lost_by_copy(&found) } else { Vec::new() };
+        let counters_behind = if recreates { counters::lost_by_copy(&znodes) } else { Vec::new() };
         let no_undo = match refusal {
             Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::NoUndo(reason), .. }) => Some(*reason),
             _ if action == ZnodeAction::Clear => self.clear_no_undo_reason(session, path, &stat).await?,
-            _ => self.prepare_undo(session, &placeholder_writes(action, &found)).await?.err(),
+            _ => self.prepare_undo(session, &placeholder_writes(action, &znodes)).await?.err(),
         };
         let locks_out = self.submitted_acl_locks_out(name, session, path, &form.acl).await;
         let conflict = match refusal {
@@ -113,26 +113,26 @@ impl Services {
 }
 
 /// Returns writes that have the same undo as those of the change, whatever is typed into its form.
-fn placeholder_writes(action: ZnodeAction, found: &[WalkEntry]) -> Vec<Write> {
-    let each = |write: fn(ZnodePath) -> Write| found.iter().map(|found| write(found.path.clone())).collect::<Vec<_>>();
+fn placeholder_writes(action: ZnodeAction, znodes: &[WalkEntry]) -> Vec<Write> {
+    let each = |write: fn(ZnodePath) -> Write| znodes.iter().map(|znode| write(znode.path.clone())).collect::<Vec<_>>();
     let create = |path| Write::Create { path, data: None, acl: Vec::new(), mode: ZnodeMode::Persistent, ttl_s: None, sequence: None };
     match action {
         ZnodeAction::Create | ZnodeAction::Copy => each(create),
         ZnodeAction::Write => each(|path| Write::Set { path, data: None, version: 0, czxid: None }),
         ZnodeAction::Acl => each(|path| Write::Acl { path, acl: Vec::new().into(), version: 0, czxid: None }),
-        ZnodeAction::Move => [each(create), prepare::deletes(found)].concat(),
-        ZnodeAction::Delete => prepare::deletes(found),
+        ZnodeAction::Move => [each(create), prepare::deletes(znodes)].concat(),
+        ZnodeAction::Delete => prepare::deletes(znodes),
         ZnodeAction::Quota | ZnodeAction::Clear => Vec::new(),
     }
 }
 
-fn summarize_subtree(found: &[WalkEntry]) -> SubtreeSummary {
+fn summarize_subtree(znodes: &[WalkEntry]) -> SubtreeSummary {
     SubtreeSummary {
-        count: found.len() as u64,
-        bytes: found.iter().map(|found| u64::from(found.stat.data_length.unsigned_abs())).sum(),
-        ephemeral: found.iter().filter(|found| found.stat.is_ephemeral()).count() as u64,
-        first: found.iter().take(MAX_PREVIEW_PATHS).map(|found| found.path.clone()).collect(),
-        newest: found.iter().map(|found| found.stat.czxid).max(),
+        count: znodes.len() as u64,
+        bytes: znodes.iter().map(|znode| u64::from(znode.stat.data_length.unsigned_abs())).sum(),
+        ephemeral: znodes.iter().filter(|znode| znode.stat.is_ephemeral()).count() as u64,
+        first: znodes.iter().take(MAX_PREVIEW_PATHS).map(|znode| znode.path.clone()).collect(),
+        newest: znodes.iter().map(|znode| znode.stat.czxid).max(),
     }
 }
 
@@ -181,7 +181,7 @@ async fn load_conflict(session: &Session, path: &ZnodePath, form: &mut ZnodeForm
     let is_text = form.format() != InputFormat::Hex && !form.needs_file();
     let Some(current) = editor::as_text(current.as_deref().unwrap_or_default()).filter(|_| is_text) else { return Ok(None) };
     let base = Some(form.restore_line_endings(&form.original)).filter(|base| !base.is_empty());
-    let found = diff::conflict(stat.version, base.as_deref(), current, &form.restore_line_endings(&form.data));
+    let conflict = diff::conflict(stat.version, base.as_deref(), current, &form.restore_line_endings(&form.data));
     form.original = current.to_owned();
-    Ok(Some(found))
+    Ok(Some(conflict))
 }

@@ -42,7 +42,7 @@ pub struct Prepared {
 }
 
 /// Checks a change against the current znodes, and returns its writes.
-pub(crate) async fn writes(session: &Session, change: &ZnodeChange, seen: ObservedZxids) -> Result<Prepared, ZnodeAccessError> {
+pub(crate) async fn writes(session: &Session, change: &ZnodeChange, observed: ObservedZxids) -> Result<Prepared, ZnodeAccessError> {
     let path = change.path();
     if is_reserved(change) {
         return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Reserved));
@@ -65,73 +65,73 @@ pub(crate) async fn writes(session: &Session, change: &ZnodeChange, seen: Observ
             (vec![create], path.clone(), false, details)
         }
         ZnodeChange::Write { data, version, .. } => {
-            let stat = stat_unless_recreated(session, path, seen).await?;
+            let stat = stat_unless_recreated(session, path, observed).await?;
             check_version(path, *version, stat.version)?;
             let details = json!({ "znode": path, "version": version, "bytes": data.as_ref().map_or(0, Vec::len) });
             let set = Write::Set { path: path.clone(), data: data.clone(), version: *version, czxid: Some(stat.czxid) };
             (vec![set], path.clone(), stat.is_ephemeral(), details)
         }
-        ZnodeChange::Acl { acl, version, subtree_count: below, .. } => {
-            let stat = stat_unless_recreated(session, path, seen).await?;
+        ZnodeChange::Acl { acl, version, subtree_count, .. } => {
+            let stat = stat_unless_recreated(session, path, observed).await?;
             check_version(path, *version, stat.aversion)?;
             let acl: Arc<[_]> = unmask(path, acl, session.acl(path).await?)?.into();
             let mut writes = vec![Write::Acl { path: path.clone(), acl: acl.clone(), version: *version, czxid: Some(stat.czxid) }];
-            let mut found = Vec::new();
-            if let Some(count) = below {
-                found = read_tree(session, path, MAX_CHANGED_ZNODES).await?;
-                check_tree_unchanged(path, *count, seen, &found)?;
-                let others = found.iter().skip(1);
-                writes.extend(others.map(|found| Write::Acl {
-                    path: found.path.clone(),
+            let mut znodes = Vec::new();
+            if let Some(count) = subtree_count {
+                znodes = read_tree(session, path, MAX_CHANGED_ZNODES).await?;
+                check_tree_unchanged(path, *count, observed, &znodes)?;
+                let others = znodes.iter().skip(1);
+                writes.extend(others.map(|znode| Write::Acl {
+                    path: znode.path.clone(),
                     acl: acl.clone(),
-                    version: found.stat.aversion,
-                    czxid: Some(found.stat.czxid),
+                    version: znode.stat.aversion,
+                    czxid: Some(znode.stat.czxid),
                 }));
             }
             let masked: Vec<String> = acl.iter().map(|entry| entry.clone().masked().to_string()).collect();
             let details = json!({ "znode": path, "acl": masked, "znodes": writes.len() });
-            (writes, path.clone(), found.iter().any(is_ephemeral), details)
+            (writes, path.clone(), znodes.iter().any(is_ephemeral), details)
         }
         ZnodeChange::Quota { limits, version, .. } => {
-            stat_unless_recreated(session, path, seen).await?;
+            stat_unless_recreated(session, path, observed).await?;
             let writes = quota::writes(session, path, limits, *version).await?;
             let limits: serde_json::Map<_, _> = limits.iter().map(|(limit, max)| (limit.key().to_owned(), json!(max))).collect();
             (writes, path.clone(), false, json!({ "znode": path, "quota": limits }))
         }
         ZnodeChange::Copy { to, .. } => {
-            let mut found = read_for_copy(session, path, to, false).await?;
-            found.first().map_or(Ok(()), |top| check_czxid(path, seen, &top.stat))?;
-            let writes = copy_writes(session, path, to, &mut found).await?;
+            let mut znodes = read_for_copy(session, path, to, false).await?;
+            znodes.first().map_or(Ok(()), |top| check_czxid(path, observed, &top.stat))?;
+            let writes = copy_writes(session, path, to, &mut znodes).await?;
             let details = json!({ "znode": path, "to": to, "znodes": writes.len() });
             (writes, to.clone(), false, details)
         }
         ZnodeChange::Move { to, .. } => {
-            let mut found = read_for_copy(session, path, to, true).await?;
-            found.first().map_or(Ok(()), |top| check_czxid(path, seen, &top.stat))?;
-            let mut writes = copy_writes(session, path, to, &mut found).await?;
+            let mut znodes = read_for_copy(session, path, to, true).await?;
+            znodes.first().map_or(Ok(()), |top| check_czxid(path, observed, &top.stat))?;
+            let mut writes = copy_writes(session, path, to, &mut znodes).await?;
             let details = json!({ "znode": path, "to": to, "znodes": writes.len() });
-            writes.extend(deletes(&found));
-            (writes, to.clone(), found.iter().any(is_ephemeral), details)
+            writes.extend(deletes(&znodes));
+            (writes, to.clone(), znodes.iter().any(is_ephemeral), details)
         }
         ZnodeChange::Clear { limit, .. } => {
-            stat_unless_recreated(session, path, seen).await?;
-            let (writes, counts) = clear::batch(session, path, *limit, seen.newest).await?;
+            stat_unless_recreated(session, path, observed).await?;
+            let (writes, counts) = clear::batch(session, path, *limit, observed.newest).await?;
             cleared = Some(counts);
             let details = json!({ "znode": path, "children": counts.deleted, "znodes": writes.len() });
             (writes, path.clone(), false, details)
         }
-        ZnodeChange::Delete { version, subtree_count: below, .. } => {
-            let (writes, ephemeral) = match below {
+        ZnodeChange::Delete { version, subtree_count, .. } => {
+            let (writes, ephemeral) = match subtree_count {
                 Some(count) => {
-                    let found = read_tree(session, path, MAX_CHANGED_ZNODES).await?;
-                    check_tree_unchanged(path, *count, seen, &found)?;
-                    if let Some((version, top)) = version.zip(found.first()) {
+                    let znodes = read_tree(session, path, MAX_CHANGED_ZNODES).await?;
+                    check_tree_unchanged(path, *count, observed, &znodes)?;
+                    if let Some((version, top)) = version.zip(znodes.first()) {
                         check_version(path, version, top.stat.version)?;
                     }
-                    (deletes(&found), found.iter().any(is_ephemeral))
+                    (deletes(&znodes), znodes.iter().any(is_ephemeral))
                 }
                 None => {
-                    let stat = stat_unless_recreated(session, path, seen).await?;
+                    let stat = stat_unless_recreated(session, path, observed).await?;
                     if stat.num_children > 0 {
                         let children = u64::from(stat.num_children.unsigned_abs());
                         return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::NotEmpty { children }));
@@ -154,28 +154,37 @@ fn check_version(path: &ZnodePath, expected: i32, version: i32) -> Result<(), Zn
     if expected == version { Ok(()) } else { Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Changed { version })) }
 }
 
-async fn stat_unless_recreated(session: &Session, path: &ZnodePath, seen: ObservedZxids) -> Result<Stat, ZnodeAccessError> {
+async fn stat_unless_recreated(session: &Session, path: &ZnodePath, observed: ObservedZxids) -> Result<Stat, ZnodeAccessError> {
     let stat = session.stat(path).await?;
-    check_czxid(path, seen, &stat)?;
+    check_czxid(path, observed, &stat)?;
     Ok(stat)
 }
 
-fn check_czxid(path: &ZnodePath, seen: ObservedZxids, stat: &Stat) -> Result<(), ZnodeAccessError> {
-    if seen.czxid.is_none_or(|czxid| czxid == stat.czxid) { Ok(()) } else { Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Recreated)) }
+fn check_czxid(path: &ZnodePath, observed: ObservedZxids, stat: &Stat) -> Result<(), ZnodeAccessError> {
+    if observed.czxid.is_none_or(|czxid| czxid == stat.czxid) {
+        Ok(())
+    } else {
+        Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Recreated))
+    }
 }
 
 /// Checks that a tree has as many znodes as were seen, and no newer one.
-fn check_tree_unchanged(path: &ZnodePath, seen_count: u64, seen: ObservedZxids, found: &[WalkEntry]) -> Result<(), ZnodeAccessError> {
-    found.first().map_or(Ok(()), |top| check_czxid(path, seen, &top.stat))?;
-    let count = found.len() as u64;
-    let has_newer = seen.newest.is_some_and(|newest| found.iter().any(|found| found.stat.czxid > newest));
-    if count == seen_count && !has_newer { Ok(()) } else { Err(ZnodeAccessError::blocked(path, ZnodeBlocker::CountChanged { count })) }
+fn check_tree_unchanged(
+    path: &ZnodePath,
+    observed_count: u64,
+    observed: ObservedZxids,
+    znodes: &[WalkEntry],
+) -> Result<(), ZnodeAccessError> {
+    znodes.first().map_or(Ok(()), |top| check_czxid(path, observed, &top.stat))?;
+    let count = znodes.len() as u64;
+    let has_newer = observed.newest.is_some_and(|newest| znodes.iter().any(|znode| znode.stat.czxid > newest));
+    if count == observed_count && !has_newer { Ok(()) } else { Err(ZnodeAccessError::blocked(path, ZnodeBlocker::CountChanged { count })) }
 }
 
-pub fn deletes(found: &[WalkEntry]) -> Vec<Write> {
-    found
+pub fn deletes(znodes: &[WalkEntry]) -> Vec<Write> {
+    znodes
         .iter()
         .rev()
-        .map(|found| Write::Delete { path: found.path.clone(), version: found.stat.version, czxid: Some(found.stat.czxid) })
+        .map(|znode| Write::Delete { path: znode.path.clone(), version: znode.stat.version, czxid: Some(znode.stat.czxid) })
         .collect()
 }

@@ -54,12 +54,12 @@ impl Services {
         let session = self.require_session(cx, name, &undo.path).await?;
         let counters = check_unchanged(&session, &mut writes, completed_at).await.map_err(|error| error.into_error(name, &undo.path))?;
         raise_counters(&mut writes, &undo.path, &counters);
-        let record = json!({ "znode": undo.path, "undoes": number });
+        let details = json!({ "znode": undo.path, "undoes": number });
         let record = ChangeRecord {
             action: AuditAction::UndoZnodeChange,
             reason: "",
             path: undo.path,
-            details: record,
+            details,
             undoes: Some(number),
             counters: Vec::new(),
             needs_undo: false,

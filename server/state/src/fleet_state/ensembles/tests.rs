@@ -33,9 +33,9 @@ fn config(voters: &[(MyId, &str)], observers: &[(MyId, &str)]) -> CommittedConfi
     CommittedConfig { at: Timestamp::from_ms(0), voters: hosts(voters), observers: hosts(observers), votes }
 }
 
-fn membership(state: &Ensembles) -> Vec<(String, Vec<(MyId, String)>)> {
-    let members = |state: &EnsembleEntry| state.observed.members.iter().map(|member| (member.myid, member.pod.clone())).collect();
-    let mut all: Vec<_> = state.by_name.iter().map(|(name, state)| (name.name.clone(), members(state))).collect();
+fn membership(ensembles: &Ensembles) -> Vec<(String, Vec<(MyId, String)>)> {
+    let members = |entry: &EnsembleEntry| entry.observed.members.iter().map(|member| (member.myid, member.pod.clone())).collect();
+    let mut all: Vec<_> = ensembles.by_name.iter().map(|(name, entry)| (name.name.clone(), members(entry))).collect();
     all.sort();
     all
 }
@@ -155,18 +155,18 @@ fn stored_config_applies_to_same_uid_until_members_report() {
 
 #[test]
 fn config_of_another_ensemble_is_rejected() {
-    let mut state = observe_all(&[("a", 3), ("b", 3)]);
+    let mut ensembles = observe_all(&[("a", 3), ("b", 3)]);
     let b_config = config(&[(1, "b-0.b"), (2, "b-1.b"), (3, "b-2.b")], &[]);
-    state.apply_config(&name("a"), b_config.clone());
-    let reported = |state: &Ensembles, key: &str| {
-        state.get(&name(key)).map(|state| (state.reported.listed_ensemble.clone(), state.reported.config.is_some()))
+    ensembles.apply_config(&name("a"), b_config.clone());
+    let reported = |ensembles: &Ensembles, key: &str| {
+        ensembles.get(&name(key)).map(|entry| (entry.reported.listed_ensemble.clone(), entry.reported.config.is_some()))
     };
-    assert_eq!(reported(&state, "a"), Some((Some("b".into()), false)));
-    state.apply_config(&name("b"), b_config);
-    assert_eq!((reported(&state, "b"), membership(&state).len()), (Some((None, true)), 2));
-    state.apply_config(&name("a"), config(&[(1, "a-0.a"), (2, "a-1.a"), (3, "a-2.a")], &[]));
-    assert_eq!(reported(&state, "a"), Some((None, true)), "once it is corrected");
+    assert_eq!(reported(&ensembles, "a"), Some((Some("b".into()), false)));
+    ensembles.apply_config(&name("b"), b_config);
+    assert_eq!((reported(&ensembles, "b"), membership(&ensembles).len()), (Some((None, true)), 2));
+    ensembles.apply_config(&name("a"), config(&[(1, "a-0.a"), (2, "a-1.a"), (3, "a-2.a")], &[]));
+    assert_eq!(reported(&ensembles, "a"), Some((None, true)), "once it is corrected");
     // Unknown host names may be aliases of the ensemble's own members.
-    state.apply_config(&name("a"), config(&[(1, "zk1.example.com"), (2, "b-1.b")], &[]));
-    assert_eq!(reported(&state, "a"), Some((None, true)));
+    ensembles.apply_config(&name("a"), config(&[(1, "zk1.example.com"), (2, "b-1.b")], &[]));
+    assert_eq!(reported(&ensembles, "a"), Some((None, true)));
 }

@@ -23,18 +23,18 @@ pub(super) enum Credentials {
 pub(super) struct ReconfigSession {
     pub user: SuperUser,
     pub config: EnsembleConfig,
-    pub targets: Hosts,
+    pub hosts: Hosts,
 }
 
 pub(super) async fn connect(run: &Run<'_>, credentials: &Credentials) -> Result<ReconfigSession, ReconfigError> {
-    let targets = run.services.hosts_of(&run.name).await;
-    let addresses: Vec<_> = targets.hosts.iter().map(|host| host.address).collect();
+    let hosts = run.services.hosts_of(&run.name).await;
+    let addresses: Vec<_> = hosts.hosts.iter().map(|host| host.address).collect();
     let user = match credentials {
         Credentials::Password(password) => SuperUser::connect(&addresses, password).await?,
         Credentials::Anonymous => SuperUser::connect_anonymously(&addresses).await?,
     };
     let config = user.config().await?;
-    Ok(ReconfigSession { user, config, targets })
+    Ok(ReconfigSession { user, config, hosts })
 }
 
 /// Reads the superuser's password if one is needed. An ensemble with Menagerie's layout can't be reconfigured without it.

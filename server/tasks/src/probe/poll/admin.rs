@@ -16,9 +16,9 @@ impl ActivePoll<'_> {
     }
 
     pub(super) fn mark_admin_unreachable(&self) {
-        self.prober.state.update_probe(&self.poll.name, &self.poll.target.pod, |memory| {
-            memory.bind_to_pod(&self.poll.uid);
-            memory.admin_failed_at = Some(self.prober.clock.now());
+        self.prober.state.update_probe(&self.poll.name, &self.poll.target.pod, |probe| {
+            probe.bind_to_pod(&self.poll.uid);
+            probe.admin_failed_at = Some(self.prober.clock.now());
         });
     }
 

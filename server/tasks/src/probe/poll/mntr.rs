@@ -18,10 +18,10 @@ impl ActivePoll<'_> {
         let view = if self.should_query_view() { self.query_view().await } else { None };
         let poll = &self.poll;
         let now = prober.clock.now();
-        prober.state.update_probe(&poll.name, &poll.target.pod, |memory| {
-            memory.bind_to_pod(&poll.uid);
+        prober.state.update_probe(&poll.name, &poll.target.pod, |probe| {
+            probe.bind_to_pod(&poll.uid);
             if let Some((value, from)) = mntr {
-                memory.record_mntr(Observation { value, at: now, from });
+                probe.record_mntr(Observation { value, at: now, from });
             }
         });
         match view {

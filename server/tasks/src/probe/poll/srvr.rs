@@ -30,11 +30,11 @@ impl ActivePoll<'_> {
         let valid_for_ms = VALID_INTERVALS * i64::try_from(prober.config.srvr_interval_ms).unwrap_or(i64::MAX / VALID_INTERVALS);
         let Poll { name, target, uid, is_leader, .. } = &self.poll;
         let now = prober.clock.now();
-        let is_unchanged = prober.state.update_probe(name, &target.pod, |memory| {
-            let is_unchanged = memory.is_unchanged(uid, &response);
-            memory.record_srvr(uid, valid_for_ms, now, response, source);
-            memory.polled_at = mode.map(|_| started_at).or(memory.polled_at);
-            memory.client_port_served_at = mode.filter(|_| source == Source::Srvr).map(|_| now).or(memory.client_port_served_at);
+        let is_unchanged = prober.state.update_probe(name, &target.pod, |probe| {
+            let is_unchanged = probe.is_unchanged(uid, &response);
+            probe.record_srvr(uid, valid_for_ms, now, response, source);
+            probe.polled_at = mode.map(|_| started_at).or(probe.polled_at);
+            probe.client_port_served_at = mode.filter(|_| source == Source::Srvr).map(|_| now).or(probe.client_port_served_at);
             is_unchanged
         });
         self.is_routine &= is_unchanged == Some(true);
@@ -86,7 +86,7 @@ impl ActivePoll<'_> {
             && self.recent_tls_failure().is_none()
         {
             let failure = (self.prober.clock.now(), cause.clone());
-            self.prober.state.update_probe(&self.poll.name, &self.poll.target.pod, |memory| memory.tls_failure = Some(failure));
+            self.prober.state.update_probe(&self.poll.name, &self.poll.target.pod, |probe| probe.tls_failure = Some(failure));
         }
         if matches!(response, ProbeOutcome::NoRoute(_)) && self.poll.admin_port.is_some() {
             // The AdminServer may only have been starting, and it is the last option.
@@ -110,10 +110,10 @@ impl ActivePoll<'_> {
             if tls::detect(self.meter.track_new(stream), self.request_timeout).await == Some(true)
                 && self.open(self.poll.target.port).await.is_err()
             {
-                state.update_probe(&self.poll.name, &self.poll.target.pod, |memory| {
-                    memory.bind_to_pod(&self.poll.uid);
-                    memory.tls_only = Some(true);
-                    memory.tls_port = Some(port);
+                state.update_probe(&self.poll.name, &self.poll.target.pod, |probe| {
+                    probe.bind_to_pod(&self.poll.uid);
+                    probe.tls_only = Some(true);
+                    probe.tls_port = Some(port);
                 });
                 return true;
             }
@@ -146,9 +146,9 @@ impl ActivePoll<'_> {
         }
         let Ok(stream) = self.open_client_port().await else { return };
         let Some(speaks_tls) = tls::detect(stream, self.request_timeout).await else { return };
-        state.record_probe(&self.poll.name, &self.poll.target.pod, clock.now(), |memory| {
-            memory.bind_to_pod(&self.poll.uid);
-            memory.tls_only = Some(speaks_tls);
+        state.record_probe(&self.poll.name, &self.poll.target.pod, clock.now(), |probe| {
+            probe.bind_to_pod(&self.poll.uid);
+            probe.tls_only = Some(speaks_tls);
         });
         if speaks_tls {
             state.poll_requests.request(&self.poll.name);

@@ -26,14 +26,14 @@ struct Branch {
 impl Branch {
     fn add(&mut self, step: Step) {
         match step {
-            Step::Found(found)
+            Step::Found(znode)
                 if !self.is_skipped
-                    && !found.stat.is_ephemeral()
+                    && !znode.stat.is_ephemeral()
                     && self.deletes.len() < MAX_CHANGED_ZNODES
                     && self.path_bytes < MAX_PATH_BYTES =>
             {
-                self.path_bytes += found.path.as_str().len();
-                self.deletes.push(Write::Delete { path: found.path, version: found.stat.version, czxid: Some(found.stat.czxid) });
+                self.path_bytes += znode.path.as_str().len();
+                self.deletes.push(Write::Delete { path: znode.path, version: znode.stat.version, czxid: Some(znode.stat.czxid) });
             }
             _ => *self = Self { is_skipped: true, ..Self::default() },
         }
@@ -49,7 +49,7 @@ pub(crate) async fn batch(
 ) -> Result<(Vec<Write>, ClearOutcome), ZnodeAccessError> {
     let mut walk = Walk::new(parent);
     let children = match walk.next(session).await? {
-        Some(Step::Found(found)) => u64::from(found.stat.num_children.unsigned_abs()),
+        Some(Step::Found(znode)) => u64::from(znode.stat.num_children.unsigned_abs()),
         Some(Step::Denied(path)) => return Err(ZnodeAccessError::Denied(path)),
         None => return Err(ReadError::NoNode.into()),
     };
@@ -59,7 +59,7 @@ pub(crate) async fn batch(
     let mut cleared = ClearOutcome::default();
     let mut next = walk.next(session).await?;
     while let Some(child) = next.take() {
-        let is_new = matches!(&child, Step::Found(found) if newest.is_some_and(|newest| found.stat.czxid > newest));
+        let is_new = matches!(&child, Step::Found(znode) if newest.is_some_and(|newest| znode.stat.czxid > newest));
         let mut branch = Branch { is_skipped: is_new, ..Branch::default() };
         branch.add(child);
         while let Some(step) = walk.next(session).await? {
@@ -90,8 +90,8 @@ pub(crate) async fn batch(
 }
 
 /// Corrects the counts of a batch for the children that clients deleted or changed in the meantime.
-pub fn without_missed(mut cleared: ClearOutcome, parent: &ZnodePath, deletes: &[Write], missed: &[SkippedDelete]) -> ClearOutcome {
-    for child in missed.iter().filter(|missed| deletes[missed.index].path().depth() == parent.depth() + 1) {
+pub fn without_skipped(mut cleared: ClearOutcome, parent: &ZnodePath, deletes: &[Write], skipped: &[SkippedDelete]) -> ClearOutcome {
+    for child in skipped.iter().filter(|skipped| deletes[skipped.index].path().depth() == parent.depth() + 1) {
         cleared.deleted -= 1;
         cleared.skipped += u64::from(!child.is_gone);
     }

@@ -61,7 +61,7 @@ async fn find_overlapping_quota(session: &Session, path: &ZnodePath) -> Result<O
     }
     match read_tree(session, &quota::storage_path(path), MAX_SEARCHED_ZNODES).await {
         Err(ZnodeAccessError::Read(ReadError::NoNode)) => Ok(None),
-        below => Ok(below?.iter().find(|found| quota::is_limits_record(&found.path)).and_then(|found| quota::target_path(&found.path))),
+        below => Ok(below?.iter().find(|znode| quota::is_limits_record(&znode.path)).and_then(|znode| quota::target_path(&znode.path))),
     }
 }
 
