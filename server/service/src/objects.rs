@@ -57,7 +57,8 @@ impl Services {
         ObjectsPage { retained: retained.collect(), hidden: hidden.collect(), now: self.clock.now() }
     }
 
-    /// Reads the number of voters from the deletion that left these volumes. `None` if that isn't the name's last operation, or can't be read.
+    /// Reads the number of voters from the deletion that left these volumes. `None` if that isn't the name's last operation,
+    /// or can't be read.
     pub(super) async fn last_size(&self, retained: &RetainedVolumes) -> Option<u16> {
         let last = self.store.recent_operations(&retained.ensemble, 1).await.ok()?.pop()?;
         if last.action != ActionKind::Delete || retained.created_at.is_some_and(|created_at| created_at > last.requested_at) {

@@ -65,7 +65,7 @@ const DEEP_PATH_LEVELS: usize = 32;
 const DATABASE_TIMEOUT: Duration = Duration::from_secs(1);
 /// Reads of single znodes in flight. Each reply may have a megabyte, and is held whole before its size is known.
 const MAX_CONCURRENT_READS: usize = 32;
-/// The length of a cursor times its depth: a resumed walk holds the path of each ancestor.
+/// The limit on a cursor's length times its depth, because a resumed walk holds the path of each ancestor.
 const MAX_ANCESTRY_BYTES: usize = 16 << 20;
 
 impl Services {

@@ -36,7 +36,6 @@ pub struct FleetState {
     pub poll_requests: PollRequests,
     /// Leaderless periods and elections.
     pub leaders: LeaderWatch,
-    /// The cost of polling.
     pub costs: PollCosts,
     /// The open operations of all replicas. Call `on_operations_changed` after changing them.
     pub operations: watch::Sender<OpenOperations>,

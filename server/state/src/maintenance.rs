@@ -54,8 +54,8 @@ pub(super) fn detect(
         return (operation.state == OperationState::Running && (is_expected_outage || maintenance.affects_all_members()))
             .then_some(maintenance);
     }
-    // An ensemble that has served has a committed configuration, so it isn't being created.
     let was_killed = status.findings.iter().any(|finding| matches!(finding, Finding::OomKilled { .. }));
+    // An ensemble that has served has a committed configuration, so it isn't being created.
     if !was_killed && reported.config.is_none() && observed.created_at.is_some_and(|at| is_recent(at, STARTUP_GRACE_MS)) {
         return Some(Maintenance::Creating);
     }

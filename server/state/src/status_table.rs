@@ -23,7 +23,6 @@ pub type Revision = u64;
 /// slow pace. A thousand idle ensembles therefore cause no wake-ups.
 #[derive(Clone, Debug)]
 pub struct Row {
-    /// The status.
     pub status: Arc<EnsembleStatus>,
     /// The revision of the last change of any kind.
     pub updated: Revision,
@@ -73,7 +72,6 @@ impl StatusTable {
         self.read().by_name.get(name).cloned()
     }
 
-    /// Returns the current revision.
     pub fn revision(&self) -> Revision {
         self.read().revision
     }

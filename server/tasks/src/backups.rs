@@ -19,7 +19,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// change.
 const SETTLE_DELAY: Duration = Duration::from_secs(30);
 
-/// Replicas of an earlier release may still add backups during an upgrade.
+/// How often to look for unchecked backups. Replicas of an earlier release may still add some during an upgrade.
 const CHECK_INTERVAL: Duration = Duration::from_secs(6 * 3_600);
 
 const PARALLEL_BACKUPS: usize = 3;

@@ -46,7 +46,6 @@ pub struct Prober {
     pub certificates: Certificates,
     /// The poll intervals and the concurrency limit.
     pub config: ProbeConfig,
-    /// The source of timestamps.
     pub clock: Clock,
     /// The metrics that count the requests.
     pub metrics: Arc<Metrics>,

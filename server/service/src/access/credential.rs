@@ -112,7 +112,7 @@ impl Services {
         !(has_password || is_ensemble_scoped) || is_older || encrypted.confirmed_uids.contains(&qualified_uid(name, &observed.uid))
     }
 
-    /// Returns names and qualified UIDs.
+    /// Returns the name and qualified UID of each ensemble in the scope.
     fn ensembles_in(&self, scope: &Scope) -> Vec<(EnsembleName, String)> {
         let statuses = self.state.statuses.statuses();
         statuses

@@ -8,7 +8,8 @@ use super::file::{RecordReader, unreadable};
 use crate::Services;
 
 impl Services {
-    /// Reads the unchecked backups of one ensemble, or of all. Returns the times of those that stay unchecked, because their files can't be read.
+    /// Reads the unchecked backups of one ensemble, or of all. Returns the times of those that stay unchecked, because their files
+    /// can't be read.
     pub async fn check_older_backups(&self, only: Option<&EnsembleName>) -> Result<Vec<Timestamp>> {
         let mut still_unchecked = Vec::new();
         let unchecked = self.store.unchecked_backups().await?;

@@ -107,7 +107,8 @@ impl Services {
         Ok(initial)
     }
 
-    /// Returns the targets that hold what one of these restores left unfinished: it was the last to write there, and to the same UID.
+    /// Returns the targets of the restores that can resume. Such a restore failed, was the last to write to its target, and the target
+    /// hasn't been recreated since.
     async fn resumable_targets<'a>(&self, restores: &'a [Restore]) -> Result<Vec<&'a EnsembleName>> {
         let targets: Vec<String> = restores.iter().map(|restore| restore.into.to_string()).collect();
         let last = self.store.last_restores_into(&targets).await?;

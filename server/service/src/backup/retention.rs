@@ -10,7 +10,8 @@ use menagerie_model::{
 /// Smaller files vary too much for their size to mean anything.
 const MIN_COMPARED_BYTES: u64 = 4_096;
 
-/// Returns the unmarked backups whose successor has at most half their znodes or bytes, more denied branches, or the first gaps. `all` is newest first.
+/// Returns the unmarked backups whose successor has at most half their znodes or bytes, more denied branches, or is incomplete
+/// while they are complete. `all` is newest first.
 ///
 /// Marks are stored, because the successor may be removed first. Only the newest `keep` and the one before them are still neighbours.
 pub fn before_drops(all: &[Backup], keep: usize) -> Vec<Timestamp> {

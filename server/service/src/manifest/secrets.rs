@@ -1,4 +1,4 @@
-//! Secrets in the strings of a manifest: commands, JVM options, and settings that operators pass on.
+//! Masks secrets in the strings of a manifest: commands, JVM options, and settings that operators pass on.
 
 use std::mem;
 
@@ -28,7 +28,7 @@ pub fn mask(value: &mut Value) {
             }
         }
         Value::Object(fields) => {
-            // The headers of probes.
+            // A probe's HTTP header is an object with a `name` and a `value`.
             let is_authorization = fields.get("name").and_then(Value::as_str).is_some_and(is_secret_header);
             for (key, value) in fields {
                 match value {

@@ -51,7 +51,7 @@ impl Record {
         self.acl.iter().any(Acl::is_masked)
     }
 
-    /// Returns its sequence counter, unless that is 0.
+    /// Returns the znode's sequence counter, unless that is 0.
     pub fn counter(&self) -> Option<Counter> {
         (self.sequence > 0).then(|| Counter { parent: self.path.clone(), next: self.sequence })
     }

@@ -31,7 +31,7 @@ fn merge(existing: &mut ServerFault, other: &ServerFault) -> bool {
             all.extend(new);
             true
         }
-        // Swapped IDs.
+        // Members with swapped IDs share one finding, which names the address only if they agree on it.
         (ServerFault::IdAddressMismatch { address }, ServerFault::IdAddressMismatch { address: other }) => {
             *address = address.take().filter(|address| Some(address) == other.as_ref());
             true

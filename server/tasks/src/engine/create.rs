@@ -18,7 +18,7 @@ use super::{
     run::Run,
 };
 
-/// How often to check whether OpenSaola has created the object beneath its own.
+/// How often to check whether OpenSaola has created the ZookeeperCluster for its Middleware.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Applies every object of the bundle. With server-side apply, objects written before a crash stay as they are.
@@ -63,7 +63,7 @@ pub(super) async fn await_serving(run: &mut Run<'_>, voters: u16) -> Result<(), 
     run.with_retry(|| cluster.mark_formed(&name, &uid)).await
 }
 
-/// Tells the pravega operator that its record exists in the adopted data, and sets that record to the new size.
+/// Tells the pravega operator that its `CLUSTER_SIZE` znode exists in the adopted data, and sets it to the new size.
 ///
 /// Returns an unmet check if the members refuse the write. The step continues, because waiting wouldn't help and the ensemble is serving.
 async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<Option<Check>, Halt> {
@@ -76,7 +76,7 @@ async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<Option<Check>, H
     while !run.with_retry(|| cluster.mark_meta_root_created(&name.namespace, &name.name)).await? && Instant::now() < run.deadline {
         sleep(POLL_INTERVAL).await;
     }
-    // The operator writes the record only when the size changes. It is set as soon as a quorum serves, before any member may stop.
+    // The operator writes the znode only when the size changes. It is set as soon as a quorum serves, before any member may stop.
     run.wait_until(0, |snapshot| vec![check(Condition::OneLeader, snapshot.leader().is_some(), "", snapshot.at)]).await?;
     loop {
         let hosts = run.services.hosts_of(&name).await;

@@ -8,7 +8,6 @@ use menagerie_kubernetes::{Clusters, ConnectError, MemberStream, PodPort};
 use menagerie_model::EnsembleName;
 use rustls::ClientConfig;
 
-/// An open stream.
 pub type Stream = Box<dyn MemberStream>;
 
 /// Opens a stream to a pod's port in the named cluster.

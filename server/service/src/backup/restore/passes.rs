@@ -48,14 +48,14 @@ pub(crate) async fn run(
     passes.restore.target_uid = Some(services.status_of(&into)?.uid.clone());
     passes.save_progress().await?;
     if let Err(error) = passes.create(&mut target).await {
-        // If nothing was written, what the target holds at the next attempt belongs to clients.
+        // A restore that wrote nothing must not be resumable: any znodes that the next attempt finds belong to clients.
         if !target.may_have_written() || services.is_empty(cx, &into).await.unwrap_or(false) {
             passes.restore.target_uid = None;
         }
         return Err(error);
     }
 
-    // Znodes that have their own ACLs by now may refuse to be read, so a comparison stands as long as nothing was created after it.
+    // An earlier attempt may have set final ACLs that deny reads. Reuse its comparison if nothing has been created since.
     let is_compared = |attempt: &Restore| attempt.same + attempt.different == znodes;
     let last_effective = attempts.iter().find(|attempt| attempt.written > 0 || is_compared(attempt));
     match last_effective.filter(|attempt| needs_login && passes.restore.written == 0 && is_compared(attempt)) {
@@ -88,7 +88,7 @@ struct Passes<'a> {
 
 struct CheckResult {
     znodes: u64,
-    /// Whether the target got a login of its own.
+    /// Whether restrictive ACLs require the restore's extra login.
     needs_login: bool,
 }
 

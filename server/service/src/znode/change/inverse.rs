@@ -38,7 +38,7 @@ impl Inverse {
         }
     }
 
-    /// Returns the writes that undo the first `done`, as JSON. `None` if there are none, or a created znode can't be identified.
+    /// Returns the undo of the first `done` writes, as JSON. `None` if it is empty, or a created znode can't be identified.
     pub fn to_json(&self, done: usize, created: &[Created]) -> Option<String> {
         let mut created = created.iter();
         let mut undo = Vec::new();

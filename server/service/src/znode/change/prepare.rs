@@ -168,7 +168,7 @@ fn check_czxid(path: &ZnodePath, observed: ObservedZxids, stat: &Stat) -> Result
     }
 }
 
-/// Checks that a tree has as many znodes as were seen, and no newer one.
+/// Checks that a tree has as many znodes as the user saw, and no newer one.
 fn check_tree_unchanged(
     path: &ZnodePath,
     observed_count: u64,

@@ -15,7 +15,7 @@ use crate::probe::{
 
 /// The time after which a poll that hasn't reported is considered lost.
 const POLL_LOST_AFTER: Duration = Duration::from_secs(60);
-/// How often to request the configuration of a member that doesn't report it.
+/// How many times to request the configuration of a member that doesn't report it.
 const MAX_CONF_ATTEMPTS: u8 = 5;
 
 /// The state that determines when a member is polled next.

@@ -43,7 +43,7 @@ pub(crate) async fn read_for_copy(
     read(session, from, MAX_COPIED_ZNODES, true, memory_size).await
 }
 
-/// Stops as soon as a limit is exceeded.
+/// Reads a subtree, parents first. Fails as soon as a limit is exceeded.
 async fn read(
     session: &Session,
     path: &ZnodePath,
