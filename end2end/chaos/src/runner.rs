@@ -94,7 +94,7 @@ impl Runner {
         match self.submit(&action).await {
             Submission::Started(id) => {
                 self.last_action = Some(action);
-                // No member faults during create, delete, stop or start: there is either nothing to lose, or everything.
+                // No member faults during create, delete, stop or start: either no member is running yet, or all are being stopped.
                 self.set_activity(action.name(), !matches!(action, Action::Create | Action::Delete { .. } | Action::Stop | Action::Start));
                 let state = self.follow(&id, &action, follow::random_interruption(&mut rng)).await?;
                 self.apply_result(&action, &state).await?;

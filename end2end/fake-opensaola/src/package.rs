@@ -70,8 +70,8 @@ impl Package {
     }
 
     pub fn find(&self, kind: &str, name: &str) -> Result<Value, OperatorError> {
-        let found = self.objects()?.into_iter().find(|object| object["kind"] == kind && object["metadata"]["name"] == name);
-        found.ok_or_else(|| OperatorError::Message(format!("get baseline error: {kind} \"{name}\" not found")))
+        let matching = self.objects()?.into_iter().find(|object| object["kind"] == kind && object["metadata"]["name"] == name);
+        matching.ok_or_else(|| OperatorError::Message(format!("get baseline error: {kind} \"{name}\" not found")))
     }
 }
 
@@ -159,7 +159,7 @@ mod tests {
         let installed = object("zookeeper-1", json!({"name": "ZooKeeper", "version": "1"}));
         let spec = json!({"parameters": {"replicas": "{{ .Necessary.replicas }}"}});
         let package = Package::from_objects(&installed, vec![("MiddlewareBaseline", object("cluster", spec.clone()))]);
-        assert_eq!(package.find("MiddlewareBaseline", "cluster").ok().map(|found| found["spec"].clone()), Some(spec));
+        assert_eq!(package.find("MiddlewareBaseline", "cluster").ok().map(|baseline| baseline["spec"].clone()), Some(spec));
         assert!(package.find("MiddlewareOperatorBaseline", "cluster").is_err());
     }
 }

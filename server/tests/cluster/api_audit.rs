@@ -33,17 +33,18 @@ fn used_permissions(requests: &[AuditedRequest]) -> BTreeSet<Permission> {
 #[test]
 #[ignore = "reads the audit log of all other tests: `.ci/run` runs it after them"]
 fn requests_use_only_granted_permissions() {
-    let audit = AuditedRequest::by_user(SERVICE_ACCOUNT);
-    let refused: Vec<_> = audit.iter().filter(|audit| audit.is_forbidden()).collect();
-    assert!(refused.is_empty(), "{} of {} requests were refused: {refused:#?}", refused.len(), audit.len());
+    let requests = AuditedRequest::by_user(SERVICE_ACCOUNT);
+    let refused: Vec<_> = requests.iter().filter(|request| request.is_forbidden()).collect();
+    assert!(refused.is_empty(), "{} of {} requests were refused: {refused:#?}", refused.len(), requests.len());
 
-    let used = used_permissions(&audit);
+    let used = used_permissions(&requests);
     let granted = all_granted_permissions();
     let not_granted: Vec<_> = used.difference(&granted).filter(|permission| !PUBLIC_PERMISSIONS.contains(permission)).collect();
     assert!(not_granted.is_empty(), "used but not granted by the roles: {not_granted:?}");
-    let urls: BTreeSet<_> = audit.iter().filter(|audit| audit.permissions().is_empty()).map(|audit| audit.uri.as_str()).collect();
+    let urls: BTreeSet<_> =
+        requests.iter().filter(|request| request.permissions().is_empty()).map(|request| request.uri.as_str()).collect();
     assert_eq!(urls, BTreeSet::from(NON_RESOURCE_URLS), "non-resource URLs");
-    println!("{} requests, none refused; {} of {} permissions used", audit.len(), granted.intersection(&used).count(), granted.len());
+    println!("{} requests, none refused; {} of {} permissions used", requests.len(), granted.intersection(&used).count(), granted.len());
 }
 
 #[test]

@@ -24,9 +24,9 @@ SERVER_JVMFLAGS='-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1' exe
 
 #[tokio::test(flavor = "multi_thread")]
 async fn logs_are_merged_searched_explained_and_masked() {
-    let shape =
+    let options =
         EnsembleOptions { zoo_cfg: "maxClientCnxns=20\n", files: vec![("start.sh", START_SCRIPT.into())], ..EnsembleOptions::default() };
-    let ensemble = TestEnsemble::with_options(&test_cluster(), 2, &shape).await;
+    let ensemble = TestEnsemble::with_options(&test_cluster(), 2, &options).await;
     let database = TestDatabase::new().await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     server.sign_in().await;

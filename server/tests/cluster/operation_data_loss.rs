@@ -112,19 +112,19 @@ async fn standalone_restart_needs_data_and_log_on_volume() {
         Value::from(all[..if log { 2 } else { 1 }].to_vec())
     };
     let volumes = json!({"volumes": [{"name": "data", "emptyDir": {}}, {"name": "log", "emptyDir": {}}]});
-    let amber = create_standalone(&fixture, "amber", mounts(true), volumes, json!([])).await;
-    let half = create_standalone(&fixture, "half", mounts(false), json!({}), json!([claim_spec("data")])).await;
+    let in_empty_dir = create_standalone(&fixture, "amber", mounts(true), volumes, json!([])).await;
+    let log_in_pod = create_standalone(&fixture, "half", mounts(false), json!({}), json!([claim_spec("data")])).await;
     let claims: Api<PersistentVolumeClaim> = Api::namespaced(fixture.client.clone(), &fixture.namespace);
     claims.create(&PostParams::default(), &serde_json::from_value(claim_spec("birch-disk")).unwrap()).await.expect("a claim");
     let disk_mounts =
         json!([{"name": "disk", "mountPath": "/data", "subPath": "data"}, {"name": "disk", "mountPath": "/datalog", "subPath": "log"}]);
     let disk = json!({"volumes": [{"name": "disk", "persistentVolumeClaim": {"claimName": "birch-disk"}}]});
-    let birch = create_standalone(&fixture, "birch", disk_mounts, disk, json!([])).await;
-    for name in [&amber, &half, &birch] {
+    let on_volume = create_standalone(&fixture, "birch", disk_mounts, disk, json!([])).await;
+    for name in [&in_empty_dir, &log_in_pod, &on_volume] {
         populate(&fixture, services, name).await;
     }
     let pods = fixture.pod_uids().await;
-    for name in [&amber, &half] {
+    for name in [&in_empty_dir, &log_in_pod] {
         let in_pod =
             async || at_risk(services, name, &Intent::RESTART).await.is_some_and(|(_, at_risk)| at_risk.storage == VolatileStorage::InPods);
         wait_until("the member has reported its data directories", 30, in_pod).await;
@@ -140,13 +140,13 @@ async fn standalone_restart_needs_data_and_log_on_volume() {
     }
     assert_eq!(fixture.pod_uids().await, pods, "no pod was touched");
 
-    let id = start_operation(services, &birch, Intent::RESTART).await.expect("the plan is not blocked");
+    let id = start_operation(services, &on_volume, Intent::RESTART).await.expect("the plan is not blocked");
     let operation = wait_for_end(services, &id, 120).await;
     assert_succeeded(&operation);
     let checks_data =
         |record: &menagerie_model::operation::StepRecord| record.checks.iter().any(|check| check.condition == Condition::DataRetained);
     assert!(operation.steps.iter().any(checks_data), "{}", describe_operation(&operation));
-    assert!(has_znodes(services, &birch).await);
+    assert!(has_znodes(services, &on_volume).await);
 }
 
 /// An init container wipes the data before each start, so the volume survives but its contents don't.

@@ -21,29 +21,30 @@ use crate::support::{
 #[tokio::test(flavor = "multi_thread")]
 async fn lease_pauses_second_servers_operation() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
-    let one = TestDatabase::new().await;
-    let other = TestDatabase::new().await;
-    let one = TestServer::start(config(&one.url(), vec![ensemble.cluster()])).await;
-    let other = TestServer::start(config(&other.url(), vec![ensemble.cluster()])).await;
-    let one = &one.app.services;
-    let other = &other.app.services;
+    let database_a = TestDatabase::new().await;
+    let database_b = TestDatabase::new().await;
+    let server_a = TestServer::start(config(&database_a.url(), vec![ensemble.cluster()])).await;
+    let server_b = TestServer::start(config(&database_b.url(), vec![ensemble.cluster()])).await;
+    let services_a = &server_a.app.services;
+    let services_b = &server_b.app.services;
     let name = ensemble.name();
-    wait_until_healthy(one, &name).await;
-    wait_until_healthy(other, &name).await;
-    let plan = wait_for_plan(one, &name, &Intent::RESTART).await;
-    let other_plan = wait_for_plan(other, &name, &Intent::RESTART).await;
+    wait_until_healthy(services_a, &name).await;
+    wait_until_healthy(services_b, &name).await;
+    let plan = wait_for_plan(services_a, &name, &Intent::RESTART).await;
+    let other_plan = wait_for_plan(services_b, &name, &Intent::RESTART).await;
     assert_eq!(plan.fingerprint, other_plan.fingerprint);
 
     let cx = admin();
     let confirm = |services| Services::request(services, &cx, &name, Intent::RESTART, "CHG-1", Some(&plan.fingerprint));
-    let (id, second_id) = tokio::join!(confirm(one), confirm(other));
+    let (id, second_id) = tokio::join!(confirm(services_a), confirm(services_b));
     let id = id.expect("the request is accepted");
     let second_id = second_id.expect("the second request is accepted");
     let lost_race = async |services: &Services, id: &OperationId| {
         let is_decided = |operation: &Operation| operation.row.done > 0 || operation.row.state == OperationState::Paused;
         wait_for_state(services, id, 60, is_decided).await.row.state == OperationState::Paused
     };
-    let (id, first, second_id, second) = if lost_race(one, &id).await { (second_id, other, id, one) } else { (id, one, second_id, other) };
+    let (id, first, second_id, second) =
+        if lost_race(services_a, &id).await { (second_id, services_b, id, services_a) } else { (id, services_a, second_id, services_b) };
     let lease_held = GuardFact::HeldElsewhere { holder: id.0.clone() };
     let paused = wait_for_state(second, &second_id, 60, |operation| operation.row.state == OperationState::Paused).await;
     assert_eq!(paused.failure, Some(FailureReason::GuardFailed { fact: lease_held.clone() }), "{}", describe_operation(&paused));

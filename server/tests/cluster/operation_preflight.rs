@@ -115,7 +115,7 @@ async fn restart_pauses_when_secret_is_deleted() {
             pod.status
                 .iter()
                 .flat_map(|status| status.container_statuses.iter().flatten())
-                .any(|container_patch| container_patch.state.as_ref().is_some_and(|state| state.running.is_some()))
+                .any(|container| container.state.as_ref().is_some_and(|state| state.running.is_some()))
         };
         pods.iter().any(|pod| is_new(pod) && is_running(pod))
     };

@@ -26,8 +26,8 @@ use crate::support::{
 #[tokio::test(flavor = "multi_thread")]
 async fn restarting_decisive_voter_needs_confirmation() {
     let database = TestDatabase::new().await;
-    let shape = EnsembleOptions { zoo_cfg: include_str!("../fixtures/weighted.cfg"), ..EnsembleOptions::default() };
-    let ensemble = TestEnsemble::with_options(&test_cluster(), 3, &shape).await;
+    let options = EnsembleOptions { zoo_cfg: include_str!("../fixtures/weighted.cfg"), ..EnsembleOptions::default() };
+    let ensemble = TestEnsemble::with_options(&test_cluster(), 3, &options).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     let services = &server.app.services;
     let name = ensemble.name();
@@ -69,8 +69,8 @@ async fn restarting_decisive_voter_needs_confirmation() {
 #[tokio::test(flavor = "multi_thread")]
 async fn node_drain_during_restart_keeps_quorum() {
     let database = TestDatabase::new().await;
-    let shape = EnsembleOptions { has_disruption_budget: true, pre_stop_delay_s: 5, ..EnsembleOptions::default() };
-    let ensemble = TestEnsemble::with_options(&test_cluster(), 3, &shape).await;
+    let options = EnsembleOptions { has_disruption_budget: true, pre_stop_delay_s: 5, ..EnsembleOptions::default() };
+    let ensemble = TestEnsemble::with_options(&test_cluster(), 3, &options).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     let services = &server.app.services;
     let name = ensemble.name();

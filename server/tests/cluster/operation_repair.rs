@@ -76,8 +76,8 @@ async fn repair_restores_image_after_failed_upgrade() {
     let id = start_operation(services, &name, upgrade_to(UNPULLABLE_VERSION)).await.expect("the plan only warns");
     let failed = wait_for_end(services, &id, 180).await;
     assert_eq!(failed.row.state, OperationState::Failed, "{}", describe_operation(&failed));
-    let never_served = GuardFact::Unverified { what: Unverified::Template };
-    wait_until("a stop is blocked", 30, async || plan_blocker(services, &name, &Intent::Stop).await.as_ref() == Some(&never_served)).await;
+    let unverified = GuardFact::Unverified { what: Unverified::Template };
+    wait_until("a stop is blocked", 30, async || plan_blocker(services, &name, &Intent::Stop).await.as_ref() == Some(&unverified)).await;
     let error = services.request(&admin(), &name, Intent::Stop, "why not", None).await.unwrap_err();
     assert!(format!("{:?}", error.kind).contains("Unverified"), "{error:?}");
     let pods = ensemble.pods().list(&ListParams::default()).await.unwrap().items;

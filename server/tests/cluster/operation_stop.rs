@@ -156,8 +156,8 @@ async fn stop_needs_typed_name_and_start_undoes_manual_stop() {
     assert_succeeded(&create(services, &name, 1).await);
     let url = menagerie_routes::stop(&name).to_string();
     let plan = wait_for_plan(services, &name, &Intent::Stop).await;
-    let confirm = async |confirm: &str| {
-        let form = [("typed", confirm), ("reason", "CHG-9"), ("fingerprint", plan.fingerprint.as_str())];
+    let confirm = async |typed_name: &str| {
+        let form = [("typed", typed_name), ("reason", "CHG-9"), ("fingerprint", plan.fingerprint.as_str())];
         server.post(&url, &form).await
     };
     let refused = confirm("zk-other").await;

@@ -52,7 +52,7 @@ fn handlers_use_no_adapter() {
 fn model_and_state_perform_no_io() {
     let io = ["tokio::net", "tokio::fs", "std::fs", "std::net", "reqwest", ".now()", "sleep("];
     let mut lines = lines_with(&repository().join("server/state/src"), &io);
-    // A test, which writes the chart's rules.
+    // Exempt the test that writes the chart's alert rules.
     lines.retain(|line| !line.contains("metrics/chart.rs"));
     assert_eq!(lines, [""; 0]);
     assert_eq!(lines_with(&repository().join("app/model/src"), &["web_sys", "cfg(feature", "now_utc", "SystemTime"]), [""; 0]);

@@ -96,19 +96,19 @@ async fn backup_claim_is_exclusive_until_abandoned() {
     let store = Store::connect_lazy(&database.url().into()).unwrap();
     let name = EnsembleName::new("alpha", "orders", "zk");
     let at = |minutes: i64| Timestamp::from_ms(1_795_442_537_000 + minutes * 60_000);
-    let claim = |span, minutes| BackupClaim { name: name.clone(), uid: "uid".into(), slot_ms: span, at: at(minutes) };
+    let claim = |slot_ms, minutes| BackupClaim { name: name.clone(), uid: "uid".into(), slot_ms, at: at(minutes) };
     let backup = |state, minutes| Backup { state, znodes: 4, bytes: 200, ensemble_uid: Some("uid".into()), ..Backup::started(at(minutes)) };
-    let begin = async |span, minutes| store.begin_backup(&claim(span, minutes), at(minutes - 10)).await.unwrap();
+    let begin = async |slot_ms, minutes| store.begin_backup(&claim(slot_ms, minutes), at(minutes - 10)).await.unwrap();
     assert_eq!([begin(1, 0).await, begin(1, 1).await, begin(1, 11).await], [true, false, true]);
     let record =
-        async |span, minutes, state| store.update_backup(&claim(span, minutes), at(minutes), &backup(state, minutes)).await.unwrap();
+        async |slot_ms, minutes, state| store.update_backup(&claim(slot_ms, minutes), at(minutes), &backup(state, minutes)).await.unwrap();
     assert!(!record(1, 0, BackupState::Done).await, "another replica holds the claim");
     assert!(record(1, 11, BackupState::Failed { reason: "no space".into() }).await);
     assert!(!begin(1, 12).await && begin(1, 22).await, "a failed backup is retried after a delay");
     assert!(record(1, 22, BackupState::Done).await && !begin(1, 99).await);
 
-    for span in 2..=4 {
-        assert!(begin(span, span * 100).await && record(span, span * 100, BackupState::Done).await);
+    for slot_ms in 2..=4 {
+        assert!(begin(slot_ms, slot_ms * 100).await && record(slot_ms, slot_ms * 100, BackupState::Done).await);
     }
     assert_eq!(store.backups(&name).await.unwrap().iter().map(|stored| stored.at).collect::<Vec<_>>(), [at(400), at(300), at(200), at(22)]);
     for old in [at(22), at(200)] {

@@ -30,15 +30,15 @@ fn compiled_probes_match_source() {
 
 #[tokio::test]
 async fn bundle_omits_run_as_user_on_openshift() {
-    let site = TestNamespace::new(Route::Auto).await;
-    let name = site.name("zk-any");
+    let env = TestNamespace::new(Route::Auto).await;
+    let name = env.name("zk-any");
     let sets_run_as_user =
-        || site.cluster.render_bundle(&name, &spec(3)).iter().any(|write| format!("{:?}", write.lines).contains("runAsUser"));
-    site.wait_for("the namespace is known", async || sets_run_as_user().then_some(())).await;
+        || env.cluster.render_bundle(&name, &spec(3)).iter().any(|write| format!("{:?}", write.lines).contains("runAsUser"));
+    env.wait_for("the namespace is known", async || sets_run_as_user().then_some(())).await;
     // OpenShift puts this annotation on every namespace.
     let range = json!({"metadata": {"annotations": {"openshift.io/sa.scc.uid-range": "1000660000/10000"}}});
-    let namespaces: Api<Namespace> = Api::all(site.client.clone());
-    namespaces.patch(&site.namespace, &PatchParams::default(), &Patch::Merge(range)).await.unwrap();
-    site.wait_for("a bundle without runAsUser", async || (!sets_run_as_user()).then_some(())).await;
-    site.remove().await;
+    let namespaces: Api<Namespace> = Api::all(env.client.clone());
+    namespaces.patch(&env.namespace, &PatchParams::default(), &Patch::Merge(range)).await.unwrap();
+    env.wait_for("a bundle without runAsUser", async || (!sets_run_as_user()).then_some(())).await;
+    env.remove().await;
 }

@@ -57,7 +57,7 @@ async fn exec_plugin_failures_are_reported_without_blocking() {
         kubeconfig.auth_infos[0].auth_info = Some(serde_json::from_value(exec).unwrap());
     });
     let (cluster, watch_task) = watch_cluster(exec_kubeconfig.path().into(), Route::Auto, None).await;
-    let plugin_error = |end| NoAccess::ExecPlugin { program: plugin.display().to_string(), failure: end };
+    let plugin_error = |failure| NoAccess::ExecPlugin { program: plugin.display().to_string(), failure };
     wait_for_no_access(&cluster, plugin_error(ExecFailure::Missing)).await;
     write_script(&plugin, "echo '{\"secret\": 1}'; exit 7");
     wait_for_no_access(&cluster, plugin_error(ExecFailure::Failed(Some(7)))).await;

@@ -24,65 +24,65 @@ async fn watch_through_proxy() -> (MemberProxy, Arc<Cluster>, JoinHandle<()>, Na
     (proxy, cluster, watch_task, file)
 }
 
-async fn wait_for_replicas(site: &TestNamespace, cluster: &Cluster, replicas: u16) {
+async fn wait_for_replicas(env: &TestNamespace, cluster: &Cluster, replicas: u16) {
     let description = format!("{replicas} desired members");
     let now = menagerie_model::Timestamp::from_ms(0);
     let observed =
-        async || cluster.observe(&site.namespace, "zk-opted", now).pop().filter(|observed| observed.replicas == replicas).map(drop);
-    site.wait_for(&description, observed).await;
+        async || cluster.observe(&env.namespace, "zk-opted", now).pop().filter(|observed| observed.replicas == replicas).map(drop);
+    env.wait_for(&description, observed).await;
 }
 
 #[tokio::test]
 async fn disconnected_cluster_keeps_cache_and_recovers() {
-    let site = TestNamespace::new(Route::Auto).await;
-    site.apply(OPTED_IN).await;
+    let env = TestNamespace::new(Route::Auto).await;
+    env.apply(OPTED_IN).await;
     let (proxy, cluster, _watch_task, _kubeconfig) = watch_through_proxy().await;
-    wait_for_replicas(&site, &cluster, 0).await;
-    site.wait_for("readiness", async || cluster.state().ready.then_some(())).await;
+    wait_for_replicas(&env, &cluster, 0).await;
+    env.wait_for("readiness", async || cluster.state().ready.then_some(())).await;
     assert_eq!(cluster.unreachable_since(), None);
 
     proxy.set_mode(Mode::Cut);
-    site.wait_for("the cluster is unreachable", async || cluster.unreachable_since()).await;
-    site.apply(&OPTED_IN.replace("zk-opted", "zk-later")).await;
-    assert!(!cluster.observe(&site.namespace, "zk-opted", menagerie_model::Timestamp::from_ms(0)).is_empty(), "the cache was lost");
+    env.wait_for("the cluster is unreachable", async || cluster.unreachable_since()).await;
+    env.apply(&OPTED_IN.replace("zk-opted", "zk-later")).await;
+    assert!(!cluster.observe(&env.namespace, "zk-opted", menagerie_model::Timestamp::from_ms(0)).is_empty(), "the cache was lost");
 
     proxy.set_mode(Mode::Forward);
-    site.wait_for("the cluster is reachable", async || cluster.unreachable_since().is_none().then_some(())).await;
-    let new_ensemble = cluster.observe(&site.namespace, "zk-later", menagerie_model::Timestamp::from_ms(0)).pop();
+    env.wait_for("the cluster is reachable", async || cluster.unreachable_since().is_none().then_some(())).await;
+    let new_ensemble = cluster.observe(&env.namespace, "zk-later", menagerie_model::Timestamp::from_ms(0)).pop();
     assert!(new_ensemble.is_some(), "a change during the outage was missed");
-    site.remove().await;
+    env.remove().await;
 }
 
 #[tokio::test]
 async fn stalled_watches_restart_within_a_minute() {
-    let site = TestNamespace::new(Route::Auto).await;
-    site.apply(OPTED_IN).await;
+    let env = TestNamespace::new(Route::Auto).await;
+    env.apply(OPTED_IN).await;
     let (proxy, cluster, _watch_task, _kubeconfig) = watch_through_proxy().await;
-    wait_for_replicas(&site, &cluster, 0).await;
-    site.wait_for("readiness", async || cluster.state().ready.then_some(())).await;
+    wait_for_replicas(&env, &cluster, 0).await;
+    env.wait_for("readiness", async || cluster.state().ready.then_some(())).await;
     proxy.blackhole_connections();
     let stalled_at = Instant::now();
-    site.apply(&OPTED_IN.replace("zk-opted", "zk-later")).await;
-    let sees_new_ensemble = || !cluster.observe(&site.namespace, "zk-later", menagerie_model::Timestamp::from_ms(0)).is_empty();
+    env.apply(&OPTED_IN.replace("zk-opted", "zk-later")).await;
+    let sees_new_ensemble = || !cluster.observe(&env.namespace, "zk-later", menagerie_model::Timestamp::from_ms(0)).is_empty();
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert!(!sees_new_ensemble(), "the proxy still forwards stalled connections");
     while !sees_new_ensemble() {
         assert!(stalled_at.elapsed() < Duration::from_mins(1), "the stalled watch was not restarted");
         tokio::time::sleep(Duration::from_millis(200)).await;
     }
-    site.remove().await;
+    env.remove().await;
 }
 
 #[tokio::test]
 async fn hanging_cluster_is_unreachable() {
-    let site = TestNamespace::new(Route::Auto).await;
+    let env = TestNamespace::new(Route::Auto).await;
     let (proxy, cluster, _watch_task, _kubeconfig) = watch_through_proxy().await;
-    site.wait_for("readiness", async || cluster.state().ready.then_some(())).await;
+    env.wait_for("readiness", async || cluster.state().ready.then_some(())).await;
     proxy.set_mode(Mode::Hang);
-    site.wait_for("the cluster is unreachable", async || cluster.unreachable_since()).await;
+    env.wait_for("the cluster is unreachable", async || cluster.unreachable_since()).await;
     proxy.set_mode(Mode::Forward);
-    site.wait_for("the cluster is reachable", async || cluster.unreachable_since().is_none().then_some(())).await;
-    site.remove().await;
+    env.wait_for("the cluster is reachable", async || cluster.unreachable_since().is_none().then_some(())).await;
+    env.remove().await;
 }
 
 #[tokio::test]
@@ -103,14 +103,14 @@ async fn unreachable_cluster_does_not_block_startup() {
 
 #[tokio::test]
 async fn forbidden_kind_does_not_affect_other_watches() {
-    let site = TestNamespace::new(Route::Auto).await;
-    site.apply(OPTED_IN).await;
-    let reader = Identity::new(&site.client, &site.namespace).await.with_partial_read().await;
+    let env = TestNamespace::new(Route::Auto).await;
+    env.apply(OPTED_IN).await;
+    let reader = Identity::new(&env.client, &env.namespace).await.with_partial_read().await;
     let (cluster, watch_task) = watch_cluster(reader.kubeconfig.path().into(), Route::Auto, None).await;
-    wait_for_replicas(&site, &cluster, 0).await;
-    site.wait_for("readiness without events and budgets", async || cluster.state().ready.then_some(())).await;
+    wait_for_replicas(&env, &cluster, 0).await;
+    env.wait_for("readiness without events and budgets", async || cluster.state().ready.then_some(())).await;
     assert_eq!(cluster.unreachable_since(), None);
     watch_task.abort();
     reader.remove().await;
-    site.remove().await;
+    env.remove().await;
 }

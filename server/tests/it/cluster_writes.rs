@@ -21,55 +21,54 @@ use crate::support::{
 
 #[tokio::test]
 async fn stale_writes_and_takeovers_are_conflicts() {
-    let site = TestNamespace::cluster_wide(Route::Auto).await;
-    let cluster = &site.cluster;
-    site.apply(include_str!("../fixtures/opted_in.yaml")).await;
+    let env = TestNamespace::cluster_wide(Route::Auto).await;
+    let cluster = &env.cluster;
+    env.apply(include_str!("../fixtures/opted_in.yaml")).await;
     // Retry, because the controller may still be updating the new object's status, which makes the resource version stale.
-    site.wait_for("a write that is not stale", async || {
-        let observed = cluster.fetch_replicas(&site.namespace, "zk-opted").await.unwrap().unwrap();
-        cluster.set_replicas(&site.namespace, "zk-opted", 1, &observed.resource_version, true).await.ok()
+    env.wait_for("a write that is not stale", async || {
+        let observed = cluster.fetch_replicas(&env.namespace, "zk-opted").await.unwrap().unwrap();
+        cluster.set_replicas(&env.namespace, "zk-opted", 1, &observed.resource_version, true).await.ok()
     })
     .await;
     assert_eq!(
-        cluster.fetch_replicas(&site.namespace, "zk-opted").await.unwrap().unwrap().replicas,
+        cluster.fetch_replicas(&env.namespace, "zk-opted").await.unwrap().unwrap().replicas,
         0,
         "a dry run changed the replica count"
     );
 
-    let stale = cluster.set_replicas(&site.namespace, "zk-opted", 1, "1", false).await;
+    let stale = cluster.set_replicas(&env.namespace, "zk-opted", 1, "1", false).await;
     assert!(matches!(stale, Err(WriteError::Conflict { .. })), "{stale:?}");
-    let gone = cluster.set_replicas(&site.namespace, "nobody", 1, "1", false).await;
+    let gone = cluster.set_replicas(&env.namespace, "nobody", 1, "1", false).await;
     assert!(matches!(gone, Err(WriteError::NotFound { .. })), "{gone:?}");
-    let refused = cluster.apply_bundle(&site.name("zk-opted"), &spec(1), false).await;
+    let refused = cluster.apply_bundle(&env.name("zk-opted"), &spec(1), false).await;
     assert!(matches!(&refused, Err(WriteError::Conflict { object, .. }) if object.starts_with("StatefulSet")), "{refused:?}");
-    assert_eq!(cluster.name_conflict(&site.name("zk-opted")).as_deref(), Some("StatefulSet zk-opted"));
+    assert_eq!(cluster.name_conflict(&env.name("zk-opted")).as_deref(), Some("StatefulSet zk-opted"));
 
     let mut invalid_spec = spec(1);
     invalid_spec.storage = "much".into();
-    let invalid = cluster.apply_bundle(&site.name("zk-wrong"), &invalid_spec, true).await;
+    let invalid = cluster.apply_bundle(&env.name("zk-wrong"), &invalid_spec, true).await;
     assert!(matches!(&invalid, Err(WriteError::Refused { object, .. }) if object.starts_with("StatefulSet")), "{invalid:?}");
 
-    let new_ensemble = EnsembleName::new("test", format!("{}-made", site.namespace), "zk-first");
+    let new_ensemble = EnsembleName::new("test", format!("{}-made", env.namespace), "zk-first");
     assert!(
         cluster.render_bundle(&new_ensemble, &spec(1)).iter().any(|write| write.object == format!("Namespace {}", new_ensemble.namespace))
     );
     cluster.apply_bundle(&new_ensemble, &spec(1), false).await.unwrap();
-    site.wait_for("the ensemble in the new namespace", async || cluster.observe(&new_ensemble.namespace, "zk-first", Clock.now()).pop())
+    env.wait_for("the ensemble in the new namespace", async || cluster.observe(&new_ensemble.namespace, "zk-first", Clock.now()).pop())
         .await;
-    Api::<Namespace>::all(site.client.clone()).delete(&new_ensemble.namespace, &DeleteParams::default()).await.unwrap();
+    Api::<Namespace>::all(env.client.clone()).delete(&new_ensemble.namespace, &DeleteParams::default()).await.unwrap();
 
-    cluster.apply_bundle(&site.name("zk-one"), &spec(1), false).await.unwrap();
-    let observed = site
-        .wait_for("the ensemble's pod", async || site.observe_with_pods("zk-one").filter(|observed| !observed.members.is_empty()))
-        .await;
+    cluster.apply_bundle(&env.name("zk-one"), &spec(1), false).await.unwrap();
+    let observed =
+        env.wait_for("the ensemble's pod", async || env.observe_with_pods("zk-one").filter(|observed| !observed.members.is_empty())).await;
     let pod = observed.members[0].pod.clone();
     let uid = observed.members[0].facts.clone().unwrap().uid;
     let other_uid = "00000000-0000-0000-0000-000000000000";
-    assert_eq!(cluster.delete_pod(&site.namespace, &pod, other_uid, false).await.unwrap(), DeleteOutcome::Replaced);
-    assert_eq!(cluster.delete_pod(&site.namespace, "zk-one-7", other_uid, false).await.unwrap(), DeleteOutcome::Absent);
-    assert_eq!(cluster.delete_pod(&site.namespace, &pod, &uid, true).await.unwrap(), DeleteOutcome::Marked);
-    assert_eq!(site.observe("zk-one").unwrap().members[0].facts.clone().unwrap().uid, uid, "a dry run deleted the pod");
-    site.remove().await;
+    assert_eq!(cluster.delete_pod(&env.namespace, &pod, other_uid, false).await.unwrap(), DeleteOutcome::Replaced);
+    assert_eq!(cluster.delete_pod(&env.namespace, "zk-one-7", other_uid, false).await.unwrap(), DeleteOutcome::Absent);
+    assert_eq!(cluster.delete_pod(&env.namespace, &pod, &uid, true).await.unwrap(), DeleteOutcome::Marked);
+    assert_eq!(env.observe("zk-one").unwrap().members[0].facts.clone().unwrap().uid, uid, "a dry run deleted the pod");
+    env.remove().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -20,8 +20,8 @@ const SETTINGS: &str = "serverCnxnFactory=org.apache.zookeeper.server.NettyServe
 
 async fn tls_ensemble(authority: &Authority, port: u16) -> TestEnsemble {
     let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
-    let shape = EnsembleOptions { zoo_cfg: SETTINGS, secure_port: Some(port), files, ..EnsembleOptions::default() };
-    TestEnsemble::with_options(&test_cluster(), 1, &shape).await
+    let options = EnsembleOptions { zoo_cfg: SETTINGS, secure_port: Some(port), files, ..EnsembleOptions::default() };
+    TestEnsemble::with_options(&test_cluster(), 1, &options).await
 }
 
 async fn start_server(database: &TestDatabase, ensemble: &TestEnsemble) -> (TestServer, ApiClient, String) {
@@ -89,8 +89,8 @@ async fn tls_only_ensemble_is_unknown_without_certificate() {
     let authority = Authority::new();
     let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
     let zoo_cfg = format!("{SETTINGS}admin.enableServer=false\n").leak();
-    let shape = EnsembleOptions { zoo_cfg, secure_port: Some(9_443), has_no_plain_port: true, files, ..EnsembleOptions::default() };
-    let ensemble = TestEnsemble::with_options(&test_cluster(), 1, &shape).await;
+    let options = EnsembleOptions { zoo_cfg, secure_port: Some(9_443), has_no_plain_port: true, files, ..EnsembleOptions::default() };
+    let ensemble = TestEnsemble::with_options(&test_cluster(), 1, &options).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     server.sign_in().await;
     let admin = api_client(&server, "admin", "*").await;

@@ -111,41 +111,41 @@ async fn forbidden_kinds_are_reported_on_pages() {
 
 #[tokio::test]
 async fn role_binding_applies_only_in_its_namespace() {
-    let site = TestNamespace::new(Route::Auto).await;
-    let identity = Identity::new(&site.client, &site.namespace).await.with_cluster_role("menagerie-read").await;
+    let env = TestNamespace::new(Route::Auto).await;
+    let identity = Identity::new(&env.client, &env.namespace).await.with_cluster_role("menagerie-read").await;
     let identity = identity.with_namespace_role("menagerie-act").await.with_namespace_role("menagerie-secrets").await;
     let (cluster, watch_task) = watch_cluster(identity.kubeconfig.path().into(), Route::Auto, None).await;
     let missing_in_default = async || {
         Some(cluster.missing_for_action(ActionKind::Restart, DriverKind::StatefulSet, "default")).filter(|missing| !missing.is_empty())
     };
-    let missing_elsewhere = site.wait_for("the permissions are loaded", missing_in_default).await;
+    let missing_elsewhere = env.wait_for("the permissions are loaded", missing_in_default).await;
     assert_eq!(missing_elsewhere, [Permission::new("delete", "", "pods")]);
     for action in ActionKind::ALL {
-        assert_eq!(cluster.missing_for_action(action, DriverKind::StatefulSet, &site.namespace), [], "{action:?}");
+        assert_eq!(cluster.missing_for_action(action, DriverKind::StatefulSet, &env.namespace), [], "{action:?}");
     }
     let missing_for_new_namespace = cluster.missing_for_action(ActionKind::Create, DriverKind::StatefulSet, "not-there-yet");
     assert!(missing_for_new_namespace.contains(&Permission::new("create", "", "namespaces")), "{missing_for_new_namespace:?}");
     watch_task.abort();
     identity.remove().await;
-    site.remove().await;
+    env.remove().await;
 }
 
 /// Covers Kubernetes 1.33 and older, where a watch's initial list is not streamed.
 #[tokio::test]
 async fn watches_work_without_streaming_lists() {
-    let site = TestNamespace::new(Route::Auto).await;
-    site.apply(include_str!("../fixtures/opted_in.yaml")).await;
+    let env = TestNamespace::new(Route::Auto).await;
+    env.apply(include_str!("../fixtures/opted_in.yaml")).await;
     let api_server = OlderApiServer::start().await;
     let file = changed_kubeconfig(|kubeconfig| *kubeconfig = older_api_kubeconfig(server_kubeconfig()));
     let (cluster, watch_task) = watch_cluster(file.path().into(), Route::Auto, None).await;
-    site.wait_for("the cluster is ready", async || cluster.state().ready.then_some(())).await;
+    env.wait_for("the cluster is ready", async || cluster.state().ready.then_some(())).await;
     let now = menagerie_model::Timestamp::from_ms(0);
-    assert_eq!(cluster.observe(&site.namespace, "zk-opted", now).len(), 1);
-    site.apply(&include_str!("../fixtures/opted_in.yaml").replace("zk-opted", "zk-later")).await;
-    site.wait_for("a later change is observed", async || cluster.observe(&site.namespace, "zk-later", now).pop()).await;
-    site.wait_for("the package objects are loaded", async || (!cluster.packages().secrets_unreadable).then_some(())).await;
+    assert_eq!(cluster.observe(&env.namespace, "zk-opted", now).len(), 1);
+    env.apply(&include_str!("../fixtures/opted_in.yaml").replace("zk-opted", "zk-later")).await;
+    env.wait_for("a later change is observed", async || cluster.observe(&env.namespace, "zk-later", now).pop()).await;
+    env.wait_for("the package objects are loaded", async || (!cluster.packages().secrets_unreadable).then_some(())).await;
     assert_eq!(cluster.forbidden(), []);
     watch_task.abort();
     drop(api_server);
-    site.remove().await;
+    env.remove().await;
 }

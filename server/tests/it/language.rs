@@ -52,7 +52,7 @@ async fn every_page_is_fully_translated_to_chinese() {
         assert!(text.contains("<html lang=\"zh-Hans\""), "{path}");
         // Skip scripts: the hydration data contains untranslated model values.
         let markup = text.split("<script").map(|part| part.split_once("</script>").map_or(part, |(_, rest)| rest)).collect::<String>();
-        untranslated.extend(english.find_overlapping_iter(&markup).map(|found| format!("{path}: {}", &markup[found.range()])));
+        untranslated.extend(english.find_overlapping_iter(&markup).map(|hit| format!("{path}: {}", &markup[hit.range()])));
     }
     assert!(untranslated.is_empty(), "{}", untranslated.join("\n"));
 }

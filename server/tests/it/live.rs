@@ -94,8 +94,8 @@ async fn znode_children_are_paginated() {
 
     let next = reader.znode(&name, |query| (query.path, query.offset) = ("/solr/docs".into(), "19800".into())).await.unwrap();
     assert_eq!(next.levels[2].children.last().unwrap().name, "n-19999");
-    let found = reader.znode(&name, |query| (query.path, query.prefix) = ("/solr/docs".into(), "n-1234".into())).await.unwrap();
-    assert_eq!(found.levels[2].total, 10);
+    let filtered = reader.znode(&name, |query| (query.path, query.prefix) = ("/solr/docs".into(), "n-1234".into())).await.unwrap();
+    assert_eq!(filtered.levels[2].total, 10);
     let deep = reader.znode(&name, |query| query.path = "/solr/docs/n-15007".into()).await.unwrap();
     assert!(deep.levels[2].children.iter().any(|child| child.name == "n-15007"));
 

@@ -86,5 +86,5 @@ fn every_link_matches_a_page_route() {
 fn matches(pattern: &str, path: &str) -> bool {
     let pattern: Vec<_> = pattern.split('/').collect();
     let path: Vec<_> = path.split('/').collect();
-    pattern.len() == path.len() && pattern.iter().zip(&path).all(|(want, got)| want.starts_with('{') || want == got)
+    pattern.len() == path.len() && pattern.iter().zip(&path).all(|(expected, actual)| expected.starts_with('{') || expected == actual)
 }

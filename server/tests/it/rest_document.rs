@@ -22,12 +22,12 @@ pub struct Operation {
 /// Lists all operations in the document.
 pub fn operations() -> Vec<Operation> {
     let document = serde_json::to_value(document()).unwrap();
-    let mut found = Vec::new();
+    let mut all = Vec::new();
     for (path, item) in document["paths"].as_object().unwrap() {
         for (method, operation) in
             item.as_object().unwrap().iter().filter(|(key, _)| ["get", "post", "delete", "put"].contains(&key.as_str()))
         {
-            found.push(Operation {
+            all.push(Operation {
                 method: method.to_uppercase(),
                 path: path
                     .strip_prefix("/api/v1")
@@ -41,7 +41,7 @@ pub fn operations() -> Vec<Operation> {
             });
         }
     }
-    found
+    all
 }
 
 #[test]

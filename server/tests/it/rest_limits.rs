@@ -83,10 +83,12 @@ async fn flood(address: SocketAddr, request: &str, count: usize) -> Vec<(u16, us
         text.extend_from_slice(&bytes[..read]);
         let head = b"HTTP/1.1 ";
         let mut from = 0;
-        while let Some(at) = text[from..].windows(head.len()).position(|part| part == head).filter(|at| text.len() >= from + at + 12) {
-            let status = std::str::from_utf8(&text[from + at + 9..from + at + 12]).unwrap().parse().unwrap();
+        while let Some(offset) =
+            text[from..].windows(head.len()).position(|part| part == head).filter(|offset| text.len() >= from + offset + 12)
+        {
+            let status = std::str::from_utf8(&text[from + offset + 9..from + offset + 12]).unwrap().parse().unwrap();
             *statuses.entry(status).or_default() += 1;
-            (responses, from) = (responses + 1, from + at + 12);
+            (responses, from) = (responses + 1, from + offset + 12);
         }
         // Keep the bytes that may be the start of the next response.
         text.drain(..text.len().saturating_sub(head.len() + 3).max(from));

@@ -18,7 +18,11 @@ async fn idempotency_key_is_bound_to_one_request() {
     };
     let responses = join_all((0..10).map(|_| add("worker", "k-1"))).await;
     let responses: Vec<_> = responses.into_iter().map(Result::unwrap).collect();
-    assert!(responses.iter().all(|response| response.status() == 201), "{:?}", responses.iter().map(|a| a.status()).collect::<Vec<_>>());
+    assert!(
+        responses.iter().all(|response| response.status() == 201),
+        "{:?}",
+        responses.iter().map(|response| response.status()).collect::<Vec<_>>()
+    );
     assert_eq!(
         responses.iter().filter(|response| !response.headers().contains_key("idempotency-replayed")).count(),
         1,

@@ -29,12 +29,8 @@ async fn watch(ci: &ApiClient, path: &str, last_event_id: Option<&str>) -> Event
     Events::from_response(request.send().await.unwrap())
 }
 
-fn namespaces(messages: &[SseEvent]) -> Vec<String> {
-    messages
-        .iter()
-        .filter(|messages| messages.kind == "ensemble")
-        .map(|messages| messages.data["namespace"].as_str().unwrap().to_owned())
-        .collect()
+fn namespaces(events: &[SseEvent]) -> Vec<String> {
+    events.iter().filter(|event| event.kind == "ensemble").map(|event| event.data["namespace"].as_str().unwrap().to_owned()).collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]

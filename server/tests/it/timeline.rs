@@ -154,12 +154,12 @@ async fn concurrent_downsampling_never_hides_peaks() {
         }
         is_written.cancel();
     };
-    let age = async || {
+    let downsample = async || {
         while !is_written.is_cancelled() {
             store.compact_history(now).await.unwrap();
         }
     };
-    tokio::join!(write_and_read, age(), age());
+    tokio::join!(write_and_read, downsample(), downsample());
     store.compact_history(now).await.unwrap();
     for name in &names {
         assert_eq!(peaks(name).await, (0..60).map(Some).collect::<Vec<_>>());
@@ -217,13 +217,13 @@ async fn events_are_deduplicated_and_capped_per_ensemble() {
 #[tokio::test]
 async fn cluster_is_recorded_by_one_replica_at_a_time() {
     let database = TestDatabase::new().await;
-    let one = uuid::Uuid::new_v4();
-    let other = uuid::Uuid::new_v4();
+    let first_replica = uuid::Uuid::new_v4();
+    let second_replica = uuid::Uuid::new_v4();
     let clusters = ["alpha", "beta", "alpha"].map(String::from);
     let lease = async |holder, count: usize| database.store.lease_history(holder, &clusters[..count]).await.unwrap().join(" ");
-    assert_eq!([lease(one, 1).await, lease(other, 2).await, lease(one, 2).await], ["alpha", "beta", "alpha"]);
-    database.store.release_history(one).await.unwrap();
-    assert_eq!(lease(other, 2).await, "alpha beta");
+    assert_eq!([lease(first_replica, 1).await, lease(second_replica, 2).await, lease(first_replica, 2).await], ["alpha", "beta", "alpha"]);
+    database.store.release_history(first_replica).await.unwrap();
+    assert_eq!(lease(second_replica, 2).await, "alpha beta");
     database.pool.execute("update history_lease set ends_at = now() - interval '1 s'").await.unwrap();
-    assert_eq!(lease(one, 3).await, "alpha beta");
+    assert_eq!(lease(first_replica, 3).await, "alpha beta");
 }

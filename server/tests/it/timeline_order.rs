@@ -31,7 +31,7 @@ async fn notification_follows_alert_in_any_write_order() {
 
     let entries = server.app.services.list_timeline(&admin(), &name, &TimelineQuery::default()).await.unwrap().items;
     let listed = entries.into_iter().filter_map(|(event_time, event)| match event {
-        Event::Alert { event: what, .. } if event_time == at.floor_to_second() => Some(what),
+        Event::Alert { event, .. } if event_time == at.floor_to_second() => Some(event),
         _ => None,
     });
     assert_eq!(listed.collect::<Vec<_>>(), newest_first);

@@ -49,8 +49,8 @@ impl Fixture {
     async fn start_with(subnet: u8, with_admin: bool) -> Self {
         let servers = Members::shared().await.addresses.clone();
         let proxies = start_proxies(subnet, &servers).await;
-        let admin_proxies: Vec<SocketAddr> = servers.iter().map(|server| SocketAddr::new(server.ip(), 8080)).collect();
-        let admin_proxies = if with_admin { start_proxies(subnet, &admin_proxies).await } else { vec![] };
+        let admin_servers: Vec<SocketAddr> = servers.iter().map(|server| SocketAddr::new(server.ip(), 8080)).collect();
+        let admin_proxies = if with_admin { start_proxies(subnet, &admin_servers).await } else { vec![] };
         let state = Arc::new(FleetState::default());
         let observed =
             ObservedEnsemble { admin_port: admin_proxies.first().map(|proxy| proxy.address.port()), ..observed_ensemble(&proxies) };

@@ -146,11 +146,11 @@ async fn walk_in_pages(session: &Session, root: &ZnodePath, page_size: usize) ->
     let mut walk = Walk::new(root);
     let mut remaining = page_size;
     while let Some(step) = walk.next(session).await.unwrap() {
-        let Step::Found(found) = step else { panic!("nothing is hidden here") };
-        paths.push(found.path.to_string());
+        let Step::Found(entry) = step else { panic!("nothing is hidden here") };
+        paths.push(entry.path.to_string());
         remaining -= 1;
         if remaining == 0 {
-            (walk, remaining) = (Walk::after(session, root, &found.path).await.unwrap(), page_size);
+            (walk, remaining) = (Walk::after(session, root, &entry.path).await.unwrap(), page_size);
         }
     }
     paths
@@ -173,7 +173,7 @@ async fn walk_visits_every_znode_once_in_order() {
     for path in &paths {
         client.create(path, path.as_bytes(), &options).await.unwrap();
     }
-    paths.sort_by(|one, other| one.split('/').cmp(other.split('/')));
+    paths.sort_by(|a, b| a.split('/').cmp(b.split('/')));
 
     let znode_caches = ZnodeCaches::default();
     let new = reader(&znode_caches, members).await;

@@ -51,7 +51,7 @@ async fn writes_follow_jute_maxbuffer() {
     let (code, output) = shell.run(&["znodes", "transfer", &from, "/small", &to, "--reason", "x"]).await;
     assert!(code == 0 && output.starts_with("created 31"), "in several transactions: {output}");
 
-    // A request to set the data of `/small` has 26 bytes more.
+    // A request to set the data of `/small` has 26 bytes of overhead.
     for (bytes, expected) in [(99_975, 422), (99_974, 200)] {
         let write = json!({ "path": "/small", "version": 0, "text": "x".repeat(bytes), "reason": "x" });
         assert_eq!(post(&lowered, "write", write).await.0, expected, "{bytes}");
@@ -66,7 +66,7 @@ async fn no_request_adds_more_than_64_mb() {
         TestEnsemble::with_options(&test_cluster(), 1, &EnsembleOptions { heap_mb: Some(768), ..EnsembleOptions::default() }).await;
     let (server, database) = signed_in_to(ensemble.cluster()).await;
     wait_until_healthy(&server.app.services, &ensemble.name()).await;
-    // Large znodes follow small siblings, so nothing warns a walk of them.
+    // Large znodes follow small siblings, so a walk can't predict their size.
     let tree = [
         "zk.create('/t')",
         "t = zk.transaction()",
@@ -79,16 +79,17 @@ async fn no_request_adds_more_than_64_mb() {
     let process = ServerProcess::start(&database.url(), &ensemble.cluster());
     let url = format!("http://{}", process.address().await);
     let editor = api_client(&server, "editor", "*").await.with_url(&url);
-    let at = |rest: &str| format!("/ensembles/{}/{rest}", ensemble.name());
-    wait_until("the process reads znodes", 120, async || editor.get(&at("znode?path=/")).await.0 == 200).await;
+    let api_path = |rest: &str| format!("/ensembles/{}/{rest}", ensemble.name());
+    wait_until("the process reads znodes", 120, async || editor.get(&api_path("znode?path=/")).await.0 == 200).await;
 
-    let post = |action: &str, body| editor.request("POST", &at(action)).json(&body);
-    let page = |action: &str| server.client.post(format!("{url}{}", at(action))).header("sec-fetch-site", "same-origin");
+    let post = |action: &str, body| editor.request("POST", &api_path(action)).json(&body);
+    let page = |action: &str| server.client.post(format!("{url}{}", api_path(action))).header("sec-fetch-site", "same-origin");
     let mut gzip = GzEncoder::new(Vec::new(), Compression::fast());
     gzip.write_all(&vec![b' '; 1 << 20]).unwrap();
-    let (kind, bomb) = multipart(&[("file", &gzip.finish().unwrap().repeat(200))]);
+    let (content_type, bomb) = multipart(&[("file", &gzip.finish().unwrap().repeat(200))]);
     let empty_znodes = format!(r#"{{"reason":"x","znodes":[{}{{"path":"/a"}}]}}"#, r#"{"path":"/a"},"#.repeat(800_000));
-    let exported = process.with_memory_limit(MAX_ADDED_KB, "export", count_lines(editor.request("GET", &at("znode/export?path=/t")))).await;
+    let exported =
+        process.with_memory_limit(MAX_ADDED_KB, "export", count_lines(editor.request("GET", &api_path("znode/export?path=/t")))).await;
     assert_eq!(exported, 3_102);
     assert_backup_within_memory_limit(&database, &ensemble, 3_103).await;
     let large_acls = [
@@ -97,7 +98,7 @@ async fn no_request_adds_more_than_64_mb() {
         "for n in range(80): zk.create(f'/acls/{n}', acl=acl)",
     ];
     kazoo(&ensemble.client_address().await, "/", &large_acls).await;
-    let export = count_lines(editor.request("GET", &at("znode/export?path=/acls")));
+    let export = count_lines(editor.request("GET", &api_path("znode/export?path=/acls")));
     assert_eq!(process.with_memory_limit(MAX_ADDED_KB, "export of large ACLs", export).await, 81);
     let largest_import: Vec<_> = (0..11).map(|n| json!({ "path": format!("/imported{n}"), "text": "x".repeat(1_000_000) })).collect();
     let acl = json!({ "path": "/t", "version": 0, "acl": ["world:anyone:cdrwa", "ip:10.0.0.1:r"], "below": 3_102, "reason": "x" });
@@ -105,16 +106,20 @@ async fn no_request_adds_more_than_64_mb() {
         ("import", post("znode/import", json!({ "znodes": largest_import, "reason": "x" })), 200),
         ("ACL of a subtree", post("znode/acl", acl), 200),
         ("move", post("znode/move", json!({ "path": "/t", "to": "/u", "reason": "x" })), 409),
-        ("search", editor.request("GET", &at("znode/find?path=/t&text=needle")), 200),
-        ("compare", editor.request("GET", &at("znode/compare?path=/t&other=/t/c")), 200),
+        ("search", editor.request("GET", &api_path("znode/find?path=/t&text=needle")), 200),
+        ("compare", editor.request("GET", &api_path("znode/compare?path=/t&other=/t/c")), 200),
         ("plan of a delete", post("znode/delete?dryRun=true", json!({ "path": "/t" })), 200),
         ("plan of a clear", post("znode/clear?dryRun=true", json!({ "path": "/t" })), 200),
         ("copy", post("znode/copy", json!({ "path": "/t", "to": "/u", "reason": "x" })), 409),
         ("copy of large ACLs", post("znode/copy", json!({ "path": "/acls", "to": "/u", "reason": "x" })), 409),
         ("delete of large ACLs", post("znode/delete", json!({ "path": "/acls", "below": 81, "reason": "x" })), 200),
-        ("deep path", editor.request("GET", &at(&format!("znode?path={}", "/a".repeat(20_000)))), 422),
-        ("many values", editor.request("POST", &at("znode/import")).header("content-type", "application/json").body(empty_znodes), 413),
-        ("200 MB of gzip", page("znodes/import").header("content-type", kind).body(bomb), 303),
+        ("deep path", editor.request("GET", &api_path(&format!("znode?path={}", "/a".repeat(20_000)))), 422),
+        (
+            "many values",
+            editor.request("POST", &api_path("znode/import")).header("content-type", "application/json").body(empty_znodes),
+            413,
+        ),
+        ("200 MB of gzip", page("znodes/import").header("content-type", content_type).body(bomb), 303),
         ("delete", post("znode/delete", json!({ "path": "/t", "below": 3_102, "reason": "x" })), 200),
     ];
     for (name, request, expected) in cases {
@@ -135,7 +140,7 @@ async fn no_request_adds_more_than_64_mb() {
     }
 }
 
-/// Starts a replica that has a folder for backups, and waits for its first.
+/// Starts a replica that has a folder for backups, and waits for its first backup.
 async fn assert_backup_within_memory_limit(database: &TestDatabase, ensemble: &TestEnsemble, znodes: u64) {
     let folder = tempfile::tempdir().unwrap();
     let variables = [("MENAGERIE_BACKUP__FOLDER", folder.path().display().to_string())];
@@ -160,7 +165,7 @@ async fn count_lines(request: RequestBuilder) -> usize {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn parent_with_30_mb_of_names_is_read_whole_within_64_mb() {
-    // Few enough that only the reply shows their size.
+    // Few enough that the child count alone doesn't reveal how large the list of names is.
     const CHILDREN: usize = 9_900;
     let database = TestDatabase::new().await;
     let ensemble =
@@ -169,23 +174,24 @@ async fn parent_with_30_mb_of_names_is_read_whole_within_64_mb() {
     server.sign_in().await;
     let process = ServerProcess::start(&database.url(), &ensemble.cluster());
     let editor = api_client(&server, "editor", "*").await.with_url(&format!("http://{}", process.address().await));
-    let at = |rest: &str| format!("/ensembles/{}/{rest}", ensemble.name());
-    wait_until("the process reads znodes", 120, async || editor.get(&at("znode?path=/")).await.0 == 200).await;
+    let api_path = |rest: &str| format!("/ensembles/{}/{rest}", ensemble.name());
+    wait_until("the process reads znodes", 120, async || editor.get(&api_path("znode?path=/")).await.0 == 200).await;
     let fill = format!(
         "for first in range(0, {CHILDREN}, 150): t = zk.transaction(); [t.create(f'/q/{{n:05}}' + 'x' * 3_000) for n in range(first, first + 150)]; t.commit()"
     );
     kazoo(&ensemble.client_address().await, "/", &["zk.create('/q')", "zk.create('/small/child', makepath=True)", &fill]).await;
 
-    let get = async |what: &str, rest: &str| {
-        let (status, response) = process.with_memory_limit(MAX_ADDED_KB, what, editor.get(&at(rest))).await;
-        assert_eq!(status, 200, "{what}: {response}");
+    let get = async |label: &str, rest: &str| {
+        let (status, response) = process.with_memory_limit(MAX_ADDED_KB, label, editor.get(&api_path(rest))).await;
+        assert_eq!(status, 200, "{label}: {response}");
         response
     };
     assert_eq!(get("znode", "znode?path=/q").await["stat"]["numChildren"], CHILDREN);
     assert_eq!(get("usage", "znode/usage?path=/").await["wide"][0]["children"], CHILDREN);
-    let exported = process.with_memory_limit(MAX_ADDED_KB, "export", count_lines(editor.request("GET", &at("znode/export?path=/q")))).await;
+    let exported =
+        process.with_memory_limit(MAX_ADDED_KB, "export", count_lines(editor.request("GET", &api_path("znode/export?path=/q")))).await;
     assert_eq!(exported, CHILDREN + 1);
     let clear = json!({ "path": "/q", "batch": 1_000, "confirm": "q", "reason": "x" });
-    let (_, change) = process.with_memory_limit(MAX_ADDED_KB, "clear", editor.post(&at("znode/clear"), &clear)).await;
+    let (_, change) = process.with_memory_limit(MAX_ADDED_KB, "clear", editor.post(&api_path("znode/clear"), &clear)).await;
     assert_eq!(change["cleared"], json!({ "deleted": 1_000, "skipped": 0, "remaining": CHILDREN - 1_000 }), "{change}");
 }

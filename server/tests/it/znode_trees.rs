@@ -1,4 +1,4 @@
-//! Whole trees: on each release with kazoo as a second opinion, and while sessions die and znodes come and go.
+//! Commands on whole trees, checked with kazoo on each ZooKeeper release, and across session loss and concurrent deletions.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,7 +19,7 @@ use crate::support::{
 };
 
 /// Returns the hex data and ACL of each znode as kazoo reads them, by relative path.
-async fn kazoo(members: &Members, arguments: &[&str]) -> BTreeMap<String, (String, String)> {
+async fn read_tree(members: &Members, arguments: &[&str]) -> BTreeMap<String, (String, String)> {
     let mut python = Command::new(std::fs::read_link(program_path("python-kazoo")).unwrap());
     python.args(["-c", include_str!("../fixtures/second_opinion.py"), &members.addresses[0].to_string()]).args(arguments);
     let output = python.output().await.unwrap();
@@ -44,7 +44,7 @@ async fn tree_commands_agree_with_kazoo_across_releases() {
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path().to_str().unwrap();
     for (source, target) in [(0, 1), (1, 2), (2, 0)] {
-        let expected = kazoo(&ensembles[source], &["/t", &source.to_string()]).await;
+        let expected = read_tree(&ensembles[source], &["/t", &source.to_string()]).await;
         let name = names[source].to_string();
         let other = names[target].to_string();
         let hits = znodes(&["find", &name, "needle"]).await;
@@ -61,7 +61,7 @@ async fn tree_commands_agree_with_kazoo_across_releases() {
         znodes(&["export", &name, "/t", "--to", folder]).await;
         znodes(&["import", &other, folder, "--under", "/by-folder", "--reason", "CHG-1"]).await;
         for copy in ["/direct", "/by-folder"] {
-            assert!(kazoo(&ensembles[target], &[copy]).await == expected, "{copy} of {name}");
+            assert!(read_tree(&ensembles[target], &[copy]).await == expected, "{copy} of {name}");
         }
     }
     let (code, output) = shell.run(&["znodes", "export", &names[0].to_string(), "/typo"]).await;

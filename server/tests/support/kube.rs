@@ -138,13 +138,13 @@ impl TestNamespace {
     ///
     /// Two members that start together may both elect themselves. The one without followers gives up only after `initLimit`, about a
     /// minute.
-    pub async fn wait_for<T>(&self, what: &str, poll: impl AsyncFn() -> Option<T>) -> T {
+    pub async fn wait_for<T>(&self, description: &str, poll: impl AsyncFn() -> Option<T>) -> T {
         let deadline = Instant::now() + Duration::from_secs(180);
         loop {
-            if let Some(found) = poll().await {
-                return found;
+            if let Some(value) = poll().await {
+                return value;
             }
-            assert!(Instant::now() < deadline, "timed out waiting for {what} in {}", self.namespace);
+            assert!(Instant::now() < deadline, "timed out waiting for {description} in {}", self.namespace);
             sleep(Duration::from_millis(100)).await;
         }
     }

@@ -23,7 +23,7 @@ pub fn admin() -> RequestContext {
 }
 
 /// Polls every 100 ms until the condition holds. `seconds` is the timeout for an idle machine.
-pub async fn wait_until(what: &str, seconds: u64, mut condition: impl AsyncFnMut() -> bool) {
+pub async fn wait_until(description: &str, seconds: u64, mut condition: impl AsyncFnMut() -> bool) {
     let seconds = seconds * TIMEOUT_FACTOR;
     for _ in 0..seconds * 10 {
         if condition().await {
@@ -31,7 +31,7 @@ pub async fn wait_until(what: &str, seconds: u64, mut condition: impl AsyncFnMut
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
-    panic!("gave up waiting until {what} after {seconds} s");
+    panic!("gave up waiting until {description} after {seconds} s");
 }
 
 /// Waits until the ensemble is discovered and every voter is serving.

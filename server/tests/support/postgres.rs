@@ -86,8 +86,8 @@ async fn migrated_template() -> String {
     let template = format!("menagerie_template_{}", hex::encode(&digest[..8]));
     let _lock = environment::lock("database-template").await;
     let mut admin = PgConnection::connect(environment::database_url()).await.expect("Postgres is reachable");
-    let found = sqlx::query("select from pg_database where datname = $1").bind(&template).fetch_optional(&mut admin).await.unwrap();
-    if found.is_none() {
+    let existing = sqlx::query("select from pg_database where datname = $1").bind(&template).fetch_optional(&mut admin).await.unwrap();
+    if existing.is_none() {
         // Migrate under another name, so that the template never exists half-migrated.
         let draft = TestDatabase::without_schema().await;
         draft.store.migrate().await.expect("the migrations run on an empty database");

@@ -94,7 +94,7 @@ impl ServerProcess {
     }
 
     /// Runs `work` and prints the peak growth of the process's memory. If that reaches `max_kb`, the test fails, which kills the process.
-    pub async fn with_memory_limit<T>(&self, max_kb: u64, what: &str, work: impl Future<Output = T>) -> T {
+    pub async fn with_memory_limit<T>(&self, max_kb: u64, label: &str, work: impl Future<Output = T>) -> T {
         // Resets the peak to the current size.
         std::fs::write(format!("/proc/{}/clear_refs", self.child.id()), "5").unwrap();
         let before = self.resident_kb();
@@ -102,9 +102,9 @@ impl ServerProcess {
         loop {
             let result = tokio::time::timeout(Duration::from_millis(50), &mut work).await;
             let added_kb = self.status_kb("VmHWM:").saturating_sub(before);
-            assert!(added_kb < max_kb, "{what} added {added_kb} kB");
+            assert!(added_kb < max_kb, "{label} added {added_kb} kB");
             if let Ok(result) = result {
-                println!("{what} added {added_kb} kB");
+                println!("{label} added {added_kb} kB");
                 return result;
             }
         }

@@ -39,7 +39,7 @@ impl Reader {
     pub async fn wait_for_status(
         &self,
         name: &EnsembleName,
-        what: &str,
+        description: &str,
         condition: impl Fn(&EnsembleStatus) -> bool,
     ) -> (Arc<EnsembleStatus>, Duration) {
         let started = Instant::now();
@@ -51,7 +51,7 @@ impl Reader {
             }
             sleep(Duration::from_millis(10)).await;
         }
-        panic!("gave up waiting until {what}: {last:#?}");
+        panic!("gave up waiting until {description}: {last:#?}");
     }
 
     pub async fn znode(&self, name: &EnsembleName, change: impl FnOnce(&mut ZnodeQuery)) -> Result<ZnodePage, AppError> {

@@ -178,13 +178,13 @@ impl TestServer {
     }
 
     /// Polls until the condition holds, for at most a minute.
-    pub async fn wait_until(&self, what: &str, mut condition: impl AsyncFnMut() -> bool) {
+    pub async fn wait_until(&self, description: &str, mut condition: impl AsyncFnMut() -> bool) {
         for _ in 0..600 {
             if condition().await {
                 return;
             }
             tokio::time::sleep(Duration::from_millis(100)).await;
         }
-        panic!("gave up waiting until {what}");
+        panic!("gave up waiting until {description}");
     }
 }

@@ -74,13 +74,13 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
 
 /// Returns ten days of rows for `copy`, one per hour and sample ensemble. `now` is in hours since the Unix epoch.
 fn sample_rows(now: u64) -> BenchResult<String> {
-    let at = |hour: u64| k8s_openapi::jiff::Timestamp::from_second((hour * HOUR_S).cast_signed());
+    let hour_start = |hour: u64| k8s_openapi::jiff::Timestamp::from_second((hour * HOUR_S).cast_signed());
     let mut rows = String::new();
     for ensemble in Ensemble::all().take(3) {
         let name = format!("bench/{}/{}", ensemble.namespace(), ensemble.name());
-        let mut members = synthetic::Generator::new(ensemble);
+        let mut generator = synthetic::Generator::new(ensemble);
         for hour in now - HOURS..now {
-            rows += &format!("0\t{name}\t{}\t{}\t\\\\x{}\n", at(hour)?, at(hour + 1)?, hex::encode(members.next_hour()?));
+            rows += &format!("0\t{name}\t{}\t{}\t\\\\x{}\n", hour_start(hour)?, hour_start(hour + 1)?, hex::encode(generator.next_hour()?));
         }
     }
     Ok(rows)

@@ -53,9 +53,9 @@ pub async fn measure(server: &Server, arguments: &Arguments, api: &ApiClient, re
         let (duration_ms, import_peak) = with_peak_memory(server.pid(), import(api)).await?;
         import_ms.push(duration_ms);
         peaks = [peaks[0].max(export_peak), peaks[1].max(import_peak)];
-        let found = client.list_children("/imported").await?.len();
-        if found != import_size {
-            return Err(format!("the import created {found} znodes of {import_size}").into());
+        let created = client.list_children("/imported").await?.len();
+        if created != import_size {
+            return Err(format!("the import created {created} znodes of {import_size}").into());
         }
         remove(&client, "/imported").await?;
         create_ms.push(run_kazoo(arguments, &["create", "/created", &import_size.to_string()]).await?);

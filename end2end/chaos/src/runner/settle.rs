@@ -121,11 +121,11 @@ impl Runner {
     /// Returns the `HOST:PORT` at which clients on this machine reach the ensemble.
     fn address(&self) -> ChaosResult<String> {
         let services: Value = serde_json::from_str(&self.harness.node.kubectl(&format!("get services -n {} -o json", self.namespace))?)?;
-        let found = services["items"].as_array().into_iter().flatten().find_map(|service| {
+        let client_address = services["items"].as_array().into_iter().flatten().find_map(|service| {
             let spec = &service["spec"];
             let has_client_port = spec["ports"].as_array().into_iter().flatten().any(|port| port["port"] == 2_181);
             spec["clusterIP"].as_str().filter(|ip| has_client_port && *ip != "None").map(|ip| format!("{ip}:2181"))
         });
-        Ok(found.ok_or("no Service exposes the client port")?)
+        Ok(client_address.ok_or("no Service exposes the client port")?)
     }
 }

@@ -44,9 +44,9 @@ pub async fn update_status(
     let sets = names(&Api::<StatefulSet>::namespaced(client(), &namespace).list(&selector).await?.items);
 
     let mut include = Map::new();
-    for (kind, found) in [("pods", names(&pods)), ("pvcs", claims), ("services", services), ("statefulsets", sets)] {
-        if !found.is_empty() {
-            include.insert(kind.into(), Value::Array(found));
+    for (kind, objects) in [("pods", names(&pods)), ("pvcs", claims), ("services", services), ("statefulsets", sets)] {
+        if !objects.is_empty() {
+            include.insert(kind.into(), Value::Array(objects));
         }
     }
     let (phase, recheck_after) = phase(middleware, &cluster, &pods, status);

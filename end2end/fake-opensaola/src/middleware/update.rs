@@ -70,8 +70,8 @@ pub async fn reconcile(
 /// Returns the name of the only enabled package with this component and version, or OpenSaola's error message.
 pub async fn package(platform: &Platform, component: &str, version: &str) -> Result<Result<String, String>, OperatorError> {
     let labels = ListParams::default().labels(&format!("{COMPONENT}={component},{PACKAGE_VERSION}={version},{ENABLED}=true"));
-    let found = platform.secrets().list(&labels).await?.items;
-    match found.as_slice() {
+    let secrets = platform.secrets().list(&labels).await?.items;
+    match secrets.as_slice() {
         [secret] => Ok(Ok(secret.name_any())),
         other => Ok(Err(format!("failed to get new package: expected 1 package but got {}", other.len()))),
     }

@@ -136,8 +136,8 @@ async fn delete_form_requires_typed_name() {
     wait_until_healthy(services, &name).await;
     let url = menagerie_routes::delete(&name, false).to_string();
     let plan = wait_for_plan(services, &name, &Intent::Delete { volumes: false }).await;
-    let confirm = async |confirm: &str| {
-        let form = [("typed", confirm), ("reason", "CHG-7"), ("fingerprint", &plan.fingerprint), ("volumes", "")];
+    let confirm = async |typed_name: &str| {
+        let form = [("typed", typed_name), ("reason", "CHG-7"), ("fingerprint", &plan.fingerprint), ("volumes", "")];
         server.post(&url, &form).await
     };
 

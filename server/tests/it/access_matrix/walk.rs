@@ -90,7 +90,7 @@ async fn request_route(user: &TestUser, method: &str, path: &str, target: &Place
 }
 
 async fn request_rest(client: &ApiClient, operation: &Operation, body: &str, target: &Placeholders<'_>) -> Response {
-    let replacement = [
+    let replacements = [
         ("/ensembles/nothing/nothing/nothing", "/ensembles/{e}"),
         ("/clusters/nothing/packages/nothing/nothing", "/clusters/test/packages/nothing/remove"),
         ("/clusters/nothing/packages", "/clusters/test/packages"),
@@ -100,7 +100,7 @@ async fn request_rest(client: &ApiClient, operation: &Operation, body: &str, tar
         ("/operations/nothing", "/operations/{o}"),
         ("/people/nothing", "/people/{admin}"),
     ];
-    let path = replacement.iter().fold(operation.path.clone(), |path, (pattern, replacement)| path.replacen(pattern, replacement, 1));
+    let path = replacements.iter().fold(operation.path.clone(), |path, (pattern, replacement)| path.replacen(pattern, replacement, 1));
     let dry_run = if ["createEnsemble", "scaleEnsemble", "restartEnsemble", "upgradeEnsemble"].contains(&operation.id.as_str()) {
         "?dryRun=true"
     } else {

@@ -22,10 +22,10 @@ struct Source {
 }
 
 impl Source {
-    async fn start(tree: &[&str], shape: &EnsembleOptions) -> Self {
+    async fn start(tree: &[&str], options: &EnsembleOptions) -> Self {
         let database = TestDatabase::new().await;
         let folder = tempfile::tempdir().unwrap();
-        let ensemble = TestEnsemble::with_options(&test_cluster(), 1, shape).await;
+        let ensemble = TestEnsemble::with_options(&test_cluster(), 1, options).await;
         let mut config = config(&database.url(), vec![test_cluster()]);
         let ensembles = vec![ensemble.name().to_string().parse().unwrap()];
         config.backup =
@@ -153,8 +153,8 @@ async fn restore_keeps_counters_null_data_and_narrow_acls() {
 #[tokio::test(flavor = "multi_thread")]
 async fn restore_writes_nothing_to_incompatible_target() {
     let zoo_cfg = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n";
-    let shape = EnsembleOptions { zoo_cfg, max_buffer: Some(4_000_000), ..EnsembleOptions::default() };
-    let source = Source::start(&["zk.create('/a')", "zk.create('/large', bytes(1_400_000))"], &shape).await;
+    let options = EnsembleOptions { zoo_cfg, max_buffer: Some(4_000_000), ..EnsembleOptions::default() };
+    let source = Source::start(&["zk.create('/a')", "zk.create('/large', bytes(1_400_000))"], &options).await;
     let (target, into) = source.start_target().await;
     let secure =
         ["zk.set('/large', b'')", "zk.create('/kafka', acl=[make_acl('world', 'anyone', read=True), make_acl('sasl', 'kafka', all=True)])"];

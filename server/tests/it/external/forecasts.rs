@@ -68,8 +68,8 @@ async fn prometheus_feeds_forecasts_and_backfills_timeline() {
     let database = TestDatabase::new().await;
     let authority = Authority::new();
     let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
-    let shape = EnsembleOptions { zoo_cfg: SETTINGS, secure_port: Some(2281), files, ..EnsembleOptions::default() };
-    let ensemble = TestEnsemble::with_options(&test_cluster(), 1, &shape).await;
+    let options = EnsembleOptions { zoo_cfg: SETTINGS, secure_port: Some(2281), files, ..EnsembleOptions::default() };
+    let ensemble = TestEnsemble::with_options(&test_cluster(), 1, &options).await;
     let prometheus = Tool::prometheus(&sample_history(&ensemble.namespace)).await;
     let mut config = config(&database.url(), vec![ensemble.cluster()]);
     config.probe.survey_interval_s = 3;

@@ -48,9 +48,9 @@ fn compare(pointer: &str, old: &Value, new: &Value, breaks: &mut Vec<String>) {
         // Lists may grow, except for `type`: making a type nullable is a breaking change.
         (Value::Array(old), Value::Array(new)) if !pointer.ends_with("/type") => {
             let is_compatible = |item: &Value, candidate: &Value| {
-                let mut found = Vec::new();
-                compare(pointer, item, candidate, &mut found);
-                found.is_empty()
+                let mut item_breaks = Vec::new();
+                compare(pointer, item, candidate, &mut item_breaks);
+                item_breaks.is_empty()
             };
             let removed = old.iter().filter(|item| !new.iter().any(|candidate| is_compatible(item, candidate)));
             breaks.extend(removed.map(|item| format!("{pointer}: lost {item}")));

@@ -57,7 +57,7 @@ impl Environment {
         let hook = Webhook::start(200).await;
         // The released build can't read an API server whose etcd is too old to stream lists, unless that feature is turned off.
         let api_server = OlderApiServer::start().await;
-        let kubeconfig = changed_kubeconfig(|access| *access = older_api_kubeconfig(server_kubeconfig()));
+        let kubeconfig = changed_kubeconfig(|config_file| *config_file = older_api_kubeconfig(server_kubeconfig()));
         let provider = Provider::start(&format!("http://{listen}")).await;
         Self { database, listen, provider, hook, backups: tempfile::tempdir().unwrap(), kubeconfig, _api_server: api_server }
     }

@@ -102,15 +102,19 @@ fn names(root: &Value, pointer: &str) -> Vec<Name> {
         }
         Value::Array(items) => (0..items.len()).flat_map(|index| names(root, &format!("{pointer}/{index}"))).collect(),
         Value::Object(fields) => {
-            let mut found = Vec::new();
+            let mut all_names = Vec::new();
             for (key, value) in fields {
                 let mut renamed = fields.clone();
                 renamed.remove(key);
                 renamed.insert("?".into(), value.clone());
-                found.push(Name { text: key.clone(), pointer: pointer.into(), masked: with_replacement(root, pointer, renamed.into()) });
-                found.extend(names(root, &format!("{pointer}/{key}")));
+                all_names.push(Name {
+                    text: key.clone(),
+                    pointer: pointer.into(),
+                    masked: with_replacement(root, pointer, renamed.into()),
+                });
+                all_names.extend(names(root, &format!("{pointer}/{key}")));
             }
-            found
+            all_names
         }
         _ => Vec::new(),
     }
@@ -146,7 +150,10 @@ fn variants_without_sample(samples: &[Sample]) -> Vec<String> {
             }
         }
     }
-    covered.into_iter().flat_map(|((variants, _), seen)| variants.into_iter().filter(move |variant| !seen.contains(variant))).collect()
+    covered
+        .into_iter()
+        .flat_map(|((variants, _), sampled)| variants.into_iter().filter(move |variant| !sampled.contains(variant)))
+        .collect()
 }
 
 #[test]

@@ -89,18 +89,18 @@ async fn paginated_search_finds_each_match_once() {
     let hidden = [zookeeper_client::Acl::new(zookeeper_client::Permission::ALL, zookeeper_client::AuthId::new("ip", "203.0.113.1"))];
     client.create(&fixture.path("/g2/secret-needle"), b"", &CreateMode::Persistent.with_acls(Acls::new(&hidden))).await.unwrap();
 
-    let mut found = Vec::new();
+    let mut hits = Vec::new();
     let mut cursor = String::new();
     loop {
         let url = format!("{}/znode/find?path={}&text=needle{cursor}", fixture.ensemble_url, fixture.root);
         let (status, page) = fixture.editor.get(&url).await;
         assert_eq!(status, 200, "{page}");
-        found.extend(page["items"].as_array().unwrap().iter().map(|hit| hit["path"].as_str().unwrap().to_owned()));
+        hits.extend(page["items"].as_array().unwrap().iter().map(|hit| hit["path"].as_str().unwrap().to_owned()));
         let Some(next) = page["next"].as_str() else { break };
         cursor = format!("&cursor={next}");
     }
-    assert_eq!(found.len(), 4 * 50 + 1, "{found:?}");
-    assert!(found.is_sorted() && found.contains(&fixture.path("/g1/needle")), "{found:?}");
+    assert_eq!(hits.len(), 4 * 50 + 1, "{hits:?}");
+    assert!(hits.is_sorted() && hits.contains(&fixture.path("/g1/needle")), "{hits:?}");
 
     grant_editor_role(&fixture.server).await;
     let page =
@@ -210,28 +210,28 @@ async fn comparison_paginates_and_copies_differences() {
     }
     client.create(&fixture.path("/two/only"), b"there", &options).await.unwrap();
     client.set_data(&fixture.path("/two/n000"), b"other data", None).await.unwrap();
-    let differences = async || {
-        let mut found = Vec::new();
+    let list_differences = async || {
+        let mut differences = Vec::new();
         let mut cursor = String::new();
         loop {
             let url =
                 format!("{}/znode/compare?path={}&other={}{cursor}", fixture.ensemble_url, fixture.path("/one"), fixture.path("/two"));
             let (status, page) = fixture.editor.get(&url).await;
             assert_eq!(status, 200, "{page}");
-            found.extend(page["items"].as_array().unwrap().clone());
-            let Some(next) = page["next"].as_str() else { return found };
+            differences.extend(page["items"].as_array().unwrap().clone());
+            let Some(next) = page["next"].as_str() else { return differences };
             cursor = format!("&cursor={next}");
         }
     };
-    let found = differences().await;
-    assert_eq!(found.len(), 302, "{found:?}");
-    assert_eq!(found[0], json!({ "below": "n000", "here": 4, "there": 10 }));
-    assert_eq!(found[301], json!({ "below": "only", "here": null, "there": 5 }));
+    let differences = list_differences().await;
+    assert_eq!(differences.len(), 302, "{differences:?}");
+    assert_eq!(differences[0], json!({ "below": "n000", "here": 4, "there": 10 }));
+    assert_eq!(differences[301], json!({ "below": "only", "here": null, "there": 5 }));
 
     grant_editor_role(&fixture.server).await;
-    let one = fixture.path("/one");
-    let two = fixture.path("/two");
-    let form = [("path", one.as_str()), ("other", two.as_str()), ("on", "n000"), ("on", "n001"), ("reason", "CHG-10")];
+    let first_tree = fixture.path("/one");
+    let second_tree = fixture.path("/two");
+    let form = [("path", first_tree.as_str()), ("other", second_tree.as_str()), ("on", "n000"), ("on", "n001"), ("reason", "CHG-10")];
     let response = fixture.server.post(&format!("{}/znodes/carry", fixture.ensemble_url), &form).await;
     let page = fixture.server.get(&TestServer::location(&response)).await.text().await.unwrap();
     assert!(page.contains("n003") && !page.contains("n001") && !page.contains("n000"), "{page}");

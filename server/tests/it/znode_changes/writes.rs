@@ -41,9 +41,9 @@ async fn write_and_undo_check_the_version() {
 #[tokio::test(flavor = "multi_thread")]
 async fn subtree_delete_needs_count_and_can_be_undone() {
     let fixture = Fixture::new("subtree").await;
-    for below in ["/t", "/t/a", "/t/a/b", "/t/c"] {
+    for subpath in ["/t", "/t/a", "/t/a/b", "/t/c"] {
         fixture
-            .apply("create", json!({ "path": fixture.path(below), "text": below, "acl": ["world:anyone:cdrwa", "ip:10.0.0.0/8:r"] }))
+            .apply("create", json!({ "path": fixture.path(subpath), "text": subpath, "acl": ["world:anyone:cdrwa", "ip:10.0.0.0/8:r"] }))
             .await;
     }
     let tree = fixture.path("/t");
@@ -62,8 +62,8 @@ async fn subtree_delete_needs_count_and_can_be_undone() {
 #[tokio::test(flavor = "multi_thread")]
 async fn copy_keeps_source_and_move_removes_it() {
     let fixture = Fixture::new("copied").await;
-    for below in ["/from", "/from/a", "/from/b"] {
-        fixture.apply("create", json!({ "path": fixture.path(below), "text": below })).await;
+    for subpath in ["/from", "/from/a", "/from/b"] {
+        fixture.apply("create", json!({ "path": fixture.path(subpath), "text": subpath })).await;
     }
     let from = fixture.path("/from");
     let to = fixture.path("/to");
@@ -158,7 +158,7 @@ async fn partial_change_reports_progress_and_can_be_undone() {
     let wider = json!({ "path": fixture.root, "version": 0, "acl": ["world:anyone:cdrwa", "ip:127.0.0.1:r"], "below": 3 });
     let refused = fixture.expect_refusal("acl", wider).await;
     assert!(refused.contains("2 of 3"), "{refused}");
-    let entries = async |below: &str| fixture.znode(below).await.1["acl"].as_array().unwrap().len();
+    let entries = async |subpath: &str| fixture.znode(subpath).await.1["acl"].as_array().unwrap().len();
     assert_eq!([entries("").await, entries("/a").await, entries("/a/b").await], [2, 2, 1]);
     let (_, changes) = fixture.editor.get(&format!("{}/znode/changes?path={}", fixture.ensemble_url, fixture.root)).await;
     let partial = changes["items"].as_array().unwrap().iter().find(|change| change["action"] == "set_znode_acl").unwrap();
@@ -181,14 +181,14 @@ async fn write_conflict_keeps_input_and_shows_both_edits() {
     let edited = "a=1\r\nb=2\r\nc=3\r\nd=4\r\ne=7\r\n";
     let original = "a=1\r\nb=2\r\nc=3\r\nd=4\r\ne=5\r\n";
     let form = [("path", path.as_str()), ("version", "0"), ("data", edited), ("was", original), ("written", "text"), ("reason", "CHG-8")];
-    let address = format!("{}/znodes/write", fixture.ensemble_url);
-    let response = fixture.server.post(&address, &form).await;
+    let url = format!("{}/znodes/write", fixture.ensemble_url);
+    let response = fixture.server.post(&url, &form).await;
     assert_eq!(response.status(), 409);
     let page = response.text().await.unwrap();
     assert!(["version 1 was written", "a=9", "e=7", "Save both changes", "CHG-8"].iter().all(|text| page.contains(text)), "{page}");
 
     let merged = [("path", path.as_str()), ("version", "1"), ("data", "a=9\r\nb=2\r\nc=3\r\nd=4\r\ne=7\r\n"), ("reason", "CHG-8")];
-    let saved = fixture.server.post(&address, &merged).await;
+    let saved = fixture.server.post(&url, &merged).await;
     assert_eq!(saved.status(), 303);
     assert_eq!(fixture.text("/settings").await, "a=9\nb=2\nc=3\nd=4\ne=7\n");
     let page = fixture.server.get(&TestServer::location(&saved)).await.text().await.unwrap();
@@ -199,8 +199,8 @@ async fn write_conflict_keeps_input_and_shows_both_edits() {
 async fn quota_can_be_set_changed_and_removed() {
     let fixture = Fixture::new("quota").await;
     let top = fixture.path("/q");
-    let below = fixture.path("/q/a");
-    for path in [&top, &below] {
+    let child = fixture.path("/q/a");
+    for path in [&top, &child] {
         fixture.apply("create", json!({ "path": path, "text": "12345" })).await;
     }
     assert!(fixture.expect_refusal("quota", json!({ "path": top })).await.contains("has no quota"));
@@ -209,11 +209,11 @@ async fn quota_can_be_set_changed_and_removed() {
     let quota = fixture.znode("/q/a").await.1["quota"].clone();
     let values = ["path", "znodes", "bytes", "hardBytes", "usedZnodes", "usedBytes"].map(|key| quota[key].clone());
     assert_eq!(values, [json!(top), json!(1), Value::Null, json!(1000), json!(2), json!(10)], "{quota}");
-    for other in [&below, &fixture.root] {
+    for other in [&child, &fixture.root] {
         let refused = fixture.expect_refusal("quota", json!({ "path": other, "znodes": 5 })).await;
         assert!(refused.contains(&format!("{top} already has a quota")), "{refused}");
     }
-    let page = fixture.server.get(&format!("{}/znodes?path={below}", fixture.ensemble_url)).await.text().await.unwrap();
+    let page = fixture.server.get(&format!("{}/znodes?path={child}", fixture.ensemble_url)).await.text().await.unwrap();
     assert!(page.contains("2, warns above 1") && page.contains(&format!("of {top}")), "{page}");
 
     let changed = fixture.apply("quota", json!({ "path": top, "znodes": 7, "version": 0 })).await;
