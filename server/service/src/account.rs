@@ -5,11 +5,11 @@
 mod activity;
 mod authenticate;
 mod oidc;
-mod origin;
 mod password;
 mod web_session;
 
 use std::{
+    net::{IpAddr, Ipv6Addr},
     sync::{Arc, atomic::AtomicBool},
     time::{Duration, Instant},
 };
@@ -30,7 +30,6 @@ use menagerie_model::{
     error::AppError,
 };
 use menagerie_store::{Account, Attempt, AuditIntent, AuditOutcome, Store};
-pub use origin::rate_limit_key;
 use parking_lot::Mutex;
 use password::Passwords;
 use secrecy::{ExposeSecret, SecretString};
@@ -274,5 +273,28 @@ fn sign_in_intent(visitor: &Visitor, name: &str, at: Timestamp) -> AuditIntent {
         before: None,
         after: None,
         token: None,
+    }
+}
+
+/// Returns the key by which failed sign-ins and unauthenticated requests are rate-limited: the address, or its /64 network for IPv6.
+///
+/// An IPv6 customer owns a whole /64 network, and must not get a separate allowance for each address.
+pub fn rate_limit_key(origin: &str) -> String {
+    match origin.parse::<IpAddr>().map(|address| address.to_canonical()) {
+        Ok(IpAddr::V6(address)) => Ipv6Addr::from(u128::from(address) & !u128::from(u64::MAX)).to_string(),
+        Ok(address) => address.to_string(),
+        Err(_) => origin.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::rate_limit_key;
+
+    #[test]
+    fn ipv6_network_counts_as_one_origin() {
+        assert_eq!(rate_limit_key("2001:db8::1"), rate_limit_key("2001:db8::ffff:2"));
+        assert_ne!(rate_limit_key("2001:db8::1"), rate_limit_key("2001:db8:0:1::1"));
+        assert_eq!(rate_limit_key("::ffff:203.0.113.9"), "203.0.113.9");
     }
 }

@@ -6,7 +6,6 @@
 //! - A request looks up at most 200 uncached pods.
 
 mod cache;
-mod watches;
 
 use std::{collections::HashMap, time::Duration};
 
@@ -37,6 +36,8 @@ const QUERY_TIMEOUT: Duration = Duration::from_secs(2);
 const MAX_ZNODES_PER_SESSION: usize = 1_000;
 /// The maximum age of a cached client list.
 const MAX_AGE: Duration = Duration::from_secs(2);
+/// A member with more watches isn't asked to list them, because ZooKeeper fires no watches meanwhile.
+const MAX_WATCHES: u64 = 20_000;
 
 /// The members' recent responses.
 #[derive(Default)]
@@ -176,6 +177,33 @@ impl Services {
         for session in sessions {
             session.pod = pods.get(session.host()).cloned().flatten();
         }
+    }
+
+    async fn count_watches(&self, cx: &RequestContext, name: &EnsembleName, sessions: &mut [ClientSession]) -> Result<()> {
+        let targets = self.member_ports(name, &self.status_of(name)?.members);
+        let fetch = async {
+            let responses = join_all(targets.iter().map(|(target, admin_port)| self.fetch_watches(name, target, *admin_port))).await;
+            targets.iter().zip(responses).filter_map(|((target, _), watched)| Some((target.pod.clone(), watched?))).collect()
+        };
+        let by_pod = self.client_cache.watches.get(name, MAX_AGE, fetch).await;
+        let readable = cx.rights().paths(Verb::ZnodeRead, name);
+        let is_readable = |path: &&String| ZnodePath::parse(path).is_ok_and(|path| readable.iter().any(|root| root.contains(&path)));
+        for (pod, watched) in by_pod.iter() {
+            let counts: HashMap<String, u64> =
+                watched.iter().map(|(id, paths)| (format_session_id(*id), paths.iter().filter(is_readable).count() as u64)).collect();
+            for session in sessions.iter_mut().filter(|session| session.member == *pod) {
+                session.watches = Some(counts.get(&session.session).copied().unwrap_or_default());
+            }
+        }
+        Ok(())
+    }
+
+    async fn fetch_watches(&self, name: &EnsembleName, target: &PodPort, admin_port: Option<u16>) -> Option<PathsBySession> {
+        let cluster = self.clusters.find(&name.cluster)?;
+        let target = PodPort { port: admin_port?, ..target.clone() };
+        let open = async || timeout(QUERY_TIMEOUT, cluster.open_stream(&target)).await.ok()?.ok();
+        admin_server::watch_count(open().await?, QUERY_TIMEOUT).await.ok()?.filter(|count| *count <= MAX_WATCHES)?;
+        admin_server::watches(open().await?, QUERY_TIMEOUT).await.ok()?
     }
 }
 

@@ -2,12 +2,11 @@
 
 mod abilities;
 mod dry_run;
-mod ended;
 mod inputs;
 mod preflight;
 mod upgrade;
 
-use std::sync::Arc;
+use std::{sync::Arc, time::Duration};
 
 pub(super) use dry_run::dry_run_guard;
 use menagerie_core::{
@@ -26,9 +25,12 @@ use menagerie_model::{
     plan::{GuardFact, Intent, Pace, Plan, PlanContext, PlanVerdict, RestartBy, restart::RestartMethod},
 };
 use sha2::{Digest, Sha256};
+use tokio::time::timeout;
 
 use self::inputs::PlanInputs;
-use super::Services;
+use super::{OpenOperations, Services};
+
+const CACHE_SYNC_TIMEOUT: Duration = Duration::from_secs(5);
 
 impl Services {
     /// Plans a change to an existing ensemble. For a creation, see [`Services::get_create`].
@@ -179,6 +181,19 @@ impl Services {
             missing,
             pace: self.pace(),
             now: self.clock.now(),
+        }
+    }
+
+    /// Waits until a finished operation has left the cache, so that it no longer blocks its ensemble.
+    ///
+    /// The cache lags Postgres by up to a second. An API client may see its operation end and plan the next one within that time.
+    async fn sync_ended_operation(&self, name: &EnsembleName) {
+        let Some(id) = self.running_operation(name) else { return };
+        let newest = self.store.recent_operations(name, 1).await.unwrap_or_default();
+        if newest.iter().any(|row| row.id == id && row.ended_at.is_some()) {
+            self.notify_operations_changed();
+            let is_cleared = |open: &OpenOperations| open.as_ref().and_then(|open| open.get(name)).is_none_or(|row| row.id != id);
+            drop(timeout(CACHE_SYNC_TIMEOUT, self.open_operations.subscribe().wait_for(is_cleared)).await);
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use menagerie_model::{EnsembleName, Timestamp, ensemble::polling::Traffic, timestamp::MINUTE};
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 
 /// Each ensemble's traffic in the current and the previous minute.
 #[derive(Debug, Default)]
@@ -19,7 +19,7 @@ struct Minutes {
 impl PollCosts {
     /// Adds the traffic of one poll.
     pub fn add(&self, name: &EnsembleName, traffic: Traffic, now: Timestamp) {
-        let mut all = self.lock();
+        let mut all = self.0.lock();
         let Some(minutes) = all.get_mut(name) else {
             all.insert(name.clone(), Minutes { started: now, current: traffic, previous: None });
             return;
@@ -34,14 +34,10 @@ impl PollCosts {
 
     /// Returns the traffic of the last complete minute, if the ensemble is still being polled.
     pub fn last_minute(&self, name: &EnsembleName, now: Timestamp) -> Option<Traffic> {
-        self.lock().get(name).filter(|minutes| now < minutes.started.plus_ms(2 * MINUTE))?.previous
+        self.0.lock().get(name).filter(|minutes| now < minutes.started.plus_ms(2 * MINUTE))?.previous
     }
 
     pub(super) fn forget(&self, name: &EnsembleName) {
-        self.lock().remove(name);
-    }
-
-    fn lock(&self) -> MutexGuard<'_, HashMap<EnsembleName, Minutes>> {
-        self.0.lock()
+        self.0.lock().remove(name);
     }
 }

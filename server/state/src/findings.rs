@@ -10,19 +10,30 @@ mod causes;
 mod consistency;
 mod faults;
 mod forecasts;
-mod membership;
 mod orphaned_voters;
 mod risks;
-mod setup;
-mod storage;
+
+use std::collections::BTreeMap;
 
 use menagerie_core::observed::{ObservedEnsemble, ReportedConfig};
-use menagerie_model::{Health, Member, MemberState, Timestamp, ensemble::finding::Finding};
+use menagerie_model::{
+    Health, Member, MemberState, MyId, Timestamp,
+    ensemble::{
+        driver::DriverKind,
+        finding::Finding,
+        operator_problem::OperatorProblem,
+        release::{KnownIssue, ReleaseFlaw},
+    },
+};
 
 use super::projection::{self, MemberView};
 
 /// An election and a sync take seconds. A running pod that hasn't served for this long won't rejoin by itself.
 const REJOIN_TIMEOUT_MS: i64 = 60_000;
+/// The grace period for differing voter counts. A change reaches all members at once, but their responses are 15 seconds apart.
+const MEMBERSHIP_GRACE_MS: i64 = 60_000;
+/// The grace period for marking an ensemble as formed, which normally happens within seconds of it serving.
+const FORMED_GRACE_MS: i64 = 60_000;
 
 /// Returns all findings, worst first.
 pub(super) fn collect(
@@ -37,17 +48,17 @@ pub(super) fn collect(
     findings.extend(if is_leader_unseen { Some(Finding::LeaderUnreachable) } else { check_leadership(views, leader) });
     findings.extend(views.iter().filter_map(|view| check_member(view, leader.is_some(), now)));
     findings.extend(consistency::check(views, leader));
-    findings.extend(membership::check(observed, views, reported, now));
+    findings.extend(check_membership(observed, views, reported, now));
     findings.extend(projection::external_voters_finding(views, reported));
     findings.extend(unreachable_since.map(|since| Finding::KubernetesUnreachable { since }));
     findings.extend(check_owners(observed, now));
     findings.extend(check_stopped(observed));
     findings.extend(check_services(observed));
-    findings.extend(storage::check(observed, views));
+    findings.extend(check_storage(observed, views));
     findings.extend(check_size(views));
     findings.extend(check_template(observed));
     findings.extend(check_settings(observed));
-    findings.extend(setup::check(observed, views, leader, now));
+    findings.extend(check_setup(observed, views, leader, now));
     findings.extend(risks::check_memory(observed, views, now));
     findings.extend(forecasts::check(views, now));
     findings.extend(risks::check(observed, views, reported, leader));
@@ -61,7 +72,7 @@ pub(super) fn collect(
 /// A stopped ensemble reports only that it is stopped or that its cluster is unreachable. An ensemble that can't be polled isn't reported
 /// as leaderless.
 pub(super) fn filter_by_health(health: Health, mut findings: Vec<Finding>) -> Vec<Finding> {
-    if projection::is_stopped(health) {
+    if health == Health::Stopped {
         findings.retain(|finding| matches!(finding, Finding::KubernetesUnreachable { .. } | Finding::Stopped { .. }));
     }
     if health == Health::Unknown {
@@ -163,4 +174,53 @@ fn check_size(views: &[MemberView<'_>]) -> Option<Finding> {
         voters if voters > 0 && voters.is_multiple_of(2) => Some(Finding::EvenVoters { voters }),
         _ => None,
     }
+}
+
+/// Reports members that disagree about the ensemble's membership, or that list the servers of another ensemble.
+fn check_membership(observed: &ObservedEnsemble, views: &[MemberView<'_>], reported: &ReportedConfig, now: Timestamp) -> Vec<Finding> {
+    let other = reported.listed_ensemble.clone().map(|ensemble| Finding::ForeignServerList { ensemble });
+    other.into_iter().chain(check_voter_counts(observed, views, now)).collect()
+}
+
+/// Reports members that count different numbers of voters, except during a rollout, which updates their lists one at a time.
+fn check_voter_counts(observed: &ObservedEnsemble, views: &[MemberView<'_>], now: Timestamp) -> Option<Finding> {
+    let voter_count =
+        |view: &MemberView<'_>| view.probe.quorum_size.filter(|(_, since)| since.plus_ms(MEMBERSHIP_GRACE_MS) < now).map(|(size, _)| size);
+    let mut by_count: BTreeMap<u16, Vec<MyId>> = BTreeMap::new();
+    for view in views.iter().filter(|view| view.member.votes() && view.fresh().is_some()) {
+        by_count.entry(voter_count(view)?).or_default().push(view.member.myid);
+    }
+    (by_count.len() > 1 && !observed.rolling_out).then(|| Finding::ListsDiffer { counts: by_count.into_iter().collect() })
+}
+
+/// Reports data and volumes that will be lost with their pod. They show no symptoms until a pod is deleted.
+fn check_storage(observed: &ObservedEnsemble, views: &[MemberView<'_>]) -> Vec<Finding> {
+    let is_only_voter = views.iter().filter(|view| view.member.votes()).count() == 1;
+    let with_pods = || views.iter().map(|view| &view.member).filter(|member| member.facts.is_some());
+    let volume_finding = |member: &Member| {
+        let claim = member.storage.deleting_claims().next()?.clone();
+        Some(Finding::VolumeDeleted { myid: member.myid, pod: member.pod.clone(), claim, last: is_only_voter })
+    };
+    let mut findings: Vec<Finding> = with_pods().filter_map(volume_finding).collect();
+    // If the ensemble's own object declares ephemeral storage, that is already reported.
+    let is_declared = observed.operator_problems.iter().any(|(problem, _)| matches!(problem, OperatorProblem::EphemeralData { .. }));
+    let is_ephemeral = |member: &&Member| member.storage.is_durable() == Some(false) && member.storage.deleting_claims().next().is_none();
+    let members: Vec<MyId> = with_pods().filter(is_ephemeral).map(|member| member.myid).collect();
+    if !is_declared && !members.is_empty() {
+        findings.push(Finding::DataInPods { members, last: is_only_voter });
+    }
+    findings
+}
+
+/// Reports a flawed release, and a serving ensemble that isn't marked as formed.
+fn check_setup(observed: &ObservedEnsemble, views: &[MemberView<'_>], leader: Option<usize>, now: Timestamp) -> Vec<Finding> {
+    let leader = leader.map(|leader| &views[leader]);
+    let version = leader.and_then(MemberView::fresh).map(|srvr| srvr.version.clone());
+    // End of support is less severe, and is reported separately.
+    let is_flawed = |version: &String| KnownIssue::for_version(version).is_some_and(|issue| issue.flaw != ReleaseFlaw::EndOfLife);
+    let is_packaged = observed.driver == DriverKind::OpenSaola;
+    let flawed = version.filter(is_flawed).map(|version| Finding::ReleaseFlawed { version, is_packaged });
+    let has_led = leader.and_then(|leader| leader.member.since).is_some_and(|since| since.plus_ms(FORMED_GRACE_MS) < now);
+    let unprotected = (observed.formed == Some(false) && has_led).then_some(Finding::Unprotected);
+    flawed.into_iter().chain(unprotected).collect()
 }

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use menagerie_model::{EnsembleName, EnsembleStatus, MyId, Timestamp};
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 
 /// The number of gaps, and of elections, retained per ensemble. An operation on the largest ensemble causes fewer.
 const MAX_HISTORY: usize = 64;
@@ -46,7 +46,7 @@ impl LeaderWatch {
             let srvr = member.srvr.as_ref()?;
             Some(LeaderSample { myid: member.myid, epoch: srvr.value.zxid.epoch(), at: srvr.at })
         });
-        let mut ensembles = self.lock();
+        let mut ensembles = self.ensembles.lock();
         match ensembles.get_mut(&status.name) {
             Some(history) => history.record(sample),
             None => ensembles.entry(status.name.clone()).or_default().record(sample),
@@ -55,15 +55,11 @@ impl LeaderWatch {
 
     /// Returns the statistics from `since` to `now`, including an ongoing gap.
     pub fn stats_since(&self, name: &EnsembleName, since: Timestamp, now: Timestamp) -> LeaderStats {
-        self.lock().get(name).map(|history| history.stats_since(since, now)).unwrap_or_default()
+        self.ensembles.lock().get(name).map(|history| history.stats_since(since, now)).unwrap_or_default()
     }
 
     pub fn remove(&self, name: &EnsembleName) {
-        self.lock().remove(name);
-    }
-
-    fn lock(&self) -> MutexGuard<'_, HashMap<EnsembleName, LeaderHistory>> {
-        self.ensembles.lock()
+        self.ensembles.lock().remove(name);
     }
 }
 

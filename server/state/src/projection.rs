@@ -15,7 +15,7 @@ pub(super) use leader::claims_leadership;
 pub(super) use member::down_cause;
 use menagerie_core::observed::{ObservedEnsemble, ProbeState, Probes, ReportedConfig};
 use menagerie_model::{
-    EnsembleStatus, Health, Member, MemberState, QuorumBar, Timestamp, VoterState,
+    EnsembleStatus, Member, MemberState, QuorumBar, Timestamp, VoterState,
     ensemble::{finding::Finding, member::Srvr},
 };
 pub(super) use totals::QuorumStatus;
@@ -150,10 +150,6 @@ fn mark_faulty_as_down(views: &mut [MemberView<'_>], findings: &[Finding]) {
             member.cell = VoterState::Down;
         }
     }
-}
-
-pub(super) const fn is_stopped(health: Health) -> bool {
-    matches!(health, Health::Stopped)
 }
 
 #[cfg(any(test, feature = "fixtures"))]

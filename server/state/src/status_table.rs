@@ -6,7 +6,7 @@ use std::{
 };
 
 use menagerie_model::{EnsembleName, EnsembleStatus};
-use parking_lot::{RwLock, RwLockReadGuard, RwLockWriteGuard};
+use parking_lot::RwLock;
 use tokio::sync::watch;
 
 use super::change;
@@ -54,26 +54,26 @@ impl Default for StatusTable {
 impl StatusTable {
     /// Returns all rows, ordered by name. This only clones one `Arc` per row.
     pub fn rows(&self) -> Vec<Row> {
-        self.read().by_name.values().cloned().collect()
+        self.rows.read().by_name.values().cloned().collect()
     }
 
     /// Returns all statuses, ordered by name.
     pub fn statuses(&self) -> Vec<Arc<EnsembleStatus>> {
-        self.read().by_name.values().map(|row| row.status.clone()).collect()
+        self.rows.read().by_name.values().map(|row| row.status.clone()).collect()
     }
 
     /// Calls `visit` with all rows, ordered by name, without copying them. Blocks writers meanwhile.
     pub fn with_rows<T>(&self, visit: impl FnOnce(Values<'_, EnsembleName, Row>) -> T) -> T {
-        visit(self.read().by_name.values())
+        visit(self.rows.read().by_name.values())
     }
 
     /// Returns an ensemble's row.
     pub fn find(&self, name: &EnsembleName) -> Option<Row> {
-        self.read().by_name.get(name).cloned()
+        self.rows.read().by_name.get(name).cloned()
     }
 
     pub fn revision(&self) -> Revision {
-        self.read().revision
+        self.rows.read().revision
     }
 
     /// Returns the revision of the last change other than to counters. Rows read afterwards are at least as new.
@@ -83,7 +83,7 @@ impl StatusTable {
 
     /// Inserts or replaces a status. If more than counters changed, wakes the streams and returns `true`.
     pub fn replace(&self, status: EnsembleStatus) -> bool {
-        let mut rows = self.write();
+        let mut rows = self.rows.write();
         let before = rows.by_name.get(&status.name);
         if before.is_some_and(|row| *row.status == status) {
             return false;
@@ -110,7 +110,7 @@ impl StatusTable {
 
     /// Removes an ensemble, and returns whether it was in the table.
     pub fn remove(&self, name: &EnsembleName) -> bool {
-        let mut rows = self.write();
+        let mut rows = self.rows.write();
         if rows.by_name.remove(name).is_none() {
             return false;
         }
@@ -125,14 +125,6 @@ impl StatusTable {
     /// changes cause one wake-up.
     pub fn watch(&self) -> watch::Receiver<Revision> {
         self.changes.subscribe()
-    }
-
-    fn read(&self) -> RwLockReadGuard<'_, Rows> {
-        self.rows.read()
-    }
-
-    fn write(&self) -> RwLockWriteGuard<'_, Rows> {
-        self.rows.write()
     }
 }
 

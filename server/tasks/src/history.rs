@@ -5,8 +5,6 @@
 //!
 //! - One replica at a time records a cluster, even while Postgres is unavailable.
 
-mod outbox;
-
 use std::{
     collections::{BTreeSet, HashMap},
     sync::Arc,
@@ -14,13 +12,17 @@ use std::{
 };
 
 use menagerie_core::error::Error;
-use menagerie_model::{EnsembleName, Timestamp, ensemble::past::PastState, timestamp::HOUR};
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    ensemble::{past::PastState, series::Series},
+    timestamp::HOUR,
+};
 use menagerie_service::Services;
 use menagerie_state::{
     Revision,
     history::{Recorder, Sampler},
 };
-use menagerie_store::TimelineRow;
+use menagerie_store::{PackedSeries, Store, TimelineRow};
 use tokio::{
     sync::Mutex,
     time::{sleep, timeout},
@@ -28,8 +30,6 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, warn};
 use uuid::Uuid;
-
-use self::outbox::Outbox;
 
 /// The delay before recording starts. A new replica hasn't polled every member or read any log yet, and the missing data would look like
 /// changes.
@@ -39,6 +39,10 @@ const FLUSH_INTERVAL: Duration = Duration::from_secs(3);
 const PRUNE_INTERVAL: Duration = Duration::from_secs(300);
 /// The time allowed for the final writes.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
+/// Beyond these limits, the outbox drops its oldest entries.
+const MAX_ROWS: usize = 30_000;
+const MAX_MINUTES: usize = 60_000;
+const BATCH_SIZE: usize = 200;
 
 /// Records history until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
@@ -145,5 +149,39 @@ impl Recording {
             let recorder = Recorder::new(last_states.remove(&name));
             self.ensembles.insert(name, (recorder, Sampler::default()));
         }
+    }
+}
+
+/// History that has yet to be written. Writes are idempotent, so entries stay until Postgres has confirmed them.
+#[derive(Default)]
+struct Outbox {
+    rows: Vec<TimelineRow>,
+    minutes: Vec<(EnsembleName, PackedSeries)>,
+}
+
+impl Outbox {
+    fn add_minute(&mut self, name: &EnsembleName, minute: Option<Series>) {
+        self.minutes.extend(minute.as_ref().and_then(PackedSeries::pack).map(|packed| (name.clone(), packed)));
+    }
+
+    fn take_from(&mut self, other: &mut Self) {
+        let other = std::mem::take(other);
+        self.rows.extend(other.rows);
+        self.minutes.extend(other.minutes);
+        self.rows.drain(..self.rows.len().saturating_sub(MAX_ROWS));
+        self.minutes.drain(..self.minutes.len().saturating_sub(MAX_MINUTES));
+    }
+
+    async fn flush(&mut self, store: &Store) -> menagerie_store::Result<()> {
+        while let Some(rows) = self.rows.chunks(BATCH_SIZE).next() {
+            store.save_timeline(rows).await?;
+            self.rows.drain(..rows.len());
+        }
+        while let Some(minutes) = self.minutes.chunks(BATCH_SIZE).next() {
+            store.save_series(minutes).await?;
+            self.minutes.drain(..minutes.len());
+        }
+        *self = Self::default();
+        Ok(())
     }
 }

@@ -6,11 +6,9 @@
 //!
 //! - A response with a change is evaluated at once. Otherwise a calm ensemble is evaluated only when its leader responds.
 
-mod delay;
 mod keep_alive;
 pub mod meter;
 pub mod open;
-mod pace;
 mod poll;
 #[cfg(test)]
 mod recorded;
@@ -18,9 +16,9 @@ mod schedule;
 
 use std::{sync::Arc, time::Duration};
 
-use delay::DelayMonitor;
 use keep_alive::ConnectionBudget;
 use menagerie_core::{clock::Clock, config::ProbeConfig};
+use menagerie_model::{EnsembleStatus, Health, Timestamp};
 use menagerie_state::{FleetState, metrics::Metrics};
 use open::{Certificates, Connector};
 use poll::{Poll, Report};
@@ -35,6 +33,10 @@ use tracing::warn;
 
 /// How often the schedule is checked. Changes and poll requests wake the loop in between.
 const TICK: Duration = Duration::from_millis(200);
+/// How long a problem counts as recent. After that, polling returns to the usual interval.
+const RECENT_MS: i64 = 120_000;
+/// The minimum time between warnings about late polls.
+const WARNING_INTERVAL: Duration = Duration::from_secs(300);
 
 /// The polling loop and its dependencies.
 pub struct Prober {
@@ -103,8 +105,8 @@ impl Prober {
     fn next_interval(&self, report: &Report) -> Duration {
         let usual = Duration::from_millis(self.config.srvr_interval_ms);
         let row = (!report.was_routine).then(|| self.state.statuses.find(&report.poll.name)).flatten();
-        let has_recent_problem = row.is_some_and(|row| pace::has_recent_problem(&row.status, &report.poll.target.pod, self.clock.now()));
-        if has_recent_problem { usual / 4 } else { usual }
+        let is_urgent = row.is_some_and(|row| has_recent_problem(&row.status, &report.poll.target.pod, self.clock.now()));
+        if is_urgent { usual / 4 } else { usual }
     }
 }
 
@@ -115,4 +117,49 @@ async fn run_poll(shared: Arc<Shared>, poll: Poll) -> (Report, Duration) {
     let delay = poll.due_at.elapsed();
     // Allocate the future only once the poll starts: it is large, and hundreds of polls may be waiting for a permit.
     (Box::pin(poll.run(&shared.prober, &shared.budget)).await, delay)
+}
+
+/// Returns whether the ensemble has recently lost its leader, or the member has recently stopped serving.
+fn has_recent_problem(status: &EnsembleStatus, pod: &str, now: Timestamp) -> bool {
+    let is_recent = |since: Timestamp| since.plus_ms(RECENT_MS) > now;
+    let leaderless = status.leader.is_none() && status.health != Health::Stopped && is_recent(status.since);
+    let member = status.members.iter().find(|member| member.pod == pod);
+    leaderless || member.is_some_and(|member| !member.state.is_serving() && member.since.is_some_and(is_recent))
+}
+
+/// Decides when a late poll is worth a warning. Such delays don't count against members, so they must show in the log.
+struct DelayMonitor {
+    threshold: Duration,
+    warned_at: Option<Instant>,
+}
+
+impl DelayMonitor {
+    /// Creates a monitor for the given poll interval.
+    fn new(interval: Duration) -> Self {
+        Self { threshold: (interval * 4).max(Duration::from_secs(5)), warned_at: None }
+    }
+
+    /// Returns whether to warn about this delay, and records the time if so.
+    fn should_warn(&mut self, delay: Duration, now: Instant) -> bool {
+        let should_warn = delay > self.threshold && self.warned_at.is_none_or(|at| at + WARNING_INTERVAL <= now);
+        if should_warn {
+            self.warned_at = Some(now);
+        }
+        should_warn
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn long_delay_warns_once_per_five_minutes() {
+        let mut delays = DelayMonitor::new(Duration::from_secs(2));
+        let start = Instant::now();
+        let seconds = Duration::from_secs;
+        let warnings =
+            [(0, 8), (1, 9), (2, 20), (300, 9), (301, 9)].map(|(at, delay)| delays.should_warn(seconds(delay), start + seconds(at)));
+        assert_eq!(warnings, [false, true, false, false, true]);
+    }
 }

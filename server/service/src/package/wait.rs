@@ -1,7 +1,5 @@
 //! Waits for OpenSaola to apply a change, but no longer than a user will wait for a page.
 
-mod operator;
-
 use std::time::Duration;
 
 use menagerie_core::error::{Error, Result};
@@ -9,9 +7,8 @@ use menagerie_kubernetes::Cluster;
 use menagerie_model::{
     EnsembleName,
     error::AppError,
-    package::{PackageRow, PackageState},
+    package::{OperatorRow, PackageRow, PackageState, operator::EnabledPackage},
 };
-pub(crate) use operator::{until_operator_ready, until_operator_removed, until_operator_updated};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
@@ -36,7 +33,7 @@ pub(crate) async fn until_installed(cluster: &Cluster, package: &str) -> Result<
         match find_package(cluster, package) {
             Some(row) if row.state == PackageState::Enabled => Ok(true),
             Some(row) if row.state == PackageState::Failed => {
-                Err(platform_error(package, row.errors.into_iter().next().unwrap_or_default()))
+                Err(package_refusal(package, row.errors.into_iter().next().unwrap_or_default()))
             }
             _ => Ok(false),
         }
@@ -55,7 +52,7 @@ pub(crate) async fn until_uninstalled(cluster: &Cluster, package: &str) -> Resul
         let Some((message, version)) = live.and_then(|live| Some((live.uninstall_error?, live.resource_version))) else { return Ok(false) };
         let cancelled = cluster.annotate_package(package, json!({"middleware.cn/uninstall": null}), &version).await;
         cancelled.map_err(|error| map_write_error(cluster, package, error))?;
-        Err(platform_error(package, message))
+        Err(package_refusal(package, message))
     })
     .await
 }
@@ -80,7 +77,7 @@ pub(crate) async fn until_updated(cluster: &Cluster, name: &EnsembleName, versio
             (Some(requested), Some(message)) if requested == version => {
                 let cancelled = cluster.request_package_update(name, None, &current.resource_version).await;
                 cancelled.map_err(|error| map_write_error(cluster, &current.package, error))?;
-                Err(platform_error(&current.package, message))
+                Err(package_refusal(&current.package, message))
             }
             _ => Ok(false),
         }
@@ -110,6 +107,49 @@ fn find_package(cluster: &Cluster, package: &str) -> Option<PackageRow> {
     cluster.packages().packages.into_iter().find(|row| row.name == package)
 }
 
-fn platform_error(package: &str, message: String) -> Error {
+fn package_refusal(package: &str, message: String) -> Error {
     Error::new(AppError::PlatformRefused { message }, format!("could not change package `{package}`: the platform refused"))
+}
+
+/// Waits until the operator uses this package and its pods are ready with the current spec. Its own status reports readiness too early.
+pub(crate) async fn until_operator_ready(cluster: &Cluster, namespace: &str, name: &str, package: &str) -> Result<ChangeOutcome> {
+    until(|| async move {
+        let Some(row) = find_operator(cluster, namespace, name) else { return Ok(false) };
+        if !row.failure.is_empty() && !row.is_ready {
+            return Err(operator_refusal(name, row.failure));
+        }
+        Ok(row.is_ready && row.is_current && row.package == package && !row.is_unfinished)
+    })
+    .await
+}
+
+/// Waits until the operator uses this package. Fails with OpenSaola's message if the update fails.
+pub(crate) async fn until_operator_updated(
+    cluster: &Cluster,
+    namespace: &str,
+    name: &str,
+    package: &EnabledPackage,
+) -> Result<ChangeOutcome> {
+    until(|| async move {
+        let Some(current) = cluster.operator_package(namespace, name) else { return Ok(false) };
+        match (current.requested_version.as_deref(), current.error) {
+            (None, _) => Ok(current.package == package.name),
+            (Some(requested), Some(message)) if requested == package.version => Err(operator_refusal(name, message)),
+            _ => Ok(false),
+        }
+    })
+    .await
+}
+
+/// Waits until the operator is gone.
+pub(crate) async fn until_operator_removed(cluster: &Cluster, namespace: &str, name: &str) -> Result<ChangeOutcome> {
+    until(|| async move { Ok(find_operator(cluster, namespace, name).is_none()) }).await
+}
+
+fn find_operator(cluster: &Cluster, namespace: &str, name: &str) -> Option<OperatorRow> {
+    cluster.packages().operators.into_iter().find(|row| row.namespace == namespace && row.name == name)
+}
+
+fn operator_refusal(name: &str, message: String) -> Error {
+    Error::new(AppError::PlatformRefused { message }, format!("could not change operator `{name}`: the platform refused"))
 }

@@ -1,6 +1,6 @@
 use menagerie_core::observed::{CrashLog, Mode, ProbeOutcome, UnreachablePeer};
 use menagerie_model::{
-    MyId, ServerFault, VoterState, Votes, Zxid,
+    Health, MyId, ServerFault, VoterState, Votes, Zxid,
     ensemble::{
         finding::{DownCause, Finding},
         member::{Mntr, Source},

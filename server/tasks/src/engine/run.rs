@@ -2,6 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
+use menagerie_core::clock::Clock;
 use menagerie_kubernetes::Cluster;
 use menagerie_model::{
     EnsembleName, Operation, OperationId, Timestamp,
@@ -9,14 +10,15 @@ use menagerie_model::{
     plan::{Plan, Step},
 };
 use menagerie_service::Services;
+use menagerie_state::FleetState;
 use menagerie_store::{Lease, Progress};
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
 
 use super::{
-    cluster_lease, create, data_loss, delete, halt::Halt, leader_stats::LeaderStats, operator_scale, pods, repair, replace, restart,
-    rollback, rollout, scale, settings, stop, trigger, upgrade, votes,
+    cluster_lease, create, data_loss, delete, halt::Halt, operator_scale, pods, repair, replace, restart, rollback, rollout, scale,
+    settings, stop, trigger, upgrade, votes,
 };
 
 /// The delay between attempts to reach Postgres. The heartbeat decides when the outage has lasted too long.
@@ -233,5 +235,33 @@ impl<'a> Run<'a> {
             }
             sleep(RETRY_DELAY).await;
         }
+    }
+}
+
+/// The longest leaderless period and the number of elections during an operation. Combines the measurements of previous engines with
+/// those that the probes have made since this engine started.
+struct LeaderStats {
+    name: EnsembleName,
+    since: Timestamp,
+    longest_before_ms: Option<u64>,
+    elections_before: u16,
+}
+
+impl LeaderStats {
+    /// Continues from the operation's stored measurements.
+    fn resume(operation: &Operation, since: Timestamp) -> Self {
+        Self {
+            name: operation.row.ensemble.clone(),
+            since,
+            longest_before_ms: operation.longest_leaderless_ms,
+            elections_before: operation.elections,
+        }
+    }
+
+    /// Writes the current measurements to `progress`.
+    fn update(&self, state: &FleetState, clock: Clock, progress: &mut Progress) {
+        let measured = state.leaders.stats_since(&self.name, self.since, clock.now());
+        progress.longest_leaderless_ms = self.longest_before_ms.max(Some(measured.longest_ms));
+        progress.elections = self.elections_before.saturating_add(measured.elections);
     }
 }

@@ -4,18 +4,18 @@
 //! is promoted only once it is synced; ZooKeeper itself would accept one that isn't running. After a lost response the configuration is
 //! read again. Only a refusal by ZooKeeper ends the step.
 
-mod session;
-
 use menagerie_model::{
     MyId,
+    ensemble::driver::ScalingMethod,
     operation::{Check, Condition, FailureReason, StepRecord},
 };
 use menagerie_zookeeper::{
     config::EnsembleConfig,
     reconfig::{ReconfigError, SuperUser},
+    session::Hosts,
 };
+use secrecy::SecretString;
 
-use self::session::{Credentials, ReconfigSession, connect, load_credentials};
 use super::{
     conditions::{self, check},
     halt::Halt,
@@ -174,6 +174,52 @@ fn server_line(config: &EnsembleConfig, ensemble: &str, myid: MyId) -> Option<St
     let rest = config.servers.iter().find_map(|server| server.address.strip_prefix(&host(server.myid)))?;
     let rest = rest.replacen(":observer", ":participant", 1);
     Some(format!("server.{myid}={}{rest}", host(myid)))
+}
+
+/// The credentials for changing the configuration.
+enum Credentials {
+    /// The superuser's password.
+    Password(SecretString),
+    /// No authentication. The pravega operator disables ACL checks on its members (`skipACL=yes`).
+    Anonymous,
+}
+
+/// A session that can change the configuration, the configuration read through it, and the routes to the members that must stay open for
+/// it.
+struct ReconfigSession {
+    user: SuperUser,
+    config: EnsembleConfig,
+    hosts: Hosts,
+}
+
+async fn connect(run: &Run<'_>, credentials: &Credentials) -> Result<ReconfigSession, ReconfigError> {
+    let hosts = run.services.hosts_of(&run.name).await;
+    let addresses: Vec<_> = hosts.hosts.iter().map(|host| host.address).collect();
+    let user = match credentials {
+        Credentials::Password(password) => SuperUser::connect(&addresses, password).await?,
+        Credentials::Anonymous => SuperUser::connect_anonymously(&addresses).await?,
+    };
+    let config = user.config().await?;
+    Ok(ReconfigSession { user, config, hosts })
+}
+
+/// Reads the superuser's password if one is needed. An ensemble with Menagerie's layout can't be reconfigured without it.
+///
+/// The password is read from its Secret on demand, and held only for the step.
+async fn load_credentials(run: &mut Run<'_>) -> Result<Credentials, Halt> {
+    let cluster = run.cluster()?;
+    let secret = loop {
+        match run.snapshot().await? {
+            Some(snapshot) if snapshot.observed.scaling == ScalingMethod::Operator => return Ok(Credentials::Anonymous),
+            Some(snapshot) => break snapshot.observed.super_secret.clone(),
+            None => run.tick().await?,
+        }
+    };
+    let Some(secret) = secret else {
+        return Err(Halt::Failed(FailureReason::ReconfigRefused { error: ReconfigError::NoAuth.code().to_owned() }));
+    };
+    let namespace = run.name.namespace.clone();
+    run.with_retry(|| cluster.read_super_secret(&namespace, &secret)).await.map(Credentials::Password)
 }
 
 #[cfg(test)]
