@@ -3,7 +3,6 @@
 //! The client port serves four-letter commands and sessions. The AdminServer keeps connections open, as Jetty does.
 
 mod responses;
-mod session;
 
 use std::{io, net::SocketAddr, sync::Arc};
 
@@ -18,6 +17,9 @@ use crate::{
     BenchResult,
     fleet::{ADMIN_PORT, CLIENT_PORT, Member},
 };
+
+const GET_DATA: [u8; 4] = 4_i32.to_be_bytes();
+const STAT: [u8; 68] = [0; 68];
 
 /// Serves until the process is killed.
 pub async fn serve(with_admin_servers: bool) -> BenchResult {
@@ -53,7 +55,7 @@ async fn serve_client(responses: &Responses, member: Member, mut stream: TcpStre
     let mut prefix = [0; 4];
     stream.read_exact(&mut prefix).await?;
     if prefix[0] == 0 {
-        return session::serve(stream, u32::from_be_bytes(prefix), &responses::config(member.ensemble)).await;
+        return serve_session(stream, u32::from_be_bytes(prefix), &responses::config(member.ensemble)).await;
     }
     stream.write_all(responses.four_letter(member, &prefix).as_bytes()).await?;
     stream.shutdown().await
@@ -69,4 +71,35 @@ async fn serve_admin(responses: &Responses, member: Member, mut stream: TcpStrea
         stream.write_all(response.as_bytes()).await?;
     }
     Ok(())
+}
+
+/// Serves just enough of ZooKeeper's protocol for a client to read the configuration and disconnect.
+///
+/// `length` is the size of the client's connect request. Every `getData` returns `text`.
+async fn serve_session(mut stream: TcpStream, length: u32, text: &str) -> io::Result<()> {
+    receive(&mut stream, length).await?;
+    let version = [0; 4];
+    let timeout_ms = 6_000_i32.to_be_bytes();
+    let session = 1_i64.to_be_bytes();
+    let password = frame(&[0; 16]);
+    let read_only = [0];
+    stream.write_all(&frame(&[&version[..], &timeout_ms, &session, &password, &read_only].concat())).await?;
+    loop {
+        let length = stream.read_u32().await?;
+        let request = receive(&mut stream, length).await?;
+        let Some((xid, rest)) = request.split_at_checked(4) else { return Ok(()) };
+        let zxid = 1_i64.to_be_bytes();
+        let error = [0; 4];
+        let body = if rest.starts_with(&GET_DATA) { [&frame(text.as_bytes())[..], &STAT].concat() } else { Vec::new() };
+        stream.write_all(&frame(&[xid, &zxid, &error, &body].concat())).await?;
+    }
+}
+
+async fn receive(stream: &mut TcpStream, length: u32) -> io::Result<Vec<u8>> {
+    let mut packet = Vec::new();
+    stream.take(length.into()).read_to_end(&mut packet).await.map(|_| packet)
+}
+
+fn frame(bytes: &[u8]) -> Vec<u8> {
+    [&(bytes.len() as u32).to_be_bytes(), bytes].concat()
 }

@@ -1,6 +1,5 @@
 //! Runs the measurements and their baselines together, on one machine.
 
-mod baseline;
 mod changes;
 mod history;
 mod idle;

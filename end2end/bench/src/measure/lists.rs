@@ -5,13 +5,20 @@
 
 use std::path::Path;
 
-use axum::http::header::CONTENT_TYPE;
+use axum::{
+    Router,
+    body::Bytes,
+    http::{HeaderValue, header::CONTENT_TYPE},
+    response::IntoResponse,
+    routing::get,
+};
 use kube::config::Kubeconfig;
 use reqwest::Response;
 use secrecy::ExposeSecret;
+use tokio::net::TcpListener;
 
 use super::{
-    Arguments, baseline,
+    Arguments,
     load::{self, LoadStats, Target},
     process,
     report::Report,
@@ -59,7 +66,7 @@ async fn compare(server: &str, path: &str, header: &str, response: Response) -> 
     }
     let target = |url| Target { url, headers: vec![header.to_owned()], connections: CONNECTIONS };
     let server = target(format!("{server}{path}"));
-    let memory = target(baseline::serve(bytes, content_type).await?);
+    let memory = target(serve_from_memory(bytes, content_type).await?);
     load::run(&server, 1).await?;
     let mut server_runs = Vec::new();
     let mut baseline_runs = Vec::new();
@@ -77,4 +84,17 @@ fn api_server_target(kubeconfig: &Path) -> BenchResult<Target> {
     let token = user.token.as_ref().ok_or("no token in the kubeconfig")?;
     let header = format!("authorization: Bearer {}", token.expose_secret());
     Ok(Target { url: format!("{server}/apis/apps/v1/statefulsets"), headers: vec![header], connections: CONNECTIONS_TO_API_SERVER })
+}
+
+/// Serves `body` until the runtime shuts down, and returns the URL. This is the upper bound for serving a response on this machine.
+async fn serve_from_memory(body: Bytes, content_type: HeaderValue) -> BenchResult<String> {
+    let listener = TcpListener::bind(("127.0.0.1", 0)).await?;
+    let url = format!("http://{}/", listener.local_addr()?);
+    let handler = move || {
+        let body = body.clone();
+        let content_type = content_type.clone();
+        async move { ([(CONTENT_TYPE, content_type)], body).into_response() }
+    };
+    tokio::spawn(async move { axum::serve(listener, Router::new().route("/", get(handler))).await });
+    Ok(url)
 }

@@ -1,13 +1,12 @@
 //! Measures the search, export and import of large trees, compared with ZooKeeper clients that do the same on the same server.
 
-mod batched;
-
 use std::{path::Path, time::Instant};
 
+use futures::{StreamExt, stream::FuturesUnordered};
 use reqwest::header;
 use serde_json::{Value, json};
 use tokio::process::Command;
-use zookeeper_client::Client;
+use zookeeper_client::{Client, MultiReadResult};
 
 use super::{
     Arguments,
@@ -27,7 +26,10 @@ const SLOW_ROUNDS: usize = 1;
 const FAST_ROUNDS: usize = 9;
 const ENSEMBLE: &str = "/api/v1/ensembles/bench/legacy/zk-single";
 /// Znodes per import request, the same as the CLI sends.
-const BATCH_SIZE: usize = 1_000;
+const IMPORT_BATCH_SIZE: usize = 1_000;
+
+const MAX_IN_FLIGHT: usize = 4;
+const READ_BATCH_SIZE: usize = 200;
 
 pub async fn measure(server: &Server, arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
     let client = Client::connect(&arguments.zookeeper).await?;
@@ -38,7 +40,7 @@ pub async fn measure(server: &Server, arguments: &Arguments, api: &ApiClient, re
     let [search_ms, walk_ms, usage_ms, export_ms, kazoo_ms, java_ms, import_ms, create_ms] = &mut times;
     for _ in 0..FAST_ROUNDS {
         let started = Instant::now();
-        walk_ms.push(finish_walk(batched::walk(&client, root).await?, started)?);
+        walk_ms.push(finish_walk(bare_walk(&client, root).await?, started)?);
         search_ms.push(search(api).await?);
     }
     let mut peaks = [0.0_f64; 2];
@@ -110,7 +112,8 @@ async fn import(api: &ApiClient) -> BenchResult<f64> {
         .chain((0..size().imported_znodes).map(|index| format!("/imported/item-{index:06}")))
         .peekable();
     while paths.peek().is_some() {
-        let znodes: Vec<Value> = paths.by_ref().take(BATCH_SIZE).map(|path| json!({ "path": path, "text": "{\"retries\": 3}" })).collect();
+        let znodes: Vec<Value> =
+            paths.by_ref().take(IMPORT_BATCH_SIZE).map(|path| json!({ "path": path, "text": "{\"retries\": 3}" })).collect();
         let request = api.client.post(format!("{}{ENSEMBLE}/znode/import", api.url));
         let request = request.header(header::AUTHORIZATION, format!("Bearer {}", api.token));
         request.json(&json!({ "znodes": znodes, "reason": "bench" })).send().await?.error_for_status()?;
@@ -151,4 +154,45 @@ fn finish_walk(znodes: usize, started: Instant) -> BenchResult<f64> {
 
 fn elapsed_ms(started: Instant) -> f64 {
     started.elapsed().as_secs_f64() * 1_000.0
+}
+
+enum Read {
+    Data(String),
+    Children(String),
+}
+
+/// Reads every znode with its data, and returns their number.
+///
+/// This is the fastest known walk: pipelined, unordered multi-reads that discard the data.
+async fn bare_walk(client: &Client, root: &str) -> BenchResult<usize> {
+    let mut pending = vec![Read::Data(root.to_owned())];
+    let mut in_flight = FuturesUnordered::new();
+    let mut znodes = 0;
+    loop {
+        while in_flight.len() < MAX_IN_FLIGHT && !pending.is_empty() {
+            in_flight.push(read_batch(client, pending.split_off(pending.len().saturating_sub(READ_BATCH_SIZE))));
+        }
+        let Some(results) = in_flight.next().await else { return Ok(znodes) };
+        for (Read::Data(path) | Read::Children(path), result) in results? {
+            match result {
+                MultiReadResult::Data { stat, .. } => {
+                    znodes += 1;
+                    pending.extend((stat.num_children > 0).then_some(Read::Children(path)));
+                }
+                MultiReadResult::Children { children } => pending.extend(children.iter().map(|name| Read::Data(format!("{path}/{name}")))),
+                other => return Err(format!("{path}: {other:?}").into()),
+            }
+        }
+    }
+}
+
+async fn read_batch(client: &Client, reads: Vec<Read>) -> BenchResult<impl Iterator<Item = (Read, MultiReadResult)>> {
+    let mut reader = client.new_multi_reader();
+    for read in &reads {
+        match read {
+            Read::Data(path) => reader.add_get_data(path)?,
+            Read::Children(path) => reader.add_get_children(path)?,
+        }
+    }
+    Ok(reads.into_iter().zip(reader.commit().await?))
 }
