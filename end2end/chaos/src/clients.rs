@@ -1,7 +1,6 @@
 //! ZooKeeper clients that write continuously, one znode per write, and record which writes were acknowledged.
 
 mod ledger;
-mod members;
 
 use std::{sync::Arc, time::Duration};
 
@@ -99,7 +98,7 @@ async fn run_session(address: &str, namespace: &str, ledger: &Ledger, monitor: &
         if iteration.is_multiple_of(10)
             && let Ok(Ok((configuration, _))) = timeout(REQUEST_TIMEOUT, client.get_config()).await
         {
-            let voters = members::voters(&String::from_utf8_lossy(&configuration));
+            let voters = parse_voters(&String::from_utf8_lossy(&configuration));
             monitor.with(|timeline| timeline.record_voters(Timestamp::now(), namespace, voters));
         }
         let (bucket, number) = ledger.next();
@@ -115,4 +114,24 @@ async fn run_session(address: &str, namespace: &str, ledger: &Ledger, monitor: &
         sleep(WRITE_INTERVAL).await;
     }
     Ok(())
+}
+
+/// Returns the pod names of the voters in the text of `/zookeeper/config`.
+fn parse_voters(configuration: &str) -> Vec<String> {
+    let servers = configuration.lines().filter_map(|line| line.strip_prefix("server.")?.split_once('='));
+    let voting = servers.filter(|(_, server)| !server.contains(":observer"));
+    voting.filter_map(|(_, server)| Some(server.split(['.', ':']).next()?.to_owned())).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn voters_are_parsed_as_pod_names() {
+        let text = "server.1=zk-0.zk-headless.harm-own.svc.cluster.local:2888:3888:participant;0.0.0.0:2181\n\
+                    server.2=zk-1.zk-headless:2888:3888:participant;2181\nserver.3=zk-2.zk-headless:2888:3888:observer;2181\nversion=100000000";
+        assert_eq!(parse_voters(text), ["zk-0", "zk-1"]);
+        assert!(parse_voters("").is_empty());
+    }
 }

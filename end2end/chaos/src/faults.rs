@@ -3,7 +3,6 @@
 //! Two loops run concurrently: one for Menagerie and its dependencies, and one for members and manual changes. They never take down more
 //! members at once than an ensemble tolerates.
 
-mod manual;
 mod members;
 mod server;
 

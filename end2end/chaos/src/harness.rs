@@ -20,8 +20,8 @@ use crate::{
     invariants::Records,
     monitor::{ApiWrite, Monitor},
     node::Node,
-    replica::{Replica, ReplicaPaths, create_token},
-    rest::RestClient,
+    replica::{Replica, ReplicaPaths},
+    rest::{RestClient, create_token},
     stats::Stats,
 };
 

@@ -13,7 +13,6 @@ mod harness;
 mod invariants;
 mod monitor;
 mod node;
-mod pressure;
 mod proxy;
 mod replica;
 mod rest;
@@ -21,12 +20,15 @@ mod rng;
 mod runner;
 mod stats;
 
-use std::{process::ExitCode, sync::Arc};
+use std::{fs, process::ExitCode, sync::Arc, time::Duration};
 
 use clap::Parser;
 use futures::future::join_all;
+use tokio::time::sleep;
 
-use crate::{arguments::Arguments, harness::Harness};
+use crate::{arguments::Arguments, event_log::ALL, harness::Harness};
+
+const PRESSURE_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Any error. Errors are only printed, and the logs have the details.
 type BoxError = Box<dyn std::error::Error + Send + Sync>;
@@ -41,7 +43,7 @@ async fn main() -> ChaosResult<ExitCode> {
     let harness = Harness::start(args).await?;
     tokio::select! {
         result = run(&harness) => result?,
-        () = pressure::watch(harness.clone()) => {}
+        () = log_host_pressure(harness.clone()) => {}
         _ = tokio::signal::ctrl_c() => println!("interrupted"),
     }
     harness.replicas.iter().for_each(replica::Replica::kill);
@@ -61,4 +63,21 @@ async fn run(harness: &Arc<Harness>) -> ChaosResult {
     }
     faults::stop(harness, injector).await;
     invariants::check_audit(harness).await
+}
+
+/// Logs the share of the last 10 seconds in which tasks waited for CPU, I/O and memory. Runs until dropped.
+///
+/// Pressure on the host can itself cause long write stalls.
+async fn log_host_pressure(harness: Arc<Harness>) {
+    loop {
+        let readings =
+            ["cpu", "io", "memory"].map(|resource| format!("{resource} {} %", read_pressure(resource).unwrap_or_else(|| "?".into())));
+        harness.log.record(ALL, format!("host pressure: {}", readings.join(", ")));
+        sleep(PRESSURE_INTERVAL).await;
+    }
+}
+
+fn read_pressure(resource: &str) -> Option<String> {
+    let pressure = fs::read_to_string(format!("/proc/pressure/{resource}")).ok()?;
+    pressure.split_once("avg10=")?.1.split_whitespace().next().map(str::to_owned)
 }

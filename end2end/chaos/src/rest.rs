@@ -1,21 +1,26 @@
 //! A REST client that alternates between the replicas. Retries reuse the idempotency key, so a request takes effect only once.
 
 use std::{
+    fs,
+    path::Path,
     sync::atomic::{AtomicUsize, Ordering},
     time::Duration,
 };
 
-use reqwest::{Client, RequestBuilder};
-use serde_json::Value;
+use reqwest::{Client, RequestBuilder, Response, header, redirect::Policy};
+use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
-use crate::ChaosResult;
+use crate::{BoxError, ChaosResult};
 
 /// Both replicas may be down for a while.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(120);
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 /// Error kinds that may clear up on the other replica or after a few seconds.
 const TRANSIENT_ERRORS: [&str; 7] = ["not_now", "cannot_record", "cluster_silent", "token_refused", "signed_out", "too_fast", "internal"];
+
+/// Long enough for a new server to create its tables.
+const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(90);
 
 pub struct RestClient {
     client: Client,
@@ -83,4 +88,33 @@ async fn send_once(request: RequestBuilder) -> Result<Value, ApiError> {
     let body: Value = response.json().await.map_err(unreachable)?;
     let text = |key: &str| body[key].as_str().unwrap_or_default().to_owned();
     if is_error { Err(ApiError { kind: text("kind"), detail: text("detail") }) } else { Ok(body) }
+}
+
+/// Creates a token with full permissions as a user would: signs in through the form, then requests it through REST.
+pub async fn create_token(url: &str, password: &Path) -> ChaosResult<String> {
+    let client = Client::builder().redirect(Policy::none()).timeout(Duration::from_secs(20)).build()?;
+    let password = fs::read_to_string(password)?;
+    let form = [("name", "admin"), ("password", password.trim()), ("next", "/")];
+    let deadline = Instant::now() + SIGN_IN_TIMEOUT;
+    let cookie = loop {
+        let result = client.post(format!("{url}/login")).header("sec-fetch-site", "same-origin").form(&form).send().await;
+        if let Some(cookie) = result.ok().as_ref().and_then(session_cookie) {
+            break cookie;
+        }
+        if Instant::now() > deadline {
+            return Err(BoxError::from("could not sign in: see the replica's log"));
+        }
+        sleep(Duration::from_millis(300)).await;
+    };
+    let body = json!({ "name": format!("harm-{}", std::process::id()), "role": "admin", "scope": "*", "days": 2 });
+    let request = client.post(format!("{url}/api/v1/tokens")).header(header::COOKIE, cookie).header("sec-fetch-site", "same-origin");
+    let response: Value = request.json(&body).send().await?.error_for_status()?.json().await?;
+    Ok(response["secret"].as_str().ok_or("no secret in the response")?.to_owned())
+}
+
+/// Returns the session cookie of a sign-in response, or `None` if the sign-in was rejected.
+fn session_cookie(response: &Response) -> Option<String> {
+    let redirects_home = response.headers().get(header::LOCATION).is_some_and(|to| to == "/");
+    let cookie = response.headers().get(header::SET_COOKIE)?.to_str().ok()?.split(';').next()?.to_owned();
+    redirects_home.then_some(cookie)
 }
