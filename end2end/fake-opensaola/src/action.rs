@@ -1,19 +1,23 @@
-//! The `MiddlewareAction` controller, which executes each action once.
+//! The `MiddlewareAction` controller, which executes each action once and later garbage-collects it.
 //!
 //! A restart sets two annotations on the cluster, which the public pravega operator ignores. The real OpenSaola operator passes the name to
 //! a shell. The fake runs no shell, but reports the same results.
 
+use std::time::Duration;
+
+use k8s_openapi::jiff::Timestamp;
 use kube::{
     Api, ResourceExt,
-    api::{Patch, PatchParams},
+    api::{ListParams, Patch, PatchParams},
     core::DynamicObject,
     runtime::{events::EventType, watcher::Config},
 };
 use serde_json::json;
-use tokio::sync::mpsc::unbounded_channel;
+use tokio::{sync::mpsc::unbounded_channel, time::sleep};
 
 use crate::{
     api::{self, PACKAGE_NAME},
+    install::delete,
     platform::{OperatorError, Platform},
     queue,
     status::Status,
@@ -86,4 +90,26 @@ async fn annotate(platform: &Platform, action: &DynamicObject) -> Result<Result<
     clusters.patch(name, &PatchParams::default(), &Patch::Merge(patch)).await?;
     let output = format!("zookeepercluster.zookeeper.pravega.io/{name} patched{}\n", if is_unchanged { " (no change)" } else { "" });
     Ok(Ok(output.len()))
+}
+
+/// Deletes old actions periodically. The interval is counted from startup, so a restart resets it.
+pub async fn collect_garbage(platform: &Platform, interval: Duration, after_seconds: i64) {
+    loop {
+        sleep(interval).await;
+        if let Err(error) = delete_older_than(platform, after_seconds).await {
+            eprintln!("could not collect actions: {error}");
+        }
+    }
+}
+
+async fn delete_older_than(platform: &Platform, after_seconds: i64) -> Result<(), OperatorError> {
+    let kind = api::kind("MiddlewareAction");
+    let now = Timestamp::now().as_second();
+    let actions = Api::<DynamicObject>::all_with(platform.client.clone(), &kind).list(&ListParams::default()).await?;
+    for action in actions {
+        if action.creation_timestamp().is_some_and(|created| now - created.0.as_second() > after_seconds) {
+            delete(&api::objects(&platform.client, &action.namespace().unwrap_or_default(), &kind), &action.name_any()).await?;
+        }
+    }
+    Ok(())
 }

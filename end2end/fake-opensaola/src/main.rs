@@ -7,8 +7,6 @@
 
 mod action;
 mod api;
-mod cluster_cache;
-mod collect;
 mod install;
 mod merge;
 mod middleware;
@@ -104,7 +102,7 @@ async fn run(kubeconfig: &Path, namespace: String, collect_every: Duration, coll
         middleware::run(&platform),
         operator::run(&platform),
         action::run(&platform),
-        collect::run(&platform, collect_every, collect_after_seconds),
+        action::collect_garbage(&platform, collect_every, collect_after_seconds),
     );
     Ok(())
 }

@@ -2,7 +2,6 @@
 //!
 //! The `Middleware` is Available as soon as the API server accepts the cluster. Dependent objects are only counted, not checked for health.
 
-mod finalize;
 mod mirror;
 mod render;
 mod update;
@@ -17,11 +16,12 @@ use kube::{
     runtime::watcher::Config,
 };
 use serde_json::json;
-use tokio::sync::mpsc::unbounded_channel;
+use tokio::{sync::mpsc::unbounded_channel, time::sleep};
 pub use update::package as package_of_version;
 
 use crate::{
     api,
+    install::delete,
     platform::{OperatorError, Platform},
     queue,
     status::Status,
@@ -30,6 +30,9 @@ use crate::{
 const FINALIZER: &str = "middleware.cn/middleware-cleanup";
 /// The delay before a failed generation is retried, even though it will fail again.
 const RETRY_DELAY: Duration = Duration::from_secs(5);
+
+/// The delay before a cluster is garbage-collected once its `Middleware` is gone.
+const GC_DELAY: Duration = Duration::from_millis(100);
 
 pub async fn run(platform: &Platform) {
     let (keys, queued) = unbounded_channel();
@@ -50,7 +53,7 @@ async fn reconcile(platform: &Platform, namespace: &str, name: &str) -> Result<O
         return Ok(None);
     };
     if middleware.metadata.deletion_timestamp.is_some() {
-        return finalize::finalize(platform, &middlewares, &middleware).await;
+        return finalize(platform, &middlewares, &middleware).await;
     }
     if !middleware.finalizers().iter().any(|finalizer| finalizer == FINALIZER) {
         let finalizers = [middleware.finalizers(), &[FINALIZER.to_owned()][..]].concat();
@@ -139,4 +142,48 @@ async fn restore(platform: &Platform, middleware: &DynamicObject) -> Result<(), 
 
 fn clusters(platform: &Platform, middleware: &DynamicObject) -> Api<DynamicObject> {
     api::objects(&platform.client, &middleware.namespace().unwrap_or_default(), &api::clusters())
+}
+
+/// Deletes the dependent objects and removes the finalizer.
+///
+/// Like every step, this needs the package. It retries forever if both the package's Secret and its objects are gone.
+async fn finalize(
+    platform: &Platform,
+    middlewares: &Api<DynamicObject>,
+    middleware: &DynamicObject,
+) -> Result<Option<Duration>, OperatorError> {
+    if !middleware.finalizers().iter().any(|finalizer| finalizer == FINALIZER) {
+        return Ok(None);
+    }
+    let package = api::label(middleware, api::PACKAGE_NAME);
+    // As observed in the real operator: a `Middleware` that names no package is deleted, but one whose package is gone is stuck.
+    if !package.is_empty()
+        && let Err(error) = platform.package(package).await
+    {
+        let mut status = Status::from_object(middleware);
+        status.mark_failed("TemplateParseWithBaseline", &render::template_error(middleware, &error));
+        status.write(middlewares, middleware).await?;
+        return Ok(Some(RETRY_DELAY));
+    }
+    let namespace = middleware.namespace().unwrap_or_default();
+    delete(&api::objects(&platform.client, &namespace, &render::secrets()), &format!("{}-credential", middleware.name_any())).await?;
+    let clusters = clusters(platform, middleware);
+    delete(&clusters, &middleware.name_any()).await?;
+    let is_recreated = recreate_cluster(platform, &clusters, middleware).await;
+    let remaining: Vec<_> = middleware.finalizers().iter().filter(|finalizer| *finalizer != FINALIZER).collect();
+    let patch = json!({"metadata": {"resourceVersion": middleware.resource_version(), "finalizers": remaining}});
+    middlewares.patch(&middleware.name_any(), &PatchParams::default(), &Patch::Merge(patch)).await?;
+    if is_recreated {
+        sleep(GC_DELAY).await;
+        delete(&clusters, &middleware.name_any()).await?;
+    }
+    Ok(None)
+}
+
+/// Recreates the cluster, as the real operator's watcher does when a cluster is deleted while its `Middleware` still exists.
+///
+/// Returns whether it was recreated. A cluster that is waiting for a finalizer still exists, so it isn't.
+async fn recreate_cluster(platform: &Platform, clusters: &Api<DynamicObject>, middleware: &DynamicObject) -> bool {
+    let Some(copy) = platform.cluster_cache.get(&api::key(middleware.namespace().as_deref(), &middleware.name_any())) else { return false };
+    clusters.create(&PostParams { field_manager: Some(api::CREATE_MANAGER.into()), ..PostParams::default() }, &copy).await.is_ok()
 }

@@ -3,15 +3,13 @@
 //! Like a `Middleware`, the object is Available immediately. Only `ready` and `runtime` show its real state.
 
 mod render;
-mod runtime;
-mod update;
 
 use std::time::Duration;
 
-use k8s_openapi::api::core::v1::Pod;
+use k8s_openapi::api::core::v1::{ContainerStatus, Pod};
 use kube::{
     Api, ResourceExt,
-    api::{Patch, PatchParams},
+    api::{ListParams, Patch, PatchParams},
     core::DynamicObject,
     runtime::watcher::Config,
 };
@@ -19,8 +17,9 @@ use serde_json::{Value, json};
 use tokio::sync::mpsc::unbounded_channel;
 
 use crate::{
-    api::{self, PACKAGE_NAME, UPDATE},
+    api::{self, BASELINE, COMPONENT, PACKAGE_NAME, PACKAGE_VERSION, UPDATE},
     install::delete,
+    middleware::package_of_version,
     objects::{create_if_missing, create_or_apply, force_apply, locate},
     platform::{OperatorError, Platform},
     queue,
@@ -29,6 +28,9 @@ use crate::{
 
 const FINALIZER: &str = "middleware.cn/middlewareoperator-cleanup";
 const RETRY_DELAY: Duration = Duration::from_secs(5);
+
+/// How long to wait for a missing package.
+const PACKAGE_TIMEOUT_S: i64 = 50;
 
 pub async fn run(platform: &Platform) {
     let (keys, queued) = unbounded_channel();
@@ -54,7 +56,7 @@ async fn reconcile(platform: &Platform, namespace: &str, name: &str) -> Result<O
     }
     let mut status = Status::from_object(&operator);
     if let Some(version) = operator.annotations().get(UPDATE).cloned() {
-        match update::reconcile(platform, &operators, &operator, &version, &mut status).await? {
+        match reconcile_update(platform, &operators, &operator, &version, &mut status).await? {
             Some(changed) => operator = changed,
             None => return Ok(Some(RETRY_DELAY)),
         }
@@ -66,7 +68,7 @@ async fn reconcile(platform: &Platform, namespace: &str, name: &str) -> Result<O
     status.remove_condition("Updating");
     let retry_after =
         if status.observed_generation() == api::generation(&operator) { None } else { apply(platform, &operator, &mut status).await? };
-    runtime::update_status(platform, &operator, &mut status).await?;
+    update_runtime_status(platform, &operator, &mut status).await?;
     status.write(&operators, &operator).await?;
     Ok(retry_after)
 }
@@ -126,4 +128,92 @@ async fn finalize(
     let remaining: Vec<_> = operator.finalizers().iter().filter(|finalizer| *finalizer != FINALIZER).collect();
     operators.patch(&operator.name_any(), &PatchParams::default(), &Patch::Merge(json!({"metadata": {"finalizers": remaining}}))).await?;
     Ok(None)
+}
+
+/// Handles the `middleware.cn/update` annotation.
+///
+/// If the version is missing, this waits without emitting an event, and eventually drops the request.
+///
+/// Returns the operator with the new package, or with the old one after the timeout. Returns `None` while waiting.
+async fn reconcile_update(
+    platform: &Platform,
+    operators: &Api<DynamicObject>,
+    operator: &DynamicObject,
+    version: &str,
+    status: &mut Status,
+) -> Result<Option<DynamicObject>, OperatorError> {
+    let missing = match package_of_version(platform, api::label(operator, COMPONENT), version).await? {
+        Ok(package) => return switch_package(operators, operator, &package, version).await.map(Some),
+        Err(missing) => missing,
+    };
+    let waited_s =
+        status.mark_pending("Updating", &format!("waiting for upgrade target package to be ready: version={version}, reason={missing}"));
+    if waited_s < PACKAGE_TIMEOUT_S {
+        status.fields.insert("state".into(), json!("Updating"));
+        status.write(operators, operator).await?;
+        return Ok(None);
+    }
+    let patch = json!({"metadata": {"annotations": {UPDATE: null}}});
+    Ok(Some(operators.patch(&operator.name_any(), &PatchParams::default(), &Patch::Merge(patch)).await?))
+}
+
+/// Moves the operator to the new package. Like the real OpenSaola, this discards any overrides in `spec.deployment`.
+async fn switch_package(
+    operators: &Api<DynamicObject>,
+    operator: &DynamicObject,
+    package: &str,
+    version: &str,
+) -> Result<DynamicObject, OperatorError> {
+    let baseline = operator.annotations().get(BASELINE).map_or(api::text(operator, "/spec/baseline"), String::as_str);
+    let patch = json!({"metadata": {"labels": {PACKAGE_NAME: package, PACKAGE_VERSION: version}, "annotations": {UPDATE: null}},
+        "spec": {"baseline": baseline, "deployment": null}});
+    Ok(operators.patch(&operator.name_any(), &PatchParams::default(), &Patch::Merge(patch)).await?)
+}
+
+/// Reports the Deployment's state in `ready`, `operatorAvailable` and `operators`, with a diagnosis if a pod doesn't start.
+async fn update_runtime_status(platform: &Platform, operator: &DynamicObject, status: &mut Status) -> Result<(), OperatorError> {
+    let namespace = operator.namespace().unwrap_or_default();
+    let name = operator.name_any();
+    let Some(deployment) = api::objects(&platform.client, &namespace, &render::deployments()).get_opt(&name).await? else { return Ok(()) };
+    let deployment_status = deployment.data.get("status").cloned().unwrap_or_default();
+    let desired = deployment.data.pointer("/spec/replicas").and_then(Value::as_i64).unwrap_or(1);
+    let available = deployment_status["availableReplicas"].as_i64().unwrap_or_default();
+
+    status.fields.insert("operatorAvailable".into(), json!(format!("{available}/{desired}")));
+    status.fields.insert("operators".into(), json!({name.clone(): deployment_status}));
+    if available >= desired {
+        status.fields.insert("ready".into(), json!(true));
+        status.fields.insert("runtime".into(), json!("Ready"));
+        return Ok(());
+    }
+    status.fields.remove("ready");
+    let pods =
+        Api::<Pod>::namespaced(platform.client.clone(), &namespace).list(&ListParams::default().labels(&format!("name={name}"))).await?;
+    if let Some(diagnosis) = pods.items.iter().find_map(|pod| diagnose(operator, pod)) {
+        status.fields.insert("runtime".into(), json!(diagnosis));
+    }
+    Ok(())
+}
+
+fn diagnose(operator: &DynamicObject, pod: &Pod) -> Option<String> {
+    let containers = pod.status.iter().flat_map(|status| status.container_statuses.iter().flatten());
+    let waiting = |container: &ContainerStatus| container.state.as_ref().and_then(|state| state.waiting.clone());
+    let (container, state) = containers.into_iter().find_map(|container| waiting(container).map(|state| (container, state)))?;
+    let reason = state.reason.unwrap_or_default();
+    let category = if reason.contains("Image") { "ImagePull" } else { "Container" };
+    let namespace = operator.namespace().unwrap_or_default();
+    let name = operator.name_any();
+    let pod_name = pod.name_any();
+    let generation = api::generation(operator);
+    Some(format!(
+        "phase=workload-readiness; controller=middlewareoperator-runtime; resource=middleware.cn/v1/MiddlewareOperator {namespace}/{name}; \
+         failedObject=v1/Pod {namespace}/{pod_name}; ownerRef=apps/v1/Deployment {namespace}/{name}; \
+         fieldPath=status.containerStatuses[name={}].state.waiting; expected=container ready; actual={reason}; generation={generation}; \
+         observedGeneration={generation}; causeCategory={category}; cause=container={}; image={}; reason={reason}; message={}; \
+         next=kubectl describe pod {pod_name} -n {namespace}",
+        container.name,
+        container.name,
+        container.image,
+        state.message.unwrap_or_default()
+    ))
 }

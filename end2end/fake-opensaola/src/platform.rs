@@ -9,14 +9,14 @@ use k8s_openapi::api::core::v1::Secret;
 use kube::{
     Api, Client, Resource,
     api::ListParams,
-    core::DynamicObject,
+    core::{DynamicObject, ObjectMeta},
     runtime::events::{Event, EventType, Recorder, Reporter},
 };
 use parking_lot::Mutex;
+use serde_json::Value;
 
 use crate::{
     api::{self, PACKAGE_NAME},
-    cluster_cache::ClusterCache,
     package::Package,
 };
 
@@ -42,7 +42,6 @@ pub struct Platform {
     packages: Mutex<HashMap<String, Arc<Package>>>,
     /// Packages that were in use but missing at startup. The dependent objects of their users aren't tracked until the next restart.
     missing_at_startup: BTreeSet<String>,
-    /// The last observed state of each rendered cluster.
     pub cluster_cache: ClusterCache,
     recorder: Recorder,
 }
@@ -83,7 +82,7 @@ impl Platform {
         if name.is_empty() {
             return Err(OperatorError::Message("get secret failed: resource name may not be empty".into()));
         }
-        let cached = self.packages().get(name).cloned();
+        let cached = self.packages.lock().get(name).cloned();
         if let Some(package) = cached {
             return Ok(package);
         }
@@ -109,11 +108,7 @@ impl Platform {
     }
 
     pub fn cache_package(&self, name: &str, package: &Arc<Package>) {
-        self.packages().insert(name.to_owned(), Arc::clone(package));
-    }
-
-    fn packages(&self) -> parking_lot::MutexGuard<'_, HashMap<String, Arc<Package>>> {
-        self.packages.lock()
+        self.packages.lock().insert(name.to_owned(), Arc::clone(package));
     }
 
     /// Publishes a Kubernetes event for the object. Events are best-effort, so a failure is only logged.
@@ -123,4 +118,39 @@ impl Platform {
             eprintln!("could not write an event: {error}");
         }
     }
+}
+
+/// The last observed state of each rendered cluster, used to recreate one that is deleted outside OpenSaola.
+#[derive(Default)]
+pub struct ClusterCache(Mutex<HashMap<String, DynamicObject>>);
+
+impl ClusterCache {
+    pub fn insert(&self, key: &str, cluster: &DynamicObject) {
+        self.0.lock().insert(key.to_owned(), strip_server_fields(cluster));
+    }
+
+    pub fn get(&self, key: &str) -> Option<DynamicObject> {
+        self.0.lock().get(key).cloned()
+    }
+
+    pub fn remove(&self, key: &str) {
+        self.0.lock().remove(key);
+    }
+}
+
+/// Returns a copy that can be created again, without server-assigned metadata or status.
+fn strip_server_fields(cluster: &DynamicObject) -> DynamicObject {
+    let mut copy = cluster.clone();
+    copy.metadata = ObjectMeta {
+        name: cluster.metadata.name.clone(),
+        namespace: cluster.metadata.namespace.clone(),
+        labels: cluster.metadata.labels.clone(),
+        annotations: cluster.metadata.annotations.clone(),
+        owner_references: cluster.metadata.owner_references.clone(),
+        ..ObjectMeta::default()
+    };
+    if let Value::Object(data) = &mut copy.data {
+        data.remove("status");
+    }
+    copy
 }
