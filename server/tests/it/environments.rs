@@ -1,6 +1,6 @@
 //! Deployment environments: a database owned by another role, TLS with a private CA, and proxies.
 
-use std::str::FromStr;
+use std::{net::SocketAddr, str::FromStr, sync::Arc};
 
 use axum::{
     body::{Body, to_bytes},
@@ -9,9 +9,14 @@ use axum::{
 use kube::config::Kubeconfig;
 use menagerie_core::config::ClusterConfig;
 use menagerie_store::Store;
+use parking_lot::Mutex;
 use reqwest::StatusCode;
 use secrecy::SecretString;
 use sqlx::{Connection, Executor, PgConnection, postgres::PgConnectOptions};
+use tokio::{
+    io::{AsyncBufReadExt, AsyncWriteExt, BufReader, copy_bidirectional},
+    net::{TcpListener, TcpStream},
+};
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 use tower::ServiceExt as _;
 
@@ -22,7 +27,6 @@ use crate::support::{
     postgres::TestDatabase,
     postgres_proxy::PostgresProxy,
     process::ServerProcess,
-    proxy::Proxy,
     test_server::{TestServer, config, empty_namespace, test_cluster},
 };
 
@@ -137,4 +141,44 @@ async fn sign_in_over_http_explains_https_requirement() {
     let location = TestServer::location(&response);
     assert_eq!(location, "/login?next=%2Faudit&problem=sign_in_insecure&name=admin");
     assert!(server.get(&location).await.text().await.unwrap().contains("Signing in requires HTTPS."));
+}
+
+/// An HTTP `CONNECT` proxy that records the target of each tunnel.
+struct Proxy {
+    address: SocketAddr,
+    targets: Arc<Mutex<Vec<String>>>,
+}
+
+impl Proxy {
+    /// Starts the proxy. It stops with the test's runtime.
+    async fn start() -> Self {
+        let listener = TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
+        let address = listener.local_addr().unwrap();
+        let targets = Arc::<Mutex<Vec<String>>>::default();
+        let shared_targets = targets.clone();
+        tokio::spawn(async move {
+            while let Ok((client, _)) = listener.accept().await {
+                tokio::spawn(tunnel(client, shared_targets.clone()));
+            }
+        });
+        Self { address, targets }
+    }
+
+    /// Returns the targets requested so far.
+    fn targets(&self) -> Vec<String> {
+        self.targets.lock().clone()
+    }
+}
+
+async fn tunnel(client: TcpStream, targets: Arc<Mutex<Vec<String>>>) -> Option<()> {
+    let mut client = BufReader::new(client);
+    let mut head = String::new();
+    while !head.ends_with("\r\n\r\n") {
+        client.read_line(&mut head).await.ok().filter(|read| *read > 0)?;
+    }
+    let target = head.strip_prefix("CONNECT ")?.split(' ').next()?.to_owned();
+    targets.lock().push(target.clone());
+    let mut server = TcpStream::connect(target).await.ok()?;
+    client.write_all(b"HTTP/1.1 200 OK\r\n\r\n").await.ok()?;
+    copy_bidirectional(&mut client, &mut server).await.ok().map(drop)
 }

@@ -1,13 +1,62 @@
 //! Postgres behind PgBouncer.
 
+use std::{fs::Permissions, net::SocketAddr, os::unix::fs::PermissionsExt, process::Child, str::FromStr};
+
 use menagerie_store::Store;
 use secrecy::SecretString;
+use sqlx::postgres::PgConnectOptions;
+use tempfile::TempDir;
 
 use crate::support::{
-    pooler::Pooler,
+    environment::program_path,
     postgres::TestDatabase,
+    process::{free_address, unprivileged, wait_until_listening},
     test_server::{TestServer, config},
 };
+
+/// Debian's PgBouncer, running in front of the test Postgres. It is killed when dropped.
+struct Pooler {
+    child: Child,
+    address: SocketAddr,
+    database: String,
+    _folder: TempDir,
+}
+
+impl Pooler {
+    /// Starts PgBouncer for this database, in `session` or `transaction` mode.
+    async fn start(url: &str, mode: &str) -> Self {
+        let options = PgConnectOptions::from_str(url).unwrap();
+        let folder = tempfile::tempdir().unwrap();
+        let address = free_address();
+        let socket = options.get_socket().unwrap().display().to_string();
+        let database = options.get_database().unwrap().to_owned();
+        let file = folder.path().join("pgbouncer.ini");
+        let text = format!(
+            "[databases]\n{database} = host={socket} user=menagerie\n[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {}\nunix_socket_dir =\n\
+             auth_type = any\npool_mode = {mode}\nignore_startup_parameters = extra_float_digits, options\n",
+            address.port()
+        );
+        std::fs::write(&file, text).unwrap();
+        // PgBouncer refuses to run as root, so another user must be able to read its configuration.
+        std::fs::set_permissions(folder.path(), Permissions::from_mode(0o755)).unwrap();
+        let child = unprivileged(&program_path("pgbouncer").canonicalize().unwrap()).arg("--quiet").arg(&file).spawn().unwrap();
+        let started = Self { child, address, database, _folder: folder };
+        wait_until_listening(address).await;
+        started
+    }
+
+    /// Returns the URL of the database through the pooler.
+    fn url(&self) -> String {
+        format!("postgres://menagerie@{}/{}", self.address, self.database)
+    }
+}
+
+impl Drop for Pooler {
+    fn drop(&mut self) {
+        drop(self.child.kill());
+        drop(self.child.wait());
+    }
+}
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs PgBouncer: `make test-external`"]
