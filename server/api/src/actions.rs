@@ -29,11 +29,11 @@ use crate::problem::ApiError;
 pub(super) async fn create(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
-    ApiQuery(mode): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
     ApiJson(request): ApiJson<NewEnsemble>,
 ) -> Result<Response, ApiError> {
     let form = request.to_form();
-    if mode.dry_run {
+    if params.dry_run {
         return Ok(Json(Plan::from(services.plan_creation(&cx, &form).await?)).into_response());
     }
     let id = services.request_create(&cx, &form, &request.reason, request.plan.as_deref()).await?;
@@ -48,12 +48,12 @@ pub(super) async fn scale(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(mode): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
     headers: HeaderMap,
     ApiJson(request): ApiJson<ScaleTo>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Scale { to: request.members };
-    plan_or_start(&services, &cx, &path.into(), intent, mode, &headers, Confirm { reason: request.reason, plan: request.plan }).await
+    plan_or_start(&services, &cx, &path.into(), intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
 }
 
 /// Restarts every member, either through Menagerie, with the leader last, or through the ensemble's operator or controller.
@@ -64,12 +64,12 @@ pub(super) async fn restart(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(mode): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
     headers: HeaderMap,
     ApiJson(restart): ApiJson<Restart>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Restart { by: restart.by.into() };
-    plan_or_start(&services, &cx, &path.into(), intent, mode, &headers, Confirm { reason: restart.reason, plan: restart.plan }).await
+    plan_or_start(&services, &cx, &path.into(), intent, params, &headers, Confirm { reason: restart.reason, plan: restart.plan }).await
 }
 
 /// Deletes the object that defines the ensemble, and with it the members. Volumes are deleted only on request.
@@ -80,12 +80,12 @@ pub(super) async fn delete(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(mode): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
     headers: HeaderMap,
     ApiJson(delete): ApiJson<Delete>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Delete { volumes: delete.volumes };
-    plan_or_start(&services, &cx, &path.into(), intent, mode, &headers, Confirm { reason: delete.reason, plan: delete.plan }).await
+    plan_or_start(&services, &cx, &path.into(), intent, params, &headers, Confirm { reason: delete.reason, plan: delete.plan }).await
 }
 
 /// Repairs an ensemble after a failed change. Restores the configuration of its healthy members and replaces only pods that aren't serving.
@@ -96,11 +96,11 @@ pub(super) async fn repair(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(mode): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
     headers: HeaderMap,
     ApiJson(confirm): ApiJson<Confirm>,
 ) -> Result<Response, ApiError> {
-    plan_or_start(&services, &cx, &path.into(), Intent::Repair, mode, &headers, confirm).await
+    plan_or_start(&services, &cx, &path.into(), Intent::Repair, params, &headers, confirm).await
 }
 
 /// Replaces a permanently lost member. Its remaining objects are deleted, and the new member syncs from the others.
@@ -111,12 +111,12 @@ pub(super) async fn replace(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(mode): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
     headers: HeaderMap,
     ApiJson(replace): ApiJson<ReplaceMember>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Replace { myid: replace.member };
-    plan_or_start(&services, &cx, &path.into(), intent, mode, &headers, Confirm { reason: replace.reason, plan: replace.plan }).await
+    plan_or_start(&services, &cx, &path.into(), intent, params, &headers, Confirm { reason: replace.reason, plan: replace.plan }).await
 }
 
 /// Stops all members and keeps their volumes. The ensemble serves no clients until it is started again.
@@ -127,11 +127,11 @@ pub(super) async fn stop(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(mode): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
     headers: HeaderMap,
     ApiJson(confirm): ApiJson<Confirm>,
 ) -> Result<Response, ApiError> {
-    plan_or_start(&services, &cx, &path.into(), Intent::Stop, mode, &headers, confirm).await
+    plan_or_start(&services, &cx, &path.into(), Intent::Stop, params, &headers, confirm).await
 }
 
 /// Starts a stopped ensemble with its previous number of members.
@@ -142,11 +142,11 @@ pub(super) async fn start(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(mode): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
     headers: HeaderMap,
     ApiJson(confirm): ApiJson<Confirm>,
 ) -> Result<Response, ApiError> {
-    plan_or_start(&services, &cx, &path.into(), Intent::Start, mode, &headers, confirm).await
+    plan_or_start(&services, &cx, &path.into(), Intent::Start, params, &headers, confirm).await
 }
 
 /// Changes ZooKeeper's version, one member at a time.
@@ -157,12 +157,12 @@ pub(super) async fn upgrade(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(mode): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<DryRunParams>,
     headers: HeaderMap,
     ApiJson(request): ApiJson<UpgradeTo>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Upgrade { version: request.version, image: String::new() };
-    plan_or_start(&services, &cx, &path.into(), intent, mode, &headers, Confirm { reason: request.reason, plan: request.plan }).await
+    plan_or_start(&services, &cx, &path.into(), intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
 }
 
 async fn plan_or_start(
@@ -170,12 +170,12 @@ async fn plan_or_start(
     cx: &RequestContext,
     name: &EnsembleName,
     intent: Intent,
-    mode: DryRunParams,
+    params: DryRunParams,
     headers: &HeaderMap,
     confirm: Confirm,
 ) -> Result<Response, ApiError> {
     check_if_match(services, cx, name, headers).await?;
-    if mode.dry_run {
+    if params.dry_run {
         return Ok(Json(Plan::from(services.plan(cx, name, &intent).await?)).into_response());
     }
     let id = services.request(cx, name, intent, &confirm.reason, confirm.plan.as_deref()).await?;

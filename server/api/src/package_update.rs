@@ -32,20 +32,20 @@ pub(super) async fn update(
     ApiJson(body): ApiJson<ChangePackage>,
 ) -> Result<(StatusCode, Json<PackageUpdate>), ApiError> {
     let name = ensemble.into();
-    let is_revert = body.take_back;
+    let is_withdrawal = body.take_back;
     if params.dry_run {
-        let plan = services.plan_package_update(&cx, &name, Some(is_revert))?;
+        let plan = services.plan_package_update(&cx, &name, Some(is_withdrawal))?;
         return Ok((StatusCode::OK, Json(PackageUpdate::new(plan, "planned"))));
     }
     // Plan first, because afterwards the plan would describe the next change. Defer any error, so that the update itself records it.
-    let plan = services.plan_package_update(&cx, &name, Some(is_revert));
-    let confirmation = UpdateConfirmation { cancel: is_revert, reason: &body.reason, reviewed_version: body.plan.as_deref() };
+    let plan = services.plan_package_update(&cx, &name, Some(is_withdrawal));
+    let confirmation = UpdateConfirmation { cancel: is_withdrawal, reason: &body.reason, reviewed_version: body.plan.as_deref() };
     let (status, state) = match services.update_package(&cx, &name, confirmation).await? {
         ChangeOutcome::Done => (StatusCode::OK, "done"),
         ChangeOutcome::Pending => (StatusCode::ACCEPTED, "waiting"),
     };
     let mut result = plan?;
-    if is_revert {
+    if is_withdrawal {
         result.to.clone_from(&result.from);
     }
     Ok((status, Json(PackageUpdate::new(result, state))))

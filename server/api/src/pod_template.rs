@@ -28,7 +28,7 @@ use super::{
 use crate::problem::ApiError;
 
 fn to_form(body: &ChangePodTemplate) -> Result<PodForm> {
-    let inputs = |(name, value): (&String, &FieldValue)| {
+    let to_input = |(name, value): (&String, &FieldValue)| {
         let value = match value {
             FieldValue::Number(number) => number.to_string(),
             FieldValue::Text(text) => text.clone(),
@@ -38,7 +38,7 @@ fn to_form(body: &ChangePodTemplate) -> Result<PodForm> {
         };
         PodKey::from_key(name).map(|key| PodFieldInput { key, value }).ok_or_else(|| unknown_field(name))
     };
-    let inputs: Result<Vec<PodFieldInput>> = body.fields.iter().map(inputs).collect();
+    let inputs: Result<Vec<PodFieldInput>> = body.fields.iter().map(to_input).collect();
     Ok(PodForm { inputs: inputs?, review: "yes".into() })
 }
 

@@ -28,7 +28,7 @@ use super::{
 use crate::problem::ApiError;
 
 fn to_form(body: &Configure) -> Result<ConfigureForm> {
-    let inputs = |(name, value): (&String, &SettingValue)| {
+    let to_input = |(name, value): (&String, &SettingValue)| {
         let value = match value {
             SettingValue::Number(number) => number.to_string(),
             SettingValue::Text(text) => text.clone(),
@@ -36,7 +36,7 @@ fn to_form(body: &Configure) -> Result<ConfigureForm> {
         };
         SettingKey::from_key(name).map(|key| SettingInput { key, value }).ok_or_else(|| unknown_setting(name))
     };
-    let inputs: Result<Vec<SettingInput>> = body.settings.iter().map(inputs).collect();
+    let inputs: Result<Vec<SettingInput>> = body.settings.iter().map(to_input).collect();
     let later = if body.later { "yes" } else { "" };
     Ok(ConfigureForm { inputs: inputs?, later: later.into(), review: "yes".into() })
 }

@@ -73,9 +73,9 @@ pub(crate) async fn wait(client: &ApiClient, output: Output, id: &str) -> Result
 }
 
 /// Formats the operation's headline and failure reason. Older servers send only the code in `trouble`.
-fn status_detail(headline: &str, why: Option<&str>, trouble: Option<&str>) -> String {
-    let parts = [Some(headline), why.or(trouble)];
-    parts.into_iter().flatten().map(|parts| format!(": {}", parts.trim_end_matches('.'))).collect()
+fn status_detail(headline: &str, reason: Option<&str>, code: Option<&str>) -> String {
+    let parts = [Some(headline), reason.or(code)];
+    parts.into_iter().flatten().map(|part| format!(": {}", part.trim_end_matches('.'))).collect()
 }
 
 #[cfg(test)]
@@ -84,7 +84,7 @@ mod tests {
 
     #[test]
     fn status_detail_includes_failure_reason() {
-        let failed = |why| status_detail("Failed at step 2: Restart", why, Some("trigger_unheard"));
+        let failed = |reason| status_detail("Failed at step 2: Restart", reason, Some("trigger_unheard"));
         assert_eq!(failed(Some("Nobody acts on it.")), ": Failed at step 2: Restart: Nobody acts on it");
         assert_eq!(failed(None), ": Failed at step 2: Restart: trigger_unheard", "response of an older server");
         assert_eq!(status_detail("Paused; nothing more is touched", None, None), ": Paused; nothing more is touched");

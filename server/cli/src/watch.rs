@@ -26,7 +26,7 @@ pub(crate) async fn ensembles(client: &ApiClient, output: Output) -> Result<(), 
         let mut event = Event::default();
         // Treat an error as the end of the stream. Reconnecting shows whether the server is still up.
         while let Ok(Some(line)) = lines.next().await {
-            if event.completed(line.trim_end()) {
+            if event.push_line(line.trim_end()) {
                 let complete = std::mem::take(&mut event);
                 last_id = complete.id.clone().or(last_id);
                 print(output, &complete)?;
@@ -38,7 +38,7 @@ pub(crate) async fn ensembles(client: &ApiClient, output: Output) -> Result<(), 
 
 impl Event {
     /// Parses a line and returns whether it completed the event.
-    fn completed(&mut self, line: &str) -> bool {
+    fn push_line(&mut self, line: &str) -> bool {
         match line.split_once(':').map(|(name, value)| (name, value.trim_start())) {
             Some(("event", kind)) => self.kind = kind.into(),
             Some(("id", id)) => self.id = Some(id.into()),
@@ -78,7 +78,7 @@ mod tests {
     fn event_completes_at_blank_line() {
         let mut event = Event::default();
         let completed: Vec<bool> =
-            [":", "", "event: ensemble", "id: 1-2", "data: {\"a\":", "data: 1}", ""].map(|line| event.completed(line)).into();
+            [":", "", "event: ensemble", "id: 1-2", "data: {\"a\":", "data: 1}", ""].map(|line| event.push_line(line)).into();
         assert_eq!(completed, [false, false, false, false, false, false, true]);
         assert_eq!((event.kind.as_str(), event.id.as_deref(), event.data.as_str()), ("ensemble", Some("1-2"), "{\"a\":1}"));
     }

@@ -44,7 +44,7 @@ pub enum ZnodeCommand {
     /// Create a znode.
     Create {
         #[command(flatten)]
-        at: TargetArgs,
+        target: TargetArgs,
         #[command(flatten)]
         data: DataArgs,
         /// `persistent`, `sequential` or `container`.
@@ -57,7 +57,7 @@ pub enum ZnodeCommand {
     /// Replace a znode's ACL.
     Acl {
         #[command(flatten)]
-        at: TargetArgs,
+        target: TargetArgs,
         /// Entries like `sasl:kafka:cdrwa`.
         #[arg(required = true)]
         entries: Vec<String>,
@@ -72,7 +72,7 @@ pub enum ZnodeCommand {
     /// Replace a znode's data.
     Set {
         #[command(flatten)]
-        at: TargetArgs,
+        target: TargetArgs,
         #[command(flatten)]
         data: DataArgs,
         /// The version that you read. Without it, the current one is replaced.
@@ -82,7 +82,7 @@ pub enum ZnodeCommand {
     /// Set the quota of a subtree. Without limits, remove the quota.
     Quota {
         #[command(flatten)]
-        at: TargetArgs,
+        target: TargetArgs,
         /// Log a warning above this many znodes.
         #[arg(long)]
         znodes: Option<u64>,
@@ -99,21 +99,21 @@ pub enum ZnodeCommand {
     /// Copy a znode with everything below it.
     Copy {
         #[command(flatten)]
-        at: TargetArgs,
+        target: TargetArgs,
         /// The new path.
         to: String,
     },
     /// Move a znode with everything below it.
     Move {
         #[command(flatten)]
-        at: TargetArgs,
+        target: TargetArgs,
         /// The new path.
         to: String,
     },
     /// Delete a znode.
     Delete {
         #[command(flatten)]
-        at: TargetArgs,
+        target: TargetArgs,
         /// Delete the whole subtree, which must have this many znodes, including its root. Otherwise nothing is deleted, and the error
         /// gives the actual count.
         #[arg(long)]
@@ -130,7 +130,7 @@ pub enum ZnodeCommand {
     /// Ephemeral znodes stay, and so do children that are created meanwhile.
     Clear {
         #[command(flatten)]
-        at: TargetArgs,
+        target: TargetArgs,
         /// Delete only this many, the first by name.
         #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
         limit: Option<u64>,

@@ -31,7 +31,7 @@ impl Store {
             )
         };
         let (ids, scopes, ends, settled, bodies): (Vec<_>, Vec<_>, Vec<_>, Vec<_>, Vec<_>) = alerts.iter().map(columns).collect();
-        let rows = sqlx::query!(
+        let query = sqlx::query!(
             "insert into alert as old (id, scope, resolved_at, is_settled, body)
              select * from unnest($1::text[], $2::text[], $3::timestamptz[], $4::boolean[], $5::text[])
              on conflict (id) do update set resolved_at = excluded.resolved_at, is_settled = excluded.is_settled, body = excluded.body
@@ -42,7 +42,7 @@ impl Store {
             &settled,
             &bodies,
         );
-        run_query("save alerts", rows.execute(&self.pool)).await.map(drop)
+        run_query("save alerts", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Lists the alerts that are firing, or whose resolution hasn't reached every receiver.
@@ -75,7 +75,7 @@ impl Store {
 
     /// Records a delivery attempt.
     pub async fn save_delivery(&self, delivery: &Delivery) -> Result<()> {
-        let row = sqlx::query!(
+        let query = sqlx::query!(
             "insert into alert_delivery as old (id, at, tries, body) values ($1, $2, $3, $4)
              on conflict (id) do update set at = excluded.at, tries = greatest(old.tries, excluded.tries), body = excluded.body",
             delivery.id,
@@ -83,7 +83,7 @@ impl Store {
             i32::try_from(delivery.tries).unwrap_or(i32::MAX),
             json!(delivery).to_string(),
         );
-        run_query("save a delivery", row.execute(&self.pool)).await.map(drop)
+        run_query("save a delivery", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Lists the latest deliveries, newest first.

@@ -27,7 +27,7 @@ impl Store {
     /// Claims a backup and returns whether this replica got it. A failed or running backup is taken over if its last heartbeat is older
     /// than `stale_before`.
     pub async fn begin_backup(&self, claim: &BackupClaim, stale_before: Timestamp) -> Result<bool> {
-        let row = sqlx::query!(
+        let query = sqlx::query!(
             "insert into backup as known (cluster, namespace, ensemble, span, began_at, alive_at, state, ensemble_uid)
              values ($1, $2, $3, $4, $5, $5, 'running', $7)
              on conflict (cluster, namespace, ensemble, span) do update
@@ -42,13 +42,13 @@ impl Store {
             stale_before.to_datetime(),
             claim.uid,
         );
-        Ok(run_query("begin a backup", row.execute(&self.pool)).await?.rows_affected() == 1)
+        Ok(run_query("begin a backup", query.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Saves a backup's progress and state. Returns whether the claim is still held.
     pub async fn update_backup(&self, claim: &BackupClaim, now: Timestamp, backup: &Backup) -> Result<bool> {
         let reason = backup.state.failure_reason().map(|reason| sanitize_text(reason, 300));
-        let row = sqlx::query!(
+        let query = sqlx::query!(
             "update backup set alive_at = $6, state = $7, znodes = $8, bytes = $9, denied = $10, why = $11, hidden_digests = $12,
                  is_over_limit = $13, is_checked = true
              where cluster = $1 and namespace = $2 and ensemble = $3 and span = $4 and began_at = $5 and state = 'running'",
@@ -66,7 +66,7 @@ impl Store {
             backup.hidden_digests.cast_signed(),
             backup.is_over_limit,
         );
-        Ok(run_query("save a backup's progress", row.execute(&self.pool)).await?.rows_affected() == 1)
+        Ok(run_query("save a backup's progress", query.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Lists an ensemble's backups, newest first.
@@ -113,7 +113,7 @@ impl Store {
 
     /// Stores the hidden digests that were counted in a backup's file.
     pub async fn mark_backup_checked(&self, name: &EnsembleName, at: Timestamp, hidden_digests: u64) -> Result<()> {
-        let row = sqlx::query!(
+        let query = sqlx::query!(
             "update backup set is_checked = true, hidden_digests = $5
              where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
             name.cluster,
@@ -122,31 +122,31 @@ impl Store {
             at.to_datetime(),
             hidden_digests.cast_signed(),
         );
-        run_query("mark a backup as checked", row.execute(&self.pool)).await.map(drop)
+        run_query("mark a backup as checked", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Records that the next backup was much smaller, which protects this one from retention.
     pub async fn mark_backup_before_drop(&self, name: &EnsembleName, at: Timestamp) -> Result<()> {
-        let row = sqlx::query!(
+        let query = sqlx::query!(
             "update backup set precedes_drop = true where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
             name.cluster,
             name.namespace,
             name.name,
             at.to_datetime(),
         );
-        run_query("protect a backup from retention", row.execute(&self.pool)).await.map(drop)
+        run_query("protect a backup from retention", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Removes the row of a backup whose file was deleted.
     pub async fn remove_backup(&self, name: &EnsembleName, at: Timestamp) -> Result<()> {
-        let row = sqlx::query!(
+        let query = sqlx::query!(
             "delete from backup where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
             name.cluster,
             name.namespace,
             name.name,
             at.to_datetime(),
         );
-        run_query("remove an old backup", row.execute(&self.pool)).await.map(drop)
+        run_query("remove an old backup", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Marks backups and restores as failed if their heartbeat has stopped.

@@ -25,7 +25,7 @@ impl Store {
 
     /// Adds a bookmark unless it exists.
     pub async fn add_bookmark(&self, account: Uuid, name: &EnsembleName, path: &ZnodePath) -> Result<()> {
-        let row = sqlx::query!(
+        let query = sqlx::query!(
             "insert into znode_bookmark (account, cluster, namespace, ensemble, path) values ($1, $2, $3, $4, $5) on conflict do nothing",
             account,
             name.cluster,
@@ -33,12 +33,12 @@ impl Store {
             name.name,
             path.as_str(),
         );
-        run_query("add a bookmark", row.execute(&self.pool)).await.map(drop)
+        run_query("add a bookmark", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Removes a bookmark if it exists.
     pub async fn remove_bookmark(&self, account: Uuid, name: &EnsembleName, path: &ZnodePath) -> Result<()> {
-        let row = sqlx::query!(
+        let query = sqlx::query!(
             "delete from znode_bookmark where account = $1 and cluster = $2 and namespace = $3 and ensemble = $4 and path = $5",
             account,
             name.cluster,
@@ -46,6 +46,6 @@ impl Store {
             name.name,
             path.as_str(),
         );
-        run_query("remove a bookmark", row.execute(&self.pool)).await.map(drop)
+        run_query("remove a bookmark", query.execute(&self.pool)).await.map(drop)
     }
 }

@@ -56,7 +56,7 @@ impl Store {
         let [cluster, namespace, ensemble] = new.credential.scope.parts();
         run_query("save a credential", async {
             let mut tx = self.begin().await?;
-            let row = sqlx::query!(
+            let query = sqlx::query!(
                 "insert into zookeeper_credential (id, cluster, namespace, ensemble, scheme, username, used_for, sealed, created_at,
                      confirmed_uids, confirmed_before)
                  values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, null)
@@ -74,7 +74,7 @@ impl Store {
                 intent.at.to_datetime(),
                 &new.confirmed_uids,
             );
-            row.execute(&mut *tx).await?;
+            query.execute(&mut *tx).await?;
             append_done(&mut tx, intent).await?;
             tx.commit().await
         })
@@ -85,12 +85,12 @@ impl Store {
     pub async fn confirm_credential(&self, id: Uuid, uid: &str, intent: &AuditIntent) -> Result<()> {
         run_query("confirm a credential", async {
             let mut tx = self.begin().await?;
-            let row = sqlx::query!(
+            let query = sqlx::query!(
                 "update zookeeper_credential set confirmed_uids = array_append(array_remove(confirmed_uids, $2), $2) where id = $1",
                 id,
                 uid,
             );
-            row.execute(&mut *tx).await?;
+            query.execute(&mut *tx).await?;
             append_done(&mut tx, intent).await?;
             tx.commit().await
         })

@@ -23,7 +23,7 @@ impl Store {
         let EnsembleName { cluster, namespace, name } = &acceptance.ensemble;
         run_query("accept a finding", async {
             let mut tx = self.begin().await?;
-            let row = sqlx::query!(
+            let query = sqlx::query!(
                 "insert into accepted_finding (cluster, namespace, ensemble, kind, reason, accepted_by, ends_at)
                  values ($1, $2, $3, $4, $5, $6, $7)
                  on conflict (cluster, namespace, ensemble, kind) do update
@@ -36,7 +36,7 @@ impl Store {
                 sanitize_text(&acceptance.by, 100),
                 acceptance.until.to_datetime(),
             );
-            row.execute(&mut *tx).await?;
+            query.execute(&mut *tx).await?;
             append_done(&mut tx, intent).await?;
             tx.commit().await
         })
@@ -47,14 +47,14 @@ impl Store {
     pub async fn reopen_finding(&self, ensemble: &EnsembleName, kind: &str, intent: &AuditIntent) -> Result<bool> {
         run_query("reopen a finding", async {
             let mut tx = self.begin().await?;
-            let row = sqlx::query!(
+            let query = sqlx::query!(
                 "delete from accepted_finding where cluster = $1 and namespace = $2 and ensemble = $3 and kind = $4",
                 ensemble.cluster,
                 ensemble.namespace,
                 ensemble.name,
                 kind,
             );
-            if row.execute(&mut *tx).await?.rows_affected() == 0 {
+            if query.execute(&mut *tx).await?.rows_affected() == 0 {
                 return Ok(false);
             }
             append_done(&mut tx, intent).await?;
@@ -87,7 +87,7 @@ impl Store {
 
     /// Saves a view; one of the same name and owner is replaced. Returns false if the owner has `limit` others.
     pub async fn save_view(&self, view: &StoredView, limit: u16) -> Result<bool> {
-        let row = sqlx::query!(
+        let query = sqlx::query!(
             "insert into saved_view (id, account, name, query, is_shared)
              select $1, $2, $3, $4, $5 where (select count(*) from saved_view where account = $2 and name <> $3) < $6
              on conflict (account, name) do update set query = excluded.query, is_shared = excluded.is_shared",
@@ -98,13 +98,13 @@ impl Store {
             view.is_shared,
             i64::from(limit),
         );
-        Ok(run_query("save a view", row.execute(&self.pool)).await?.rows_affected() == 1)
+        Ok(run_query("save a view", query.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Removes a view and returns whether it did. If `owner` is given, the view must belong to that account.
     pub async fn remove_view(&self, id: Uuid, owner: Option<Uuid>) -> Result<bool> {
-        let row = sqlx::query!("delete from saved_view where id = $1 and ($2::uuid is null or account = $2)", id, owner);
-        Ok(run_query("remove a view", row.execute(&self.pool)).await?.rows_affected() == 1)
+        let query = sqlx::query!("delete from saved_view where id = $1 and ($2::uuid is null or account = $2)", id, owner);
+        Ok(run_query("remove a view", query.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Lists all views, sorted by name.

@@ -194,7 +194,7 @@ pub struct NewEnsemble {
 impl NewEnsemble {
     pub fn to_form(&self) -> CreateForm {
         let defaults = CreateForm::default();
-        let or_default = |value: &Option<String>, defaults: String| value.clone().unwrap_or(defaults);
+        let or_default = |value: &Option<String>, default: String| value.clone().unwrap_or(default);
         CreateForm {
             driver: or_default(&self.driver, defaults.driver),
             cluster: self.cluster.clone(),

@@ -178,8 +178,8 @@ pub struct Layer {
 
 impl From<menagerie_model::ensemble::driver::Layer> for Layer {
     fn from(layer: menagerie_model::ensemble::driver::Layer) -> Self {
-        let menagerie_model::ensemble::driver::Layer { kind, api_version, name, summary: status, replicas, behind, .. } = layer;
-        Self { kind, api_version, name, says: status, replicas, behind }
+        let menagerie_model::ensemble::driver::Layer { kind, api_version, name, summary, replicas, behind, .. } = layer;
+        Self { kind, api_version, name, says: summary, replicas, behind }
     }
 }
 
@@ -214,8 +214,8 @@ pub struct Ability {
 }
 
 impl From<menagerie_model::ensemble::page::ActionAvailability> for Ability {
-    fn from(ability: menagerie_model::ensemble::page::ActionAvailability) -> Self {
-        Self { action: ability.action.key().into(), blocked_by: ability.blocked_by.map(|fact| (ENGLISH.plan.guard)(&fact)) }
+    fn from(availability: menagerie_model::ensemble::page::ActionAvailability) -> Self {
+        Self { action: availability.action.key().into(), blocked_by: availability.blocked_by.map(|fact| (ENGLISH.plan.guard)(&fact)) }
     }
 }
 

@@ -41,7 +41,7 @@ impl FindingKind {
         let kind = first.kind();
         let advice = (text.advice)(first);
         let severity = first.severity().key();
-        let found = group.rows.iter().map(|found| FoundIn { ensemble: found.ensemble.to_string(), fact: (text.fact)(&found.finding, now) });
+        let found = group.rows.iter().map(|row| FoundIn { ensemble: row.ensemble.to_string(), fact: (text.fact)(&row.finding, now) });
         Some(Self { kind, advice, severity, ensembles: group.ensembles, found: found.collect() })
     }
 }

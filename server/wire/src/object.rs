@@ -25,10 +25,10 @@ pub struct OtherObject {
 }
 
 impl From<RetainedRow> for OtherObject {
-    fn from(RetainedRow { retained: orphan, .. }: RetainedRow) -> Self {
-        let members = orphan.members();
-        let volumes = orphan.volumes.into_iter().map(|volume| volume.claim).collect();
-        let name = orphan.ensemble;
+    fn from(RetainedRow { retained, .. }: RetainedRow) -> Self {
+        let members = retained.members();
+        let volumes = retained.volumes.into_iter().map(|volume| volume.claim).collect();
+        let name = retained.ensemble;
         Self { cluster: name.cluster, namespace: name.namespace, name: name.name, kind: "volumes", volumes, members }
     }
 }

@@ -104,7 +104,7 @@ impl From<ZnodePage> for Znode {
         let data = page.data.map(|data| Data {
             bytes: data.bytes,
             null: data.is_null,
-            packing: data.compression.map(|(packing, _)| packing.name().into()),
+            packing: data.compression.map(|(compression, _)| compression.name().into()),
             form: data.form.key().to_owned(),
             text: data.text,
             shown_bytes: data.shown_bytes,

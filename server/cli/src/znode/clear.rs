@@ -18,15 +18,15 @@ use super::{
 const MAX_IDLE_BATCHES: u32 = 10;
 
 /// Deletes up to `limit` children. Prints progress to stderr, and the totals at the end.
-pub(crate) async fn clear(client: &ApiClient, output: Output, at: &TargetArgs, limit: u64, batch: u64) -> Result<(), Failure> {
-    let stat = fetch_stat(client, at).await?;
+pub(crate) async fn clear(client: &ApiClient, output: Output, target: &TargetArgs, limit: u64, batch: u64) -> Result<(), Failure> {
+    let stat = fetch_stat(client, target).await?;
     let mut body = ClearZnode {
-        path: at.path.clone(),
+        path: target.path.clone(),
         batch: None,
-        czxid: at.czxid.clone().unwrap_or(stat.czxid),
+        czxid: target.czxid.clone().unwrap_or(stat.czxid),
         pzxid: stat.pzxid,
-        confirm: at.confirm.clone(),
-        reason: at.reason.clone(),
+        confirm: target.confirm.clone(),
+        reason: target.reason.clone(),
     };
     let mut deleted = 0;
     let mut skipped = 0;
@@ -35,7 +35,7 @@ pub(crate) async fn clear(client: &ApiClient, output: Output, at: &TargetArgs, l
     let mut idle_batches = 0;
     while remaining > 0 && deleted < limit {
         body.batch = Some(u32::try_from(batch.min(limit - deleted)).unwrap_or(u32::MAX));
-        let response: ZnodeChangeResult = match client.post(&ensemble_path(&at.ensemble, &["znode", "clear"])?, &[], &body).await {
+        let response: ZnodeChangeResult = match client.post(&ensemble_path(&target.ensemble, &["znode", "clear"])?, &[], &body).await {
             Ok(response) => response,
             Err(failure) => match skipped_count(&failure) {
                 // Consumers deleted the remaining children since the last batch.

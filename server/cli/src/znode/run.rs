@@ -45,67 +45,67 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             let hits = fetch_all(client, &ensemble_path(ensemble, &["znode", "find"])?, &[("path", path), ("text", text)]).await?;
             show_list(output, hits, table::hits)
         }
-        ZnodeCommand::Create { at, .. } if at.czxid.is_some() => Err(Failure::Usage("--czxid: a new znode has none yet".into())),
-        ZnodeCommand::Create { at, data, mode, ttl } => {
+        ZnodeCommand::Create { target, .. } if target.czxid.is_some() => Err(Failure::Usage("--czxid: a new znode has none yet".into())),
+        ZnodeCommand::Create { target, data, mode, ttl } => {
             let body = CreateZnode {
-                path: at.path.clone(),
+                path: target.path.clone(),
                 mode: mode.clone(),
                 ttl_seconds: *ttl,
                 base64: Some(read_base64(data)?),
                 null: data.null,
-                reason: at.reason.clone(),
+                reason: target.reason.clone(),
                 ..CreateZnode::default()
             };
-            post_change(client, output, &at.ensemble, "create", &body).await
+            post_change(client, output, &target.ensemble, "create", &body).await
         }
-        ZnodeCommand::Set { at, data, version } => {
-            let version = version_or_current(client, at, |stat| stat.version, *version).await?;
+        ZnodeCommand::Set { target, data, version } => {
+            let version = version_or_current(client, target, |stat| stat.version, *version).await?;
             let body = WriteZnode {
-                path: at.path.clone(),
-                czxid: at.czxid.clone().unwrap_or_default(),
-                confirm: at.confirm.clone(),
-                reason: at.reason.clone(),
+                path: target.path.clone(),
+                czxid: target.czxid.clone().unwrap_or_default(),
+                confirm: target.confirm.clone(),
+                reason: target.reason.clone(),
                 version,
                 base64: Some(read_base64(data)?),
                 null: data.null,
                 ..WriteZnode::default()
             };
-            post_change(client, output, &at.ensemble, "write", &body).await
+            post_change(client, output, &target.ensemble, "write", &body).await
         }
-        ZnodeCommand::Acl { at, entries, version, all } => {
-            let version = version_or_current(client, at, |stat| stat.aversion, *version).await?;
-            warn_of_lockout(client, at, entries).await?;
+        ZnodeCommand::Acl { target, entries, version, all } => {
+            let version = version_or_current(client, target, |stat| stat.aversion, *version).await?;
+            warn_of_lockout(client, target, entries).await?;
             let body = SetZnodeAcl {
-                path: at.path.clone(),
-                czxid: at.czxid.clone().unwrap_or_default(),
-                confirm: at.confirm.clone(),
-                reason: at.reason.clone(),
+                path: target.path.clone(),
+                czxid: target.czxid.clone().unwrap_or_default(),
+                confirm: target.confirm.clone(),
+                reason: target.reason.clone(),
                 version,
                 acl: entries.clone(),
                 below: *all,
                 ..SetZnodeAcl::default()
             };
-            post_change(client, output, &at.ensemble, "acl", &body).await
+            post_change(client, output, &target.ensemble, "acl", &body).await
         }
-        ZnodeCommand::Quota { at, znodes, bytes, hard_znodes, hard_bytes } => {
+        ZnodeCommand::Quota { target, znodes, bytes, hard_znodes, hard_bytes } => {
             let body = SetZnodeQuota {
-                path: at.path.clone(),
-                czxid: at.czxid.clone().unwrap_or_default(),
-                confirm: at.confirm.clone(),
-                reason: at.reason.clone(),
+                path: target.path.clone(),
+                czxid: target.czxid.clone().unwrap_or_default(),
+                confirm: target.confirm.clone(),
+                reason: target.reason.clone(),
                 znodes: *znodes,
                 bytes: parse_amount("--bytes", bytes.as_deref())?,
                 hard_znodes: *hard_znodes,
                 hard_bytes: parse_amount("--hard-bytes", hard_bytes.as_deref())?,
                 version: None,
             };
-            post_change(client, output, &at.ensemble, "quota", &body).await
+            post_change(client, output, &target.ensemble, "quota", &body).await
         }
-        ZnodeCommand::Copy { at, to } => post_change(client, output, &at.ensemble, "copy", &copy_body(at, to)).await,
-        ZnodeCommand::Move { at, to } => post_change(client, output, &at.ensemble, "move", &copy_body(at, to)).await,
-        ZnodeCommand::Delete { at, dry_run: true, .. } => show(output, &plan_deletion(client, at).await?, table::deletion_plan),
-        ZnodeCommand::Delete { at, all, newest, .. } => delete(client, output, at, *all, newest.as_deref()).await,
-        ZnodeCommand::Clear { at, limit, batch } => clear(client, output, at, limit.unwrap_or(u64::MAX), *batch).await,
+        ZnodeCommand::Copy { target, to } => post_change(client, output, &target.ensemble, "copy", &copy_body(target, to)).await,
+        ZnodeCommand::Move { target, to } => post_change(client, output, &target.ensemble, "move", &copy_body(target, to)).await,
+        ZnodeCommand::Delete { target, dry_run: true, .. } => show(output, &plan_deletion(client, target).await?, table::deletion_plan),
+        ZnodeCommand::Delete { target, all, newest, .. } => delete(client, output, target, *all, newest.as_deref()).await,
+        ZnodeCommand::Clear { target, limit, batch } => clear(client, output, target, limit.unwrap_or(u64::MAX), *batch).await,
         ZnodeCommand::Changes { ensemble, path } => {
             let changes: Page<_> = client.get(&ensemble_path(ensemble, &["znode", "changes"])?, &[("path", path)]).await?;
             show_list(output, changes.items, table::changes)
@@ -124,9 +124,9 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             let backups: Page<_> = client.get(&ensemble_path(ensemble, &["backups"])?, &[]).await?;
             show_list(output, backups.items, table::backups)
         }
-        ZnodeCommand::Import { ensemble, from, options: how } => {
-            let mut import = Import::new(client, ensemble, how)?;
-            if from.is_dir() && how.under.is_none() {
+        ZnodeCommand::Import { ensemble, from, options } => {
+            let mut import = Import::new(client, ensemble, options)?;
+            if from.is_dir() && options.under.is_none() {
                 return Err(Failure::Usage("a folder has no path of its own: give one with --under".into()));
             }
             for znode in source::read(from)? {
@@ -137,8 +137,8 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
         ZnodeCommand::Transfer { ensemble, to, .. } if ensemble == to => {
             Err(Failure::Usage("within one ensemble, use `menagerie znodes copy`".into()))
         }
-        ZnodeCommand::Transfer { ensemble, path, to, options: how } => {
-            let mut import = Import::new(client, to, how)?;
+        ZnodeCommand::Transfer { ensemble, path, to, options } => {
+            let mut import = Import::new(client, to, options)?;
             let mut export = Export::start(client, ensemble, path).await?;
             while let Some(znode) = export.next().await? {
                 import.add(znode).await?;
@@ -160,21 +160,21 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
     }
 }
 
-async fn plan_deletion(client: &ApiClient, at: &TargetArgs) -> Result<Reply<ZnodeChangeResult>, Failure> {
-    let body = DeleteZnode { path: at.path.clone(), ..DeleteZnode::default() };
-    client.post(&ensemble_path(&at.ensemble, &["znode", "delete"])?, &[("dryRun", "true")], &body).await
+async fn plan_deletion(client: &ApiClient, target: &TargetArgs) -> Result<Reply<ZnodeChangeResult>, Failure> {
+    let body = DeleteZnode { path: target.path.clone(), ..DeleteZnode::default() };
+    client.post(&ensemble_path(&target.ensemble, &["znode", "delete"])?, &[("dryRun", "true")], &body).await
 }
 
 /// Deletes a znode or subtree. Prompts first if the deletion can't be undone; otherwise requires the server to keep an undo.
-async fn delete(client: &ApiClient, output: Output, at: &TargetArgs, all: Option<u64>, newest: Option<&str>) -> Result<(), Failure> {
-    let plan = plan_deletion(client, at).await?;
+async fn delete(client: &ApiClient, output: Output, target: &TargetArgs, all: Option<u64>, newest: Option<&str>) -> Result<(), Failure> {
+    let plan = plan_deletion(client, target).await?;
     let subtree = plan.body.below.as_ref();
     let newest = newest.or(subtree.and_then(|subtree| subtree.newest.as_deref()));
     let mut body = DeleteZnode {
-        path: at.path.clone(),
-        czxid: at.czxid.clone().unwrap_or_default(),
-        confirm: at.confirm.clone(),
-        reason: at.reason.clone(),
+        path: target.path.clone(),
+        czxid: target.czxid.clone().unwrap_or_default(),
+        confirm: target.confirm.clone(),
+        reason: target.reason.clone(),
         below: all,
         newest: newest.unwrap_or_default().into(),
         ..DeleteZnode::default()
@@ -186,18 +186,18 @@ async fn delete(client: &ApiClient, output: Output, at: &TargetArgs, all: Option
             Some(reason) => warn_and_confirm(&format!("this can't be undone: {}", reason.replace('_', " ")), "nothing was deleted")?,
         }
     }
-    post_change(client, output, &at.ensemble, "delete", &body).await
+    post_change(client, output, &target.ensemble, "delete", &body).await
 }
 
 /// Prompts for confirmation if the ACL may lock Menagerie out.
-async fn warn_of_lockout(client: &ApiClient, at: &TargetArgs, entries: &[String]) -> Result<(), Failure> {
-    let endpoint = ensemble_path(&at.ensemble, &["znode", "acl"])?;
-    let body = SetZnodeAcl { path: at.path.clone(), acl: entries.to_vec(), ..SetZnodeAcl::default() };
+async fn warn_of_lockout(client: &ApiClient, target: &TargetArgs, entries: &[String]) -> Result<(), Failure> {
+    let endpoint = ensemble_path(&target.ensemble, &["znode", "acl"])?;
+    let body = SetZnodeAcl { path: target.path.clone(), acl: entries.to_vec(), ..SetZnodeAcl::default() };
     let plan: ZnodeChangeResult = client.post(&endpoint, &[("dryRun", "true")], &body).await?;
     if !plan.locks_out {
         return Ok(());
     }
-    let warning = format!("this ACL may lock Menagerie out of {}: without READ and ADMIN it can't undo the change", at.path);
+    let warning = format!("this ACL may lock Menagerie out of {}: without READ and ADMIN it can't undo the change", target.path);
     warn_and_confirm(&warning, "the ACL was not changed")
 }
 
@@ -214,24 +214,24 @@ fn warn_and_confirm(warning: &str, if_declined: &str) -> Result<(), Failure> {
 }
 
 /// Returns the given version, or else `field` of the znode's current stat.
-async fn version_or_current(client: &ApiClient, at: &TargetArgs, field: fn(&Stat) -> i32, input: Option<i64>) -> Result<i32, Failure> {
+async fn version_or_current(client: &ApiClient, target: &TargetArgs, field: fn(&Stat) -> i32, input: Option<i64>) -> Result<i32, Failure> {
     match input {
         Some(version) => i32::try_from(version).map_err(|_| Failure::Blocked(format!("--version: {version} is out of range"))),
-        None => Ok(field(&fetch_stat(client, at).await?)),
+        None => Ok(field(&fetch_stat(client, target).await?)),
     }
 }
 
-pub(super) async fn fetch_stat(client: &ApiClient, at: &TargetArgs) -> Result<Stat, Failure> {
-    let znode: Znode = client.get(&ensemble_path(&at.ensemble, &["znode"])?, &[("path", &at.path)]).await?;
+pub(super) async fn fetch_stat(client: &ApiClient, target: &TargetArgs) -> Result<Stat, Failure> {
+    let znode: Znode = client.get(&ensemble_path(&target.ensemble, &["znode"])?, &[("path", &target.path)]).await?;
     Ok(znode.stat)
 }
 
-fn copy_body(at: &TargetArgs, to: &str) -> CopyZnode {
+fn copy_body(target: &TargetArgs, to: &str) -> CopyZnode {
     CopyZnode {
-        path: at.path.clone(),
-        czxid: at.czxid.clone().unwrap_or_default(),
-        confirm: at.confirm.clone(),
-        reason: at.reason.clone(),
+        path: target.path.clone(),
+        czxid: target.czxid.clone().unwrap_or_default(),
+        confirm: target.confirm.clone(),
+        reason: target.reason.clone(),
         to: to.into(),
         needs_undo: false,
     }

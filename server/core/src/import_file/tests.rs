@@ -94,14 +94,14 @@ proptest! {
     #[test]
     fn encoding_and_layout_do_not_affect_znodes(
         texts in prop::collection::vec(any::<String>(), 1..5),
-        scaling in 0..3,
+        layout in 0..3,
         line_end in prop::sample::select(&["\n", "\r\n", "\r"][..]),
         mark in prop::sample::select(&["", "\u{feff}"][..]),
         encoding in 0..3,
         is_packed: bool,
     ) {
         let expected: Vec<Value> = texts.iter().enumerate().map(|(i, text)| json!({ "path": format!("/{i} "), "text": text })).collect();
-        let text = match scaling {
+        let text = match layout {
             0 => expected.iter().map(|znode| format!("{znode}\n")).collect(),
             1 => expected.iter().map(|znode| format!("{znode:#}\n")).collect(),
             _ => format!("{:#}", json!(expected)),

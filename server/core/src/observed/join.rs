@@ -29,9 +29,9 @@ pub fn assign_ids(observed: &mut Arc<ObservedEnsemble>, config: &CommittedConfig
 
 /// Returns each member's ID and role. For a member that isn't in the configuration, continues the numbering of its sibling pods.
 fn resolve_ids(observed: &ObservedEnsemble, config: &CommittedConfig) -> Vec<(MyId, PeerType)> {
-    let found: Vec<Option<(MyId, PeerType)>> = observed.members.iter().map(|member| find_server(observed, member, config)).collect();
+    let servers: Vec<Option<(MyId, PeerType)>> = observed.members.iter().map(|member| find_server(observed, member, config)).collect();
     let infer_id = |member: &ObservedMember| {
-        let pairs = observed.members.iter().zip(&found);
+        let pairs = observed.members.iter().zip(&servers);
         let (sibling, (myid, _)) =
             pairs.filter_map(|(other, configured)| Some((other, (*configured)?))).find(|(other, _)| has_same_prefix(other, member))?;
         let id = i32::from(myid) - i32::from(sibling.ordinal) + i32::from(member.ordinal);
@@ -40,7 +40,7 @@ fn resolve_ids(observed: &ObservedEnsemble, config: &CommittedConfig) -> Vec<(My
     let resolve = |(member, configured): (&ObservedMember, &Option<(MyId, PeerType)>)| {
         configured.unwrap_or_else(|| (infer_id(member).unwrap_or(member.myid), member.peer_type))
     };
-    observed.members.iter().zip(&found).map(resolve).collect()
+    observed.members.iter().zip(&servers).map(resolve).collect()
 }
 
 fn has_same_prefix(a: &ObservedMember, b: &ObservedMember) -> bool {
@@ -61,8 +61,8 @@ pub fn is_listed(observed: &ObservedEnsemble, config: &CommittedConfig) -> bool 
 
 /// Returns whether the configuration lists a server that isn't among the members.
 pub fn lists_other_servers(observed: &ObservedEnsemble, config: &CommittedConfig) -> bool {
-    let found = observed.members.iter().filter(|member| find_server(observed, member, config).is_some()).count();
-    found < config.servers().count()
+    let listed_members = observed.members.iter().filter(|member| find_server(observed, member, config).is_some()).count();
+    listed_members < config.servers().count()
 }
 
 /// Returns whether the configuration lists no member of `observed`, and only members of `other`.

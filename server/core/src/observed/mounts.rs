@@ -59,8 +59,8 @@ impl Mounts {
     ///
     /// It is unknown if the next pod mounts something else there: the data would stay on its volume, but the server would start without it.
     fn locate(&self, directory: &str) -> StorageLocation {
-        let at = |mounts: &Option<Vec<Mount>>| mounts.as_ref().map(|mounts| innermost_location(mounts, directory));
-        match (at(&self.current), at(&self.next)) {
+        let location_in = |mounts: &Option<Vec<Mount>>| mounts.as_ref().map(|mounts| innermost_location(mounts, directory));
+        match (location_in(&self.current), location_in(&self.next)) {
             (Some(current), Some(next)) if current != next && current.is_durable() == Some(true) => StorageLocation::Unknown,
             (Some(current), _) => current,
             (None, next) => next.unwrap_or_default(),
@@ -109,12 +109,12 @@ mod tests {
     fn directory_uses_innermost_mount() {
         let mounts =
             mounts(vec![mount("/data", claim()), mount("/data/log/", StorageLocation::Pod), mount("/database", StorageLocation::Node)]);
-        let at = |data: &str, log: &str| {
+        let locations = |data: &str, log: &str| {
             let storage = mounts.storage(Some(&Directories::new(data, log)));
             (storage.data, storage.log)
         };
-        assert_eq!(at("/data/version-2", "/data/log/version-2"), (claim(), StorageLocation::Pod));
-        assert_eq!(at("/database", "/datalog"), (StorageLocation::Node, StorageLocation::Pod), "nothing is mounted at /datalog");
+        assert_eq!(locations("/data/version-2", "/data/log/version-2"), (claim(), StorageLocation::Pod));
+        assert_eq!(locations("/database", "/datalog"), (StorageLocation::Node, StorageLocation::Pod), "nothing is mounted at /datalog");
     }
 
     #[test]

@@ -34,32 +34,32 @@ pub(super) async fn send(message: &Message<'_>, mut url: Url, password: Option<S
 type Transport = AsyncSmtpTransport<Tokio1Executor>;
 
 fn transport(message: &Message<'_>, url: &Url, password: Option<SecretString>) -> Result<Transport, DeliveryError> {
-    let mut server = Transport::from_url(url.as_str()).map_err(|_| DeliveryError::Misconfigured)?;
+    let mut builder = Transport::from_url(url.as_str()).map_err(|_| DeliveryError::Misconfigured)?;
     if let Some(password) = password.filter(|_| !url.username().is_empty()) {
         let user = percent_decode_str(url.username()).decode_utf8_lossy();
-        server = server.credentials(Credentials::new(user.into(), password.expose_secret().into()));
+        builder = builder.credentials(Credentials::new(user.into(), password.expose_secret().into()));
     }
     // The library's default EHLO name is `[127.0.0.1]`, which Google's relay rejects. A path in the URL overrides the name.
     let hostname = Url::parse(&message.origin).ok().and_then(|origin| origin.domain().map(str::to_owned));
     if let Some(name) = hostname.filter(|_| url.path().len() <= 1) {
-        server = server.hello_name(ClientId::Domain(name));
+        builder = builder.hello_name(ClientId::Domain(name));
     }
-    Ok(server.build())
+    Ok(builder.build())
 }
 
 /// Sends the mail, retrying each recipient separately after a rejection, because the library stops at the first one.
 ///
 /// Succeeds if any recipient is accepted and none failed temporarily.
-async fn deliver(server: &Transport, mail: &lettre::Message) -> Result<(), DeliveryError> {
+async fn deliver(transport: &Transport, mail: &lettre::Message) -> Result<(), DeliveryError> {
     let envelope = mail.envelope();
     let text = mail.formatted();
-    let Err(error) = server.send_raw(envelope, &text).await else { return Ok(()) };
+    let Err(error) = transport.send_raw(envelope, &text).await else { return Ok(()) };
     let mut delivered = Err(classify(&error));
     let mut deferred = None;
     if error.status().is_some() && envelope.to().len() > 1 {
         for recipient in envelope.to() {
             let single = Envelope::new(envelope.from().cloned(), vec![recipient.clone()]).map_err(|_| DeliveryError::Misconfigured)?;
-            match server.send_raw(&single, &text).await {
+            match transport.send_raw(&single, &text).await {
                 Ok(_) => delivered = Ok(()),
                 Err(error) if !error.is_permanent() => deferred = Some(classify(&error)),
                 Err(error) => tracing::warn!(%recipient, "could not send an e-mail: {error}"),

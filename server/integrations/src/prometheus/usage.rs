@@ -96,7 +96,7 @@ impl Usages {
     pub fn for_member(&self, namespace: &str, member: &Member) -> Usage {
         let value = |reading: &Reading, name: &str| reading.values.get(&(namespace.to_owned(), name.to_owned())).copied();
         let claims = || member.storage.active_claims().chain(member.volume.as_ref().map(|volume| &volume.claim));
-        let filling = |claim: &String| {
+        let growth_of = |claim: &String| {
             Some(VolumeGrowth {
                 free: value(&self.free, claim)? as u64,
                 per_day: value(&self.growth, claim).filter(|bytes| *bytes >= 1.0)? as u64,
@@ -106,7 +106,7 @@ impl Usages {
             cpu: value(&self.cpu, &member.pod),
             memory: value(&self.memory, &member.pod),
             volume: claims().filter_map(|claim| value(&self.used, claim)).reduce(f64::max),
-            growth: claims().filter_map(filling).min_by(|a, b| a.days_until_full().total_cmp(&b.days_until_full())),
+            growth: claims().filter_map(growth_of).min_by(|a, b| a.days_until_full().total_cmp(&b.days_until_full())),
         }
     }
 }

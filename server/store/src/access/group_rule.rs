@@ -52,7 +52,7 @@ impl Store {
         );
         let rows = run_query("read the OIDC users", rows.fetch_all(&self.pool)).await?;
         let matched = rows.first().map_or(0, |row| row.matched as u32);
-        let pretty_json = |row: serde_json::Value| serde_json::to_string_pretty(&row).unwrap_or_default();
+        let pretty_json = |claims: serde_json::Value| serde_json::to_string_pretty(&claims).unwrap_or_default();
         let users = rows.into_iter().map(|row| OidcUser {
             account: AccountId(row.id.to_string()),
             name: row.name,

@@ -56,28 +56,30 @@ impl Entry {
 
     fn content(&self, number: i64) -> String {
         match self {
-            Entry::Intent(e) => {
-                let ensemble = e.ensemble.as_ref().map(|(cluster, namespace, name)| [cluster, namespace, name]);
+            Entry::Intent(intent) => {
+                let ensemble = intent.ensemble.as_ref().map(|(cluster, namespace, name)| [cluster, namespace, name]);
                 let row = (
                     "intent",
                     number,
-                    e.at_ms,
-                    &e.actor,
-                    &e.action,
+                    intent.at_ms,
+                    &intent.actor,
+                    &intent.action,
                     ensemble,
-                    &e.reason,
-                    &e.origin,
-                    &e.request_id,
-                    &e.operation,
-                    &e.before,
-                    &e.after,
+                    &intent.reason,
+                    &intent.origin,
+                    &intent.request_id,
+                    &intent.operation,
+                    &intent.before,
+                    &intent.after,
                 );
-                match &e.token {
+                match &intent.token {
                     None => json(&row),
                     Some(token) => json(&(row, token)),
                 }
             }
-            Entry::Outcome(e) => json(&("outcome", number, e.at_ms, e.intent, &e.result, &e.refusal, &e.after)),
+            Entry::Outcome(outcome) => {
+                json(&("outcome", number, outcome.at_ms, outcome.intent, &outcome.result, &outcome.refusal, &outcome.after))
+            }
         }
     }
 }

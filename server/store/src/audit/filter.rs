@@ -18,7 +18,7 @@ pub(super) struct Filter {
     pub since: Option<OffsetDateTime>,
     /// Exclusive.
     pub until: Option<OffsetDateTime>,
-    pub below: Option<i64>,
+    pub before: Option<i64>,
     /// The name of the first invalid field.
     pub invalid_field: Option<String>,
 }
@@ -35,7 +35,7 @@ pub(super) fn parse(query: &AuditQuery) -> Filter {
         result: parse_field("result", &query.result, &mut invalid_field, |key| AuditResult::from_key(key).map(AuditResult::key)),
         since: parse_field("since", &query.since, &mut invalid_field, |text| parse_time(text).map(|(at, _)| at)),
         until,
-        below: parse_field("before", &query.before, &mut invalid_field, |text| text.parse().ok()),
+        before: parse_field("before", &query.before, &mut invalid_field, |text| text.parse().ok()),
         invalid_field,
     }
 }

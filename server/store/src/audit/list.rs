@@ -86,7 +86,7 @@ impl Store {
             filter.result,
             filter.since,
             filter.until,
-            filter.below,
+            filter.before,
             limit as i64 + 1,
             &scopes.clusters as _,
             &scopes.namespaces as _,

@@ -48,14 +48,14 @@ impl Store {
             (name.to_string(), row.span.start.to_datetime(), row.span.end.to_datetime(), row.bytes.clone())
         };
         let (names, starts, ends, bytes): (Vec<_>, Vec<_>, Vec<_>, Vec<_>) = minutes.iter().map(columns).collect();
-        let rows = sqlx::query!(
+        let query = sqlx::query!(
             "insert into series (tier, ensemble, starts_at, ends_at, packed) select 0, * from unnest($1::text[], $2::timestamptz[], $3::timestamptz[], $4::bytea[])",
             &names,
             &starts,
             &ends,
             &bytes,
         );
-        run_query("save member metrics", rows.execute(&self.pool)).await.map(drop)
+        run_query("save member metrics", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Fills an empty series with the stored values for its time range.
@@ -119,7 +119,7 @@ impl Store {
             let merged = PackedSeries::pack(&series).map(|packed| (rule.tier + 1, packed));
             // Rows that this version can't read move unchanged to the last tier, which is never merged.
             for (tier, packed) in merged.into_iter().chain(unreadable.into_iter().map(|packed| (LAST_TIER, packed))) {
-                let row = sqlx::query!(
+                let query = sqlx::query!(
                     "insert into series (tier, ensemble, starts_at, ends_at, packed) values ($1, $2, $3, $4, $5)",
                     tier,
                     oldest.ensemble,
@@ -127,7 +127,7 @@ impl Store {
                     packed.span.end.to_datetime(),
                     packed.bytes,
                 );
-                row.execute(&mut *tx).await?;
+                query.execute(&mut *tx).await?;
             }
             tx.commit().await.map(|()| true)
         })

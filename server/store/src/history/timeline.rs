@@ -65,7 +65,7 @@ impl Store {
     pub async fn save_timeline(&self, rows: &[TimelineRow]) -> Result<()> {
         let columns = |row: TimelineRow| (row.ensemble, row.kind.to_owned(), row.key.into_bytes(), row.at.to_datetime(), row.body);
         let (names, kinds, keys, times, bodies): (Vec<_>, Vec<_>, Vec<_>, Vec<_>, Vec<_>) = rows.iter().cloned().map(columns).collect();
-        let rows = sqlx::query!(
+        let query = sqlx::query!(
             "with new as (
                insert into timeline (ensemble, kind, key, at, body)
                select ensemble, kind, substr(sha256(key), 1, 12), at, body
@@ -81,7 +81,7 @@ impl Store {
             &bodies,
             MAX_ROWS_PER_KIND,
         );
-        run_query("save the timeline", rows.execute(&self.pool)).await.map(drop)
+        run_query("save the timeline", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Returns the last state of each ensemble before a time.

@@ -7,13 +7,13 @@ use crate::audit::chain::{Entry, Hash, IntentEntry, OutcomeEntry};
 
 pub(super) async fn entry(tx: &mut PgConnection, number: i64, entry: &Entry, previous: &Hash, hash: &Hash) -> sqlx::Result<()> {
     match entry {
-        Entry::Intent(e) => insert_intent(tx, number, e, previous, hash).await,
-        Entry::Outcome(e) => insert_outcome(tx, number, e, previous, hash).await,
+        Entry::Intent(entry) => insert_intent(tx, number, entry, previous, hash).await,
+        Entry::Outcome(entry) => insert_outcome(tx, number, entry, previous, hash).await,
     }
 }
 
-async fn insert_intent(tx: &mut PgConnection, number: i64, e: &IntentEntry, previous: &Hash, hash: &Hash) -> sqlx::Result<()> {
-    let (cluster, namespace, name) = match &e.ensemble {
+async fn insert_intent(tx: &mut PgConnection, number: i64, entry: &IntentEntry, previous: &Hash, hash: &Hash) -> sqlx::Result<()> {
+    let (cluster, namespace, name) = match &entry.ensemble {
         Some((cluster, namespace, name)) => (Some(cluster), Some(namespace), Some(name)),
         None => (None, None, None),
     };
@@ -23,37 +23,37 @@ async fn insert_intent(tx: &mut PgConnection, number: i64, e: &IntentEntry, prev
              previous_hash, hash, token)
          values ($1, 'intent', $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)",
         number,
-        Timestamp::from_ms(e.at_ms).to_datetime(),
-        e.actor,
-        e.action,
+        Timestamp::from_ms(entry.at_ms).to_datetime(),
+        entry.actor,
+        entry.action,
         cluster,
         namespace,
         name,
-        e.reason,
-        e.origin,
-        e.request_id,
-        e.operation.as_deref().and_then(|id| Uuid::parse_str(id).ok()),
-        e.before,
-        e.after,
+        entry.reason,
+        entry.origin,
+        entry.request_id,
+        entry.operation.as_deref().and_then(|id| Uuid::parse_str(id).ok()),
+        entry.before,
+        entry.after,
         &previous[..],
         &hash[..],
-        e.token,
+        entry.token,
     )
     .execute(tx)
     .await
     .map(drop)
 }
 
-async fn insert_outcome(tx: &mut PgConnection, number: i64, e: &OutcomeEntry, previous: &Hash, hash: &Hash) -> sqlx::Result<()> {
+async fn insert_outcome(tx: &mut PgConnection, number: i64, entry: &OutcomeEntry, previous: &Hash, hash: &Hash) -> sqlx::Result<()> {
     sqlx::query!(
         "insert into audit_event (number, kind, at, intent, result, refusal, after_state, previous_hash, hash)
          values ($1, 'outcome', $2, $3, $4, $5, $6, $7, $8)",
         number,
-        Timestamp::from_ms(e.at_ms).to_datetime(),
-        e.intent,
-        e.result,
-        e.refusal,
-        e.after,
+        Timestamp::from_ms(entry.at_ms).to_datetime(),
+        entry.intent,
+        entry.result,
+        entry.refusal,
+        entry.after,
         &previous[..],
         &hash[..],
     )
