@@ -79,7 +79,8 @@ pub(super) async fn watch_ensembles(
                 let event = Event::default().event(kind).data(value.to_string());
                 yield Ok(if batch.peek().is_none() { event.id(&id) } else { event });
             }
-            (visible, last_revision) = (changes.visible, changes.revision);
+            visible = changes.visible;
+            last_revision = changes.revision;
             tokio::select! {
                 _ = rows.changed() => sleep(BATCH_DELAY).await,
                 _ = operations.changed() => sleep(BATCH_DELAY).await,

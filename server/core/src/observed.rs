@@ -75,10 +75,8 @@ pub struct ObservedEnsemble {
     /// Set if the ensemble was deliberately scaled to zero.
     pub stopped: Option<Stopped>,
     /// `status.updatedReplicas`.
-    ///
-    /// `rolling_out` is true if the newest generation hasn't been observed, or if revisions differ and Kubernetes replaces the pods
-    /// automatically.
     pub updated_replicas: u16,
+    /// Whether the newest generation hasn't been observed, or revisions differ and Kubernetes replaces the pods automatically.
     pub rolling_out: bool,
     /// Pods on an older revision that aren't replaced automatically (`OnDelete`).
     pub outdated: u16,
@@ -203,9 +201,9 @@ pub struct ProbeState {
     pub crash_log: Option<(Timestamp, CrashLog)>,
     /// The configuration that the member reports.
     pub conf: Option<RunningConfig>,
-    /// When the member last reported on its client port that it was serving. `admin_failed_at` is when its AdminServer last failed to
-    /// respond.
+    /// When the member last reported on its client port that it was serving.
     pub client_port_served_at: Option<Timestamp>,
+    /// When the member's AdminServer last failed to respond.
     pub admin_failed_at: Option<Timestamp>,
     /// Since when the client port has accepted connections without responding.
     pub unresponsive_since: Option<Timestamp>,
@@ -229,7 +227,8 @@ impl ProbeState {
         self.bind_to_pod(pod_uid);
         self.max_age_ms = max_age_ms;
         if let ProbeOutcome::Serving { mode, srvr } = &outcome {
-            (self.mode, self.not_serving_at) = (Some(*mode), None);
+            self.mode = Some(*mode);
+            self.not_serving_at = None;
             self.zxid_history.retain(|(seen_at, _)| seen_at.plus_ms(ZXID_HISTORY_MS) >= at);
             self.zxid_history.push((at, srvr.zxid));
             self.srvr = Some(Observation { value: srvr.clone(), at, from });

@@ -69,7 +69,8 @@ impl AuditIntent {
     /// Sets the previous and the requested state.
     #[must_use]
     pub fn with_change(mut self, before: Option<serde_json::Value>, after: Option<serde_json::Value>) -> Self {
-        (self.before, self.after) = (before.map(|json| json.to_string()), after.map(|json| json.to_string()));
+        self.before = before.map(|json| json.to_string());
+        self.after = after.map(|json| json.to_string());
         self
     }
 

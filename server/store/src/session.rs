@@ -6,7 +6,6 @@ use sqlx::types::Uuid;
 
 use super::{Result, Store, error::run_query};
 
-/// A stored session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SessionRow {
     /// [`session_key`] of the id in the cookie.
@@ -19,7 +18,7 @@ pub struct SessionRow {
     pub origin: String,
     /// When the user signed in.
     pub started_at: Timestamp,
-    /// The idle expiry, which use extends.
+    /// The idle expiry. Using the session extends it.
     pub expires_at: Timestamp,
     /// The absolute expiry.
     pub ends_at: Timestamp,

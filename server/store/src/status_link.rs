@@ -8,7 +8,6 @@ use super::{AuditIntent, Result, Store, audit::append_done, error::run_query, sa
 pub struct LinkTarget {
     /// When the link was created, or migrated from an earlier release.
     pub written_at: Timestamp,
-    /// The ensemble's name.
     pub ensemble: EnsembleName,
     /// The ensemble's UID. Links from earlier releases have none.
     pub uid: Option<String>,

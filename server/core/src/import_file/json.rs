@@ -105,7 +105,7 @@ impl Entries {
         match value {
             Value::Array(items) => items.into_iter().try_for_each(|item| self.read(item)),
             Value::Object(fields) if fields.contains_key("path") => self.add(fields.into()),
-            // ZooNavigator: the head of a tree, and its tail of children.
+            // ZooNavigator: `h` is a znode, and `t` lists its children.
             Value::Object(mut fields) if fields.contains_key("h") => {
                 self.add(from_zoonavigator(&fields["h"])?)?;
                 fields.remove("t").map_or(Ok(()), |children| self.read(children))

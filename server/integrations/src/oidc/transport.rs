@@ -54,7 +54,8 @@ impl<'a> AsyncHttpClient<'a> for Transport {
             let headers = upstream.headers().clone();
             last_status.store(status.as_u16(), Ordering::Relaxed);
             let mut response = HttpResponse::new(upstream.bytes().await?.to_vec());
-            (*response.status_mut(), *response.headers_mut()) = (status, headers);
+            *response.status_mut() = status;
+            *response.headers_mut() = headers;
             Ok(response)
         })
     }

@@ -1,7 +1,7 @@
 //! The format of the hash chain. Read access to the table is enough to verify it independently.
 //!
 //! A row's hash is the SHA-256 of the previous row's hash (32 bytes, all zero for the first row), followed by the row as one UTF-8 JSON
-//! array without spaces. Fields are in the order of the tuples below, and times are in milliseconds since 1970.
+//! array without spaces. Fields are ordered as in `Entry::content`, and times are in milliseconds since 1970.
 
 use serde::Serialize;
 use sha2::{Digest, Sha256};

@@ -18,6 +18,7 @@ pub(super) struct Filter {
     pub since: Option<OffsetDateTime>,
     /// Exclusive.
     pub until: Option<OffsetDateTime>,
+    /// Only rows with a lower number.
     pub before: Option<i64>,
     /// The name of the first invalid field.
     pub invalid_field: Option<String>,

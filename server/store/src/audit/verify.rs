@@ -56,7 +56,8 @@ impl Store {
                 let Some(hash) = verify_row(row, number, &previous) else {
                     return Ok(ChainState::Broken { number });
                 };
-                (last, previous) = (number, hash);
+                last = number;
+                previous = hash;
             }
         }
     }
