@@ -26,7 +26,6 @@ mod findings;
 mod group_rules;
 pub mod handler;
 mod idempotency;
-mod large_body;
 mod logs;
 mod manifest;
 mod objects;
@@ -193,7 +192,7 @@ fn api_routes() -> OpenApiRouter<Arc<Services>> {
         .routes(route!(znode_changes::clear))
         .routes(route!(znode_changes::undo))
         .routes(route!(znode_records::import))
-        .layer(from_fn(large_body::check))
+        .layer(from_fn(body_limit::limit_values))
         .layer(DefaultBodyLimit::max(ZNODE_LIMIT));
     OpenApiRouter::with_openapi(document::build_base()).nest(ROOT, reads.merge(writes).merge(alerts).merge(znodes))
 }

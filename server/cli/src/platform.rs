@@ -1,6 +1,5 @@
 //! Arguments of the subcommands for OpenSaola packages and operators.
 
-mod pack;
 mod run;
 mod table;
 

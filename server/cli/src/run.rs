@@ -17,81 +17,77 @@ use super::{
 impl ClientCommand {
     /// Sends the command's requests to the server and prints the result.
     pub async fn run(&self, args: &ClientArgs) -> Result<(), Failure> {
-        run(args, self).await
-    }
-}
-
-async fn run(args: &ClientArgs, command: &ClientCommand) -> Result<(), Failure> {
-    let client = ApiClient::new(args)?;
-    let output = args.output;
-    let is_dry_run = matches!(command, ClientCommand::Plan(_));
-    let actions = Actions { client: &client, output, is_dry_run };
-    match command {
-        ClientCommand::Ensembles(Ensembles::List { health, cluster, namespace, q }) => {
-            let filters = [("health", health), ("cluster", cluster), ("namespace", namespace), ("q", q)];
-            let query: Vec<(&str, &str)> = filters.iter().filter_map(|(key, value)| Some((*key, value.as_deref()?))).collect();
-            show_list(output, fetch_all(&client, &["ensembles"], &query).await?, table::ensembles)
+        let client = ApiClient::new(args)?;
+        let output = args.output;
+        let is_dry_run = matches!(self, Self::Plan(_));
+        let actions = Actions { client: &client, output, is_dry_run };
+        match self {
+            Self::Ensembles(Ensembles::List { health, cluster, namespace, q }) => {
+                let filters = [("health", health), ("cluster", cluster), ("namespace", namespace), ("q", q)];
+                let query: Vec<(&str, &str)> = filters.iter().filter_map(|(key, value)| Some((*key, value.as_deref()?))).collect();
+                show_list(output, fetch_all(&client, &["ensembles"], &query).await?, table::ensembles)
+            }
+            Self::Ensembles(Ensembles::Get { ensemble }) => {
+                let response = client.get(&ensemble_path(ensemble, &[])?, &[]).await?;
+                let members: Page<Member> = client.get(&ensemble_path(ensemble, &["members"])?, &[]).await?;
+                show(output, &response, |response| table::ensemble(response, &members.items))
+            }
+            Self::Ensembles(Ensembles::Watch) => watch::ensembles(&client, output).await,
+            Self::Create(args) | Self::Plan(Change::Create(args)) => {
+                let (reason, plan) = actions.confirmation(&args.confirm);
+                actions.post(&["ensembles"], &format!("create {}", args.ensemble), &args.body(reason, plan)?, args.confirm.wait).await
+            }
+            Self::Scale(args) | Self::Plan(Change::Scale(args)) => {
+                let body = |reason, plan| wire::ScaleTo { members: args.members, reason, plan };
+                actions.submit(&args.ensemble, "scale", &args.confirm, body).await
+            }
+            Self::Restart(args) | Self::Plan(Change::Restart(args)) => {
+                let body = |reason, plan| wire::Restart { by: args.by.into(), reason, plan };
+                actions.submit(&args.ensemble, "restart", &args.confirm, body).await
+            }
+            Self::Stop(args) | Self::Plan(Change::Stop(args)) => {
+                actions.submit(&args.ensemble, "stop", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
+            }
+            Self::Start(args) | Self::Plan(Change::Start(args)) => {
+                actions.submit(&args.ensemble, "start", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
+            }
+            Self::Delete(args) | Self::Plan(Change::Delete(args)) => {
+                let body = |reason, plan| wire::Delete { volumes: args.volumes, reason, plan };
+                actions.submit(&args.ensemble, "delete", &args.confirm, body).await
+            }
+            Self::Upgrade(args) | Self::Plan(Change::Upgrade(args)) => {
+                let body = |reason, plan| wire::UpgradeTo { version: args.version.clone(), reason, plan };
+                actions.submit(&args.ensemble, "upgrade", &args.confirm, body).await
+            }
+            Self::Repair(args) | Self::Plan(Change::Repair(args)) => {
+                actions.submit(&args.ensemble, "repair", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
+            }
+            Self::Replace(args) | Self::Plan(Change::Replace(args)) => {
+                let body = |reason, plan| wire::ReplaceMember { member: args.member, reason, plan };
+                actions.submit(&args.ensemble, "replace", &args.confirm, body).await
+            }
+            Self::Configure(args) | Self::Plan(Change::Configure(args)) => {
+                let body = |reason, plan| wire::Configure { settings: setting_values(args), later: args.later, reason, plan };
+                actions.submit(&args.ensemble, "configure", &args.confirm, body).await
+            }
+            Self::PodTemplate(args) | Self::Plan(Change::PodTemplate(args)) => {
+                let body = |reason, plan| wire::ChangePodTemplate { fields: field_values(args), reason, plan };
+                actions.submit(&args.ensemble, "pod-template", &args.confirm, body).await
+            }
+            Self::Package(package) => platform::package(&client, output, package).await,
+            Self::Operator(operator) => platform::operator(&client, output, operator).await,
+            Self::Operations(Operations::List { state }) => {
+                let query: Vec<(&str, &str)> = state.iter().map(|state| ("state", state.as_str())).collect();
+                let page: Page<_> = client.get(&["operations"], &query).await?;
+                show_list(output, page.items, table::operations)
+            }
+            Self::Operations(Operations::Get { id }) => show(output, &client.get(&["operations", id], &[]).await?, table::operation),
+            Self::Operations(Operations::Wait { id }) => wait(&client, output, id).await,
+            Self::Operations(Operations::Pause { id }) => control_operation(&client, output, id, "pause").await,
+            Self::Operations(Operations::Continue { id }) => control_operation(&client, output, id, "continue").await,
+            Self::Operations(Operations::Abort { id }) => control_operation(&client, output, id, "abort").await,
+            Self::Znodes(command) => znode::run(&client, output, command).await,
         }
-        ClientCommand::Ensembles(Ensembles::Get { ensemble }) => {
-            let response = client.get(&ensemble_path(ensemble, &[])?, &[]).await?;
-            let members: Page<Member> = client.get(&ensemble_path(ensemble, &["members"])?, &[]).await?;
-            show(output, &response, |response| table::ensemble(response, &members.items))
-        }
-        ClientCommand::Ensembles(Ensembles::Watch) => watch::ensembles(&client, output).await,
-        ClientCommand::Create(args) | ClientCommand::Plan(Change::Create(args)) => {
-            let (reason, plan) = actions.confirmation(&args.confirm);
-            actions.post(&["ensembles"], &format!("create {}", args.ensemble), &args.body(reason, plan)?, args.confirm.wait).await
-        }
-        ClientCommand::Scale(args) | ClientCommand::Plan(Change::Scale(args)) => {
-            let body = |reason, plan| wire::ScaleTo { members: args.members, reason, plan };
-            actions.submit(&args.ensemble, "scale", &args.confirm, body).await
-        }
-        ClientCommand::Restart(args) | ClientCommand::Plan(Change::Restart(args)) => {
-            let body = |reason, plan| wire::Restart { by: args.by.into(), reason, plan };
-            actions.submit(&args.ensemble, "restart", &args.confirm, body).await
-        }
-        ClientCommand::Stop(args) | ClientCommand::Plan(Change::Stop(args)) => {
-            actions.submit(&args.ensemble, "stop", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
-        }
-        ClientCommand::Start(args) | ClientCommand::Plan(Change::Start(args)) => {
-            actions.submit(&args.ensemble, "start", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
-        }
-        ClientCommand::Delete(args) | ClientCommand::Plan(Change::Delete(args)) => {
-            let body = |reason, plan| wire::Delete { volumes: args.volumes, reason, plan };
-            actions.submit(&args.ensemble, "delete", &args.confirm, body).await
-        }
-        ClientCommand::Upgrade(args) | ClientCommand::Plan(Change::Upgrade(args)) => {
-            let body = |reason, plan| wire::UpgradeTo { version: args.version.clone(), reason, plan };
-            actions.submit(&args.ensemble, "upgrade", &args.confirm, body).await
-        }
-        ClientCommand::Repair(args) | ClientCommand::Plan(Change::Repair(args)) => {
-            actions.submit(&args.ensemble, "repair", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
-        }
-        ClientCommand::Replace(args) | ClientCommand::Plan(Change::Replace(args)) => {
-            let body = |reason, plan| wire::ReplaceMember { member: args.member, reason, plan };
-            actions.submit(&args.ensemble, "replace", &args.confirm, body).await
-        }
-        ClientCommand::Configure(args) | ClientCommand::Plan(Change::Configure(args)) => {
-            let body = |reason, plan| wire::Configure { settings: setting_values(args), later: args.later, reason, plan };
-            actions.submit(&args.ensemble, "configure", &args.confirm, body).await
-        }
-        ClientCommand::PodTemplate(args) | ClientCommand::Plan(Change::PodTemplate(args)) => {
-            let body = |reason, plan| wire::ChangePodTemplate { fields: field_values(args), reason, plan };
-            actions.submit(&args.ensemble, "pod-template", &args.confirm, body).await
-        }
-        ClientCommand::Package(package) => platform::package(&client, output, package).await,
-        ClientCommand::Operator(operator) => platform::operator(&client, output, operator).await,
-        ClientCommand::Operations(Operations::List { state }) => {
-            let query: Vec<(&str, &str)> = state.iter().map(|state| ("state", state.as_str())).collect();
-            let page: Page<_> = client.get(&["operations"], &query).await?;
-            show_list(output, page.items, table::operations)
-        }
-        ClientCommand::Operations(Operations::Get { id }) => show(output, &client.get(&["operations", id], &[]).await?, table::operation),
-        ClientCommand::Operations(Operations::Wait { id }) => wait(&client, output, id).await,
-        ClientCommand::Operations(Operations::Pause { id }) => control_operation(&client, output, id, "pause").await,
-        ClientCommand::Operations(Operations::Continue { id }) => control_operation(&client, output, id, "continue").await,
-        ClientCommand::Operations(Operations::Abort { id }) => control_operation(&client, output, id, "abort").await,
-        ClientCommand::Znodes(command) => znode::run(&client, output, command).await,
     }
 }
 

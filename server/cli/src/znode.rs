@@ -4,7 +4,6 @@ mod clear;
 mod export;
 mod folder;
 mod import;
-mod restore;
 mod run;
 mod source;
 

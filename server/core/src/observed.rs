@@ -1,22 +1,20 @@
 //! Raw observations of ensembles: plain data that the Kubernetes watches and the pollers pass to the fleet state, which evaluates it.
 //! Performs no I/O.
 
-mod crash_log;
 pub mod join;
 mod mismatches;
 mod mounts;
 mod names;
 mod reported;
-mod startup;
 
 use std::collections::HashMap;
 
-pub use crash_log::{CrashLog, UnreachablePeer};
 use menagerie_model::{
-    EnsembleName, MyId, Timestamp, Zxid,
+    EnsembleName, MyId, ServerFault, Timestamp, Zxid,
     ensemble::{
         diagnostics::{Diagnostics, RunningSettings},
         driver::{DriverKind, Layer, Membership, OwnerSize, RolloutBlocker, ScalingMethod},
+        finding::SkippedBy,
         member::{Mntr, Observation, PeerType, PodFacts, Source, SpareVolume, Srvr, Volume},
         operator_problem::OperatorProblem,
         status::{Evidence, KubeEvent},
@@ -29,7 +27,6 @@ pub use mismatches::DigestMismatches;
 pub use mounts::{Directories, Mount, Mounts};
 pub use names::HostNames;
 pub use reported::{CommittedConfig, ReportedConfig, StoredConfig};
-pub use startup::Startup;
 use tokio::time::Instant;
 
 /// Maximum number of events retained per ensemble.
@@ -267,6 +264,57 @@ impl ProbeState {
     pub fn bind_to_pod(&mut self, pod_uid: &str) {
         if self.pod_uid.as_deref() != Some(pod_uid) {
             *self = Self { pod_uid: Some(pod_uid.to_owned()), max_age_ms: self.max_age_ms, ..Self::default() };
+        }
+    }
+}
+
+/// Why a member isn't serving, according to the end of its log. Empty if no line was recognised.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct CrashLog {
+    pub fault: Option<ServerFault>,
+    /// The last failed connection attempt for each peer. This alone isn't a fault, since the peer may be down.
+    pub unreachable: Vec<UnreachablePeer>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UnreachablePeer {
+    pub myid: MyId,
+    /// The host as it appears in the server list.
+    pub host: String,
+    /// The resolved address; `None` if resolution failed.
+    pub address: Option<String>,
+}
+
+/// The servers' startup options, inferred from the Kubernetes objects. Unknown ones have their default value.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Startup {
+    /// The smallest heap among the servers, in MiB.
+    pub heap_mb: Option<u32>,
+    /// The heap and the memory limit in MiB, of a container whose heap is at least its limit.
+    pub heap_above_limit: Option<(u32, u32)>,
+    /// The source of the setting that disables ACL checks, if they are known to be off.
+    pub acls_skipped: Option<SkippedBy>,
+    /// Whether an AdminServer that has the commands `snapshot` and `restore` is known to accept at least one of them.
+    pub snapshots_open: bool,
+    /// The TLS client port, if there is also a plaintext one.
+    pub secure_port: Option<u16>,
+    /// Ports that may accept TLS clients if the usual port is closed, most likely first.
+    pub tls_candidates: Vec<u16>,
+    /// The voters listed in an environment variable, if all of them are pods of the ensemble's only StatefulSet.
+    pub listed_voters: Vec<MyId>,
+}
+
+impl Startup {
+    /// Combines two parts of an ensemble. A problem in either applies to the result.
+    pub fn merge(self, other: Self) -> Self {
+        Self {
+            heap_mb: self.heap_mb.into_iter().chain(other.heap_mb).min(),
+            heap_above_limit: self.heap_above_limit.or(other.heap_above_limit),
+            acls_skipped: self.acls_skipped.or(other.acls_skipped),
+            snapshots_open: self.snapshots_open || other.snapshots_open,
+            secure_port: self.secure_port.or(other.secure_port),
+            listed_voters: Vec::new(),
+            tls_candidates: if self.tls_candidates.is_empty() { other.tls_candidates } else { self.tls_candidates },
         }
     }
 }

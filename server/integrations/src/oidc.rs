@@ -3,25 +3,31 @@
 mod claims;
 mod error;
 mod token;
-mod transport;
 
-use std::{sync::Arc, time::Duration};
+use std::{
+    sync::{
+        Arc,
+        atomic::{AtomicU16, Ordering},
+    },
+    time::Duration,
+};
 
+use futures::future::BoxFuture;
 use menagerie_core::{
     cipher::Cipher,
     clock::Clock,
     config::{Config, ConfigError, OidcConfig},
 };
 use openidconnect::{
-    AuthorizationCode, ClientId, ClientSecret, CsrfToken, EndpointMaybeSet, EndpointNotSet, EndpointSet, IssuerUrl, Nonce,
-    PkceCodeChallenge, PkceCodeVerifier, ProviderMetadataWithLogout, RedirectUrl, RefreshToken, Scope,
+    AsyncHttpClient, AuthorizationCode, ClientId, ClientSecret, CsrfToken, EndpointMaybeSet, EndpointNotSet, EndpointSet, HttpRequest,
+    HttpResponse, IssuerUrl, Nonce, PkceCodeChallenge, PkceCodeVerifier, ProviderMetadataWithLogout, RedirectUrl, RefreshToken, Scope,
     core::{CoreAuthenticationFlow, CoreClient},
 };
 use parking_lot::Mutex;
+use reqwest::redirect::Policy;
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Serialize};
 
-use self::transport::Transport;
 pub use self::{claims::OidcIdentity, error::OidcError};
 
 /// Time allowed between the redirect to the provider and the callback.
@@ -237,5 +243,55 @@ impl OidcProvider {
         let failure = result.as_ref().err().filter(|error| !matches!(error, OidcError::Refused(_))).map(ToString::to_string);
         *self.last_failure.lock() = failure;
         result
+    }
+}
+
+/// Timeout of one request. A user is waiting in the browser.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The HTTP client for the provider. It doesn't follow redirects, because a response from another host can't be trusted.
+#[derive(Debug)]
+struct Transport {
+    client: reqwest::Client,
+    /// Recorded because the library's errors omit the status.
+    last_status: Arc<AtomicU16>,
+}
+
+impl Transport {
+    /// Returns a copy that tracks `last_status` separately.
+    fn fork(&self) -> Self {
+        Self { client: self.client.clone(), last_status: Arc::default() }
+    }
+
+    fn last_status(&self) -> u16 {
+        self.last_status.load(Ordering::Relaxed)
+    }
+}
+
+impl Default for Transport {
+    /// Uses the environment's proxies and certificates.
+    fn default() -> Self {
+        let client = reqwest::Client::builder().redirect(Policy::none()).timeout(REQUEST_TIMEOUT).build();
+        Self { client: client.unwrap_or_default(), last_status: Arc::default() }
+    }
+}
+
+impl<'a> AsyncHttpClient<'a> for Transport {
+    type Error = reqwest::Error;
+    type Future = BoxFuture<'static, reqwest::Result<HttpResponse>>;
+
+    fn call(&'a self, request: HttpRequest) -> Self::Future {
+        let client = self.client.clone();
+        let last_status = self.last_status.clone();
+        Box::pin(async move {
+            let upstream = client.execute(request.try_into()?).await?;
+            let status = upstream.status();
+            let headers = upstream.headers().clone();
+            last_status.store(status.as_u16(), Ordering::Relaxed);
+            let mut response = HttpResponse::new(upstream.bytes().await?.to_vec());
+            *response.status_mut() = status;
+            *response.headers_mut() = headers;
+            Ok(response)
+        })
     }
 }

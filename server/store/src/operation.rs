@@ -4,7 +4,6 @@
 mod begin;
 mod control_request;
 mod finish;
-mod last_run;
 mod lease;
 mod list;
 mod record;

@@ -1,13 +1,12 @@
 //! The error responses that operations refer to, each with a description and an example of every problem kind.
 
-mod packages;
-
 use menagerie_model::{
     EnsembleName, OperationId, Permission,
     access::{TlsError, Verb},
     action::create::{Field, FieldError},
     backup::BackupBlocker,
     error::AppError,
+    package::{PackageBlocker, PackageError, PackageErrorKind, operator::OperatorBlocker},
     plan::GuardFact,
     znode::{PathError, ZnodePath, change::ZnodeBlocker},
 };
@@ -205,7 +204,7 @@ pub(super) fn all() -> Vec<ErrorResponse> {
             ],
         ),
     ];
-    responses.extend(packages::all());
+    responses.extend(package_responses());
     responses
 }
 
@@ -231,4 +230,68 @@ impl ErrorResponse {
 /// Describes a response header.
 pub(super) fn header(kind: Type, description: &str) -> Header {
     HeaderBuilder::new().schema(ObjectBuilder::new().schema_type(kind).build()).description(Some(description)).build()
+}
+
+/// Returns the error responses of changes to packages and operators.
+fn package_responses() -> Vec<ErrorResponse> {
+    let error = || PackageError { file: "metadata.yaml".into(), kind: PackageErrorKind::Missing };
+    let response = |name, status, description, kinds| ErrorResponse { name, status, description, kinds };
+    vec![
+        response(
+            "RefusedForPackage",
+            403,
+            "The caller's roles do not permit this on the whole cluster, or Menagerie lacks the permission in Kubernetes.",
+            vec![
+                AppError::Forbidden { verb: Verb::Package },
+                AppError::KubernetesRefused { message: "Secret zookeeper-1.3.1-1.0.1: secrets is forbidden".into() },
+            ],
+        ),
+        response(
+            "NoPackage",
+            404,
+            "The cluster or the package does not exist.",
+            vec![AppError::NoCluster { cluster: "gamma".into() }, AppError::NoPackage { package: "zookeeper-1.3.1-9.9.9".into() }],
+        ),
+        response(
+            "PackageConflict",
+            409,
+            "The package is still in use, OpenSaola reported an error, or the plan is outdated.",
+            vec![
+                AppError::PackageBlocked { blocker: PackageBlocker::Used { by: vec!["orders/zk-orders".into()] } },
+                AppError::PlatformRefused { message: "parse baselines/cluster.yaml: did not find expected key".into() },
+                AppError::PlanOutdated,
+            ],
+        ),
+        response(
+            "NoOperatorThere",
+            404,
+            "The cluster or the operator does not exist.",
+            vec![
+                AppError::NoCluster { cluster: "gamma".into() },
+                AppError::NoOperator { operator: "middleware-operator/zk-operator".into() },
+            ],
+        ),
+        response(
+            "OperatorConflict",
+            409,
+            "Other resources depend on what would be overwritten or removed, OpenSaola reported an error, or the plan is outdated.",
+            vec![
+                AppError::OperatorBlocked { blocker: OperatorBlocker::SameName { other: "middleware-operator/zk-operator".into() } },
+                AppError::PlatformRefused { message: "get baseline error: secrets \"zookeeper-1.3.1-1.0.0\" not found".into() },
+                AppError::PlanOutdated,
+            ],
+        ),
+        response("ArchiveTooLarge", 413, "The archive exceeds 4 MiB.", vec![AppError::TooLarge]),
+        response("NoArchive", 415, "The body is not `application/octet-stream`.", vec![AppError::NoArchive]),
+        response(
+            "Unclean",
+            422,
+            "The package failed validation (`dryRun=true` lists the errors), or a field is invalid (`field` names it).",
+            vec![
+                AppError::InvalidPackage { errors: vec![error()] },
+                AppError::Invalid { field: Field::Reason, error: FieldError::Missing },
+                AppError::KeyReused,
+            ],
+        ),
+    ]
 }
