@@ -45,7 +45,7 @@ fn MemberCard(member: Member, now: Timestamp) -> impl IntoView {
     };
     let details =
         if member.state.is_serving() { Either::Left(serving_details(&member)) } else { Either::Right(outage_details(&member, now)) };
-    let node = member.facts.as_ref().and_then(|details| details.node.clone());
+    let node = member.facts.as_ref().and_then(|facts| facts.node.clone());
     view! {
         <li class=class data-s=tone(&member)>
             <header>

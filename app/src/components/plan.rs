@@ -85,7 +85,7 @@ pub fn PlanView(
 fn Guards(guards: Vec<Guard>) -> impl IntoView {
     let text = &messages().plan;
     let note = (text.guards_note)(&guards);
-    let rows = guards.into_iter().map(row).collect_view();
+    let rows = guards.into_iter().map(guard_row).collect_view();
     view! {
         <Panel id="guards" title=text.guards note=note>
             <ul class="guards">{rows}</ul>
@@ -93,7 +93,7 @@ fn Guards(guards: Vec<Guard>) -> impl IntoView {
     }
 }
 
-fn row(guard: Guard) -> impl IntoView {
+fn guard_row(guard: Guard) -> impl IntoView {
     let text = &messages().plan;
     let shape = match guard.outcome {
         GuardOutcome::Blocks => Shape::Down,

@@ -48,7 +48,7 @@ fn Body(page: UsersPage, query: UsersQuery) -> impl IntoView {
             {page.can_manage.then(|| view! { <a class="btn primary end" href=add_url><Icon name=IconName::Plus/>{text.access.users_page.add}</a> })}
         </header>
         <Tabs active="people" can_admin=true/>
-        {page.new_secret.clone().map(|fresh| view! { <SecretNote title=(text.access.one_time_secret.password)(&fresh.name) hint=text.access.one_time_secret.password_hint secret=fresh.secret/> })}
+        {page.new_secret.clone().map(|created| view! { <SecretNote title=(text.access.one_time_secret.password)(&created.name) hint=text.access.one_time_secret.password_hint secret=created.secret/> })}
         {is_adding.then(|| view! { <AddAccount scopes=page.scopes.clone()/> })}
         <Users page query/>
         <RoleMatrix/>

@@ -42,7 +42,7 @@ fn Body(page: RulesPage, form: ThresholdForm) -> impl IntoView {
     let [rule, severity, fires, now] = text.columns;
     let scopes = page.frame.scopes.clone();
     let scope = (!scopes.is_empty()).then_some(form.scope.as_str());
-    let rows = page.rules.into_iter().map(|rule| row(rule, page.has_values, scope)).collect_view();
+    let rows = page.rules.into_iter().map(|rule| rule_row(rule, page.has_values, scope)).collect_view();
     view! {
         <AlertsHeader active=1 frame=page.frame scope=form.scope.clone()/>
         <div class="panel">
@@ -57,7 +57,7 @@ fn Body(page: RulesPage, form: ThresholdForm) -> impl IntoView {
 }
 
 /// Renders a rule. With a scope, its condition links to the form that changes it.
-fn row(
+fn rule_row(
     RuleRow { rule, effective, value, is_source_missing, firing }: RuleRow,
     has_values: bool,
     scope: Option<&str>,

@@ -89,7 +89,7 @@ fn Body(page: EnsemblePage) -> impl IntoView {
                 <div class="stack gap">
                     <Events state/>
                     <Operations state/>
-                    <Actions state/>
+                    <PlatformActions state/>
                 </div>
                 <div class="stack gap">
                     <OwnerChain state/>
@@ -115,11 +115,11 @@ fn announce(before: &EnsemblePage, after: &EnsemblePage, announcer: Announcer) {
 
 /// The list. Renders nothing if there are no actions.
 #[component]
-fn Actions(state: PageState) -> impl IntoView {
+fn PlatformActions(state: PageState) -> impl IntoView {
     let text = &messages().package;
     reactive(move || {
         state.with(|page| {
-            let rows: Vec<_> = page.actions.iter().map(|action| row(action, page.now)).collect();
+            let rows: Vec<_> = page.actions.iter().map(|action| action_row(action, page.now)).collect();
             (!rows.is_empty()).then(|| {
                 view! {
                     <Panel id="actions" title=text.history>
@@ -132,7 +132,7 @@ fn Actions(state: PageState) -> impl IntoView {
     })
 }
 
-fn row(action: &ActionRow, now: Timestamp) -> impl IntoView + use<> {
+fn action_row(action: &ActionRow, now: Timestamp) -> impl IntoView + use<> {
     let text = &messages().package;
     let state = text.action_state(action);
     let collected = action.is_collected.then(|| format!(", {}", text.collected));
@@ -150,7 +150,7 @@ fn row(action: &ActionRow, now: Timestamp) -> impl IntoView + use<> {
     }
 }
 
-const MAX_LINES: usize = 6;
+const MAX_CRASH_LOG_LINES: usize = 6;
 
 /// The log tail of the first crashed member. It reloads after each restart.
 ///
@@ -171,13 +171,13 @@ fn CrashLog(state: PageState) -> impl IntoView {
             spawn_local(async move { drop(logs.try_set(page.await.ok())) });
         }
     });
-    reactive(move || crashed.get().map(|(pod, ..)| logs.with(|page| panel(&name, pod, page.as_ref()))))
+    reactive(move || crashed.get().map(|(pod, ..)| logs.with(|page| crash_log_panel(&name, pod, page.as_ref()))))
 }
 
-fn panel(name: &EnsembleName, pod: String, page: Option<&LogPage>) -> impl IntoView + use<> {
+fn crash_log_panel(name: &EnsembleName, pod: String, page: Option<&LogPage>) -> impl IntoView + use<> {
     let text = &messages().logs;
     let lines = page.map(|page| {
-        let last = page.entries.iter().take(MAX_LINES).rev().filter(|entry| entry.pod == pod);
+        let last = page.entries.iter().take(MAX_CRASH_LOG_LINES).rev().filter(|entry| entry.pod == pod);
         last.map(|entry| view! { <LogLine entry=entry.clone() now=page.read_at/> }).collect_view()
     });
     let title = (text.last_lines)(&pod);

@@ -59,7 +59,7 @@ fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
     let listed = group.rows.iter().map(|item| &item.ensemble).collect::<std::collections::BTreeSet<_>>().len() as u64;
     let unlisted = u64::from(group.ensembles).saturating_sub(listed);
     let acceptable: Vec<_> = group.rows.iter().filter(|item| item.can_accept).map(|item| item.ensemble.clone()).collect();
-    let rows = group.rows.into_iter().map(|item| row(item, advice, now)).collect_view();
+    let rows = group.rows.into_iter().map(|item| finding_row(item, advice, now)).collect_view();
     let shape = finding_shape(&first);
     Some(view! {
         <section class="panel" aria-labelledby=kind>
@@ -76,7 +76,7 @@ fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
     })
 }
 
-fn row(item: FindingRow, group_advice: &'static str, now: Timestamp) -> impl IntoView {
+fn finding_row(item: FindingRow, group_advice: &'static str, now: Timestamp) -> impl IntoView {
     let text = &messages().finding;
     let advice = (text.advice)(&item.finding);
     let specific_advice = (advice != group_advice).then(|| view! { " " {text.advice_label} " " {advice} });

@@ -17,10 +17,10 @@ pub fn Login() -> impl IntoView {
     let text = &messages().login;
     let form_error = use_form_error();
     let aria_invalid = move || form_error.with(|error| error.problem.starts_with("sign_in_refused")).then_some("true");
-    let is_first = form_error.with_untracked(|error| !error.setup_secret.is_empty());
-    let [title, password, submit] = if is_first { text.first_admin } else { [text.title, text.password, text.submit] };
-    let has_oidc = !is_first && oidc_name().is_some();
-    let autocomplete = if is_first { "new-password" } else { "current-password" };
+    let is_setup = form_error.with_untracked(|error| !error.setup_secret.is_empty());
+    let [title, password, submit] = if is_setup { text.first_admin } else { [text.title, text.password, text.submit] };
+    let has_oidc = !is_setup && oidc_name().is_some();
+    let autocomplete = if is_setup { "new-password" } else { "current-password" };
     view! {
         <PageTitle text=text.title/>
         <main class="login" id="main">

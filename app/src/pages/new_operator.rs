@@ -5,7 +5,7 @@ mod form;
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
-    action::create::Field,
+    action::create::Field as FieldName,
     package::operator::{OperatorForm, OperatorPage, OperatorPlan, Topology, parse_watch_namespaces},
 };
 use menagerie_routes as routes;
@@ -77,10 +77,10 @@ fn Review(form: OperatorForm, plan: OperatorPlan) -> impl IntoView {
     } else {
         let hidden =
             hidden_fields(form).into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
-        let fingerprint = plan.observed_version.clone();
+        let observed_version = plan.observed_version.clone();
         Either::Right(view! {
             <form class="body stack tight" method="post" action=action>
-                <input type="hidden" name="seen" value=fingerprint/>
+                <input type="hidden" name="seen" value=observed_version/>
                 {hidden}
                 <ReasonField/>
                 <div class="row"><button class="btn primary">{(text.operator.action_label)(plan.action)}</button>{back}</div>
@@ -99,7 +99,7 @@ fn FormSummary(form: OperatorForm) -> impl IntoView {
     let image = format!("{}/{}/zookeeper-operator", form.repository.trim(), form.project.trim());
     view! {
         <dl class="kv body">
-            <dt>{(text.problem.field)(Field::Topology)}</dt><dd>{topology}</dd>
+            <dt>{(text.problem.field)(FieldName::Topology)}</dt><dd>{topology}</dd>
             <dt>{text.operator.image}</dt><dd class="mono">{image}</dd>
             <dt>{text.operator.watches}</dt><dd>{(text.operator.watched)(&watched)}</dd>
         </dl>

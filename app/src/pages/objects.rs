@@ -38,13 +38,13 @@ pub fn Objects() -> impl IntoView {
 fn Body(page: ObjectsPage) -> impl IntoView {
     let text = &messages().objects;
     let now = page.now;
-    let orphans: Vec<_> = page.retained.into_iter().map(|row| orphan_row(row, now)).collect();
+    let retained: Vec<_> = page.retained.into_iter().map(|row| retained_row(row, now)).collect();
     let hidden: Vec<_> = page.hidden.into_iter().map(hidden_row).collect();
     let empty = |is_empty: bool, message: &'static str| is_empty.then(|| view! { <p class="body soft">{message}</p> });
     view! {
         <Panel id="kept" title=text.retained note=text.retained_note>
-            {empty(orphans.is_empty(), text.no_retained)}
-            <ul class="others">{orphans}</ul>
+            {empty(retained.is_empty(), text.no_retained)}
+            <ul class="others">{retained}</ul>
         </Panel>
         <Panel id="hidden" title=text.hidden note=text.hidden_note>
             {empty(hidden.is_empty(), text.no_hidden)}
@@ -53,26 +53,26 @@ fn Body(page: ObjectsPage) -> impl IntoView {
     }
 }
 
-fn orphan_row(row: RetainedRow, now: Timestamp) -> impl IntoView {
+fn retained_row(row: RetainedRow, now: Timestamp) -> impl IntoView {
     let text = &messages().objects;
-    let RetainedRow { retained: orphans, can_reuse, can_remove } = row;
+    let RetainedRow { retained, can_reuse, can_remove } = row;
     let form = CreateForm {
-        driver: if orphans.by_operator { DriverKind::Pravega.key().into() } else { DriverKind::StatefulSet.key().into() },
-        cluster: orphans.ensemble.cluster.clone(),
-        namespace: orphans.ensemble.namespace.clone(),
-        name: orphans.ensemble.name.clone(),
-        members: orphans.members().map(|members| members.to_string()).unwrap_or_default(),
-        storage: orphans.volumes.first().and_then(|volume| volume.size.clone()).unwrap_or_else(|| CreateForm::default().storage),
+        driver: if retained.by_operator { DriverKind::Pravega.key().into() } else { DriverKind::StatefulSet.key().into() },
+        cluster: retained.ensemble.cluster.clone(),
+        namespace: retained.ensemble.namespace.clone(),
+        name: retained.ensemble.name.clone(),
+        members: retained.members().map(|members| members.to_string()).unwrap_or_default(),
+        storage: retained.volumes.first().and_then(|volume| volume.size.clone()).unwrap_or_else(|| CreateForm::default().storage),
         reuse_volumes: "yes".into(),
         ..CreateForm::default()
     };
     let reuse = can_reuse.then(|| view! { <a class="btn s" href=routes::create(&form).to_string()>{text.reuse}</a> });
-    let remove = routes::object(&orphans.ensemble, ObjectAction::Remove).to_string();
+    let remove = routes::object(&retained.ensemble, ObjectAction::Remove).to_string();
     let remove = can_remove.then(|| view! { <a class="btn s" href=remove>{(text.action_label)(ObjectAction::Remove)}</a> });
-    let created = orphans.created_at.map(|at| view! { <span class="soft">{text.created} " " <Ago at now/></span> });
+    let created = retained.created_at.map(|at| view! { <span class="soft">{text.created} " " <Ago at now/></span> });
     view! {
         <li>
-            <div><strong>{orphans.ensemble.to_string()}</strong> <p class="soft">{(text.volume_summary)(&orphans)} " " {created}</p></div>
+            <div><strong>{retained.ensemble.to_string()}</strong> <p class="soft">{(text.volume_summary)(&retained)} " " {created}</p></div>
             <div class="row">{reuse}{remove}</div>
         </li>
     }

@@ -79,7 +79,7 @@ fn Verdict(state: PageState) -> impl IntoView {
             let operation = &page.operation;
             let done = operation.row.done.to_string();
             let steps = operation.row.steps.to_string();
-            let meaning = (text.detail)(operation, page.now);
+            let detail = (text.detail)(operation, page.now);
             let quorum = page.status.as_ref().map(|status| (text.quorum_text)(status, operation.row.state.is_open()));
             let stall_note = operator_problem(page).map(text.operator_idle);
             let bar = page.status.as_ref().map(|status| status.quorum_bar.clone());
@@ -92,7 +92,7 @@ fn Verdict(state: PageState) -> impl IntoView {
                 let quorum = quorum.clone().map(|quorum| view! { <p class="next"><strong>{text.quorum}</strong> " " {quorum}</p> });
                 let stall_note = stall_note.clone().map(|stall_note| view! { <p class="next">{stall_note}</p> });
                 let remedy = remedy.clone().map(|(href, label)| view! { <p class="next"><a class="btn primary" href=href>{label}</a></p> });
-                view! { <p>{meaning.clone()}</p>{stall_note}{quorum}{remedy} }
+                view! { <p>{detail.clone()}</p>{stall_note}{quorum}{remedy} }
             };
             let footer = move || {
                 let member_list = members.clone().map(|members| view! { <MemberCards members now/> });

@@ -6,7 +6,7 @@ mod report;
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
-    action::create::Field as FormField,
+    action::create::Field as FieldName,
     package::{CheckedUpload, PublishPage},
 };
 use menagerie_routes as routes;
@@ -39,9 +39,9 @@ pub fn Publish() -> impl IntoView {
 
 #[component]
 fn Body(page: PublishPage) -> impl IntoView {
-    let report = page.upload.clone().map(|review| {
-        let confirm = (!review.archive.is_empty()).then(|| view! { <ConfirmForm cluster=page.cluster.clone() review=review.clone()/> });
-        view! { <Report check=review.check/>{confirm} }
+    let report = page.upload.clone().map(|upload| {
+        let confirm = (!upload.archive.is_empty()).then(|| view! { <ConfirmForm cluster=page.cluster.clone() upload=upload.clone()/> });
+        view! { <Report check=upload.check/>{confirm} }
     });
     view! {
         {report}
@@ -53,7 +53,7 @@ fn Body(page: PublishPage) -> impl IntoView {
 fn Upload(page: PublishPage) -> impl IntoView {
     let text = &messages().publish;
     let invalid =
-        use_form_error().with_untracked(|form_error| form_error.invalid_field()).filter(|(field, _)| *field == FormField::Archive);
+        use_form_error().with_untracked(|form_error| form_error.invalid_field()).filter(|(field, _)| *field == FieldName::Archive);
     let hint = match invalid {
         Some((field, error)) => {
             Either::Left(view! { <p class="err" id="archive-note">{(messages().problem.field_error)(field, &error)}</p> })
@@ -79,13 +79,13 @@ fn Upload(page: PublishPage) -> impl IntoView {
 
 /// The form that publishes. It submits the validated archive as text, with the name of the package that the review said it would replace.
 #[component]
-fn ConfirmForm(cluster: String, review: CheckedUpload) -> impl IntoView {
+fn ConfirmForm(cluster: String, upload: CheckedUpload) -> impl IntoView {
     let text = &messages().publish;
-    let replaces = review.check.replaces.map(|replaced| replaced.name).unwrap_or_default();
+    let replaces = upload.check.replaces.map(|replaced| replaced.name).unwrap_or_default();
     view! {
         <Panel id="ask" title=text.confirm>
             <form class="body stack tight" method="post" enctype="multipart/form-data" action=routes::publish(&cluster).to_string()>
-                <input type="hidden" name="kept" value=review.archive/>
+                <input type="hidden" name="kept" value=upload.archive/>
                 <input type="hidden" name="replaces" value=replaces/>
                 <ReasonField/>
                 <div class="row"><button class="btn primary">{text.publish}</button></div>

@@ -64,7 +64,7 @@ fn Results(results: Vec<SearchHit>, term: String, history: RwSignal<Vec<Ensemble
     }
     let rows = reactive(move || {
         let results = history.with(|history| recent_first(results.clone(), history));
-        let results = results.into_iter().map(|results| (result_url(&results), result_label(&results), (text.describe)(&results)));
+        let results = results.into_iter().map(|hit| (result_url(&hit), result_label(&hit), (text.describe)(&hit)));
         results.chain(pages.clone()).map(row).collect::<Vec<_>>()
     });
     view! { <ul class="others panel">{rows}</ul> }.into_any()
@@ -89,8 +89,8 @@ fn Recent(history: RwSignal<Vec<EnsembleName>>) -> impl IntoView {
 
 /// Moves recently viewed ensembles to the front, unless the results include an action.
 fn recent_first(mut results: Vec<SearchHit>, history: &[EnsembleName]) -> Vec<SearchHit> {
-    if !results.iter().any(|results| matches!(results, SearchHit::Action { .. })) {
-        results.sort_by_key(|results| !matches!(results, SearchHit::Ensemble { name, .. } if history.contains(name)));
+    if !results.iter().any(|hit| matches!(hit, SearchHit::Action { .. })) {
+        results.sort_by_key(|hit| !matches!(hit, SearchHit::Ensemble { name, .. } if history.contains(name)));
     }
     results
 }

@@ -1,7 +1,7 @@
 //! Explains an access decision: the user's roles, the roles that would grant the verb, and the administrators who can bind one.
 
 use leptos::prelude::*;
-use menagerie_model::access::{AccessExplanation as Decision, AccessQuery, RoleMatch};
+use menagerie_model::access::{AccessExplanation, AccessQuery, RoleMatch};
 
 use crate::{
     components::PageTitle,
@@ -15,20 +15,20 @@ use crate::{
 pub fn Why() -> impl IntoView {
     let text = &messages().access.permissions;
     let query = use_query::<AccessQuery>();
-    let decision = server_fns::page_resource(move || query.get(), server_fns::get_why);
+    let explanation = server_fns::page_resource(move || query.get(), server_fns::get_why);
     subscribe_layout();
     view! {
         <PageTitle text=text.title/>
         <div class="view objects-page">
-            <Loaded resource=decision now=|_: &Decision| None view=|decision| view! { <Body decision/> }/>
+            <Loaded resource=explanation now=|_: &AccessExplanation| None view=|explanation| view! { <Body explanation/> }/>
         </div>
     }
 }
 
 #[component]
-fn Body(decision: Decision) -> impl IntoView {
+fn Body(explanation: AccessExplanation) -> impl IntoView {
     let text = &messages().access.permissions;
-    let Decision { verb, scope, allowed, bindings, roles, administrators } = decision;
+    let AccessExplanation { verb, scope, allowed, bindings, roles, administrators } = explanation;
     let empty = bindings.is_empty().then(|| view! { <p class="body soft">{text.no_role}</p> });
     let rows = bindings.into_iter().map(|(binding, role_match)| {
         let shape = if role_match == RoleMatch::Grants { Shape::Ok } else { Shape::Stopped };

@@ -47,7 +47,7 @@ pub fn ZnodeChange() -> impl IntoView {
         <PageTitle text=title/>
         <div class="view znode-change">
             <EnsembleHeading title=title name/>
-            <Loaded resource=page now=|(page, _): &PageAndError| Some(page.read_at) view=|(page, problem)| view! { <Body page problem/> }/>
+            <Loaded resource=page now=|(page, _): &PageAndError| Some(page.read_at) view=|(page, rejection)| view! { <Body page rejection/> }/>
         </div>
     }
 }
@@ -58,15 +58,15 @@ type PageAndError = (ZnodeChangePage, Option<AppError>);
 pub type InvalidField = Option<(Field, FieldError)>;
 
 #[component]
-fn Body(page: ZnodeChangePage, problem: Option<AppError>) -> impl IntoView {
+fn Body(page: ZnodeChangePage, rejection: Option<AppError>) -> impl IntoView {
     let text = &messages().znode_change;
-    let invalid: InvalidField = match &problem {
+    let invalid: InvalidField = match &rejection {
         Some(AppError::Invalid { field, error }) => Some((*field, error.clone())),
         _ => None,
     };
     // A conflict has its own panel, which shows both changes.
-    let error_note = problem.filter(|_| page.conflict.is_none()).map(|problem| {
-        let message = (messages().problem.describe)(&problem);
+    let error_note = rejection.filter(|_| page.conflict.is_none()).map(|rejection| {
+        let message = (messages().problem.describe)(&rejection);
         view! { <Note shape=Shape::Down title=message.message detail=message.advice/> }
     });
     let conflict = page.conflict.clone().map(|conflict| view! { <ConflictPanel conflict page=page.clone()/> });
@@ -122,11 +122,11 @@ fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView {
     let form = page.form;
     let merge = conflict.merged.map(|merged| {
         // The merged data is submitted unchanged. The server checks that merged JSON is valid, as it does for any other input.
-        let encoding = if form.format() == InputFormat::Json { InputFormat::Json } else { InputFormat::Text };
+        let format = if form.format() == InputFormat::Json { InputFormat::Json } else { InputFormat::Text };
         let hidden = [
             ("path", form.path.clone()),
             ("data", merged),
-            ("written", encoding.key().into()),
+            ("written", format.key().into()),
             ("lines", form.line_endings.clone()),
             ("version", form.version.clone()),
             ("czxid", form.czxid.clone()),

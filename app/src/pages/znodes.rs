@@ -106,7 +106,7 @@ fn AclTable(acl: Option<Vec<Acl>>, version: i32, skipped: bool) -> impl IntoView
                 .iter()
                 .map(|(letter, label)| view! { <th scope="col"><abbr title=*label>{*letter}</abbr></th> })
                 .collect_view();
-            let rows = entries.into_iter().map(row).collect_view();
+            let rows = entries.into_iter().map(acl_row).collect_view();
             Either::Right(view! {
                 <div class="scroll">
                     <table class="tbl acl">
@@ -121,7 +121,7 @@ fn AclTable(acl: Option<Vec<Acl>>, version: i32, skipped: bool) -> impl IntoView
     view! { <Panel id="acl" title=text.acl>{warning}{body}</Panel> }
 }
 
-fn row(entry: Acl) -> impl IntoView {
+fn acl_row(entry: Acl) -> impl IntoView {
     let text = &messages().znodes;
     let cells = [entry.read, entry.write, entry.create, entry.delete, entry.admin].map(|is_granted| {
         let (class, mark, label) = if is_granted { ("", "●", text.yes) } else { ("dim", "–", text.no) };

@@ -77,6 +77,6 @@ pub fn set_theme(selected: RwSignal<Theme>, theme: Theme) {
 
 /// Sets only the signal on the server.
 #[cfg(not(feature = "hydrate"))]
-pub fn set_theme(chosen: RwSignal<Theme>, theme: Theme) {
-    chosen.set(theme);
+pub fn set_theme(selected: RwSignal<Theme>, theme: Theme) {
+    selected.set(theme);
 }

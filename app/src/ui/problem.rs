@@ -98,9 +98,9 @@ fn redirect_to_sign_in() {
 fn redirect_to_sign_in() {
     Effect::new(move |_| {
         let location = window().location();
-        let here = format!("{}{}", location.pathname().unwrap_or_default(), location.search().unwrap_or_default());
+        let current_url = format!("{}{}", location.pathname().unwrap_or_default(), location.search().unwrap_or_default());
         // If the browser refuses to navigate, the link on the page still works.
-        let _ = location.set_href(&routes::login(routes::strip_base(&here)).to_string());
+        let _ = location.set_href(&routes::login(routes::strip_base(&current_url)).to_string());
     });
 }
 

@@ -147,7 +147,8 @@ async fn check_cluster(config: &ClusterConfig) -> Vec<Row> {
 /// Describes the actions allowed on a plain StatefulSet. Read-only access may be intended, so it isn't a failure.
 async fn describe_allowed_actions(cluster: &Cluster) -> String {
     let Some(missing) = cluster.fetch_missing_permissions().await else { return "Kubernetes did not report the permissions".into() };
-    let allowed = |action: &ActionKind| !required_permissions(*action, DriverKind::StatefulSet).iter().any(|need| missing.contains(need));
+    let allowed =
+        |action: &ActionKind| !required_permissions(*action, DriverKind::StatefulSet).iter().any(|permission| missing.contains(permission));
     let (allowed, denied): (Vec<ActionKind>, Vec<ActionKind>) = ActionKind::ALL.into_iter().partition(allowed);
     let names = |actions: &[ActionKind]| actions.iter().map(|action| action.key()).collect::<Vec<_>>().join(", ");
     match (allowed.as_slice(), denied.as_slice()) {

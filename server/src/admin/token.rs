@@ -37,16 +37,16 @@ pub struct NewToken {
     days: String,
 }
 
-pub(super) async fn create(store: &Store, new: &NewToken) -> Result<Report> {
-    let name = validate::name(&new.name)?;
-    let limit = validate::binding(&new.role, &new.scope)?;
-    let days = validate::days(&new.days)?;
+pub(super) async fn create(store: &Store, args: &NewToken) -> Result<Report> {
+    let name = validate::name(&args.name)?;
+    let limit = validate::binding(&args.role, &args.scope)?;
+    let days = validate::days(&args.days)?;
     store.migrate().await?;
     let account = ensure_service_account(store, &name, &limit).await?;
     let generated = secret::generate_token();
     let expires_at = Clock.now().plus_ms(i64::from(days) * DAY_MS);
     let after = json!({ "account": name, "token": name, "hint": generated.hint, "role": limit.role, "scope": limit.scope, "expires_at": expires_at.rfc3339() });
-    let new = menagerie_store::NewToken {
+    let token = menagerie_store::NewToken {
         id: Uuid::now_v7(),
         account,
         name,
@@ -55,7 +55,7 @@ pub(super) async fn create(store: &Store, new: &NewToken) -> Result<Report> {
         limit,
         expires_at,
     };
-    match apply_change(store, AuditAction::CreateToken, &AccessChange::CreateToken(new), after).await? {
+    match apply_change(store, AuditAction::CreateToken, &AccessChange::CreateToken(token), after).await? {
         ChangeOutcome::Done => Ok(Report::success(generated.secret)),
         _ => Err(token_error("the account already has a token of that name; revoke it on the Access page or with the REST API")),
     }

@@ -91,8 +91,8 @@ pub(crate) async fn change(
 ) -> Response {
     let Some(action) = PackageAction::from_key(&action) else { return problem(&AppError::NoPage) };
     let request = PackageRequest { cluster: &cluster, package: &package, action };
-    let confirmed = Confirmation { reason: &form.reason, reviewed_version: Some(&form.seen), typed_name: Some(&form.typed) };
-    match services.change_package(&cx, request, confirmed).await {
+    let confirmation = Confirmation { reason: &form.reason, reviewed_version: Some(&form.seen), typed_name: Some(&form.typed) };
+    match services.change_package(&cx, request, confirmation).await {
         Ok(outcome) => redirect_to_packages(action.key(), &package, outcome),
         Err(error) if matches!(error.kind, AppError::PlatformRefused { .. } | AppError::NoPackage { .. } | AppError::NoCluster { .. }) => {
             redirect_with_error(error, &cx, &routes::packages())

@@ -8,7 +8,7 @@ use crate::{components::QuorumBarView, i18n::messages, ui::Panel};
 #[component]
 pub fn PlanSteps(steps: Vec<PlannedStep>) -> impl IntoView {
     let text = &messages().plan;
-    let rows = steps.into_iter().map(row).collect_view();
+    let rows = steps.into_iter().map(step_row).collect_view();
     view! {
         <Panel id="steps" title=text.steps note=text.steps_note>
             <ol class="steps">{rows}</ol>
@@ -16,7 +16,7 @@ pub fn PlanSteps(steps: Vec<PlannedStep>) -> impl IntoView {
     }
 }
 
-fn row(planned: PlannedStep) -> impl IntoView {
+fn step_row(planned: PlannedStep) -> impl IntoView {
     let text = &messages().plan;
     let margin = (text.survives)(&planned.during);
     // Without voters, there is no bar to render.

@@ -20,14 +20,14 @@ pub fn Thresholds(thresholds: Vec<(Threshold, bool)>, scopes: Vec<String>, form:
     (!thresholds.is_empty() || !scopes.is_empty()).then(|| {
         view! {
             <Panel id="thresholds" title=text.thresholds note=text.thresholds_note>
-                <ul class="others">{thresholds.into_iter().map(row).collect_view()}</ul>
+                <ul class="others">{thresholds.into_iter().map(threshold_row).collect_view()}</ul>
                 {(!scopes.is_empty()).then(|| threshold_form(scopes, form))}
             </Panel>
         }
     })
 }
 
-fn row((threshold, can_remove): (Threshold, bool)) -> impl IntoView {
+fn threshold_row((threshold, can_remove): (Threshold, bool)) -> impl IntoView {
     let text = &messages().alerts;
     let title = format!("{} · {} {}", (text.rule)(threshold.rule), (messages().access.scope)(&threshold.scope), threshold.labels)
         .trim_end()

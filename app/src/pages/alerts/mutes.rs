@@ -20,14 +20,14 @@ pub fn Mutes(mutes: Vec<(Mute, bool)>, scopes: Vec<String>, form: MuteForm) -> i
     (!mutes.is_empty() || !scopes.is_empty()).then(|| {
         view! {
             <Panel id="mutes" title=text.mutes note=text.mute_note>
-                <ul class="others">{mutes.into_iter().map(row).collect_view()}</ul>
+                <ul class="others">{mutes.into_iter().map(mute_row).collect_view()}</ul>
                 {(!scopes.is_empty()).then(|| mute_form(scopes, form))}
             </Panel>
         }
     })
 }
 
-fn row((mute, can_unmute): (Mute, bool)) -> impl IntoView {
+fn mute_row((mute, can_unmute): (Mute, bool)) -> impl IntoView {
     let text = &messages().alerts;
     let title = format!("{} · {}", mute.rule.map_or(text.all_rules, text.rule), (messages().access.scope)(&mute.scope));
     let unmute = can_unmute.then(|| {

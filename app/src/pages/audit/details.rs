@@ -15,7 +15,7 @@ pub fn EventDetails(event: AuditEvent) -> impl IntoView {
     // A creation has no previous state.
     let before = event.before.clone().filter(|_| event.action != AuditAction::Create);
     let states = [(text.before, before), (text.after, event.after.clone())];
-    let states: Vec<_> = states.into_iter().filter_map(|(title, json)| json.map(|json| state(title, &json))).collect();
+    let states: Vec<_> = states.into_iter().filter_map(|(title, json)| json.map(|json| json_block(title, &json))).collect();
     let states = if states.is_empty() { Either::Left(view! { <p class="soft">{text.no_details}</p> }) } else { Either::Right(states) };
     let actor = event.actor.clone();
     view! {
@@ -30,7 +30,7 @@ pub fn EventDetails(event: AuditEvent) -> impl IntoView {
     }
 }
 
-fn state(title: &'static str, json: &str) -> impl IntoView + use<> {
+fn json_block(title: &'static str, json: &str) -> impl IntoView + use<> {
     let value = serde_json::from_str::<serde_json::Value>(json).ok();
     let text = value.and_then(|value| serde_json::to_string_pretty(&value).ok()).unwrap_or_else(|| json.to_owned());
     view! { <h3>{title}</h3><pre class="code" tabindex="0" role="region" aria-label=title>{text}</pre> }

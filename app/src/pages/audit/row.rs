@@ -55,16 +55,16 @@ pub fn Row(event: AuditEvent, query: AuditQuery, now: Timestamp) -> impl IntoVie
 /// Describes the event's target: the ensemble and its znode, if any, or else the account, token, group or package, with the role that it
 /// gained or lost.
 fn describe_target(event: &AuditEvent) -> Option<String> {
-    let about = event.target();
+    let target = event.target();
     if let Some(name) = &event.ensemble {
-        let znode = about.filter(|about| about.subject.starts_with('/')).map(|about| format!(" {}", about.subject));
+        let znode = target.filter(|target| target.subject.starts_with('/')).map(|target| format!(" {}", target.subject));
         return Some(format!("{}/{}{}", name.namespace, name.name, znode.unwrap_or_default()));
     }
-    let about = about?;
-    let binding = about
+    let target = target?;
+    let binding = target
         .binding
         .map(|binding| format!(": {}, {}", (messages().shell.role)(binding.role), (messages().access.binding_scope)(&binding)));
-    Some(format!("{}{}", about.subject, binding.unwrap_or_default()))
+    Some(format!("{}{}", target.subject, binding.unwrap_or_default()))
 }
 
 fn actor_name(name: &str) -> String {

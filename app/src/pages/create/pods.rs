@@ -19,8 +19,8 @@ const ROWS: u8 = 3;
 #[component]
 pub fn PodFields(page: CreatePage) -> impl IntoView {
     let text = &messages().pod_template;
-    let entered = page.form.pod_form().inputs.iter().any(|entered| !entered.value.trim().is_empty());
-    let field = |key: PodKey, value: fn(&CreateForm) -> &String| field(&page, key, value(&page.form).clone());
+    let has_input = page.form.pod_form().inputs.iter().any(|input| !input.value.trim().is_empty());
+    let field = |key: PodKey, value: fn(&CreateForm) -> &String| pod_field(&page, key, value(&page.form).clone());
     let fields = [
         field(PodKey::NodeSelector, |form| &form.node_selector),
         field(PodKey::Tolerations, |form| &form.tolerations),
@@ -30,7 +30,7 @@ pub fn PodFields(page: CreatePage) -> impl IntoView {
     ];
     view! {
         <Panel id="pods" title=text.title note=text.optional>
-            <details class="command body" open=entered>
+            <details class="command body" open=has_input>
                 <summary><Icon name=IconName::Right/>{text.more}</summary>
                 <div class="g3">{fields.into_iter().collect_view()}</div>
             </details>
@@ -38,7 +38,7 @@ pub fn PodFields(page: CreatePage) -> impl IntoView {
     }
 }
 
-fn field(page: &CreatePage, key: PodKey, value: String) -> AnyView {
+fn pod_field(page: &CreatePage, key: PodKey, value: String) -> AnyView {
     let text = &messages().pod_template;
     let name = key.key();
     let label = (text.label)(key);

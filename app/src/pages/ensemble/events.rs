@@ -10,7 +10,7 @@ use crate::{
 };
 
 /// Events beyond this number are collapsed.
-const MAX_VISIBLE: usize = 8;
+const MAX_VISIBLE_EVENTS: usize = 8;
 
 #[component]
 pub fn Events(state: PageState) -> impl IntoView {
@@ -18,12 +18,12 @@ pub fn Events(state: PageState) -> impl IntoView {
     let rows = reactive(move || {
         state.with(|page| match page.status.events.as_slice() {
             [] => Either::Left(view! { <li><Icon name=IconName::Info/><p class="soft">{text.no_events}</p></li> }),
-            events => Either::Right(events.iter().take(MAX_VISIBLE).map(|event| row(event, page.now)).collect::<Vec<_>>()),
+            events => Either::Right(events.iter().take(MAX_VISIBLE_EVENTS).map(|event| event_row(event, page.now)).collect::<Vec<_>>()),
         })
     });
     let older = reactive(move || {
         state.with(|page| {
-            let rows: Vec<_> = page.status.events.iter().skip(MAX_VISIBLE).map(|event| row(event, page.now)).collect();
+            let rows: Vec<_> = page.status.events.iter().skip(MAX_VISIBLE_EVENTS).map(|event| event_row(event, page.now)).collect();
             let title = (text.more)(rows.len() as u64);
             (!rows.is_empty()).then(|| view! { <details><summary class="more"><Icon name=IconName::Right/>{title}</summary><ol class="line">{rows}</ol></details> })
         })
@@ -36,7 +36,7 @@ pub fn Events(state: PageState) -> impl IntoView {
     }
 }
 
-fn row(event: &KubeEvent, now: Timestamp) -> impl IntoView + use<> {
+fn event_row(event: &KubeEvent, now: Timestamp) -> impl IntoView + use<> {
     let mark = if event.warning {
         Either::Left(view! { <Mark shape=Shape::Warn/> })
     } else {

@@ -22,7 +22,7 @@ pub fn Operations(state: PageState) -> impl IntoView {
     let rows = reactive(move || {
         state.with(|page| match page.operations.as_slice() {
             [] => Either::Left(view! { <li><Icon name=IconName::Info/><p class="soft">{text.no_operations}</p></li> }),
-            rows => Either::Right(rows.iter().map(|row| item(row, page.now)).collect::<Vec<_>>()),
+            rows => Either::Right(rows.iter().map(|row| operation_row(row, page.now)).collect::<Vec<_>>()),
         })
     });
     view! {
@@ -33,7 +33,7 @@ pub fn Operations(state: PageState) -> impl IntoView {
     }
 }
 
-fn item(row: &OperationRow, now: Timestamp) -> impl IntoView + use<> {
+fn operation_row(row: &OperationRow, now: Timestamp) -> impl IntoView + use<> {
     view! {
         <li>
             <Icon name=IconName::Ops/>

@@ -49,7 +49,7 @@ pub fn SpareVolumes(state: PageState) -> impl IntoView {
     })
 }
 
-fn row(spare: &SpareVolume, layout: ScalingMethod, now: Timestamp) -> impl IntoView + use<> {
+fn row(spare: &SpareVolume, scaling: ScalingMethod, now: Timestamp) -> impl IntoView + use<> {
     let text = &messages().ensemble;
     let created = spare.created_at.map(|at| view! { <Ago at now/> });
     let earlier = spare.is_inherited.then(|| view! { " " <span class="soft">{text.spare_volumes.from_earlier_ensemble}</span> });
@@ -59,7 +59,7 @@ fn row(spare: &SpareVolume, layout: ScalingMethod, now: Timestamp) -> impl IntoV
             <td>{(text.volume_text)(&spare.volume)}</td>
             <td class="soft">{spare.volume.storage_class.clone()}</td>
             <td class="soft">{created}{earlier}</td>
-            <td class="soft">{(text.spare_volumes.reuse_text)(spare, layout)}</td>
+            <td class="soft">{(text.spare_volumes.reuse_text)(spare, scaling)}</td>
         </tr>
     }
 }

@@ -33,8 +33,8 @@ pub fn Verdict(state: PageState) -> impl IntoView {
 fn Explanation(page: EnsemblePage) -> impl IntoView {
     let text = &messages().health;
     let verdict = (messages().verdict)(&page.status, page.now);
-    let safe = (!verdict.advice.is_empty()).then(|| view! { <strong>{text.advice}</strong> " " {verdict.advice} " " });
-    let not_safe = (!verdict.avoid.is_empty()).then(|| view! { <strong>{text.avoid}</strong> " " {verdict.avoid} });
+    let advice = (!verdict.advice.is_empty()).then(|| view! { <strong>{text.advice}</strong> " " {verdict.advice} " " });
+    let avoid = (!verdict.avoid.is_empty()).then(|| view! { <strong>{text.avoid}</strong> " " {verdict.avoid} });
     let blocked = page.blockers().into_iter().map(|(blocker, actions)| match blocker {
         Blocker::Unsupported => (messages().ensemble.unsupported)(&actions),
         Blocker::NotGranted => (messages().ensemble.not_granted)(&actions),
@@ -53,7 +53,7 @@ fn Explanation(page: EnsemblePage) -> impl IntoView {
         .then(|| view! { <p class="blk" id="blocked"><Icon name=IconName::Lock/><span>{blocked.join(" ")}{explain_link}</span></p> });
     view! {
         <p>{verdict.detail}</p>
-        <p class="next">{safe} {not_safe}</p>
+        <p class="next">{advice} {avoid}</p>
         {blocked}
     }
 }

@@ -11,12 +11,12 @@ use crate::{i18n::messages, ui::Panel};
 pub fn AcceptedFindings(rows: Vec<(Acceptance, bool)>) -> impl IntoView {
     let text = &messages().finding.fleet;
     (!rows.is_empty()).then(|| {
-        let rows = rows.into_iter().map(|(acceptance, can_reopen)| row(acceptance, can_reopen)).collect_view();
+        let rows = rows.into_iter().map(|(acceptance, can_reopen)| acceptance_row(acceptance, can_reopen)).collect_view();
         view! { <Panel id="accepted" title=text.accepted note=text.accepted_note><ul class="others">{rows}</ul></Panel> }
     })
 }
 
-fn row(acceptance: Acceptance, can_reopen: bool) -> impl IntoView {
+fn acceptance_row(acceptance: Acceptance, can_reopen: bool) -> impl IntoView {
     let text = &messages().finding.fleet;
     let title = (text.kind)(&acceptance.kind);
     let description = (text.acceptance)(&acceptance);

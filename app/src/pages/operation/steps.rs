@@ -78,12 +78,12 @@ fn duration(record: &StepRecord, estimate_s: u16, now: Timestamp) -> impl IntoVi
 
 /// Renders a finished step's values on one line, which expands to the conditions.
 fn collapsed_evidence(record: &StepRecord) -> impl IntoView + use<> {
-    let figures = record.checks.iter().map(|check| check.evidence.as_str()).filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" · ");
+    let values = record.checks.iter().map(|check| check.evidence.as_str()).filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" · ");
     view! {
         <details class="held">
             <summary>
                 <Icon name=IconName::Right/>
-                <span class="short">{figures}</span>
+                <span class="short">{values}</span>
                 <span class="long">{(messages().operation.conditions_met)(record.checks.len() as u64)}</span>
             </summary>
             {evidence(record)}

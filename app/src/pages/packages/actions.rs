@@ -10,7 +10,7 @@ use crate::i18n::messages;
 #[component]
 pub fn Actions(actions: Vec<ActionRow>) -> impl IntoView {
     let text = &messages().package;
-    let rows = (!actions.is_empty()).then(|| actions.into_iter().map(|action| view! { <Row action/> }).collect_view())?;
+    let rows = (!actions.is_empty()).then(|| actions.into_iter().map(|action| view! { <ActionItem action/> }).collect_view())?;
     Some(view! {
         <div class="body stack tight">
             <p><b>{text.history}</b>" "<span class="dim small">{text.history_note}</span></p>
@@ -26,7 +26,7 @@ pub fn Actions(actions: Vec<ActionRow>) -> impl IntoView {
 }
 
 #[component]
-fn Row(action: ActionRow) -> impl IntoView {
+fn ActionItem(action: ActionRow) -> impl IntoView {
     let text = &messages().package;
     let state = text.action_state(&action);
     let collected = action.is_collected.then(|| view! { <div class="dim small">{text.collected}</div> });

@@ -7,7 +7,7 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
-use super::{actions::Actions, operators::Operators, row::Row};
+use super::{actions::Actions, operators::Operators, row::PackageItem};
 use crate::{
     i18n::messages,
     ui::{Note, Shape},
@@ -37,7 +37,7 @@ pub fn Cluster(cluster: ClusterPackages) -> impl IntoView {
         let is_any_enabled = packages.iter().any(|package| package.state == PackageState::Enabled);
         let rows = packages
             .into_iter()
-            .map(|package| view! { <Row cluster=cluster_name.clone() package can_manage is_any_enabled/> })
+            .map(|package| view! { <PackageItem cluster=cluster_name.clone() package can_manage is_any_enabled/> })
             .collect_view();
         let actions = can_manage.then(|| view! { <th scope="col">{messages().publish.action.actions}</th> });
         Either::Right(view! {

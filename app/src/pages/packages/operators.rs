@@ -47,7 +47,7 @@ fn Row(cluster: String, operator: OperatorRow, can_manage: bool) -> impl IntoVie
     let watched = operator.waits_for.as_deref().map_or_else(|| (text.operator.watched)(&operator.watches), text.operator.lock_held_by);
     let requested = operator.pending_version.as_ref().map(|version| (text.operator.pending_version)(version));
     let unfinished = operator.is_unfinished.then(|| text.operator.unfinished.to_owned());
-    let notes = [requested, unfinished, Some(operator.failure.clone()).filter(|notes| !notes.is_empty())];
+    let notes = [requested, unfinished, Some(operator.failure.clone()).filter(|failure| !failure.is_empty())];
     let notes = notes.into_iter().flatten().map(|note| view! { <p class="dim small">{note}</p> }).collect_view();
     let namespace = operator.namespace.clone();
     let name = operator.name.clone();

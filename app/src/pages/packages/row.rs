@@ -13,7 +13,7 @@ use crate::{
 };
 
 #[component]
-pub fn Row(cluster: String, package: PackageRow, can_manage: bool, is_any_enabled: bool) -> impl IntoView {
+pub fn PackageItem(cluster: String, package: PackageRow, can_manage: bool, is_any_enabled: bool) -> impl IntoView {
     let text = &messages().package;
     let state = package.state;
     let description = match &package.would_replace {
@@ -44,14 +44,14 @@ pub fn Row(cluster: String, package: PackageRow, can_manage: bool, is_any_enable
         <tr>
             <th scope="row" class="mono">{package.name}</th>
             <td class="num" data-label=text.version>{package.version}</td>
-            <td data-label=text.state><Badge shape=shape(state) label=(text.state_label)(state)/>{notes}</td>
+            <td data-label=text.state><Badge shape=state_shape(state) label=(text.state_label)(state)/>{notes}</td>
             <td data-label=text.used_by>{unused}{users}{operators}</td>
             {actions_cell}
         </tr>
     }
 }
 
-const fn shape(state: PackageState) -> Shape {
+const fn state_shape(state: PackageState) -> Shape {
     match state {
         PackageState::Enabled => Shape::Ok,
         PackageState::Disabled => Shape::Stopped,

@@ -2,7 +2,7 @@
 
 use leptos::{either::EitherOf7, prelude::*};
 use menagerie_model::{
-    action::create::Field as FormField,
+    action::create::Field as FieldName,
     znode::{
         change::{InputFormat, MAX_DATA_BYTES, QuotaLimit, ZnodeAction, ZnodeForm, ZnodeMode},
         page::ZnodeChangePage,
@@ -18,7 +18,7 @@ use crate::{
 #[component]
 pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
     let text = &messages().znode_change;
-    let error_for = |field: FormField| {
+    let error_for = |field: FieldName| {
         invalid
             .as_ref()
             .filter(|(invalid_field, _)| *invalid_field == field)
@@ -38,10 +38,9 @@ pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
     ];
     let hidden = hidden.into_iter().filter(|(_, value)| !value.is_empty());
     let hidden = hidden.map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
-    let acl = |hint: &str| view! { <Field name="acl" label=text.acl value=form.acl.clone() hint=hint.to_owned() rows=4 error=error_for(FormField::Acl)/> };
+    let acl = |hint: &str| view! { <Field name="acl" label=text.acl value=form.acl.clone() hint=hint.to_owned() rows=4 error=error_for(FieldName::Acl)/> };
     let data = || {
-        let encoding =
-            InputFormat::ALL.map(|encoding| Choice { value: encoding.key().into(), label: (text.format_label)(encoding).into() });
+        let formats = InputFormat::ALL.map(|format| Choice { value: format.key().into(), label: (text.format_label)(format).into() });
         let file = |hint: String| {
             view! {
                 <div class="field">
@@ -57,9 +56,9 @@ pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
         }
         let file = file(text.file_hint.into());
         view! {
-            <Field name="data" label=text.data value=form.data.clone() hint=(text.size_limit)(MAX_DATA_BYTES as u64) rows=16 error=error_for(FormField::Data)/>
+            <Field name="data" label=text.data value=form.data.clone() hint=(text.size_limit)(MAX_DATA_BYTES as u64) rows=16 error=error_for(FieldName::Data)/>
             <div class="pair">
-                <Field name="written" label=text.format value=form.format().key() choices=encoding.to_vec()/>
+                <Field name="written" label=text.format value=form.format().key() choices=formats.to_vec()/>
                 {file}
             </div>
         }
@@ -70,16 +69,16 @@ pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
             let is_open = page.locks_out
                 || invalid
                     .as_ref()
-                    .is_some_and(|(invalid_field, _)| matches!(invalid_field, FormField::Mode | FormField::Ttl | FormField::Acl));
+                    .is_some_and(|(invalid_field, _)| matches!(invalid_field, FieldName::Mode | FieldName::Ttl | FieldName::Acl));
             let modes = ZnodeMode::ALL.map(|mode| Choice { value: mode.key().into(), label: (text.mode_label)(mode).into() });
             EitherOf7::A(view! {
-                <Field name="name" label=text.name value=form.name.clone() hint=(text.name_hint)(path.as_str()) error=error_for(FormField::Name)/>
+                <Field name="name" label=text.name value=form.name.clone() hint=(text.name_hint)(path.as_str()) error=error_for(FieldName::Name)/>
                 {data()}
                 <details open=is_open>
                     <summary>{text.options}</summary>
                     <div class="stack">
-                <Field name="mode" label=text.mode value=form.mode.clone() choices=modes.to_vec() error=error_for(FormField::Mode)/>
-                <Field name="ttl" label=text.ttl value=form.ttl.clone() hint=text.ttl_hint error=error_for(FormField::Ttl)/>
+                <Field name="mode" label=text.mode value=form.mode.clone() choices=modes.to_vec() error=error_for(FieldName::Mode)/>
+                <Field name="ttl" label=text.ttl value=form.ttl.clone() hint=text.ttl_hint error=error_for(FieldName::Ttl)/>
                 {acl(&format!("{} {}", text.inherit_acl_hint, text.acl_hint))}
                     </div>
                 </details>
@@ -91,12 +90,12 @@ pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
             {subtree.map(|subtree| view! { <RecursiveCheckbox action count=subtree.count checked=form.recursive == "yes"/> })}
         }),
         ZnodeAction::Copy | ZnodeAction::Move => EitherOf7::D(
-            view! { <Field name="to" label=text.destination value=form.to.clone() hint=text.destination_hint error=error_for(FormField::To)/> },
+            view! { <Field name="to" label=text.destination value=form.to.clone() hint=text.destination_hint error=error_for(FieldName::To)/> },
         ),
         ZnodeAction::Quota => {
             let field = |limit: QuotaLimit| {
                 let value = form.limit(limit).to_owned();
-                let error = error_for(FormField::Quota(limit));
+                let error = error_for(FieldName::Quota(limit));
                 view! { <Field name=limit.key() label=(text.limit)(limit) value hint=(text.limit_hint)(limit) error/> }
             };
             EitherOf7::F(view! {
@@ -107,7 +106,7 @@ pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
         }
         ZnodeAction::Clear => EitherOf7::G(view! {
             <p role="status">{(text.children_left)(page.stat.num_children.unsigned_abs().into())}</p>
-            <Field name="batch" label=text.batch value=form.batch.clone() hint=text.batch_hint error=error_for(FormField::Batch)/>
+            <Field name="batch" label=text.batch value=form.batch.clone() hint=text.batch_hint error=error_for(FieldName::Batch)/>
         }),
         ZnodeAction::Delete => {
             EitherOf7::E(subtree.map(|subtree| view! { <RecursiveCheckbox action count=subtree.count checked=form.recursive == "yes"/> }))
@@ -124,7 +123,7 @@ pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
         {action_fields}
         {lockout}
         {name_field}
-        <Field name="reason" label=plan_text.reason value=form.reason.clone() hint=plan_text.reason_hint error=error_for(FormField::Reason)/>
+        <Field name="reason" label=plan_text.reason value=form.reason.clone() hint=plan_text.reason_hint error=error_for(FieldName::Reason)/>
     }
 }
 

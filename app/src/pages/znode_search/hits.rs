@@ -27,7 +27,7 @@ pub fn Hits(results: RwSignal<FindPage>) -> impl IntoView {
                     .then(|| view! { <Empty icon=IconName::Search title=text.no_match detail=text.no_match_detail/> })
                     .into_any();
             }
-            let rows = page.hits.iter().map(|hit| row(&page.ensemble, hit, page.read_at)).collect_view();
+            let rows = page.hits.iter().map(|hit| hit_row(&page.ensemble, hit, page.read_at)).collect_view();
             let [path, excerpt, size, version, changed] = text.columns;
             view! {
                 <section class="panel scroll">
@@ -51,7 +51,7 @@ pub fn Hits(results: RwSignal<FindPage>) -> impl IntoView {
     })
 }
 
-fn row(ensemble: &EnsembleName, hit: &Hit, now: Timestamp) -> impl IntoView + use<> {
+fn hit_row(ensemble: &EnsembleName, hit: &Hit, now: Timestamp) -> impl IntoView + use<> {
     let text = &messages().znode_search;
     let href = routes::znode(ensemble, hit.path.as_str()).to_string();
     let excerpt = match hit.excerpt.clone() {

@@ -45,19 +45,19 @@ pub fn Data(page: ZnodePage, query: ZnodeQuery) -> impl IntoView {
 #[component]
 fn DataViewer(page: ZnodePage, data: DataView, query: ZnodeQuery) -> impl IntoView {
     let text = &messages().znodes;
-    let forms = data.forms.iter().map(|form| {
-        let href = routes::znodes(&page.ensemble, &ZnodeQuery { form: form.key().into(), ..query.clone() }).to_string();
-        let name = data.format.filter(|_| *form == DisplayMode::Decoded).map_or_else(|| (text.form)(*form), text.format);
-        view! { <a class="btn s" href=href aria-current=(*form == data.form).then_some("true")>{name}</a> }
+    let modes = data.forms.iter().map(|mode| {
+        let href = routes::znodes(&page.ensemble, &ZnodeQuery { form: mode.key().into(), ..query.clone() }).to_string();
+        let name = data.format.filter(|_| *mode == DisplayMode::Decoded).map_or_else(|| (text.form)(*mode), text.format);
+        view! { <a class="btn s" href=href aria-current=(*mode == data.form).then_some("true")>{name}</a> }
     });
-    let total = data.compression.filter(|_| data.form != DisplayMode::Raw).map_or(data.bytes, |(_, unpacked)| unpacked);
+    let total = data.compression.filter(|_| data.form != DisplayMode::Raw).map_or(data.bytes, |(_, decompressed)| decompressed);
     let size = if data.shown_bytes < total { (text.truncated)(data.shown_bytes, total) } else { (text.bytes)(total) };
     let download_url = routes::znode_data(&page.ensemble, page.path.as_str()).to_string();
     let class = if matches!(data.form, DisplayMode::Hex | DisplayMode::Raw) { "code hex" } else { "code" };
     view! {
         <div class="vw">
-            <span class="join" role="group" aria-label=text.show_as>{forms.collect_view()}</span>
-            <span class="dim end">{data.compression.map(|(packing, _)| format!("{}, ", packing.name()))}{size}" · "<a href=download_url rel="external" download="">{text.download}</a></span>
+            <span class="join" role="group" aria-label=text.show_as>{modes.collect_view()}</span>
+            <span class="dim end">{data.compression.map(|(compression, _)| format!("{}, ", compression.name()))}{size}" · "<a href=download_url rel="external" download="">{text.download}</a></span>
         </div>
         // The HTML parser drops a line break that directly follows `<pre>`.
         <div class="data"><pre class=class tabindex="0" role="region" aria-label=text.data><span>{data.text}</span></pre></div>

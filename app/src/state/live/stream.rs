@@ -36,8 +36,8 @@ struct Stream {
 
 /// Opens a stream that closes when the current reactive owner is disposed.
 pub fn open<P: DeserializeOwned>(url: String, live: Live, clock: Clock, on_update: impl Fn(LiveUpdate<P>) + 'static) {
-    let cell: Rc<RefCell<Option<Stream>>> = Rc::default();
-    let shared = cell.clone();
+    let slot: Rc<RefCell<Option<Stream>>> = Rc::default();
+    let shared = slot.clone();
     let on_message = Closure::new(move |message: MessageEvent| {
         let parse = |text: String| json::from_str::<LiveEvent<P>>(&text).ok();
         let Some(LiveEvent { now, update }) = message.data().as_string().and_then(parse) else { return };
@@ -57,8 +57,8 @@ pub fn open<P: DeserializeOwned>(url: String, live: Live, clock: Clock, on_updat
     });
     let mut stream = Stream { url, source: None, on_message, received_ms: Date::now(), opened_ms: 0.0, last_event_at: clock.server_time() };
     stream.connect();
-    *cell.borrow_mut() = Some(stream);
-    let watched = cell.clone();
+    *slot.borrow_mut() = Some(stream);
+    let watched = slot.clone();
     let timer = set_interval_with_handle(
         move || {
             if let Some(stream) = watched.borrow_mut().as_mut() {
@@ -67,17 +67,17 @@ pub fn open<P: DeserializeOwned>(url: String, live: Live, clock: Clock, on_updat
         },
         Duration::from_secs(1),
     );
-    close_on_cleanup(cell, timer.ok(), live);
+    close_on_cleanup(slot, timer.ok(), live);
 }
 
-fn close_on_cleanup(cell: Rc<RefCell<Option<Stream>>>, timer: Option<IntervalHandle>, live: Live) {
-    let cell = StoredValue::new_local(cell);
+fn close_on_cleanup(slot: Rc<RefCell<Option<Stream>>>, timer: Option<IntervalHandle>, live: Live) {
+    let slot = StoredValue::new_local(slot);
     on_cleanup(move || {
         if let Some(timer) = timer {
             timer.clear();
         }
-        cell.with_value(|cell| {
-            if let Some(source) = cell.borrow_mut().take().and_then(|stream| stream.source) {
+        slot.with_value(|slot| {
+            if let Some(source) = slot.borrow_mut().take().and_then(|stream| stream.source) {
                 source.close();
             }
         });

@@ -52,7 +52,7 @@ pub(super) fn stream<F: Feed>(services: Arc<Services>, cx: RequestContext, mut f
         Err(error) => return problem::problem(&problem::log(error, &cx.request_id)),
     };
     let mut sent_viewer = None;
-    let mut rows = services.state.statuses.watch();
+    let mut statuses = services.state.statuses.watch();
     let mut operations = services.open_operations.subscribe();
     let mut access = cx.access.subscribe();
     access.mark_unchanged();
@@ -63,7 +63,7 @@ pub(super) fn stream<F: Feed>(services: Arc<Services>, cx: RequestContext, mut f
         let _metric_guard = metric_guard;
         let (mut last_sent, mut last_change_sent, mut woken) = (Instant::now(), Instant::now(), false);
         while Instant::now() < deadline && !services.stop.is_cancelled() {
-            rows.mark_unchanged();
+            statuses.mark_unchanged();
             operations.mark_unchanged();
             if access.has_changed().unwrap_or(false) {
                 access.mark_unchanged();
@@ -77,7 +77,7 @@ pub(super) fn stream<F: Feed>(services: Arc<Services>, cx: RequestContext, mut f
                 None if last_sent.elapsed() >= HEARTBEAT_INTERVAL => LiveUpdate::Heartbeat,
                 None => {
                     woken = tokio::select! {
-                        _ = rows.changed() => true,
+                        _ = statuses.changed() => true,
                         _ = operations.changed() => true,
                         _ = access.changed() => { access.mark_changed(); false }
                         () = sleep(F::POLL_INTERVAL) => false,

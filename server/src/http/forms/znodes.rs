@@ -51,14 +51,14 @@ pub(crate) async fn change_znode(
     };
     let changed = async {
         let change = form.to_change(action, file).map_err(invalid)?;
-        let confirmed = Confirmation {
+        let confirmation = Confirmation {
             reason: &form.reason,
             typed_name: &form.confirmation,
             seen: form.observed().map_err(invalid)?,
             needs_undo: form.undoable == "yes",
             refuses_lockout: form.lockout != "yes",
         };
-        state.services.change_znode(&cx, &name, &change, confirmed).await
+        state.services.change_znode(&cx, &name, &change, confirmation).await
     };
     match changed.await {
         Ok(changed) if changed.cleared.is_some_and(|cleared| cleared.remaining > 0) => {

@@ -41,8 +41,8 @@ pub(crate) async fn create(
     Form(ConfirmCreate { form, reason, seen }): Form<ConfirmCreate>,
 ) -> Response {
     let form = OperatorForm { cluster, ..form };
-    let confirmed = Confirmation { reason: &reason, reviewed_version: Some(&seen), typed_name: None };
-    match services.create_operator(&cx, &form, confirmed).await {
+    let confirmation = Confirmation { reason: &reason, reviewed_version: Some(&seen), typed_name: None };
+    match services.create_operator(&cx, &form, confirmation).await {
         Ok(outcome) => redirect_to_operators(OperatorAction::Create, &form.namespace, &form.name, outcome),
         // The operator was created, so its row shows its state.
         Err(error) if matches!(error.kind, AppError::PlatformRefused { .. } | AppError::NoCluster { .. }) => {
@@ -61,8 +61,8 @@ pub(crate) async fn change(
 ) -> Response {
     let Some(action) = OperatorAction::from_key(&action) else { return problem(&AppError::NoPage) };
     let request = OperatorRequest { cluster: &cluster, namespace: &namespace, name: &name, action };
-    let confirmed = Confirmation { reason: &form.reason, reviewed_version: Some(&form.seen), typed_name: Some(&form.typed) };
-    match services.change_operator(&cx, request, confirmed).await {
+    let confirmation = Confirmation { reason: &form.reason, reviewed_version: Some(&form.seen), typed_name: Some(&form.typed) };
+    match services.change_operator(&cx, request, confirmation).await {
         Ok(outcome) => redirect_to_operators(action, &namespace, &name, outcome),
         Err(error) if matches!(error.kind, AppError::PlatformRefused { .. } | AppError::NoOperator { .. } | AppError::NoCluster { .. }) => {
             redirect_with_error(error, &cx, &routes::packages())

@@ -17,7 +17,7 @@ use serde::Deserialize;
 /// The confirmation form for a package update.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct ConfirmForm {
+pub struct ConfirmUpdate {
     reason: String,
     seen: String,
     /// `yes` to withdraw the requested update.
@@ -29,11 +29,11 @@ pub(crate) async fn update(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path((cluster, namespace, name)): Path<(String, String, String)>,
-    Form(form): Form<ConfirmForm>,
+    Form(form): Form<ConfirmUpdate>,
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
-    let confirmed = UpdateConfirmation { cancel: form.back == "yes", reason: &form.reason, reviewed_version: Some(&form.seen) };
-    let url = match services.update_package(&cx, &name, confirmed).await {
+    let confirmation = UpdateConfirmation { cancel: form.back == "yes", reason: &form.reason, reviewed_version: Some(&form.seen) };
+    let url = match services.update_package(&cx, &name, confirmation).await {
         Ok(_) => routes::ensemble(&name).to_string(),
         Err(error) => routes::package_update(&name).with_problem(&problem::log(error, &cx.request_id), &form.reason),
     };
