@@ -67,14 +67,14 @@ fn Body(page: BackupsPage, refetch: Callback<()>) -> impl IntoView {
     }
 }
 
-/// The form. Renders nothing unless a backup has finished.
+/// The restore form. Renders nothing unless a backup has finished.
 #[component]
 fn RestorePanel(page: BackupsPage) -> impl IntoView {
     let text = &messages().backups;
     let finished = page.backups.iter().filter(|backup| backup.state == BackupState::Done);
     let label = |backup: &Backup| format!("{} · {}", backup.at.format_utc(), (messages().ensemble.backup_text)(backup));
     let backups: Vec<Choice> = finished.map(|backup| Choice { value: backup.at.rfc3339(), label: label(backup) }).collect();
-    // Backups of 8ac5f9c don't count their hidden digests; a restore that meets them fails.
+    // Backups written by release 8ac5f9c don't count their hidden digests, so a failed restore may be the only sign of them.
     let may_need_acl = page.backups.iter().any(|backup| backup.hidden_digests > 0)
         || page.restores.iter().any(|(restore, _)| restore.state.failure_reason().is_some());
     let substitute = may_need_acl.then(|| view! { <Field name="acl" label=text.substitute value="" hint=text.substitute_hint rows=2/> });

@@ -113,7 +113,7 @@ fn announce(before: &EnsemblePage, after: &EnsemblePage, announcer: Announcer) {
     }
 }
 
-/// The list. Renders nothing if there are no actions.
+/// OpenSaola's actions on this ensemble. Renders nothing if there are none.
 #[component]
 fn PlatformActions(state: PageState) -> impl IntoView {
     let text = &messages().package;
@@ -154,7 +154,7 @@ const MAX_CRASH_LOG_LINES: usize = 6;
 
 /// The log tail of the first crashed member. It reloads after each restart.
 ///
-/// They load after the page, so without scripts there is only a link.
+/// The lines load after the page, so without scripts there is only a link.
 #[component]
 fn CrashLog(state: PageState) -> impl IntoView {
     let crash = |member: &Member| {

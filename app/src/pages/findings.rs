@@ -90,7 +90,7 @@ fn finding_row(item: FindingRow, group_advice: &'static str, now: Timestamp) -> 
     }
 }
 
-/// The form, initially collapsed.
+/// The form that accepts a finding, initially collapsed.
 #[component]
 fn Accept(kind: &'static str, ensembles: Vec<EnsembleName>) -> impl IntoView {
     let text = &messages().finding.fleet;

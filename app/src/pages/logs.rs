@@ -101,7 +101,6 @@ fn Follow(page: RwSignal<LogPage>, query: LogQuery) -> impl IntoView {
     }
 }
 
-/// The log filters.
 #[component]
 fn Filters(name: EnsembleName, pods: Vec<String>, query: LogQuery) -> impl IntoView {
     let text = &messages().logs;

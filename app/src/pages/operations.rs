@@ -100,8 +100,6 @@ fn Table(page: OperationsPage, state: PageState, query: OperationQuery, refetch:
 }
 
 /// A link that refreshes the list, with the number of operations added or removed since it loaded.
-///
-/// Its footer offers a refresh when the list has changed.
 #[component]
 fn RefreshLink(state: PageState, query: OperationQuery, refetch: Callback<()>) -> impl IntoView {
     let href = routes::operations(&query).to_string();

@@ -75,7 +75,7 @@ fn Body(page: TokensPage) -> impl IntoView {
     }
 }
 
-/// The form. Users who may create tokens for service accounts can also choose the account.
+/// The form that creates a token. Users who may create tokens for service accounts can also choose the account.
 ///
 /// Rejected input comes back in the URL.
 #[component]

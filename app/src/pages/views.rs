@@ -30,7 +30,7 @@ pub fn Views() -> impl IntoView {
     }
 }
 
-/// The form. Renders nothing without filters, because the unfiltered fleet is always one click away.
+/// The form that saves a view. Renders nothing without filters, because the unfiltered fleet is always one click away.
 #[component]
 fn SaveForm(query: FleetQuery) -> impl IntoView {
     let text = &messages().fleet.views;

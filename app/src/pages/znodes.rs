@@ -159,7 +159,7 @@ fn Bookmarks(name: EnsembleName, current: ZnodePath, paths: Vec<ZnodePath>) -> i
     }
 }
 
-/// The list. Renders nothing if there are no changes.
+/// Past changes, with a button for each one that can be undone. Renders nothing if there are none.
 #[component]
 fn Changes(name: EnsembleName, changes: Vec<ZnodeChangeRecord>, now: Timestamp) -> impl IntoView {
     let text = &messages().znode_change;

@@ -50,7 +50,6 @@ impl Live {
 
     // The signals are disposed if the client disconnects during rendering. The getters then return their defaults.
 
-    /// Returns the connection state.
     pub fn connection(self) -> Connection {
         self.connection.try_get().unwrap_or_default()
     }

@@ -8,7 +8,6 @@ use crate::{i18n::load_page_catalogue, on_demand::on_demand, server_fns::RawErro
 
 /// An error that can be rendered in place of a page.
 pub trait RenderError: Clone + Send + Sync + 'static {
-    /// Renders the error.
     fn render(self) -> impl Future<Output = AnyView> + Send;
 }
 

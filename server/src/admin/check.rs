@@ -117,7 +117,8 @@ async fn check_backups(config: &Config) -> Option<Row> {
 }
 
 async fn check_cluster(config: &ClusterConfig) -> Vec<Row> {
-    let (cluster, component) = (Cluster::connect(config), format!("cluster {}", config.name));
+    let cluster = Cluster::connect(config);
+    let component = format!("cluster {}", config.name);
     let settled = async {
         while !cluster.state().ready && cluster.state().no_access.is_none() {
             sleep(POLL_INTERVAL).await;

@@ -24,7 +24,6 @@ pub struct AddForm {
     secrets: Secrets,
 }
 
-/// Adds a credential.
 pub(crate) async fn add(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
@@ -40,7 +39,6 @@ pub(crate) async fn add(
     }
 }
 
-/// Removes a credential.
 pub(crate) async fn remove(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,

@@ -82,7 +82,6 @@ pub struct ConfirmForm {
     typed: String,
 }
 
-/// Changes a package.
 pub(crate) async fn change(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,

@@ -54,7 +54,6 @@ pub(crate) async fn create_link(
     }
 }
 
-/// Revokes a status link.
 pub(crate) async fn revoke_link(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,

@@ -18,7 +18,6 @@ use uuid::Uuid;
 /// The header that carries the request ID.
 pub const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
-/// The ID of a request.
 #[derive(Clone, Debug)]
 pub struct RequestId(pub String);
 

@@ -29,8 +29,8 @@ pub fn Summary(plan: Plan, drift: Drift) -> impl IntoView {
     let text = &messages().plan;
     let is_outdated = drift.is_outdated;
     let is_new = plan.now.voters.is_empty();
-    // There is no quorum to show after a deletion.
     let verdict_shape = Shape::from(plan.verdict);
+    // There is no quorum to show after a deletion.
     let hides_after = plan.steps.is_empty() || plan.after.voters.is_empty();
     let before = plan.now.clone();
     let after = plan.after.clone();

@@ -1,5 +1,5 @@
 //! The squarified treemap layout of Bruls, Huizing and van Wijk: tiles are added to a row along the shorter side as long as that makes them
-//! more square. It has no side effects.
+//! more square.
 
 /// A rectangle.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -37,10 +37,12 @@ impl Tile {
     fn cut(&mut self, length: f64, from_left: bool) -> Self {
         let original = *self;
         if from_left {
-            (self.x, self.width) = (self.x + length, self.width - length);
+            self.x += length;
+            self.width -= length;
             Self { width: length, ..original }
         } else {
-            (self.y, self.height) = (self.y + length, self.height - length);
+            self.y += length;
+            self.height -= length;
             Self { height: length, ..original }
         }
     }

@@ -56,7 +56,6 @@ pub(crate) async fn create_token(State(state): State<AppState>, Extension(cx): E
     }
 }
 
-/// Revokes a token.
 pub(crate) async fn revoke_token(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,

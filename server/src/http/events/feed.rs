@@ -36,7 +36,7 @@ pub(super) trait Feed: Send + 'static {
     /// How often to poll without a notification. Counter changes send no notification.
     const POLL_INTERVAL: Duration = HEARTBEAT_INTERVAL;
 
-    /// Forgets what was sent: the next call sends a snapshot.
+    /// Handles a change of permissions. A feed that sends diffs forgets what it sent, so that its next update is a snapshot.
     fn reset(&mut self);
 
     /// Returns the changes since the last call, or `None` if there are none. The first call returns a snapshot.
@@ -61,7 +61,9 @@ pub(super) fn stream<F: Feed>(services: Arc<Services>, cx: RequestContext, mut f
     let events = async_stream::stream! {
         let _permit = permit;
         let _metric_guard = metric_guard;
-        let (mut last_sent, mut last_change_sent, mut woken) = (Instant::now(), Instant::now(), false);
+        let mut last_sent = Instant::now();
+        let mut last_change_sent = Instant::now();
+        let mut woken = false;
         while Instant::now() < deadline && !services.stop.is_cancelled() {
             statuses.mark_unchanged();
             operations.mark_unchanged();

@@ -14,7 +14,6 @@ use menagerie_service::Services;
 
 use crate::http::access::{redirect, redirect_with_reason};
 
-/// Acknowledges an alert.
 pub(crate) async fn acknowledge(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
@@ -23,7 +22,6 @@ pub(crate) async fn acknowledge(
     redirect(services.acknowledge_alert(&cx, &id).await, &cx, &routes::alerts(""))
 }
 
-/// Mutes alerts.
 pub(crate) async fn mute(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
@@ -38,7 +36,6 @@ pub(crate) async fn mute(
     redirect_with_reason(muted, &cx, &page, &form.reason)
 }
 
-/// Ends a mute.
 pub(crate) async fn unmute(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
@@ -47,7 +44,6 @@ pub(crate) async fn unmute(
     redirect(services.unmute_alerts(&cx, &id).await, &cx, &routes::alerts(""))
 }
 
-/// Sets a threshold.
 pub(crate) async fn set_threshold(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
@@ -62,7 +58,6 @@ pub(crate) async fn set_threshold(
     redirect(result, &cx, &routes::alert_rules(&next_form))
 }
 
-/// Removes a threshold.
 pub(crate) async fn remove_threshold(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,

@@ -35,7 +35,6 @@ pub struct RejectedForm {
     pub problem: AppError,
 }
 
-/// Changes a znode.
 pub(crate) async fn change_znode(
     State(state): State<AppState>,
     Extension(cx): Extension<RequestContext>,
@@ -91,7 +90,6 @@ pub(crate) async fn copy_compared_znodes(
     }
 }
 
-/// Undoes a change.
 pub(crate) async fn undo_znode_change(
     State(services): State<Arc<menagerie_service::Services>>,
     Extension(cx): Extension<RequestContext>,

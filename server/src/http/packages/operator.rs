@@ -33,7 +33,6 @@ pub struct ConfirmCreate {
     seen: String,
 }
 
-/// Creates an operator.
 pub(crate) async fn create(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
@@ -52,7 +51,6 @@ pub(crate) async fn create(
     }
 }
 
-/// Changes an operator.
 pub(crate) async fn change(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
