@@ -2,9 +2,7 @@
 //! a `use_*` function. Nothing here depends on a page.
 
 mod announce;
-mod clipboard;
 mod clock;
-mod context;
 mod debounce;
 #[cfg(feature = "hydrate")]
 mod hydration;
@@ -17,9 +15,7 @@ mod theme;
 mod url;
 
 pub use announce::{Announcer, provide_announcer, use_announcer};
-pub use clipboard::{can_copy, copy};
 pub use clock::{provide_clock, use_clock};
-pub use context::reprovide_contexts;
 pub use debounce::debounce;
 #[cfg(feature = "hydrate")]
 pub use hydration::HydrationGuard;

@@ -1,18 +1,15 @@
 //! Admin commands that use the server's configuration without serving: checks, migrations and the first token.
 
-mod audit;
 mod check;
-mod schema;
 mod token;
 
 use std::process::ExitCode;
 
-pub use audit::check as verify_audit;
 use clap::Subcommand;
 use menagerie_core::{config::Config, error::Error};
 use menagerie_i18n::ENGLISH;
 use menagerie_model::error::AppError;
-use menagerie_store::{Result, Store};
+use menagerie_store::{ChainState, Result, Store};
 pub use token::NewToken;
 
 /// Administration commands.
@@ -83,9 +80,9 @@ impl AdminCommand {
         let report = match (Store::connect_lazy(&config.database_url), self) {
             (Err(error), _) => Report::failed(error),
             (Ok(store), Self::Check) => check::run(config, &store).await,
-            (Ok(store), Self::Migrate) => to_report(schema::migrate(&store).await),
+            (Ok(store), Self::Migrate) => migrate(&store).await.map_or_else(Report::failed, Report::success),
             (Ok(store), Self::Token(TokenCommand::Create(args))) => token::create(&store, args).await.unwrap_or_else(Report::failed),
-            (Ok(store), Self::Audit(AuditCommand::Verify)) => audit::check(&store).await,
+            (Ok(store), Self::Audit(AuditCommand::Verify)) => verify_audit(&store).await,
         };
         match report.code {
             0 => println!("{}", report.text),
@@ -96,6 +93,28 @@ impl AdminCommand {
     }
 }
 
-fn to_report(result: Result<String>) -> Report {
-    result.map_or_else(Report::failed, Report::success)
+/// `menagerie migrate`: lets the schema's owner run migrations when the server's database role lacks permission to.
+async fn migrate(store: &Store) -> Result<String> {
+    let before = store.latest_applied_migration().await?.unwrap_or_default();
+    store.migrate().await?;
+    let after = store.latest_applied_migration().await?.unwrap_or_default();
+    Ok(match after - before {
+        0 => format!("up to date: migration {after} is the newest"),
+        1 => format!("applied migration {after}"),
+        _ => format!("applied migrations {} to {after}", before + 1),
+    })
+}
+
+/// `menagerie audit verify`: verifies the audit log's hash chain. Read-only.
+pub async fn verify_audit(store: &Store) -> Report {
+    match store.verify_chain().await {
+        Ok(ChainState::Verified { rows, last_hash }) => {
+            Report::success(format!("verified: {rows} rows are present, in order and unchanged; the last hash is {last_hash}"))
+        }
+        Ok(ChainState::Broken { number }) => {
+            let last_valid = number - 1;
+            Report { text: format!("broken at row {number}: it is missing or altered; rows up to {last_valid} are good"), code: 1 }
+        }
+        Err(error) => Report::failed(error),
+    }
 }

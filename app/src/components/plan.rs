@@ -4,21 +4,20 @@
 mod command;
 mod confirm;
 mod drift;
-mod steps;
 mod summary;
-mod writes;
 
 use leptos::prelude::*;
-use menagerie_model::plan::{Guard, GuardFact, GuardOutcome, Plan};
+use menagerie_model::plan::{DiffLine, Guard, GuardFact, GuardOutcome, Plan, PlannedStep, Write};
 use menagerie_routes as routes;
 use menagerie_routes::{FormError, Href};
 
-use self::{confirm::Confirm, drift::Drift, steps::PlanSteps, summary::Summary, writes::Writes};
-pub use self::{confirm::HiddenFields, writes::diff_line};
+pub use self::confirm::HiddenFields;
+use self::{confirm::Confirm, drift::Drift, summary::Summary};
 use crate::{
+    components::QuorumBarView,
     i18n::messages,
     state::use_clock,
-    ui::{Ago, FormErrorNote, Mark, Panel, Shape},
+    ui::{Ago, FormErrorNote, Icon, IconName, Mark, Panel, Shape},
 };
 
 /// The URLs and extra fields of a plan's confirmation form.
@@ -137,4 +136,76 @@ fn Header(plan: Plan, replan_url: Href, is_outdated: Signal<bool>, replan: Callb
             </span>
         </header>
     }
+}
+
+/// The steps of a plan with the quorum during each.
+#[component]
+fn PlanSteps(steps: Vec<PlannedStep>) -> impl IntoView {
+    let text = &messages().plan;
+    let rows = steps.into_iter().map(step_row).collect_view();
+    view! {
+        <Panel id="steps" title=text.steps note=text.steps_note>
+            <ol class="steps">{rows}</ol>
+        </Panel>
+    }
+}
+
+fn step_row(planned: PlannedStep) -> impl IntoView {
+    let text = &messages().plan;
+    let margin = (text.survives)(&planned.during);
+    // Without voters, there is no bar to render.
+    let bar = (!planned.during.voters.is_empty()).then(|| view! { <QuorumBarView bar=planned.during.clone()/> });
+    view! {
+        <li>
+            <span class="mk"></span>
+            <span class="what">{(text.step)(&planned.step)}</span>
+            <span class="sv">
+                <span class="t">{(messages().time.duration)(u64::from(planned.estimate_s) * 1000)}</span>
+                {bar}
+                <b>{margin}</b>
+            </span>
+            <p class="sub">{(text.step_note)(&planned.step)}</p>
+        </li>
+    }
+}
+
+/// Diffs with more lines than this start collapsed.
+const MAX_EXPANDED_LINES: usize = 30;
+
+/// A plan's writes as diffs, in step order.
+#[component]
+fn Writes(writes: Vec<Write>, steps: u16) -> impl IntoView {
+    let text = &messages().plan;
+    let note = (text.writes_count)(writes.len() as u64);
+    let lines = writes.into_iter().map(|write| write_diff(write, steps)).collect_view();
+    view! {
+        <Panel id="writes" title=text.writes note=note>
+            <div class="diff" role="group" aria-labelledby="writes" tabindex="0">{lines}</div>
+            <footer class="more"><span>{text.writes_note}</span></footer>
+        </Panel>
+    }
+}
+
+fn write_diff(write: Write, steps: u16) -> impl IntoView {
+    let text = &messages().plan;
+    let title = (text.in_step)(&write.object, write.step + 1, steps);
+    let is_short = write.lines.len() <= MAX_EXPANDED_LINES;
+    let length = (!is_short).then(|| (text.lines)(write.lines.len() as u64));
+    let lines = write.lines.into_iter().map(diff_line).collect_view();
+    view! {
+        <details open=is_short>
+            <summary><Icon name=IconName::Right/><span>{title}</span><span class="dim">{length}</span></summary>
+            <div class="lines">{lines}</div>
+        </details>
+    }
+}
+
+/// Renders one line of a diff.
+pub fn diff_line(line: DiffLine) -> impl IntoView {
+    let (class, text) = match line {
+        DiffLine::Same(text) => ("", text),
+        DiffLine::Added(text) => ("a", text),
+        DiffLine::Removed(text) => ("d", text),
+    };
+    view! { <span class=class>{text}</span> }
 }

@@ -1,25 +1,25 @@
 //! The alerts page: firing alerts with their notifications and acknowledgements, mutes, and resolved alerts.
 
 mod header;
-mod mutes;
 mod row;
 
 use std::time::Duration;
 
 use leptos::prelude::*;
-use menagerie_model::alert::{MuteForm, page::AlertsPage};
+use menagerie_model::{
+    action::create,
+    alert::{Mute, MuteForm, page::AlertsPage},
+};
+use menagerie_routes as routes;
 
 pub(super) use self::header::{AlertsHeader, rule_choices};
-use self::{
-    mutes::Mutes,
-    row::{firing, resolved},
-};
+use self::row::{firing, resolved};
 use crate::{
     components::PageTitle,
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_interval, use_query},
-    ui::{Empty, FormErrorNote, IconName, Loaded, Panel, reactive},
+    ui::{Choice, Empty, Field, FormErrorNote, IconName, Loaded, Panel, reactive},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
@@ -67,5 +67,48 @@ fn Body(page: AlertsPage, form: MuteForm) -> impl IntoView {
             <ul class="others">{page.resolved.into_iter().flatten().map(|alert| resolved(alert, now)).collect_view()}</ul>
             {resolved_note.map(|message| view! { <p class="more">{message}</p> })}
         </Panel>
+    }
+}
+
+/// Active mutes, and the form that adds one. Renders nothing if there are none and the user can't add any.
+#[component]
+fn Mutes(mutes: Vec<(Mute, bool)>, scopes: Vec<String>, form: MuteForm) -> impl IntoView {
+    let text = &messages().alerts;
+    (!mutes.is_empty() || !scopes.is_empty()).then(|| {
+        view! {
+            <Panel id="mutes" title=text.mutes note=text.mute_note>
+                <ul class="others">{mutes.into_iter().map(mute_row).collect_view()}</ul>
+                {(!scopes.is_empty()).then(|| mute_form(scopes, form))}
+            </Panel>
+        }
+    })
+}
+
+fn mute_row((mute, can_unmute): (Mute, bool)) -> impl IntoView {
+    let text = &messages().alerts;
+    let title = format!("{} · {}", mute.rule.map_or(text.all_rules, text.rule), (messages().access.scope)(&mute.scope));
+    let unmute = can_unmute.then(|| {
+        view! { <form method="post" action=routes::unmute(&mute.id).to_string()><button class="btn s" aria-label=format!("{}: {title}", text.unmute)>{text.unmute}</button></form> }
+    });
+    view! { <li><div><strong>{title}</strong><p class="soft">{format!("{} · {} · {}", mute.reason, mute.by, (text.muted_until)(mute.until))}</p></div>{unmute}</li> }
+}
+
+/// Renders the form, collapsed unless the URL fills in a rule, duration or reason.
+fn mute_form(scopes: Vec<String>, MuteForm { scope, rule, hours, reason }: MuteForm) -> impl IntoView {
+    let text = &messages().alerts;
+    let label = messages().problem.field;
+    let is_prefilled = !rule.is_empty() || !hours.is_empty() || !reason.is_empty();
+    let rules = std::iter::once(Choice { value: String::new(), label: text.all_rules.into() }).chain(rule_choices()).collect();
+    view! {
+        <details class="body" open=is_prefilled>
+            <summary class="btn s">{text.new_mute}</summary>
+            <form method="post" action=routes::mutes().to_string() class="fields">
+                <Field name="scope" label=label(create::Field::Scope) value=scope hint=text.scope_hint list=scopes/>
+                <Field name="rule" label=label(create::Field::Rule) value=rule choices=rules/>
+                <Field name="hours" label=label(create::Field::Hours) value=if hours.is_empty() { "4".into() } else { hours } hint=text.hours_hint/>
+                <Field name="reason" label=label(create::Field::Reason) value=reason/>
+                <div class="row"><button class="btn primary">{text.mute}</button></div>
+            </form>
+        </details>
     }
 }

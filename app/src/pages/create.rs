@@ -4,7 +4,6 @@
 mod drivers;
 mod errors;
 mod form;
-mod pods;
 mod sizes;
 
 use leptos::prelude::*;

@@ -2,35 +2,37 @@
 
 mod about;
 mod chain;
-mod events;
 mod findings;
 mod header;
 mod members;
-mod operations;
 mod spare_volumes;
-mod tabs;
-mod verdict;
 
-use leptos::{prelude::*, task::spawn_local};
+use leptos::{either::Either, prelude::*, task::spawn_local};
+use menagerie_i18n::number::thousands;
 use menagerie_model::{
     EnsembleName, EnsemblePage, Health, Member, Timestamp,
-    ensemble::log_page::{LogPage, LogQuery},
+    audit::AuditQuery,
+    ensemble::{
+        log_page::{LogPage, LogQuery},
+        page::Blocker,
+        status::KubeEvent,
+        timeline::TimelineQuery,
+    },
     live::LiveUpdate,
-    operation::page::OperationQuery,
+    operation::{OperationRow, page::OperationQuery},
     package::ActionRow,
+    plan::GuardFact,
+    znode::ZnodeQuery,
 };
 use menagerie_routes as routes;
 
-use self::{
-    about::About, chain::OwnerChain, events::Events, findings::Findings, header::Header, members::Members, operations::Operations,
-    spare_volumes::SpareVolumes, tabs::Tabs, verdict::Verdict,
-};
+use self::{about::About, chain::OwnerChain, findings::Findings, header::Header, members::Members, spare_volumes::SpareVolumes};
 use crate::{
-    components::{Forbidden, LogLine, PageTitle},
+    components::{Forbidden, LogLine, MemberCards, OperationBadge, PageTitle, VerdictPanel},
     i18n::messages,
     server_fns,
     state::{Announcer, remember, subscribe, use_announcer, use_ensemble_name, use_live},
-    ui::{Ago, Icon, IconName, Loaded, Note, Panel, Shape, reactive},
+    ui::{Ago, Icon, IconName, Loaded, Mark, Note, Panel, Shape, reactive},
 };
 
 /// The state that this page's components show: the latest update, marked as unknown while the stream is lost.
@@ -110,6 +112,167 @@ fn announce(before: &EnsemblePage, after: &EnsemblePage, announcer: Announcer) {
     match status.health {
         Health::NoQuorum if status.maintenance.is_none() => announcer.alert((text.health.announce_lost)(&name)),
         _ => announcer.announce((text.health.announce)(&name, &(text.verdict)(status, after.now).headline)),
+    }
+}
+
+/// The verdict: the ensemble's state, what it means for the quorum, what is safe to do next, and every member.
+#[component]
+fn Verdict(state: PageState) -> impl IntoView {
+    reactive(move || {
+        state.with(|page| {
+            let verdict = (messages().verdict)(&page.status, page.now);
+            let headline = verdict.headline.clone();
+            let shape = Shape::for_health(page.status.health, page.status.maintenance);
+            let bar = Some(page.status.quorum_bar.clone());
+            let members = page.status.members.clone();
+            let now = page.now;
+            let snapshot = page.clone();
+            let explanation = move || view! { <Explanation page=snapshot.clone()/> };
+            let footer = move || view! { <MemberCards members=members.clone() now/> };
+            view! { <VerdictPanel shape headline bar explanation footer/> }
+        })
+    })
+}
+
+#[component]
+fn Explanation(page: EnsemblePage) -> impl IntoView {
+    let text = &messages().health;
+    let verdict = (messages().verdict)(&page.status, page.now);
+    let advice = (!verdict.advice.is_empty()).then(|| view! { <strong>{text.advice}</strong> " " {verdict.advice} " " });
+    let avoid = (!verdict.avoid.is_empty()).then(|| view! { <strong>{text.avoid}</strong> " " {verdict.avoid} });
+    let blocked = page.blockers().into_iter().map(|(blocker, actions)| match blocker {
+        Blocker::Unsupported => (messages().ensemble.unsupported)(&actions),
+        Blocker::NotGranted => (messages().ensemble.not_granted)(&actions),
+        Blocker::Blocked(fact) => (messages().ensemble.blocked)(&actions, &(messages().plan.guard)(&fact)),
+    });
+    let blocked: Vec<String> = blocked.collect();
+    let not_granted = page.abilities.iter().find_map(|ability| match ability.blocked_by {
+        Some(GuardFact::NotGranted { verb }) => Some(verb),
+        _ => None,
+    });
+    let explain_link = not_granted.map(|verb| {
+        let href = routes::explain_access(verb, &page.status.name.to_string()).to_string();
+        view! { " " <a href=href>{messages().access.permissions.open}</a> }
+    });
+    let blocked = (!blocked.is_empty())
+        .then(|| view! { <p class="blk" id="blocked"><Icon name=IconName::Lock/><span>{blocked.join(" ")}{explain_link}</span></p> });
+    view! {
+        <p>{verdict.detail}</p>
+        <p class="next">{advice} {avoid}</p>
+        {blocked}
+    }
+}
+
+/// Tabs that link to this page's sections and to the ensemble's other pages.
+#[component]
+fn Tabs(state: PageState) -> impl IntoView {
+    let text = &messages().ensemble;
+    let name = state.with_untracked(|page| page.status.name.clone());
+    let znodes = routes::znodes(&name, &ZnodeQuery::default()).to_string();
+    let clients = routes::clients(&name).to_string();
+    let logs = routes::logs(&name, &LogQuery::default()).to_string();
+    let audit = routes::audit(&AuditQuery { ensemble: name.to_string(), ..AuditQuery::default() }).to_string();
+    let members = reactive(move || state.with(|page| page.status.members.len().to_string()));
+    let events = reactive(move || state.with(|page| page.status.events.len().to_string()));
+    let alerts = reactive(move || state.with(|page| (page.alerts > 0).then(|| page.alerts.to_string())));
+    let count = move || reactive(move || state.with(|page| page.status.znodes.map(thousands)));
+    view! {
+        <nav class="tabs" aria-label=text.sections>
+            <a href="#main" rel="external" aria-current="page">{text.overview}</a>
+            <a href="#members" rel="external">{text.members} " " <span class="count">{members}</span></a>
+            <a href="#events" rel="external">{text.events} " " <span class="count">{events}</span></a>
+            {reactive(move || state.with(|page| page.can_read_znodes).then(|| view! { <a href=znodes.clone()>{messages().shell.znodes} " " <span class="count">{count()}</span></a> }))}
+            {reactive(move || state.with(|page| page.can_read_znodes).then(|| view! { <a href=clients.clone()>{messages().clients.title}</a> }))}
+            <a href=routes::timeline(&name, &TimelineQuery::default()).to_string()>{messages().timeline.title}</a>
+            <a href=routes::alerts(&name.to_string()).to_string()>{messages().alerts.title} " " <span class="count">{alerts}</span></a>
+            {reactive(move || state.with(|page| page.can_read_logs).then(|| view! { <a href=logs.clone()>{messages().logs.title}</a> }))}
+            <a href=routes::backups(&name).to_string()>{messages().backups.title}</a>
+            <a href="#operations" rel="external">{text.operations}</a>
+            {reactive(move || state.with(|page| page.can_read_audit).then(|| view! { <a href=audit.clone()>{messages().shell.audit}</a> }))}
+        </nav>
+    }
+}
+
+/// Events beyond this number are collapsed.
+const MAX_VISIBLE_EVENTS: usize = 8;
+
+/// Recent Kubernetes events about the ensemble's objects, with their original messages.
+#[component]
+fn Events(state: PageState) -> impl IntoView {
+    let text = &messages().ensemble;
+    let rows = reactive(move || {
+        state.with(|page| match page.status.events.as_slice() {
+            [] => Either::Left(view! { <li><Icon name=IconName::Info/><p class="soft">{text.no_events}</p></li> }),
+            events => Either::Right(events.iter().take(MAX_VISIBLE_EVENTS).map(|event| event_row(event, page.now)).collect::<Vec<_>>()),
+        })
+    });
+    let older = reactive(move || {
+        state.with(|page| {
+            let rows: Vec<_> = page.status.events.iter().skip(MAX_VISIBLE_EVENTS).map(|event| event_row(event, page.now)).collect();
+            let title = (text.more)(rows.len() as u64);
+            (!rows.is_empty()).then(|| view! { <details><summary class="more"><Icon name=IconName::Right/>{title}</summary><ol class="line">{rows}</ol></details> })
+        })
+    });
+    view! {
+        <Panel id="events" title=text.events note=text.events_note>
+            <ol class="line recent" tabindex="0" aria-labelledby="events">{rows}</ol>
+            {older}
+        </Panel>
+    }
+}
+
+fn event_row(event: &KubeEvent, now: Timestamp) -> impl IntoView + use<> {
+    let mark = if event.warning {
+        Either::Left(view! { <Mark shape=Shape::Warn/> })
+    } else {
+        Either::Right(view! { <Icon name=IconName::Info/> })
+    };
+    view! {
+        <li data-s=event.warning.then_some("warn")>
+            {mark}
+            <p>
+                <strong>{event.reason.clone()}</strong>
+                " "
+                <span class="soft">{event.object.clone()} ": " {event.message.clone()} " " {(messages().ensemble.event_count)(event)}</span>
+            </p>
+            <Ago at=event.at now/>
+        </li>
+    }
+}
+
+/// The newest operations on this ensemble.
+#[component]
+fn Operations(state: PageState) -> impl IntoView {
+    let text = &messages().ensemble;
+    let name = state.with_untracked(|page| page.status.name.to_string());
+    let list_url = routes::operations(&OperationQuery { ensemble: name, ..OperationQuery::default() }).to_string();
+    let rows = reactive(move || {
+        state.with(|page| match page.operations.as_slice() {
+            [] => Either::Left(view! { <li><Icon name=IconName::Info/><p class="soft">{text.no_operations}</p></li> }),
+            rows => Either::Right(rows.iter().map(|row| operation_row(row, page.now)).collect::<Vec<_>>()),
+        })
+    });
+    view! {
+        <Panel id="operations" title=text.operations>
+            <ol class="line">{rows}</ol>
+            <p class="more"><a href=list_url>{text.all_operations}</a></p>
+        </Panel>
+    }
+}
+
+fn operation_row(row: &OperationRow, now: Timestamp) -> impl IntoView + use<> {
+    view! {
+        <li>
+            <Icon name=IconName::Ops/>
+            <p>
+                <a href=routes::operation(&row.id).to_string()>{(messages().operation.action)(row)}</a>
+                " "
+                <span class="soft">{row.requested_by.clone()}</span>
+                " "
+                <OperationBadge state=row.state/>
+            </p>
+            <Ago at=row.requested_at now/>
+        </li>
     }
 }
 

@@ -1,22 +1,19 @@
 //! The whole fleet's findings, grouped by kind, with the number of affected ensembles and advice. A finding that must stay can be accepted
 //! until a given date.
 
-mod accepted;
-
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
     EnsembleName, Timestamp,
-    fleet::findings::{FindingGroup, FindingRow, FindingsPage},
+    fleet::findings::{Acceptance, FindingGroup, FindingRow, FindingsPage},
 };
 use menagerie_routes as routes;
 
-use self::accepted::AcceptedFindings;
 use crate::{
     components::{PageTitle, finding_shape},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error},
-    ui::{Empty, FormErrorNote, IconName, Loaded, Mark, reactive},
+    ui::{Empty, FormErrorNote, IconName, Loaded, Mark, Panel, reactive},
 };
 
 #[component]
@@ -113,5 +110,43 @@ fn Accept(kind: &'static str, ensembles: Vec<EnsembleName>) -> impl IntoView {
                 <div class="row"><button class="btn primary">{text.accept}</button></div>
             </form>
         </details>
+    }
+}
+
+/// Accepted findings, with their expiry dates and reasons. Renders nothing if there are none.
+#[component]
+fn AcceptedFindings(rows: Vec<(Acceptance, bool)>) -> impl IntoView {
+    let text = &messages().finding.fleet;
+    (!rows.is_empty()).then(|| {
+        let rows = rows.into_iter().map(|(acceptance, can_reopen)| acceptance_row(acceptance, can_reopen)).collect_view();
+        view! { <Panel id="accepted" title=text.accepted note=text.accepted_note><ul class="others">{rows}</ul></Panel> }
+    })
+}
+
+fn acceptance_row(acceptance: Acceptance, can_reopen: bool) -> impl IntoView {
+    let text = &messages().finding.fleet;
+    let title = (text.kind)(&acceptance.kind);
+    let description = (text.acceptance)(&acceptance);
+    let name = acceptance.ensemble.to_string();
+    let reopen = can_reopen.then(|| {
+        let label = format!("{} {title} {name}", text.reopen);
+        view! {
+            <form method="post" action=routes::reopen_finding().to_string()>
+                <input type="hidden" name="kind" value=acceptance.kind/>
+                <input type="hidden" name="on" value=name.clone()/>
+                <button class="btn s" aria-label=label>{text.reopen}</button>
+            </form>
+        }
+    });
+    view! {
+        <li>
+            <div>
+                <a href=routes::ensemble(&acceptance.ensemble).to_string()><strong>{name.clone()}</strong></a>
+                " "
+                {title}
+                <p class="soft">{description}</p>
+            </div>
+            <div class="row">{reopen}</div>
+        </li>
     }
 }

@@ -1,7 +1,5 @@
 //! The page that creates an operator: a form, then a review of the planned writes. The whole form is in the URL, and contains no secrets.
 
-mod form;
-
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
@@ -10,14 +8,16 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
-use self::form::FormFields;
-use super::{create::ErrorSummary, operator::OperatorPlanView};
+use super::{
+    create::{ErrorSummary, field_error},
+    operator::OperatorPlanView,
+};
 use crate::{
     components::{PageTitle, ReasonField},
     i18n::messages,
     server_fns,
     state::{use_form_error, use_query},
-    ui::{FormErrorNote, Loaded, reactive},
+    ui::{Field, FormErrorNote, Loaded, Mark, Panel, Shape, reactive},
 };
 
 #[component]
@@ -62,6 +62,55 @@ fn EditForm(page: OperatorPage) -> impl IntoView {
                 <span class="dim small">{text.review_next}</span>
             </div>
         </form>
+    }
+}
+
+/// The fields of a new operator, each with its validation error.
+#[component]
+fn FormFields(page: OperatorPage) -> impl IntoView {
+    let text = &messages().operator;
+    let label = messages().problem.field;
+    let OperatorPage { namespaces, form, errors, .. } = page;
+    let fields = [FieldName::Namespace, FieldName::Name, FieldName::Watch, FieldName::Topology, FieldName::Repository, FieldName::Project];
+    let [namespace_error, name_error, watch_error, topology_error, repository_error, project_error] =
+        fields.map(|name| field_error(&errors, name));
+    let selected = form.topology.trim().to_owned();
+    let options = Topology::ALL.map(|topology| view! { <TopologyOption topology checked=selected == topology.key()/> });
+    let topology_error =
+        topology_error.map(|message| view! { <p class="err" id="topology-err"><Mark shape=Shape::Down/><span>{message}</span></p> });
+    view! {
+        <Panel id="place" title=text.location>
+            <div class="body g3">
+                <Field name="namespace" label=label(FieldName::Namespace) value=form.namespace list=namespaces.clone() hint=text.namespace_hint error=namespace_error/>
+                <Field name="name" label=label(FieldName::Name) value=form.name hint=text.name_hint error=name_error/>
+                <Field name="watch" label=label(FieldName::Watch) value=form.watch list=namespaces placeholder=text.watch_all hint=text.watch_hint error=watch_error/>
+            </div>
+        </Panel>
+        <Panel id="topology-panel" title=label(FieldName::Topology) note=text.topology_note>
+            <fieldset class="field body" id="topology" aria-describedby="topology-err">
+                <legend class="vh">{label(FieldName::Topology)}</legend>
+                <div class="pick p3">{options.into_iter().collect_view()}</div>
+                {topology_error}
+            </fieldset>
+        </Panel>
+        <Panel id="image" title=text.image note=text.image_note>
+            <div class="body g3">
+                <Field name="repository" label=label(FieldName::Repository) value=form.repository hint=text.repository_hint error=repository_error/>
+                <Field name="project" label=label(FieldName::Project) value=form.project hint=text.project_hint error=project_error/>
+            </div>
+        </Panel>
+    }
+}
+
+#[component]
+fn TopologyOption(topology: Topology, checked: bool) -> impl IntoView {
+    let text = &messages().operator;
+    view! {
+        <label>
+            <b><input type="radio" name="topology" value=topology.key() checked=checked/>{(text.topology)(topology)}</b>
+            <span class="soft small">{(text.topology_hint)(topology)}</span>
+            <span class="dim small mono">{topology.baseline()}</span>
+        </label>
     }
 }
 

@@ -1,26 +1,56 @@
 //! The list of operations, newest first, filtered by the URL. Open operations update live, but rows keep their positions.
 
-mod row;
-mod state;
+use std::sync::Arc;
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::operation::{
-    OperationState,
-    page::{OperationQuery, OperationsPage},
+use menagerie_model::{
+    Timestamp,
+    live::LiveUpdate,
+    operation::{
+        OperationRow, OperationState,
+        page::{OperationQuery, OperationsPage},
+    },
 };
 use menagerie_routes as routes;
 
-use self::{
-    row::{Columns, Row},
-    state::PageState,
-};
 use crate::{
-    components::PageTitle,
+    components::{OperationBadge, PageTitle},
     i18n::messages,
     server_fns,
     state::{subscribe, use_query},
-    ui::{Empty, IconName, Loaded, Pager},
+    ui::{Ago, Elapsed, Empty, IconName, Loaded, Pager},
 };
+
+/// The list's reactive state, with one signal per row. New rows are only counted until the user refreshes.
+#[derive(Clone)]
+pub struct PageState {
+    /// Rows in the order in which they were first shown.
+    rows: Arc<Vec<RwSignal<OperationRow>>>,
+    /// The number of rows that a refresh would add or remove.
+    changes: RwSignal<u32>,
+}
+
+impl PageState {
+    fn new(page: &OperationsPage) -> Self {
+        Self { rows: Arc::new(page.rows.iter().cloned().map(RwSignal::new).collect()), changes: RwSignal::new(0) }
+    }
+
+    /// Applies an update from the event stream. A row that no longer matches the filter keeps its last state and counts as a change.
+    fn apply(&self, update: LiveUpdate<OperationsPage>) {
+        let LiveUpdate::Page(page) = update else { return };
+        let is_listed =
+            |existing: &RwSignal<OperationRow>| existing.with_untracked(|existing| page.rows.iter().any(|row| row.id == existing.id));
+        let mut changes = self.rows.iter().filter(|existing| !is_listed(existing)).count() as u32;
+        for row in page.rows.clone() {
+            match self.rows.iter().find(|existing| existing.with_untracked(|existing| existing.id == row.id)) {
+                Some(existing) if existing.with_untracked(|existing| *existing != row) => existing.set(row),
+                Some(_) => {}
+                None => changes += 1,
+            }
+        }
+        self.changes.set(changes);
+    }
+}
 
 #[component]
 pub fn Operations() -> impl IntoView {
@@ -110,5 +140,51 @@ fn RefreshLink(state: PageState, query: OperationQuery, refetch: Callback<()>) -
     move || {
         let n = state.changes.try_get().unwrap_or_default();
         (n > 0).then(|| view! { <a href=href.clone() on:click=refresh>{(messages().operation.show_changes)(n.into())}</a> })
+    }
+}
+
+/// One operation in the list. Updates replace its text in place.
+#[component]
+fn Row(row: RwSignal<OperationRow>, now: Timestamp) -> impl IntoView {
+    move || cells(row.get(), now)
+}
+
+fn cells(row: OperationRow, now: Timestamp) -> impl IntoView {
+    let duration = match row.ended_at {
+        Some(end) => Either::Left((messages().time.duration)((end.ms() - row.requested_at.ms()).max(0) as u64)),
+        None => Either::Right(view! { <Elapsed from=row.requested_at now/> }),
+    };
+    let name = row.ensemble.clone();
+    let href = routes::ensemble(&name).to_string();
+    view! {
+        <tr>
+            <td><OperationBadge state=row.state/></td>
+            <th scope="row"><a class="go" href=routes::operation(&row.id).to_string()>{(messages().operation.action)(&row)}</a></th>
+            <td><a href=href><span class="dim">{name.namespace} "/"</span>{name.name}</a></td>
+            <td class="opt soft">{name.cluster}</td>
+            <td class="n">{(messages().fleet.progress)(&row)}</td>
+            <td class="opt soft">{row.requested_by}</td>
+            <td class="n opt soft"><Ago at=row.requested_at now/></td>
+            <td class="n opt soft">{duration}</td>
+        </tr>
+    }
+}
+
+#[component]
+fn Columns() -> impl IntoView {
+    let columns = &messages().operation.column;
+    view! {
+        <thead>
+            <tr>
+                <th scope="col">{columns.state}</th>
+                <th scope="col">{columns.action}</th>
+                <th scope="col">{columns.ensemble}</th>
+                <th scope="col" class="opt">{columns.cluster}</th>
+                <th scope="col" class="n">{columns.steps}</th>
+                <th scope="col" class="opt">{columns.requested_by}</th>
+                <th scope="col" class="n opt">{columns.requested_at}</th>
+                <th scope="col" class="n opt">{columns.duration}</th>
+            </tr>
+        </thead>
     }
 }

@@ -1,9 +1,7 @@
 //! OpenSaola's packages and their actions, in one table per cluster.
 
-mod actions;
 mod cluster;
 mod operators;
-mod row;
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{action::create::platform::MissingPrerequisite, package::PackagesPage};

@@ -1,24 +1,21 @@
 //! The page that replaces a lost member: the choice of member, then the plan. Its data will be deleted, so nothing changes until the user
 //! types its pod's name and submits the form.
 
-mod choice;
-
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
-    MyId,
+    EnsemblePage, Member, MyId,
     action::ActionKind,
     plan::{Plan, Step},
 };
 use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
-use self::choice::MemberChoice;
 use crate::{
-    components::{PageTitle, PlanForm, PlanView},
+    components::{EnsembleTitle, LiveHealth, PageTitle, PlanForm, PlanView},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
-    ui::{Loaded, reactive},
+    ui::{Loaded, Panel, reactive},
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -66,4 +63,58 @@ fn replaced_pod(plan: &Plan) -> Option<String> {
         Step::ReplaceMember { lost } => Some(lost.pod.clone()),
         _ => None,
     })
+}
+
+/// The choice of the member to replace. A serving member can be selected only if the members' data differs.
+#[component]
+fn MemberChoice() -> impl IntoView {
+    let name = use_ensemble_name();
+    let page = server_fns::page_resource(move || name.get(), server_fns::get_ensemble);
+    view! { <Loaded resource=page now=|page: &EnsemblePage| Some(page.now) view=|page| view! { <Members page/> }/> }
+}
+
+#[component]
+fn Members(page: EnsemblePage) -> impl IntoView {
+    let text = &messages().replace;
+    let plan_text = &messages().plan;
+    let status = page.status;
+    let name = status.name.clone();
+    let data_differs = status.findings.iter().any(|finding| finding.diverged_member().is_some());
+    let is_lost = |member: &&Member| !member.state.is_serving() && !status.is_scaled_away(member);
+    let suggested = status.members.iter().find(is_lost).map(|member| member.myid).or(status.sole_diverged_voter());
+    let card = |member: Member| view! { <MemberOption is_selectable=data_differs || !member.state.is_serving() is_selected=suggested == Some(member.myid) member/> };
+    let cards = status.members.into_iter().map(card).collect_view();
+    view! {
+        <header class="row">
+            <h1>{(plan_text.action_title)(ActionKind::Replace)} " " <EnsembleTitle name=name.clone()/></h1>
+            <LiveHealth name=name.clone()/>
+            <span class="tag">{name.cluster.clone()}</span>
+        </header>
+        <Panel id="members" title=text.choose note=text.choose_note>
+            <form class="body stack" method="get" action=routes::replace(&name, None).to_string()>
+                <fieldset>
+                    <legend class="vh">{text.choose}</legend>
+                    <div class="pick">{cards}</div>
+                </fieldset>
+                <div class="row">
+                    <button class="btn primary">{plan_text.review}</button>
+                    <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>{plan_text.cancel}</a>
+                </div>
+            </form>
+        </Panel>
+    }
+}
+
+#[component]
+fn MemberOption(member: Member, is_selectable: bool, is_selected: bool) -> impl IntoView {
+    let detail = (messages().replace.member)(&member);
+    view! {
+        <label>
+            <b>
+                <input type="radio" name="member" value=member.myid.to_string() required="" disabled=!is_selectable checked=is_selected/>
+                {format!("{} · {}", member.myid, member.pod)}
+            </b>
+            <span class="soft small">{detail}</span>
+        </label>
+    }
 }

@@ -3,10 +3,7 @@
 use leptos::prelude::*;
 
 use super::reactive;
-use crate::{
-    i18n::messages,
-    state::{can_copy, copy},
-};
+use crate::i18n::messages;
 
 #[component]
 pub fn CopyButton(text: String) -> impl IntoView {
@@ -22,3 +19,25 @@ pub fn CopyButton(text: String) -> impl IntoView {
     let label = move || if is_copied.get() { labels.copied } else { labels.copy };
     reactive(move || is_available.get().then(|| view! { <button type="button" class="btn s" on:click=on_click>{label}</button> }))
 }
+
+/// Returns whether the page can write to the clipboard, which browsers offer only in secure contexts.
+#[cfg(feature = "hydrate")]
+fn can_copy() -> bool {
+    window().is_secure_context()
+}
+
+/// Copies text to the clipboard. Failures are ignored, because the user can still select the text.
+#[cfg(feature = "hydrate")]
+fn copy(text: &str) {
+    let _ = window().navigator().clipboard().write_text(text);
+}
+
+/// Returns `false`: the server has no clipboard.
+#[cfg(not(feature = "hydrate"))]
+const fn can_copy() -> bool {
+    false
+}
+
+/// Does nothing on the server.
+#[cfg(not(feature = "hydrate"))]
+const fn copy(_text: &str) {}

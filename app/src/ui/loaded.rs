@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::{erased, failure::RenderError, suspended};
 use crate::{
     server_fns::PageResource,
-    state::{reprovide_contexts, use_clock},
+    state::{use_clock, use_live},
 };
 
 /// Renders a resource with `view`. `now` extracts the server time at which the value was produced.
@@ -33,4 +33,14 @@ where
             }
         }
     })
+}
+
+/// Provides the language, clock and stream again at the current owner.
+///
+/// This speeds up tables: a context lookup walks up the owner tree, and a page's rows are many owners deep.
+fn reprovide_contexts() {
+    #[cfg(feature = "ssr")]
+    provide_context(crate::i18n::language());
+    provide_context(use_clock());
+    provide_context(use_live());
 }

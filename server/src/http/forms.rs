@@ -7,7 +7,6 @@ pub mod alerts;
 mod backups;
 mod notes;
 mod objects;
-mod pods;
 mod znode_import;
 mod znodes;
 
@@ -22,7 +21,7 @@ use menagerie_api::{problem, problem::problem};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, OperationId,
-    action::{SimpleAction, create::CreateForm, setting::ConfigureForm},
+    action::{SimpleAction, create::CreateForm, pod_template::PodForm, setting::ConfigureForm},
     error::AppError,
     operation::ControlRequest,
     plan::{Intent, RestartBy},
@@ -36,7 +35,6 @@ pub(crate) use self::{
     backups::{back_up, restore_backup, take_snapshot},
     notes::{accept_findings, bookmark_znode, remove_view, reopen_finding, save_view},
     objects::object,
-    pods::pod_template,
     znode_import::import_znodes,
     znodes::{change_znode, copy_compared_znodes, undo_znode_change},
 };
@@ -180,6 +178,20 @@ pub(crate) async fn configure(
     let form = ConfigureForm::from_pairs(pairs);
     let result = services.request_configure(&cx, &name, &form, &reason, Some(&fingerprint)).await;
     redirect_to_operation(result, &cx, |kind| routes::configure_with(&name, &form).with_problem(kind, &reason))
+}
+
+/// Confirms a pod template change. The request contains both the template form and the confirmation.
+pub(crate) async fn pod_template(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): EnsemblePath,
+    Form(pairs): Form<Vec<(String, String)>>,
+) -> Response {
+    let reason = form_field(&pairs, "reason");
+    let fingerprint = form_field(&pairs, "fingerprint");
+    let form = PodForm::from_pairs(pairs);
+    let result = services.request_pod_template(&cx, &name, &form, &reason, Some(&fingerprint)).await;
+    redirect_to_operation(result, &cx, |kind| routes::pod_template_with(&name, &form).with_problem(kind, &reason))
 }
 
 /// The form of the review page: the new ensemble's fields and the confirmation.

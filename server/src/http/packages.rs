@@ -3,7 +3,6 @@
 //! An archive is uploaded once. The review page embeds it as text, so publishing can be confirmed on any replica and without scripts.
 
 mod operator;
-mod update;
 
 use std::sync::Arc;
 
@@ -18,6 +17,7 @@ use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use menagerie_api::{problem, problem::problem};
 use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::{
+    EnsembleName,
     action::create::{Field, FieldError},
     error::AppError,
     package::{CheckedUpload, PackageAction},
@@ -26,11 +26,10 @@ use menagerie_routes as routes;
 use menagerie_routes::Href;
 use menagerie_service::{
     Services,
-    package::{ChangeOutcome, Confirmation, PackageRequest},
+    package::{ChangeOutcome, Confirmation, PackageRequest, UpdateConfirmation},
 };
 pub(crate) use operator::{change as change_operator, create as create_operator};
 use serde::Deserialize;
-pub(crate) use update::update;
 
 use super::{AppState, ui};
 use crate::http::multipart;
@@ -98,6 +97,32 @@ pub(crate) async fn change(
         }
         Err(error) => redirect_with_input(error, &cx, &routes::package(&cluster, &package, action), &form.reason),
     }
+}
+
+/// The confirmation form for a package update.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct ConfirmUpdate {
+    reason: String,
+    seen: String,
+    /// `yes` to withdraw the requested update.
+    back: String,
+}
+
+/// Updates an ensemble's package, or withdraws a requested update. Success redirects to the ensemble's page, which shows the outcome.
+pub(crate) async fn update(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path((cluster, namespace, name)): Path<(String, String, String)>,
+    Form(form): Form<ConfirmUpdate>,
+) -> Response {
+    let name = EnsembleName::new(cluster, namespace, name);
+    let confirmation = UpdateConfirmation { cancel: form.back == "yes", reason: &form.reason, reviewed_version: Some(&form.seen) };
+    let url = match services.update_package(&cx, &name, confirmation).await {
+        Ok(_) => routes::ensemble(&name).to_string(),
+        Err(error) => routes::package_update(&name).with_problem(&problem::log(error, &cx.request_id), &form.reason),
+    };
+    Redirect::to(&url).into_response()
 }
 
 /// Renders the publish page with the result of the check.
