@@ -4,9 +4,8 @@ FROM docker.io/library/rust:1.95-slim-trixie AS build
 RUN rustup target add wasm32-unknown-unknown
 WORKDIR /src
 COPY . .
-# Empty flags, as for every release: see .cargo/config.toml.
 RUN --mount=type=cache,target=/usr/local/cargo/registry --mount=type=cache,target=/src/target \
-    RUSTFLAGS='' cargo build --release --locked -p menagerie && cp target/release/menagerie /menagerie
+    cargo build --release --locked -p menagerie && cp target/release/menagerie /menagerie
 
 FROM gcr.io/distroless/cc-debian13:nonroot
 COPY --from=build /menagerie /menagerie

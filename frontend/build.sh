@@ -7,13 +7,12 @@ profile=${1:?dev or release}
 part=$SITE.part
 export PATH=$REPO/end2end/node_modules/.bin:$PATH # its wasm-opt before Debian's, which is too old and breaks the page
 
-# menagerie-bindgen parts the program by what its functions refer to. Release builds do not erase component types, on either side; the two must agree or
-# hydration fails.
-rustflags='-C link-arg=--emit-relocs'
+# menagerie-bindgen parts the program by what its functions refer to. The erasure must match .cargo/config.toml, or hydration fails.
+rustflags='-C link-arg=--emit-relocs --cfg erase_components'
 if [ "$profile" = release ]; then
   folder=wasm-release flags=(--profile wasm-release)
 else
-  folder=debug flags=() rustflags+=' --cfg erase_components'
+  folder=debug flags=()
 fi
 # Cargo locks a target folder while it builds. The page shares no artifact with the server, so its own folder costs nothing.
 wasm_target=$CARGO_TARGET_DIR/wasm

@@ -80,6 +80,6 @@ fn build_bundle(out_dir: &Path) -> Result<PathBuf, Box<dyn Error>> {
         &[],
     )?;
     let wasm = target.join(WASM_TARGET).join("wasm-release/frontend.wasm");
-    cargo("", &["run", "--locked", "--release", "-p", "menagerie-bindgen", "--"], &[wasm.as_os_str(), bundle.as_os_str()])?;
+    cargo("", &["run", "--locked", "-p", "menagerie-bindgen", "--"], &[wasm.as_os_str(), bundle.as_os_str()])?;
     Ok(bundle)
 }

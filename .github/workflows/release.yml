@@ -64,9 +64,8 @@ jobs:
         with:
           targets: wasm32-unknown-unknown
       - name: Build
-        # Empty flags, as for every release: see .cargo/config.toml.
         run: |
-          RUSTFLAGS='' cargo build --release --locked -p menagerie
+          cargo build --release --locked -p menagerie
           mkdir -p "$NAME" dist
           cp target/release/menagerie LICENSE docs/install.md "$NAME"
           tar -czf "dist/$NAME.tar.gz" "$NAME"

@@ -70,8 +70,7 @@ clients() {
 build() {
   cd "$REPO"
   if [ "$MENAGERIE_PROFILE" = dev ]; then cargo build "${NATIVE_CRATES[@]}"; return; fi
-  # Not erased, as in every release: see .cargo/config.toml.
-  RUSTFLAGS='' MENAGERIE_PAGE='' cargo build --release -p menagerie -p menagerie-bench
+  MENAGERIE_PAGE='' cargo build --release -p menagerie -p menagerie-bench
 }
 
 node() {

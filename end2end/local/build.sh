@@ -6,8 +6,7 @@ profile=${1:?dev or release}
 cd "$REPO"
 if [ "$profile" = release ]; then
   "$REPO/frontend/build.sh" release
-  # Not erased, as the page of a release: see .cargo/config.toml.
-  RUSTFLAGS='' MENAGERIE_PAGE=$SITE/pkg cargo build --release -p menagerie -p menagerie-clients -p fake-opensaola
+  MENAGERIE_PAGE=$SITE/pkg cargo build --release -p menagerie -p menagerie-clients -p fake-opensaola
 else
   # All that the tests build, too: chosen together, cargo unites the same features of dependencies, and builds them once for both.
   cargo build "${NATIVE_CRATES[@]}"
