@@ -62,13 +62,13 @@ pub struct BackendHandle(pub Option<std::sync::Arc<dyn Backend>>);
 
 reads! {
     /// Lists one page of accounts.
-    "list_people" => fn list_people(query: UsersQuery) -> Result<UsersPage, AppError>;
+    "list_people" => fn list_users(query: UsersQuery) -> Result<UsersPage, AppError>;
     /// Explains why the user has or lacks a permission.
-    "get_why" => fn get_why(#[server(default)] query: AccessQuery) -> Result<AccessExplanation, AppError>;
+    "get_why" => fn explain_access(#[server(default)] query: AccessQuery) -> Result<AccessExplanation, AppError>;
     /// Lists API tokens.
     "list_tokens" => fn list_tokens() -> Result<TokensPage, AppError>;
     /// Returns the OIDC provider's status, group rules and users.
-    "get_company" => fn get_company(query: OidcQuery) -> Result<OidcPage, AppError>;
+    "get_company" => fn get_oidc(query: OidcQuery) -> Result<OidcPage, AppError>;
     /// Lists the credentials for ensembles.
     "get_credentials" => fn get_credentials() -> Result<CredentialsPage, AppError>;
     /// Lists the user's own web sessions.

@@ -39,12 +39,12 @@ test.describe('lost', () => {
   test.use({ tolerates: /ERR_FAILED|Failed to fetch/ });
 
   test('a part that does not come is said, with another try', async ({ page }) => {
-    await page.route('**/pkg/split_panel.wasm', (route) => route.abort());
+    await page.route('**/pkg/split_admin.wasm', (route) => route.abort());
     await page.goto('/');
     await hydrated(page);
     await page.getByRole('link', { name: 'Audit' }).click();
     await expect(page.getByRole('heading', { name: "This page couldn't be loaded." })).toBeVisible();
-    await page.unroute('**/pkg/split_panel.wasm');
+    await page.unroute('**/pkg/split_admin.wasm');
     await page.getByRole('link', { name: 'Try again' }).click();
     await expect(page).toHaveURL(/\/audit/);
     await hydrated(page);

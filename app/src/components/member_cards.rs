@@ -18,7 +18,7 @@ pub fn MemberCards(members: Vec<Member>, now: Timestamp) -> impl IntoView {
 
 /// Returns the colour of a card's border.
 const fn tone(member: &Member) -> Option<&'static str> {
-    match (member.state, member.cell) {
+    match (member.state, member.voter_state) {
         (MemberState::Down, VoterState::Down) => Some("down"),
         (MemberState::Unknown | MemberState::Stopped, _) => Some("unknown"),
         (_, VoterState::Lagging) => Some("risk"),
@@ -31,13 +31,13 @@ const fn tone(member: &Member) -> Option<&'static str> {
 
 fn role_label(member: &Member) -> &'static str {
     let text = &messages().health;
-    if member.cell == VoterState::Lagging { text.lags } else { (text.member)(member.state) }
+    if member.voter_state == VoterState::Lagging { text.lags } else { (text.member)(member.state) }
 }
 
 #[component]
 fn MemberCard(member: Member, now: Timestamp) -> impl IntoView {
     let text = &messages().ensemble;
-    let is_leader = member.cell == VoterState::Leader;
+    let is_leader = member.voter_state == VoterState::Leader;
     let class = match (is_leader, member.votes()) {
         (true, _) => "stall lead",
         (_, false) => "stall obs",
@@ -49,7 +49,7 @@ fn MemberCard(member: Member, now: Timestamp) -> impl IntoView {
     view! {
         <li class=class data-s=tone(&member)>
             <header>
-                <MemberCell cell=member.cell votes=member.votes()/>
+                <MemberCell cell=member.voter_state votes=member.votes()/>
                 {role_label(&member)}
                 <span class="id"><span class="vh">{text.myid} " "</span>{member.myid.to_string()}</span>
             </header>

@@ -26,7 +26,7 @@ pub fn Access() -> impl IntoView {
     let text = &messages().access;
     let query = use_query::<UsersQuery>();
     let form_error = use_form_error();
-    let page = server_fns::page_resource(move || query.get(), server_fns::list_people);
+    let page = server_fns::page_resource(move || query.get(), server_fns::list_users);
     subscribe_layout();
     view! {
         <PageTitle text=text.title/>

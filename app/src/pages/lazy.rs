@@ -60,7 +60,7 @@ lazy_pages! {
     packages {
         new_operator::NewOperator object::Object objects::Objects operator::Operator package::Package packages::Packages publish::Publish
     }
-    panel {
+    admin {
         access::Access audit::Audit oidc::Oidc credentials::Credentials findings::Findings search::Search sessions::Sessions tokens::Tokens views::Views why::Why
     }
 }

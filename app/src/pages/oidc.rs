@@ -22,7 +22,7 @@ pub fn Oidc() -> impl IntoView {
     let text = &messages().access;
     let form_error = use_form_error();
     let query = use_query::<OidcQuery>();
-    let page = server_fns::page_resource(move || query.get(), server_fns::get_company);
+    let page = server_fns::page_resource(move || query.get(), server_fns::get_oidc);
     subscribe_layout();
     view! {
         <PageTitle text=text.oidc_page.title/>

@@ -15,7 +15,7 @@ use crate::{
 pub fn Why() -> impl IntoView {
     let text = &messages().access.permissions;
     let query = use_query::<AccessQuery>();
-    let explanation = server_fns::page_resource(move || query.get(), server_fns::get_why);
+    let explanation = server_fns::page_resource(move || query.get(), server_fns::explain_access);
     subscribe_layout();
     view! {
         <PageTitle text=text.title/>

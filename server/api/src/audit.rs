@@ -8,7 +8,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{audit::AuditQuery, error::AppError};
-use menagerie_service::{Services, audit::unreadable};
+use menagerie_service::{Services, audit::invalid_audit_field};
 use menagerie_wire::{AuditChain, AuditEvent, Page};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
@@ -73,7 +73,7 @@ pub(super) fn parse_filters(filters: &Filters) -> Result<AuditQuery> {
         before: before.map(|number| number.to_string()).unwrap_or_default(),
         ..AuditQuery::default()
     };
-    match unreadable(&query) {
+    match invalid_audit_field(&query) {
         Some(name) => {
             let detail = "The value is not valid for this filter.".into();
             Err(Error::new(AppError::BadParameter { name, reason: detail }, "could not parse an audit filter"))

@@ -61,7 +61,7 @@ pub(super) async fn list(
     let before: Option<OperationId> = cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?;
     let text = |value: &Option<String>| value.clone().unwrap_or_default();
     let query = OperationQuery { state: text(&filters.state), ensemble: text(&filters.ensemble), page: String::new() };
-    let rows = services.operations_below(&cx, &query, before.as_ref(), limit as u32 + 1).await?;
+    let rows = services.operations_before(&cx, &query, before.as_ref(), limit as u32 + 1).await?;
     Ok(Json(Page::from_rows(rows, limit, |row| cursor::encode(CURSOR_KIND, &filters, &row.id))))
 }
 

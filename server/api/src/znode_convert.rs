@@ -36,7 +36,7 @@ pub fn parse_write(body: &WriteZnode) -> Result<ZnodeChange> {
 pub fn parse_acl_confirmation(body: &SetZnodeAcl) -> Result<Confirmation<'_>> {
     let expected =
         ZnodeForm { czxid: body.czxid.clone(), newest: body.newest.clone(), ..ZnodeForm::default() }.observed().map_err(invalid)?;
-    Ok(Confirmation { seen: expected, needs_undo: body.needs_undo, ..parse_confirmation(&body.reason, &body.confirm, "")? })
+    Ok(Confirmation { expected, needs_undo: body.needs_undo, ..parse_confirmation(&body.reason, &body.confirm, "")? })
 }
 
 pub fn parse_acl(body: &SetZnodeAcl) -> Result<ZnodeChange> {
@@ -66,7 +66,7 @@ pub fn parse_copy(body: &CopyZnode, action: ZnodeAction) -> Result<ZnodeChange> 
 pub fn parse_delete_confirmation(body: &DeleteZnode) -> Result<Confirmation<'_>> {
     let expected =
         ZnodeForm { czxid: body.czxid.clone(), newest: body.newest.clone(), ..ZnodeForm::default() }.observed().map_err(invalid)?;
-    Ok(Confirmation { seen: expected, needs_undo: body.needs_undo, ..parse_confirmation(&body.reason, &body.confirm, "")? })
+    Ok(Confirmation { expected, needs_undo: body.needs_undo, ..parse_confirmation(&body.reason, &body.confirm, "")? })
 }
 
 pub fn parse_delete(body: &DeleteZnode) -> Result<ZnodeChange> {
@@ -80,7 +80,7 @@ pub fn parse_clear(body: &ClearZnode) -> Result<(ZnodeChange, Confirmation<'_>)>
     let confirmation = Confirmation {
         reason: &body.reason,
         typed_name: &body.confirm,
-        seen: form.observed().map_err(invalid)?,
+        expected: form.observed().map_err(invalid)?,
         ..Confirmation::default()
     };
     Ok((parse_form(&form, ZnodeAction::Clear, None)?, confirmation))
@@ -136,7 +136,7 @@ fn parse_with_data(form: ZnodeForm, action: ZnodeAction, bytes: Vec<u8>, is_null
 /// Builds the confirmation from the fields `reason`, `confirm` and `czxid` of a request.
 pub fn parse_confirmation<'a>(reason: &'a str, typed_name: &'a str, czxid: &str) -> Result<Confirmation<'a>> {
     let expected = ZnodeForm { czxid: czxid.to_owned(), ..ZnodeForm::default() }.observed().map_err(invalid)?;
-    Ok(Confirmation { reason, typed_name, seen: expected, ..Confirmation::default() })
+    Ok(Confirmation { reason, typed_name, expected, ..Confirmation::default() })
 }
 
 fn recursive_form(count: Option<u64>) -> ZnodeForm {

@@ -55,7 +55,7 @@ pub struct ObservedEnsemble {
     /// Where the size is declared, if an operator manages it.
     pub size: Option<OwnerSize>,
     /// Whether the operator has propagated the declared spec to its objects; true without an operator.
-    pub caught_up: bool,
+    pub is_reconciled: bool,
     /// Problems that the operator's objects are stuck on, and when each was first seen.
     pub operator_problems: Vec<(OperatorProblem, Timestamp)>,
     /// Whether the package's public default password grants super-user access; `None` if it wasn't tested.
@@ -84,7 +84,7 @@ pub struct ObservedEnsemble {
     /// `RollingUpdate` or `OnDelete`.
     pub update_strategy: String,
     /// The reason, if any, why Kubernetes wouldn't roll the pods one by one.
-    pub rollout_hold: Option<RolloutBlocker>,
+    pub rollout_blocker: Option<RolloutBlocker>,
     /// The StatefulSet settings that determine how members join and leave.
     pub membership: Membership,
     /// The image of the ZooKeeper container in the template.

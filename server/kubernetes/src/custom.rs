@@ -109,7 +109,7 @@ impl<K: CustomKind> Watched for Custom<K> {
 }
 
 /// The publicly known default password of OpenSaola's package.
-pub const PUBLIC_DEFAULT: &str = "Hc@Cloud01";
+pub const DEFAULT_PASSWORD: &str = "Hc@Cloud01";
 /// The placeholder for the default password. The cache only records whether a password is the default, never its value.
 pub const REDACTED_DEFAULT: &str = "(the package's public default)";
 const REDACTED: &str = "(set)";
@@ -121,7 +121,7 @@ pub fn redact_secrets(value: &mut Value) {
             for (key, value) in map {
                 match (key.to_ascii_lowercase(), &mut *value) {
                     (key, Value::String(secret)) if key.contains("password") => {
-                        *secret = if secret == PUBLIC_DEFAULT { REDACTED_DEFAULT } else { REDACTED }.to_owned();
+                        *secret = if secret == DEFAULT_PASSWORD { REDACTED_DEFAULT } else { REDACTED }.to_owned();
                     }
                     (key, Value::Array(variables)) if key == "env" => variables.iter_mut().for_each(redact_variable),
                     _ => redact_secrets(value),
@@ -156,7 +156,7 @@ mod tests {
     #[test]
     fn passwords_and_variables_are_redacted() {
         let mut spec = json!({
-            "sasl": {"user": "super", "password": PUBLIC_DEFAULT},
+            "sasl": {"user": "super", "password": DEFAULT_PASSWORD},
             "acl": {"superPassword": "mine"},
             "pod": {"env": [{"name": "TOKEN", "value": "secret"}, {"name": "WATCH_NAMESPACE", "value": "orders"}, {"name": "TZ", "valueFrom": {"fieldRef": {"fieldPath": "x"}}}]},
         });

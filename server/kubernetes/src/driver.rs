@@ -160,7 +160,7 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
         volumes_deleted_on_scale_by: sets.volumes_deleted_on_scale_by,
         stale_finalizer: objects.owners.first().and_then(|owner| driver(owner).stale_finalizer(owner)),
         stopped: stopped_state(objects, sets.stopped),
-        caught_up: objects.owners.iter().all(|owner| driver(owner).is_reconciled(owner)),
+        is_reconciled: objects.owners.iter().all(|owner| driver(owner).is_reconciled(owner)),
         default_password_works: None,
         operator_problems: objects
             .owners
@@ -174,7 +174,7 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
         settings_written: mark::settings_written_at(meta),
         last_known_good: last_known_good(objects, meta),
         update_strategy: sets.update_strategy,
-        rollout_hold: sets.rollout_hold,
+        rollout_blocker: sets.rollout_blocker,
         membership: sets.membership,
         image: sets.image,
         client_port: sets.client_port,

@@ -41,7 +41,7 @@ pub use changes::Changed;
 pub use client::{Cluster, Clusters};
 pub use connect::{ConnectError, MemberEndpoint, MemberStream, PodPort, Tls};
 pub use contexts::clusters_from_kubeconfigs;
-pub use custom::PUBLIC_DEFAULT;
+pub use custom::DEFAULT_PASSWORD;
 pub use log::{LogRequest, READ_LOG};
 pub use orphans::HiddenStatefulSet;
 pub use permissions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions};

@@ -9,7 +9,7 @@ use menagerie_model::{
     audit::{AuditEvent, AuditPage, AuditQuery, ChainStatus, VERIFY_CHAIN},
 };
 use menagerie_store::ChainState;
-pub use menagerie_store::invalid_audit_field as unreadable;
+pub use menagerie_store::invalid_audit_field;
 use tokio::{sync::Semaphore, time::timeout};
 
 use super::Services;

@@ -151,7 +151,7 @@ impl Services {
     }
 
     /// Lists the operations with an ID lower than `below`, newest first.
-    pub async fn operations_below(
+    pub async fn operations_before(
         &self,
         cx: &RequestContext,
         query: &OperationQuery,

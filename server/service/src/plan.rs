@@ -174,7 +174,7 @@ impl Services {
             stopped: observed.stopped.as_ref(),
             last_good: &observed.last_known_good,
             update_strategy: &observed.update_strategy,
-            rollout_blocker: observed.rollout_hold.as_ref(),
+            rollout_blocker: observed.rollout_blocker.as_ref(),
             membership: observed.membership,
             can_reconfig: observed.super_secret.is_some(),
             running,

@@ -66,8 +66,9 @@ fn any_differs<T>(before: &[T], after: &[T], differs: fn(&T, &T) -> bool) -> boo
 }
 
 fn member_differs(before: &Member, after: &Member) -> bool {
-    let Member { myid, pod, peer_type, state, since, cell, behind: _, srvr, mntr, facts, volume, storage, diagnostics: _ } = before;
-    (myid, pod, peer_type, state, since, cell) != (&after.myid, &after.pod, &after.peer_type, &after.state, &after.since, &after.cell)
+    let Member { myid, pod, peer_type, state, since, voter_state, behind: _, srvr, mntr, facts, volume, storage, diagnostics: _ } = before;
+    (myid, pod, peer_type, state, since, voter_state)
+        != (&after.myid, &after.pod, &after.peer_type, &after.state, &after.since, &after.voter_state)
         || (facts, volume, storage) != (&after.facts, &after.volume, &after.storage)
         || observation_differs(srvr.as_ref(), after.srvr.as_ref(), srvr_differs)
         || observation_differs(mntr.as_ref(), after.mntr.as_ref(), mntr_differs)

@@ -61,7 +61,7 @@ fn member(name: &str, myid: u8, at: Timestamp) -> Member {
         peer_type: PeerType::Participant,
         state: if is_leader { MemberState::Leader } else { MemberState::Follower },
         since: Some(at),
-        cell: if is_leader { VoterState::Leader } else { VoterState::Follower },
+        voter_state: if is_leader { VoterState::Leader } else { VoterState::Follower },
         behind: Some(0),
         srvr: Some(Observation { value: srvr, at, from: Source::Srvr }),
         mntr: None,

@@ -42,7 +42,7 @@ fn is_open(status: &EnsembleStatus, finding: &Finding) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ensembles::ensemble;
+    use crate::fixtures::ensemble;
 
     fn fleet() -> Vec<Arc<EnsembleStatus>> {
         let three = |name: &str| ensemble(name).voters(3).leader(1);

@@ -31,7 +31,7 @@ pub use leader_watch::{LeaderStats, LeaderWatch};
 pub use maintenance::OpenOperations;
 pub use poll_requests::PollRequests;
 #[cfg(any(test, feature = "fixtures"))]
-pub use projection::fixtures as ensembles;
+pub use projection::fixtures;
 pub use projection::project;
 pub use search::search;
 pub use status_table::{Revision, Row, StatusTable};

@@ -32,7 +32,11 @@ pub(super) fn apply(status: &mut EnsembleStatus, maintenance: Option<Maintenance
     if maintenance.is_none() {
         return;
     }
-    status.members.iter_mut().filter(|member| member.cell == VoterState::Down).for_each(|member| member.cell = VoterState::Syncing);
+    status
+        .members
+        .iter_mut()
+        .filter(|member| member.voter_state == VoterState::Down)
+        .for_each(|member| member.voter_state = VoterState::Syncing);
     status.quorum_bar = QuorumBar::from_members(status.members.iter(), status.weights.as_ref());
 }
 

@@ -138,7 +138,7 @@ const fn is_lost(state: MemberState) -> bool {
 
 fn fill_voter_states(views: &mut [MemberView<'_>], has_leader: bool) {
     for MemberView { member, .. } in views {
-        member.cell = member::voter_state(member, has_leader);
+        member.voter_state = member::voter_state(member, has_leader);
     }
 }
 
@@ -147,7 +147,7 @@ fn mark_faulty_as_down(views: &mut [MemberView<'_>], findings: &[Finding]) {
     for MemberView { member, .. } in views.iter_mut().filter(|view| !view.member.state.is_serving()) {
         let is_lasting_fault = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if !fault.may_be_transient() && members.contains(&member.myid));
         if findings.iter().any(is_lasting_fault) {
-            member.cell = VoterState::Down;
+            member.voter_state = VoterState::Down;
         }
     }
 }

@@ -43,7 +43,7 @@ fn node_and_zone<'a>(status: &EnsembleStatus, member: &'a Member, nodes: &'a Nod
 fn impact_of_losing(status: &EnsembleStatus, lost: &[&Member]) -> AffectedEnsemble {
     let is_lost = |member: &Member| lost.iter().any(|other| other.myid == member.myid);
     let state_after = |member: &Member| {
-        if is_lost(member) || (member.state.is_serving() && !member.keeps_serving()) { VoterState::Down } else { member.cell }
+        if is_lost(member) || (member.state.is_serving() && !member.keeps_serving()) { VoterState::Down } else { member.voter_state }
     };
     let after = QuorumBar::from_states(
         status.members.iter().map(|member| (member.myid, member.votes(), state_after(member))),
@@ -94,7 +94,7 @@ mod tests {
     use menagerie_model::ensemble::storage::{Storage, StorageLocation};
 
     use super::*;
-    use crate::ensembles::{EnsembleFixture, ensemble};
+    use crate::fixtures::{EnsembleFixture, ensemble};
 
     /// Runs a simulation with members 1 and 2 on separate nodes in zone east, and the others on one node in zone west.
     fn run_what_if(fixture: EnsembleFixture, storage: StorageLocation, [nodes, zones, pods]: [&str; 3]) -> WhatIfPage {

@@ -104,7 +104,7 @@ async fn read_log(services: &Services, status: &EnsembleStatus, member: &Member)
 
 #[cfg(test)]
 mod tests {
-    use menagerie_state::ensembles::ensemble;
+    use menagerie_state::fixtures::ensemble;
 
     use super::*;
 

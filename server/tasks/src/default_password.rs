@@ -10,7 +10,7 @@ use std::{
 };
 
 use menagerie_core::observed::ObservedEnsemble;
-use menagerie_kubernetes::PUBLIC_DEFAULT;
+use menagerie_kubernetes::DEFAULT_PASSWORD;
 use menagerie_model::{EnsembleName, ensemble::operator_problem::OperatorProblem};
 use menagerie_service::Services;
 use menagerie_zookeeper::login;
@@ -35,7 +35,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
         let due: Vec<_> = services.state.all_observed().into_iter().filter(due).map(|observed| observed.name.clone()).collect();
         for name in due {
             let hosts = services.hosts_of(&name).await;
-            if let Some(grants_access) = login::is_super_password(&hosts, PUBLIC_DEFAULT).await {
+            if let Some(grants_access) = login::is_super_password(&hosts, DEFAULT_PASSWORD).await {
                 services.state.set_default_login_works(&name, grants_access, services.clock.now());
                 tried.insert(name, Instant::now());
             }

@@ -50,7 +50,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
 fn needs_mark(services: &Services, observed: &ObservedEnsemble) -> bool {
     let is_serving = || {
         let status = services.state.statuses.find(&observed.name).map(|row| row.status);
-        status.is_some_and(|status| status.uid == observed.uid && status.leader.is_some() && status.quorum.holds())
+        status.is_some_and(|status| status.uid == observed.uid && status.leader.is_some() && status.quorum.has_majority())
     };
     observed.scaling == ScalingMethod::Menagerie && observed.formed != Some(true) && is_serving()
 }

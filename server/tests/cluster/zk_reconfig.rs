@@ -1,7 +1,7 @@
 //! Adding and removing voters on a real ensemble.
 
 use menagerie_core::observed::{Mode, ProbeOutcome};
-use menagerie_kubernetes::PUBLIC_DEFAULT;
+use menagerie_kubernetes::DEFAULT_PASSWORD;
 use menagerie_zookeeper::{
     config::EnsembleConfig,
     login,
@@ -127,6 +127,6 @@ async fn standalone_has_no_config_but_verifies_super_user() {
         resources: Box::new(()),
     };
     assert_eq!(login::is_super_password(&hosts, "secret").await, Some(true));
-    assert_eq!(login::is_super_password(&hosts, PUBLIC_DEFAULT).await, Some(false));
+    assert_eq!(login::is_super_password(&hosts, DEFAULT_PASSWORD).await, Some(false));
     members.remove().await;
 }

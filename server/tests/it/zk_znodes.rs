@@ -199,7 +199,7 @@ async fn resumed_walk_reports_unreadable_ancestor() {
     }
     client.set_acl("/resumed/a", &[Acl::new(Permission::ADMIN, AuthId::anyone())], None).await.unwrap();
     let session = reader(&ZnodeCaches::default(), members).await;
-    session.catch_up().await.unwrap();
+    session.sync().await.unwrap();
     let mut walk = Walk::after(&session, &path("/resumed"), &path("/resumed/a/b")).await.unwrap();
     assert_eq!(walk.denied_ancestor, Some(path("/resumed/a")));
     assert_eq!(walk.next(&session).await.unwrap().unwrap().path(), &path("/resumed/d"));

@@ -244,7 +244,8 @@ pub struct Member {
     /// When the member entered `state`, as observed by this replica.
     pub since: Option<Timestamp>,
     /// The member's appearance in the quorum bar.
-    pub cell: VoterState,
+    #[serde(rename = "cell")]
+    pub voter_state: VoterState,
     /// Transactions behind the leader, within one epoch.
     pub behind: Option<u32>,
     /// The last complete `srvr` response. Retained, with its time, if the member stops responding.

@@ -42,7 +42,8 @@ pub struct PastMember {
     pub votes: bool,
     pub state: MemberState,
     /// The member's appearance in the quorum bar.
-    pub cell: VoterState,
+    #[serde(rename = "cell")]
+    pub voter_state: VoterState,
     /// The pod's UID. `None` once the pod was deleted.
     pub uid: Option<String>,
     pub node: Option<String>,

@@ -20,13 +20,13 @@ impl Quorum {
     }
 
     /// Returns whether a majority is serving.
-    pub const fn holds(self) -> bool {
+    pub const fn has_majority(self) -> bool {
         self.voters > 0 && self.serving >= self.needed()
     }
 
     /// Returns how many more voters can fail without stopping writes, or `None` without a quorum.
     pub const fn fault_tolerance(self) -> Option<u16> {
-        if self.holds() { Some(self.serving - self.needed()) } else { None }
+        if self.has_majority() { Some(self.serving - self.needed()) } else { None }
     }
 
     /// Returns the quorum after one serving voter fails.
@@ -93,7 +93,7 @@ impl QuorumBar {
     }
 
     pub fn from_members<'a>(members: impl Iterator<Item = &'a Member> + Clone, weights: Option<&Votes>) -> Self {
-        Self::from_states(members.map(|member| (member.myid, member.votes(), member.cell)), weights)
+        Self::from_states(members.map(|member| (member.myid, member.votes(), member.voter_state)), weights)
     }
 
     /// Builds the bar from `(myid, is_voter, state)` tuples. If `weights` are given, they determine the quorum.

@@ -122,8 +122,13 @@ impl EnsembleStatus {
 
     /// Marks the status as unknown, because no update has arrived since `since`.
     pub fn unknown_since(self, since: Timestamp) -> Self {
-        let unknown =
-            |member: Member| Member { state: MemberState::Unknown, cell: VoterState::Unknown, behind: None, since: Some(since), ..member };
+        let unknown = |member: Member| Member {
+            state: MemberState::Unknown,
+            voter_state: VoterState::Unknown,
+            behind: None,
+            since: Some(since),
+            ..member
+        };
         Self {
             health: Health::Unknown,
             since,

@@ -84,7 +84,7 @@ fn member(myid: MyId) -> Member {
         peer_type: PeerType::Participant,
         state: MemberState::Follower,
         since: None,
-        cell: VoterState::Follower,
+        voter_state: VoterState::Follower,
         behind: Some(0),
         srvr: None,
         mntr: None,

@@ -32,7 +32,7 @@ struct SimulatedMember {
 impl QuorumSimulation {
     /// Starts from the members' current state.
     pub fn new(cx: &PlanContext<'_>) -> Self {
-        let entry = |member: &crate::Member| (member.myid, SimulatedMember { state: member.cell, votes: member.votes() });
+        let entry = |member: &crate::Member| (member.myid, SimulatedMember { state: member.voter_state, votes: member.votes() });
         Self {
             members: cx.status.members.iter().map(entry).collect(),
             weights: cx.status.weights.clone(),

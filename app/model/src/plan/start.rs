@@ -86,7 +86,7 @@ fn check_missing_volumes(cx: &PlanContext<'_>, stopped: &Stopped) -> Option<Guar
     let members: Vec<MyId> = myids.filter(|myid| !has_volume(myid)).collect();
     let with_data = Quorum { voters: stopped.members, serving: stopped.members.saturating_sub(members.len() as u16) };
     let fact = || GuardFact::VolumesMissing { members: members.clone() };
-    (!members.is_empty()).then(|| if with_data.holds() { Guard::warns(fact()) } else { Guard::blocks(fact()) })
+    (!members.is_empty()).then(|| if with_data.has_majority() { Guard::warns(fact()) } else { Guard::blocks(fact()) })
 }
 
 #[cfg(test)]

@@ -66,8 +66,8 @@ fn row(member: &Member, shared: usize, now: Timestamp) -> impl IntoView + use<> 
     let srvr = sample.map(|sample| &sample.value).filter(|_| member.state.is_serving());
     let facts = member.facts.as_ref();
     let tone = match member.state {
-        MemberState::Down if member.cell == VoterState::Down => Some("down"),
-        _ if member.cell == VoterState::Lagging => Some("risk"),
+        MemberState::Down if member.voter_state == VoterState::Down => Some("down"),
+        _ if member.voter_state == VoterState::Lagging => Some("risk"),
         _ => None,
     };
     let age = sample.map(|sample| view! { <span title=(text.source_note)(sample.from, sample.at)><Age at=sample.at now/></span> });
@@ -93,16 +93,16 @@ fn row(member: &Member, shared: usize, now: Timestamp) -> impl IntoView + use<> 
 fn Role(member: Member) -> impl IntoView {
     let text = &messages().health;
     let role = (text.member)(member.state);
-    let is_lagging = member.cell == VoterState::Lagging;
+    let is_lagging = member.voter_state == VoterState::Lagging;
     let (class, tone) = match member.state {
-        MemberState::Down if member.cell == VoterState::Down => ("state", Some("down")),
+        MemberState::Down if member.voter_state == VoterState::Down => ("state", Some("down")),
         _ if is_lagging => ("state", Some("risk")),
         _ => ("state quiet", None),
     };
     let label = if is_lagging { (messages().ensemble.lagging)(role) } else { role.into() };
     view! {
         <span class="row nb rolec">
-            <MemberCell cell=member.cell votes=member.votes()/>
+            <MemberCell cell=member.voter_state votes=member.votes()/>
             <span class=class data-s=tone>{label}</span>
         </span>
     }

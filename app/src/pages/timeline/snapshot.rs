@@ -84,7 +84,7 @@ fn row(member: PastMember, metrics: &[Metric], series: &Series) -> impl IntoView
     view! {
         <tr>
             <td class="n dim">{member.myid.to_string()}</td>
-            <td><span class="row nb"><MemberCell cell=member.cell votes=member.votes/>{(messages().health.member)(member.state)}</span></td>
+            <td><span class="row nb"><MemberCell cell=member.voter_state votes=member.votes/>{(messages().health.member)(member.state)}</span></td>
             <th scope="row" class="mono">{member.pod}</th>
             <td class="soft">{member.node}</td>
             {cells}

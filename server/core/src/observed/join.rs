@@ -114,7 +114,7 @@ pub fn join(parts: &[Arc<ObservedEnsemble>]) -> Option<ObservedEnsemble> {
         joined.updated_replicas = joined.updated_replicas.saturating_add(part.updated_replicas);
         joined.outdated = joined.outdated.saturating_add(part.outdated);
         joined.rolling_out |= part.rolling_out;
-        joined.rollout_hold = joined.rollout_hold.take().or_else(|| part.rollout_hold.clone());
+        joined.rollout_blocker = joined.rollout_blocker.take().or_else(|| part.rollout_blocker.clone());
         joined.volumes_deleted_by = joined.volumes_deleted_by.take().or_else(|| part.volumes_deleted_by.clone());
         joined.volumes_deleted_on_scale_by = joined.volumes_deleted_on_scale_by.take().or_else(|| part.volumes_deleted_on_scale_by.clone());
         joined.client_endpoint = joined.client_endpoint.take().or_else(|| part.client_endpoint.clone());

@@ -56,7 +56,7 @@ pub struct Confirmation<'a> {
     pub reason: &'a str,
     /// The znode's name as the user typed it. Required to clear a znode, or to change one that a session or operator owns.
     pub typed_name: &'a str,
-    pub seen: ObservedZxids,
+    pub expected: ObservedZxids,
     /// Whether the change is refused if no undo can be stored.
     pub needs_undo: bool,
     /// Whether an ACL that may lock Menagerie out is refused.
@@ -97,7 +97,8 @@ impl Services {
             return Err(blocked(change.path(), ZnodeBlocker::Unconfirmed));
         }
         let session = self.require_session(cx, name, change.path()).await?;
-        let prepared = prepare::writes(&session, change, confirmation.seen).await.map_err(|error| error.into_error(name, change.path()))?;
+        let prepared =
+            prepare::writes(&session, change, confirmation.expected).await.map_err(|error| error.into_error(name, change.path()))?;
         if let Some(by) = prepared.owner.filter(|_| !is_name_confirmed) {
             return Err(blocked(change.path(), ZnodeBlocker::Owned { by }));
         }

@@ -53,7 +53,7 @@ pub(crate) async fn change_znode(
         let confirmation = Confirmation {
             reason: &form.reason,
             typed_name: &form.confirmation,
-            seen: form.observed().map_err(invalid)?,
+            expected: form.observed().map_err(invalid)?,
             needs_undo: form.undoable == "yes",
             refuses_lockout: form.lockout != "yes",
         };

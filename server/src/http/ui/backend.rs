@@ -245,18 +245,18 @@ impl Backend for UserBackend {
     async fn get_operation(&self, id: OperationId) -> Result<OperationPage, AppError> {
         self.map_error(self.services.get_operation(&self.cx, &id).await)
     }
-    async fn list_people(&self, query: UsersQuery) -> Result<UsersPage, AppError> {
+    async fn list_users(&self, query: UsersQuery) -> Result<UsersPage, AppError> {
         let page = self.retry_if_secret(|| self.services.list_users(&self.cx, &query)).await?;
         Ok(UsersPage { new_secret: self.secret.clone(), ..page })
     }
-    async fn get_why(&self, query: AccessQuery) -> Result<AccessExplanation, AppError> {
+    async fn explain_access(&self, query: AccessQuery) -> Result<AccessExplanation, AppError> {
         Ok(self.services.explain_access(&self.cx, &query))
     }
     async fn list_tokens(&self) -> Result<TokensPage, AppError> {
         let page = self.retry_if_secret(|| self.services.list_tokens(&self.cx)).await?;
         Ok(TokensPage { new_secret: self.secret.clone(), ..page })
     }
-    async fn get_company(&self, query: OidcQuery) -> Result<OidcPage, AppError> {
+    async fn get_oidc(&self, query: OidcQuery) -> Result<OidcPage, AppError> {
         self.map_error(self.services.get_oidc(&self.cx, &query).await)
     }
     async fn get_credentials(&self) -> Result<CredentialsPage, AppError> {

@@ -11,7 +11,7 @@ use menagerie_model::{
 };
 
 use super::*;
-use crate::ensembles::{EnsembleFixture, ensemble};
+use crate::fixtures::{EnsembleFixture, ensemble};
 
 fn three_voters() -> EnsembleFixture {
     ensemble("orders").voters(3).leader(1)

@@ -40,7 +40,7 @@ mod tests {
     };
 
     use super::*;
-    use crate::ensembles::ensemble;
+    use crate::fixtures::ensemble;
 
     fn finding_kinds(diagnostics: impl FnOnce(Timestamp) -> Diagnostics) -> Vec<&'static str> {
         let fixture = ensemble("orders").voters(3).leader(1).srvr(2, |srvr| srvr.connections = 200);

@@ -73,7 +73,7 @@ fn snapshot_member(member: &Member, before: Option<&PastState>) -> PastMember {
         pod: member.pod.clone(),
         votes: member.votes(),
         state: member.state,
-        cell: member.cell,
+        voter_state: member.voter_state,
         uid: facts.filter(|facts| !facts.terminating).map(|facts| facts.uid.clone()),
         node: facts.and_then(|facts| facts.node.clone()),
         restarts: facts.map_or(0, |facts| facts.restarts),

@@ -42,7 +42,7 @@ impl Sampler {
 
 fn metric_value(metric: Metric, member: &Member, mntr: Option<&Observation<Mntr>>) -> Option<u64> {
     Some(match metric {
-        Metric::Role => ROLES.iter().position(|role| *role == member.cell)? as u64,
+        Metric::Role => ROLES.iter().position(|role| *role == member.voter_state)? as u64,
         Metric::Latency => mntr?.value.load.latency?,
         Metric::Outstanding => member.current_srvr()?.value.outstanding,
         Metric::Lag => member.current_srvr().and(member.behind)?.into(),

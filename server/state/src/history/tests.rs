@@ -10,7 +10,7 @@ use menagerie_model::{
 };
 
 use super::*;
-use crate::ensembles::{EnsembleFixture, ensemble};
+use crate::fixtures::{EnsembleFixture, ensemble};
 
 const NOON: Timestamp = Timestamp::from_ms(1_795_435_200_000);
 

@@ -25,7 +25,7 @@ fn restart_explains_only_one_down_member() {
     let mut status = one_down.status();
     super::apply(&mut status, during_restart(&one_down));
     assert_eq!(
-        (status.members[0].cell, status.quorum_bar.voters.contains(&VoterState::Down)),
+        (status.members[0].voter_state, status.quorum_bar.voters.contains(&VoterState::Down)),
         (VoterState::Syncing, false),
         "the member is shown as syncing"
     );

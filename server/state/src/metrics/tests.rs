@@ -12,7 +12,7 @@ use menagerie_model::{
 };
 
 use super::{LastBackup, Metrics, Snapshot};
-use crate::ensembles::ensemble;
+use crate::fixtures::ensemble;
 
 const DOCUMENT: &str = include_str!("../../../../docs/permissions.md");
 
@@ -88,7 +88,7 @@ fn labels(text: &str, family: &str) -> String {
 /// Returns the name, type and labels of every family in the documentation's table.
 fn documented() -> BTreeMap<String, (String, String)> {
     let rows = DOCUMENT.lines().filter(|line| line.starts_with("| `menagerie_"));
-    let cells = rows.map(|line| line.split('|').map(|cell| cell.trim().replace('`', "")).collect::<Vec<_>>());
+    let cells = rows.map(|line| line.split('|').map(|voter_state| voter_state.trim().replace('`', "")).collect::<Vec<_>>());
     cells.map(|cells| (cells[1].clone(), (cells[2].clone(), cells[3].clone()))).collect()
 }
 

@@ -152,7 +152,7 @@ fn lag_counts_only_after_grace_period() {
     let within_grace = ahead(three_voters()).past_zxid(2, 6_000, ZXID).status();
     assert_eq!((within_grace.lag, within_grace.health), (Some(0), Health::Healthy));
     let behind = ahead(three_voters()).past_zxid(2, 6_000, Zxid(ZXID.0 + 400)).status();
-    assert_eq!((behind.lag, behind.health, behind.members[0].cell), (Some(400), Health::Degraded, VoterState::Lagging));
+    assert_eq!((behind.lag, behind.health, behind.members[0].voter_state), (Some(400), Health::Degraded, VoterState::Lagging));
     assert!(behind.findings.contains(&Finding::MemberLags { myid: 1, behind: 400 }));
 }
 
@@ -183,7 +183,7 @@ fn wiped_member_at_leader_zxid_is_detected() {
 
 #[test]
 fn non_serving_member_shows_as_electing_or_syncing() {
-    let voter_states = |fixture: EnsembleFixture| fixture.status().members.iter().map(|m| m.cell).collect::<Vec<_>>();
+    let voter_states = |fixture: EnsembleFixture| fixture.status().members.iter().map(|m| m.voter_state).collect::<Vec<_>>();
     assert_eq!(voter_states(three_voters().not_serving(3)), [VoterState::Follower, VoterState::Leader, VoterState::Syncing]);
     assert_eq!(voter_states(three_voters().not_serving(3).not_serving(2).not_serving(1)), [VoterState::Electing; 3]);
 }
@@ -380,7 +380,7 @@ fn replicas_below_voter_count_are_reported() {
 fn terminating_member_does_not_count_as_serving() {
     let terminating = |fixture: EnsembleFixture, myid| fixture.edit_pod(myid, |facts| facts.terminating = true);
     let one = terminating(three_voters(), 3).status();
-    assert_eq!((one.members[2].state, one.members[2].cell), (MemberState::Follower, VoterState::Syncing));
+    assert_eq!((one.members[2].state, one.members[2].voter_state), (MemberState::Follower, VoterState::Syncing));
     assert_eq!((one.quorum.serving, one.quorum_bar.quorum().serving, one.health), (2, 2, Health::AtRisk));
     let two = terminating(terminating(three_voters(), 3), 1).status();
     assert_eq!((two.quorum.serving, two.health, two.fault_tolerance()), (1, Health::AtRisk, Some(0)), "the quorum isn't lost yet");

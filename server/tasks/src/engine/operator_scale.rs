@@ -94,7 +94,7 @@ fn settled_checks(snapshot: &Snapshot, members: u16) -> [Check; 4] {
 /// Checks the operator's status, which lags. The operator must not be given another change before it reports the last one.
 pub(super) fn caught_up(snapshot: &Snapshot) -> Check {
     let statuses = snapshot.status.chain.iter().filter_map(|layer| Some(format!("{} {}", layer.kind, layer.summary.as_ref()?)));
-    check(Condition::OwnerCaughtUp, snapshot.observed.caught_up, statuses.collect::<Vec<_>>().join(", "), snapshot.at)
+    check(Condition::OwnerCaughtUp, snapshot.observed.is_reconciled, statuses.collect::<Vec<_>>().join(", "), snapshot.at)
 }
 
 /// Rechecks the guards and writes the size, unless the declared size already satisfies `is_done`.

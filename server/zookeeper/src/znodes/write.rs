@@ -180,7 +180,7 @@ impl Session {
     }
 
     /// Waits until this session's member has everything that the leader has committed.
-    pub async fn catch_up(&self) -> Result<(), ReadError> {
+    pub async fn sync(&self) -> Result<(), ReadError> {
         timeout(WRITE_TIMEOUT, self.client.sync("/")).await.map_err(|_| ReadError::NoResponse(None))?.map_err(map_error)
     }
 }

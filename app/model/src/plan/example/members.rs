@@ -14,15 +14,15 @@ impl Example {
     pub fn led_by(self, leader: MyId) -> Self {
         self.update_members(
             |m| m.state == MemberState::Leader && m.myid != leader,
-            |m| (m.state, m.cell) = (MemberState::Follower, VoterState::Follower),
+            |m| (m.state, m.voter_state) = (MemberState::Follower, VoterState::Follower),
         )
-        .update_members(|m| m.myid == leader, |m| (m.state, m.cell) = (MemberState::Leader, VoterState::Leader))
+        .update_members(|m| m.myid == leader, |m| (m.state, m.voter_state) = (MemberState::Leader, VoterState::Leader))
         .recompute()
     }
 
     pub fn down(self, myid: MyId) -> Self {
         let cause = DownCause::Crashing { reason: "CrashLoopBackOff".into(), message: None, restarts: 4 };
-        let mut this = self.update_members(|m| m.myid == myid, |m| (m.state, m.cell) = (MemberState::Down, VoterState::Down));
+        let mut this = self.update_members(|m| m.myid == myid, |m| (m.state, m.voter_state) = (MemberState::Down, VoterState::Down));
         let pod = format!("orders-{}", myid - 1);
         this.status.findings.push(Finding::MemberDown { myid, pod, votes: true, since: None, cause });
         this.recompute()
@@ -33,7 +33,7 @@ impl Example {
         self.update_members(
             |m| m.myid == myid,
             |m| {
-                m.cell = VoterState::Syncing;
+                m.voter_state = VoterState::Syncing;
                 m.facts.as_mut().unwrap().terminating = true;
             },
         )
@@ -47,11 +47,11 @@ impl Example {
     }
 
     pub fn not_serving(self, myid: MyId) -> Self {
-        self.update_members(|m| m.myid == myid, |m| (m.state, m.cell) = (MemberState::NotServing, VoterState::Electing)).recompute()
+        self.update_members(|m| m.myid == myid, |m| (m.state, m.voter_state) = (MemberState::NotServing, VoterState::Electing)).recompute()
     }
 
     pub fn unreachable(self, myid: MyId) -> Self {
-        self.update_members(|m| m.myid == myid, |m| (m.state, m.cell) = (MemberState::Unknown, VoterState::Unknown)).recompute()
+        self.update_members(|m| m.myid == myid, |m| (m.state, m.voter_state) = (MemberState::Unknown, VoterState::Unknown)).recompute()
     }
 
     pub fn observer(self, myid: MyId) -> Self {

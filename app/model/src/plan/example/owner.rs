@@ -132,12 +132,13 @@ impl Example {
         let is_removed = |myid: MyId| u16::from(myid) > replicas;
         let mut this = self.update_members(
             |m| is_removed(m.myid),
-            |m| (m.state, m.cell, m.facts, m.volume) = (MemberState::Down, VoterState::Down, None, None),
+            |m| (m.state, m.voter_state, m.facts, m.volume) = (MemberState::Down, VoterState::Down, None, None),
         );
         let claims: Vec<String> =
             this.status.members.iter().filter(|m| is_removed(m.myid)).map(|m| format!("data-orders-{}", m.myid - 1)).collect();
         if usize::from(replicas) <= this.status.members.len() / 2 {
-            this = this.update_members(|m| !is_removed(m.myid), |m| (m.state, m.cell) = (MemberState::NotServing, VoterState::Electing));
+            this = this
+                .update_members(|m| !is_removed(m.myid), |m| (m.state, m.voter_state) = (MemberState::NotServing, VoterState::Electing));
             this.status.health = Health::NoQuorum;
         }
         this.status.replicas = replicas;
@@ -147,8 +148,9 @@ impl Example {
     /// Stops the ensemble. `recorded` says whether its size was recorded at the stop.
     pub fn stopped(self, recorded: bool) -> Self {
         let members = self.status.members.len() as u16;
-        let mut this =
-            self.update_members(|_| true, |m| (m.state, m.cell, m.facts) = (MemberState::Stopped, VoterState::Stopped, None)).recompute();
+        let mut this = self
+            .update_members(|_| true, |m| (m.state, m.voter_state, m.facts) = (MemberState::Stopped, VoterState::Stopped, None))
+            .recompute();
         (this.status.replicas, this.status.health) = (0, Health::Stopped);
         this.stopped = Some(Stopped { members, is_recorded: recorded, since: None, by: None });
         this

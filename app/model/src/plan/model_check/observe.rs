@@ -76,7 +76,9 @@ fn apply_server(example: Example, world: &World, ordinal: usize, server: Server)
         |member| member.myid == id,
         |member| {
             match &mut member.facts {
-                _ if server.pod == Pod::Missing => (member.facts, member.state, member.cell) = (None, MemberState::Down, VoterState::Down),
+                _ if server.pod == Pod::Missing => {
+                    (member.facts, member.state, member.voter_state) = (None, MemberState::Down, VoterState::Down)
+                }
                 Some(facts) => facts.revision = Some(revision(server.template).into()),
                 None => {}
             }

@@ -13,7 +13,7 @@ fn replace_deletes_claim_then_pod() {
     assert_eq!(step_labels(&plan), ["check", "replace 2", "watch"]);
     let deleted: Vec<&str> = plan.writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(deleted, ["PersistentVolumeClaim prod/data-orders-1", "Pod prod/orders-1"], "the new pod must not get the old claim");
-    assert!(plan.steps.iter().all(|planned| planned.during.quorum().holds()));
+    assert!(plan.steps.iter().all(|planned| planned.during.quorum().has_majority()));
     assert_eq!(plan.verdict, PlanVerdict::Warned, "its data is deleted");
 }
 

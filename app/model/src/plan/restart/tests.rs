@@ -113,7 +113,7 @@ fn allowed_plans_keep_quorum_at_every_step() {
         }
         checked += 1;
         for planned in &plan.steps {
-            assert!(planned.during.quorum().holds(), "{:?} of {:?} during {:?}", planned.step, plan.now, planned.during);
+            assert!(planned.during.quorum().has_majority(), "{:?} of {:?} during {:?}", planned.step, plan.now, planned.during);
         }
         let restarted = step_labels(&plan).iter().filter(|text| text.starts_with("restart")).count();
         assert_eq!(restarted, example.status.members.len(), "every member restarts exactly once");
@@ -126,7 +126,7 @@ fn allowed_plans_keep_quorum_at_every_step() {
 #[test]
 fn two_voters_warn_of_quorum_loss() {
     let plan = ensemble(2).restart();
-    assert!(!plan.steps[1].during.quorum().holds());
+    assert!(!plan.steps[1].during.quorum().has_majority());
     assert!(plan.guards.contains(&Guard::warns(GuardFact::QuorumStops { pods: vec!["orders-0".into(), "orders-1".into()] })));
 }
 

@@ -117,7 +117,7 @@ fn steps_keep_quorum_and_skip_intermediate_sizes() {
         let mut changes = 0;
         for (index, planned) in plan.steps.iter().enumerate() {
             let voters = planned.during.voters.len();
-            assert!(planned.during.quorum().holds(), "{:?} leaves {:?}", planned.step, planned.during);
+            assert!(planned.during.quorum().has_majority(), "{:?} leaves {:?}", planned.step, planned.during);
             assert!(voters == from || voters == usize::from(to), "{voters} voters between {from} and {to}, in {:?}", planned.step);
             assert!(from == 2 || plan.can_pause_after(index), "can't pause after {:?}", planned.step);
             changes += usize::from(planned.step.vote_change().is_some());

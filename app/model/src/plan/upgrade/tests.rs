@@ -22,7 +22,7 @@ fn image_is_written_before_rolling_restart() {
     assert_eq!(step_labels(&plan), ["check", WRITE_IMAGE, "restart 1", "restart 3", "restart 2 leader", "watch"]);
     assert_eq!(plan.verdict, PlanVerdict::Warned, "the election causes a warning");
     assert!(plan.writes[0].lines.contains(&DiffLine::Added("    type: OnDelete".into())));
-    assert!(plan.steps.iter().all(|planned| planned.during.quorum().holds()));
+    assert!(plan.steps.iter().all(|planned| planned.during.quorum().has_majority()));
 }
 
 #[test]
@@ -38,7 +38,7 @@ fn pravega_gets_tag_and_rolls_pods() {
     let object = (plan.writes[0].object.as_str(), &plan.writes[0].lines[2..]);
     let lines = [DiffLine::Removed("    tag: 3.8.4".into()), DiffLine::Added("    tag: 3.9.4".into())];
     assert_eq!(object, ("ZookeeperCluster prod/orders", &lines[..]));
-    assert!(plan.steps.iter().all(|planned| planned.during.quorum().holds()));
+    assert!(plan.steps.iter().all(|planned| planned.during.quorum().has_majority()));
 }
 
 #[test]

@@ -77,7 +77,7 @@ fn ensemble_is_identified_by_topmost_resource() {
     assert_eq!(ensemble.chain.iter().map(|layer| layer.kind.as_str()).collect::<Vec<_>>(), ["ZookeeperCluster", "StatefulSet"]);
     let size = ensemble.size.unwrap();
     assert_eq!((size.path.join("."), size.declared, size.min, size.max), ("spec.replicas".to_owned(), Some(3), 3, 7));
-    assert!(ensemble.caught_up && ensemble.operator_problems.is_empty(), "{:?}", ensemble.operator_problems);
+    assert!(ensemble.is_reconciled && ensemble.operator_problems.is_empty(), "{:?}", ensemble.operator_problems);
     assert_eq!(ensemble.members.len(), 3);
 }
 
@@ -89,7 +89,7 @@ fn middleware_chain_forms_one_ensemble() {
     let chain: Vec<_> = ensemble.chain.iter().map(|layer| (layer.kind.as_str(), layer.summary.as_deref().unwrap_or("–"))).collect();
     assert_eq!(chain, [("Middleware", "Available"), ("ZookeeperCluster", "3 of 3 ready"), ("StatefulSet", "3 of 3 ready")]);
     assert_eq!(ensemble.size.unwrap().path.join("."), "spec.necessary.resource.zookeeper.replicas");
-    assert!(ensemble.caught_up);
+    assert!(ensemble.is_reconciled);
     assert_eq!(problems(&objects), []);
 }
 
@@ -413,7 +413,7 @@ fn update_strategy_determines_rollout_hold() {
         value["spec"]["updateStrategy"] = strategy;
         let set = serde_json::to_string(&value).unwrap();
         let objects = owned_objects(vec![cluster(PRAVEGA_READY, |_| {})], Some((&set, 3)));
-        observe_fixture(&objects).unwrap().rollout_hold
+        observe_fixture(&objects).unwrap().rollout_blocker
     };
     assert_eq!(hold(json!({"type": "RollingUpdate"})), None);
     assert_eq!(hold(json!({"type": "RollingUpdate", "rollingUpdate": {"partition": 0, "maxUnavailable": 1}})), None);
@@ -429,7 +429,7 @@ fn rollout_without_readiness_probe_is_flagged() {
         value["spec"]["template"]["spec"]["containers"][0]["readinessProbe"] = Value::Null;
         change(&mut value["spec"]);
         let set = serde_json::to_string(&value).unwrap();
-        observe_fixture(&owned_objects(vec![cluster(PRAVEGA_READY, |_| {})], Some((&set, replicas)))).unwrap().rollout_hold
+        observe_fixture(&owned_objects(vec![cluster(PRAVEGA_READY, |_| {})], Some((&set, replicas)))).unwrap().rollout_blocker
     };
     assert_eq!(hold(3, |_| {}), Some(RolloutBlocker::NoReadinessProbe));
     assert_eq!(hold(3, |spec| spec["minReadySeconds"] = json!(30)), None, "minReadySeconds delays the rollout");

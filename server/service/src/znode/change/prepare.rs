@@ -47,7 +47,7 @@ pub(crate) async fn writes(session: &Session, change: &ZnodeChange, observed: Ob
     if is_reserved(change) {
         return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Reserved));
     }
-    session.catch_up().await?;
+    session.sync().await?;
     let mut cleared = None;
     let (writes, result_path, ephemeral, details) = match change {
         ZnodeChange::Create { data, acl, mode, ttl_s, .. } => {

@@ -84,7 +84,7 @@ async fn check_unchanged(
         *deleted_children.entry(parent).or_default() += 1;
     }
     let mut counters = HashMap::new();
-    session.catch_up().await?;
+    session.sync().await?;
     for ((write, result), path) in writes.iter_mut().zip(session.stats(&paths).await?).zip(&paths) {
         let is_acl = matches!(write, Write::Acl { .. });
         let is_unchanged = match (write, result) {

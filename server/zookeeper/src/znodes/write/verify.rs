@@ -12,7 +12,7 @@ impl Session {
     /// another member in order to close it: a 3.9.4 follower mixes up the requests of the two connections and exits (`Committed proposal
     /// cached out of order`).
     pub async fn is_applied(&self, write: &Write) -> Option<bool> {
-        self.catch_up().await.ok()?;
+        self.sync().await.ok()?;
         let current = self.data_and_stat(write.path()).await;
         match (write, current) {
             (Write::Create { mode: ZnodeMode::Sequential, .. }, _)
