@@ -14,7 +14,7 @@ use menagerie_model::{
     plan::GuardFact,
 };
 
-use super::{Services, objects::hideable_sets, plan::required_verb};
+use super::{Services, objects::hideable_sets};
 
 /// The number of operations on an ensemble's page.
 const MAX_RECENT_OPERATIONS: u32 = 5;
@@ -76,7 +76,7 @@ impl Services {
 
 /// Blocks an action that the caller lacks permission for. This overrides every other reason, unless the action is not currently offered.
 fn apply_permissions(ability: ActionAvailability, rights: &Rights, name: &EnsembleName) -> ActionAvailability {
-    let verb = required_verb(ability.action);
+    let verb = ability.action.descriptor().verb;
     if rights.may(verb, name) || !ability.is_offered() {
         ability
     } else {

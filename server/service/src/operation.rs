@@ -28,7 +28,7 @@ use menagerie_model::{
 use menagerie_store::{AuditIntent, ControlOutcome};
 
 pub(super) use self::confirm::{invalid, validate_reason};
-use super::{Services, create::requested_name, plan::required_verb};
+use super::{Services, create::requested_name};
 
 impl Services {
     /// Requests the change that was planned with this fingerprint. Without a fingerprint, accepts the current plan.
@@ -81,7 +81,7 @@ impl Services {
             return self.request(cx, name, intent, reason, fingerprint).await;
         }
         let error = FieldError::NameMismatch { name: expected };
-        let result = match cx.authorize(required_verb(intent.action()), name) {
+        let result = match cx.authorize(intent.action().descriptor().verb, name) {
             Ok(()) => Err(invalid(Field::Name, error)),
             Err(denied) => Err(denied),
         };
@@ -122,7 +122,7 @@ impl Services {
     /// Requests that an open operation pause, continue or abort. This takes effect between two steps.
     pub async fn control_operation(&self, cx: &RequestContext, id: &OperationId, control: ControlRequest) -> Result<()> {
         let operation = self.visible_operation(cx, id).await?;
-        cx.authorize(required_verb(operation.row.action), &operation.row.ensemble)?;
+        cx.authorize(operation.row.action.descriptor().verb, &operation.row.ensemble)?;
         let action = match control {
             ControlRequest::Pause => AuditAction::Pause,
             ControlRequest::Continue => AuditAction::Continue,

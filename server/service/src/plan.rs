@@ -16,7 +16,7 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::{Cluster, restart_permissions};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, OperationId, Permission, Verb,
+    EnsembleName, EnsembleStatus, OperationId, Permission,
     action::{ActionKind, forms::RestartPage},
     ensemble::driver::DriverKind,
     error::AppError,
@@ -35,7 +35,7 @@ const CACHE_SYNC_TIMEOUT: Duration = Duration::from_secs(5);
 impl Services {
     /// Plans a change to an existing ensemble. For a creation, see [`Services::get_create`].
     pub async fn plan(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
-        cx.authorize(required_verb(intent.action()), name)?;
+        cx.authorize(intent.action().descriptor().verb, name)?;
         self.sync_ended_operation(name).await;
         let inputs = self.fetch_plan_inputs(name, intent).await?;
         let mut plan = self.compute_plan(name, intent, &inputs)?;
@@ -196,10 +196,6 @@ impl Services {
             drop(timeout(CACHE_SYNC_TIMEOUT, self.open_operations.subscribe().wait_for(is_cleared)).await);
         }
     }
-}
-
-pub(super) const fn required_verb(action: ActionKind) -> Verb {
-    action.descriptor().verb
 }
 
 /// Sets the fingerprint: a SHA-256 hash of everything in the plan that matters to the user who confirms it.

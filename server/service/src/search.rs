@@ -4,7 +4,7 @@
 use menagerie_core::context::RequestContext;
 use menagerie_model::{Verb, access::UsersQuery, fleet::search::SearchHit};
 
-use super::{Services, plan::required_verb};
+use super::Services;
 
 const MAX_USER_RESULTS: usize = 5;
 /// No name is longer than this.
@@ -20,7 +20,7 @@ impl Services {
         let rights = cx.rights();
         let statuses = self.visible_statuses(&rights.scopes(Verb::View));
         let mut hits = menagerie_state::search(&statuses, &query);
-        hits.retain(|hit| !matches!(hit, SearchHit::Action { ensemble, action } if !rights.may(required_verb(*action), ensemble)));
+        hits.retain(|hit| !matches!(hit, SearchHit::Action { ensemble, action } if !rights.may(action.descriptor().verb, ensemble)));
         let open = self.open_operations.borrow().clone();
         let ensembles: Vec<_> =
             hits.iter().filter_map(|hit| if let SearchHit::Ensemble { name, .. } = hit { Some(name) } else { None }).collect();

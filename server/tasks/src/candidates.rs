@@ -54,7 +54,7 @@ async fn identify(services: &Services, cluster: &Cluster, candidate: &Candidate)
     match four_letter::srvr(stream, limit).await {
         // ClickHouse Keeper also responds to `srvr`, but identifies itself.
         Ok(_) | Err(CommandError::NotWhitelisted) => Some(true),
-        Err(CommandError::InvalidResponse(_) | CommandError::TooLong | CommandError::ListTooLong) => Some(false),
+        Err(CommandError::InvalidResponse(_) | CommandError::TooLong(_)) => Some(false),
         Err(CommandError::Timeout(_) | CommandError::UnexpectedEof(_) | CommandError::Io(_)) => None,
     }
 }

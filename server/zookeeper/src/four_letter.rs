@@ -34,10 +34,8 @@ pub enum CommandError {
     /// The stream ended after this many bytes, before the response was complete.
     #[error("the stream ended after {0} bytes of the response")]
     UnexpectedEof(usize),
-    #[error("the response exceeds {MAX_RESPONSE_BYTES} bytes")]
-    TooLong,
-    #[error("the response exceeds {MAX_LIST_BYTES} bytes")]
-    ListTooLong,
+    #[error("the response exceeds {0} bytes")]
+    TooLong(usize),
     #[error("could not read the response")]
     Io(#[from] io::Error),
     /// The response is complete, but not from ZooKeeper.
@@ -119,7 +117,7 @@ async fn request_list(
             // The server may only have stalled, so wait for more data or EOF.
             idle_timeout = None;
         }
-        Err(CommandError::ListTooLong)
+        Err(CommandError::TooLong(MAX_LIST_BYTES))
     };
     timeout_at(deadline, read).await.unwrap_or(Err(CommandError::Timeout(time_limit)))?;
     let text = String::from_utf8_lossy(&response).into_owned();
@@ -136,11 +134,9 @@ impl CommandError {
             CommandError::Timeout(_) | CommandError::UnexpectedEof(_) => ProbeOutcome::TimedOut,
             CommandError::Io(error) if error.kind() == io::ErrorKind::ConnectionRefused => ProbeOutcome::Refused,
             CommandError::Io(error) if error.kind() == io::ErrorKind::ConnectionReset => ProbeOutcome::TimedOut,
-            CommandError::Io(_)
-            | CommandError::TooLong
-            | CommandError::ListTooLong
-            | CommandError::InvalidResponse(_)
-            | CommandError::NotWhitelisted => ProbeOutcome::NoRoute(self.to_string()),
+            CommandError::Io(_) | CommandError::TooLong(_) | CommandError::InvalidResponse(_) | CommandError::NotWhitelisted => {
+                ProbeOutcome::NoRoute(self.to_string())
+            }
         }
     }
 }
@@ -169,7 +165,7 @@ async fn request(
                 return Err(CommandError::UnexpectedEof(response.len()));
             }
             if response.len() > MAX_RESPONSE_BYTES {
-                return Err(CommandError::TooLong);
+                return Err(CommandError::TooLong(MAX_RESPONSE_BYTES));
             }
         }
     };
@@ -262,7 +258,7 @@ mod tests {
     #[tokio::test]
     async fn endless_response_hits_size_limit() {
         let stream = fake_server(async |mut stream| while stream.write_all(&[b'x'; 512]).await.is_ok() {});
-        assert!(matches!(srvr(stream, TIMEOUT).await, Err(CommandError::TooLong)));
+        assert!(matches!(srvr(stream, TIMEOUT).await, Err(CommandError::TooLong(MAX_RESPONSE_BYTES))));
     }
 
     #[tokio::test]
