@@ -226,11 +226,11 @@ fn release_that_loses_writes_warns() {
         example.status.version = Some(version.into());
         example
     };
-    let warns = |plan: &Plan| plan.guards.contains(&Guard::warns(GuardFact::ReleaseFlawed { version: "3.7.2".into() }));
-    assert!(warns(&with_version(3, "3.7.2").restart()));
-    assert!(warns(&with_version(3, "3.7.2").scale(1)));
-    assert!(!warns(&with_version(1, "3.7.2").restart()), "a single member never syncs");
-    assert!(!warns(&with_version(3, "3.7.0").restart()), "its known issue is unrelated");
+    let warns = |plan: &Plan, version: &str| plan.guards.contains(&Guard::warns(GuardFact::ReleaseFlawed { version: version.into() }));
+    assert!(warns(&with_version(3, "3.7.2").restart(), "3.7.2"));
+    assert!(warns(&with_version(3, "3.7.2").scale(1), "3.7.2"));
+    assert!(!warns(&with_version(1, "3.7.2").restart(), "3.7.2"), "a single member never syncs");
+    assert!(!warns(&with_version(3, "3.6.3").restart(), "3.6.3"), "its known issue is unrelated");
 }
 
 #[test]
