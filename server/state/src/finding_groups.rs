@@ -1,6 +1,10 @@
 //! Groups the findings of many ensembles by kind.
 
-use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health,
@@ -17,12 +21,12 @@ pub fn group_by_kind(
     let mut kinds: BTreeMap<&str, (Health, FindingGroup)> = BTreeMap::new();
     for status in statuses {
         let open = status.findings.iter().filter(|finding| is_open(status, finding) && include(&status.name, finding));
+        let mut counted_kinds = BTreeSet::new();
         for finding in open {
             let empty_group = || (finding.severity(), FindingGroup { rows: Vec::new(), ensembles: 0 });
             let (severity, group) = kinds.entry(finding.kind()).or_insert_with(empty_group);
             *severity = (*severity).min(finding.severity());
-            let is_same_ensemble = group.rows.last().is_some_and(|last| last.ensemble == status.name);
-            group.ensembles += u32::from(!is_same_ensemble);
+            group.ensembles += u32::from(counted_kinds.insert(finding.kind()));
             if group.rows.len() < MAX_ROWS_PER_KIND {
                 let can_accept = finding.can_be_accepted() && can_accept(&status.name);
                 group.rows.push(FindingRow { ensemble: status.name.clone(), finding: finding.clone(), can_accept });
@@ -63,5 +67,17 @@ mod tests {
         assert!(!down.can_accept, "a member_down finding can't be accepted");
         let filtered = group_by_kind(&fleet(), |_, finding| finding.kind() != "single_member", |_| true);
         assert!(filtered.iter().all(|group| group.rows[0].finding.kind() != "single_member"));
+    }
+
+    #[test]
+    fn ensemble_beyond_the_row_limit_counts_once() {
+        let with_findings_twice = |number| {
+            let mut status = ensemble(&format!("zk-{number}")).voters(1).leader(1).status();
+            status.findings.extend_from_within(..);
+            Arc::new(status)
+        };
+        let statuses: Vec<_> = (0..MAX_ROWS_PER_KIND).map(with_findings_twice).collect();
+        let groups = group_by_kind(&statuses, |_, _| true, |_| true);
+        assert_eq!(groups[0].ensembles as usize, statuses.len());
     }
 }
