@@ -28,6 +28,9 @@ fn main() -> Result<(), Box<dyn Error>> {
     };
     if bundle.exists() {
         check_erasure(&bundle)?;
+    }
+    // A bundle that this script has written is newer than the script's start, so watching it would repeat every build.
+    if bundle.exists() && !bundle.starts_with(&out_dir) {
         println!("cargo:rerun-if-changed={}", bundle.display());
     }
     println!("cargo:rustc-env=MENAGERIE_PAGE_INSIDE={}", bundle.display());

@@ -70,3 +70,12 @@ fn release_build_rejects_mismatched_prebuilt_frontend() {
         assert_eq!(output.status.success(), server_erases == page_erases, "{output:?}");
     }
 }
+
+#[test]
+fn build_script_does_not_watch_its_own_output() {
+    let script = BuildScript::compile();
+    let printed = String::from_utf8(script.run_for_release(true, None).stdout).unwrap();
+    let folder = script.0.path().display();
+    assert!(printed.contains(&format!("MENAGERIE_PAGE_INSIDE={folder}/page")), "{printed}");
+    assert!(!printed.contains(&format!("rerun-if-changed={folder}")), "{printed}");
+}
