@@ -68,6 +68,11 @@ fn build_bundle(out_dir: &Path) -> Result<PathBuf, Box<dyn Error>> {
     }
     let target = out_dir.join("target");
     let bundle = out_dir.join("page");
+    // Chunks of an earlier build would be embedded too.
+    if bundle.exists() {
+        fs::remove_dir_all(&bundle)?;
+    }
+    fs::create_dir(&bundle)?;
     let cargo = |flags: &str, arguments: &[&str], paths: &[&OsStr]| -> Result<(), Box<dyn Error>> {
         let mut cargo = Command::new(env::var_os("CARGO").ok_or("no CARGO")?);
         // The server's compiler flags must not apply to the frontend.
@@ -83,6 +88,6 @@ fn build_bundle(out_dir: &Path) -> Result<PathBuf, Box<dyn Error>> {
         &[],
     )?;
     let wasm = target.join(WASM_TARGET).join("wasm-release/frontend.wasm");
-    cargo("", &["run", "--locked", "-p", "menagerie-bindgen", "--"], &[wasm.as_os_str(), bundle.as_os_str()])?;
+    cargo("", &["run", "--locked", "-p", "menagerie-bindgen", "--", "--gzip"], &[wasm.as_os_str(), bundle.as_os_str()])?;
     Ok(bundle)
 }

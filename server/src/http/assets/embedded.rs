@@ -1,12 +1,13 @@
 //! Assets embedded in the binary: always the styles, fonts and logo, and the scripts if the build had them (see `build.rs`).
 
-use std::{borrow::Cow, sync::LazyLock};
+use std::{borrow::Cow, io::Read, sync::LazyLock};
 
 use axum::{
     body::Bytes,
     http::{HeaderMap, StatusCode, Uri, header},
     response::{IntoResponse, Response},
 };
+use flate2::bufread::GzDecoder;
 use rust_embed::{Embed, EmbeddedFile};
 use sha2::{Digest, Sha256};
 
@@ -49,7 +50,12 @@ impl From<EmbeddedFile> for File {
 
 /// Returns whether a file is embedded. `path` is its URL path without the leading slash.
 pub fn contains(path: &str) -> bool {
-    find(path).is_some()
+    find_stored(path, find).is_some()
+}
+
+/// Finds a file or, if only that is embedded, its gzipped form. The flag is set for the latter.
+fn find_stored(path: &str, find: fn(&str) -> Option<File>) -> Option<(File, bool)> {
+    find(path).map(|file| (file, false)).or_else(|| Some((find(&format!("{path}.gz"))?, true)))
 }
 
 fn find(path: &str) -> Option<File> {
@@ -62,9 +68,12 @@ fn find(path: &str) -> Option<File> {
 
 /// Serves a file, or responds with 304 if the client's ETag matches.
 pub(crate) async fn serve(uri: Uri, headers: HeaderMap) -> Response {
-    let path = uri.path().trim_start_matches('/');
-    let Some(plain) = find(path) else { return StatusCode::NOT_FOUND.into_response() };
-    let tag = format!("W/\"{}\"", hex::encode(&plain.hash[..16]));
+    respond(uri.path().trim_start_matches('/'), &headers, find)
+}
+
+fn respond(path: &str, headers: &HeaderMap, find: fn(&str) -> Option<File>) -> Response {
+    let Some((stored, is_gzipped)) = find_stored(path, find) else { return StatusCode::NOT_FOUND.into_response() };
+    let tag = format!("W/\"{}\"", hex::encode(&stored.hash[..16]));
     let client_tags = headers.get(header::IF_NONE_MATCH).and_then(|tags| tags.to_str().ok());
     let is_cached = client_tags.is_some_and(|tags| tags.split(',').any(|client_tags| client_tags.trim() == tag));
     let common = [(header::VARY, "accept-encoding".to_owned()), (header::ETAG, tag)];
@@ -72,12 +81,20 @@ pub(crate) async fn serve(uri: Uri, headers: HeaderMap) -> Response {
         return (StatusCode::NOT_MODIFIED, common).into_response();
     }
     let type_header = [(header::CONTENT_TYPE, content_type(path))];
-    let accepted = ENCODINGS.iter().filter(|(encoding, _)| accepts(&headers, encoding));
+    let accepted = ENCODINGS.iter().filter(|(encoding, _)| accepts(headers, encoding));
     let compressed = accepted.filter_map(|(encoding, suffix)| Some((encoding, find(&format!("{path}{suffix}"))?))).next();
     match compressed {
         Some((encoding, file)) => (common, type_header, [(header::CONTENT_ENCODING, *encoding)], file.bytes).into_response(),
-        None => (common, type_header, plain.bytes).into_response(),
+        None if is_gzipped => gunzip(&stored.bytes).map(|bytes| (common, type_header, bytes)).into_response(),
+        None => (common, type_header, stored.bytes).into_response(),
     }
+}
+
+/// Decompresses a file for a client that doesn't accept gzip. Every browser does, but a proxy may remove the header.
+fn gunzip(compressed: &[u8]) -> Result<Vec<u8>, StatusCode> {
+    let mut bytes = Vec::new();
+    GzDecoder::new(compressed).read_to_end(&mut bytes).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)?;
+    Ok(bytes)
 }
 
 fn accepts(headers: &HeaderMap, encoding: &str) -> bool {
@@ -96,5 +113,30 @@ fn content_type(path: &str) -> &'static str {
         Some("svg") => "image/svg+xml",
         Some("woff2") => "font/woff2",
         _ => "text/plain",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use flate2::{Compression, bufread::GzEncoder};
+
+    use super::*;
+
+    fn only_gzipped(path: &str) -> Option<File> {
+        let mut bytes = Vec::new();
+        GzEncoder::new(&b"module"[..], Compression::default()).read_to_end(&mut bytes).unwrap();
+        (path == "pkg/a.wasm.gz").then(|| File { bytes: bytes.into(), hash: [0; 32] })
+    }
+
+    #[tokio::test]
+    async fn gzipped_file_is_served_to_every_client() {
+        let gzipped = only_gzipped("pkg/a.wasm.gz").unwrap().bytes;
+        for (accepted, encoding, body) in [("br, gzip", Some("gzip"), gzipped), ("identity", None, "module".into())] {
+            let headers = HeaderMap::from_iter([(header::ACCEPT_ENCODING, accepted.parse().unwrap())]);
+            let response = respond("pkg/a.wasm", &headers, only_gzipped);
+            assert_eq!(response.headers()[header::CONTENT_TYPE], "application/wasm");
+            assert_eq!(response.headers().get(header::CONTENT_ENCODING).map(|value| value.to_str().unwrap()), encoding);
+            assert_eq!(axum::body::to_bytes(response.into_body(), 100).await.unwrap(), body);
+        }
     }
 }
