@@ -3,6 +3,7 @@
 
 use std::{sync::Arc, time::Duration};
 
+use futures::future::BoxFuture;
 use kube::Client;
 use menagerie_core::{
     clock::Clock,
@@ -85,12 +86,16 @@ impl Cluster {
     }
 
     /// Runs the watches until the future is dropped.
-    pub async fn watch(&self, clock: Clock) {
+    ///
+    /// The future is boxed so that this crate compiles the objects' deserialisers, which the crates above it then share.
+    pub fn watch(&self, clock: Clock) -> BoxFuture<'_, ()> {
         let client = self.client.clone();
         let package_namespace = &*self.package_namespace;
         let namespace = self.namespace.as_deref();
         let context = WatchContext { cluster: &self.name, namespace, package_namespace, client, clock, changes: &self.changes };
-        tokio::join!(self.objects.watch(&context), self.run_heartbeat(clock), self.permissions.run(self));
+        Box::pin(async move {
+            tokio::join!(self.objects.watch(&context), self.run_heartbeat(clock), self.permissions.run(self));
+        })
     }
 
     /// Waits for changes. Supports only one reader.
