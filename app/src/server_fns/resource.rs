@@ -140,8 +140,8 @@ impl Encoder<Payload> for JsonText {
 
     fn encode(payload: &Payload) -> Result<String, Self::Error> {
         match payload {
-            Payload::Fetched(data) => data.to_json(),
-            Payload::Embedded(text) => Ok(text.to_string()),
+            Payload::Fetched(data) => data.to_json().map(swap_quotes),
+            Payload::Embedded(text) => Ok(swap_quotes(text.to_string())),
         }
     }
 }
@@ -151,8 +151,21 @@ impl Decoder<Payload> for JsonText {
     type Error = Infallible;
 
     fn decode(text: &str) -> Result<Payload, Infallible> {
-        Ok(Payload::Embedded(text.into()))
+        Ok(Payload::Embedded(swap_quotes(text.to_owned()).into()))
     }
+}
+
+/// Exchanges double and single quotes. A second call restores the text.
+///
+/// Leptos embeds the JSON in a string literal. Escaping each of its double quotes took a sixth of the fleet page's time.
+fn swap_quotes(text: String) -> String {
+    let mut bytes = text.into_bytes();
+    for byte in &mut bytes {
+        // Without a branch, so that the loop is vectorized.
+        *byte ^= u8::from((*byte == b'"') | (*byte == b'\'')) * (b'"' ^ b'\'');
+    }
+    // Only ASCII characters have changed, so this can't fail.
+    String::from_utf8(bytes).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -176,5 +189,13 @@ mod tests {
         let payload = request(7).fetch().now_or_never().unwrap();
         assert_eq!(payload.read(), Some(vec![7_u8]));
         assert_eq!(JsonText::encode(&payload).unwrap(), "[7]");
+    }
+
+    #[test]
+    fn embedded_text_keeps_its_quotes() {
+        let text = r#"it's "引号" \' \" </script>"#;
+        let encoded = JsonText::encode(&Payload::Fetched(Arc::new(text))).unwrap();
+        let Ok(Payload::Embedded(embedded)) = JsonText::decode(&encoded) else { panic!("not embedded") };
+        assert_eq!(json::from_str::<String>(&embedded).unwrap(), text);
     }
 }

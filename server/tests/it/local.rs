@@ -72,6 +72,6 @@ async fn local_mode_runs_postgres_and_persists_data() {
     let browser = Client::builder().cookie_store(true).build().unwrap();
     browser.get(&sign_in_url).send().await.unwrap();
     let audit = browser.get(sign_in_url.split("/enter/").next().unwrap().to_owned() + "/audit").send().await.unwrap().text().await.unwrap();
-    assert_eq!(audit.matches(r#"\"action\":\"sign_in\""#).count(), 2, "{audit}");
+    assert_eq!(audit.matches("'action':'sign_in'").count(), 2, "{audit}");
     interrupt(third);
 }
