@@ -10,7 +10,7 @@ use leptos::{either::EitherOf3, prelude::*};
 use leptos_router::components::Outlet;
 use menagerie_i18n::time::Span;
 use menagerie_model::{
-    Viewer,
+    Language, Viewer,
     fleet::{FleetQuery, what_if::WhatIfQuery},
 };
 use menagerie_routes as routes;
@@ -22,26 +22,53 @@ use self::{
     shortcuts::{ShortcutDialog, ShortcutHints},
 };
 use crate::{
-    i18n::messages,
+    i18n::{language, messages},
     server_fns,
     server_fns::{PageResource, RawError},
     state,
     state::{Connection, use_announcer, use_clock, use_live, use_path},
-    ui::{Icon, IconName, Note, Shape, erased, reactive, suspended},
+    ui::{Icon, IconName, Note, RenderCache, Shape, erased, reactive, render_cached, suspended},
 };
 
 /// The logo and product name.
 #[component]
 pub fn Brand() -> impl IntoView {
-    view! {
-        <a class="brand" href=routes::fleet(&FleetQuery::default()).to_string()>
-            <svg viewBox="0 0 32 32" aria-hidden="true">
-                <rect width="32" height="32" rx="8" fill="var(--ink)"></rect>
-                <path fill="var(--on-ink)" d="M5 13.8 7.75 10.8 10.5 13.8V26.5H5zM13.25 8.6 16 5.4 18.75 8.6V26.5H13.25zM21.5 13.8 24.25 10.8 27 13.8V26.5H21.5zM3 17.2H29V20.1H3z"></path>
-            </svg>
-            <span>{messages().shell.product}</span>
-        </a>
-    }
+    static CACHE: RenderCache<Language, ()> = RenderCache::new();
+    render_cached(&CACHE, language(), (), |()| {
+        view! {
+            <a class="brand" href=routes::fleet(&FleetQuery::default()).to_string()>
+                <svg viewBox="0 0 32 32" aria-hidden="true">
+                    <rect width="32" height="32" rx="8" fill="var(--ink)"></rect>
+                    <path fill="var(--on-ink)" d="M5 13.8 7.75 10.8 10.5 13.8V26.5H5zM13.25 8.6 16 5.4 18.75 8.6V26.5H13.25zM21.5 13.8 24.25 10.8 27 13.8V26.5H21.5zM3 17.2H29V20.1H3z"></path>
+                </svg>
+                <span>{messages().shell.product}</span>
+            </a>
+        }
+    })
+}
+
+fn menu_button() -> impl IntoView {
+    static CACHE: RenderCache<Language, ()> = RenderCache::new();
+    render_cached(&CACHE, language(), (), |()| {
+        view! {
+            <summary class="btn plain icon s" aria-label=messages().shell.menu>
+                <Icon name=IconName::Menu/>
+            </summary>
+        }
+    })
+}
+
+fn search_link() -> impl IntoView {
+    static CACHE: RenderCache<Language, ()> = RenderCache::new();
+    render_cached(&CACHE, language(), (), |()| {
+        view! {
+            <a class="jump" data-go="search" href=routes::search().to_string()>
+                <Icon name=IconName::Search/>
+                <span>{messages().search.title}</span>
+                <kbd>"Ctrl K"</kbd>
+            </a>
+        }
+    })
 }
 
 /// The layout of every page that needs a sign-in.
@@ -70,19 +97,13 @@ pub fn Layout() -> impl IntoView {
             <div class="main">
                 <header class="top">
                     <details class="burger" node_ref=menu>
-                        <summary class="btn plain icon s" aria-label=text.menu>
-                            <Icon name=IconName::Menu/>
-                        </summary>
+                        {menu_button()}
                         <div>
                             <Nav viewer/>
                         </div>
                     </details>
                     <Breadcrumbs/>
-                    <a class="jump" data-go="search" href=routes::search().to_string()>
-                        <Icon name=IconName::Search/>
-                        <span>{messages().search.title}</span>
-                        <kbd>"Ctrl K"</kbd>
-                    </a>
+                    {search_link()}
                     <LiveIndicator/>
                 </header>
                 <main class="page" id="main" tabindex="-1">

@@ -2,7 +2,7 @@
 //! nonce. Inline styles aren't allowed.
 
 use http::{HeaderValue, header};
-use leptos::{nonce::use_nonce, prelude::*};
+use leptos::{nonce::use_nonce, prelude::*, tachys::html::InertElement};
 use leptos_axum::ResponseOptions;
 use leptos_meta::MetaTags;
 use menagerie_routes as routes;
@@ -10,7 +10,7 @@ use menagerie_routes as routes;
 use crate::{App, i18n::language, state};
 
 /// The SVG sprite that defines each icon once.
-const SPRITE: &str = include_str!("shell/sprite.svg");
+const SPRITE: &str = concat!(r#"<svg hidden="">"#, include_str!("shell/sprite.svg"), "</svg>");
 
 /// The kind of WebAssembly bundle that the server has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,7 +45,7 @@ pub fn shell(scripts: Scripts, reload_port: Option<u16>) -> impl IntoView {
             </head>
             <body>
                 <App/>
-                <svg hidden="" inner_html=SPRITE></svg>
+                {InertElement::new(SPRITE)}
             </body>
         </html>
     }

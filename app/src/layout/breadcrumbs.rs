@@ -2,7 +2,7 @@
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, Language,
     action::ActionKind,
     fleet::{FleetQuery, object_action::ObjectAction},
     operation::page::OperationQuery,
@@ -12,9 +12,9 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::{has_page_catalogue, messages},
+    i18n::{has_page_catalogue, language, messages},
     state::use_path,
-    ui::reactive,
+    ui::{RenderCache, reactive, render_cached},
 };
 
 /// A breadcrumb's label and URL. The current page has no URL.
@@ -23,14 +23,18 @@ struct Crumb(String, Option<String>);
 
 #[component]
 pub fn Breadcrumbs() -> impl IntoView {
+    static CACHE: RenderCache<(String, Language), ()> = RenderCache::new();
     let path = use_path();
-    let items =
-        reactive(move || path.with(|path| crumbs_for(if has_page_catalogue() { path } else { "/" })).into_iter().map(crumb).collect_view());
-    view! {
-        <nav class="crumbs" aria-label=messages().shell.breadcrumbs>
-            <ol>{items}</ol>
-        </nav>
-    }
+    render_cached(&CACHE, (path.get_untracked(), language()), (), move |()| {
+        let items = reactive(move || {
+            path.with(|path| crumbs_for(if has_page_catalogue() { path } else { "/" })).into_iter().map(crumb).collect_view()
+        });
+        view! {
+            <nav class="crumbs" aria-label=messages().shell.breadcrumbs>
+                <ol>{items}</ol>
+            </nav>
+        }
+    })
 }
 
 fn crumb(Crumb(name, href): Crumb) -> impl IntoView {
