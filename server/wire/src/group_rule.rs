@@ -12,7 +12,7 @@ pub struct GroupRule {
     pub id: String,
     /// The group's name at the identity provider. `*` matches all OIDC users.
     pub group: String,
-    /// `viewer`, `operator`, `admin` or `auditor`.
+    /// `viewer`, `editor`, `operator`, `admin` or `auditor`.
     pub role: &'static str,
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
     pub scope: String,

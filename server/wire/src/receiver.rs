@@ -10,7 +10,7 @@ use utoipa::ToSchema;
 #[schema(example = json!({"name": "on-call", "kind": "webhook", "ensembles": ["alpha"], "labels": "", "severity": "critical", "quiet": null}))]
 pub struct Receiver {
     pub name: String,
-    /// `webhook`, `slack`, `alertmanager` or `email`.
+    /// `webhook`, `slack`, `dingtalk`, `feishu`, `wecom`, `teams`, `alertmanager` or `email`.
     pub kind: String,
     /// The scopes that it receives alerts for; empty for all.
     pub ensembles: Vec<String>,
