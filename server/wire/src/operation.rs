@@ -98,30 +98,12 @@ impl From<OperationPage> for Operation {
             request_id: operation.request_id,
             plan: operation.plan.into(),
             wish: operation.control_request.map(|request| request.key().into()),
-            trouble: operation.failure.as_ref().map(failure_key).map(String::from),
+            trouble: operation.failure.as_ref().map(FailureReason::key).map(String::from),
             why: operation.failure.as_ref().map(ENGLISH.operation.failure),
             started_at: operation.started_at.map(|at| at.rfc3339()),
             longest_leaderless_ms: operation.longest_leaderless_ms,
             elections: operation.elections,
         }
-    }
-}
-
-const fn failure_key(failure: &FailureReason) -> &'static str {
-    match failure {
-        FailureReason::KubernetesRefused { .. } => "kubernetes_refused",
-        FailureReason::Conflict { .. } => "conflict",
-        FailureReason::ReconfigRefused { .. } => "reconfig_refused",
-        FailureReason::TimedOut { .. } => "timed_out",
-        FailureReason::GuardFailed { .. } => "guard_failed",
-        FailureReason::DataLost { .. } => "data_lost",
-        FailureReason::EnsembleGone => "ensemble_gone",
-        FailureReason::DeletionHangs { .. } => "deletion_hangs",
-        FailureReason::ImageNotPulled { .. } => "image_not_pulled",
-        FailureReason::OwnerIdle { .. } => "owner_idle",
-        FailureReason::TriggerIgnored { .. } => "trigger_unheard",
-        FailureReason::PodUnschedulable { .. } => "pod_not_placed",
-        FailureReason::PodNotAsWritten { .. } => "pod_not_as_written",
     }
 }
 

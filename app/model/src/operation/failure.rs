@@ -78,3 +78,24 @@ pub enum FailureReason {
         reason: String,
     },
 }
+
+impl FailureReason {
+    /// Returns the released name of the reason in the audit and in REST responses.
+    pub const fn key(&self) -> &'static str {
+        match self {
+            Self::KubernetesRefused { .. } => "kubernetes_refused",
+            Self::Conflict { .. } => "conflict",
+            Self::ReconfigRefused { .. } => "reconfig_refused",
+            Self::TimedOut { .. } => "timed_out",
+            Self::GuardFailed { .. } => "guard_failed",
+            Self::DataLost { .. } => "data_lost",
+            Self::EnsembleGone => "ensemble_gone",
+            Self::DeletionHangs { .. } => "deletion_hangs",
+            Self::ImageNotPulled { .. } => "image_not_pulled",
+            Self::OwnerIdle { .. } => "owner_idle",
+            Self::TriggerIgnored { .. } => "trigger_unheard",
+            Self::PodUnschedulable { .. } => "pod_not_placed",
+            Self::PodNotAsWritten { .. } => "pod_not_as_written",
+        }
+    }
+}

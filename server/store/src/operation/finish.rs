@@ -39,28 +39,8 @@ fn audit_outcome(outcome: &OperationOutcome, now: Timestamp) -> AuditOutcome {
         OperationOutcome::Succeeded => AuditOutcome::done(now),
         OperationOutcome::Aborted => AuditOutcome::failed(now, "aborted"),
         OperationOutcome::Failed(failure) => {
-            AuditOutcome { after: serde_json::to_string(failure).ok(), ..AuditOutcome::failed(now, failure_key(failure)) }
+            AuditOutcome { after: serde_json::to_string(failure).ok(), ..AuditOutcome::failed(now, failure.key()) }
         }
-    }
-}
-
-/// Returns the key of a failure reason in the audit log.
-fn failure_key(failure: &menagerie_model::operation::FailureReason) -> &'static str {
-    use menagerie_model::operation::FailureReason;
-    match failure {
-        FailureReason::KubernetesRefused { .. } => "kubernetes_refused",
-        FailureReason::Conflict { .. } => "conflict",
-        FailureReason::ReconfigRefused { .. } => "reconfig_refused",
-        FailureReason::TimedOut { .. } => "timed_out",
-        FailureReason::GuardFailed { .. } => "guard_failed",
-        FailureReason::DataLost { .. } => "data_lost",
-        FailureReason::EnsembleGone => "ensemble_gone",
-        FailureReason::DeletionHangs { .. } => "deletion_hangs",
-        FailureReason::ImageNotPulled { .. } => "image_not_pulled",
-        FailureReason::OwnerIdle { .. } => "owner_idle",
-        FailureReason::TriggerIgnored { .. } => "trigger_unheard",
-        FailureReason::PodUnschedulable { .. } => "pod_not_placed",
-        FailureReason::PodNotAsWritten { .. } => "pod_not_as_written",
     }
 }
 
