@@ -1,6 +1,11 @@
 //! Assets embedded in the binary: always the styles, fonts and logo, and the scripts if the build had them (see `build.rs`).
 
-use std::{borrow::Cow, io::Read, sync::LazyLock};
+use std::{
+    borrow::Cow,
+    collections::{BTreeMap, btree_map::Entry},
+    io::Read,
+    sync::LazyLock,
+};
 
 use axum::{
     body::Bytes,
@@ -8,6 +13,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use flate2::bufread::GzDecoder;
+use parking_lot::Mutex;
 use rust_embed::{Embed, EmbeddedFile};
 use sha2::{Digest, Sha256};
 
@@ -85,16 +91,24 @@ fn respond(path: &str, headers: &HeaderMap, find: fn(&str) -> Option<File>) -> R
     let compressed = accepted.filter_map(|(encoding, suffix)| Some((encoding, find(&format!("{path}{suffix}"))?))).next();
     match compressed {
         Some((encoding, file)) => (common, type_header, [(header::CONTENT_ENCODING, *encoding)], file.bytes).into_response(),
-        None if is_gzipped => gunzip(&stored.bytes).map(|bytes| (common, type_header, bytes)).into_response(),
+        None if is_gzipped => gunzip(&stored).map(|bytes| (common, type_header, bytes)).into_response(),
         None => (common, type_header, stored.bytes).into_response(),
     }
 }
 
 /// Decompresses a file for a client that doesn't accept gzip. Every browser does, but a proxy may remove the header.
-fn gunzip(compressed: &[u8]) -> Result<Vec<u8>, StatusCode> {
-    let mut bytes = Vec::new();
-    GzDecoder::new(compressed).read_to_end(&mut bytes).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)?;
-    Ok(bytes)
+///
+/// The result is kept, because these requests need no sign-in, and each slow client would hold its own copy.
+fn gunzip(file: &File) -> Result<Bytes, StatusCode> {
+    static DECOMPRESSED: Mutex<BTreeMap<[u8; 32], Bytes>> = Mutex::new(BTreeMap::new());
+    match DECOMPRESSED.lock().entry(file.hash) {
+        Entry::Occupied(entry) => Ok(entry.get().clone()),
+        Entry::Vacant(entry) => {
+            let mut bytes = Vec::new();
+            GzDecoder::new(&*file.bytes).read_to_end(&mut bytes).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)?;
+            Ok(entry.insert(bytes.into()).clone())
+        }
+    }
 }
 
 fn accepts(headers: &HeaderMap, encoding: &str) -> bool {
@@ -138,5 +152,12 @@ mod tests {
             assert_eq!(response.headers().get(header::CONTENT_ENCODING).map(|value| value.to_str().unwrap()), encoding);
             assert_eq!(axum::body::to_bytes(response.into_body(), 100).await.unwrap(), body);
         }
+    }
+
+    #[test]
+    fn clients_share_one_decompressed_copy() {
+        let file = only_gzipped("pkg/a.wasm.gz").unwrap();
+        let first = gunzip(&file).unwrap();
+        assert_eq!(gunzip(&file).unwrap().as_ptr(), first.as_ptr());
     }
 }
