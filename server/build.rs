@@ -63,7 +63,7 @@ fn has_wasm_target() -> Result<bool, Box<dyn Error>> {
 /// Builds the wasm and its JavaScript with a nested cargo. Uses a separate target directory, because the outer cargo locks the main one.
 fn build_bundle(out_dir: &Path) -> Result<PathBuf, Box<dyn Error>> {
     let workspace = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?).join("..");
-    for input in ["app", "frontend/src", "Cargo.lock"] {
+    for input in ["app", "frontend", "Cargo.toml", "Cargo.lock"] {
         println!("cargo:rerun-if-changed={}", workspace.join(input).display());
     }
     let target = out_dir.join("target");
