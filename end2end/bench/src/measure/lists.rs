@@ -24,8 +24,9 @@ use super::{
     report::Report,
     server::{ApiClient, Server},
 };
-use crate::{BenchResult, size::size};
+use crate::{BenchResult, fleet::Ensemble, size::size};
 
+const ROWS: u16 = 100;
 const ROUNDS: usize = 5;
 const CONNECTIONS: u16 = 16;
 /// Enough for the API server to saturate both cores.
@@ -61,8 +62,11 @@ pub struct Comparison {
 async fn compare(server: &str, path: &str, header: &str, response: Response) -> BenchResult<Comparison> {
     let content_type = response.headers().get(CONTENT_TYPE).cloned().ok_or("the response has no content type")?;
     let bytes = response.bytes().await?;
-    if !String::from_utf8_lossy(&bytes).contains("zk-0007") {
-        return Err(format!("{path} doesn't list the fleet").into());
+    let text = String::from_utf8_lossy(&bytes);
+    let listed = Ensemble::all().filter(|ensemble| text.contains(&ensemble.name())).count();
+    // The real ensemble may take one of the rows.
+    if listed < usize::from(size().ensembles.min(ROWS - 1)) {
+        return Err(format!("{path} lists only {listed} ensembles of the fleet").into());
     }
     let target = |url| Target { url, headers: vec![header.to_owned()], connections: CONNECTIONS };
     let server = target(format!("{server}{path}"));
