@@ -11,7 +11,7 @@ pub struct Size {
     /// The fan-out at each depth of the tree. It has many small subtrees, like Kafka's topics.
     pub tree: [usize; 3],
     pub imported_znodes: usize,
-    /// The number of lines that `bench.sh` logs.
+    /// The number of lines that `bench.sh` logs. With ZooKeeper's own, they must fit the 100,000 that Menagerie reads.
     pub log_lines: usize,
     pub streams: usize,
     pub deleted_pods: usize,
@@ -28,7 +28,7 @@ const FULL: Size = Size {
     wide_znodes: [20_000, 300_000],
     tree: [500, 57, 6],
     imported_znodes: 100_000,
-    log_lines: 100_000,
+    log_lines: 99_000,
     streams: 200,
     deleted_pods: 40,
     load_s: 4,
