@@ -91,7 +91,8 @@ znodes() {
   kube set env -n legacy statefulset/zk-single ZK_SERVER_HEAP=3072 JDK_JAVA_OPTIONS=-Xms3g
   long_log
   kube rollout status -n legacy statefulset/zk-single --timeout=180s
-  bench znodes "$(zookeeper)"
+  # The pod has no readiness probe, so the server may not listen yet.
+  until_ok 2 bench znodes "$(zookeeper)"
 }
 # Before the server starts, its container prints LOG_LINES times what is logged when a session expires.
 long_log() {
