@@ -3,6 +3,7 @@
 
 use std::{collections::HashMap, sync::Arc, time::Duration};
 
+use futures::{StreamExt, stream};
 use menagerie_kubernetes::{Candidate, Cluster};
 use menagerie_service::Services;
 use menagerie_zookeeper::{four_letter, four_letter::CommandError};
@@ -13,36 +14,45 @@ use tracing::debug;
 use super::watch;
 
 /// How often to check for candidates.
-const POLL_INTERVAL: Duration = Duration::from_secs(3);
-/// The delay before retrying a pod that didn't respond. It may have been starting.
-const RETRY_DELAY: Duration = Duration::from_secs(60);
-const MAX_ATTEMPTS: u8 = 3;
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
+/// The delays before retrying a pod that didn't respond. It may have been starting.
+const RETRY_DELAYS: [Duration; 3] = [Duration::from_secs(5), Duration::from_secs(60), Duration::from_secs(60)];
+const MAX_CONCURRENT_PROBES: usize = 16;
+
+/// The next probe of a workload that hasn't responded.
+struct Retry {
+    failures: usize,
+    at: Instant,
+}
 
 /// Probes candidates until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
-    let mut attempts_by_uid: HashMap<String, (u8, Instant)> = HashMap::new();
-    loop {
-        tokio::select! {
-            () = stop.cancelled() => return,
-            () = sleep(POLL_INTERVAL) => {}
-        }
-        for cluster in services.clusters.iter() {
-            for candidate in cluster.candidates() {
-                let (attempts, since) = attempts_by_uid.get(&candidate.uid).copied().unwrap_or((0, Instant::now()));
-                if attempts > 0 && since.elapsed() < RETRY_DELAY {
-                    continue;
-                }
-                let answer = identify(&services, cluster, &candidate).await;
-                debug!(set = candidate.name, namespace = candidate.target.namespace, ?answer, "probed a workload for ZooKeeper");
-                match answer.or((attempts + 1 >= MAX_ATTEMPTS).then_some(false)) {
-                    Some(is_zookeeper) => {
-                        attempts_by_uid.remove(&candidate.uid);
-                        cluster.record_probe(&candidate, is_zookeeper);
-                        watch::sync_one(&services, cluster, &candidate.target.namespace, &candidate.name);
-                    }
-                    None => drop(attempts_by_uid.insert(candidate.uid, (attempts + 1, Instant::now()))),
-                }
+    let mut retries_by_uid = HashMap::new();
+    stop.run_until_cancelled(async {
+        loop {
+            sleep(POLL_INTERVAL).await;
+            for cluster in services.clusters.iter() {
+                probe_cluster(&services, cluster, &mut retries_by_uid).await;
             }
+        }
+    })
+    .await;
+}
+
+async fn probe_cluster(services: &Services, cluster: &Cluster, retries_by_uid: &mut HashMap<String, Retry>) {
+    let mut due = cluster.candidates();
+    due.retain(|candidate| retries_by_uid.get(&candidate.uid).is_none_or(|retry| retry.at <= Instant::now()));
+    let mut probes = stream::iter(due)
+        .map(|candidate| async move { (identify(services, cluster, &candidate).await, candidate) })
+        .buffer_unordered(MAX_CONCURRENT_PROBES);
+    while let Some((answer, candidate)) = probes.next().await {
+        debug!(set = candidate.name, namespace = candidate.target.namespace, ?answer, "probed a workload for ZooKeeper");
+        let failures = retries_by_uid.remove(&candidate.uid).map_or(0, |retry| retry.failures);
+        if let (None, Some(&delay)) = (answer, RETRY_DELAYS.get(failures)) {
+            retries_by_uid.insert(candidate.uid, Retry { failures: failures + 1, at: Instant::now() + delay });
+        } else {
+            cluster.record_probe(&candidate, answer == Some(true));
+            watch::sync_one(services, cluster, &candidate.target.namespace, &candidate.name);
         }
     }
 }
