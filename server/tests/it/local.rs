@@ -4,7 +4,7 @@ use std::{
     fs,
     io::{BufRead, BufReader},
     path::Path,
-    process::{Child, Command, Stdio},
+    process::{Child, Command, ExitStatus, Stdio},
     time::Duration,
 };
 
@@ -32,26 +32,44 @@ fn local_command(home: &Path) -> Command {
     command
 }
 
+/// A running server. Dropping it interrupts it, so that a failed test leaves no Postgres behind.
+struct Server(Child);
+
+impl Server {
+    /// Sends SIGINT and returns the exit status, or `None` if the process had to be killed.
+    fn interrupt(&mut self) -> Option<ExitStatus> {
+        Command::new("kill").args(["-INT", &self.0.id().to_string()]).status().unwrap();
+        for _ in 0..600 {
+            if let Some(status) = self.0.try_wait().unwrap() {
+                return Some(status);
+            }
+            std::thread::sleep(Duration::from_millis(100));
+        }
+        drop(self.0.kill());
+        None
+    }
+}
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        if matches!(self.0.try_wait(), Ok(None)) {
+            self.interrupt();
+        }
+    }
+}
+
 /// Starts the server and returns its process and sign-in URL.
-fn start(home: &Path) -> (Child, String) {
+fn start(home: &Path) -> (Server, String) {
     // Discard stderr, because an unread pipe would block the process once it is full.
     let mut child = local_command(home).stderr(Stdio::null()).spawn().unwrap();
     let lines = BufReader::new(child.stdout.take().unwrap()).lines().map_while(Result::ok);
     let sign_in_url = lines.map(|line| line.trim().to_owned()).find(|line| line.starts_with("http://"));
-    (child, sign_in_url.expect("a sign-in URL"))
+    (Server(child), sign_in_url.expect("a sign-in URL"))
 }
 
-fn interrupt(mut child: Child) {
-    Command::new("kill").args(["-INT", &child.id().to_string()]).status().unwrap();
-    for _ in 0..600 {
-        if let Some(status) = child.try_wait().unwrap() {
-            assert!(status.success(), "{status}");
-            return;
-        }
-        std::thread::sleep(Duration::from_millis(100));
-    }
-    drop(child.kill());
-    panic!("the process did not exit");
+fn assert_stops_cleanly(mut server: Server) {
+    let status = server.interrupt().expect("the process exits");
+    assert!(status.success(), "{status}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -66,12 +84,12 @@ async fn local_mode_runs_postgres_and_persists_data() {
     let second = local_command(home.path()).output().unwrap();
     let stderr = String::from_utf8(second.stderr).unwrap();
     assert!(!second.status.success() && stderr.contains("already running: http://127.0.0.1:"), "{stderr}");
-    interrupt(first);
+    assert_stops_cleanly(first);
 
     let (third, sign_in_url) = start(home.path());
     let browser = Client::builder().cookie_store(true).build().unwrap();
     browser.get(&sign_in_url).send().await.unwrap();
     let audit = browser.get(sign_in_url.split("/enter/").next().unwrap().to_owned() + "/audit").send().await.unwrap().text().await.unwrap();
     assert_eq!(audit.matches("'action':'sign_in'").count(), 2, "{audit}");
-    interrupt(third);
+    assert_stops_cleanly(third);
 }
