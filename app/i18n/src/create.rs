@@ -7,6 +7,7 @@ use menagerie_model::{
 
 pub struct CreateMessages {
     pub title: &'static str,
+    /// Takes the number of invalid fields.
     pub errors: fn(u64) -> String,
     pub driver: &'static str,
     pub driver_note: &'static str,
@@ -41,11 +42,14 @@ pub struct CreateMessages {
     pub network: fn(bool) -> &'static str,
     pub requirements: &'static str,
     pub requirements_note: &'static str,
+    /// States how many of the given number of voters can fail.
     pub fault_tolerance: fn(u16) -> String,
+    /// States how many disks a write waits for. Takes the number of voters.
     pub write_cost: fn(u16) -> String,
     pub cpu: &'static str,
     pub memory: &'static str,
     pub volumes: &'static str,
+    /// Formats a number of members and the amount for each: `3 × 1Gi`.
     pub times: fn(u16, &str) -> String,
     pub objects: &'static str,
     pub object_list: fn(DriverKind) -> &'static [&'static str],

@@ -4,6 +4,8 @@
 //! groups of messages, and `en` and `zh` fill them in. Markup contains no text, and messages contain no markup. Text from Kubernetes and
 //! ZooKeeper is shown verbatim.
 //!
+//! An array of two strings is a headline and its explanation, unless its field says otherwise.
+//!
 //! This crate also runs in the browser. It must not depend on the UI crates or the server.
 //!
 //! # Invariants

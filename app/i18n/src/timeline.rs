@@ -13,6 +13,7 @@ use super::{
 pub struct TimelineMessages {
     pub title: &'static str,
     pub range: &'static str,
+    /// The labels of the time ranges, in the order of `RANGES`.
     pub ranges: [&'static str; 6],
     pub time: &'static str,
     pub submit: &'static str,
@@ -20,7 +21,9 @@ pub struct TimelineMessages {
     pub earlier: &'static str,
     pub later: &'static str,
     pub logs: &'static str,
+    /// The names of the metrics, indexed by their discriminant.
     pub metrics: [&'static str; 9],
+    /// The labels of a member's roles, indexed by the value of the sample.
     pub roles: [&'static str; 8],
     pub member: fn(MyId) -> String,
     pub peak: &'static str,

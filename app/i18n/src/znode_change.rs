@@ -16,6 +16,7 @@ pub struct ZnodeChangeMessages {
     pub submit: fn(ZnodeAction) -> &'static str,
     pub cancel: &'static str,
     pub name: &'static str,
+    /// Takes the parent's path.
     pub name_hint: fn(&str) -> String,
     /// The heading of the advanced options.
     pub options: &'static str,
@@ -48,7 +49,9 @@ pub struct ZnodeChangeMessages {
     /// The heading of the subtree that the action affects.
     pub subtree: &'static str,
     pub subtree_summary: fn(&SubtreeSummary) -> String,
+    /// Takes the number of znodes that aren't listed.
     pub subtree_more: fn(u64) -> String,
+    /// The label of the checkbox that extends the action to the subtree. Takes its number of znodes.
     pub recursive: fn(ZnodeAction, u64) -> String,
     pub skips_ephemeral: fn(u64) -> String,
     pub owner_warning: fn(ZnodeOwner) -> [&'static str; 2],
@@ -72,5 +75,6 @@ pub struct ZnodeChangeMessages {
     pub change_label: fn(AuditAction, AuditResult) -> String,
     pub undo: &'static str,
     pub undone: &'static str,
+    /// Names the user who made a change.
     pub by: fn(&str) -> String,
 }

@@ -8,7 +8,7 @@ use serde::{Serialize, de::DeserializeOwned};
 
 use super::json::{JsonError, from_str};
 
-/// JSON as text.
+/// JSON that is encoded by Leptos, and decoded by the smaller deserialiser in `json`.
 pub struct JsonText;
 
 /// The encoding of every server function's response.

@@ -27,7 +27,7 @@ pub async fn force_apply(platform: &Platform, object: &Value) -> Result<(), Oper
     Ok(())
 }
 
-/// Creates the object as `manager`, or force-applies it if it exists. From the second call on, both field managers own it.
+/// Creates the object as `CREATE_MANAGER`, or force-applies it as `APPLY_MANAGER` if it exists. Both field managers then own it.
 pub async fn create_or_apply(platform: &Platform, object: &Value) -> Result<(), OperatorError> {
     let (objects, _) = locate(platform, object);
     let parsed: DynamicObject = serde_json::from_value(object.clone()).map_err(|error| OperatorError::Message(error.to_string()))?;

@@ -261,7 +261,7 @@ pub fn down_cause(cause: &DownCause, pod: &str) -> String {
     }
 }
 
-/// Returns advice that names its object, for use without the finding's sentence before it.
+/// Returns advice that can be shown without its finding, because it names the affected object itself.
 pub fn standalone_advice(cause: &Finding) -> String {
     match cause {
         Finding::ObjectMissing { object, .. } => format!("create {object}; the pods then start automatically."),

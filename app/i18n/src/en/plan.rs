@@ -136,7 +136,7 @@ fn verdict(plan: &Plan) -> String {
     }
 }
 
-/// On a lost connection, requests fail with ConnectionLoss, which does not say whether they were applied.
+/// The warning about requests in flight during an outage. They fail with ConnectionLoss, which doesn't say whether they were applied.
 const IN_PROGRESS: &str = "Requests in progress may or may not have been applied.";
 
 fn last_run(last: &LastRun, now: Timestamp) -> String {

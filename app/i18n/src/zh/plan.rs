@@ -124,7 +124,7 @@ fn verdict(plan: &Plan) -> String {
     }
 }
 
-/// On a lost connection, requests fail with ConnectionLoss, which does not say whether they were applied.
+/// The warning about requests in flight during an outage. They fail with ConnectionLoss, which doesn't say whether they were applied.
 const IN_PROGRESS: &str = "进行中的请求可能已执行，也可能没有执行。";
 
 fn last_run(last: &LastRun, now: Timestamp) -> String {

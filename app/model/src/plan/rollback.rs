@@ -1,6 +1,6 @@
 //! Guards for rolling back a change that failed at its first member.
 //!
-//! That one down voter is tolerated: restarting it costs nothing, and the others aren't touched until it serves.
+//! The guards allow that member to be down: restarting it can't reduce the margin, and the others aren't touched until it serves.
 
 use super::{Guard, GuardFact, PlanContext, guards};
 use crate::{MemberState, MyId, ensemble::member::Member};

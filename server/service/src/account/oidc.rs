@@ -20,7 +20,9 @@ use super::{Accounts, User, Visitor, sign_in_intent, web_session::storage_key};
 
 /// The time that a replica has to renew a session it has claimed. After that another replica tries.
 const RENEWAL_CLAIM_MS: i64 = 60_000;
-/// The number of renewals that may fail with a provider error before the session ends. dex responds that way for a deleted user.
+/// The number of renewal intervals after the last success at which a provider error ends the session.
+///
+/// For a deleted user, the provider Dex responds with such an error instead of a refusal.
 const MAX_FAILED_RENEWALS: i64 = 3;
 
 /// A successful OIDC sign-in, with the data that its web session needs.
@@ -72,7 +74,9 @@ impl Accounts {
         Ok(self.store.save_oidc_session(&storage_key(id), &sign_in.identity, &sign_in.tokens, renew_at).await?)
     }
 
-    /// Revokes a web session's refresh token, and returns the cookie that ends the session at the provider. Without Postgres there is none.
+    /// Revokes a web session's refresh token, and returns the cookie that ends the session at the provider.
+    ///
+    /// Returns `None` if the session didn't come from OIDC, or if Postgres is unavailable.
     pub async fn revoke_oidc_session(&self, id: &Id) -> Option<String> {
         let oidc = self.oidc()?;
         oidc.sign_out(&self.store.oidc_session(&storage_key(id)).await.ok()??).await
@@ -127,6 +131,7 @@ impl Accounts {
     }
 }
 
+/// Returns the identity to store, its encrypted tokens, and whether they can be renewed.
 fn split_identity(verified: OidcIdentity) -> (Identity, String, bool) {
     let OidcIdentity { issuer, subject, name, groups, claims, encrypted_tokens: tokens, is_renewable } = verified;
     (Identity { issuer, subject, name, groups, claims: Value::Object(claims) }, tokens, is_renewable)

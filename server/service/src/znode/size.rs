@@ -1,4 +1,5 @@
-//! Checks writes against the ensemble's `jute.maxbuffer` before they are sent. A server would only close the connection.
+//! Checks writes against the ensemble's `jute.maxbuffer` before they are sent. A server rejects an oversized request by closing the
+//! connection, without an error code.
 
 use menagerie_model::EnsembleName;
 use menagerie_zookeeper::{
@@ -21,7 +22,7 @@ impl Services {
         self.learn_limit(name, session, Write::transaction_bytes(writes)).await
     }
 
-    /// Finds a request size that the ensemble accepts: `bytes`, or at least half of its limit.
+    /// Halves `bytes` until the ensemble accepts a request of that size. The result is cached in `session.request_limit`.
     pub(super) async fn learn_limit(&self, name: &EnsembleName, session: &Session, mut bytes: usize) -> Result<(), ZnodeAccessError> {
         while !self.accepts(name, session, bytes).await? {
             bytes /= 2;

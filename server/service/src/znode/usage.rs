@@ -18,7 +18,7 @@ const DAILY_LEVELS: usize = 3;
 const READER_ROLES: [&[Role]; 4] = [&[Role::Viewer], &[Role::Editor], &[Role::Admin], &[Role::Admin, Role::Editor]];
 
 impl Services {
-    /// Measures a tree now. Without Postgres there is nothing to compare it with.
+    /// Measures a tree now. Omits the comparison with an earlier measurement if Postgres is unavailable.
     pub async fn znode_usage(&self, cx: &RequestContext, name: &EnsembleName, path: &str) -> Result<UsagePage> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let requested = parse_path(path)?;

@@ -28,7 +28,9 @@ impl Store {
     }
 }
 
-/// Returns whether the operation's state allows the request. Continuing while a pause is still pending just clears that pause.
+/// Stores the request if the operation's state allows it, and returns whether it did.
+///
+/// Continuing while a pause is still pending just clears that pause.
 async fn write_request(tx: &mut PgConnection, id: Uuid, request: ControlRequest) -> sqlx::Result<bool> {
     let query = sqlx::query!(
         "update operation
