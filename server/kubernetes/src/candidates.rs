@@ -80,10 +80,11 @@ impl Cluster {
         })?
     }
 
-    /// Records whether the candidate's pod responded as a ZooKeeper server.
+    /// Records whether the candidate's pod responded as a ZooKeeper server, and marks the workload as changed.
     pub fn record_probe(&self, candidate: &Candidate, is_zookeeper: bool) {
         self.candidates.pending.lock().remove(&candidate.uid);
         self.candidates.probe_results.write().insert(candidate.uid.clone(), is_zookeeper);
+        self.changes.touch(&candidate.target.namespace, &candidate.name);
     }
 
     /// Returns whether a probe found ZooKeeper and the StatefulSet itself is still inconclusive.

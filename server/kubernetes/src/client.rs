@@ -46,7 +46,7 @@ pub struct Cluster {
     pub(super) candidates: Candidates,
     pub(super) permissions: Permissions,
     pub(super) pods_by_address: super::client_pod::PodsByAddress,
-    changes: Changes,
+    pub(super) changes: Changes,
     heartbeat: Mutex<Heartbeat>,
 }
 

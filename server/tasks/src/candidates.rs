@@ -1,7 +1,11 @@
 //! Identifies workloads whose Kubernetes objects don't show whether they run ZooKeeper. Sends `srvr` to one pod of each, until it has
 //! responded once.
 
-use std::{collections::HashMap, sync::Arc, time::Duration};
+use std::{
+    collections::{HashMap, HashSet},
+    sync::Arc,
+    time::Duration,
+};
 
 use futures::{StreamExt, stream};
 use menagerie_kubernetes::{Candidate, Cluster};
@@ -10,8 +14,6 @@ use menagerie_zookeeper::{four_letter, four_letter::CommandError};
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
-
-use super::watch;
 
 /// How often to check for candidates.
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
@@ -25,22 +27,22 @@ struct Retry {
     at: Instant,
 }
 
-/// Probes candidates until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+/// Probes one cluster's candidates until cancelled.
+pub(crate) async fn run(services: Arc<Services>, cluster: Arc<Cluster>, stop: CancellationToken) {
     let mut retries_by_uid = HashMap::new();
     stop.run_until_cancelled(async {
         loop {
             sleep(POLL_INTERVAL).await;
-            for cluster in services.clusters.iter() {
-                probe_cluster(&services, cluster, &mut retries_by_uid).await;
-            }
+            probe_due(&services, &cluster, &mut retries_by_uid).await;
         }
     })
     .await;
 }
 
-async fn probe_cluster(services: &Services, cluster: &Cluster, retries_by_uid: &mut HashMap<String, Retry>) {
+async fn probe_due(services: &Services, cluster: &Cluster, retries_by_uid: &mut HashMap<String, Retry>) {
     let mut due = cluster.candidates();
+    let uids: HashSet<&String> = due.iter().map(|candidate| &candidate.uid).collect();
+    retries_by_uid.retain(|uid, _| uids.contains(uid));
     due.retain(|candidate| retries_by_uid.get(&candidate.uid).is_none_or(|retry| retry.at <= Instant::now()));
     let mut probes = stream::iter(due)
         .map(|candidate| async move { (identify(services, cluster, &candidate).await, candidate) })
@@ -52,7 +54,6 @@ async fn probe_cluster(services: &Services, cluster: &Cluster, retries_by_uid: &
             retries_by_uid.insert(candidate.uid, Retry { failures: failures + 1, at: Instant::now() + delay });
         } else {
             cluster.record_probe(&candidate, answer == Some(true));
-            watch::sync_one(services, cluster, &candidate.target.namespace, &candidate.name);
         }
     }
 }

@@ -37,6 +37,7 @@ use tokio_util::{sync::CancellationToken, task::TaskTracker};
 pub fn start(services: &Arc<Services>, denials: mpsc::Receiver<Denial>, tasks: &TaskTracker, stop: &CancellationToken) {
     for cluster in services.clusters.iter() {
         tasks.spawn(watch::run(services.clone(), cluster.clone(), stop.clone()));
+        tasks.spawn(candidates::run(services.clone(), cluster.clone(), stop.clone()));
     }
     let certificate_source = services.clone();
     let prober = probe::Prober {
@@ -55,7 +56,6 @@ pub fn start(services: &Arc<Services>, denials: mpsc::Receiver<Denial>, tasks: &
     tasks.spawn(default_password::run(services.clone(), stop.clone()));
     tasks.spawn(committed_config::run(services.clone(), stop.clone()));
     tasks.spawn(oidc::run(services.clone(), stop.clone()));
-    tasks.spawn(candidates::run(services.clone(), stop.clone()));
     tasks.spawn(access::run(services.clone(), stop.clone()));
     tasks.spawn(access::audit_denials(services.clone(), denials, stop.clone()));
     tasks.spawn(diagnostics::run(services.clone(), stop.clone()));

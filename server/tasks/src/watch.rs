@@ -67,7 +67,7 @@ fn sync_all(services: &Services, cluster: &Cluster) {
 }
 
 /// Updates the fleet state from the objects that currently have this name.
-pub(super) fn sync_one(services: &Services, cluster: &Cluster, namespace: &str, name: &str) {
+fn sync_one(services: &Services, cluster: &Cluster, namespace: &str, name: &str) {
     let now = services.clock.now();
     let ensembles = cluster.observe(namespace, name, now);
     let existing: HashSet<EnsembleName> = ensembles.iter().map(|observed| observed.name.clone()).collect();

@@ -16,6 +16,7 @@ mod bad_input;
 mod base;
 mod build_script;
 mod bundle;
+mod candidates;
 mod chart;
 mod cluster_access;
 mod cluster_outage;
