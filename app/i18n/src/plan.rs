@@ -181,8 +181,8 @@ impl SchedulingNote {
             GuardFact::NodesFit { fit } if fit.fit == 0 && fit.may_grow => Self::AwaitsAutoscaler,
             GuardFact::NodesFit { fit } if fit.fit == 0 => Self::StaysPending,
             GuardFact::NodesFit { .. } => Self::FitIsEstimate,
-            GuardFact::AntiAffinityDomains { members, places: Some(available), .. } if available < members => Self::TooFewDomains,
-            GuardFact::AntiAffinityDomains { places: None, .. } => Self::ZonesUnknown,
+            GuardFact::AntiAffinityDomains { members, available: Some(available), .. } if available < members => Self::TooFewDomains,
+            GuardFact::AntiAffinityDomains { available: None, .. } => Self::ZonesUnknown,
             _ => Self::Nothing,
         }
     }

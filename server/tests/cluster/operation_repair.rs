@@ -76,7 +76,7 @@ async fn repair_restores_image_after_failed_upgrade() {
     let id = start_operation(services, &name, upgrade_to(UNPULLABLE_VERSION)).await.expect("the plan only warns");
     let failed = wait_for_end(services, &id, 180).await;
     assert_eq!(failed.row.state, OperationState::Failed, "{}", describe_operation(&failed));
-    let unverified = GuardFact::Unverified { what: Unverified::Template };
+    let unverified = GuardFact::Unverified { part: Unverified::Template };
     wait_until("a stop is blocked", 30, async || plan_blocker(services, &name, &Intent::Stop).await.as_ref() == Some(&unverified)).await;
     let error = services.request(&admin(), &name, Intent::Stop, "why not", None).await.unwrap_err();
     assert!(format!("{:?}", error.kind).contains("Unverified"), "{error:?}");

@@ -4,7 +4,7 @@ use crate::number::bytes;
 
 pub fn describe(error: &PackageErrorKind) -> String {
     match error {
-        PackageErrorKind::Unreadable { why: reason } => format!("Not a valid tar archive (plain, gzip or zstd): {reason}."),
+        PackageErrorKind::Unreadable { reason } => format!("Not a valid tar archive (plain, gzip or zstd): {reason}."),
         PackageErrorKind::TooLarge { max } => format!("Larger than {} when unpacked.", bytes(*max)),
         PackageErrorKind::TooManyFiles { max } => format!("More than {max} files."),
         PackageErrorKind::TooLargeForASecret { max } => {
@@ -14,7 +14,7 @@ pub fn describe(error: &PackageErrorKind) -> String {
         PackageErrorKind::NotAFile => "Links and devices are not allowed.".into(),
         PackageErrorKind::Missing => "Missing.".into(),
         PackageErrorKind::NotText => "Not UTF-8.".into(),
-        PackageErrorKind::NotYaml { why: reason } => format!("Not a single YAML document: {reason}"),
+        PackageErrorKind::NotYaml { reason } => format!("Not a single YAML document: {reason}"),
         PackageErrorKind::Field { field, expected: example } => format!("“{field}” is missing or not of the form {example}."),
         PackageErrorKind::OtherComponent { component } => {
             format!("This is a {component} package. Only ZooKeeper packages can be published here.")
@@ -40,7 +40,7 @@ pub fn describe(error: &PackageErrorKind) -> String {
 fn template_error(error: &TemplateError) -> String {
     match error {
         TemplateError::Open { text } => format!("“{{{{{text}” is not closed"),
-        TemplateError::NoEnd { word: keyword } => format!("“{keyword}” has no “end”"),
-        TemplateError::Stray { word: keyword } => format!("“{keyword}” belongs to nothing"),
+        TemplateError::NoEnd { keyword } => format!("“{keyword}” has no “end”"),
+        TemplateError::Stray { keyword } => format!("“{keyword}” belongs to nothing"),
     }
 }

@@ -338,7 +338,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::NotGranted => "You don't have permission there.".into(),
         FieldError::OtherNamespace { only } => format!("On this cluster, Menagerie manages only the namespace `{only}`."),
         FieldError::NoNode { fit } => node::fit(fit),
-        FieldError::TooFewPlaces { members, places, zones } => node::anti_affinity(*members, Some(*places), *zones),
+        FieldError::TooFewPlaces { members, available, zones } => node::anti_affinity(*members, Some(*available), *zones),
         FieldError::LeftBehind { namespace, objects } => format!(
             "An earlier ensemble of this name left {}. Choose another name, or delete them with their data: {}",
             super::count(objects.len() as u64, "object", "objects"),

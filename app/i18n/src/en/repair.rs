@@ -11,8 +11,8 @@ pub fn guard(fact: &GuardFact) -> String {
         GuardFact::ImageBefore { image: None } => "The previous image is not known.".into(),
         GuardFact::TemplateBefore { revision: Some(revision) } => format!("The previous pod template is kept as {revision}."),
         GuardFact::TemplateBefore { revision: None } => "Kubernetes no longer keeps the previous pod template.".into(),
-        GuardFact::Unverified { what: Unverified::Template } => "No member has served with the newest pod template yet.".into(),
-        GuardFact::Unverified { what: Unverified::Settings } => "No member has served with the newest settings yet.".into(),
+        GuardFact::Unverified { part: Unverified::Template } => "No member has served with the newest pod template yet.".into(),
+        GuardFact::Unverified { part: Unverified::Settings } => "No member has served with the newest settings yet.".into(),
         GuardFact::TemplateRolledBack => "The pod template was changed while the ensemble was stopped.".into(),
         GuardFact::TickTooShort { from, to, .. } => format!("tickTime cannot go from {from} to {to} in one step."),
         GuardFact::InitLimitShort { given_s, needed_s } => {

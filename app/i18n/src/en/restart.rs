@@ -68,7 +68,7 @@ pub fn guard(fact: &GuardFact) -> String {
             let voters = count(*voters, "member has", "members have");
             format!("{object} is between two sizes: it declares {declared}, its StatefulSet wants {replicas}, and {voters} a vote.")
         }
-        GuardFact::NoTrigger { why: reason } => unavailable(reason),
+        GuardFact::NoTrigger { reason } => unavailable(reason),
         GuardFact::TriggerIgnored { object } => format!("It may have no effect: it only sets an annotation on {object}."),
         GuardFact::LeaderNotLast { elections } => {
             format!("The leader may not restart last: up to {}.", count(*elections, "election", "elections"))

@@ -10,12 +10,12 @@ use crate::plan::sorted_ids;
 
 pub fn step(step: &Step) -> String {
     match step {
-        Step::GiveVote { myid, also: others } if others.is_empty() => format!("Member {myid} gets its vote"),
-        Step::GiveVote { myid, also: others } => format!("Members {} get their votes", ids(*myid, others)),
-        Step::TakeVote { myid, leads: false, also: others } if others.is_empty() => format!("Member {myid} loses its vote"),
-        Step::TakeVote { myid, leads: true, also: others } if others.is_empty() => format!("Member {myid}, the leader, loses its vote"),
-        Step::TakeVote { myid, leads: false, also: others } => format!("Members {} lose their votes", ids(*myid, others)),
-        Step::TakeVote { myid, leads: true, also: others } => {
+        Step::GiveVote { myid, others } if others.is_empty() => format!("Member {myid} gets its vote"),
+        Step::GiveVote { myid, others } => format!("Members {} get their votes", ids(*myid, others)),
+        Step::TakeVote { myid, leads: false, others } if others.is_empty() => format!("Member {myid} loses its vote"),
+        Step::TakeVote { myid, leads: true, others } if others.is_empty() => format!("Member {myid}, the leader, loses its vote"),
+        Step::TakeVote { myid, leads: false, others } => format!("Members {} lose their votes", ids(*myid, others)),
+        Step::TakeVote { myid, leads: true, others } => {
             format!("Members {} lose their votes, the leader among them", ids(*myid, others))
         }
         _ => String::new(),
@@ -29,7 +29,7 @@ fn ids(first: MyId, others: &[MyId]) -> String {
 pub fn guard(fact: &GuardFact) -> String {
     match fact {
         GuardFact::VoterFixedByScaling { myid, .. } => format!("Voter {myid} is down."),
-        GuardFact::ListsStatic { why: StaticListRisk::FromOne, .. } => "Menagerie can't grow this ensemble from one member.".into(),
+        GuardFact::ListsStatic { reason: StaticListRisk::FromOne, .. } => "Menagerie can't grow this ensemble from one member.".into(),
         GuardFact::ListsStatic { .. } => "Menagerie can't scale this ensemble safely.".into(),
         GuardFact::GracePeriodTooShort { seconds, .. } => format!("Clients are connected, and a member has only {seconds} s to leave."),
         _ => String::new(),
@@ -40,17 +40,17 @@ pub fn note(fact: &GuardFact) -> String {
     match fact {
         GuardFact::VoterFixedByScaling { stays: true, .. } => "This change brings it back.".into(),
         GuardFact::VoterFixedByScaling { stays: false, .. } => "This change removes it.".into(),
-        GuardFact::ListsStatic { object, stateful_set, why: StaticListRisk::FromOne } => format!(
+        GuardFact::ListsStatic { object, stateful_set, reason: StaticListRisk::FromOne } => format!(
             "Two new, empty members would outvote the one that has the data. Set replicas to 2 in {object}. When the second pod runs, delete pod \
              {stateful_set}-0: it comes back with its data and reads the new server list. Continue with 3 once both members hold the same number \
              of znodes."
         ),
-        GuardFact::ListsStatic { object, why: StaticListRisk::Differing, .. } => format!(
+        GuardFact::ListsStatic { object, reason: StaticListRisk::Differing, .. } => format!(
             "The Stackable operator restarts every member to read the new server list, and until the last has done so they may not agree on a \
              leader. At a quiet hour, change replicas in {object} by one at a time, never by two: two leaders could accept writes. If a pod is not \
              Ready a minute after its restart, delete the pod with the next lower number."
         ),
-        GuardFact::ListsStatic { object, why: StaticListRisk::NotRead, .. } => format!(
+        GuardFact::ListsStatic { object, reason: StaticListRisk::NotRead, .. } => format!(
             "Its StatefulSet lacks the label restarter.stackable.tech/enabled, so no member restarts to read the new server list. Upgrade the \
              Stackable operators to 26.3 or later, or change replicas in {object} by one at a time and delete the pods yourself, the highest number \
              first, each once the one before is Ready."
@@ -69,9 +69,9 @@ mod tests {
 
     #[test]
     fn vote_step_lists_all_members() {
-        assert_eq!(step(&Step::GiveVote { myid: 4, also: vec![] }), "Member 4 gets its vote");
-        assert_eq!(step(&Step::GiveVote { myid: 2, also: vec![3] }), "Members 2 and 3 get their votes");
-        let removal = Step::TakeVote { myid: 5, leads: true, also: vec![4, 3, 2] };
+        assert_eq!(step(&Step::GiveVote { myid: 4, others: vec![] }), "Member 4 gets its vote");
+        assert_eq!(step(&Step::GiveVote { myid: 2, others: vec![3] }), "Members 2 and 3 get their votes");
+        let removal = Step::TakeVote { myid: 5, leads: true, others: vec![4, 3, 2] };
         assert_eq!(step(&removal), "Members 2, 3, 4 and 5 lose their votes, the leader among them");
     }
 }

@@ -54,7 +54,7 @@ pub fn anti_affinity(members: u16, available: Option<u16>, zones: bool) -> Strin
 pub fn guard(fact: &GuardFact) -> String {
     match fact {
         GuardFact::NodesFit { fit: node_fit } => fit(node_fit),
-        GuardFact::AntiAffinityDomains { members, places: available, zones } => anti_affinity(*members, *available, *zones),
+        GuardFact::AntiAffinityDomains { members, available, zones } => anti_affinity(*members, *available, *zones),
         _ => String::new(),
     }
 }

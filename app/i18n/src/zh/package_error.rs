@@ -4,7 +4,7 @@ use crate::number::bytes;
 
 pub fn describe(error: &PackageErrorKind) -> String {
     match error {
-        PackageErrorKind::Unreadable { why: reason } => format!("它不是 tar（可用 gzip 或 zstd 压缩），或已损坏：{reason}。"),
+        PackageErrorKind::Unreadable { reason } => format!("它不是 tar（可用 gzip 或 zstd 压缩），或已损坏：{reason}。"),
         PackageErrorKind::TooLarge { max } => format!("解压后超过 {}。", bytes(*max)),
         PackageErrorKind::TooManyFiles { max } => format!("文件超过 {max} 个。"),
         PackageErrorKind::TooLargeForASecret { max } => format!("压缩后超过 {}，放不进 Secret。", bytes(*max as u64)),
@@ -12,7 +12,7 @@ pub fn describe(error: &PackageErrorKind) -> String {
         PackageErrorKind::NotAFile => "它是链接或设备。软件包只能有普通文件。".into(),
         PackageErrorKind::Missing => "它不存在。".into(),
         PackageErrorKind::NotText => "它不是 UTF-8。".into(),
-        PackageErrorKind::NotYaml { why: reason } => format!("它不是单个 YAML 文档：{reason}"),
+        PackageErrorKind::NotYaml { reason } => format!("它不是单个 YAML 文档：{reason}"),
         PackageErrorKind::Field { field, expected: example } => format!("缺少“{field}”，或其形式不像 {example}。"),
         PackageErrorKind::OtherComponent { component } => format!("它是 {component} 的软件包。这里只发布 ZooKeeper 的软件包。"),
         PackageErrorKind::Kind { found, expected } if expected.is_empty() => {
@@ -34,7 +34,7 @@ pub fn describe(error: &PackageErrorKind) -> String {
 fn template_error(error: &TemplateError) -> String {
     match error {
         TemplateError::Open { text } => format!("“{{{{{text}”没有闭合"),
-        TemplateError::NoEnd { word: keyword } => format!("“{keyword}”没有“end”"),
-        TemplateError::Stray { word: keyword } => format!("“{keyword}”没有对应的开头"),
+        TemplateError::NoEnd { keyword } => format!("“{keyword}”没有“end”"),
+        TemplateError::Stray { keyword } => format!("“{keyword}”没有对应的开头"),
     }
 }

@@ -312,7 +312,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::NotGranted => "你的角色不覆盖那里。".into(),
         FieldError::OtherNamespace { only } => format!("Menagerie 在该 Kubernetes 集群中只管理命名空间 `{only}`。"),
         FieldError::NoNode { fit } => node::fit(fit),
-        FieldError::TooFewPlaces { members, places, zones } => node::anti_affinity(*members, Some(*places), *zones),
+        FieldError::TooFewPlaces { members, available, zones } => node::anti_affinity(*members, Some(*available), *zones),
         FieldError::LeftBehind { namespace, objects } => format!(
             "同名的旧集群留下了 {}。请另选名称，或连同其数据一起删除：{}",
             super::count(objects.len() as u64, "个对象"),

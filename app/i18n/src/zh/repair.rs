@@ -11,8 +11,8 @@ pub fn guard(fact: &GuardFact) -> String {
         GuardFact::ImageBefore { image: None } => "无法得知之前的镜像。".into(),
         GuardFact::TemplateBefore { revision: Some(revision) } => format!("之前的 Pod 模板仍保留为 {revision}。"),
         GuardFact::TemplateBefore { revision: None } => "Kubernetes 已不再保留之前的 Pod 模板。".into(),
-        GuardFact::Unverified { what: Unverified::Template } => "还没有成员以最新的 Pod 模板提供过服务。".into(),
-        GuardFact::Unverified { what: Unverified::Settings } => "还没有成员以最新的配置提供过服务。".into(),
+        GuardFact::Unverified { part: Unverified::Template } => "还没有成员以最新的 Pod 模板提供过服务。".into(),
+        GuardFact::Unverified { part: Unverified::Settings } => "还没有成员以最新的配置提供过服务。".into(),
         GuardFact::TemplateRolledBack => "集群停止期间，Pod 模板被修改过。".into(),
         GuardFact::TickTooShort { from, to, .. } => format!("tickTime 不能一步从 {from} 改到 {to}。"),
         GuardFact::InitLimitShort { given_s, needed_s } => {

@@ -65,7 +65,7 @@ pub fn guard(fact: &GuardFact) -> String {
             let voters = count(*voters, "个成员");
             format!("{object} 处于两个规模之间：声明 {declared} 个，其 StatefulSet 需要 {replicas} 个，{voters}有投票权。")
         }
-        GuardFact::NoTrigger { why: reason } => unavailable(reason),
+        GuardFact::NoTrigger { reason } => unavailable(reason),
         GuardFact::TriggerIgnored { object } => format!("可能无人处理：它只在 {object} 上做标记。"),
         GuardFact::LeaderNotLast { elections } => format!("Leader 不是最后：最多 {elections} 次选举。"),
         GuardFact::CannotPause => "一旦开始就不能暂停。".into(),

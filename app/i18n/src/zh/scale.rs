@@ -9,10 +9,10 @@ use crate::{plan::sorted_ids, to_strings};
 
 pub fn step(step: &Step) -> String {
     match step {
-        Step::GiveVote { myid, also: others } => format!("成员 {} 获得投票权", ids(*myid, others)),
-        Step::TakeVote { myid, leads: false, also: others } => format!("成员 {} 失去投票权", ids(*myid, others)),
-        Step::TakeVote { myid, leads: true, also: others } if others.is_empty() => format!("成员 {myid}（Leader）失去投票权"),
-        Step::TakeVote { myid, leads: true, also: others } => format!("成员 {}（包括 Leader）失去投票权", ids(*myid, others)),
+        Step::GiveVote { myid, others } => format!("成员 {} 获得投票权", ids(*myid, others)),
+        Step::TakeVote { myid, leads: false, others } => format!("成员 {} 失去投票权", ids(*myid, others)),
+        Step::TakeVote { myid, leads: true, others } if others.is_empty() => format!("成员 {myid}（Leader）失去投票权"),
+        Step::TakeVote { myid, leads: true, others } => format!("成员 {}（包括 Leader）失去投票权", ids(*myid, others)),
         _ => String::new(),
     }
 }
@@ -24,7 +24,7 @@ fn ids(first: MyId, others: &[MyId]) -> String {
 pub fn guard(fact: &GuardFact) -> String {
     match fact {
         GuardFact::VoterFixedByScaling { myid, .. } => format!("投票成员 {myid} 宕机。"),
-        GuardFact::ListsStatic { why: StaticListRisk::FromOne, .. } => "Menagerie 不能把此集群从一个成员扩容。".into(),
+        GuardFact::ListsStatic { reason: StaticListRisk::FromOne, .. } => "Menagerie 不能把此集群从一个成员扩容。".into(),
         GuardFact::ListsStatic { .. } => "Menagerie 不能安全地调整此集群的规模。".into(),
         GuardFact::GracePeriodTooShort { seconds, .. } => format!("有客户端连接着，而成员只有 {seconds} 秒来退出。"),
         _ => String::new(),
@@ -35,15 +35,15 @@ pub fn note(fact: &GuardFact) -> String {
     match fact {
         GuardFact::VoterFixedByScaling { stays: true, .. } => "本次变更会让它恢复。".into(),
         GuardFact::VoterFixedByScaling { stays: false, .. } => "本次变更会移除它。".into(),
-        GuardFact::ListsStatic { object, stateful_set, why: StaticListRisk::FromOne } => format!(
+        GuardFact::ListsStatic { object, stateful_set, reason: StaticListRisk::FromOne } => format!(
             "两个新的空成员会在投票中压过唯一有数据的成员。请先在 {object} 中把 replicas 设为 2；第二个 Pod 运行后，删除 Pod {stateful_set}-0，\
              它会带着数据回来并读取新的服务器列表。两个成员的 znode 数量一致后，再设为 3。"
         ),
-        GuardFact::ListsStatic { object, why: StaticListRisk::Differing, .. } => format!(
+        GuardFact::ListsStatic { object, reason: StaticListRisk::Differing, .. } => format!(
             "Stackable 的 Operator 会逐个重启成员来读取新的服务器列表；在最后一个读取之前，它们可能无法就 Leader 达成一致。请在业务低峰时修改 {object} 中的 \
              replicas，每次只加减一，绝不要加减二：否则可能有两个 Leader 同时接受写入。如果某个 Pod 重启一分钟后仍未就绪，请删除编号比它小一的 Pod。"
         ),
-        GuardFact::ListsStatic { object, why: StaticListRisk::NotRead, .. } => format!(
+        GuardFact::ListsStatic { object, reason: StaticListRisk::NotRead, .. } => format!(
             "其 StatefulSet 没有标签 restarter.stackable.tech/enabled，因此不会重启成员来读取新的服务器列表。请把 Stackable 的 Operator 升级到 26.3 或更高版本；\
              或者在 {object} 中每次把 replicas 加减一，然后自行删除 Pod：从编号最大的开始，前一个就绪后再删下一个。"
         ),

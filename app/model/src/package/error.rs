@@ -18,7 +18,10 @@ pub struct PackageError {
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PackageErrorKind {
     /// The archive is corrupt, or isn't a tar (plain, gzip or zstd).
-    Unreadable { why: String },
+    Unreadable {
+        #[serde(rename = "why")]
+        reason: String,
+    },
     /// The unpacked size exceeds the limit, in bytes.
     TooLarge {
         #[serde(rename = "most")]
@@ -44,7 +47,10 @@ pub enum PackageErrorKind {
     /// Not UTF-8.
     NotText,
     /// Not a single YAML document.
-    NotYaml { why: String },
+    NotYaml {
+        #[serde(rename = "why")]
+        reason: String,
+    },
     /// A metadata field is missing or invalid.
     Field {
         field: String,
@@ -101,7 +107,13 @@ pub enum TemplateError {
     /// `{{` without `}}`.
     Open { text: String },
     /// `if`, `range`, `with`, `define` or `block` without `end`.
-    NoEnd { word: String },
+    NoEnd {
+        #[serde(rename = "word")]
+        keyword: String,
+    },
     /// `end` or `else` outside a block.
-    Stray { word: String },
+    Stray {
+        #[serde(rename = "word")]
+        keyword: String,
+    },
 }

@@ -123,7 +123,8 @@ pub enum GuardFact {
     ListsStatic {
         object: String,
         stateful_set: String,
-        why: StaticListRisk,
+        #[serde(rename = "why")]
+        reason: StaticListRisk,
     },
     /// Clients are connected, so a removed member is killed before it gives up its vote. `field` is the setting that gives it more time.
     #[serde(rename = "StopsTooSoon")]
@@ -306,11 +307,12 @@ pub enum GuardFact {
     NodesFit {
         fit: NodeFit,
     },
-    /// Anti-affinity requires a separate node or zone for each member. `places` is the number available, if known.
+    /// Anti-affinity requires a separate node or zone for each member. `available` counts those nodes or zones, if known.
     #[serde(rename = "PlacesApart")]
     AntiAffinityDomains {
         members: u16,
-        places: Option<u16>,
+        #[serde(rename = "places")]
+        available: Option<u16>,
         zones: bool,
     },
     /// No node could run this pod's replacement.
@@ -438,7 +440,8 @@ pub enum GuardFact {
     /// No member has served with this configuration yet, and after a stop all would start with it.
     #[serde(rename = "NeverServed")]
     Unverified {
-        what: Unverified,
+        #[serde(rename = "what")]
+        part: Unverified,
     },
     /// The template changed while the ensemble was stopped. The last known good one is restored first.
     #[serde(rename = "TemplateReturns")]
@@ -489,7 +492,8 @@ pub enum GuardFact {
     },
     /// Triggering a restart by the owner would have no effect.
     NoTrigger {
-        why: TriggerBlocker,
+        #[serde(rename = "why")]
+        reason: TriggerBlocker,
     },
     /// The trigger marks this object, but the upstream operator ignores the mark.
     #[serde(rename = "TriggerUnheard")]

@@ -136,7 +136,7 @@ fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
             // restore the template, or a lost member could never be replaced.
             let is_unverified = cx.last_good.has_unverified_template(&cx.status.members, member) && !member.state.is_serving();
             let is_repairable = is_unverified && cx.status.scaling == ScalingMethod::Menagerie;
-            guards.extend(is_repairable.then(|| Guard::blocks(GuardFact::Unverified { what: Unverified::Template })));
+            guards.extend(is_repairable.then(|| Guard::blocks(GuardFact::Unverified { part: Unverified::Template })));
             guards.push(check_remaining_quorum(cx, myid));
         }
     }

@@ -42,7 +42,7 @@ fn is_caused_by_down_voter(cx: &PlanContext<'_>, fact: &GuardFact) -> bool {
 /// Blocks a stop after which all members would start with an unverified configuration.
 pub(super) fn check_unverified(cx: &PlanContext<'_>) -> Vec<Guard> {
     let unverified = cx.last_good.unverified(&cx.status.members);
-    unverified.into_iter().map(|what| Guard::blocks(GuardFact::Unverified { what })).collect()
+    unverified.into_iter().map(|part| Guard::blocks(GuardFact::Unverified { part })).collect()
 }
 
 #[cfg(test)]

@@ -34,11 +34,11 @@ pub(super) fn check_pods(requirements: &PodRequirements, members: u16, nodes: &[
     let failure = if fit.may_grow { Guard::warns } else { Guard::blocks };
     let anti_affinity = requirements.anti_affinity.and_then(AntiAffinity::required_by_zone).filter(|_| fit.fit > 0);
     let anti_affinity = anti_affinity.map(|zones| (zones, fit.domain_count(zones)));
-    let guard = |(zones, places): (bool, Option<u16>)| {
-        let fact = GuardFact::AntiAffinityDomains { members, places, zones };
-        match places {
+    let guard = |(zones, available): (bool, Option<u16>)| {
+        let fact = GuardFact::AntiAffinityDomains { members, available, zones };
+        match available {
             None => Guard::warns(fact),
-            Some(places) if places < members => failure(fact),
+            Some(available) if available < members => failure(fact),
             Some(_) => Guard::passes(fact),
         }
     };

@@ -34,18 +34,18 @@ pub enum Step {
     RestartMember { myid: MyId, pod: String, uid: String, leads: bool },
     /// Write `spec.replicas` so that this member starts and joins without a vote, and wait until the leader reports it as synced.
     StartMember { myid: MyId, pod: String },
-    /// Promote this member and those in `also` to voters in one `reconfig`.
+    /// Promote this member and those in `others` to voters in one `reconfig`.
     GiveVote {
         myid: MyId,
-        #[serde(default)]
-        also: Vec<MyId>,
+        #[serde(default, rename = "also")]
+        others: Vec<MyId>,
     },
-    /// Remove the votes of this member and those in `also` in one `reconfig`. `leads` says whether the leader is among them.
+    /// Remove the votes of this member and those in `others` in one `reconfig`. `leads` says whether the leader is among them.
     TakeVote {
         myid: MyId,
         leads: bool,
-        #[serde(default)]
-        also: Vec<MyId>,
+        #[serde(default, rename = "also")]
+        others: Vec<MyId>,
     },
     /// Write `spec.replicas` so that the highest member's pod terminates.
     StopMember { myid: MyId, pod: String },
@@ -106,10 +106,10 @@ pub enum Step {
 impl Step {
     /// Returns whether the step grants (`true`) or removes votes, and the affected members.
     pub fn vote_change(&self) -> Option<(bool, Vec<MyId>)> {
-        let all = |myid: MyId, also: &[MyId]| [&[myid], also].concat();
+        let all = |myid: MyId, others: &[MyId]| [&[myid], others].concat();
         match self {
-            Step::GiveVote { myid, also } => Some((true, all(*myid, also))),
-            Step::TakeVote { myid, also, .. } => Some((false, all(*myid, also))),
+            Step::GiveVote { myid, others } => Some((true, all(*myid, others))),
+            Step::TakeVote { myid, others, .. } => Some((false, all(*myid, others))),
             _ => None,
         }
     }

@@ -136,7 +136,7 @@ fn strip_root(files: Files) -> Result<Files, PackageError> {
 }
 
 fn unreadable(error: impl std::fmt::Display) -> PackageErrorKind {
-    PackageErrorKind::Unreadable { why: error.to_string().chars().take(200).collect() }
+    PackageErrorKind::Unreadable { reason: error.to_string().chars().take(200).collect() }
 }
 
 #[cfg(test)]

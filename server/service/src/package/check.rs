@@ -59,7 +59,7 @@ impl CheckedPackage {
                 self.archive = packed;
             }
             Ok(_) => self.check.errors.push(archive_error(PackageErrorKind::TooLargeForASecret { max: MAX_SECRET_BYTES })),
-            Err(error) => self.check.errors.push(archive_error(PackageErrorKind::Unreadable { why: error.to_string() })),
+            Err(error) => self.check.errors.push(archive_error(PackageErrorKind::Unreadable { reason: error.to_string() })),
         }
     }
 }
@@ -70,7 +70,7 @@ fn parse_yaml(path: &str, bytes: &[u8]) -> Result<(String, serde_json::Value), P
     let text = std::str::from_utf8(bytes).map_err(|_| file_error(PackageErrorKind::NotText))?;
     let value = serde_saphyr::from_str(text).map_err(|error| {
         let message = error.to_string();
-        file_error(PackageErrorKind::NotYaml { why: message.lines().next().unwrap_or_default().chars().take(200).collect() })
+        file_error(PackageErrorKind::NotYaml { reason: message.lines().next().unwrap_or_default().chars().take(200).collect() })
     })?;
     Ok((text.to_owned(), value))
 }

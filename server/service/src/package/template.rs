@@ -15,16 +15,16 @@ pub fn find_error(text: &str) -> Option<TemplateError> {
             return Some(TemplateError::Open { text: after.chars().take(EXCERPT_LEN).collect() });
         };
         let action = after[..length].trim_start_matches('-').trim_start();
-        let word = action.split(|c: char| !c.is_ascii_alphabetic()).next().unwrap_or_default();
-        match word {
+        let keyword = action.split(|c: char| !c.is_ascii_alphabetic()).next().unwrap_or_default();
+        match keyword {
             block if BLOCKS.contains(&block) => open.push(block),
-            "end" if open.pop().is_none() => return Some(TemplateError::Stray { word: word.to_owned() }),
-            "else" if open.is_empty() => return Some(TemplateError::Stray { word: word.to_owned() }),
+            "end" if open.pop().is_none() => return Some(TemplateError::Stray { keyword: keyword.to_owned() }),
+            "else" if open.is_empty() => return Some(TemplateError::Stray { keyword: keyword.to_owned() }),
             _ => {}
         }
         rest = &after[length + 2..];
     }
-    open.pop().map(|word| TemplateError::NoEnd { word: word.to_owned() })
+    open.pop().map(|keyword| TemplateError::NoEnd { keyword: keyword.to_owned() })
 }
 
 /// Returns the offset of an action's closing braces, skipping any in strings and comments.
@@ -80,8 +80,8 @@ mod tests {
 
     #[test]
     fn unbalanced_templates_are_reported() {
-        let stray = |word: &str| Some(TemplateError::Stray { word: word.into() });
-        let no_end = |word: &str| Some(TemplateError::NoEnd { word: word.into() });
+        let stray = |keyword: &str| Some(TemplateError::Stray { keyword: keyword.into() });
+        let no_end = |keyword: &str| Some(TemplateError::NoEnd { keyword: keyword.into() });
         assert_eq!(find_error("a {{ .x"), Some(TemplateError::Open { text: " .x".into() }));
         assert!(matches!(find_error("{{ \"a }}"), Some(TemplateError::Open { .. })));
         assert!(matches!(find_error("{{ `a }}"), Some(TemplateError::Open { .. })));

@@ -271,7 +271,8 @@ pub enum FieldError {
     /// Anti-affinity is required, but there are fewer nodes or zones than members.
     TooFewPlaces {
         members: u16,
-        places: u16,
+        #[serde(rename = "places")]
+        available: u16,
         zones: bool,
     },
     /// The user's roles don't cover the target.

@@ -77,7 +77,7 @@ fn parent_object_blocks_changes_but_not_restart() {
 fn several_stateful_sets_only_restart_directly() {
     let several = || ensemble(3).in_stateful_sets(3);
     assert_ne!(several().restart().verdict, PlanVerdict::Blocked);
-    let at_once = GuardFact::NoTrigger { why: TriggerBlocker::Rollout(RolloutBlocker::Parallel { at_once: "3".into() }) };
+    let at_once = GuardFact::NoTrigger { reason: TriggerBlocker::Rollout(RolloutBlocker::Parallel { at_once: "3".into() }) };
     assert_eq!(several().restart_by(RestartBy::Owner).blocker(), Some(&at_once));
     let objects = ["StatefulSet orders-1", "StatefulSet orders-2", "StatefulSet orders-3"].map(str::to_owned).to_vec();
     assert_eq!(several().delete(false).blocker(), Some(&GuardFact::SeveralObjects { objects }));

@@ -83,14 +83,14 @@ impl Action {
 
     /// Returns the effect of a plan step, or `None` if the step only observes.
     pub fn effect(self, step: &Step) -> Option<Effect> {
-        let all = |myid: &MyId, also: &[MyId]| [&[*myid], also].concat();
+        let all = |myid: &MyId, others: &[MyId]| [&[*myid], others].concat();
         Some(match step {
             Step::Recheck | Step::Watch { .. } => return None,
             Step::RestartMember { myid, .. } => Effect::Restart(*myid),
             Step::StartMember { myid, .. } => Effect::StartMember(*myid),
             Step::StopMember { myid, .. } => Effect::StopMember(*myid),
-            Step::GiveVote { myid, also } => Effect::GiveVotes(all(myid, also)),
-            Step::TakeVote { myid, also, .. } => Effect::TakeVotes(all(myid, also)),
+            Step::GiveVote { myid, others } => Effect::GiveVotes(all(myid, others)),
+            Step::TakeVote { myid, others, .. } => Effect::TakeVotes(all(myid, others)),
             Step::DeleteVolume { claim } => Effect::DeleteVolume(ordinal(claim)),
             Step::WritePodTemplate { .. } => {
                 Effect::WriteTemplate(if self == Self::Template(Template::Bad) { Template::Bad } else { Template::New })

@@ -119,7 +119,7 @@ fn checker_detects_each_known_bug() {
     let replace_guards =
         |fact: &GuardFact| matches!(fact, GuardFact::OthersServe { .. } | GuardFact::MemberServes { .. } | GuardFact::QuorumStops { .. });
     let data_guards = |fact: &GuardFact| matches!(fact, GuardFact::DataAtRisk(_));
-    let template_guards = |fact: &GuardFact| matches!(fact, GuardFact::Unverified { what: Unverified::Template });
+    let template_guards = |fact: &GuardFact| matches!(fact, GuardFact::Unverified { part: Unverified::Template });
     let only_templates = |action| !matches!(action, Action::Template(_));
     let no_repair = |action| matches!(action, Action::Repair | Action::Scale(_) | Action::Template(Template::New));
     let no_replacement = |action| matches!(action, Action::Replace(_) | Action::Scale(_));

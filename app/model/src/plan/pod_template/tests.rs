@@ -179,7 +179,7 @@ fn required_anti_affinity_needs_enough_domains() {
     let check_spread = |nodes: Vec<Node>, mode: &str| {
         let plan = ensemble(3).with_nodes(nodes).pod_template(&[change(PodKey::AntiAffinity, "preferred", mode)]);
         plan.guards.iter().find_map(|guard| match guard.fact {
-            GuardFact::AntiAffinityDomains { members: 3, places, .. } => Some((guard.outcome, places)),
+            GuardFact::AntiAffinityDomains { members: 3, available, .. } => Some((guard.outcome, available)),
             _ => None,
         })
     };

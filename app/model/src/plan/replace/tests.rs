@@ -26,7 +26,7 @@ fn other_voters_must_form_quorum() {
         (ensemble(3), 2, Some(GuardFact::MemberServes { myid: 2 })),
         (ensemble(3).down(2), 4, Some(GuardFact::NoSuchMember { myid: 4 })),
         (ensemble(3).scaled_externally(2), 3, Some(GuardFact::MemberScaledAway { myid: 3, replicas: 2 })),
-        (ensemble(3).with_revision("a").failing_on_revision(2, "b"), 2, Some(GuardFact::Unverified { what: Unverified::Template })),
+        (ensemble(3).with_revision("a").failing_on_revision(2, "b"), 2, Some(GuardFact::Unverified { part: Unverified::Template })),
         (ensemble(3).down(2).owned_by("Kafka"), 2, Some(GuardFact::ManagedByOther { kind: "Kafka".into(), name: "x".into() })),
     ];
     for (example, myid, fact) in cases {

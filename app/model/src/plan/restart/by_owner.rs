@@ -33,7 +33,7 @@ pub(super) fn plan(cx: &PlanContext<'_>, by: RestartBy) -> Plan {
     match triggers(cx, by) {
         // Another guard already reports the unknown owner.
         Err(_) if cx.is_foreign() => {}
-        Err(why) => guards.push(Guard::blocks(GuardFact::NoTrigger { why })),
+        Err(reason) => guards.push(Guard::blocks(GuardFact::NoTrigger { reason })),
         Ok(triggers) if !cx.is_stopped() => {
             guards.extend(data_loss::guards(cx, Termination::RollingOnReady));
             guards.extend(limitations(cx, &triggers));

@@ -81,12 +81,12 @@ pub enum StaticListRisk {
 /// Blocks scaling under the Stackable operator, which gives each member a full server list that is only read at startup.
 pub(super) fn check_static_lists(cx: &PlanContext<'_>) -> Option<Guard> {
     let size = cx.size.filter(|size| size.driver == DriverKind::Stackable)?;
-    let why = match size.declared {
+    let reason = match size.declared {
         Some(1) => StaticListRisk::FromOne,
         _ if cx.membership.restarts_on_list_change => StaticListRisk::Differing,
         _ => StaticListRisk::NotRead,
     };
-    Some(Guard::blocks(GuardFact::ListsStatic { object: size.object.clone(), stateful_set: cx.stateful_set.to_owned(), why }))
+    Some(Guard::blocks(GuardFact::ListsStatic { object: size.object.clone(), stateful_set: cx.stateful_set.to_owned(), reason }))
 }
 
 /// Warns if a member would be killed before it gives up its vote. The vote must then be removed afterwards, and counts as a down voter

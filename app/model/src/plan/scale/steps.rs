@@ -49,7 +49,7 @@ pub(super) fn grow(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, to: u16) {
     }
     let joiners: Vec<MyId> = all.filter(|myid| !is_voter(*myid)).collect();
     if let Some((first, rest)) = joiners.split_first() {
-        sim.give_votes(Step::GiveVote { myid: *first, also: rest.to_vec() }, &joiners, RECONFIG_S);
+        sim.give_votes(Step::GiveVote { myid: *first, others: rest.to_vec() }, &joiners, RECONFIG_S);
         sim.record_write("reconfig".into(), joiners.iter().map(|myid| DiffLine::Added(format!("server.{myid} participant"))).collect());
     }
 }
@@ -78,7 +78,7 @@ fn take_votes(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, voters: &[MyId])
     let Some((first, rest)) = voters.split_first() else { return };
     let leads = cx.leader().is_some_and(|leader| voters.contains(&leader));
     let estimate_s = if leads { RECONFIG_S + HANDOVER_S } else { RECONFIG_S };
-    sim.take_votes(Step::TakeVote { myid: *first, leads, also: rest.to_vec() }, voters, estimate_s);
+    sim.take_votes(Step::TakeVote { myid: *first, leads, others: rest.to_vec() }, voters, estimate_s);
     sim.record_write("reconfig".into(), voters.iter().map(|myid| DiffLine::Removed(format!("server.{myid} participant"))).collect());
 }
 

@@ -75,7 +75,7 @@ fn data_loss_blocks_stop() {
 
 #[test]
 fn unverified_config_blocks_stop() {
-    let unverified = |what| Some(GuardFact::Unverified { what });
+    let unverified = |part| Some(GuardFact::Unverified { part });
     assert_eq!(ensemble(3).with_revision("a").failing_on_revision(1, "b").stop().blocker().cloned(), unverified(Unverified::Template));
     assert_eq!(ensemble(1).with_revision("a").failing_on_revision(1, "b").stop().blocker().cloned(), unverified(Unverified::Template));
     let short = SettingChange { key: SettingKey::InitLimit, before: Some("30".into()), after: Some("1".into()) };

@@ -65,6 +65,6 @@ fn adjacent_vote_steps_share_one_commit() {
         stored(r#"{"step": "take_vote", "myid": 4, "leads": false}"#),
     ]);
     assert_eq!(batched_members(&separated, 0), [5]);
-    let current = records(&[Step::GiveVote { myid: 4, also: vec![5] }]);
+    let current = records(&[Step::GiveVote { myid: 4, others: vec![5] }]);
     assert_eq!(batched_members(&current, 0), [4, 5]);
 }

@@ -48,7 +48,7 @@ fn opensaola_restarts_by_action_or_annotation() {
     assert_eq!(step_labels(&by_annotation), step_labels(&by_action));
     assert!(!warnings(&by_annotation).iter().any(|fact| matches!(fact, GuardFact::TriggerIgnored { .. })));
     assert_eq!(by_annotation.writes[0].object, "Middleware prod/orders");
-    assert_eq!(pravega().restart_by(RestartBy::Annotation).blocker(), Some(&GuardFact::NoTrigger { why: TriggerBlocker::Unsupported }));
+    assert_eq!(pravega().restart_by(RestartBy::Annotation).blocker(), Some(&GuardFact::NoTrigger { reason: TriggerBlocker::Unsupported }));
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn unsafe_rollout_settings_block_trigger() {
         for example in [ensemble(3), ensemble(3).third_party(), pravega(), opensaola(), ensemble(3).run_by_stackable()] {
             let blocked = example.with_rollout_blocker(blocker.clone());
             let plan = blocked.restart_by(RestartBy::Owner);
-            assert_eq!(plan.blocker(), Some(&GuardFact::NoTrigger { why: TriggerBlocker::Rollout(blocker.clone()) }));
+            assert_eq!(plan.blocker(), Some(&GuardFact::NoTrigger { reason: TriggerBlocker::Rollout(blocker.clone()) }));
             assert!(plan.steps.is_empty());
             assert_eq!(blocked.restart().blocker(), None, "a direct restart still works");
         }
@@ -102,9 +102,9 @@ fn each_blocker_is_reported() {
     let cases: [(Example, GuardFact); 9] = [
         (with_problem(ignored.clone()), GuardFact::OperatorProblem { problem: ignored }),
         (with_problem(not_observed.clone()), GuardFact::OperatorProblem { problem: not_observed }),
-        (unsafe_name, GuardFact::NoTrigger { why: TriggerBlocker::Name { name: "orders; id #".into() } }),
-        (no_cluster, GuardFact::NoTrigger { why: TriggerBlocker::NoCluster }),
-        (no_stateful_set, GuardFact::NoTrigger { why: TriggerBlocker::NoStatefulSet }),
+        (unsafe_name, GuardFact::NoTrigger { reason: TriggerBlocker::Name { name: "orders; id #".into() } }),
+        (no_cluster, GuardFact::NoTrigger { reason: TriggerBlocker::NoCluster }),
+        (no_stateful_set, GuardFact::NoTrigger { reason: TriggerBlocker::NoStatefulSet }),
         (opensaola().without_permission(missing), forbidden),
         (ensemble(3).owned_by("Kafka"), GuardFact::ManagedByOther { kind: "Kafka".into(), name: "x".into() }),
         (pravega().not_serving(2), GuardFact::VoterDown { myid: 2, cause: None }),

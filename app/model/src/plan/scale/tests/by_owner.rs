@@ -74,8 +74,8 @@ fn static_server_lists_block_scaling() {
         (stackable(5), 3, StaticListRisk::Differing),
         (stackable(3).without_list_reload(), 5, StaticListRisk::NotRead),
     ];
-    for (example, to, why) in cases {
-        let fact = GuardFact::ListsStatic { object: "ZookeeperCluster orders".into(), stateful_set: "orders".into(), why };
+    for (example, to, reason) in cases {
+        let fact = GuardFact::ListsStatic { object: "ZookeeperCluster orders".into(), stateful_set: "orders".into(), reason };
         assert_eq!(example.scale(to).blocker(), Some(&fact));
         assert_eq!(blocker(&example.context()), Some(fact), "scaling isn't offered");
     }
