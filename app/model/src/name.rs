@@ -68,7 +68,8 @@ pub enum LabelError {
     /// A character other than a–z, 0–9 and `-`.
     Character(char),
     /// Starts or ends with `-`.
-    Edge,
+    #[serde(rename = "Edge")]
+    LeadingOrTrailingHyphen,
     /// Starts with a digit, but a letter is required (RFC 1035).
     LetterFirst,
 }
@@ -85,7 +86,7 @@ pub fn check_label(text: &str, limit: u8) -> Result<(), LabelError> {
         return Err(LabelError::TooLong { limit });
     }
     if text.starts_with('-') || text.ends_with('-') {
-        return Err(LabelError::Edge);
+        return Err(LabelError::LeadingOrTrailingHyphen);
     }
     Ok(())
 }
@@ -99,7 +100,7 @@ mod tests {
         assert_eq!(check_label("", 52), Err(LabelError::Empty));
         assert_eq!(check_label("zk_orders", 52), Err(LabelError::Character('_')));
         assert_eq!(check_label("Zk", 52), Err(LabelError::Character('Z')));
-        assert_eq!(check_label("-zk", 52), Err(LabelError::Edge));
+        assert_eq!(check_label("-zk", 52), Err(LabelError::LeadingOrTrailingHyphen));
         assert_eq!(check_label(&"z".repeat(53), 52), Err(LabelError::TooLong { limit: 52 }));
         assert_eq!(check_label("zk-orders", 52), Ok(()));
     }

@@ -43,7 +43,7 @@ pub fn start(services: &Arc<Services>, denials: mpsc::Receiver<Denial>, tasks: &
     let prober = probe::Prober {
         certificates: Arc::new(move |name| certificate_source.certificates_for_polls(name)),
         state: services.state.clone(),
-        open: probe::open::via_clusters(services.clusters.clone()),
+        connector: probe::open::via_clusters(services.clusters.clone()),
         config: services.config.probe.clone(),
         clock: services.clock,
         metrics: services.metrics.clone(),

@@ -43,7 +43,7 @@ pub struct Prober {
     /// The fleet state, which lists the members and receives their responses.
     pub state: Arc<FleetState>,
     /// Opens a connection to a member.
-    pub open: Connector,
+    pub connector: Connector,
     /// Provides the certificates for members that accept only TLS.
     pub certificates: Certificates,
     /// The poll intervals and the concurrency limit.

@@ -45,7 +45,7 @@ async fn lease_pauses_second_servers_operation() {
     };
     let (id, first, second_id, second) =
         if lost_race(services_a, &id).await { (second_id, services_b, id, services_a) } else { (id, services_a, second_id, services_b) };
-    let lease_held = GuardFact::HeldElsewhere { holder: id.0.clone() };
+    let lease_held = GuardFact::LeaseHeldByOther { holder: id.0.clone() };
     let paused = wait_for_state(second, &second_id, 60, |operation| operation.row.state == OperationState::Paused).await;
     assert_eq!(paused.failure, Some(FailureReason::GuardFailed { fact: lease_held.clone() }), "{}", describe_operation(&paused));
     second.control_operation(&cx, &second_id, ControlRequest::Abort).await.expect("the abort is accepted");

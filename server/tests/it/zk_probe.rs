@@ -68,7 +68,7 @@ impl Fixture {
         };
         let prober = Prober {
             state: state.clone(),
-            open: tcp_connector(),
+            connector: tcp_connector(),
             certificates: Arc::new(|_| None),
             config,
             clock: Clock,

@@ -52,6 +52,6 @@ impl From<PodTemplatePage> for PodTemplate {
 
 impl From<CurrentPodField> for PodField {
     fn from(field: CurrentPodField) -> Self {
-        Self { key: field.key.key(), value: field.value, refused: field.refused.map(|reason| variant_name(&reason)) }
+        Self { key: field.key.key(), value: field.value, refused: field.read_only_reason.map(|reason| variant_name(&reason)) }
     }
 }

@@ -42,8 +42,8 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::SeveralObjects { objects } => format!("Its members belong to {}.", list(objects)),
         GuardFact::PodsShared { programs } => format!("Its pods also run {}.", list(programs)),
         GuardFact::ManagedByOther { kind, name } => format!("Managed by {kind} {name}."),
-        GuardFact::LayoutUnderstood { understood: true } => "The server list can be changed.".into(),
-        GuardFact::LayoutUnderstood { understood: false } => {
+        GuardFact::ServerListFormat { understood: true } => "The server list can be changed.".into(),
+        GuardFact::ServerListFormat { understood: false } => {
             "Menagerie can't scale this StatefulSet: it doesn't know where the server list is configured.".into()
         }
         GuardFact::WritesPause { seconds } => format!("All clients are disconnected for about {seconds} s."),
@@ -88,7 +88,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::DataDiffers { myid } => format!("The data of member {myid} differs from the leader's."),
         GuardFact::NotGranted { verb } => format!("You don't have permission to {} here.", verb_label(*verb)),
         GuardFact::OperatorProblem { problem } => (OWNER.fact)(problem),
-        GuardFact::OwnerSizes { object, min, max, .. } => format!("{object} can have {min} to {max} members."),
+        GuardFact::OperatorSizeRange { object, min, max, .. } => format!("{object} can have {min} to {max} members."),
         GuardFact::MissingPermissions { cluster, namespace, missing } => {
             format!("Menagerie lacks permission to {} in {namespace} on {cluster}.", permissions(missing))
         }
@@ -123,7 +123,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::NodesFit { .. } | GuardFact::AntiAffinityDomains { .. } => node::guard(fact),
         GuardFact::DataAtRisk(data) => data_at_risk::fact(data),
         GuardFact::PodUnschedulable { .. }
-        | GuardFact::HeldElsewhere { .. }
+        | GuardFact::LeaseHeldByOther { .. }
         | GuardFact::ObjectsMissing { .. }
         | GuardFact::LowerPodUnready { .. }
         | GuardFact::ImagePullRequired { .. }
@@ -143,8 +143,8 @@ fn fact(fact: &GuardFact) -> String {
         | GuardFact::MembersToStart { .. }
         | GuardFact::VolumesMissing { .. } => stop::guard(fact),
         GuardFact::NothingToRepair
-        | GuardFact::ImageBefore { .. }
-        | GuardFact::TemplateBefore { .. }
+        | GuardFact::PreviousImage { .. }
+        | GuardFact::PreviousTemplate { .. }
         | GuardFact::Unverified { .. }
         | GuardFact::TemplateRolledBack
         | GuardFact::TickTooShort { .. }
@@ -155,7 +155,7 @@ fn fact(fact: &GuardFact) -> String {
         | GuardFact::MemberScaledAway { .. }
         | GuardFact::OthersServe { .. }
         | GuardFact::DataReplaced { .. }
-        | GuardFact::OneDiffers { .. }
+        | GuardFact::SingleVoterDiverged { .. }
         | GuardFact::NodeLost { .. } => replace::guard(fact),
         GuardFact::SizeUnsettled { .. }
         | GuardFact::NoTrigger { .. }
@@ -184,7 +184,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::SeveralObjects { .. } => "Delete them with kubectl, then their volumes.".into(),
         GuardFact::PodsShared { .. } => "They stop with each member.".into(),
         GuardFact::ManagedByOther { .. } => "It would revert Menagerie's changes. Make the change there.".into(),
-        GuardFact::LayoutUnderstood { understood: false } => "With more replicas alone, the new members would be in no server list.".into(),
+        GuardFact::ServerListFormat { understood: false } => "With more replicas alone, the new members would be in no server list.".into(),
         GuardFact::WritesPause { .. } | GuardFact::SingleMemberOutage => {
             "They reconnect and keep their sessions. Requests in progress fail, and some of their writes may have been applied.".into()
         }
@@ -221,7 +221,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::DataDiffers { .. } => "Changes are blocked: either member may hold the only correct copy.".into(),
         GuardFact::NotGranted { .. } => "Ask an administrator for a role that allows it.".into(),
         GuardFact::OperatorProblem { problem } => capitalise((OWNER.advice)(problem)),
-        GuardFact::OwnerSizes { fits: false, .. } => "Its operator doesn't support other sizes.".into(),
+        GuardFact::OperatorSizeRange { fits: false, .. } => "Its operator doesn't support other sizes.".into(),
         GuardFact::MissingPermissions { missing, .. } if lacks_platform_actions(missing) => {
             "Ask a cluster administrator to bind the role menagerie-platform-actions. Restarts by Menagerie don't need it.".into()
         }
@@ -254,8 +254,8 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::UpgradeUnsupported { driver } => (UPGRADE.managed_elsewhere)(*driver).into(),
         GuardFact::DataAtRisk(data) => data_at_risk::note(data),
         GuardFact::NothingToRepair
-        | GuardFact::ImageBefore { .. }
-        | GuardFact::TemplateBefore { .. }
+        | GuardFact::PreviousImage { .. }
+        | GuardFact::PreviousTemplate { .. }
         | GuardFact::Unverified { .. }
         | GuardFact::TemplateRolledBack
         | GuardFact::TickTooShort { .. }
@@ -266,7 +266,7 @@ fn note(fact: &GuardFact) -> String {
         | GuardFact::MemberScaledAway { .. }
         | GuardFact::OthersServe { .. }
         | GuardFact::DataReplaced { .. }
-        | GuardFact::OneDiffers { .. }
+        | GuardFact::SingleVoterDiverged { .. }
         | GuardFact::NodeLost { .. } => replace::note(fact).into(),
         GuardFact::SizeUnsettled { .. }
         | GuardFact::NoTrigger { .. }
@@ -276,7 +276,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::PodTemplateSource { .. } | GuardFact::HeapPressure { .. } | GuardFact::NodesNotSeen | GuardFact::AntiAffinityNodes { .. } => pod_template::note(fact),
         GuardFact::NodesFit { .. } | GuardFact::AntiAffinityDomains { .. } => node::note(fact),
         GuardFact::PodUnschedulable { .. }
-        | GuardFact::HeldElsewhere { .. }
+        | GuardFact::LeaseHeldByOther { .. }
         | GuardFact::ObjectsMissing { .. }
         | GuardFact::LowerPodUnready { .. }
         | GuardFact::ImagePullRequired { .. }

@@ -6,7 +6,7 @@ use super::{count, list, node};
 
 pub fn guard(fact: &GuardFact) -> String {
     match fact {
-        GuardFact::HeldElsewhere { .. } => "Another Menagerie instance is changing this ensemble.".into(),
+        GuardFact::LeaseHeldByOther { .. } => "Another Menagerie instance is changing this ensemble.".into(),
         GuardFact::PodUnschedulable { pod, fit } => format!("{pod} has no node to come back to. {}", node::fit(fit)),
         GuardFact::ObjectsMissing { objects } => format!("Missing in the namespace: {}.", list(objects)),
         GuardFact::LowerPodUnready { lower, .. } => format!("{lower} is not Ready."),
@@ -36,7 +36,7 @@ pub fn guard(fact: &GuardFact) -> String {
 
 pub fn note(fact: &GuardFact) -> String {
     match fact {
-        GuardFact::HeldElsewhere { holder } => {
+        GuardFact::LeaseHeldByOther { holder } => {
             format!("Or this one, under another name for the same cluster. Wait until its operation {holder} has ended.")
         }
         GuardFact::PodUnschedulable { fit, .. } if fit.may_grow => "It stays Pending until an autoscaler adds a node that fits.".into(),

@@ -284,7 +284,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::Label(LabelError::TooLong { limit }) => format!("At most {limit} characters."),
         FieldError::Label(LabelError::Character(c)) => format!("“{c}” is not allowed; use a–z, 0–9 and “-”."),
         FieldError::Label(LabelError::LetterFirst) => "Start with a letter.".into(),
-        FieldError::Label(LabelError::Edge) => "Start and end with a letter or a digit.".into(),
+        FieldError::Label(LabelError::LeadingOrTrailingHyphen) => "Start and end with a letter or a digit.".into(),
         FieldError::NoOperator { .. } => "Its operator is not installed on that cluster.".into(),
         FieldError::Platform { missing: MissingPrerequisite::Platform } => "OpenSaola is not installed on that cluster.".into(),
         FieldError::Platform { missing: MissingPrerequisite::Package } => {
@@ -338,7 +338,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::NotGranted => "You don't have permission there.".into(),
         FieldError::OtherNamespace { only } => format!("On this cluster, Menagerie manages only the namespace `{only}`."),
         FieldError::NoNode { fit } => node::fit(fit),
-        FieldError::TooFewPlaces { members, available, zones } => node::anti_affinity(*members, Some(*available), *zones),
+        FieldError::TooFewTopologyDomains { members, available, zones } => node::anti_affinity(*members, Some(*available), *zones),
         FieldError::LeftBehind { namespace, objects } => format!(
             "An earlier ensemble of this name left {}. Choose another name, or delete them with their data: {}",
             super::count(objects.len() as u64, "object", "objects"),

@@ -7,10 +7,10 @@ use super::{count, list};
 pub fn guard(fact: &GuardFact) -> String {
     match fact {
         GuardFact::NothingToRepair => "Nothing to repair: no member is kept out by a failed change.".into(),
-        GuardFact::ImageBefore { image: Some(image) } => format!("The upgrade continues or goes back to {image}."),
-        GuardFact::ImageBefore { image: None } => "The previous image is not known.".into(),
-        GuardFact::TemplateBefore { revision: Some(revision) } => format!("The previous pod template is kept as {revision}."),
-        GuardFact::TemplateBefore { revision: None } => "Kubernetes no longer keeps the previous pod template.".into(),
+        GuardFact::PreviousImage { image: Some(image) } => format!("The upgrade continues or goes back to {image}."),
+        GuardFact::PreviousImage { image: None } => "The previous image is not known.".into(),
+        GuardFact::PreviousTemplate { revision: Some(revision) } => format!("The previous pod template is kept as {revision}."),
+        GuardFact::PreviousTemplate { revision: None } => "Kubernetes no longer keeps the previous pod template.".into(),
         GuardFact::Unverified { part: Unverified::Template } => "No member has served with the newest pod template yet.".into(),
         GuardFact::Unverified { part: Unverified::Settings } => "No member has served with the newest settings yet.".into(),
         GuardFact::TemplateRolledBack => "The pod template was changed while the ensemble was stopped.".into(),
@@ -25,12 +25,12 @@ pub fn guard(fact: &GuardFact) -> String {
 pub fn note(fact: &GuardFact) -> String {
     match fact {
         GuardFact::NothingToRepair => String::new(),
-        GuardFact::ImageBefore { image: None } => {
+        GuardFact::PreviousImage { image: None } => {
             "The healthy members run different images, or there are none. Put the old tag into spec.image of the ZookeeperCluster by hand, then \
              patch its status: Error and Upgrading to False, targetVersion to null."
                 .into()
         }
-        GuardFact::TemplateBefore { revision: None } => "Correct the image or the pod template of the StatefulSet with kubectl.".into(),
+        GuardFact::PreviousTemplate { revision: None } => "Correct the image or the pod template of the StatefulSet with kubectl.".into(),
         GuardFact::Unverified { .. } => {
             "After this, every member would start with it. Repair the ensemble to go back, or restart it: one member tries it first.".into()
         }

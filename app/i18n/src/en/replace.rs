@@ -31,7 +31,7 @@ pub fn guard(fact: &GuardFact) -> String {
         GuardFact::OthersServe { serving, needed } => format!("Without it, {serving} voters are up; {needed} needed."),
         GuardFact::DataReplaced { myid, claim: Some(claim) } => format!("Deletes the data of member {myid}: {claim}."),
         GuardFact::DataReplaced { myid, claim: None } => format!("Deletes the pod of member {myid}."),
-        GuardFact::OneDiffers { myid } => format!("Only member {myid} has other data. The others agree."),
+        GuardFact::SingleVoterDiverged { myid } => format!("Only member {myid} has other data. The others agree."),
         GuardFact::NodeLost { node } => format!("Node {node} is gone or unreachable."),
         _ => String::new(),
     }
@@ -47,7 +47,7 @@ pub const fn note(fact: &GuardFact) -> &'static str {
         }
         GuardFact::OthersServe { .. } => "The others hold all committed data and copy it to the new member.",
         GuardFact::DataReplaced { .. } => "The new member starts empty and copies everything from the others.",
-        GuardFact::OneDiffers { .. } => "Compare them first: what only this member has is deleted with it.",
+        GuardFact::SingleVoterDiverged { .. } => "Compare them first: what only this member has is deleted with it.",
         GuardFact::NodeLost { .. } => {
             "The pod is removed without waiting for the node. If the node only lost its network, switch it off first: the old server may still run."
         }

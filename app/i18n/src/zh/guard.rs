@@ -38,8 +38,8 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::SeveralObjects { objects } => format!("它的成员分属 {}。", list(objects)),
         GuardFact::PodsShared { programs } => format!("它的 Pod 中还运行着 {}。", list(programs)),
         GuardFact::ManagedByOther { kind, name } => format!("它由 {kind} {name} 管理。"),
-        GuardFact::LayoutUnderstood { understood: true } => "Menagerie 了解其成员列表的写法。".into(),
-        GuardFact::LayoutUnderstood { understood: false } => "Menagerie 不了解其成员列表的写法。".into(),
+        GuardFact::ServerListFormat { understood: true } => "Menagerie 了解其成员列表的写法。".into(),
+        GuardFact::ServerListFormat { understood: false } => "Menagerie 不了解其成员列表的写法。".into(),
         GuardFact::WritesPause { seconds } => format!("所有客户端将断开约 {seconds} 秒。"),
         GuardFact::SingleMemberOutage => "唯一的成员重启期间，客户端全部断开。".into(),
         GuardFact::QuorumStops { pods } => format!("{} 重启期间，集群停止服务。", pods.join(" 或 ")),
@@ -72,7 +72,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::DataDiffers { myid } => format!("成员 {myid} 的数据与 Leader 不一致。"),
         GuardFact::NotGranted { verb } => format!("你的角色在这里没有“{}”权限。", verb_label(*verb)),
         GuardFact::OperatorProblem { problem } => (OWNER.fact)(problem),
-        GuardFact::OwnerSizes { object, min, max, .. } => format!("{object} 可以有 {min} 到 {max} 个成员。"),
+        GuardFact::OperatorSizeRange { object, min, max, .. } => format!("{object} 可以有 {min} 到 {max} 个成员。"),
         GuardFact::MissingPermissions { cluster, namespace, missing } => {
             format!("Menagerie 在 {cluster} 的 {namespace} 中没有权限：{}。", permissions(missing))
         }
@@ -103,7 +103,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::NodesFit { .. } | GuardFact::AntiAffinityDomains { .. } => node::guard(fact),
         GuardFact::DataAtRisk(data) => data_at_risk::fact(data),
         GuardFact::PodUnschedulable { .. }
-        | GuardFact::HeldElsewhere { .. }
+        | GuardFact::LeaseHeldByOther { .. }
         | GuardFact::ObjectsMissing { .. }
         | GuardFact::LowerPodUnready { .. }
         | GuardFact::ImagePullRequired { .. }
@@ -123,8 +123,8 @@ fn fact(fact: &GuardFact) -> String {
         | GuardFact::MembersToStart { .. }
         | GuardFact::VolumesMissing { .. } => stop::guard(fact),
         GuardFact::NothingToRepair
-        | GuardFact::ImageBefore { .. }
-        | GuardFact::TemplateBefore { .. }
+        | GuardFact::PreviousImage { .. }
+        | GuardFact::PreviousTemplate { .. }
         | GuardFact::Unverified { .. }
         | GuardFact::TemplateRolledBack
         | GuardFact::TickTooShort { .. }
@@ -135,7 +135,7 @@ fn fact(fact: &GuardFact) -> String {
         | GuardFact::MemberScaledAway { .. }
         | GuardFact::OthersServe { .. }
         | GuardFact::DataReplaced { .. }
-        | GuardFact::OneDiffers { .. }
+        | GuardFact::SingleVoterDiverged { .. }
         | GuardFact::NodeLost { .. } => replace::guard(fact),
         GuardFact::SizeUnsettled { .. }
         | GuardFact::NoTrigger { .. }
@@ -164,7 +164,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::SeveralObjects { .. } => "Menagerie 一次只删除一个对象。请用 kubectl 删除它们，然后再删除卷。".into(),
         GuardFact::PodsShared { .. } => "它们会随成员一起停止。".into(),
         GuardFact::ManagedByOther { .. } => "它会撤销 Menagerie 的写入。请在那里修改。".into(),
-        GuardFact::LayoutUnderstood { understood: false } => "只增加副本数，会启动没有列表提到的成员。".into(),
+        GuardFact::ServerListFormat { understood: false } => "只增加副本数，会启动没有列表提到的成员。".into(),
         GuardFact::WritesPause { .. } | GuardFact::SingleMemberOutage => {
             "客户端会重新连接并保持会话。进行中的请求会失败，其中的写入可能已经执行。".into()
         }
@@ -196,7 +196,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::DataDiffers { .. } => "数据不一致时不做任何自动操作：其中之一可能是唯一的副本。".into(),
         GuardFact::NotGranted { .. } => "此集群的管理员可以绑定有此权限的角色。".into(),
         GuardFact::OperatorProblem { problem } => (OWNER.advice)(problem).into(),
-        GuardFact::OwnerSizes { fits: false, .. } => "其 Operator 无法执行其他数量。".into(),
+        GuardFact::OperatorSizeRange { fits: false, .. } => "其 Operator 无法执行其他数量。".into(),
         GuardFact::MissingPermissions { missing, .. } if lacks_platform_actions(missing) => {
             "请让 Kubernetes 集群管理员绑定角色 menagerie-platform-actions。由 Menagerie 重启不需要它。".into()
         }
@@ -224,8 +224,8 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::UpgradeUnsupported { driver } => (UPGRADE.managed_elsewhere)(*driver).into(),
         GuardFact::DataAtRisk(data) => data_at_risk::note(data),
         GuardFact::NothingToRepair
-        | GuardFact::ImageBefore { .. }
-        | GuardFact::TemplateBefore { .. }
+        | GuardFact::PreviousImage { .. }
+        | GuardFact::PreviousTemplate { .. }
         | GuardFact::Unverified { .. }
         | GuardFact::TemplateRolledBack
         | GuardFact::TickTooShort { .. }
@@ -236,7 +236,7 @@ fn note(fact: &GuardFact) -> String {
         | GuardFact::MemberScaledAway { .. }
         | GuardFact::OthersServe { .. }
         | GuardFact::DataReplaced { .. }
-        | GuardFact::OneDiffers { .. }
+        | GuardFact::SingleVoterDiverged { .. }
         | GuardFact::NodeLost { .. } => replace::note(fact).into(),
         GuardFact::SizeUnsettled { .. }
         | GuardFact::NoTrigger { .. }
@@ -249,7 +249,7 @@ fn note(fact: &GuardFact) -> String {
         | GuardFact::AntiAffinityNodes { .. } => pod_template::note(fact),
         GuardFact::NodesFit { .. } | GuardFact::AntiAffinityDomains { .. } => node::note(fact),
         GuardFact::PodUnschedulable { .. }
-        | GuardFact::HeldElsewhere { .. }
+        | GuardFact::LeaseHeldByOther { .. }
         | GuardFact::ObjectsMissing { .. }
         | GuardFact::LowerPodUnready { .. }
         | GuardFact::ImagePullRequired { .. }

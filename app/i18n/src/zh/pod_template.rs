@@ -72,7 +72,7 @@ const fn label(key: PodKey) -> &'static str {
 }
 
 fn hint(field: &CurrentPodField) -> String {
-    let Some(reason) = field.refused else { return meaning(field.key).into() };
+    let Some(reason) = field.read_only_reason else { return meaning(field.key).into() };
     refusal(reason).into()
 }
 

@@ -6,7 +6,7 @@ use super::{list, node};
 
 pub fn guard(fact: &GuardFact) -> String {
     match fact {
-        GuardFact::HeldElsewhere { .. } => "另一个 Menagerie 实例正在变更此集群。".into(),
+        GuardFact::LeaseHeldByOther { .. } => "另一个 Menagerie 实例正在变更此集群。".into(),
         GuardFact::PodUnschedulable { pod, fit } => format!("{pod} 删除后没有节点可以重新运行它。{}", node::fit(fit)),
         GuardFact::ObjectsMissing { objects } => format!("命名空间中缺少：{}。", list(objects)),
         GuardFact::LowerPodUnready { lower, .. } => format!("{lower} 未就绪。"),
@@ -31,7 +31,7 @@ pub fn guard(fact: &GuardFact) -> String {
 
 pub fn note(fact: &GuardFact) -> String {
     match fact {
-        GuardFact::HeldElsewhere { holder } => format!("也可能是 Menagerie 以另一个名称连接了同一 Kubernetes 集群。请等待其操作 {holder} 结束。"),
+        GuardFact::LeaseHeldByOther { holder } => format!("也可能是 Menagerie 以另一个名称连接了同一 Kubernetes 集群。请等待其操作 {holder} 结束。"),
         GuardFact::PodUnschedulable { fit, .. } if fit.may_grow => "在自动扩缩容新增合适的节点之前，它会一直处于 Pending。".into(),
         GuardFact::PodUnschedulable { .. } => "删除后它会一直处于 Pending。请先恢复调度或修复合适的节点，再刷新计划。".into(),
         GuardFact::ObjectsMissing { .. } => "Pod 模板引用了它们，新的 Pod 无法启动。请重新创建，或删除引用。".into(),

@@ -262,7 +262,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::Label(LabelError::TooLong { limit }) => format!("最多 {limit} 个字符。"),
         FieldError::Label(LabelError::Character(c)) => format!("不允许“{c}”；请使用 a–z、0–9 和“-”。"),
         FieldError::Label(LabelError::LetterFirst) => "请以字母开头。".into(),
-        FieldError::Label(LabelError::Edge) => "请以字母或数字开头和结尾。".into(),
+        FieldError::Label(LabelError::LeadingOrTrailingHyphen) => "请以字母或数字开头和结尾。".into(),
         FieldError::NoOperator { .. } => "该 Kubernetes 集群没有安装其 Operator。".into(),
         FieldError::Platform { missing: MissingPrerequisite::Platform } => "该 Kubernetes 集群没有安装 OpenSaola。".into(),
         FieldError::Platform { missing: MissingPrerequisite::Package } => {
@@ -312,7 +312,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::NotGranted => "你的角色不覆盖那里。".into(),
         FieldError::OtherNamespace { only } => format!("Menagerie 在该 Kubernetes 集群中只管理命名空间 `{only}`。"),
         FieldError::NoNode { fit } => node::fit(fit),
-        FieldError::TooFewPlaces { members, available, zones } => node::anti_affinity(*members, Some(*available), *zones),
+        FieldError::TooFewTopologyDomains { members, available, zones } => node::anti_affinity(*members, Some(*available), *zones),
         FieldError::LeftBehind { namespace, objects } => format!(
             "同名的旧集群留下了 {}。请另选名称，或连同其数据一起删除：{}",
             super::count(objects.len() as u64, "个对象"),

@@ -7,10 +7,10 @@ use super::{count, list};
 pub fn guard(fact: &GuardFact) -> String {
     match fact {
         GuardFact::NothingToRepair => "无需修复：没有成员因失败的变更而无法服务。".into(),
-        GuardFact::ImageBefore { image: Some(image) } => format!("升级将以镜像 {image} 继续或回退。"),
-        GuardFact::ImageBefore { image: None } => "无法得知之前的镜像。".into(),
-        GuardFact::TemplateBefore { revision: Some(revision) } => format!("之前的 Pod 模板仍保留为 {revision}。"),
-        GuardFact::TemplateBefore { revision: None } => "Kubernetes 已不再保留之前的 Pod 模板。".into(),
+        GuardFact::PreviousImage { image: Some(image) } => format!("升级将以镜像 {image} 继续或回退。"),
+        GuardFact::PreviousImage { image: None } => "无法得知之前的镜像。".into(),
+        GuardFact::PreviousTemplate { revision: Some(revision) } => format!("之前的 Pod 模板仍保留为 {revision}。"),
+        GuardFact::PreviousTemplate { revision: None } => "Kubernetes 已不再保留之前的 Pod 模板。".into(),
         GuardFact::Unverified { part: Unverified::Template } => "还没有成员以最新的 Pod 模板提供过服务。".into(),
         GuardFact::Unverified { part: Unverified::Settings } => "还没有成员以最新的配置提供过服务。".into(),
         GuardFact::TemplateRolledBack => "集群停止期间，Pod 模板被修改过。".into(),
@@ -25,10 +25,10 @@ pub fn guard(fact: &GuardFact) -> String {
 pub fn note(fact: &GuardFact) -> String {
     match fact {
         GuardFact::NothingToRepair => String::new(),
-        GuardFact::ImageBefore { image: None } => {
+        GuardFact::PreviousImage { image: None } => {
             "正常的成员运行着不同的镜像，或者没有正常的成员。请手工把旧标签写回 ZookeeperCluster 的 spec.image，再修改其 status：Error 和 Upgrading 为 False，targetVersion 为 null。".into()
         }
-        GuardFact::TemplateBefore { revision: None } => "请用 kubectl 更正 StatefulSet 的镜像或 Pod 模板。".into(),
+        GuardFact::PreviousTemplate { revision: None } => "请用 kubectl 更正 StatefulSet 的镜像或 Pod 模板。".into(),
         GuardFact::Unverified { .. } => "此后所有成员都会以它启动。请先修复集群以回退，或重启集群：由一个成员先行验证。".into(),
         GuardFact::TemplateRolledBack => "会先恢复之前的模板。集群恢复正常后请重新修改：由一个成员先行验证。".into(),
         GuardFact::TickTooShort { min, .. } => {

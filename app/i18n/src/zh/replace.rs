@@ -31,7 +31,7 @@ pub fn guard(fact: &GuardFact) -> String {
         GuardFact::OthersServe { serving, needed } => format!("除它之外有 {serving} 个投票成员在服务，需要 {needed} 个。"),
         GuardFact::DataReplaced { myid, claim: Some(claim) } => format!("将删除成员 {myid} 的数据：{claim}。"),
         GuardFact::DataReplaced { myid, claim: None } => format!("将删除成员 {myid} 的 Pod。"),
-        GuardFact::OneDiffers { myid } => format!("只有成员 {myid} 的数据不同，其他成员一致。"),
+        GuardFact::SingleVoterDiverged { myid } => format!("只有成员 {myid} 的数据不同，其他成员一致。"),
         GuardFact::NodeLost { node } => format!("节点 {node} 已不存在或无法访问。"),
         _ => String::new(),
     }
@@ -45,7 +45,7 @@ pub const fn note(fact: &GuardFact) -> &'static str {
         GuardFact::MemberScaledAway { .. } => "有人更改了副本数，因此它没有 Pod。如需恢复该成员或移除其投票权，请使用“扩缩容”。",
         GuardFact::OthersServe { .. } => "其他成员保存着所有已提交的数据，并会复制给新成员。",
         GuardFact::DataReplaced { .. } => "新成员从空数据启动，并从其他成员复制全部数据。",
-        GuardFact::OneDiffers { .. } => "请先对比：只有该成员保存的内容会随之删除。",
+        GuardFact::SingleVoterDiverged { .. } => "请先对比：只有该成员保存的内容会随之删除。",
         GuardFact::NodeLost { .. } => "将不等待该节点而直接移除 Pod。如果节点只是断网，请先关闭它：旧的服务可能仍在运行。",
         _ => "",
     }

@@ -72,7 +72,8 @@ pub struct CurrentPodField {
     /// `None` if unset.
     pub value: Option<String>,
     /// The reason that the field is read-only, if it is.
-    pub refused: Option<ReadOnlyReason>,
+    #[serde(rename = "refused")]
+    pub read_only_reason: Option<ReadOnlyReason>,
 }
 
 /// The volume properties, which can't be changed once the volumes exist.
@@ -84,12 +85,15 @@ pub struct CurrentVolume {
 }
 
 impl CurrentPodField {
-    /// Returns all fields in form order. `refused` lists the fields that are read-only for this particular ensemble.
-    pub fn all(source: PodTemplateSource, values: &PodValues, refused: &[(PodKey, ReadOnlyReason)]) -> Vec<CurrentPodField> {
+    /// Returns all fields in form order. `read_only` lists the fields that are read-only for this particular ensemble.
+    pub fn all(source: PodTemplateSource, values: &PodValues, read_only: &[(PodKey, ReadOnlyReason)]) -> Vec<CurrentPodField> {
         let field = |key: PodKey| CurrentPodField {
             key,
             value: values.get(&key).cloned(),
-            refused: source.path(key).err().or_else(|| refused.iter().find(|(refused, _)| *refused == key).map(|(_, reason)| *reason)),
+            read_only_reason: source
+                .path(key)
+                .err()
+                .or_else(|| read_only.iter().find(|(other, _)| *other == key).map(|(_, reason)| *reason)),
         };
         PodKey::ALL.into_iter().map(field).collect()
     }

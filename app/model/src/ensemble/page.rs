@@ -38,7 +38,7 @@ impl From<&GuardFact> for Blocker {
         match fact {
             GuardFact::NotGranted { .. } => Self::NotGranted,
             GuardFact::ManagedByOther { .. }
-            | GuardFact::LayoutUnderstood { .. }
+            | GuardFact::ServerListFormat { .. }
             | GuardFact::UpgradeUnsupported { .. }
             | GuardFact::SettingsSource { .. }
             | GuardFact::PodTemplateSource { .. }

@@ -67,7 +67,8 @@ pub enum GuardFact {
         running: Option<OperationId>,
     },
     /// The ensemble's Lease is held by another Menagerie installation, or by this one under another cluster name.
-    HeldElsewhere {
+    #[serde(rename = "HeldElsewhere")]
+    LeaseHeldByOther {
         holder: String,
     },
     /// The object is owned by a controller without a driver.
@@ -90,7 +91,8 @@ pub enum GuardFact {
         problem: OperatorProblem,
     },
     /// Whether Menagerie knows how the members' server lists are generated.
-    LayoutUnderstood {
+    #[serde(rename = "LayoutUnderstood")]
+    ServerListFormat {
         understood: bool,
     },
     /// Writes stop for about this long during leader election.
@@ -111,7 +113,8 @@ pub enum GuardFact {
         error: Option<SizeError>,
     },
     /// The sizes that the operator supports. No other size is ever written to its object.
-    OwnerSizes {
+    #[serde(rename = "OwnerSizes")]
+    OperatorSizeRange {
         object: String,
         #[serde(rename = "least")]
         min: u16,
@@ -210,7 +213,8 @@ pub enum GuardFact {
         myid: MyId,
     },
     /// Only this serving voter has different data. The others agree, and form a quorum without it.
-    OneDiffers {
+    #[serde(rename = "OneDiffers")]
+    SingleVoterDiverged {
         myid: MyId,
     },
     /// The viewer's roles don't grant the verb.
@@ -430,11 +434,13 @@ pub enum GuardFact {
     /// No change has failed.
     NothingToRepair,
     /// The previous image, taken from the serving members. `None` if they don't identify one.
-    ImageBefore {
+    #[serde(rename = "ImageBefore")]
+    PreviousImage {
         image: Option<String>,
     },
     /// The last known good template revision, or `None` if it wasn't retained.
-    TemplateBefore {
+    #[serde(rename = "TemplateBefore")]
+    PreviousTemplate {
         revision: Option<String>,
     },
     /// No member has served with this configuration yet, and after a stop all would start with it.

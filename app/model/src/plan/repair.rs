@@ -69,7 +69,7 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
     let image = target_image(cx).map(str::to_owned);
     let outcome = if image.is_some() { GuardOutcome::Passes } else { GuardOutcome::Blocks };
-    let image_guard = Guard { outcome, fact: GuardFact::ImageBefore { image } };
+    let image_guard = Guard { outcome, fact: GuardFact::PreviousImage { image } };
     let tolerated: Vec<MyId> = stuck_members(cx).map(|member| member.myid).collect();
     // A single-member ensemble has no leader while that member is down.
     let leader = guards::one_leader(cx).filter(|_| cx.voters().count() > 1 || tolerated.is_empty());

@@ -147,7 +147,11 @@ fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
 ///
 /// Blocks if another member has diverged, because a user must then decide which data is correct.
 fn data_agrees(cx: &PlanContext<'_>, myid: MyId) -> Option<Guard> {
-    if cx.status.sole_diverged_voter() == Some(myid) { Some(Guard::warns(GuardFact::OneDiffers { myid })) } else { guards::data_agrees(cx) }
+    if cx.status.sole_diverged_voter() == Some(myid) {
+        Some(Guard::warns(GuardFact::SingleVoterDiverged { myid }))
+    } else {
+        guards::data_agrees(cx)
+    }
 }
 
 fn find_member<'a>(cx: &PlanContext<'a>, myid: MyId) -> Option<&'a Member> {

@@ -94,7 +94,7 @@ fn preconditions(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
 /// Menagerie's own StatefulSets need the super-user, and members in quorum mode, because a standalone server has no `reconfig`.
 fn check_scaling_method(cx: &PlanContext<'_>) -> Vec<Guard> {
     match cx.status.scaling {
-        ScalingMethod::Other => return vec![Guard::blocks(GuardFact::LayoutUnderstood { understood: false })],
+        ScalingMethod::Other => return vec![Guard::blocks(GuardFact::ServerListFormat { understood: false })],
         ScalingMethod::Operator => {
             let problems = guards::operator_problems(cx, OperatorProblem::blocks_scaling);
             return problems.into_iter().chain(by_owner::check_static_lists(cx)).collect();
@@ -104,14 +104,14 @@ fn check_scaling_method(cx: &PlanContext<'_>) -> Vec<Guard> {
     let standalone = cx.status.members.iter().any(|member| member.state == MemberState::Standalone);
     let possible = cx.can_reconfig && !standalone;
     let fact = GuardFact::ReconfigPossible { possible };
-    vec![Guard::passes(GuardFact::LayoutUnderstood { understood: true }), if possible { Guard::passes(fact) } else { Guard::blocks(fact) }]
+    vec![Guard::passes(GuardFact::ServerListFormat { understood: true }), if possible { Guard::passes(fact) } else { Guard::blocks(fact) }]
 }
 
 /// Blocks sizes that the operator doesn't support, and warns of a short grace period.
 fn check_owner_limits(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
     let Some(size) = cx.size else { return Vec::new() };
     let fits = (size.min..=size.max).contains(&to) && size.declared.is_some();
-    let fact = GuardFact::OwnerSizes { object: size.object.clone(), min: size.min, max: size.max, fits };
+    let fact = GuardFact::OperatorSizeRange { object: size.object.clone(), min: size.min, max: size.max, fits };
     let mut guards = vec![if fits { Guard::passes(fact) } else { Guard::blocks(fact) }];
     guards.extend(by_owner::check_grace_period(cx, size, to));
     guards

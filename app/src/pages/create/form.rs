@@ -135,7 +135,7 @@ fn pod_field(page: &CreatePage, key: PodKey, value: String) -> AnyView {
     let text = &messages().pod_template;
     let name = key.key();
     let label = (text.label)(key);
-    let hint = (text.hint)(&CurrentPodField { key, value: None, refused: None });
+    let hint = (text.hint)(&CurrentPodField { key, value: None, read_only_reason: None });
     let error = field_error(&page.errors, FieldName::Pod(key));
     match key.format() {
         PodValueFormat::OneOf(options) => {

@@ -54,7 +54,7 @@ fn field(page: &PodTemplatePage, key: PodKey) -> Option<AnyView> {
     let label = (text.label)(key);
     let hint = (text.hint)(current);
     let error = field_error(&page.errors, FieldName::Pod(key));
-    let disabled = current.refused.is_some();
+    let disabled = current.read_only_reason.is_some();
     Some(match key.format() {
         PodValueFormat::OneOf(options) => {
             let choices = choices(key, options, &current_value);

@@ -39,7 +39,7 @@ fn describe_label_error(error: LabelError) -> String {
         LabelError::Empty => "it is empty".into(),
         LabelError::TooLong { limit } => format!("it is longer than {limit} characters"),
         LabelError::Character(c) => format!("`{c}` is not one of a–z, 0–9 and `-`"),
-        LabelError::Edge => "it starts or ends with `-`".into(),
+        LabelError::LeadingOrTrailingHyphen => "it starts or ends with `-`".into(),
         LabelError::LetterFirst => "it does not start with a letter".into(),
     }
 }

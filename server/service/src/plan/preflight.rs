@@ -73,7 +73,7 @@ impl Services {
     async fn lease_guard(&self, name: &EnsembleName) -> Option<Guard> {
         let cluster = self.clusters.find(&name.cluster)?;
         match cluster.lease_state(&name.namespace, &self.stateful_set(name), self.clock.now()).await {
-            Ok(LeaseState::HeldByOther { holder, .. }) => Some(Guard::blocks(GuardFact::HeldElsewhere { holder })),
+            Ok(LeaseState::HeldByOther { holder, .. }) => Some(Guard::blocks(GuardFact::LeaseHeldByOther { holder })),
             _ => None,
         }
     }

@@ -37,7 +37,7 @@ pub(super) async fn acquire(run: &mut Run<'_>) -> Result<(), Halt> {
             Ok(LeaseState::Free) => {}
             Ok(LeaseState::HeldByOther { holder, version }) => {
                 if first_seen.as_ref().is_some_and(|(before, _)| *before != version) {
-                    return Err(Halt::Blocked(FailureReason::GuardFailed { fact: GuardFact::HeldElsewhere { holder } }));
+                    return Err(Halt::Blocked(FailureReason::GuardFailed { fact: GuardFact::LeaseHeldByOther { holder } }));
                 }
                 let evidence = format!("Lease {}: {holder}", lease_name(&set));
                 run.save_checks(vec![check(Condition::GuardsPass, false, evidence, run.services.clock.now())]).await?;

@@ -111,7 +111,7 @@ impl<'a> ActivePoll<'a> {
 
     async fn open(&mut self, port: u16) -> Result<Stream, ConnectError> {
         let target = PodPort { port, ..self.poll.target.clone() };
-        timeout(self.request_timeout, (self.prober.open)(self.poll.name.cluster.clone(), target))
+        timeout(self.request_timeout, (self.prober.connector)(self.poll.name.cluster.clone(), target))
             .await
             .unwrap_or(Err(ConnectError::TimedOut))
     }

@@ -277,7 +277,7 @@ fn check_placement(spec: &CreateSpec, nodes: &[Node]) -> Option<InvalidField> {
     }
     let zones = requirements.anti_affinity.and_then(AntiAffinity::required_by_zone)?;
     let domains = fit.domain_count(zones).filter(|domains| *domains < spec.members)?;
-    let error = FieldError::TooFewPlaces { members: spec.members, available: domains, zones };
+    let error = FieldError::TooFewTopologyDomains { members: spec.members, available: domains, zones };
     Some(InvalidField { field: Field::Pod(PodKey::AntiAffinity), error })
 }
 

@@ -269,7 +269,8 @@ pub enum FieldError {
         fit: NodeFit,
     },
     /// Anti-affinity is required, but there are fewer nodes or zones than members.
-    TooFewPlaces {
+    #[serde(rename = "TooFewPlaces")]
+    TooFewTopologyDomains {
         members: u16,
         #[serde(rename = "places")]
         available: u16,

@@ -66,14 +66,14 @@ impl PodForm {
         &self,
         source: PodTemplateSource,
         current: &PodValues,
-        refused: &[(PodKey, ReadOnlyReason)],
+        read_only: &[(PodKey, ReadOnlyReason)],
     ) -> Result<Vec<PodChange>, Vec<InvalidField>> {
         let mut changes = Vec::new();
         let mut errors = Vec::new();
         for key in PodKey::ALL {
             let Some(input) = self.value(key) else { continue };
             let before = current.get(&key);
-            let reason = source.path(key).err().or_else(|| refused.iter().find(|(refused, _)| *refused == key).map(|(_, reason)| *reason));
+            let reason = source.path(key).err().or_else(|| read_only.iter().find(|(other, _)| *other == key).map(|(_, reason)| *reason));
             match new_value(source, key, input, before, reason) {
                 Ok(after) if after.as_ref() == before => {}
                 Ok(after) => changes.push(PodChange { key, before: before.cloned(), after }),

@@ -53,7 +53,7 @@ pub(super) fn plan(cx: &PlanContext<'_>, target: &RollbackTarget) -> Plan {
         return Plan::new(cx, Intent::Repair, guards, QuorumSimulation::new(cx).finish());
     }
     if needs_template_rollback(cx) {
-        let fact = GuardFact::TemplateBefore { revision: target.revision.clone() };
+        let fact = GuardFact::PreviousTemplate { revision: target.revision.clone() };
         guards.push(Guard { outcome: if target.revision.is_some() { GuardOutcome::Passes } else { GuardOutcome::Blocks }, fact });
     }
     guards.extend(

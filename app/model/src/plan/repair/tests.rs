@@ -61,12 +61,12 @@ fn each_blocker_is_reported() {
     let mut single = half_upgraded().with_problem(failed());
     single.status.members.truncate(3);
     single.status.members.drain(..2);
-    assert!(single.repair().guards.contains(&Guard::blocks(GuardFact::ImageBefore { image: None })), "no member is serving");
+    assert!(single.repair().guards.contains(&Guard::blocks(GuardFact::PreviousImage { image: None })), "no member is serving");
     let mut mixed = half_upgraded().with_problem(failed());
     if let Some(facts) = &mut mixed.status.members[1].facts {
         facts.image = Some("zookeeper:3.7.2".into());
     }
-    assert!(mixed.repair().guards.contains(&Guard::blocks(GuardFact::ImageBefore { image: None })), "the image is ambiguous");
+    assert!(mixed.repair().guards.contains(&Guard::blocks(GuardFact::PreviousImage { image: None })), "the image is ambiguous");
     let two_down = half_upgraded().with_problem(failed()).down(2);
     let down = |guard: &Guard| guard.outcome == GuardOutcome::Blocks && matches!(guard.fact, GuardFact::VoterDown { myid: 2, .. });
     assert!(two_down.repair().guards.iter().any(down), "{:?}", two_down.repair().guards);

@@ -45,7 +45,7 @@ fn diverged_member_is_replaceable_while_serving() {
     let diverged = ensemble(3).led_by(1).with_finding(differs(3));
     let plan = diverged.replace(3);
     assert_eq!(plan.blocker(), None, "{:?}", plan.guards);
-    assert!(plan.guards.contains(&Guard::warns(GuardFact::OneDiffers { myid: 3 })));
+    assert!(plan.guards.contains(&Guard::warns(GuardFact::SingleVoterDiverged { myid: 3 })));
     assert_eq!(candidate(&diverged.context()), Some(3));
     assert!(matches!(diverged.replace(2).blocker(), Some(GuardFact::DataDiffers { myid: 3 })), "a good copy is protected");
     // The leader has diverged if all others differ from it in the same way.

@@ -74,7 +74,7 @@ fn invalid_size_is_blocked() {
 #[test]
 fn each_blocker_is_reported() {
     let cases: [(Example, GuardFact); 4] = [
-        (ensemble(3).third_party(), GuardFact::LayoutUnderstood { understood: false }),
+        (ensemble(3).third_party(), GuardFact::ServerListFormat { understood: false }),
         (ensemble(3).without_super_user(), GuardFact::ReconfigPossible { possible: false }),
         (ensemble(3).unreachable(2), GuardFact::StateUnknown),
         (ensemble(3).owned_by("ZookeeperCluster"), GuardFact::ManagedByOther { kind: "ZookeeperCluster".into(), name: "x".into() }),

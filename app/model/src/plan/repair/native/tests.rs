@@ -37,7 +37,7 @@ fn single_member_returns_to_recorded_revision() {
     assert_eq!(step_labels(&single.repair()), ["template a", "replace 1 pods", "await 1"]);
     assert_eq!(single.repair().blocker(), None);
     let unknown = single.repair_to(&RollbackTarget::default());
-    assert_eq!(unknown.blocker(), Some(&GuardFact::TemplateBefore { revision: None }));
+    assert_eq!(unknown.blocker(), Some(&GuardFact::PreviousTemplate { revision: None }));
 }
 
 #[test]

@@ -30,7 +30,7 @@ fn one_to_three_is_single_write() {
 fn operator_size_below_three_is_blocked() {
     let object = "ZookeeperCluster orders".to_owned();
     let plan = ensemble(3).run_by_pravega().scale(1);
-    assert_eq!(plan.blocker(), Some(&GuardFact::OwnerSizes { object, min: 3, max: 7, fits: false }));
+    assert_eq!(plan.blocker(), Some(&GuardFact::OperatorSizeRange { object, min: 3, max: 7, fits: false }));
 }
 
 #[test]

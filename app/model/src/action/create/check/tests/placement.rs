@@ -59,7 +59,7 @@ fn every_driver_checks_placement_if_nodes_are_visible() {
 #[test]
 fn required_anti_affinity_needs_node_per_member() {
     let required = |form: &mut CreateForm| form.anti_affinity = "required_hostname".into();
-    let error = FieldError::TooFewPlaces { members: 3, available: 2, zones: false };
+    let error = FieldError::TooFewTopologyDomains { members: 3, available: 2, zones: false };
     assert_eq!(placement_error(&[Node::labelled(&[]), Node::labelled(&[])], required), Some((Field::Pod(PodKey::AntiAffinity), error)));
     assert_eq!(placement_error(&[Node::labelled(&[]), Node::labelled(&[]), Node::labelled(&[])], required), None);
 }
