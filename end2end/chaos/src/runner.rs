@@ -128,8 +128,12 @@ impl Runner {
     fn set_up(&mut self) -> ChaosResult {
         self.generation += 1;
         self.namespace = format!("{}{}-{}", crate::monitor::NAMESPACE_PREFIX, self.label, self.generation);
-        (self.exists, self.is_stopped, self.size, self.version) = (false, false, 3, self.kind.initial_version());
-        (self.heap_mb, self.connections) = (96, 60);
+        self.exists = false;
+        self.is_stopped = false;
+        self.size = 3;
+        self.version = self.kind.initial_version();
+        self.heap_mb = 96;
+        self.connections = 60;
         self.harness.node.kubectl(&format!("create namespace {}", self.namespace))?;
         if self.kind == Kind::Others {
             self.apply_manifest()?;

@@ -109,7 +109,8 @@ impl Services {
 
 fn merge_by_time(mut readers: Vec<Reader>, filter: Filter) -> Content<'static> {
     Box::pin(try_stream! {
-        let (mut heads, mut chunk) = (vec![None::<LogEntry>; readers.len()], String::new());
+        let mut heads = vec![None::<LogEntry>; readers.len()];
+        let mut chunk = String::new();
         loop {
             for (head, reader) in heads.iter_mut().zip(&mut readers) {
                 if head.is_none() {

@@ -94,7 +94,8 @@ impl Services {
         let Some((object, volume)) = self.pod_object(name)? else { return Ok((page, None)) };
         let live = self.fetch_pod_template(name, &object).await?;
         page.fields = CurrentPodField::all(object.source, &live.values, &live.unsupported);
-        (page.object, page.volume) = (Some(object.clone()), volume);
+        page.object = Some(object.clone());
+        page.volume = volume;
         Ok((page, Some((object, live))))
     }
 

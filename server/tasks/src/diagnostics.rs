@@ -100,8 +100,8 @@ async fn poll_member(services: &Services, name: &EnsembleName, member: &Member, 
     if (diagnostics.certificate.is_none() || is_overdue || certificate_at.elapsed() > CERTIFICATE_INTERVAL)
         && let Some(stream) = open(port).await
     {
-        (diagnostics.certificate, certificate_at) =
-            (validity::fetch(stream, REQUEST_TIMEOUT).await.or(diagnostics.certificate), Instant::now());
+        diagnostics.certificate = validity::fetch(stream, REQUEST_TIMEOUT).await.or(diagnostics.certificate);
+        certificate_at = Instant::now();
     }
     services.state.costs.add(name, meter.read(), services.clock.now());
     services.state.record_probe(name, &member.pod, services.clock.now(), |probe| {

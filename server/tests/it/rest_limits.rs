@@ -88,7 +88,8 @@ async fn flood(address: SocketAddr, request: &str, count: usize) -> Vec<(u16, us
         {
             let status = std::str::from_utf8(&text[from + offset + 9..from + offset + 12]).unwrap().parse().unwrap();
             *statuses.entry(status).or_default() += 1;
-            (responses, from) = (responses + 1, from + offset + 12);
+            responses += 1;
+            from += offset + 12;
         }
         // Keep the bytes that may be the start of the next response.
         text.drain(..text.len().saturating_sub(head.len() + 3).max(from));

@@ -55,8 +55,8 @@ async fn what_if_uses_real_pods_and_respects_scope() {
     let (server, _database) = signed_in().await;
     let ensemble = shared_ensemble_path(&server).await;
     let namespace = &Members::shared().await.namespace;
-    let (viewer, outsider) =
-        (api_client(&server, "viewer", &format!("test/{namespace}")).await, api_client(&server, "viewer", "test/shop").await);
+    let viewer = api_client(&server, "viewer", &format!("test/{namespace}")).await;
+    let outsider = api_client(&server, "viewer", "test/shop").await;
     let wait_for_loss = async |query: String, loss: &str| {
         wait_until(&query, 120, async || viewer.get(&format!("/what-if?{query}")).await.1["affected"][0]["loses"] == loss).await;
     };

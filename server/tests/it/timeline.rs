@@ -37,7 +37,8 @@ async fn timeline_survives_postgres_outage_and_failover() {
     let name = ensemble.name();
     let start_replica = async |url: String| {
         let mut config = config(&url, vec![ensemble.cluster()]);
-        (config.history.enabled, config.probe.mntr_interval_ms) = (true, 4_000);
+        config.history.enabled = true;
+        config.probe.mntr_interval_ms = 4_000;
         TestServer::start(config).await
     };
     let event_times = async |server: &TestServer, expected: &Event| -> Vec<Timestamp> {

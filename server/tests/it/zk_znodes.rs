@@ -150,7 +150,8 @@ async fn walk_in_pages(session: &Session, root: &ZnodePath, page_size: usize) ->
         paths.push(entry.path.to_string());
         remaining -= 1;
         if remaining == 0 {
-            (walk, remaining) = (Walk::after(session, root, &entry.path).await.unwrap(), page_size);
+            walk = Walk::after(session, root, &entry.path).await.unwrap();
+            remaining = page_size;
         }
     }
     paths

@@ -15,7 +15,8 @@ use super::{
 pub async fn start_replica(database: &TestDatabase, receivers: &[ReceiverConfig]) -> TestServer {
     let cluster = ClusterConfig { namespace: Some(Members::shared().await.namespace.clone()), ..test_cluster() };
     let mut config = config(&database.url(), vec![cluster]);
-    (config.alerts, config.history.enabled) = (AlertsConfig { enabled: true, receivers: receivers.into() }, true);
+    config.alerts = AlertsConfig { enabled: true, receivers: receivers.into() };
+    config.history.enabled = true;
     TestServer::start(config).await
 }
 

@@ -216,7 +216,8 @@ mod tests {
 
         #[test]
         fn selections_return_every_name_once_and_in_order(names in hash_set("[ab ü名]{1,12}", 0..150), max_bytes in 1_usize..900) {
-            let (mut listed, mut rest) = (Vec::new(), Some(NameRange::default()));
+            let mut listed = Vec::new();
+            let mut rest = Some(NameRange::default());
             while let Some(range) = rest {
                 let mut selection = Selection::new(range, max_bytes);
                 names.iter().for_each(|name| selection.add(name));

@@ -243,7 +243,8 @@ fn pod_settings_are_applied_for_each_driver() {
         |driver| build_objects(&name(), &CreateSpec { driver, pods: pods.clone(), ..spec() }, &Target::default()).pop().unwrap().value;
     let required = "requiredDuringSchedulingIgnoredDuringExecution";
     let set_spec = object(DriverKind::StatefulSet)["spec"].take();
-    let (template, pod) = (&set_spec["template"], &set_spec["template"]["spec"]);
+    let template = &set_spec["template"];
+    let pod = &set_spec["template"]["spec"];
     assert_eq!((&pod["nodeSelector"], &template["metadata"]["labels"]["team"]), (&json!({"disk": "ssd"}), &json!("orders")));
     assert_eq!(template["metadata"]["labels"][mark::MANAGED_BY], json!(mark::MANAGER), "existing labels are kept");
     let anti_affinity = &pod["affinity"]["podAntiAffinity"];

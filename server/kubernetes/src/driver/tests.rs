@@ -95,7 +95,8 @@ fn on_delete_counts_outdated_pods_without_rollout() {
     let mut objects = plain();
     let set = Arc::make_mut(&mut objects.sets[0].stateful_set);
     let strategy = &mut set.spec.as_mut().unwrap().update_strategy.get_or_insert_default();
-    (strategy.type_, strategy.rolling_update) = (Some("OnDelete".into()), None);
+    strategy.type_ = Some("OnDelete".into());
+    strategy.rolling_update = None;
     set.status.as_mut().unwrap().update_revision = Some("zk-a-3".into());
     let ensemble = observe_fixture(&objects).unwrap();
     let with_revision = ensemble.members.iter().filter(|m| m.facts.as_ref().is_some_and(|facts| facts.revision.is_some())).count();

@@ -96,6 +96,7 @@ impl Services {
 
 fn threshold_json(threshold: &Threshold) -> Value {
     let mut value = audit_json(&threshold.scope, Some(threshold.rule));
-    (value["labels"], value["threshold"]) = (json!(threshold.labels), json!(threshold.settings));
+    value["labels"] = json!(threshold.labels);
+    value["threshold"] = json!(threshold.settings);
     value
 }

@@ -45,7 +45,9 @@ impl CheckedPackage {
         if let Some(metadata) = metadata {
             let root = format!("{}-{}", metadata.component, metadata.version);
             check.name = root.to_lowercase();
-            (check.component, check.version, check.app_versions) = (metadata.component, metadata.version, metadata.app_versions);
+            check.component = metadata.component;
+            check.version = metadata.version;
+            check.app_versions = metadata.app_versions;
             self.pack(&root, files);
         }
     }

@@ -52,7 +52,8 @@ impl Services {
             let revision = observed.last_known_good.last_revision(&status.members);
             let found = self.cluster(&name.cluster)?.earlier_template(&name.namespace, context.stateful_set, revision).await;
             if let Some(earlier) = ignore_refusal(name, found)?.flatten() {
-                (rollback.revision, rollback.lines) = (Some(earlier.revision), earlier.lines);
+                rollback.revision = Some(earlier.revision);
+                rollback.lines = earlier.lines;
             }
         }
         if repair::needs_settings_rollback(&context) {

@@ -274,7 +274,8 @@ impl EnsembleFixture {
         let pod = self.pod(myid);
         let member = self.member_mut(myid);
         let volume = Volume { claim: claim.into(), phase: "Bound".into(), size: Some("10Gi".into()), storage_class: None, deleting: false };
-        (member.volume, member.names.host) = (Some(volume), pod);
+        member.volume = Some(volume);
+        member.names.host = pod;
         self.edit_pod(myid, |facts| facts.ip = Some(ip.into()))
     }
 
@@ -305,7 +306,8 @@ impl EnsembleFixture {
     }
 
     pub fn awaiting_restart(mut self, outdated: u16) -> Self {
-        (self.observed.outdated, self.observed.update_strategy) = (outdated, "OnDelete".into());
+        self.observed.outdated = outdated;
+        self.observed.update_strategy = "OnDelete".into();
         self
     }
 

@@ -426,8 +426,10 @@ fn shared_down_cause_is_reported_once() {
         let mut fixture = three_voters();
         for myid in 1..=3 {
             fixture = fixture.edit_pod(myid, |facts| {
-                (facts.phase, facts.ready) = ("Pending".into(), false);
-                (facts.reason, facts.message) = (Some(reason.into()), Some(message.into()));
+                facts.phase = "Pending".into();
+                facts.ready = false;
+                facts.reason = Some(reason.into());
+                facts.message = Some(message.into());
                 facts.image = Some("bitnami/zookeeper:gone".into());
             });
         }

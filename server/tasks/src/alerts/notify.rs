@@ -26,7 +26,8 @@ pub(super) async fn run(services: &Services, receiver: &ReceiverConfig, shared: 
     let mut failed = None::<Delivery>;
     loop {
         sleep(std::mem::replace(&mut delay, BATCH_INTERVAL)).await;
-        let (now, mut state) = (services.clock.now(), shared.lock().await);
+        let now = services.clock.now();
+        let mut state = shared.lock().await;
         if state.is_standby {
             continue;
         }
@@ -72,7 +73,8 @@ pub(super) async fn run(services: &Services, receiver: &ReceiverConfig, shared: 
                     warn!(receiver = receiver.name, "could not send alerts: {error:?}");
                     state.tracker.mark_failed(&receiver.name, &due, error, services.clock.now());
                 }
-                (delay, failed) = (MAX_BACKOFF.min(BATCH_INTERVAL * (1 << (delivery.tries - 1).min(4))), Some(delivery.clone()));
+                delay = MAX_BACKOFF.min(BATCH_INTERVAL * (1 << (delivery.tries - 1).min(4)));
+                failed = Some(delivery.clone());
             }
         }
         state.deliveries.insert(delivery.id.clone(), delivery);

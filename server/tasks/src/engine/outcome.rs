@@ -16,8 +16,14 @@ impl Run<'_> {
         let now = self.services.clock.now();
         if let Some(record) = self.progress.steps.get_mut(self.step_index) {
             match &halt {
-                Halt::Failed(_) => (record.state, record.ended_at) = (StepState::Failed, Some(now)),
-                Halt::Aborted if record.state == StepState::Running => (record.state, record.ended_at) = (StepState::Failed, Some(now)),
+                Halt::Failed(_) => {
+                    record.state = StepState::Failed;
+                    record.ended_at = Some(now);
+                }
+                Halt::Aborted if record.state == StepState::Running => {
+                    record.state = StepState::Failed;
+                    record.ended_at = Some(now);
+                }
                 // The step will restart with its checks. Its evidence so far stays on the page.
                 Halt::Blocked(_) => record.state = StepState::Waiting,
                 _ => {}

@@ -154,7 +154,8 @@ impl<'a> Run<'a> {
         record.state = StepState::Running;
         record.started_at.get_or_insert(now);
         let step = record.step.clone();
-        (self.lost_since, self.unschedulable_since) = (None, None);
+        self.lost_since = None;
+        self.unschedulable_since = None;
         self.renew_deadline();
         self.save().await?;
         match step {
@@ -191,7 +192,8 @@ impl<'a> Run<'a> {
         }?;
         let now = self.services.clock.now();
         let record = &mut self.progress.steps[self.step_index];
-        (record.state, record.ended_at) = (StepState::Done, Some(now));
+        record.state = StepState::Done;
+        record.ended_at = Some(now);
         Ok(())
     }
 

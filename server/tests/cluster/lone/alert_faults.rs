@@ -170,7 +170,8 @@ async fn each_fault_alerts_once_and_resolves() {
 
     let api = Mutex::new(api);
     let postgres = Mutex::new(postgres);
-    let (disconnect, reconnect) = (async || api.lock().await.disconnect().await, async |()| api.lock().await.reconnect().await);
+    let disconnect = async || api.lock().await.disconnect().await;
+    let reconnect = async |()| api.lock().await.reconnect().await;
     scenario
         .check_fault(
             "API server down",
@@ -180,7 +181,8 @@ async fn each_fault_alerts_once_and_resolves() {
             reconnect,
         )
         .await;
-    let (disconnect, reconnect) = (async || postgres.lock().await.cut().await, async |()| postgres.lock().await.restore());
+    let disconnect = async || postgres.lock().await.cut().await;
+    let reconnect = async |()| postgres.lock().await.restore();
     scenario
         .check_fault("Postgres down", Some((Rule::Database, "restore Postgres")), "Postgres” sent to pager", disconnect, reconnect)
         .await;

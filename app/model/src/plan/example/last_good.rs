@@ -15,7 +15,8 @@ impl Example {
         self.last_good.newest = Some(revision.into());
         let set_revision = |m: &mut Member| {
             if let Some(facts) = &mut m.facts {
-                (facts.revision, facts.image) = (Some(revision.into()), Some(format!("docker.io/library/zookeeper:{revision}")));
+                facts.revision = Some(revision.into());
+                facts.image = Some(format!("docker.io/library/zookeeper:{revision}"));
             }
         };
         self.update_members(|_| true, set_revision)
@@ -36,8 +37,8 @@ impl Example {
             |m| {
                 if let Some(facts) = &mut m.facts {
                     facts.revision = Some(revision.into());
-                    (facts.image, facts.reason) =
-                        (Some(format!("docker.io/library/zookeeper:{revision}")), Some("ImagePullBackOff".into()));
+                    facts.image = Some(format!("docker.io/library/zookeeper:{revision}"));
+                    facts.reason = Some("ImagePullBackOff".into());
                 }
             },
         )
@@ -52,7 +53,8 @@ impl Example {
     /// Adds settings with which this member fails to start. They were written after all other members had started.
     pub fn failing_on_settings(self, myid: MyId, changes: Vec<SettingChange>) -> Self {
         let mut this = self.down(myid).started(|_| true, NOW).started(|m| m.myid == myid, NOW.plus_ms(9_000));
-        (this.last_good.settings, this.last_good.settings_at) = (changes, Some(NOW.plus_ms(5_000)));
+        this.last_good.settings = changes;
+        this.last_good.settings_at = Some(NOW.plus_ms(5_000));
         this
     }
 

@@ -80,7 +80,9 @@ impl Example {
             |m| m.myid == myid,
             |m| {
                 if let Some(facts) = &mut m.facts {
-                    (facts.ready, facts.phase, facts.reason) = (false, "Pending".into(), Some("Unschedulable".into()));
+                    facts.ready = false;
+                    facts.phase = "Pending".into();
+                    facts.reason = Some("Unschedulable".into());
                 }
             },
         )

@@ -39,7 +39,8 @@ impl Example {
 
     /// Hands the ensemble to the pravega operator, with the current size declared.
     pub fn run_by_pravega(mut self) -> Self {
-        (self.status.driver, self.status.scaling) = (DriverKind::Pravega, ScalingMethod::Operator);
+        self.status.driver = DriverKind::Pravega;
+        self.status.scaling = ScalingMethod::Operator;
         self.status.chain = vec![
             Layer::unwatched("ZookeeperCluster", "zookeeper.pravega.io/v1beta1", "orders"),
             Layer::unwatched("StatefulSet", "apps/v1", "orders"),
@@ -151,7 +152,8 @@ impl Example {
         let mut this = self
             .update_members(|_| true, |m| (m.state, m.voter_state, m.facts) = (MemberState::Stopped, VoterState::Stopped, None))
             .recompute();
-        (this.status.replicas, this.status.health) = (0, Health::Stopped);
+        this.status.replicas = 0;
+        this.status.health = Health::Stopped;
         this.stopped = Some(Stopped { members, is_recorded: recorded, since: None, by: None });
         this
     }

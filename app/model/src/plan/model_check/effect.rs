@@ -32,8 +32,14 @@ impl Effect {
                 wipe_data(&mut next.servers[to_ordinal(*id)]);
             }
             // An external scale-down is tolerated, but a scale-up isn't.
-            Self::StopAll(members) => (next.stopped, next.replicas) = (Some(*members), (world.replicas <= *members).then_some(0)?),
-            Self::StartAll(members) => (next.stopped, next.replicas) = (None, write_replicas(world.replicas, 0, *members)?),
+            Self::StopAll(members) => {
+                next.stopped = Some(*members);
+                next.replicas = (world.replicas <= *members).then_some(0)?;
+            }
+            Self::StartAll(members) => {
+                next.stopped = None;
+                next.replicas = write_replicas(world.replicas, 0, *members)?;
+            }
             Self::SetOperatorSize(members) => next.replicas = *members,
             Self::AwaitServing | Self::AwaitPods | Self::AwaitRestart => {}
         }

@@ -25,7 +25,9 @@ impl World {
         let server = &mut next.servers[ordinal];
         server.data = Data::Empty;
         if server.disk != Disk::InPod {
-            (server.disk, server.pod, server.template) = (Disk::Lost, Pod::Stuck, self.servers[ordinal].template);
+            server.disk = Disk::Lost;
+            server.pod = Pod::Stuck;
+            server.template = self.servers[ordinal].template;
         }
         self.accept_if_survivable(ordinal, next)
     }

@@ -77,7 +77,9 @@ fn apply_server(example: Example, world: &World, ordinal: usize, server: Server)
         |member| {
             match &mut member.facts {
                 _ if server.pod == Pod::Missing => {
-                    (member.facts, member.state, member.voter_state) = (None, MemberState::Down, VoterState::Down)
+                    member.facts = None;
+                    member.state = MemberState::Down;
+                    member.voter_state = VoterState::Down;
                 }
                 Some(facts) => facts.revision = Some(revision(server.template).into()),
                 None => {}
@@ -96,7 +98,8 @@ fn apply_server(example: Example, world: &World, ordinal: usize, server: Server)
                 Disk::InPod => StorageLocation::Pod,
                 disk => StorageLocation::Claim { claim: format!("data-orders-{ordinal}"), deleting: disk == Disk::Deleting },
             };
-            (member.storage.data, member.storage.log) = (location.clone(), location);
+            member.storage.data = location.clone();
+            member.storage.log = location;
         },
     )
 }

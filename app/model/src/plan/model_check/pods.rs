@@ -9,7 +9,8 @@ impl World {
     /// Removes a pod, along with any data that doesn't outlive it.
     pub fn terminate(&mut self, ordinal: usize) {
         let server = &mut self.servers[ordinal];
-        (server.pod, server.template) = (Pod::Missing, Template::Verified);
+        server.pod = Pod::Missing;
+        server.template = Template::Verified;
         if matches!(server.disk, Disk::Deleting | Disk::InPod) {
             server.data = Data::Empty;
         }
@@ -79,7 +80,8 @@ impl World {
         let owner = self.owner;
         let newest = self.newest;
         let server = &mut self.servers[ordinal];
-        (server.template, server.pod) = (newest, if owner == Owner::Plain { Pod::Starting } else { Pod::Running });
+        server.template = newest;
+        server.pod = if owner == Owner::Plain { Pod::Starting } else { Pod::Running };
         if newest == Template::Bad || server.disk == Disk::Lost {
             server.pod = Pod::Stuck;
         } else if owner == Owner::Pravega && (!server.votes || server.data == Data::Empty) {

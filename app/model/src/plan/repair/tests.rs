@@ -29,7 +29,9 @@ fn half_upgraded() -> Example {
     let stuck = &mut example.status.members[2];
     stuck.state = MemberState::Down;
     if let Some(facts) = &mut stuck.facts {
-        (facts.image, facts.reason, facts.ready) = (Some(BAD_IMAGE.into()), Some("ImagePullBackOff".into()), false);
+        facts.image = Some(BAD_IMAGE.into());
+        facts.reason = Some("ImagePullBackOff".into());
+        facts.ready = false;
     }
     example
 }
@@ -94,7 +96,8 @@ fn failing_image_is_rolled_back_in_any_pod_state() {
         let mut stuck = half_upgraded().with_problem(failed());
         stuck.status.image = Some(BAD_IMAGE.into());
         if let Some(facts) = &mut stuck.status.members[2].facts {
-            (facts.reason, facts.restarts) = (reason.map(str::to_owned), restarts);
+            facts.reason = reason.map(str::to_owned);
+            facts.restarts = restarts;
         }
         assert_eq!(step_labels(&stuck.repair())[0], format!("back to {GOOD_IMAGE}"), "{reason:?} {restarts}");
     }

@@ -214,7 +214,8 @@ fn new_leader_is_moved_last() {
 #[test]
 fn leader_change_does_not_reorder_started_steps() {
     let mut steps = records(&ensemble(3).led_by(1).restart());
-    (steps[1].state, steps[2].state) = (StepState::Done, StepState::Running);
+    steps[1].state = StepState::Done;
+    steps[2].state = StepState::Running;
     move_leader_last(&mut steps[1..], 3);
     assert_eq!(restarts(&steps), [(2, false), (3, false), (1, false)]);
 }

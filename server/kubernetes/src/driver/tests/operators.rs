@@ -384,7 +384,8 @@ fn stackable_role_groups_form_one_ensemble() {
 #[test]
 fn unapplied_ephemeral_scaling_reports_lost_metadata() {
     let scaled = cluster(PRAVEGA_READY, |value| {
-        (value["spec"]["replicas"], value["spec"]["storageType"]) = (json!(5), json!("Ephemeral"));
+        value["spec"]["replicas"] = json!(5);
+        value["spec"]["storageType"] = json!("Ephemeral");
     });
     let lost = OperatorProblem::RecordLost { object: "ZookeeperCluster orders-zk".into(), declared: 5, replicas: 3 };
     let reported = problems(&owned_objects(vec![scaled], Some((PRAVEGA_SET, 3))));

@@ -11,7 +11,8 @@ use super::*;
 fn plain_with(env: Value, change: impl FnOnce(&mut Value)) -> Startup {
     let mut value: Value = serde_saphyr::from_str(include_str!("../../fixtures/plain.yaml")).unwrap();
     let container = &mut value["stateful_set"]["spec"]["template"]["spec"]["containers"][1];
-    (container["args"], container["env"]) = (json!(["zkServer.sh", "start-foreground"]), env);
+    container["args"] = json!(["zkServer.sh", "start-foreground"]);
+    container["env"] = env;
     change(container);
     observe_fixture(&fixture(&value.to_string())).unwrap().startup
 }

@@ -161,8 +161,10 @@ async fn fill(session: &Session, action: ZnodeAction, path: &ZnodePath, stat: &S
             let quota = session.quota(std::slice::from_ref(path)).await?;
             form.version = quota.as_ref().map_or(-1, |quota| quota.version).to_string();
             let limit = |limit| quota.as_ref().and_then(|quota| quota.limits.get(&limit)).map(u64::to_string).unwrap_or_default();
-            (form.znodes, form.bytes) = (limit(QuotaLimit::Znodes), limit(QuotaLimit::Bytes));
-            (form.hard_znodes, form.hard_bytes) = (limit(QuotaLimit::HardZnodes), limit(QuotaLimit::HardBytes));
+            form.znodes = limit(QuotaLimit::Znodes);
+            form.bytes = limit(QuotaLimit::Bytes);
+            form.hard_znodes = limit(QuotaLimit::HardZnodes);
+            form.hard_bytes = limit(QuotaLimit::HardBytes);
         }
         ZnodeAction::Copy | ZnodeAction::Move => form.to = path.to_string(),
         ZnodeAction::Clear => {

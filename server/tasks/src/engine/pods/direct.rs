@@ -69,7 +69,8 @@ impl Run<'_> {
     pub fn check_scheduling(&mut self, snapshot: &Snapshot) -> Result<(), Halt> {
         let Intent::PodTemplate { .. } = &self.plan.intent else { return Ok(()) };
         let Step::RestartMember { pod, uid, .. } = &self.progress.steps[self.step_index].step else { return Ok(()) };
-        let (pod, unschedulable) = (pod.clone(), snapshot.pod(pod).filter(|facts| facts.uid != *uid).and_then(unschedulable_message));
+        let unschedulable = snapshot.pod(pod).filter(|facts| facts.uid != *uid).and_then(unschedulable_message);
+        let pod = pod.clone();
         self.check_scheduling_timeout(snapshot.at, unschedulable.map(|message| (pod, message)))
     }
 

@@ -66,7 +66,8 @@ impl MemberSchedule {
     /// Updates the schedule from the observed ensemble. A changed pod is polled immediately, or right after a poll that is in progress.
     pub fn update(&mut self, observed: &Arc<ObservedEnsemble>, index: usize, facts: &PodFacts, poll_now: bool, now: Instant) {
         if (&self.facts.uid, self.facts.restarts) != (&facts.uid, facts.restarts) {
-            (self.connection, self.conf_attempts_left) = (None, MAX_CONF_ATTEMPTS);
+            self.connection = None;
+            self.conf_attempts_left = MAX_CONF_ATTEMPTS;
         }
         if poll_now || self.facts != *facts {
             self.facts.clone_from(facts);
@@ -116,7 +117,8 @@ impl MemberSchedule {
             self.mntr_at = now + mntr_after;
         }
         if std::mem::take(&mut self.needs_repoll) {
-            (self.srvr_at, self.mntr_at) = (now, now);
+            self.srvr_at = now;
+            self.mntr_at = now;
         }
     }
 

@@ -143,7 +143,8 @@ fn storage_class_is_required_without_default() {
 fn storage_class_is_trusted_if_not_listable() {
     let class = |input: &str, can_list_classes: bool| {
         let mut offer = offer();
-        (offer.clusters[0].storage_classes, offer.clusters[0].can_list_classes) = (vec![], can_list_classes);
+        offer.clusters[0].storage_classes = vec![];
+        offer.clusters[0].can_list_classes = can_list_classes;
         let form = CreateForm { storage_class: input.into(), ..form() };
         check(&form, &offer, |_| None, |_| None).map(|(_, spec)| spec.storage_class).map_err(|mut errors| errors.remove(0).error)
     };
@@ -164,11 +165,13 @@ fn driver_requires_its_operator_and_version() {
     let pravega = |form: &mut CreateForm| form.driver = "pravega".into();
     assert_eq!(error_after(pravega), (Field::Version, FieldError::NotOffered { value: "3.9.4".into() }));
     let mut form = form();
-    (form.driver, form.version) = ("pravega".into(), "3.8.4".into());
+    form.driver = "pravega".into();
+    form.version = "3.8.4".into();
     assert_eq!(validate(&form).unwrap().1.image, "pravega-zookeeper:3.8.4");
     let ephemeral = CreateForm { volumes: "ephemeral".into(), ..form.clone() };
     assert_eq!(validate(&ephemeral).unwrap().1.volumes, VolumePolicy::Ephemeral, "only the pravega operator supports this");
-    (form.cluster, form.storage_class) = ("bare".into(), "fast".into());
+    form.cluster = "bare".into();
+    form.storage_class = "fast".into();
     let errors = validate(&form).unwrap_err();
     assert!(errors.iter().any(|invalid| invalid.error == FieldError::NoOperator { driver: DriverKind::Pravega }), "{errors:?}");
 }
