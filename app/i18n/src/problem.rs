@@ -1,8 +1,8 @@
 //! Messages for errors and invalid fields: the problem, its consequence and the next step.
 
 use menagerie_model::{
-    action::create::{Field, FieldError},
     error::AppError,
+    form_field::{Field, FieldError},
 };
 use menagerie_routes::FormError;
 

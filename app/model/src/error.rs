@@ -6,8 +6,8 @@ use strum::IntoStaticStr;
 use crate::{
     EnsembleName, OperationId, Permission,
     access::{TlsError, Verb},
-    action::create::{Field, FieldError},
     backup::BackupBlocker,
+    form_field::{Field, FieldError},
     package::{PackageBlocker, PackageError, operator::OperatorBlocker},
     plan::GuardFact,
     znode::{PathError, ZnodePath, change::ZnodeBlocker},

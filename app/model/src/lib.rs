@@ -14,6 +14,7 @@ pub mod backup;
 pub mod ensemble;
 pub mod error;
 pub mod fleet;
+pub mod form_field;
 pub mod kubernetes;
 pub mod language;
 pub mod live;

@@ -2,8 +2,8 @@
 
 use menagerie_model::{
     OperationId,
-    action::create::{Field, FieldError},
     backup::BackupBlocker,
+    form_field::{Field, FieldError},
     znode::{ZnodePath, change::ZnodeBlocker},
 };
 use serde::{Deserialize, Serialize};

@@ -2,11 +2,11 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::create,
     alert::{
         Severity, Threshold, ThresholdForm,
         page::{RuleRow, RulesPage},
     },
+    form_field::Field as FieldName,
 };
 use menagerie_routes as routes;
 
@@ -119,11 +119,11 @@ fn threshold_form(scopes: Vec<String>, ThresholdForm { scope, labels, rule, limi
     let label = messages().problem.field;
     view! {
         <form method="post" action=routes::alert_rules(&ThresholdForm::default()).to_string() class="body fields">
-            <Field name="rule" label=label(create::Field::Rule) value=rule choices=rule_choices().collect()/>
-            <Field name="scope" label=label(create::Field::Scope) value=scope hint=text.scope_hint list=scopes/>
-            <Field name="labels" label=label(create::Field::Labels) value=labels hint=text.labels_hint/>
-            <Field name="limit" label=label(create::Field::Limit) value=limit hint=text.limit_hint/>
-            <Field name="seconds" label=label(create::Field::Seconds) value=seconds hint=text.seconds_hint/>
+            <Field name="rule" label=label(FieldName::Rule) value=rule choices=rule_choices().collect()/>
+            <Field name="scope" label=label(FieldName::Scope) value=scope hint=text.scope_hint list=scopes/>
+            <Field name="labels" label=label(FieldName::Labels) value=labels hint=text.labels_hint/>
+            <Field name="limit" label=label(FieldName::Limit) value=limit hint=text.limit_hint/>
+            <Field name="seconds" label=label(FieldName::Seconds) value=seconds hint=text.seconds_hint/>
             <div class="row">
                 <button class="btn primary">{text.set}</button>
                 <label class="check"><input type="checkbox" name="off" value="yes" checked=!off.is_empty()/><span>{text.turn_off}</span></label>

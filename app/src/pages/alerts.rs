@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::create,
     alert::{Mute, MuteForm, page::AlertsPage},
+    form_field::Field as FieldName,
 };
 use menagerie_routes as routes;
 
@@ -103,10 +103,10 @@ fn mute_form(scopes: Vec<String>, MuteForm { scope, rule, hours, reason }: MuteF
         <details class="body" open=is_prefilled>
             <summary class="btn s">{text.new_mute}</summary>
             <form method="post" action=routes::mutes().to_string() class="fields">
-                <Field name="scope" label=label(create::Field::Scope) value=scope hint=text.scope_hint list=scopes/>
-                <Field name="rule" label=label(create::Field::Rule) value=rule choices=rules/>
-                <Field name="hours" label=label(create::Field::Hours) value=if hours.is_empty() { "4".into() } else { hours } hint=text.hours_hint/>
-                <Field name="reason" label=label(create::Field::Reason) value=reason/>
+                <Field name="scope" label=label(FieldName::Scope) value=scope hint=text.scope_hint list=scopes/>
+                <Field name="rule" label=label(FieldName::Rule) value=rule choices=rules/>
+                <Field name="hours" label=label(FieldName::Hours) value=if hours.is_empty() { "4".into() } else { hours } hint=text.hours_hint/>
+                <Field name="reason" label=label(FieldName::Reason) value=reason/>
                 <div class="row"><button class="btn primary">{text.mute}</button></div>
             </form>
         </details>

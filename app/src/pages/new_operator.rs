@@ -3,7 +3,7 @@
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
-    action::create::Field as FieldName,
+    form_field::Field as FieldName,
     package::operator::{OperatorForm, OperatorPage, OperatorPlan, Topology, parse_watch_namespaces},
 };
 use menagerie_routes as routes;

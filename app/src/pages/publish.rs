@@ -6,7 +6,7 @@ mod report;
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
-    action::create::Field as FieldName,
+    form_field::Field as FieldName,
     package::{CheckedUpload, PublishPage},
 };
 use menagerie_routes as routes;

@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
-    action::create,
     ensemble::status_link::{StatusLink, StatusLinkForm, StatusLinksPage},
+    form_field::Field as FieldName,
 };
 use menagerie_routes as routes;
 
@@ -47,8 +47,8 @@ fn Body(page: StatusLinksPage, form: StatusLinkForm) -> impl IntoView {
             <ul class="others">{rows}</ul>
             {empty}
             <form method="post" action=routes::status_links(&page.ensemble, &StatusLinkForm::default()).to_string() class="body fields">
-                <Field name="name" label=label(create::Field::Name) value=form.name hint=text.name_hint/>
-                <Field name="days" label=label(create::Field::Days) value=if form.days.is_empty() { "90".into() } else { form.days } hint=text.days_hint/>
+                <Field name="name" label=label(FieldName::Name) value=form.name hint=text.name_hint/>
+                <Field name="days" label=label(FieldName::Days) value=if form.days.is_empty() { "90".into() } else { form.days } hint=text.days_hint/>
                 <div class="row"><button class="btn primary">{text.create}</button></div>
             </form>
         </Panel>

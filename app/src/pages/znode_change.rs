@@ -6,8 +6,8 @@ mod fields;
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
-    action::create::{Field, FieldError},
     error::AppError,
+    form_field::{Field, FieldError},
     plan::DiffLine,
     znode::{
         ZnodePath,

@@ -3,7 +3,7 @@
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
-    action::create::{Field, FieldError},
+    form_field::{Field, FieldError},
     znode::{
         Acl, ZnodePath,
         change::{ClearOutcome, InputFormat, MAX_ZNODES, ZnodeAction, ZnodeChange, ZnodeForm, ZnodeInputError},

@@ -14,7 +14,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    action::create::Field,
+    form_field::Field,
     znode::change::{ImportFileError, ZnodeInputError},
 };
 use menagerie_service::{

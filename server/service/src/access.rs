@@ -21,9 +21,9 @@ use menagerie_core::{
 };
 use menagerie_model::{
     access::{Scope, Verb},
-    action::create::{Field, FieldError},
     audit::AuditAction,
     error::AppError,
+    form_field::{Field, FieldError},
 };
 use menagerie_store::{AccessChange, AuditIntent, ChangeOutcome};
 use serde_json::Value;

@@ -12,11 +12,12 @@ use menagerie_model::{
     access::Scope,
     action::{
         ActionKind, create,
-        create::{CreateForm, CreateOffer, CreateSpec, Field, FieldError, InvalidField},
+        create::{CreateForm, CreateOffer, CreateSpec},
         forms::CreatePage,
     },
     ensemble::driver::DriverKind,
     error::AppError,
+    form_field::{Field, FieldError, InvalidField},
     plan,
     plan::{Plan, PlanVerdict, create::CreateContext},
 };

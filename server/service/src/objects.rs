@@ -9,10 +9,7 @@ use menagerie_core::{
 use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Permission, Verb,
-    action::{
-        ActionKind,
-        create::{Field, FieldError, RetainedVolumes},
-    },
+    action::{ActionKind, create::RetainedVolumes},
     audit::AuditAction,
     ensemble::driver::ScalingMethod,
     error::AppError,
@@ -20,6 +17,7 @@ use menagerie_model::{
         object_action::ObjectAction,
         objects::{HiddenRow, ObjectPlan, ObjectsPage, RetainedRow},
     },
+    form_field::{Field, FieldError},
     operation::OperationState,
 };
 use serde_json::json;

@@ -12,13 +12,10 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, OperationId, Verb,
-    action::{
-        ActionKind,
-        create::{CreateForm, Field, FieldError},
-        size::SizeError,
-    },
+    action::{ActionKind, create::CreateForm, size::SizeError},
     audit::AuditAction,
     error::AppError,
+    form_field::{Field, FieldError},
     operation::{
         ControlRequest, OperationRow, OperationState,
         page::{OperationPage, OperationQuery, OperationsPage},

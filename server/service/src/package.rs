@@ -30,8 +30,9 @@ use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
-    action::create::{Field, FieldError, platform::MissingPrerequisite},
+    action::create::platform::MissingPrerequisite,
     error::AppError,
+    form_field::{Field, FieldError},
     package::{ClusterPackages, PackageAction, PackageState, PackagesPage, operator::OperatorAction},
 };
 pub use operator::OperatorRequest;

@@ -9,11 +9,11 @@ use menagerie_model::{
     EnsembleName, EnsembleStatus, OperationId, Permission, Verb,
     action::{
         ActionKind,
-        create::InvalidField,
         forms::PodTemplatePage,
         pod_template::{CurrentPodField, CurrentVolume, PodChange, PodForm, PodObject, PodTemplateSource},
     },
     error::AppError,
+    form_field::InvalidField,
     plan::{Intent, Plan},
 };
 

@@ -9,11 +9,11 @@ use menagerie_model::{
     EnsembleName, OperationId, Permission, Verb,
     action::{
         ActionKind,
-        create::InvalidField,
         forms::ConfigurePage,
         setting::{ConfigureForm, CurrentSetting, SettingsObject, SettingsSource},
     },
     error::AppError,
+    form_field::InvalidField,
     plan::{Intent, Plan},
 };
 

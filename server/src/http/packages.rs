@@ -18,8 +18,8 @@ use menagerie_api::{problem, problem::problem};
 use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::{
     EnsembleName,
-    action::create::{Field, FieldError},
     error::AppError,
+    form_field::{Field, FieldError},
     package::{CheckedUpload, PackageAction},
 };
 use menagerie_routes as routes;

@@ -12,7 +12,7 @@ use kube::{
 use menagerie_model::{
     Health,
     action::{
-        create::{CreateForm, Field, FieldError, InvalidField},
+        create::CreateForm,
         pod_template::{PodFieldError, PodKey},
         setting::{ConfigureForm, SettingError, SettingInput, SettingKey},
     },
@@ -22,6 +22,7 @@ use menagerie_model::{
         operator_problem::OperatorProblem,
     },
     error::AppError,
+    form_field::{Field, FieldError, InvalidField},
     package::{PackageAction, PackageBlocker, PackageState},
     plan::{Intent, Step},
 };

@@ -12,7 +12,7 @@ use kube::{
 use menagerie_model::{
     EnsembleName,
     action::{
-        create::{CreateForm, Field},
+        create::CreateForm,
         pod_template::{PodForm, PodKey},
         setting::{ConfigureForm, SettingInput, SettingKey},
     },
@@ -22,6 +22,7 @@ use menagerie_model::{
         operator_problem::OperatorProblem,
     },
     error::AppError,
+    form_field::Field,
     kubernetes::manifest::ManifestQuery,
     operation::{Condition, FailureReason, OperationState},
     plan::{GuardFact, Intent, Step},

@@ -11,7 +11,7 @@ use kube::{
 use menagerie_model::{
     Health,
     action::{
-        create::{CreateForm, Field, FieldError, InvalidField, VersionOffer},
+        create::{CreateForm, VersionOffer},
         pod_template::PodKey,
     },
     ensemble::{
@@ -20,6 +20,7 @@ use menagerie_model::{
         operator_problem::{OperatorProblem, UnappliedChange},
     },
     error::AppError,
+    form_field::{Field, FieldError, InvalidField},
     operation::Condition,
     plan::{GuardFact, Intent, RestartBy},
 };

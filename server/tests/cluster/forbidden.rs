@@ -3,7 +3,8 @@
 use menagerie_core::config::ClusterConfig;
 use menagerie_model::{
     EnsembleName,
-    action::create::{CreateForm, Field, FieldError, InvalidField},
+    action::create::CreateForm,
+    form_field::{Field, FieldError, InvalidField},
     plan::Intent,
 };
 

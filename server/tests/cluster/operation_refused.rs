@@ -2,12 +2,10 @@
 
 use kube::api::DeleteParams;
 use menagerie_model::{
-    action::{
-        create::{Field, FieldError},
-        size::SizeError,
-    },
+    action::size::SizeError,
     audit::{AuditQuery, AuditResult},
     error::AppError,
+    form_field::{Field, FieldError},
     operation::{ControlRequest, OperationState, StepState},
     plan::{GuardFact, Intent, Step},
 };

@@ -3,9 +3,10 @@
 
 use kube::api::ListParams;
 use menagerie_model::{
-    action::create::{CreateForm, Field, FieldError, InvalidField},
+    action::create::CreateForm,
     audit::{AuditAction, AuditQuery, AuditResult},
     fleet::object_action::ObjectAction,
+    form_field::{Field, FieldError, InvalidField},
     plan::Intent,
     znode::ZnodeQuery,
 };

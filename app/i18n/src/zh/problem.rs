@@ -1,12 +1,8 @@
 use menagerie_model::{
     access::{PemError, TlsError, Verb},
-    action::{
-        create::{Field, FieldError, platform::MissingPrerequisite},
-        pod_template::PodKey,
-        setting::SettingError,
-        size::SizeError,
-    },
+    action::{create::platform::MissingPrerequisite, pod_template::PodKey, setting::SettingError, size::SizeError},
     error::AppError,
+    form_field::{Field, FieldError},
     name::LabelError,
     znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError},
 };

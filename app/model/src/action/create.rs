@@ -1,7 +1,6 @@
 //! The form that creates an ensemble, and the validated spec built from it.
 
 mod check;
-mod error;
 pub mod platform;
 mod preset;
 mod retained;
@@ -10,7 +9,6 @@ mod volumes;
 
 pub use check::check;
 pub(super) use check::{MIN_CPU, MIN_HEAP_MB, MIN_MEMORY, check_heap_share};
-pub use error::{Field, FieldError, InvalidField};
 pub(super) use platform::normalize_quantity;
 pub use preset::Preset;
 pub use retained::RetainedVolumes;

@@ -7,11 +7,12 @@ use serde::{Deserialize, Serialize};
 use crate::{
     EnsembleName, Timestamp,
     action::{
-        create::{CreateForm, CreateOffer, InvalidField},
+        create::{CreateForm, CreateOffer},
         pod_template::{CurrentPodField, CurrentVolume, PodForm, PodObject},
         setting::{ConfigureForm, CurrentSetting},
     },
     ensemble::driver::DriverKind,
+    form_field::InvalidField,
     plan::{GuardFact, Plan, restart::RestartMethod, upgrade::UpgradeChoice},
 };
 

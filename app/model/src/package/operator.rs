@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 pub use topology::Topology;
 
-use crate::action::create::{InvalidField, platform::is_watched};
+use crate::{action::create::platform::is_watched, form_field::InvalidField};
 
 /// An operator that OpenSaola runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,10 +1,12 @@
 //! The form's fields, each with its value, default and validation error.
 
 use leptos::prelude::*;
-use menagerie_model::action::{
-    create::Field as FieldName,
-    forms::ConfigurePage,
-    setting::{CurrentSetting, SettingEffect, SettingKey},
+use menagerie_model::{
+    action::{
+        forms::ConfigurePage,
+        setting::{CurrentSetting, SettingEffect, SettingKey},
+    },
+    form_field::Field as FieldName,
 };
 
 use super::super::create::field_error;

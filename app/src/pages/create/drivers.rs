@@ -3,10 +3,11 @@
 use leptos::prelude::*;
 use menagerie_model::{
     action::{
-        create::{ClusterOffer, Field as FieldName, platform::MissingPrerequisite},
+        create::{ClusterOffer, platform::MissingPrerequisite},
         forms::CreatePage,
     },
     ensemble::driver::DriverKind,
+    form_field::Field as FieldName,
 };
 
 use super::form::field_error;

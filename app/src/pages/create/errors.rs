@@ -1,7 +1,7 @@
 //! The form's validation errors, as links to their fields. The summary takes the focus, so users don't have to look for it.
 
 use leptos::prelude::*;
-use menagerie_model::action::create::InvalidField;
+use menagerie_model::form_field::InvalidField;
 
 use crate::{
     i18n::messages,

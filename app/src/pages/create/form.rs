@@ -1,10 +1,13 @@
 //! The form's fields, each with its validation error.
 
 use leptos::prelude::*;
-use menagerie_model::action::{
-    create::{ClusterOffer, CreateForm, Field as FieldName, InvalidField, VolumePolicy},
-    forms::CreatePage,
-    pod_template::{CurrentPodField, PodKey, PodValueFormat},
+use menagerie_model::{
+    action::{
+        create::{ClusterOffer, CreateForm, VolumePolicy},
+        forms::CreatePage,
+        pod_template::{CurrentPodField, PodKey, PodValueFormat},
+    },
+    form_field::{Field as FieldName, InvalidField},
 };
 
 use super::sizes::Sizes;

@@ -3,11 +3,8 @@
 use leptos::prelude::*;
 use menagerie_model::{
     QuorumBar, VoterState,
-    action::{
-        create::{Field as FieldName, Preset},
-        forms::CreatePage,
-        size::SIZES,
-    },
+    action::{create::Preset, forms::CreatePage, size::SIZES},
+    form_field::Field as FieldName,
 };
 
 use super::form::field_error;

@@ -1,10 +1,12 @@
 //! The form's fields, each with its value, hint and validation error.
 
 use leptos::prelude::*;
-use menagerie_model::action::{
-    create::Field as FieldName,
-    forms::PodTemplatePage,
-    pod_template::{CurrentPodField, PodKey, PodValueFormat},
+use menagerie_model::{
+    action::{
+        forms::PodTemplatePage,
+        pod_template::{CurrentPodField, PodKey, PodValueFormat},
+    },
+    form_field::Field as FieldName,
 };
 
 use super::super::create::field_error;

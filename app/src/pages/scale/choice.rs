@@ -5,10 +5,10 @@ use menagerie_model::{
     EnsemblePage, QuorumBar, VoterState,
     action::{
         ActionKind,
-        create::{Field, FieldError},
         size::{SIZES, SizeError},
     },
     error::AppError,
+    form_field::{Field, FieldError},
 };
 use menagerie_routes as routes;
 

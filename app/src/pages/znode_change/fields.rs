@@ -2,7 +2,7 @@
 
 use leptos::{either::EitherOf7, prelude::*};
 use menagerie_model::{
-    action::create::Field as FieldName,
+    form_field::Field as FieldName,
     znode::{
         change::{InputFormat, MAX_DATA_BYTES, QuotaLimit, ZnodeAction, ZnodeForm, ZnodeMode},
         page::ZnodeChangePage,

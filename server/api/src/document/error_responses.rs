@@ -3,9 +3,9 @@
 use menagerie_model::{
     EnsembleName, OperationId, Permission,
     access::{TlsError, Verb},
-    action::create::{Field, FieldError},
     backup::BackupBlocker,
     error::AppError,
+    form_field::{Field, FieldError},
     package::{PackageBlocker, PackageError, PackageErrorKind, operator::OperatorBlocker},
     plan::GuardFact,
     znode::{PathError, ZnodePath, change::ZnodeBlocker},

@@ -10,7 +10,7 @@ use menagerie_core::{import_file, import_file::Limits};
 use menagerie_i18n::Messages;
 use menagerie_model::{
     Language,
-    action::create::{Field, FieldError},
+    form_field::{Field, FieldError},
     znode::change::ZnodeInputError,
 };
 use menagerie_wire::ZnodeRecord;

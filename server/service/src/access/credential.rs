@@ -16,9 +16,9 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName,
     access::{Credential, CredentialForm, CredentialId, CredentialRow, CredentialsPage, Scheme, Scope, Verb},
-    action::create::{Field, FieldError},
     audit::AuditAction,
     error::AppError,
+    form_field::{Field, FieldError},
 };
 use menagerie_store::{AuditIntent, EncryptedCredential};
 use menagerie_zookeeper::certificates::Certificates;

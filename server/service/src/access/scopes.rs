@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     access::{Scope, Verb},
-    action::create::{Field, FieldError},
+    form_field::{Field, FieldError},
 };
 
 use super::{super::operation::invalid, Services};

@@ -6,9 +6,9 @@ use menagerie_core::{
 };
 use menagerie_model::{
     access::{OneTimeSecret, TokenForm, TokenId, TokensPage, Verb},
-    action::create::{Field, FieldError},
     audit::AuditAction,
     error::AppError,
+    form_field::{Field, FieldError},
 };
 use menagerie_store::{AccessChange, NewToken};
 use serde_json::json;

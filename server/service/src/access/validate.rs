@@ -3,7 +3,7 @@
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     access::{AccountKind, Binding, Role, Scope},
-    action::create::{Field, FieldError},
+    form_field::{Field, FieldError},
 };
 use uuid::Uuid;
 

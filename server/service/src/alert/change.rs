@@ -7,10 +7,10 @@ use menagerie_core::{
 use menagerie_model::{
     Verb,
     access::Scope,
-    action::create::{Field, FieldError},
     alert::{AlertEvent, Mute, MuteForm, Rule},
     audit::AuditAction,
     error::AppError,
+    form_field::{Field, FieldError},
     timestamp::HOUR,
 };
 use menagerie_store::{AlertChange, AuditIntent, TimelineRow};

@@ -4,12 +4,12 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     Verb,
     access::Scope,
-    action::create::{Field, FieldError},
     alert::{
         Rule, RuleSettings, Threshold, ThresholdForm,
         page::{RuleRow, RulesPage},
     },
     audit::AuditAction,
+    form_field::{Field, FieldError},
     kubernetes::selector::Selector,
 };
 use menagerie_store::AlertChange;

@@ -6,8 +6,8 @@ use menagerie_core::{
 };
 use menagerie_model::{
     SavedView, Verb,
-    action::create::{Field, FieldError},
     error::AppError,
+    form_field::{Field, FieldError},
 };
 use menagerie_routes as routes;
 use menagerie_store::StoredView;

@@ -7,8 +7,8 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, OperationId,
-    action::create::{Field, FieldError},
     error::AppError,
+    form_field::{Field, FieldError},
     plan::{Intent, Plan},
 };
 use menagerie_store::{BeginError, NewOperation};

@@ -9,9 +9,9 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::{Cluster, LivePackage};
 use menagerie_model::{
-    action::create::{Field, FieldError},
     audit::AuditAction,
     error::AppError,
+    form_field::{Field, FieldError},
     package::{PackageAction, PackagePlan},
 };
 use serde_json::json;

@@ -13,10 +13,11 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::{Cluster, LiveOperator, WriteError};
 use menagerie_model::{
-    action::create::{Field, FieldError, platform::repository},
+    action::create::platform::repository,
     audit::AuditAction,
     ensemble::driver::DriverKind,
     error::AppError,
+    form_field::{Field, FieldError},
     package::operator::{OperatorAction, OperatorForm, OperatorPage, OperatorPlan, OperatorSpec, check},
 };
 use serde_json::json;

@@ -27,9 +27,9 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, Verb,
-    action::create::{Field, FieldError},
     audit::AuditAction,
     error::AppError,
+    form_field::{Field, FieldError},
     znode::{
         Acl, ZnodePath,
         change::{ClearOutcome, MAX_ZNODES, NoUndo, ObservedZxids, ZnodeBlocker, ZnodeChange, ZnodeMode},

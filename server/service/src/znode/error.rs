@@ -1,8 +1,8 @@
 use menagerie_core::error::Error;
 use menagerie_model::{
     EnsembleName,
-    action::create::{Field, FieldError},
     error::AppError,
+    form_field::{Field, FieldError},
     znode::{
         ZnodePath,
         change::{ZnodeBlocker, ZnodeInputError},

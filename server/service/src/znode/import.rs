@@ -5,8 +5,8 @@ use std::sync::Arc;
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb, Zxid,
-    action::create::{Field, FieldError},
     audit::AuditAction,
+    form_field::{Field, FieldError},
     znode::{
         Acl, ZnodePath,
         change::{ZnodeAction, ZnodeBlocker, ZnodeInputError, ZnodeMode, parse_acl},

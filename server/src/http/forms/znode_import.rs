@@ -21,7 +21,7 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName,
-    action::create::{Field, FieldError},
+    form_field::{Field, FieldError},
     znode::{
         ZnodePath,
         change::{ImportFileError, ZnodeInputError},

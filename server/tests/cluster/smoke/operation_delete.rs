@@ -13,8 +13,8 @@ use kube::{
 };
 use menagerie_model::{
     EnsembleName,
-    action::create::{Field, FieldError, InvalidField},
     audit::{AuditAction, AuditQuery, AuditResult},
+    form_field::{Field, FieldError, InvalidField},
     operation::{FailureReason, OperationState},
     plan::{GuardFact, GuardOutcome, Intent},
 };

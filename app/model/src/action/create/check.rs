@@ -1,7 +1,7 @@
 //! Validates the create form. All errors are reported at once, each with its field.
 
 use super::{
-    ClusterOffer, CreateForm, CreateOffer, CreateSpec, Field, FieldError, InvalidField, VersionOffer, VolumePolicy,
+    ClusterOffer, CreateForm, CreateOffer, CreateSpec, VersionOffer, VolumePolicy,
     platform::{Package, is_watched, is_yaml_string},
     stackable,
 };
@@ -12,6 +12,7 @@ use crate::{
         size::SizeError,
     },
     ensemble::driver::{DriverKind, ScalingMethod},
+    form_field::{Field, FieldError, InvalidField},
     kubernetes::{
         node::{Node, NodeFit, Unschedulable},
         quantity::Quantity,

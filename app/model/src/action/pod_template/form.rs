@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{PodChange, PodFieldError, PodKey, PodTemplateSource, PodValueFormat, PodValues, ReadOnlyReason, value};
-use crate::action::create::{Field, FieldError, InvalidField};
+use crate::form_field::{Field, FieldError, InvalidField};
 
 /// The raw form input. It is sent in the URL, so it must contain no secrets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -1,5 +1,5 @@
 use super::*;
-use crate::action::create::{Field, FieldError};
+use crate::form_field::{Field, FieldError};
 
 fn values(pairs: &[(PodKey, &str)]) -> PodValues {
     pairs.iter().map(|(key, value)| (*key, (*value).to_owned())).collect()

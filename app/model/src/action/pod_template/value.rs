@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use super::{PodFieldError, PodKey, PodTemplateSource, PodValueFormat, Toleration, pairs};
 use crate::{
-    action::create::{FieldError, MIN_CPU, MIN_HEAP_MB, MIN_MEMORY, check_heap_share, normalize_quantity, stackable},
+    action::create::{MIN_CPU, MIN_HEAP_MB, MIN_MEMORY, check_heap_share, normalize_quantity, stackable},
+    form_field::FieldError,
     kubernetes::quantity::Quantity,
 };
 

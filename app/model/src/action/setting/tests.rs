@@ -1,5 +1,5 @@
 use super::*;
-use crate::action::create::{Field, FieldError};
+use crate::form_field::{Field, FieldError};
 
 const ZOO_CFG: &str =
     "# ours\ntickTime=2000\ninitLimit=30\nsyncLimit=10\nmaxClientCnxns=200\n4lw.commands.whitelist=srvr,mntr,ruok\nextra = kept\n";

@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Topology, parse_watch_namespaces};
 use crate::{
-    action::create::{Field, FieldError, InvalidField, platform::is_yaml_string},
+    action::create::platform::is_yaml_string,
+    form_field::{Field, FieldError, InvalidField},
     name::{LabelError, check_label},
 };
 

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     Zxid,
-    action::create::{Field, FieldError},
+    form_field::{Field, FieldError},
     kubernetes::quantity::Quantity,
     znode::{Acl, ZnodePath},
 };

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use menagerie_core::error::{Error, Result};
 use menagerie_kubernetes::{Cluster, LiveOperator, WriteError};
 use menagerie_model::{
-    action::create::{Field, FieldError},
     error::AppError,
+    form_field::{Field, FieldError},
     package::operator::{EnabledPackage, OperatorAction, OperatorPlan, OperatorSpec},
 };
 

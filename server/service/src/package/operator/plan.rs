@@ -3,8 +3,8 @@
 use menagerie_core::error::{Error, Result};
 use menagerie_kubernetes::{Cluster, LiveOperator};
 use menagerie_model::{
-    action::create::InvalidField,
     error::AppError,
+    form_field::InvalidField,
     package::operator::{OperatorForm, OperatorPlan, OperatorSpec, check},
 };
 

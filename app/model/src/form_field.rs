@@ -1,11 +1,11 @@
-//! Validation errors of form fields. Their messages are in the catalogue.
+//! The fields of all forms, and their validation errors. Labels and messages are in the catalogue.
 
 use serde::{Deserialize, Serialize};
 
-use super::platform::MissingPrerequisite;
 use crate::{
     access::PemError,
     action::{
+        create::platform::MissingPrerequisite,
         pod_template::{PodFieldError, PodKey},
         setting::{SettingError, SettingKey},
         size::SizeError,
