@@ -25,7 +25,10 @@ pub struct Create {
 }
 
 impl Create {
-    /// Builds the request body. The `field=value` arguments are passed on by name, so the server decides which ones exist.
+    /// Builds the request body.
+    ///
+    /// The `field=value` arguments stay untyped JSON, so that the server decides which ones exist. Parsing them into [`NewEnsemble`] would
+    /// reject the fields of a newer server.
     pub(super) fn body(&self, reason: String, plan: Option<String>) -> Result<Value, Failure> {
         let [cluster, namespace, name] = split_name(&self.ensemble, "cluster/namespace/name")?;
         let fields = self.fields.iter().map(|(key, value)| Ok((key.clone(), parse_field(key, value.as_deref())?)));

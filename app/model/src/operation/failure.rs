@@ -1,6 +1,7 @@
 //! The reasons that an operation stops without a user's request.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use super::{Condition, DataWatermark};
 use crate::{
@@ -9,7 +10,8 @@ use crate::{
 };
 
 /// The reason that an operation failed or paused itself.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum FailureReason {
     /// Kubernetes refused a request with this message.
     KubernetesRefused {
@@ -51,6 +53,7 @@ pub enum FailureReason {
     },
     /// Nothing acted on the object's restart trigger. `removed` lists what was cleaned up.
     #[serde(rename = "TriggerUnheard")]
+    #[strum(serialize = "trigger_unheard")]
     TriggerIgnored {
         object: String,
         after_s: u32,
@@ -58,6 +61,7 @@ pub enum FailureReason {
     },
     /// No node can run a new pod. The message comes from Kubernetes.
     #[serde(rename = "PodNotPlaced")]
+    #[strum(serialize = "pod_not_placed")]
     PodUnschedulable {
         pod: String,
         message: String,
@@ -82,20 +86,6 @@ pub enum FailureReason {
 impl FailureReason {
     /// Returns the released name of the reason in the audit and in REST responses.
     pub const fn key(&self) -> &'static str {
-        match self {
-            Self::KubernetesRefused { .. } => "kubernetes_refused",
-            Self::Conflict { .. } => "conflict",
-            Self::ReconfigRefused { .. } => "reconfig_refused",
-            Self::TimedOut { .. } => "timed_out",
-            Self::GuardFailed { .. } => "guard_failed",
-            Self::DataLost { .. } => "data_lost",
-            Self::EnsembleGone => "ensemble_gone",
-            Self::DeletionHangs { .. } => "deletion_hangs",
-            Self::ImageNotPulled { .. } => "image_not_pulled",
-            Self::OwnerIdle { .. } => "owner_idle",
-            Self::TriggerIgnored { .. } => "trigger_unheard",
-            Self::PodUnschedulable { .. } => "pod_not_placed",
-            Self::PodNotAsWritten { .. } => "pod_not_as_written",
-        }
+        self.into_str()
     }
 }
