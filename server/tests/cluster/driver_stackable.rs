@@ -163,7 +163,9 @@ async fn check_pod_template_change(services: &Services, ensemble: &TestEnsemble)
     assert!(get_operation(services, &id).await.row.state.is_open(), "no pod has the new template yet");
     let container = json!({"name": "zookeeper", "resources": {"requests": {"memory": "409Mi"}, "limits": {"memory": "409Mi"}}});
     let template = json!({"metadata": {"labels": {"team": "orders"}}, "spec": {"tolerations": [toleration], "containers": [container]}});
-    let patch = Patch::Strategic(json!({"spec": {"updateStrategy": {"type": "RollingUpdate"}, "template": template}}));
+    // On a busy machine, replacing a member as soon as the previous one is ready can cost the quorum, which pauses the operation.
+    let patch =
+        Patch::Strategic(json!({"spec": {"updateStrategy": {"type": "RollingUpdate"}, "minReadySeconds": 15, "template": template}}));
     ensemble.stateful_sets().patch(STATEFUL_SET, &PatchParams::default(), &patch).await.expect("its StatefulSet");
     assert_succeeded(&wait_for_end(services, &id, 240).await);
     wait_until_healthy(services, &name).await;
