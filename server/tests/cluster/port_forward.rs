@@ -41,6 +41,8 @@ async fn import_usage_and_restore_can_be_retried_after_disconnect() {
     let reconnect = async || {
         proxy.set_mode(Mode::Forward);
         wait_until("there is a session", 180, async || admin.get(&format!("/ensembles/{name}/znode?path=/")).await.0 == 200).await;
+        // An open session can recover before the polls do, but a new one needs a member that is known to serve.
+        wait_until_healthy(&server.app.services, &ensemble.name()).await;
     };
     let interrupt_and_retry = async |secret: &str, arguments: &[&str]| {
         let shell = Shell::new(&server.url, secret);
