@@ -21,7 +21,10 @@ const SRVR: &str = include_str!("../../zookeeper/src/fixtures/3.9.4-leader.srvr.
 async fn starting_pod_is_listed_once_it_answers_a_retry() {
     let env = TestNamespace::new(Route::Direct).await;
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let ports = json!([{"name": "client", "containerPort": listener.local_addr().unwrap().port()}]);
+    // Without a declared admin port, polls would go to whatever listens on 8080.
+    let admin = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let port = |name: &str, listener: &TcpListener| json!({"name": name, "containerPort": listener.local_addr().unwrap().port()});
+    let ports = [port("client", &listener), port("admin", &admin)];
     let pod: Pod = serde_json::from_value(json!({
         "metadata": {"name": "coordinator", "labels": {"app": "zookeeper"}},
         "spec": {"containers": [{"name": "zookeeper", "image": "example/coordinator:1", "ports": ports}]},
