@@ -159,13 +159,27 @@ impl Decoder<Payload> for JsonText {
 ///
 /// Leptos embeds the JSON in a string literal. Escaping each of its double quotes took a sixth of the fleet page's time.
 fn swap_quotes(text: String) -> String {
+    let length = text.len();
     let mut bytes = text.into_bytes();
-    for byte in &mut bytes {
-        // Without a branch, so that the loop is vectorized.
-        *byte ^= u8::from((*byte == b'"') | (*byte == b'\'')) * (b'"' ^ b'\'');
+    // Eight bytes at a time, because rustc doesn't vectorize loops when it optimizes for size.
+    bytes.resize(length.next_multiple_of(8), 0);
+    for chunk in bytes.as_chunks_mut().0 {
+        let word = u64::from_ne_bytes(*chunk);
+        let quotes = bytes_equal_to(word, b'"') | bytes_equal_to(word, b'\'');
+        *chunk = (word ^ (quotes * u64::from(b'"' ^ b'\''))).to_ne_bytes();
     }
+    bytes.truncate(length);
     // Only ASCII characters have changed, so this can't fail.
     String::from_utf8(bytes).unwrap_or_default()
+}
+
+/// Returns a word whose bytes are 1 where `word` has `byte`, and 0 elsewhere.
+const fn bytes_equal_to(word: u64, byte: u8) -> u64 {
+    const ONES: u64 = u64::from_ne_bytes([1; 8]);
+    const LOW_BITS: u64 = ONES * 0x7f;
+    let difference = word ^ (ONES * byte as u64);
+    // The sum carries into the high bit of each byte that has a low bit set.
+    !(((difference & LOW_BITS) + LOW_BITS) | difference | LOW_BITS) >> 7
 }
 
 #[cfg(test)]
@@ -189,6 +203,15 @@ mod tests {
         let payload = request(7).fetch().now_or_never().unwrap();
         assert_eq!(payload.read(), Some(vec![7_u8]));
         assert_eq!(JsonText::encode(&payload).unwrap(), "[7]");
+    }
+
+    #[test]
+    fn swap_changes_only_quotes_at_any_offset() {
+        for other in ('\0'..='\u{7ff}').filter(|other| !['"', '\''].contains(other)) {
+            for padding in (0..8).map(|length| " ".repeat(length)) {
+                assert_eq!(swap_quotes(format!("{padding}{other}\"{other}'")), format!("{padding}{other}'{other}\""));
+            }
+        }
     }
 
     #[test]
