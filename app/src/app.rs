@@ -7,8 +7,9 @@ mod table;
 use leptos::{children::ToChildren, prelude::*, tachys::view::iterators::StaticVec};
 use leptos_meta::provide_meta_context;
 use leptos_router::{
-    MatchNestedRoutes, NestedRoute, SsrMode,
+    MatchNestedRoutes, NestedRoute, PossibleRouteMatch, RouteList, SsrMode,
     components::{Outlet, RouteChildren, Router, Routes},
+    hooks::use_location,
 };
 
 use self::paths::{Base, Pattern};
@@ -40,5 +41,8 @@ pub fn App() -> impl IntoView {
 
 fn routes(table: &[(&'static str, Page)]) -> impl MatchNestedRoutes + Clone + Send + use<> {
     let route = |(path, page): &(&'static str, Page)| NestedRoute::new(Pattern(path), *page).ssr_mode(SsrMode::Async);
-    StaticVec::from(table.iter().map(route).collect::<Vec<_>>())
+    // The server builds and clones the routes for each request, so it leaves out those that can't match.
+    let requested = (cfg!(feature = "ssr") && !RouteList::is_generating()).then(|| use_location().pathname.get_untracked());
+    let may_match = |pattern| requested.as_deref().is_none_or(|path| Pattern(pattern).test(menagerie_routes::split_base(path).1).is_some());
+    StaticVec::from(table.iter().filter(|(pattern, _)| may_match(pattern)).map(route).collect::<Vec<_>>())
 }
