@@ -57,7 +57,7 @@ pub fn shell(scripts: Scripts, reload_port: Option<u16>) -> impl IntoView {
 fn Hydration(is_split: bool) -> impl IntoView {
     let [script, parts, wasm] =
         ["/pkg/menagerie.js", "/pkg/parts.js", "/pkg/menagerie.wasm"].map(|path| routes::from_path(path).to_string());
-    let is_fleet = use_context::<http::request::Parts>().is_some_and(|request| request.uri.path() == "/");
+    let is_fleet = with_context(|request: &http::request::Parts| request.uri.path() == "/").unwrap_or_default();
     let preload_messages = (is_split && !is_fleet).then(|| {
         let href = routes::from_path(&format!("/pkg/split_{}_pages.wasm", language().chunk_name())).to_string();
         view! { <link rel="preload" href=href r#as="fetch" r#type="application/wasm" crossorigin="anonymous"/> }

@@ -43,10 +43,12 @@ pub fn use_theme() -> RwSignal<Theme> {
 /// Reads the theme from the request's cookie.
 #[cfg(feature = "ssr")]
 pub fn request_theme() -> Theme {
-    let Some(parts) = use_context::<http::request::Parts>() else { return Theme::System };
-    let cookies = parts.headers.get_all(http::header::COOKIE).into_iter().filter_map(|v| v.to_str().ok());
-    let mut pairs = cookies.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
-    pairs.find(|(name, _)| *name == COOKIE).map(|(_, value)| Theme::from_key(value)).unwrap_or_default()
+    let from_cookie = |parts: &http::request::Parts| {
+        let cookies = parts.headers.get_all(http::header::COOKIE).into_iter().filter_map(|v| v.to_str().ok());
+        let mut pairs = cookies.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
+        pairs.find(|(name, _)| *name == COOKIE).map(|(_, value)| Theme::from_key(value))
+    };
+    with_context(from_cookie).flatten().unwrap_or_default()
 }
 
 #[cfg(feature = "ssr")]
