@@ -90,10 +90,7 @@ impl CurrentPodField {
         let field = |key: PodKey| CurrentPodField {
             key,
             value: values.get(&key).cloned(),
-            read_only_reason: source
-                .path(key)
-                .err()
-                .or_else(|| read_only.iter().find(|(other, _)| *other == key).map(|(_, reason)| *reason)),
+            read_only_reason: source.read_only_reason(key, read_only),
         };
         PodKey::ALL.into_iter().map(field).collect()
     }

@@ -73,7 +73,7 @@ impl PodForm {
         for key in PodKey::ALL {
             let Some(input) = self.value(key) else { continue };
             let before = current.get(&key);
-            let reason = source.path(key).err().or_else(|| read_only.iter().find(|(other, _)| *other == key).map(|(_, reason)| *reason));
+            let reason = source.read_only_reason(key, read_only);
             match new_value(source, key, input, before, reason) {
                 Ok(after) if after.as_ref() == before => {}
                 Ok(after) => changes.push(PodChange { key, before: before.cloned(), after }),

@@ -74,6 +74,11 @@ impl PodTemplateSource {
         matches!(self, Self::OpenSaola)
     }
 
+    /// Returns why the field is read-only: for every ensemble of this source, or for the one that `read_only` describes.
+    pub(super) fn read_only_reason(self, key: PodKey, read_only: &[(PodKey, ReadOnlyReason)]) -> Option<ReadOnlyReason> {
+        self.path(key).err().or_else(|| read_only.iter().find(|(other, _)| *other == key).map(|(_, reason)| *reason))
+    }
+
     /// Returns the field's path for display, or the reason that it is read-only.
     pub const fn path(self, key: PodKey) -> Result<&'static str, ReadOnlyReason> {
         Ok(match (self, key) {
