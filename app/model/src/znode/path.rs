@@ -76,7 +76,8 @@ impl ZnodePath {
     }
 
     pub fn child(&self, name: &str) -> Self {
-        Self(if self.0 == "/" { format!("/{name}") } else { format!("{}/{name}", self.0) })
+        let parent = if self.0 == "/" { "" } else { &self.0 };
+        Self([parent, "/", name].concat())
     }
 
     /// Returns a URL's path parameter, or the root if it is empty.
