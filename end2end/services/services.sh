@@ -40,13 +40,25 @@ APISERVER=(
 # Left out are those that would evict pods from a node without a kubelet, and those of endpoints, which may not be loopback addresses.
 CONTROLLERS=statefulset,garbagecollector,namespace,serviceaccount,disruption,pvc-protection
 
+# serving_certificate: the API server would make itself an RSA key, whose handshakes cost far more. Each watch of each test has one.
+serving_certificate() (
+  local new_key=(-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes)
+  mkdir -p "$RUN/pki/api"
+  cd "$RUN/pki/api"
+  openssl req -x509 "${new_key[@]}" -subj /CN=test-ca -keyout ca.key -out ca.crt
+  openssl req "${new_key[@]}" -subj /CN=kube-apiserver -keyout apiserver.key |
+    openssl x509 -req -CA ca.crt -CAkey ca.key -set_serial 2 -out apiserver.crt \
+      -extfile <(echo "subjectAltName=IP:$ip,DNS:kubernetes,DNS:kubernetes.default,DNS:kubernetes.default.svc")
+  cat ca.crt >>apiserver.crt
+)
+
 start_control_plane() {
   mkdir -p "$RUN"/{etc,log,pki}
   apiserver_files
+  serving_certificate 2>"$RUN/openssl.log"
   start etcd etcd --data-dir "$RUN/etcd" --unsafe-no-fsync --listen-client-urls "http://$ip:2379" --advertise-client-urls "http://$ip:2379" \
     --listen-peer-urls "http://$ip:2380"
   start apiserver "${APISERVER[@]}" "--audit-log-path=$RUN/log/audit.jsonl"
-  until_ok 120 test -s "$RUN/pki/api/apiserver.crt"
   kubeconfig admin admin-token "$RUN/kubeconfig"
   kubeconfig controllers controllers-token "$RUN/pki/controllers.kubeconfig"
   until_ok 120 kubectl get --raw /readyz
