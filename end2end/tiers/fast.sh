@@ -16,22 +16,31 @@ lint() {
 
 set_up() { timed "Programs" "$SERVICES/services.sh" install cargo-nextest; }
 
-# integration_tests NAME TITLE NEXTEST_ARGUMENT...: on fresh services, whose audit logs are saved under NAME.
-integration_tests() {
-  clean_up() { "$SERVICES/services.sh" down; }
+# start_services: starts fresh services in the background, unless this script has already done so.
+start_services() {
+  if [ -n "${services_pid:-}" ]; then return; fi
+  clean_up() { wait; "$SERVICES/services.sh" down; }
   clean_up
   exec 7>"$STATE/services.lock"
   flock --shared 7
-  timed "Start Postgres and the control plane" start_services
+  "$SERVICES/services.sh" up 7>&- >/dev/null &
+  services_pid=$!
+}
+
+# integration_tests NAME TITLE NEXTEST_ARGUMENT...: the audit logs of the services are saved under NAME.
+integration_tests() {
+  start_services
+  wait "$services_pid"
   MENAGERIE_TEST_SERVICES=up timed "$2" nextest --profile integration "${@:3}"
   save_audit_logs "$1" "$STATE/services/log"
 }
-start_services() { "$SERVICES/services.sh" up 7>&- >/dev/null; }
 
 all() {
   set_up
   lint
   timed "Build" cargo test "${NATIVE_CRATES[@]}" --no-run
+  # Their start mostly waits, so it overlaps the unit tests.
+  start_services
   # Not with nextest: most of these tests take less time than the start of a process.
   timed "Unit tests" timeout --foreground 600 cargo test --quiet --no-fail-fast "${NATIVE_CRATES[@]}" --lib --bins
   integration_tests fast "Integration tests" --test it
