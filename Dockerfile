@@ -1,5 +1,5 @@
-# The panel's image, for whoever has Docker: docker build -t menagerie .
-# `make image` makes the same without it.
+# Builds the Menagerie image: docker build -t menagerie .
+# `make image` builds the same image without Docker.
 FROM docker.io/library/rust:1.95-slim-trixie AS build
 RUN rustup target add wasm32-unknown-unknown
 WORKDIR /src

@@ -1,89 +1,89 @@
-# The commands of this project. Each says what it is doing; all can be interrupted and run again.
+# Project commands. Each prints its progress, and can be interrupted and run again.
 .DEFAULT_GOAL := help
 LOCAL := end2end/local
 TIERS := end2end/tiers
 .PHONY: help demo demo-down test test-external test-cluster test-all test-down e2e clients fuzz fuzz-parsers check fmt lint lint-scripts image dist deny sqlx sqlx-check page dev-up dev-down harm harm-down bench bench-down
 
-help: ## this list
+help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-demo: ## two local clusters with living ensembles, and the panel on http://127.0.0.1:8080
+demo: ## start two local clusters with running ensembles, and Menagerie on http://127.0.0.1:8080
 	@$(LOCAL)/demo.sh up
 
-demo-down: ## takes the demo away again, whole
+demo-down: ## stop the demo and remove it completely
 	@$(LOCAL)/demo.sh down
 
-test: ## format, clippy, and the tests that need neither a kubelet nor root; FILTER=text runs only the tests with that in their name
+test: ## run the format check, clippy and the tests that need neither a kubelet nor root; FILTER=text runs only tests whose name contains it
 	@$(TIERS)/fast.sh $(if $(FILTER),test $(FILTER),all)
 
-test-external: ## the tests against dex, Alertmanager, Prometheus and PgBouncer; takes FILTER; needs root, Debian and Go
+test-external: ## run the tests against dex, Alertmanager, Prometheus and PgBouncer; accepts FILTER; needs root, Debian and Go
 	@$(TIERS)/fast.sh external $(FILTER)
 
-test-cluster: ## operations on real pods; takes FILTER; needs root, and leaves its node up
+test-cluster: ## test operations on real pods; accepts FILTER; needs root, and leaves its node running
 	@$(TIERS)/cluster.sh test $(FILTER)
 
-e2e: ## the browser tests, against the running demo or one of their own that stays up; FILTER="arguments of Playwright"
+e2e: ## run the browser tests against the running demo, or start one and leave it running; FILTER="Playwright arguments"
 	@$(TIERS)/browser.sh test $(FILTER)
 
-test-all: ## everything, in parts; resumes after a failure; PARTS="harm bench" runs only those
+test-all: ## run all tests, in parts; resumes after a failure; PARTS="harm bench" runs only those parts
 	@$(TIERS)/all.sh $(PARTS)
 
-test-down: ## removes what the tests left up
+test-down: ## remove everything that the tests left running
 	@$(TIERS)/cluster.sh down && $(TIERS)/cluster.sh down lone && $(TIERS)/browser.sh down && end2end/services/services.sh down
 
-clients: ## generates REST clients in Python and TypeScript, and runs a story of each against a running demo
+clients: ## generate Python and TypeScript REST clients, and run a scenario with each against a running demo
 	@$(LOCAL)/rest.sh clients
 
-fuzz: ## schemathesis over the whole REST document of a running demo: 5,000 cases (CASES=n for another number); what it asks for is done
+fuzz: ## fuzz the whole REST API of a running demo with schemathesis; its requests change the demo; CASES=n (default 5,000)
 	@$(LOCAL)/rest.sh fuzz "$(or $(CASES),5000)"
 
-fuzz-parsers: ## cargo-fuzz over our parsers, ten minutes each; TARGETS="acls logs" runs only those, MINUTES=n for another time
+fuzz-parsers: ## fuzz the parsers with cargo-fuzz; TARGETS="acls logs" runs only those; MINUTES=n per target (default 10)
 	@end2end/fuzz/fuzz.sh $(TARGETS)
 
-check: ## does it compile
+check: ## check that the code compiles
 	cargo check --workspace --exclude frontend --exclude menagerie-bindgen --all-targets && cargo check -p frontend
 
-fmt: ## formats the Rust code
+fmt: ## format the Rust code
 	cargo fmt --all
 
-lint: ## format and clippy, for the server and then for the page
+lint: ## run the format check and clippy, for the server and then the frontend
 	@$(TIERS)/fast.sh lint
 
-lint-scripts: ## shellcheck, ruff, mypy, eslint, tsc and actionlint
+lint-scripts: ## run shellcheck, ruff, mypy, eslint, tsc and actionlint
 	@$(TIERS)/static.sh scripts
 
-image: ## the panel's image alone, as an OCI archive in dist/, without Docker
+image: ## build only the container image, as an OCI archive in dist/, without Docker
 	@deploy/package/dist.sh release image
 
-dist: ## the release, into dist/: archive, .deb, image and chart, with checksums
+dist: ## build the release in dist/: archive, .deb, image and chart, with checksums
 	@deploy/package/dist.sh release
 
-deny: ## licences, sources and bans of all dependencies
+deny: ## check the licences, sources and bans of all dependencies
 	@$(LOCAL)/deny.sh
 
-sqlx: ## writes the offline query data anew (.sqlx), after a query or a migration changed
+sqlx: ## regenerate the offline query data (.sqlx) after changing a query or migration
 	@$(LOCAL)/sqlx.sh write
 
-sqlx-check: ## is the committed .sqlx what the migrations and queries give
+sqlx-check: ## check that the committed .sqlx matches the migrations and queries
 	@$(LOCAL)/sqlx.sh check
 
-page: ## builds the page alone (dev) to where a running panel looks for it
+page: ## build only the frontend (dev), into the directory that a running server loads it from
 	@$(LOCAL)/wasm.sh && frontend/build.sh dev
 
-dev-up: ## NAME=x INDEX=n: a local Kubernetes node and a Postgres to develop against; prints what to export
+dev-up: ## NAME=x INDEX=n: start a local Kubernetes node and Postgres for development; prints the variables to export
 	@$(LOCAL)/dev.sh up "$(NAME)" "$(INDEX)"
 
-dev-down: ## NAME=x: takes both away again
+dev-down: ## NAME=x: remove the node and Postgres that dev-up started
 	@$(LOCAL)/dev.sh down "$(NAME)"
 
-harm: ## random operations under random faults, judged by the members themselves; SEED=n plays one again, OPERATIONS=n (500) says for how long
+harm: ## run random operations under random faults, verified by querying the members directly; SEED=n replays a run; OPERATIONS=n (default 500)
 	@$(LOCAL)/harm.sh run
 
-harm-down: ## takes an interrupted harm away again
+harm-down: ## clean up after an interrupted `make harm`
 	@$(LOCAL)/harm.sh down
 
-bench: ## the figures of a panel with 1,000 ensembles, as ratios; release build, never a timed test
+bench: ## benchmark a release build with 1,000 ensembles; reports ratios to baselines, and is not a timed test
 	@$(LOCAL)/bench.sh run
 
-bench-down: ## takes an interrupted bench away again
+bench-down: ## clean up after an interrupted `make bench`
 	@$(LOCAL)/bench.sh down
