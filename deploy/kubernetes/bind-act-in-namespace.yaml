@@ -1,4 +1,4 @@
-# The panel changes the ensembles of one namespace: kubectl apply -n NAMESPACE -f bind-act-in-namespace.yaml, once for each.
+# Lets Menagerie change ensembles in one namespace. Run once per namespace: kubectl apply -n NAMESPACE -f bind-act-in-namespace.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:

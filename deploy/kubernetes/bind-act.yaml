@@ -1,4 +1,5 @@
-# The panel changes ensembles in every namespace, and makes namespaces. In place of this, `bind-act-in-namespace.yaml` lets it change those of one.
+# Lets Menagerie change ensembles in every namespace, and create namespaces.
+# To limit it to one namespace, use `bind-act-in-namespace.yaml` instead.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:

@@ -1,4 +1,4 @@
-# The panel changes the operators that OpenSaola runs.
+# Lets Menagerie change the operators that OpenSaola runs.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:

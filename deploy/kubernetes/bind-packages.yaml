@@ -1,4 +1,5 @@
-# The panel changes the packages of OpenSaola. The namespace is OpenSaola's own `data_namespace`, and the panel's `opensaola_namespace`.
+# Lets Menagerie change OpenSaola's packages.
+# The namespace must match OpenSaola's `data_namespace` and Menagerie's `opensaola_namespace`.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:

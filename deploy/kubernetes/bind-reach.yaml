@@ -1,4 +1,4 @@
-# The panel reaches members through the API server.
+# Lets Menagerie connect to members through the API server.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:

@@ -1,4 +1,5 @@
-# The panel sees the ensembles of one namespace alone, which is its `namespace` as well: kubectl apply -n NAMESPACE -f bind-read-in-namespace.yaml
+# Lets Menagerie view ensembles in one namespace only, which must match its `namespace` setting:
+# kubectl apply -n NAMESPACE -f bind-read-in-namespace.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:

@@ -1,4 +1,4 @@
-# The panel sees every ensemble of the cluster and changes none.
+# Gives Menagerie read-only access to every ensemble in the cluster.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:

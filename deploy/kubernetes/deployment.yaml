@@ -1,4 +1,4 @@
-# The panel itself. Its database's URL lies in the Secret `menagerie-database`, under `url`, which you create: see docs/install.md.
+# The Menagerie server. Create the Secret `menagerie-database` with the database URL under the key `url`; see docs/install.md.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -25,7 +25,7 @@ spec:
       containers:
         - name: menagerie
           image: menagerie
-          # Every key of docs/install.md can stand here.
+          # Any setting from docs/install.md can be set here.
           env:
             - {name: MENAGERIE_LISTEN, value: "0.0.0.0:8080"}
             - {name: MENAGERIE_CLUSTERS__0__NAME, value: local}
@@ -41,7 +41,7 @@ spec:
             httpGet: {path: /readyz, port: http}
             periodSeconds: 3
             timeoutSeconds: 5
-          # Until every node knows that the pod leaves, requests still come to it.
+          # Requests keep arriving until every node knows that the pod is terminating.
           lifecycle:
             preStop:
               sleep: {seconds: 5}

@@ -1,5 +1,5 @@
-# `kubectl apply -k deploy/kubernetes`: the panel, which sees and changes every ensemble of the cluster. For another namespace or image, name this folder in
-# a kustomization of your own.
+# `kubectl apply -k deploy/kubernetes` installs Menagerie with permission to view and change every ensemble in the cluster.
+# To use another namespace or image, list this directory as a resource in your own kustomization.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: menagerie

@@ -1,4 +1,4 @@
-# Who the panel is. It may do nothing until a role is bound to it.
+# Menagerie's namespace and service account. The account has no permissions until a role is bound to it.
 apiVersion: v1
 kind: Namespace
 metadata:

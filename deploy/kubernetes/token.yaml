@@ -1,5 +1,5 @@
-# A token for a panel outside of this cluster, which is valid until this Secret is deleted. The duration of `kubectl create token` is cut to a day or two by
-# some clouds.
+# A token for running Menagerie outside this cluster. It is valid until this Secret is deleted, whereas some cloud providers limit tokens
+# from `kubectl create token` to a day or two.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,56 +1,64 @@
-# What the panel must be allowed so that it can create, scale, restart, configure, upgrade, repair, stop, start and delete ensembles and replace members. Everything that it
-# writes is planned, confirmed and recorded before; every delete carries the uid that was seen, every change of size the version. Each rule
-# says which operation needs it.
+# Permissions to create, scale, restart, configure, upgrade, repair, stop, start and delete ensembles, and to replace members.
+# Every write is planned, confirmed and recorded first. Every delete is conditional on the observed UID, and every size change on the
+# resourceVersion. Each rule names the operations that need it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: menagerie-act
 rules:
-  # Restart, configure, pod template, upgrade and repair: one pod after the other, which its StatefulSet makes anew. Replace: that of the lost member.
+  # Restart, configure, pod template, upgrade and repair: delete pods one at a time, for the StatefulSet to recreate.
+  # Replace: delete the lost member's pod.
   - apiGroups: [""]
     resources: [pods]
     verbs: [delete]
-  # The same in agreement with the pods' disruption budget, where they have one, so that a drain of a node at the same moment waits. Without this rule
-  # they are deleted all the same.
+  # The same operations evict pods that have a PodDisruptionBudget, so that a concurrent node drain waits.
+  # Without this rule the pods are deleted instead.
   - apiGroups: [""]
     resources: [pods/eviction]
     verbs: [create]
-  # Scale: the version just before the change, and the change of `spec.replicas`. Stop and start: the same, with a note of how many there were.
-  # Upgrade: the same for the image. Pod template: its changed fields. Configure: when settings were written. Restart by Kubernetes: the annotation of its
-  # template. Create and delete: the StatefulSet itself.
+  # Scale: read the resourceVersion just before patching `spec.replicas`.
+  # Stop and start: the same, and record the previous replica count.
+  # Upgrade: the same for the image.
+  # Pod template: patch the changed fields.
+  # Configure: record when the settings were written.
+  # Restart by Kubernetes: annotate the pod template.
+  # Create and delete: the StatefulSet itself.
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get, patch, create, delete]
-  # Repair: the earlier template, which the StatefulSet's controller keeps, as `kubectl rollout undo` reads it.
+  # Repair: read the previous pod template from the StatefulSet's revision history, as `kubectl rollout undo` does.
   - apiGroups: [apps]
     resources: [controllerrevisions]
     verbs: [list]
-  # Scale: a volume that an earlier member left is removed, by the uid that is read just before. Delete: those of the ensemble, where that is wished.
-  # Replace: that of the lost member, by the uid that was planned.
+  # Scale: delete a volume left by a former member, using the UID read just before.
+  # Delete: delete the ensemble's volumes, if requested.
+  # Replace: delete the lost member's volume, using the UID in the plan.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, delete]
-  # Create: what the members need, by server-side apply, which is `patch`, and `create` where there is none. `get` is for never taking over, and
-  # never deleting, what somebody else made under the name. Delete: the same objects. Configure: the changed lines of the ConfigMap that this panel
-  # made, by the version that is read just before; those that operators make are only read.
+  # Create and delete: the members' supporting objects. Server-side apply needs `patch`, plus `create` for new objects.
+  # `get` ensures that Menagerie never adopts or deletes an object of the same name that it didn't create.
+  # Configure: patch the changed lines of a ConfigMap that Menagerie created, using the resourceVersion read just before. ConfigMaps created
+  # by operators are only read.
   - apiGroups: [""]
     resources: [configmaps, services]
     verbs: [get, patch, create, delete]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, patch, create, delete]
-  # Create: who reaches the members' ports, where that is wished. Without this rule a new ensemble has no network policy, and its plan says so. Delete: the
-  # same object.
+  # Create and delete: the optional NetworkPolicy that restricts access to the members' ports.
+  # Without this rule a new ensemble has no NetworkPolicy, and its plan says so.
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [get, patch, create, delete]
-  # Scale, stop, start, configure, pod template, upgrade, create and delete where an operator runs the ensemble: the one number, the one word, the settings,
-  # the fields of the pods or the image of its own object, or the object itself. Restart by its operator: the one field, and what a restart left behind
-  # that nobody acts on. Kinds that a cluster does not serve cost nothing here.
+  # The custom resources of operator-managed ensembles. Rules for kinds that the cluster doesn't serve have no effect.
+  # Scale, stop, start, configure, pod template and upgrade: patch only the replica count, stop flag, settings, pod fields or image.
+  # Create and delete: the resource itself.
+  # Restart by the operator: set the field that triggers it, and clear leftovers of a restart that nothing is acting on.
   - apiGroups: [zookeeper.pravega.io]
     resources: [zookeeperclusters]
     verbs: [get, patch, create, delete]
-  # Repair: after an upgrade that came to nothing pravega's operator acts on nothing, until its status says that none is under way.
+  # Repair: after a failed upgrade, Pravega's operator ignores all changes until the status says that no upgrade is in progress.
   - apiGroups: [zookeeper.pravega.io]
     resources: [zookeeperclusters/status]
     verbs: [patch]
@@ -60,19 +68,20 @@ rules:
   - apiGroups: [middleware.cn]
     resources: [middlewares]
     verbs: [get, patch, create, delete]
-  # All changes of an ensemble that is there: a Lease beside its StatefulSet keeps other panels off meanwhile. Without this rule nothing does.
+  # All changes to an existing ensemble: a Lease in the StatefulSet's namespace locks out other Menagerie installations.
+  # Without this rule nothing stops them from changing it at the same time.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, create, update]
-  # Create, in a namespace that is not there yet. An existing one is never changed.
+  # Create: add the namespace if it doesn't exist. Existing namespaces are never changed.
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [create]
 ---
-# Restart by OpenSaola: one MiddlewareAction, which is read again for what became of it. A role of its own, and worth a thought before it is bound:
-# OpenSaola gives what stands in such an action to a shell that has its own rights, so whoever may make one may do there what OpenSaola may. The
-# panel makes one kind of them, with the name of a Middleware that it has seen, and only names of letters, digits, dashes and dots. Without this
-# role every other restart works.
+# Restart by OpenSaola: create one MiddlewareAction and read its result. All other restart methods work without this role.
+# It is a separate role because binding it is a risk: OpenSaola passes an action's content to a shell, so anyone who can create an action
+# can run commands with OpenSaola's permissions. Menagerie creates only one type of action, with the name of a Middleware that it has
+# observed, and accepts only names made of letters, digits, dashes and dots.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -82,10 +91,10 @@ rules:
     resources: [middlewareactions]
     verbs: [get, create]
 ---
-# The Secret of each ensemble's super-user, `NAME-super`: made once with a password that is drawn for it, read when the list of voters changes,
-# and deleted together with the data that it opens.
-# Kubernetes cannot narrow this to names that are not known yet, so it is a role of its own, to be bound in single namespaces where that is
-# wished. Nothing lists Secrets, follows them or changes them: whose name is not known is not found.
+# Access to each ensemble's super-user Secret, `NAME-super`. It is created once with a random password, read when the list of voters
+# changes, and deleted together with the data that it gives access to.
+# Kubernetes can't limit a rule to names that aren't known yet, so this is a separate role that you can bind per namespace.
+# It can't list, watch or modify Secrets, so a Secret can only be found by its name.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

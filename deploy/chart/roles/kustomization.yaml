@@ -1,4 +1,5 @@
-# Seeing and changing ensembles, as deploy/kubernetes takes them. The others are for OpenSaola's packages and for panels outside of the cluster.
+# The roles to view and change ensembles, used by deploy/kubernetes.
+# The other files are for OpenSaola's packages and operators, and for running Menagerie outside the cluster.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [read.yaml, act.yaml]

@@ -1,19 +1,20 @@
-# What the panel must be allowed so that it can make, upgrade, restore and remove MiddlewareOperators of OpenSaola. To be bound in the whole cluster, as
-# what it looks at before belongs to no namespace: `bind-operators.yaml`. Without it operators are listed, and nothing can be done about them.
+# Permissions to create, upgrade, restore and delete OpenSaola's MiddlewareOperators. Without this role operators are listed read-only.
+# Bind it cluster-wide (`bind-operators.yaml`), because the checks before a change read cluster-scoped objects.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: menagerie-operators
 rules:
-  # OpenSaola makes pods and cluster-wide rights of it. `get` is for its version and its own fields just before a change.
+  # OpenSaola creates pods and cluster-wide permissions from a MiddlewareOperator.
+  # `get` reads its resourceVersion and its own fields just before a change.
   - apiGroups: [middleware.cn]
     resources: [middlewareoperators]
     verbs: [get, create, patch, delete]
-  # Whether the enabled package has what an operator is made from.
+  # Checks that the enabled package has the baseline that an operator is created from.
   - apiGroups: [middleware.cn]
     resources: [middlewareoperatorbaselines]
     verbs: [get]
-  # Who wrote the definition that OpenSaola would write over. What is in it is not asked for.
+  # Checks who wrote the CRD that OpenSaola would overwrite. Only its metadata is requested.
   - apiGroups: [apiextensions.k8s.io]
     resources: [customresourcedefinitions]
     resourceNames: [zookeeperclusters.zookeeper.pravega.io]

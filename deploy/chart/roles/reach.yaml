@@ -1,6 +1,6 @@
-# Asking members through the API server, where the panel has no route to the pods' own addresses: it runs outside of the cluster, or a network
-# policy is in the way. Whoever has this can reach every port of every pod, so leave it out where the panel runs in the cluster itself, and set
-# `route = "direct"` there.
+# Permission to connect to members through the API server. Needed if Menagerie has no route to pod IPs, because it runs outside the cluster
+# or a network policy blocks it.
+# This role gives access to every port of every pod, so if Menagerie runs inside the cluster, omit it and set `route = "direct"`.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -9,5 +9,5 @@ rules:
   - apiGroups: [""]
     resources: [pods/portforward]
     verbs:
-      - get # the request as it is sent, over a web socket
-      - create # what Kubernetes 1.35 and newer ask for beside it
+      - get # the WebSocket request is a GET
+      - create # also required by Kubernetes 1.35 and newer

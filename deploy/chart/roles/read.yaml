@@ -1,52 +1,52 @@
-# What the panel must be allowed so that it can show ensembles: it reads ten kinds whole and follows them, and those of operators
-# where they are served. Nothing here writes, and nothing
-# here reads a Secret. `list` is for API servers that cannot stream the first list (1.33 and older as they come); newer ones are asked to `watch`.
+# Permissions to show ensembles. Menagerie reads and watches all objects of ten kinds, plus the operators' kinds if the cluster serves them.
+# This role allows no writes and no access to Secrets.
+# `list` is for API servers that can't stream the initial list (1.33 and older, by default); on newer ones Menagerie uses `watch`.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: menagerie-read
 rules:
-  # The ensembles: their size, their image, what owns them.
+  # Each ensemble's size, image and owner.
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [list, watch]
   - apiGroups: [""]
     resources:
-      - pods # each member: where it runs, its address, why it does not start
+      - pods # each member's node and address, and why it fails to start
       - services # the address for clients
       - persistentvolumeclaims # each member's volume, and volumes that earlier members left
-      - events # what Kubernetes says about all of these
-      - namespaces # where a new ensemble can be made
-      - nodes # whether one could take the pods of a new ensemble or of another pod template; without it plans say that nobody knows
+      - events # events about all of these objects
+      - namespaces # where a new ensemble can be created
+      - nodes # whether the pods of a new ensemble or changed pod template fit a node; without it plans report this as unknown
     verbs: [list, watch]
-  # The objects by which operators run ensembles.
+  # The custom resources of operator-managed ensembles.
   - apiGroups: [zookeeper.pravega.io, zookeeper.stackable.tech]
     resources: [zookeeperclusters]
     verbs: [list, watch]
   - apiGroups: [middleware.cn]
     resources:
       - middlewares
-      - middlewarepackages # which packages of ZooKeeper OpenSaola has
-      - middlewarebaselines # which of them is enabled
+      - middlewarepackages # OpenSaola's ZooKeeper packages
+      - middlewarebaselines # which package is enabled
       - middlewareoperators # whether the operator that its package needs is ready
-      - middlewareactions # what OpenSaola was asked to do, as long as it remembers it
+      - middlewareactions # actions requested from OpenSaola, for as long as it keeps them
     verbs: [list, watch]
-  # Members behind endpoints that somebody wrote by hand.
+  # Finds members behind manually created endpoints.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [list, watch]
-  # Whether a new ensemble's name is free of a budget that is not its own.
+  # Checks that no unrelated PodDisruptionBudget has a new ensemble's name.
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [list, watch]
-  # Where a new ensemble's data can lie.
+  # The storage classes available to a new ensemble.
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [list, watch]
-  # Before a pod is deleted: whether a new one can take its place. Without these rules plans leave out what they would tell.
+  # Checks that a pod can be recreated before it is deleted. Without these rules plans omit these checks.
   - apiGroups: [""]
     resources:
-      - persistentvolumes # from which nodes a member's volume can be reached
+      - persistentvolumes # which nodes can access a member's volume
     verbs: [get]
   - apiGroups: [""]
     resources:
@@ -54,17 +54,18 @@ rules:
     verbs: [list]
   - apiGroups: [apps]
     resources:
-      - controllerrevisions # how the template by which a pod comes back differs from the one that it was made of
+      - controllerrevisions # how a pod's original template differs from the one it would be recreated from
     verbs: [get]
-  # The last lines of a member that does not serve, for why: a full disk, another member's id. Without this rule the page names no such reason.
+  # Reads the log tail of a member that isn't serving to find the cause, such as a full disk or another member's ID.
+  # Without this rule the UI doesn't show these causes.
   - apiGroups: [""]
     resources: [pods/log]
     verbs: [get]
-  # Programs that have a part of an ensemble's tree, for the plan of its deletion.
+  # Finds applications that own part of an ensemble's znode tree, for the plan to delete the ensemble.
   - apiGroups: [zookeeper.stackable.tech]
     resources: [zookeeperznodes]
     verbs: [list]
-  # One object of an ensemble whole, when a person asks for it.
+  # Reads one of an ensemble's objects in full, when a user requests it.
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get]
