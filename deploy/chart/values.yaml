@@ -1,13 +1,13 @@
-# `make image` or `docker build .` makes the image; this is where you pushed it.
+# Build the image with `make image` or `docker build .`, push it, and set its location here.
 image:
   repository: menagerie
-  tag: "" # the chart's appVersion
+  tag: "" # defaults to the chart's appVersion
   pullPolicy: IfNotPresent
   pullSecrets: []
 
 replicas: 2
 
-# Postgres 15 or newer: a Secret that has its URL, or the URL itself, which becomes a Secret of this release.
+# Postgres 15 or newer. Name a Secret that contains its URL, or give the URL, which the chart stores in a Secret.
 database:
   secret: ""
   key: url
@@ -19,25 +19,25 @@ postgres:
   image: docker.io/library/postgres:17
   storage: 1Gi
   storageClass: ""
-  password: "" # drawn at random and kept; set it with Argo CD or `helm template`, which would draw a new one each time
+  password: "" # generated and kept if empty; set it with Argo CD or `helm template`, which would generate a new one each time
 
-# The cluster in which the panel runs.
+# The cluster that Menagerie runs in.
 cluster:
-  name: local # as pages and addresses call it
-  namespace: "" # the only namespace to look and act in; its rights end there, too
+  name: local # its name in the UI and in URLs
+  namespace: "" # limits Menagerie and its permissions to this namespace
 
-# What the panel may do in Kubernetes; see docs/permissions.md. People's own roles come on top.
+# Menagerie's Kubernetes permissions; see docs/permissions.md. Each user is also limited by their own roles.
 access:
-  change: true # create, scale, restart, upgrade … ensembles; without it the panel only shows them
-  portForward: false # ask members through the API server, where network policies keep the panel from their pods
-  operators: false # OpenSaola's MiddlewareOperators
-  packages: false # OpenSaola's packages
+  change: true # create, scale, restart, upgrade … ensembles; if false, Menagerie only shows them
+  portForward: false # connect to members through the API server, if network policies block access to their pods
+  operators: false # manage OpenSaola's MiddlewareOperators
+  packages: false # manage OpenSaola's packages
   packagesNamespace: middleware-operator
 
-# Any key of docs/install.md, by its name (`session.idle_minutes: 30`) or as maps and lists (`session: {idle_minutes: 30}`).
+# Any setting from docs/install.md, as a dotted key (`session.idle_minutes: 30`) or nested maps and lists (`session: {idle_minutes: 30}`).
 settings: {}
 
-# More environment variables, and files for `settings` to name: kubeconfigs, certificates.
+# Extra environment variables, and volumes for files that `settings` refers to, such as kubeconfigs and certificates.
 env: []
 volumes: []
 volumeMounts: []
@@ -47,7 +47,7 @@ service:
   port: 80
   annotations: {}
 
-# People sign in by HTTPS. The path may be one below which other tools live, too.
+# Users sign in over HTTPS. The path may be a prefix on a host shared with other tools.
 ingress:
   enabled: false
   className: ""
@@ -59,11 +59,12 @@ ingress:
 metrics:
   enabled: false
   serviceMonitor: false # needs the Prometheus operator
-  rules: false # a PrometheusRule with Menagerie's alert rules, for those who alert from Prometheus
+  rules: false # a PrometheusRule with Menagerie's alert rules, if you alert from Prometheus
   dashboard: false # a ConfigMap for Grafana's sidecar
-  labels: {} # by which your Prometheus finds it
+  labels: {} # labels that your Prometheus selects the ServiceMonitor and PrometheusRule by
 
-# Who reaches the panel's pods. `from` has the peers of a Kubernetes NetworkPolicy; without any, everybody reaches its pages and nobody its metrics.
+# Restricts traffic to Menagerie's pods. `from` and `metricsFrom` list NetworkPolicy peers.
+# An empty `from` allows all traffic to the UI; an empty `metricsFrom` blocks all traffic to the metrics.
 networkPolicy:
   enabled: false
   from: []

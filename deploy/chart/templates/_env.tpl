@@ -1,4 +1,4 @@
-{{/* The panel's configuration: what the chart knows, and over it `settings`. */}}
+{{/* Menagerie's configuration: values derived by the chart, overridden by `settings`. */}}
 {{- define "menagerie.env" -}}
 {{- $known := dict "listen" "0.0.0.0:8080" "clusters.0.name" .Values.cluster.name "clusters.0.route" (ternary "auto" "direct" .Values.access.portForward) }}
 {{- with .Values.cluster.namespace }}{{ $_ := set $known "clusters.0.namespace" . }}{{ end }}
@@ -19,7 +19,7 @@
 {{- end }}
 {{- end }}
 
-{{/* Settings as lines `clusters.1.name: "staging"`, whether they were written so or as maps and lists. */}}
+{{/* Flattens settings, given as dotted keys or nested maps and lists, into lines like `clusters.1.name: "staging"`. */}}
 {{- define "menagerie.flat" -}}
 {{- $path := .path }}
 {{- if kindIs "map" .value }}

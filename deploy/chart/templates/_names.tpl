@@ -1,4 +1,4 @@
-{{/* The release's name, unless that says already what it is. */}}
+{{/* The release name, with "-menagerie" appended unless it already contains "menagerie". */}}
 {{- define "menagerie.name" -}}
 {{- if contains "menagerie" .Release.Name }}{{ .Release.Name | trunc 52 | trimSuffix "-" }}{{ else }}{{ printf "%s-menagerie" (.Release.Name | trunc 42) }}{{ end }}
 {{- end }}
@@ -15,7 +15,7 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end }}
 
-{{/* The trial's Postgres has labels of its own, so that no selector of the panel takes it along. */}}
+{{/* The trial Postgres has its own labels, so that Menagerie's selectors don't match it. */}}
 {{- define "menagerie.postgres.selector" -}}
 app.kubernetes.io/name: menagerie-postgres
 app.kubernetes.io/instance: {{ .Release.Name }}
@@ -26,16 +26,16 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- if .Values.database.secret }}{{ .Values.database.secret }}
 {{- else if .Values.postgres.enabled }}{{ include "menagerie.name" . }}-postgres
 {{- else if .Values.database.url }}{{ include "menagerie.name" . }}-database
-{{- else }}{{ fail "The panel needs Postgres: set database.secret or database.url, or postgres.enabled=true for a trial." }}
+{{- else }}{{ fail "Menagerie needs Postgres: set database.secret or database.url, or postgres.enabled=true for a trial." }}
 {{- end }}
 {{- end }}
 
-{{/* Where people find the panel, if that is known. They sign in by HTTPS, whoever terminates it. */}}
+{{/* Menagerie's public URL, if known. Users sign in over HTTPS, wherever TLS is terminated. */}}
 {{- define "menagerie.url" -}}
 {{- with .Values.ingress }}{{ if .enabled }}https://{{ .host }}/{{ trimAll "/" .path }}{{ end }}{{ end }}
 {{- end }}
 
-{{/* OpenShift chooses the users of pods itself, and refuses pods that name others. */}}
+{{/* OpenShift assigns user IDs to pods, and rejects pods that request other IDs. */}}
 {{- define "menagerie.assignsUsers" -}}
 {{- if .Capabilities.APIVersions.Has "security.openshift.io/v1" }}yes{{ end -}}
 {{- end }}

@@ -6,7 +6,7 @@ metadata:
   {{- with .Values.serviceAccount.annotations }}
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
-{{- /* Each file of roles/ that is wished, in the whole cluster or in one namespace. */}}
+{{- /* Creates and binds the roles of each enabled file in roles/, cluster-wide or in one namespace. */}}
 {{- $access := .Values.access }}
 {{- $wished := dict "read" true "act" $access.change "reach" $access.portForward "operators" $access.operators "packages" $access.packages }}
 {{- range $file, $is := $wished }}

@@ -14,7 +14,7 @@ spec:
       labels: {{- merge (dict) .Values.podLabels (include "menagerie.labels" . | fromYaml) | toYaml | nindent 8 }}
       {{- $annotations := deepCopy (.Values.podAnnotations | default dict) }}
       {{- with .Values.database.url }}
-      {{- /* It reaches the pods through a Secret, whose change restarts nothing. */}}
+      {{- /* The pods read the URL from a Secret, and changing a Secret doesn't restart them. */}}
       {{- $_ := set $annotations "checksum/database" (sha256sum .) }}
       {{- end }}
       {{- with $annotations }}
@@ -23,7 +23,7 @@ spec:
     spec:
       serviceAccountName: {{ include "menagerie.name" . }}
       enableServiceLinks: false
-      # Connections are drained for ten seconds, and then its tasks, after the pause of `preStop`.
+      # Covers the `preStop` sleep, then up to ten seconds each to drain connections and to finish background tasks.
       terminationGracePeriodSeconds: 40
       securityContext:
         runAsNonRoot: true
@@ -55,7 +55,7 @@ spec:
             periodSeconds: 3
             timeoutSeconds: 5
           {{- if semverCompare ">=1.30-0" .Capabilities.KubeVersion.Version }}
-          # Until every node knows that the pod leaves, requests still come to it.
+          # Requests keep arriving until every node knows that the pod is terminating.
           lifecycle:
             preStop:
               sleep: {seconds: 5}

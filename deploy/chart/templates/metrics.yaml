@@ -1,5 +1,5 @@
 {{- if .Values.metrics.enabled -}}
-# Apart from the Service for people, so that no Ingress leads here.
+# Separate from the main Service, so that no Ingress exposes the metrics.
 apiVersion: v1
 kind: Service
 metadata:
@@ -25,7 +25,7 @@ spec:
   endpoints:
     - port: metrics
       {{- if or .Values.metrics.rules .Values.metrics.dashboard }}
-      honorLabels: true # both need the members' `namespace` and `pod`, not Menagerie's
+      honorLabels: true # the rules and the dashboard need the members' `namespace` and `pod`, not Menagerie's
       {{- end }}
 {{- end }}
 {{- if .Values.metrics.rules }}

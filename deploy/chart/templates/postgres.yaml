@@ -1,6 +1,6 @@
 {{- if and .Values.postgres.enabled (not .Values.database.secret) -}}
 {{- $name := printf "%s-postgres" (include "menagerie.name" .) }}
-{{- /* The volume remembers its password, so the Secret stays, too. */}}
+{{- /* The database on the volume keeps its password, so the Secret must be kept too. */}}
 {{- $kept := lookup "v1" "Secret" .Release.Namespace $name }}
 {{- $password := $kept | dig "data" "password" "" | b64dec | default .Values.postgres.password | default (randAlphaNum 32) -}}
 apiVersion: v1
