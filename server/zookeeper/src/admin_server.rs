@@ -28,7 +28,7 @@ pub enum AdminError {
     #[error("unexpected response from the AdminServer port: {0:?}")]
     UnexpectedResponse(String),
     /// The AdminServer's own error message.
-    #[error("the AdminServer said: {0}")]
+    #[error("the AdminServer returned an error: {0}")]
     Reported(String),
 }
 

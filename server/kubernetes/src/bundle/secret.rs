@@ -21,7 +21,7 @@ pub(super) fn body(password: &SecretString) -> Value {
 }
 
 /// Shown on the review page, before the password is generated.
-pub(super) const PLACEHOLDER: &str = "(drawn when it is made, kept if it is there)";
+pub(super) const PLACEHOLDER: &str = "(generated on creation, unless the Secret exists)";
 
 pub(super) fn placeholder_body() -> Value {
     json!({"type": "Opaque", "stringData": {PASSWORD_KEY: PLACEHOLDER, DIGEST_KEY: "(super:BASE64(SHA-1))"}})

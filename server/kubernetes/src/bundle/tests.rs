@@ -52,7 +52,7 @@ fn review_lists_objects_in_order_without_secrets() {
         ]
     );
     let lines: Vec<_> = writes[1].lines.iter().map(|line| format!("{line:?}")).collect();
-    assert!(lines.iter().any(|line| line.contains("drawn when it is made")), "{lines:?}");
+    assert!(lines.iter().any(|line| line.contains("generated on creation")), "{lines:?}");
 }
 
 #[test]
@@ -226,7 +226,7 @@ fn middleware_password_is_not_in_the_review() {
     opensaola::set_random_password(&mut object);
     assert!(password(&object).len() == 32 && password(&object) != placeholder);
     let review = format!("{:?}", writes(&name(), &opensaola_spec(), &Target::default()));
-    assert!(review.contains("drawn when it is made") && !review.contains(&password(&object)), "{review}");
+    assert!(review.contains("generated on creation") && !review.contains(&password(&object)), "{review}");
 }
 
 #[test]

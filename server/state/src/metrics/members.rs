@@ -7,7 +7,7 @@ use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, ensemble::gauge::
 /// Returns the metric name and help text of a gauge.
 pub(super) fn describe(gauge: Gauge) -> (String, &'static str) {
     let (name, help) = match gauge {
-        Gauge::Serving => ("serving", "1 while it serves"),
+        Gauge::Serving => ("serving", "1 if the member serves requests"),
         Gauge::ResponseAge => ("answer_age_seconds", "Age of its last answer as a serving member"),
         Gauge::Latency => ("latency_seconds", "Mean request time between two polls"),
         Gauge::Outstanding => ("outstanding_requests", "Outstanding requests"),

@@ -104,7 +104,7 @@ fn trigger_diff(trigger: &RestartTrigger) -> (String, Vec<DiffLine>) {
             (trigger.object(), nested(&["spec", "parameters", "pod", "annotations"], line))
         }
         RestartTrigger::Template { .. } => {
-            let line = "kubectl.kubernetes.io/restartedAt: (when it was asked for)";
+            let line = "kubectl.kubernetes.io/restartedAt: (time of the request)";
             (trigger.object(), nested(&["spec", "template", "metadata", "annotations"], line))
         }
     }
