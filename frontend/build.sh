@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# frontend.sh dev|release: the page as the server hands it out, into $SITE: pkg/menagerie.{js,wasm,css} and the assets.
+# build.sh dev|release: the page as the server hands it out, into $SITE: pkg/menagerie.{js,wasm,css} and the assets.
 # The steps: cargo, bindgen with splitting, the style sheets as one, and wasm-opt for a release.
 set -euo pipefail
 . "$(dirname "$0")/../end2end/local/lib.sh"

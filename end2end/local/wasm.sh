@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# wasm.sh: makes sure that some compiler here can build for wasm32-unknown-unknown, and writes down which (frontend.sh reads it).
+# wasm.sh: makes sure that some compiler here can build for wasm32-unknown-unknown, and writes down which (frontend/build.sh reads it).
 # An ordinary rustup gets its target. Where rustup's own server is out of reach, Debian's rustc-web takes its place for the page alone: its std for
 # wasm is built from Debian's sources into the cache (half a minute). The server may keep the usual compiler: mixing the two was tried and works.
 set -euo pipefail
