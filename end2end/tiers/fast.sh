@@ -39,13 +39,11 @@ all() {
   set_up
   lint
   timed "Build" cargo test "${NATIVE_CRATES[@]}" --no-run
+  # Their start mostly waits, so it overlaps the unit tests.
   start_services
-  # In the background, because the services and the first integration tests mostly wait.
   # Not with nextest: most of these tests take less time than the start of a process.
-  timed "Unit tests" timeout --foreground 600 cargo test --quiet --no-fail-fast "${NATIVE_CRATES[@]}" --lib --bins &
-  local unit_tests_pid=$!
+  timed "Unit tests" timeout --foreground 600 cargo test --quiet --no-fail-fast "${NATIVE_CRATES[@]}" --lib --bins
   integration_tests fast "Integration tests" --test it
-  wait "$unit_tests_pid"
 }
 
 filtered() {
