@@ -180,6 +180,8 @@ async fn parent_with_30_mb_of_names_is_read_whole_within_64_mb() {
         "for first in range(0, {CHILDREN}, 150): t = zk.transaction(); [t.create(f'/q/{{n:05}}' + 'x' * 3_000) for n in range(first, first + 150)]; t.commit()"
     );
     kazoo(&ensemble.client_address().await, "/", &["zk.create('/q')", "zk.create('/small/child', makepath=True)", &fill]).await;
+    // On a busy machine the member misses polls while it is filled.
+    wait_until("the process reads znodes again", 120, async || editor.get(&api_path("znode?path=/small")).await.0 == 200).await;
 
     let get = async |label: &str, rest: &str| {
         let (status, response) = process.with_memory_limit(MAX_ADDED_KB, label, editor.get(&api_path(rest))).await;
