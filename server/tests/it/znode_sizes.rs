@@ -123,17 +123,7 @@ async fn no_request_adds_more_than_64_mb() {
         ("delete", post("znode/delete", json!({ "path": "/t", "below": 3_102, "reason": "x" })), 200),
     ];
     for (name, request, expected) in cases {
-        let send = async {
-            // On a busy machine the member may take too long for its largest reply.
-            for _ in 0..4 {
-                let response = request.try_clone().unwrap().send().await.unwrap();
-                if response.status() != 503 {
-                    return response;
-                }
-            }
-            request.send().await.unwrap()
-        };
-        let response = process.with_memory_limit(MAX_ADDED_KB, name, send).await;
+        let response = process.with_memory_limit(MAX_ADDED_KB, name, send_with_retries(request)).await;
         let status = response.status().as_u16();
         assert!(status != 303 || TestServer::location(&response).contains("problem="), "{name}: {}", TestServer::location(&response));
         assert_eq!(status, expected, "{name}: {:.500}", response.text().await.unwrap());
@@ -151,6 +141,17 @@ async fn assert_backup_within_memory_limit(database: &TestDatabase, ensemble: &T
     process.with_memory_limit(MAX_ADDED_KB, "backup", ended).await;
     let backup = newest().await.unwrap();
     assert_eq!((backup.state, backup.znodes), (BackupState::Done, znodes));
+}
+
+/// Repeats a request after a 503, because on a busy machine the member may take too long for its largest reply.
+async fn send_with_retries(request: RequestBuilder) -> reqwest::Response {
+    for _ in 0..4 {
+        let response = request.try_clone().unwrap().send().await.unwrap();
+        if response.status() != 503 {
+            return response;
+        }
+    }
+    request.send().await.unwrap()
 }
 
 /// Counts the lines of a response without buffering it.
@@ -180,11 +181,13 @@ async fn parent_with_30_mb_of_names_is_read_whole_within_64_mb() {
         "for first in range(0, {CHILDREN}, 150): t = zk.transaction(); [t.create(f'/q/{{n:05}}' + 'x' * 3_000) for n in range(first, first + 150)]; t.commit()"
     );
     kazoo(&ensemble.client_address().await, "/", &["zk.create('/q')", "zk.create('/small/child', makepath=True)", &fill]).await;
-    // On a busy machine the member misses polls while it is filled.
-    wait_until("the process reads znodes again", 120, async || editor.get(&api_path("znode?path=/small")).await.0 == 200).await;
 
     let get = async |label: &str, rest: &str| {
-        let (status, response) = process.with_memory_limit(MAX_ADDED_KB, label, editor.get(&api_path(rest))).await;
+        let read = async {
+            let response = send_with_retries(editor.request("GET", &api_path(rest))).await;
+            (response.status(), response.json::<serde_json::Value>().await.unwrap())
+        };
+        let (status, response) = process.with_memory_limit(MAX_ADDED_KB, label, read).await;
         assert_eq!(status, 200, "{label}: {response}");
         response
     };
