@@ -23,7 +23,7 @@ start_services() {
   clean_up
   exec 7>"$STATE/services.lock"
   flock --shared 7
-  "$SERVICES/services.sh" up 7>&- >/dev/null &
+  timed "Services (in the background)" "$SERVICES/services.sh" up 7>&- >/dev/null &
   services_pid=$!
 }
 
