@@ -113,7 +113,7 @@ async fn last_admin_cannot_be_unbound_or_disabled() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn scoped_admin_binds_roles_only_within_scope() {
-    let (server, _database) = signed_in().await;
+    let (server, _database) = signed_in_to(empty_namespace()).await;
     let jonas = signed_in_user(&server, "jonas", "admin", "test/orders").await;
     let mei = signed_in_user(&server, "mei", "viewer", "*").await;
     let bind_url = format!("/access/accounts/{}/bind", mei.id.0);

@@ -7,7 +7,7 @@ use server::http::{simple_action_routes, ui::page_routes};
 
 use crate::support::{
     postgres::TestDatabase,
-    test_server::{TestServer, config, test_cluster},
+    test_server::{TestServer, config, empty_namespace},
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
@@ -110,7 +110,7 @@ fn pages() -> Vec<String> {
 
 async fn start_server() -> (TestServer, TestDatabase) {
     let database = TestDatabase::without_schema().await;
-    (TestServer::start(config(&database.url(), vec![test_cluster()])).await, database)
+    (TestServer::start(config(&database.url(), vec![empty_namespace()])).await, database)
 }
 
 async fn send(server: &TestServer, method: &str, path: &str) -> reqwest::Response {

@@ -9,7 +9,7 @@ use tokio::net::TcpListener;
 use crate::support::{
     members::Members,
     postgres::TestDatabase,
-    test_server::{TestServer, config, test_cluster},
+    test_server::{TestServer, config, shared_namespace},
 };
 
 /// Starts a metrics listener for an in-process server and returns its address.
@@ -25,7 +25,7 @@ async fn serve_metrics(server: &TestServer) -> SocketAddr {
 async fn metrics_are_served_only_on_metrics_listener() {
     let members = Members::shared().await;
     let database = TestDatabase::new().await;
-    let server = TestServer::start(config(&database.url(), vec![test_cluster()])).await;
+    let server = TestServer::start(config(&database.url(), vec![shared_namespace().await])).await;
     assert_eq!(server.get("/metrics").await.status(), StatusCode::NOT_FOUND, "for an anonymous user");
     server.sign_in().await;
     assert_eq!(server.get("/metrics").await.status(), StatusCode::NOT_FOUND, "for an administrator");

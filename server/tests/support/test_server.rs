@@ -59,6 +59,11 @@ pub fn empty_namespace() -> ClusterConfig {
     ClusterConfig { namespace: Some("default".into()), ..test_cluster() }
 }
 
+/// Returns the test cluster, limited to the namespace of the shared ensemble.
+pub async fn shared_namespace() -> ClusterConfig {
+    ClusterConfig { namespace: Some(Members::shared().await.namespace.clone()), ..test_cluster() }
+}
+
 /// Returns a configuration for tests, with short waits.
 pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
     Config {

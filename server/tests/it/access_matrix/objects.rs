@@ -11,7 +11,7 @@ use crate::{
     support::{
         kazoo::kazoo,
         members::Members,
-        test_server::{shared_ensemble_path, signed_in},
+        test_server::{empty_namespace, shared_ensemble_path, shared_namespace, signed_in_to},
         users::api_client,
     },
 };
@@ -53,7 +53,7 @@ async fn path_scoped_role_applies_only_to_its_subtree() {
     expected.retain(|id| !["listClients", "undoZnodeChange"].contains(id));
     assert_eq!(ZNODE_OPERATIONS.iter().map(|row| row.0).collect::<BTreeSet<_>>(), expected, "add the new operation above");
 
-    let (server, _database) = signed_in().await;
+    let (server, _database) = signed_in_to(shared_namespace().await).await;
     let ensemble_url = shared_ensemble_path(&server).await;
     let zk_address = Members::shared().await.addresses[0].to_string();
     // One path is a string prefix of the other.
@@ -91,7 +91,7 @@ async fn path_scoped_role_applies_only_to_its_subtree() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn removing_mute_or_threshold_needs_configure_on_scope() {
-    let (server, _database) = signed_in().await;
+    let (server, _database) = signed_in_to(empty_namespace()).await;
     let owner = api_client(&server, "admin", "test/shop").await;
     let outsiders = [api_client(&server, "viewer", "test/shop").await, api_client(&server, "admin", "test/lab").await];
     let settings: [(&str, Value); 2] = [
