@@ -1,0 +1,1 @@
+//! Policies, requests and the settings that teams manage themselves.
