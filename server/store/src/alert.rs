@@ -111,7 +111,7 @@ impl Store {
     }
 
     /// Parses the body of a row. A row that this version can't read is recorded and skipped.
-    fn read_json<T: DeserializeOwned>(&self, table: &'static str, id: &str, body: &str) -> Option<T> {
+    pub(crate) fn read_json<T: DeserializeOwned>(&self, table: &'static str, id: &str, body: &str) -> Option<T> {
         self.unreadable.check(table, id, serde_json::from_str(body)).ok()
     }
 }

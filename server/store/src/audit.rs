@@ -11,7 +11,7 @@ mod ledger;
 mod list;
 mod verify;
 
-pub(super) use ledger::{append_done, append_intent, append_operation_outcome};
+pub(super) use ledger::{append_done, append_intent, append_operation_outcome, lock};
 use menagerie_core::context::RequestContext;
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,

@@ -1,0 +1,53 @@
+//! Notices: what receivers are told about requests and emergency overrides.
+
+use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
+
+use crate::{OperationId, Timestamp, access::Scope, audit::AuditAction};
+
+/// An event that the people of a scope should hear of. Stored as JSON: new fields need a default, and serialized names must not change.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Notice {
+    pub kind: NoticeKind,
+    pub at: Timestamp,
+    /// The ensemble to change, or the scope of a requested role. Its znode path is neither stored nor sent.
+    pub scope: Scope,
+    /// The request's ID. An override needs no request.
+    pub request: Option<String>,
+    pub operation: Option<OperationId>,
+    /// The user who caused the event, or the requester if no user did.
+    pub actor: String,
+    /// The change that is asked for, such as `Restart`, `WriteZnode` or `BindRole`.
+    pub action: AuditAction,
+    /// The reason that the actor gave. May be empty.
+    pub reason: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
+pub enum NoticeKind {
+    /// A request waits for approval.
+    Requested,
+    /// A request needs no approval, and waits for its time.
+    Scheduled,
+    Approved,
+    Declined,
+    Withdrawn,
+    Expired,
+    Outdated,
+    Started,
+    /// A change that isn't an operation succeeded.
+    Done,
+    /// A change that isn't an operation failed.
+    Failed,
+    /// A user skipped maintenance windows and freezes in an emergency.
+    Overridden,
+}
+
+impl NoticeKind {
+    /// Returns the key used in webhooks.
+    pub const fn key(self) -> &'static str {
+        self.into_str()
+    }
+}
