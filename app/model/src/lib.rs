@@ -19,6 +19,7 @@ pub mod kubernetes;
 pub mod language;
 pub mod live;
 pub mod name;
+pub mod notice;
 pub mod operation;
 pub mod package;
 pub mod plan;

@@ -17,6 +17,7 @@ mod history;
 mod idempotency;
 mod migrate;
 mod note;
+mod notice;
 mod oidc;
 mod operation;
 mod platform_action;
