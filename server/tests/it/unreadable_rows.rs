@@ -143,8 +143,8 @@ async fn revocations_apply_despite_unreadable_access_rows() {
     let newer_schema = "alter table access_binding drop constraint role_binding_role_check;
         alter table access_token drop constraint api_token_role_check;
         alter table account drop constraint account_kind_check;
-        update access_binding set role = 'approver' where role = 'operator';
-        update access_token set role = 'approver' where role = 'auditor';
+        update access_binding set role = 'superuser' where role = 'operator';
+        update access_token set role = 'superuser' where role = 'auditor';
         update account set kind = 'team', password_hash = null where name = 'li'";
     execute(&database, newer_schema.into()).await;
 
@@ -170,13 +170,13 @@ async fn group_rule_is_removed_despite_unreadable_rule() {
     let newer_schema = format!(
         "alter table group_rule drop constraint group_rule_role_check;
          insert into group_rule (id, group_name, role, in_force, created_at)
-         values ('{id}', 'ops', 'admin', true, now()), (gen_random_uuid(), 'ops', 'approver', true, now())"
+         values ('{id}', 'ops', 'admin', true, now()), (gen_random_uuid(), 'ops', 'superuser', true, now())"
     );
     execute(&database, newer_schema).await;
 
     server.app.services.remove_group_rule(&actor::admin("admin"), &GroupRuleId(id.to_string())).await.unwrap();
     let roles: Vec<String> = sqlx::query_scalar("select role from group_rule").fetch_all(&database.pool).await.unwrap();
-    assert_eq!(roles, ["approver"]);
+    assert_eq!(roles, ["superuser"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]

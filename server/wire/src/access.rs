@@ -14,7 +14,7 @@ pub struct Binding {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub group: Option<String>,
-    /// `viewer`, `editor`, `operator`, `admin` or `auditor`.
+    /// `viewer`, `editor`, `operator`, `approver`, `admin` or `auditor`.
     pub role: &'static str,
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
     #[schema(example = "alpha/orders")]

@@ -40,11 +40,13 @@ pub enum Verb {
     ZnodeDelete,
     /// Read the logs of members.
     LogRead,
+    /// Approve or decline the changes that others request.
+    Approve,
 }
 
 impl Verb {
     /// All verbs, in the order of the role table's columns.
-    pub const ALL: [Verb; 16] = [
+    pub const ALL: [Verb; 17] = [
         Verb::View,
         Verb::ZnodeRead,
         Verb::ZnodeWrite,
@@ -59,6 +61,7 @@ impl Verb {
         Verb::Start,
         Verb::Delete,
         Verb::Package,
+        Verb::Approve,
         Verb::AuditRead,
         Verb::Admin,
     ];
@@ -93,11 +96,13 @@ pub enum Role {
     Auditor,
     /// Changes znodes, but not ensembles.
     Editor,
+    /// Approves the changes that others request, but makes none.
+    Approver,
 }
 
 impl Role {
     /// All roles, in the order of the role table's rows.
-    pub const ALL: [Role; 5] = [Role::Viewer, Role::Editor, Role::Operator, Role::Admin, Role::Auditor];
+    pub const ALL: [Role; 6] = [Role::Viewer, Role::Editor, Role::Operator, Role::Approver, Role::Admin, Role::Auditor];
 
     /// Returns whether the role grants `verb`.
     pub const fn may(self, verb: Verb) -> bool {
@@ -107,6 +112,7 @@ impl Role {
                 let changes = matches!(verb, Verb::Scale | Verb::Restart | Verb::Configure | Verb::Upgrade | Verb::Stop | Verb::Start);
                 changes || matches!(verb, Verb::View | Verb::ZnodeRead | Verb::LogRead | Verb::Create | Verb::Delete)
             }
+            Role::Approver => matches!(verb, Verb::View | Verb::ZnodeRead | Verb::Approve),
             Role::Auditor => matches!(verb, Verb::View | Verb::AuditRead),
             Role::Editor => verb.is_znode_verb() || matches!(verb, Verb::View),
             // The data's owner decides who may change it. Administrators who need to can bind the editor role to themselves.
@@ -125,7 +131,7 @@ impl Role {
 }
 
 /// Returns every role with the verbs that it grants, for display and selection.
-pub fn role_table() -> [(Role, [(Verb, bool); 16]); 5] {
+pub fn role_table() -> [(Role, [(Verb, bool); 17]); 6] {
     Role::ALL.map(|role| (role, Verb::ALL.map(|verb| (verb, role.may(verb)))))
 }
 
@@ -148,7 +154,8 @@ mod tests {
                 "viewer: view znode_read",
                 "editor: view znode_read znode_write znode_delete",
                 "operator: view znode_read log_read create scale restart configure upgrade stop start delete",
-                "admin: view znode_read log_read create scale restart configure upgrade stop start delete package audit_read admin",
+                "approver: view znode_read approve",
+                "admin: view znode_read log_read create scale restart configure upgrade stop start delete package approve audit_read admin",
                 "auditor: view audit_read",
             ]
         );
