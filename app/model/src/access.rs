@@ -10,6 +10,7 @@ mod one_time_secret;
 mod rights;
 mod role;
 mod scope;
+mod temporary;
 mod token;
 pub mod viewer;
 
@@ -23,4 +24,5 @@ pub use one_time_secret::OneTimeSecret;
 pub use rights::{Binding, Rights, minimal_role};
 pub use role::{Role, Verb, role_table};
 pub use scope::{Scope, ScopeError};
+pub use temporary::{RoleDuration, RoleDurationError, RoleForm, RoleRequest, RolesPage, TemporaryBinding};
 pub use token::{TokenForm, TokenId, TokenRow, TokensPage};
