@@ -69,6 +69,7 @@ impl Rejection {
                 None => return Some(Self::Incomplete),
             },
             "forbidden" => return Some(Self::Forbidden),
+            "temporary_admin" => AppError::TemporaryAdmin,
             "last_admin" => AppError::LastAdmin,
             "wrong_password" => AppError::WrongPassword,
             "platform_refused" => AppError::PlatformRefused { message: form.message.clone() },

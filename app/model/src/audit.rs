@@ -41,6 +41,8 @@ pub enum AuditAction {
     EnableAccount,
     BindRole,
     UnbindRole,
+    /// A temporary role reached its end.
+    ExpireRole,
     /// End a user's web session.
     EndSession,
     CreateToken,
@@ -121,7 +123,7 @@ pub enum AuditAction {
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [AuditAction; 64] = [
+    pub const ALL: [AuditAction; 65] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
         AuditAction::Create,
@@ -140,6 +142,7 @@ impl AuditAction {
         AuditAction::EnableAccount,
         AuditAction::BindRole,
         AuditAction::UnbindRole,
+        AuditAction::ExpireRole,
         AuditAction::EndSession,
         AuditAction::CreateToken,
         AuditAction::RevokeToken,

@@ -66,6 +66,8 @@ pub enum AppError {
     NoSuchGrant,
     /// The change would remove the last global administrator.
     LastAdmin,
+    /// Granting access takes an administrator whose role doesn't expire.
+    TemporaryAdmin,
     /// The user's current password didn't match.
     WrongPassword,
     /// The viewer's roles don't grant `verb`.
@@ -248,7 +250,7 @@ pub enum AppError {
 
 impl AppError {
     /// The keys of all variants, except five that only occur when a browser signs in.
-    pub const KINDS: [&'static str; 52] = [
+    pub const KINDS: [&'static str; 53] = [
         "signed_out",
         "sign_in_refused",
         "sign_in_slowed",
@@ -258,6 +260,7 @@ impl AppError {
         "no_account",
         "no_such_grant",
         "last_admin",
+        "temporary_admin",
         "wrong_password",
         "forbidden",
         "no_ensemble",
@@ -309,6 +312,7 @@ impl AppError {
             AppError::SignedOut | AppError::SignInRefused { .. } | AppError::OidcRefused { .. } | AppError::TokenRefused => 401,
             AppError::Forbidden { .. }
             | AppError::AccountDisabled
+            | AppError::TemporaryAdmin
             | AppError::ZnodeDenied { .. }
             | AppError::EnsembleRefuses { .. }
             | AppError::EnsembleTls { .. }

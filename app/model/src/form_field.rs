@@ -41,6 +41,8 @@ pub enum Field {
     Role,
     Scope,
     Days,
+    /// How long a role lasts.
+    Duration,
     Password,
     /// Certificates in PEM, and a key.
     Certificates,
@@ -113,6 +115,7 @@ impl Field {
             Field::Kind => "kind",
             Field::Role => "role",
             Field::Scope => "scope",
+            Field::Duration => "duration",
             Field::Days => "days",
             Field::Password => "password",
             Field::Certificates => "certificates",
@@ -278,6 +281,10 @@ pub enum FieldError {
     },
     /// The user's roles don't cover the target.
     NotGranted,
+    /// The user's permanent roles already include the requested one.
+    AlreadyGranted,
+    /// Not a valid duration of a role.
+    NotADuration,
     /// Menagerie is restricted to another namespace of this cluster.
     OtherNamespace {
         only: String,

@@ -33,6 +33,7 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::DisableAccount => "Disable account",
         AuditAction::EnableAccount => "Enable account",
         AuditAction::BindRole => "Bind role",
+        AuditAction::ExpireRole => "Role expired",
         AuditAction::UnbindRole => "Remove role",
         AuditAction::EndSession => "End session",
         AuditAction::CreateToken => "Create token",

@@ -49,6 +49,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Kind => "Kind",
         Field::Role => "Role",
         Field::Scope => "Scope",
+        Field::Duration => "Duration",
         Field::Days => "Days",
         Field::Password => "Password",
         Field::Certificates => "Certificates",
@@ -139,6 +140,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::TokenRefused => pair("Invalid token.", "It is unknown, expired or revoked."),
         AppError::NoAccount => pair("Account not found.", "Check the address."),
         AppError::NoSuchGrant => pair("It no longer exists.", "It has already been removed."),
+        AppError::TemporaryAdmin => pair("A temporary administrator can't grant access.", "Ask an administrator whose role doesn't expire."),
         AppError::LastAdmin => pair("This is the last administrator.", "Make someone else an administrator of everything first."),
         AppError::WrongPassword => pair("Wrong password.", "Enter your current password."),
         AppError::NoEnsemble { name } => (
@@ -254,6 +256,7 @@ pub const fn verb_label(verb: Verb) -> &'static str {
         Verb::Package => "manage packages",
         Verb::ZnodeWrite => "write znodes",
         Verb::ZnodeDelete => "delete znodes",
+        Verb::Approve => "approve requests",
         Verb::LogRead => "read logs",
     }
 }
@@ -331,6 +334,8 @@ fn field_error(field: Field, error: &FieldError) -> String {
         .into(),
         FieldError::TooLong { limit } => format!("At most {limit} characters."),
         FieldError::NameMismatch { name } => format!("The name does not match. Type “{name}”."),
+        FieldError::NotADuration => "Enter a duration from 1m to 365d, such as 30m, 2h or 7d.".into(),
+        FieldError::AlreadyGranted => "You already have these permissions, and they don't expire.".into(),
         FieldError::NotGranted => "You don't have permission there.".into(),
         FieldError::OtherNamespace { only } => format!("On this cluster, Menagerie manages only the namespace `{only}`."),
         FieldError::NoNode { fit } => node::fit(fit),

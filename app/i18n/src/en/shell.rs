@@ -43,6 +43,7 @@ pub const SHELL: ShellMessages = ShellMessages {
         Role::Viewer => "viewer",
         Role::Operator => "operator",
         Role::Admin => "administrator",
+        Role::Approver => "approver",
         Role::Auditor => "auditor",
         Role::Editor => "editor",
     },

@@ -33,6 +33,7 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::DisableAccount => "停用账号",
         AuditAction::EnableAccount => "启用账号",
         AuditAction::BindRole => "绑定角色",
+        AuditAction::ExpireRole => "角色到期",
         AuditAction::UnbindRole => "解除角色",
         AuditAction::EndSession => "结束会话",
         AuditAction::CreateToken => "创建令牌",

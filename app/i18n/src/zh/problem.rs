@@ -49,6 +49,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Kind => "类型",
         Field::Role => "角色",
         Field::Scope => "范围",
+        Field::Duration => "时长",
         Field::Days => "天数",
         Field::Password => "密码",
         Field::Certificates => "证书",
@@ -129,6 +130,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::TokenRefused => pair("令牌无效。", "它不存在、已到期或已被吊销。"),
         AppError::NoAccount => pair("没有这个账号。", "地址输入有误。"),
         AppError::NoSuchGrant => pair("它已不存在。", "已有人把它移除了。"),
+        AppError::TemporaryAdmin => pair("临时管理员不能授予访问权限。", "请联系角色不会到期的管理员。"),
         AppError::LastAdmin => pair("没有执行：否则将没有人拥有全部权限。", "请先让另一个人成为全局管理员。"),
         AppError::WrongPassword => pair("这不是你的密码。", "请输入你登录时用的密码。"),
         AppError::NoEnsemble { name } => {
@@ -232,6 +234,7 @@ pub const fn verb_label(verb: Verb) -> &'static str {
         Verb::Package => "管理软件包",
         Verb::ZnodeWrite => "写入 znode",
         Verb::ZnodeDelete => "删除 znode",
+        Verb::Approve => "审批申请",
         Verb::LogRead => "读取日志",
     }
 }
@@ -305,6 +308,8 @@ fn field_error(field: Field, error: &FieldError) -> String {
         .into(),
         FieldError::TooLong { limit } => format!("最多 {limit} 个字符。"),
         FieldError::NameMismatch { name } => format!("请输入其名称“{name}”，以免误操作。"),
+        FieldError::NotADuration => "请输入 1m 到 365d 之间的时长，例如 30m、2h 或 7d。".into(),
+        FieldError::AlreadyGranted => "你已长期拥有这些权限。".into(),
         FieldError::NotGranted => "你的角色不覆盖那里。".into(),
         FieldError::OtherNamespace { only } => format!("Menagerie 在该 Kubernetes 集群中只管理命名空间 `{only}`。"),
         FieldError::NoNode { fit } => node::fit(fit),

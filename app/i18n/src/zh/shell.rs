@@ -43,6 +43,7 @@ pub const SHELL: ShellMessages = ShellMessages {
         Role::Viewer => "查看者",
         Role::Operator => "操作员",
         Role::Admin => "管理员",
+        Role::Approver => "审批人",
         Role::Auditor => "审计员",
         Role::Editor => "数据编辑员",
     },
