@@ -26,6 +26,11 @@ impl Quantity {
         Self::from_units(mib << 20)
     }
 
+    /// Returns thousandths of the unit.
+    pub const fn milli(self) -> u128 {
+        self.0
+    }
+
     /// Returns whole units, rounded up.
     pub const fn units(self) -> u64 {
         let units = self.0.div_ceil(1000);
