@@ -78,6 +78,24 @@ impl RequestContext {
         if self.rights().may_within(verb, scope) { Ok(()) } else { Err(self.deny(verb, None)) }
     }
 
+    /// Returns whether the actor may grant access within a scope.
+    ///
+    /// That takes a permanent administrator. A temporary one could otherwise outlast their role through a binding, a group rule or
+    /// another account.
+    pub fn may_grant(&self, scope: &Scope) -> bool {
+        self.access.permanent_rights().may_within(Verb::Admin, scope)
+    }
+
+    /// Authorises granting access within a scope. See [`Self::may_grant`].
+    pub fn authorize_grant(&self, scope: &Scope) -> Result<()> {
+        self.authorize_within(Verb::Admin, scope)?;
+        if self.may_grant(scope) {
+            return Ok(());
+        }
+        let denied = self.deny(Verb::Admin, None);
+        Err(Error::new(AppError::TemporaryAdmin, "could not grant access with a role that expires").with_source(denied))
+    }
+
     /// Records the denial for the audit log, whichever endpoint was called, and returns the error.
     fn deny(&self, verb: Verb, ensemble: Option<&EnsembleName>) -> Error {
         let denial = Denial {

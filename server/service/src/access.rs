@@ -1,6 +1,7 @@
 //! Users, service accounts and their permissions.
 //!
 //! An administrator of a scope binds roles within it. Managing accounts, sessions and other users' tokens takes a global administrator.
+//! An administrator whose role expires can take access away, but grants none.
 //! Every change is audited in the transaction that makes it.
 
 mod binding;
@@ -27,10 +28,27 @@ use menagerie_model::{
 };
 use menagerie_store::{AccessChange, AuditIntent, ChangeOutcome};
 use serde_json::Value;
+use uuid::Uuid;
 
 use super::Services;
 
 impl Services {
+    /// Returns the account and all that can act as it, because they set its password or may hold one of its active tokens.
+    ///
+    /// Two accounts count as two people only if these sets are disjoint.
+    pub async fn controllers(&self, account: Uuid) -> Result<Vec<Uuid>> {
+        let others = self.store.controllers(account, self.clock.now()).await?;
+        Ok(std::iter::once(account).chain(others.into_iter().map(|(id, _)| id)).collect())
+    }
+
+    /// Returns a context with the current permissions of an account that acted earlier, limited by the token that it used.
+    ///
+    /// Returns `None` if the account is disabled, or the token is revoked or has expired.
+    pub async fn context_for(&self, account: Uuid, token: Option<Uuid>) -> Result<Option<RequestContext>> {
+        self.accounts.refresh().await?;
+        Ok(self.accounts.deferred_context(account, token))
+    }
+
     /// Stores a change with its audit record, and applies it on this replica immediately.
     async fn change_access(
         &self,

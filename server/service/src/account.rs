@@ -57,6 +57,13 @@ pub struct Visitor {
     pub request_id: String,
 }
 
+impl Visitor {
+    /// Stands for Menagerie itself, in work that no client is waiting for.
+    pub(crate) fn internal() -> Self {
+        Self { origin: "menagerie".into(), request_id: Uuid::now_v7().to_string() }
+    }
+}
+
 /// A signed-in user, as stored in a web session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct User {

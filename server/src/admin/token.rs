@@ -54,6 +54,7 @@ pub(super) async fn create(store: &Store, args: &NewToken) -> Result<Report> {
         hint: generated.hint,
         limit,
         expires_at,
+        issued_by: None,
     };
     match apply_change(store, AuditAction::CreateToken, &AccessChange::CreateToken(token), after).await? {
         ChangeOutcome::Done => Ok(Report::success(generated.secret)),
@@ -71,6 +72,7 @@ async fn ensure_service_account(store: &Store, name: &str, binding: &Binding) ->
         kind: AccountKind::Service,
         password_hash: None,
         binding: Some(binding.clone()),
+        created_by: None,
     };
     if apply_change(store, AuditAction::AddAccount, &add, after.clone()).await? == ChangeOutcome::Done {
         return Ok(id);

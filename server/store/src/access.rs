@@ -3,17 +3,21 @@
 
 mod cache;
 mod change;
+mod control;
 mod group_rule;
 mod insert;
 mod list;
+mod temporary;
 mod tokens;
 
+pub(crate) use change::apply_change;
 use menagerie_model::{
     Timestamp,
-    access::{AccountKind, Binding, Role, Scope},
+    access::{AccountKind, Binding, Role, Scope, TemporaryBinding},
     znode::ZnodePath,
 };
 use sqlx::types::Uuid;
+pub(crate) use temporary::grant_requested_role;
 
 use super::{Error, Result, Store};
 
@@ -27,11 +31,14 @@ pub enum AccessChange {
         kind: AccountKind,
         password_hash: Option<String>,
         binding: Option<Binding>,
+        /// The account that is shown the password. `None` in the terminal.
+        created_by: Option<Uuid>,
     },
     /// Sets a new password and ends all of the account's sessions.
     SetPassword {
         account: Uuid,
         password_hash: String,
+        set_by: Uuid,
     },
     /// Disables an account and ends its sessions.
     Disable {
@@ -47,7 +54,13 @@ pub enum AccessChange {
         account: Uuid,
         binding: Binding,
     },
-    /// Removes a binding.
+    /// Grants a role for a time, whatever other bindings the account has.
+    BindTemporarily {
+        id: Uuid,
+        account: Uuid,
+        temporary: TemporaryBinding,
+    },
+    /// Removes a permanent or temporary binding.
     Unbind {
         id: Uuid,
     },
@@ -94,6 +107,8 @@ pub struct NewToken {
     pub limit: Binding,
     /// The expiry time, at most 366 days ahead.
     pub expires_at: Timestamp,
+    /// The account that is shown the secret. `None` in the terminal.
+    pub issued_by: Option<Uuid>,
 }
 
 /// The outcome of an [`AccessChange`].
@@ -126,7 +141,11 @@ fn parse_binding(role: String, scope_columns: [Option<String>; 3], path: Option<
     Ok(Binding { role: Role::from_key(&role).ok_or_else(|| unreadable("a role", &role))?, scope: scope.with_path(path) })
 }
 
-/// Returns the table that a row of the `account_role` view comes from.
-fn role_table(group_name: Option<&str>) -> &'static str {
-    if group_name.is_some() { "group_rule" } else { "access_binding" }
+/// Returns the table that a row of the `account_grant` view comes from.
+fn role_table(group_name: Option<&str>, is_temporary: bool) -> &'static str {
+    match group_name {
+        Some(_) => "group_rule",
+        None if is_temporary => "temporary_binding",
+        None => "access_binding",
+    }
 }

@@ -1,4 +1,4 @@
-//! Keeps the access cache in sync with Postgres, and records last-seen times and denied requests.
+//! Keeps the access cache in sync with Postgres, ends expired roles, and records last-seen times and denied requests.
 //!
 //! # Invariants
 //!
@@ -21,11 +21,23 @@ use tracing::{debug, error};
 
 /// A change on another replica takes effect here within this interval, plus the time to reload the cache.
 const REFRESH_INTERVAL: Duration = Duration::from_millis(500);
-/// How often last-seen times are written.
-const LAST_SEEN_INTERVAL: Duration = Duration::from_secs(10);
+/// How often last-seen times are written and expired bindings are audited.
+const WRITE_INTERVAL: Duration = Duration::from_secs(10);
 
-/// Refreshes the access cache until cancelled. While Postgres is unavailable, the cache stays unchanged.
+/// Keeps the access cache current until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+    tokio::join!(follow_postgres(&services, &stop), evict_expired_bindings(&services, &stop));
+}
+
+/// Runs apart from [`follow_postgres`], so that a hanging query doesn't keep an expired role's streams open.
+async fn evict_expired_bindings(services: &Services, stop: &CancellationToken) {
+    while stop.run_until_cancelled(sleep(REFRESH_INTERVAL)).await.is_some() {
+        services.accounts.evict_expired_bindings();
+    }
+}
+
+/// Refreshes the access cache. While Postgres is unavailable, the cache keeps its contents.
+async fn follow_postgres(services: &Services, stop: &CancellationToken) {
     let mut written_at = Instant::now();
     loop {
         tokio::select! {
@@ -35,8 +47,11 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
         if let Err(error) = services.accounts.refresh().await {
             debug!("{}", error.chain());
         }
-        if written_at.elapsed() >= LAST_SEEN_INTERVAL {
+        if written_at.elapsed() >= WRITE_INTERVAL {
             written_at = Instant::now();
+            if let Err(error) = services.sweep_expired_bindings().await {
+                debug!("{}", error.chain());
+            }
             if let Err(error) = services.accounts.flush_activity().await {
                 debug!("{}", error.chain());
             }

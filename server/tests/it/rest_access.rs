@@ -131,6 +131,7 @@ async fn expired_token_is_rejected_and_its_stream_closes() {
     let secret = "mng_for-three-seconds";
     let now = services.clock.now();
     let new_token = NewToken {
+        issued_by: None,
         id: uuid::Uuid::now_v7(),
         account: account.0.parse().unwrap(),
         name: "brief".into(),

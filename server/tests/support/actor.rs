@@ -13,7 +13,7 @@ pub fn admin(name: &str) -> RequestContext {
 }
 
 pub fn with_roles(name: &str, bindings: Vec<Binding>) -> RequestContext {
-    let entry = AccountEntry { name: name.into(), kind: AccountKind::User, bindings };
+    let entry = AccountEntry { name: name.into(), kind: AccountKind::User, bindings, temporary: Vec::new() };
     let cache = AccessCache { revision: 1, accounts: HashMap::from([(Uuid::nil(), entry)]), tokens: HashMap::new() };
     let (_, cache) = watch::channel(Arc::new(cache));
     RequestContext {

@@ -66,6 +66,9 @@ pub struct BindingRow {
     /// The OIDC group that the binding comes from. `None` if it was bound directly to the account.
     #[serde(default)]
     pub group: Option<String>,
+    /// `None` for a permanent binding.
+    #[serde(default)]
+    pub expires_at: Option<Timestamp>,
     /// Whether the viewer may remove the binding.
     pub removable: bool,
 }

@@ -1,16 +1,18 @@
 //! An in-memory cache of all accounts, bindings and tokens.
 //!
 //! It follows Postgres within a second, and keeps its contents while Postgres is unavailable. An account that isn't in it has no
-//! permissions.
+//! permissions. Temporary bindings are compared with the clock at every check, so they expire without Postgres too.
 
 use std::{collections::HashMap, sync::Arc};
 
 use menagerie_model::{
     Timestamp,
-    access::{AccountKind, Binding, Rights},
+    access::{AccountKind, Binding, Rights, TemporaryBinding},
 };
 use tokio::sync::watch;
 use uuid::Uuid;
+
+use crate::clock::Clock;
 
 /// The authorisation data of all users and service accounts at one revision.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -23,11 +25,36 @@ pub struct AccessCache {
     pub tokens: HashMap<[u8; 32], TokenEntry>,
 }
 
+impl AccessCache {
+    pub fn has_expired_bindings(&self, now: Timestamp) -> bool {
+        self.accounts.values().flat_map(|account| &account.temporary).any(|temporary| !temporary.is_active(now))
+    }
+
+    pub fn remove_expired_bindings(&mut self, now: Timestamp) {
+        for account in self.accounts.values_mut() {
+            account.temporary.retain(|temporary| temporary.is_active(now));
+        }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct AccountEntry {
     pub name: String,
     pub kind: AccountKind,
+    /// The bindings that don't expire.
     pub bindings: Vec<Binding>,
+    pub temporary: Vec<TemporaryBinding>,
+}
+
+impl AccountEntry {
+    pub fn rights(&self, now: Timestamp) -> Rights {
+        let active = self.temporary.iter().filter(|temporary| temporary.is_active(now)).map(|temporary| &temporary.binding);
+        Rights::new(self.bindings.iter().chain(active).cloned().collect())
+    }
+
+    pub fn permanent_rights(&self) -> Rights {
+        Rights::new(self.bindings.clone())
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -48,6 +75,8 @@ pub enum AuthMethod {
     Session([u8; 32]),
     /// A token: the SHA-256 of its secret, and its label.
     Token([u8; 32], String),
+    /// An earlier web session, on whose behalf Menagerie now acts. That session may have ended.
+    Deferred,
 }
 
 /// A live view of one actor's entry in the [`AccessCache`].
@@ -74,18 +103,41 @@ impl Access {
     /// Returns the token's label for the audit log.
     pub fn token(&self) -> Option<&str> {
         match &self.auth_method {
-            AuthMethod::Session(_) => None,
+            AuthMethod::Session(_) | AuthMethod::Deferred => None,
             AuthMethod::Token(_, label) => Some(label),
         }
     }
 
     /// Returns the current permissions, which are empty once the account is disabled or the token is revoked.
     pub fn rights(&self) -> Rights {
+        self.limited(|account| account.rights(Clock.now()))
+    }
+
+    /// Returns the current permissions without those of temporary bindings.
+    pub fn permanent_rights(&self) -> Rights {
+        self.limited(AccountEntry::permanent_rights)
+    }
+
+    /// Returns the temporary bindings that haven't expired.
+    pub fn temporary_bindings(&self) -> Vec<TemporaryBinding> {
+        let now = Clock.now();
+        let cache = self.cache.borrow();
+        let all = cache.accounts.get(&self.account).into_iter().flat_map(|account| &account.temporary);
+        all.filter(|temporary| temporary.is_active(now)).cloned().collect()
+    }
+
+    /// Returns whether the actor is a user, with a session or a personal token, rather than a service account.
+    pub fn is_person(&self) -> bool {
+        self.cache.borrow().accounts.get(&self.account).is_some_and(|account| account.kind == AccountKind::User)
+    }
+
+    /// Applies the token's limit, if any, to the account's permissions.
+    fn limited(&self, rights_of: impl FnOnce(&AccountEntry) -> Rights) -> Rights {
         let cache = self.cache.borrow();
         let Some(account) = cache.accounts.get(&self.account) else { return Rights::default() };
-        let rights = Rights::new(account.bindings.clone());
+        let rights = rights_of(account);
         match &self.auth_method {
-            AuthMethod::Session(_) => rights,
+            AuthMethod::Session(_) | AuthMethod::Deferred => rights,
             AuthMethod::Token(key, _) => match cache.tokens.get(key) {
                 Some(token) if token.account == self.account => rights.with_limit(Some(token.limit.clone())),
                 _ => Rights::default(),
@@ -95,12 +147,12 @@ impl Access {
 
     /// Returns the permissions of another account.
     pub fn rights_of(&self, account: Uuid) -> Rights {
-        Rights::new(self.cache.borrow().accounts.get(&account).map(|account| account.bindings.clone()).unwrap_or_default())
+        self.cache.borrow().accounts.get(&account).map(|account| account.rights(Clock.now())).unwrap_or_default()
     }
 
     pub fn token_id(&self) -> Option<Uuid> {
         match &self.auth_method {
-            AuthMethod::Session(_) => None,
+            AuthMethod::Session(_) | AuthMethod::Deferred => None,
             AuthMethod::Token(key, _) => self.cache.borrow().tokens.get(key).map(|token| token.id),
         }
     }
@@ -108,7 +160,7 @@ impl Access {
     /// Returns the token's expiry. The expiry of web sessions is handled elsewhere.
     pub fn expires_at(&self) -> Option<Timestamp> {
         match &self.auth_method {
-            AuthMethod::Session(_) => None,
+            AuthMethod::Session(_) | AuthMethod::Deferred => None,
             AuthMethod::Token(key, _) => self.cache.borrow().tokens.get(key).map(|token| token.expires_at),
         }
     }
@@ -130,7 +182,7 @@ mod tests {
     }
 
     fn cache(role: Role) -> Arc<AccessCache> {
-        let account = AccountEntry { name: "mei".into(), kind: AccountKind::User, bindings: vec![binding(role)] };
+        let account = AccountEntry { name: "mei".into(), kind: AccountKind::User, bindings: vec![binding(role)], temporary: Vec::new() };
         let token = TokenEntry {
             id: Uuid::nil(),
             label: "ci".into(),
@@ -150,6 +202,19 @@ mod tests {
         assert!(!access.rights().may_somewhere(Verb::Restart) && access.rights().may_somewhere(Verb::View));
         sender.send_replace(Arc::default());
         assert!(!access.rights().may_somewhere(Verb::View), "a disabled account can do nothing");
+    }
+
+    #[test]
+    fn temporary_binding_expires_without_cache_update() {
+        let mut cache = Arc::unwrap_or_clone(cache(Role::Viewer));
+        let lasting = |role, ms| TemporaryBinding { binding: binding(role), expires_at: Clock.now().plus_ms(ms) };
+        cache.accounts.get_mut(&Uuid::nil()).unwrap().temporary = vec![lasting(Role::Admin, 3_600_000), lasting(Role::Editor, -1)];
+        let (_sender, receiver) = watch::channel(Arc::new(cache));
+        let access = Access::new(receiver, Uuid::nil(), AuthMethod::Deferred);
+        assert!(access.rights().may_somewhere(Verb::Admin));
+        assert!(!access.permanent_rights().may_somewhere(Verb::Admin));
+        assert!(!access.rights().may_somewhere(Verb::ZnodeWrite));
+        assert!(!access.rights_of(Uuid::nil()).may_somewhere(Verb::ZnodeWrite));
     }
 
     #[test]

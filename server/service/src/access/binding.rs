@@ -5,28 +5,62 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{AccountId, Binding, BindingId, Verb},
+    access::{AccountId, Binding, BindingId, BindingRow, RoleForm, TemporaryBinding, Verb},
     audit::AuditAction,
     error::AppError,
 };
-use menagerie_store::AccessChange;
+use menagerie_store::{AccessChange, AuditIntent};
 use serde_json::json;
 use uuid::Uuid;
 
 use super::{Services, validate};
+use crate::account::Visitor;
 
 impl Services {
-    /// Binds a role to an account, on a scope.
+    /// Binds a role to an account permanently.
     pub async fn bind_role(&self, cx: &RequestContext, id: &AccountId, role: &str, scope: &str) -> Result<(BindingId, Binding)> {
+        let form = RoleForm { role: role.into(), scope: scope.into(), duration: String::new() };
+        self.add_binding(cx, id, &form).await.map(|row| (row.id, row.binding))
+    }
+
+    /// Binds a role to an account. It expires if the form has a duration.
+    pub async fn add_binding(&self, cx: &RequestContext, id: &AccountId, form: &RoleForm) -> Result<BindingRow> {
         cx.authorize_somewhere(Verb::Admin)?;
-        let binding = validate::binding(role, scope)?;
-        cx.authorize_within(Verb::Admin, &binding.scope)?;
+        let binding = validate::binding(&form.role, &form.scope)?;
+        let duration = if form.duration.is_empty() { None } else { Some(validate::duration(&form.duration)?) };
+        cx.authorize_grant(&binding.scope)?;
         let (account, name) = self.resolve_account(id).await?;
-        let after = json!({ "account": name, "role": binding.role, "scope": binding.scope });
+        let expires_at = duration.map(|duration| self.clock.now().plus_ms(duration.ms()));
+        let mut after = json!({ "account": name, "role": binding.role, "scope": binding.scope });
         let id = Uuid::now_v7();
-        let change = AccessChange::Bind { id, account, binding: binding.clone() };
+        let change = match expires_at {
+            None => AccessChange::Bind { id, account, binding: binding.clone() },
+            Some(expires_at) => {
+                after["expires_at"] = expires_at.rfc3339().into();
+                AccessChange::BindTemporarily { id, account, temporary: TemporaryBinding { binding: binding.clone(), expires_at } }
+            }
+        };
         self.change_access(cx, AuditAction::BindRole, &change, (None, Some(after))).await?;
-        Ok((BindingId(id.to_string()), binding))
+        Ok(BindingRow { id: BindingId(id.to_string()), binding, group: None, expires_at, removable: true })
+    }
+
+    /// Deletes and audits expired bindings. They grant nothing even before this runs.
+    pub async fn sweep_expired_bindings(&self) -> Result<()> {
+        let Visitor { origin, request_id } = Visitor::internal();
+        let intent = AuditIntent {
+            at: self.clock.now(),
+            actor: origin.clone(),
+            action: AuditAction::ExpireRole,
+            ensemble: None,
+            reason: None,
+            origin,
+            request_id,
+            operation: None,
+            before: None,
+            after: None,
+            token: None,
+        };
+        Ok(self.store.sweep_temporary_bindings(&intent).await?)
     }
 
     /// Removes a binding and returns the account that had it.

@@ -50,7 +50,7 @@ impl Services {
         cx.authorize_somewhere(Verb::Admin)?;
         let group = validate::group(&form.group)?;
         let binding = validate::binding(&form.role, &form.scope)?;
-        cx.authorize_within(Verb::Admin, &binding.scope)?;
+        cx.authorize_grant(&binding.scope)?;
         let id = Uuid::now_v7();
         let after = audit_json(&group, &binding, false);
         let change = AccessChange::AddRule { id, group, binding };
@@ -61,6 +61,9 @@ impl Services {
     /// Enables or disables a rule. Writes and audits nothing if the rule is already in that state.
     pub async fn set_group_rule_enabled(&self, cx: &RequestContext, id: &GroupRuleId, is_enabled: bool) -> Result<()> {
         let (id, rule) = self.find_group_rule(cx, id).await?;
+        if is_enabled {
+            cx.authorize_grant(&rule.binding.scope)?;
+        }
         if rule.enforced == is_enabled {
             return Ok(());
         }

@@ -56,7 +56,7 @@ impl Services {
     pub(super) async fn load_sessions(&self, cx: &RequestContext, account: Uuid) -> Result<Vec<SessionRow>> {
         let current_key = match cx.access.auth_method() {
             AuthMethod::Session(key) => Some(*key),
-            AuthMethod::Token(..) => None,
+            AuthMethod::Token(..) | AuthMethod::Deferred => None,
         };
         let rows = self.store.account_sessions(account, self.clock.now()).await?;
         let sessions = rows.into_iter().map(|row| SessionRow {

@@ -5,7 +5,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{OneTimeSecret, TokenForm, TokenId, TokensPage, Verb},
+    access::{OneTimeSecret, Scope, TokenForm, TokenId, TokensPage, Verb},
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
@@ -56,7 +56,7 @@ impl Services {
             other => validate::id(other, AppError::NoAccount)?,
         };
         if account != cx.account() {
-            self.authorize_global_admin(cx)?;
+            cx.authorize_grant(&Scope::Everything)?;
         } else if !cx.rights().includes(&limit) {
             // A token never grants more than its owner has, so this one would only mislead.
             return Err(invalid(Field::Scope, FieldError::NotGranted));
@@ -66,7 +66,16 @@ impl Services {
         let expires_at = self.clock.now().plus_ms(i64::from(days) * DAY_MS);
         let after = json!({ "account": owner, "token": name, "hint": token.hint, "role": limit.role, "scope": limit.scope, "expires_at": expires_at.rfc3339() });
         let id = Uuid::now_v7();
-        let new = NewToken { id, account, name: name.clone(), secret_hash: token.hash, hint: token.hint, limit, expires_at };
+        let new = NewToken {
+            id,
+            account,
+            name: name.clone(),
+            secret_hash: token.hash,
+            hint: token.hint,
+            limit,
+            expires_at,
+            issued_by: Some(cx.account()),
+        };
         self.change_access(cx, AuditAction::CreateToken, &AccessChange::CreateToken(new), (None, Some(after))).await?;
         Ok((TokenId(id.to_string()), OneTimeSecret { name, secret: token.secret }))
     }

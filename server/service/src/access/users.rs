@@ -5,7 +5,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{AccountForm, AccountId, AccountKind, AccountRow, OneTimeSecret, Rights, UsersPage, UsersQuery, Verb},
+    access::{AccountForm, AccountId, AccountKind, AccountRow, OneTimeSecret, Rights, Scope, UsersPage, UsersQuery, Verb},
     audit::AuditAction,
     error::AppError,
 };
@@ -56,7 +56,7 @@ impl Services {
 
     /// Adds an account. A user account gets a generated password, which is returned only once.
     pub async fn add_account(&self, cx: &RequestContext, form: &AccountForm) -> Result<(AccountId, Option<OneTimeSecret>)> {
-        self.authorize_global_admin(cx)?;
+        cx.authorize_grant(&Scope::Everything)?;
         let name = validate::name(&form.name)?;
         let kind = validate::kind(&form.kind)?;
         let binding = if form.role.trim().is_empty() { None } else { Some(validate::binding(&form.role, &form.scope)?) };
@@ -70,18 +70,18 @@ impl Services {
             }
         };
         let after = json!({ "account": name, "kind": kind, "binding": binding });
-        let change = AccessChange::AddAccount { id, name, kind, password_hash, binding };
+        let change = AccessChange::AddAccount { id, name, kind, password_hash, binding, created_by: Some(cx.account()) };
         self.change_access(cx, AuditAction::AddAccount, &change, (None, Some(after))).await?;
         Ok((AccountId(id.to_string()), initial_password))
     }
 
     /// Generates a new password, which is returned only once. Ends all of the account's web sessions.
     pub async fn reset_password(&self, cx: &RequestContext, id: &AccountId) -> Result<OneTimeSecret> {
-        self.authorize_global_admin(cx)?;
+        cx.authorize_grant(&Scope::Everything)?;
         let (account, name) = self.resolve_account(id).await?;
         let password = secret::generate_password();
         let password_hash = self.accounts.hash_password(SecretString::from(password.clone())).await?;
-        let change = AccessChange::SetPassword { account, password_hash };
+        let change = AccessChange::SetPassword { account, password_hash, set_by: cx.account() };
         self.change_access(cx, AuditAction::SetPassword, &change, (None, Some(json!({ "account": name })))).await?;
         Ok(OneTimeSecret { name, secret: password })
     }
@@ -97,13 +97,17 @@ impl Services {
         if !self.accounts.verify_password(cx, old).await? {
             return Err(Error::new(AppError::WrongPassword, "could not change a password: the old one did not match"));
         }
-        let change = AccessChange::SetPassword { account: cx.account(), password_hash: self.accounts.hash_password(new).await? };
+        let password_hash = self.accounts.hash_password(new).await?;
+        let change = AccessChange::SetPassword { account: cx.account(), password_hash, set_by: cx.account() };
         self.change_access(cx, AuditAction::SetPassword, &change, (None, Some(json!({ "account": cx.actor })))).await
     }
 
     /// Disables or enables an account. Writes and audits nothing if the account is already in that state.
     pub async fn set_disabled(&self, cx: &RequestContext, id: &AccountId, disabled: bool) -> Result<()> {
         self.authorize_global_admin(cx)?;
+        if !disabled {
+            cx.authorize_grant(&Scope::Everything)?;
+        }
         let account = validate::id(&id.0, AppError::NoAccount)?;
         let (name, is_disabled) = self.store.account_status(account).await?.ok_or_else(|| no_account(account))?;
         if is_disabled == disabled {

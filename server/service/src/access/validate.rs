@@ -2,7 +2,7 @@
 
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
-    access::{AccountKind, Binding, Role, Scope},
+    access::{AccountKind, Binding, Role, RoleDuration, Scope},
     form_field::{Field, FieldError},
 };
 use uuid::Uuid;
@@ -46,6 +46,10 @@ pub fn binding(role: &str, scope: &str) -> Result<Binding> {
 pub fn scope(input: &str) -> Result<Scope> {
     let not_a_scope = |_| invalid(Field::Scope, FieldError::NotAScope { value: truncate(input) });
     if input.trim().is_empty() { Err(invalid(Field::Scope, FieldError::Missing)) } else { input.parse().map_err(not_a_scope) }
+}
+
+pub(super) fn duration(input: &str) -> Result<RoleDuration> {
+    input.parse().map_err(|_| invalid(Field::Duration, FieldError::NotADuration))
 }
 
 pub fn days(input: &str) -> Result<u16> {

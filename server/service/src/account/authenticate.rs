@@ -28,6 +28,15 @@ impl Accounts {
         Ok(())
     }
 
+    /// Drops expired bindings from the cache, which makes open streams check their permissions again.
+    pub fn evict_expired_bindings(&self) {
+        let now = self.clock.now();
+        let has_expired = self.cache.borrow().has_expired_bindings(now);
+        if has_expired {
+            self.cache.send_modify(|cache| Arc::make_mut(cache).remove_expired_bindings(now));
+        }
+    }
+
     /// Refreshes the cache after a miss, because another replica may have just added the account or token.
     ///
     /// Only one refresh runs at a time, and it serves every request that arrived before it began. Without Postgres the cache stays
@@ -75,6 +84,21 @@ impl Accounts {
         Ok(self.request_context(name, token.account, AuthMethod::Token(key, token.label), visitor))
     }
 
+    /// Builds a context from the cache for an account that authenticated earlier, optionally with a token.
+    pub(crate) fn deferred_context(&self, account: Uuid, token: Option<Uuid>) -> Option<RequestContext> {
+        let cache = self.cache.borrow().clone();
+        let name = cache.accounts.get(&account)?.name.clone();
+        let now = self.clock.now();
+        let method = match token {
+            None => AuthMethod::Deferred,
+            Some(id) => {
+                let (key, token) = cache.tokens.iter().find(|(_, token)| token.id == id && token.expires_at > now)?;
+                AuthMethod::Token(*key, token.label.clone())
+            }
+        };
+        Some(self.request_context(name, account, method, &Visitor::internal()))
+    }
+
     fn request_context(&self, actor: String, account: Uuid, method: AuthMethod, visitor: &Visitor) -> RequestContext {
         RequestContext {
             actor,
@@ -91,6 +115,7 @@ impl Accounts {
         is_known
             && match cx.access.auth_method() {
                 AuthMethod::Session(key) => self.sessions.is_live(*key).await,
+                AuthMethod::Deferred => true,
                 AuthMethod::Token(..) => cx.access.expires_at().is_some_and(|end| end > self.clock.now()),
             }
     }

@@ -3,12 +3,12 @@
 //!
 //! # Invariants
 //!
-//! - One administrator always remains.
+//! - One permanent administrator always remains.
 
 use menagerie_model::Timestamp;
 use sqlx::{PgConnection, types::Uuid};
 
-use super::{AccessChange, ChangeOutcome};
+use super::{AccessChange, ChangeOutcome, control, temporary};
 use crate::{AuditIntent, Result, Store, audit::append_done, error::run_query};
 
 impl Store {
@@ -16,11 +16,7 @@ impl Store {
     pub async fn change_access(&self, change: &AccessChange, intent: &AuditIntent, now: Timestamp) -> Result<ChangeOutcome> {
         run_query("change access", async {
             let mut tx = self.begin().await?;
-            sqlx::query!("lock table access_binding in share row exclusive mode").execute(&mut *tx).await?;
-            let mut outcome = apply(&mut tx, change, now).await?;
-            if outcome == ChangeOutcome::Done && can_remove_admin(change) && !has_admin(&mut tx).await? {
-                outcome = ChangeOutcome::LastAdmin;
-            }
+            let outcome = apply_change(&mut tx, change, now).await?;
             if outcome == ChangeOutcome::Done {
                 append_done(&mut tx, intent).await?;
                 tx.commit().await?;
@@ -31,16 +27,35 @@ impl Store {
     }
 }
 
-async fn apply(tx: &mut PgConnection, change: &AccessChange, now: Timestamp) -> sqlx::Result<ChangeOutcome> {
+/// Applies a change in the caller's transaction, which must audit it afterwards, or roll back unless the outcome is `Done`.
+pub(crate) async fn apply_change(tx: &mut PgConnection, change: &AccessChange, now: Timestamp) -> sqlx::Result<ChangeOutcome> {
+    lock(tx).await?;
+    let outcome = write(tx, change, now).await?;
+    if outcome != ChangeOutcome::Done {
+        return Ok(outcome);
+    }
+    if can_remove_admin(change) && !has_admin(tx).await? {
+        return Ok(ChangeOutcome::LastAdmin);
+    }
+    control::record(tx, change).await?;
+    Ok(ChangeOutcome::Done)
+}
+
+/// Waits for other access changes. To avoid deadlocks, this comes before the transaction's first audit row.
+pub(super) async fn lock(tx: &mut PgConnection) -> sqlx::Result<()> {
+    sqlx::query!("lock table access_binding in share row exclusive mode").execute(tx).await.map(drop)
+}
+
+async fn write(tx: &mut PgConnection, change: &AccessChange, now: Timestamp) -> sqlx::Result<ChangeOutcome> {
     match change {
-        AccessChange::AddAccount { id, name, kind, password_hash, binding } => {
+        AccessChange::AddAccount { id, name, kind, password_hash, binding, .. } => {
             let added = super::insert::account(tx, *id, name, *kind, password_hash.as_deref(), now).await?;
             match binding {
                 Some(binding) if added == ChangeOutcome::Done => super::insert::binding(tx, Uuid::now_v7(), *id, binding, now).await,
                 _ => Ok(added),
             }
         }
-        AccessChange::SetPassword { account, password_hash } => {
+        AccessChange::SetPassword { account, password_hash, .. } => {
             let updated = sqlx::query!("update account set password_hash = $2 where id = $1 and kind = 'person'", account, password_hash);
             let updated = updated.execute(&mut *tx).await?.rows_affected();
             end_sessions(tx, *account).await?;
@@ -58,8 +73,13 @@ async fn apply(tx: &mut PgConnection, change: &AccessChange, now: Timestamp) -> 
             Ok(done_or_not_found(enabled.execute(tx).await?.rows_affected()))
         }
         AccessChange::Bind { id, account, binding } => super::insert::binding(tx, *id, *account, binding, now).await,
+        AccessChange::BindTemporarily { id, account, temporary } => {
+            temporary::insert(tx, *id, *account, temporary, now).await.map(done_or_not_found)
+        }
         AccessChange::Unbind { id } => {
-            Ok(done_or_not_found(sqlx::query!("delete from access_binding where id = $1", id).execute(tx).await?.rows_affected()))
+            let permanent = sqlx::query!("delete from access_binding where id = $1", id).execute(&mut *tx).await?;
+            let temporary = sqlx::query!("delete from temporary_binding where id = $1", id).execute(tx).await?;
+            Ok(done_or_not_found(permanent.rows_affected() + temporary.rows_affected()))
         }
         AccessChange::EndSession { account, key } => {
             let ended = sqlx::query!("delete from web_session where id_hash = $1 and account = $2", &key[..], account);

@@ -43,7 +43,7 @@ impl Store {
             now.to_datetime(),
         );
         let rows = run_query("read a page of accounts", rows.fetch_all(&self.pool)).await?;
-        Ok((self.with_bindings(rows).await?, matched as u32, page as u32))
+        Ok((self.with_bindings(rows, now).await?, matched as u32, page as u32))
     }
 
     /// Returns an account with its bindings.
@@ -58,7 +58,7 @@ impl Store {
             now.to_datetime(),
         );
         let row = run_query("read an account", row.fetch_optional(&self.pool)).await?;
-        Ok(self.with_bindings(row.into_iter().collect()).await?.pop())
+        Ok(self.with_bindings(row.into_iter().collect(), now).await?.pop())
     }
 
     /// Returns an account's name and whether it is disabled. Unlike [`Self::account_row`], this works if its roles can't be read.
@@ -69,27 +69,33 @@ impl Store {
 
     /// Returns a binding and the ID of its account.
     pub async fn find_binding(&self, id: Uuid) -> Result<Option<(Uuid, menagerie_model::access::Binding)>> {
-        let row = sqlx::query!("select account, role, cluster, namespace, ensemble, path from access_binding where id = $1", id);
+        let row = sqlx::query!(
+            r#"select account as "account!", role as "role!", cluster, namespace, ensemble, path, expires_at
+               from account_grant where id = $1 and group_name is null"#,
+            id
+        );
         let row = run_query("read a role binding", row.fetch_optional(&self.pool)).await?;
         let Some(row) = row else { return Ok(None) };
         let binding = parse_binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
-        Ok(Some((row.account, self.unreadable.check("access_binding", id, binding)?)))
+        Ok(Some((row.account, self.unreadable.check(role_table(None, row.expires_at.is_some()), id, binding)?)))
     }
 
-    async fn with_bindings(&self, rows: Vec<ListedAccount>) -> Result<Vec<AccountRow>> {
+    async fn with_bindings(&self, rows: Vec<ListedAccount>, now: Timestamp) -> Result<Vec<AccountRow>> {
         let ids: Vec<Uuid> = rows.iter().map(|row| row.id).collect();
         let bindings = sqlx::query!(
-            r#"select id as "id!", account as "account!", group_name, role as "role!", cluster, namespace, ensemble, path
-               from account_role where account = any($1) order by group_name nulls first, id"#,
-            &ids
+            r#"select id as "id!", account as "account!", group_name, role as "role!", cluster, namespace, ensemble, path, expires_at
+               from account_grant where account = any($1) and (expires_at is null or expires_at > $2) order by group_name nulls first, id"#,
+            &ids,
+            now.to_datetime(),
         );
         let mut by_account: HashMap<Uuid, Vec<BindingRow>> = HashMap::new();
         for row in run_query("read role bindings", bindings.fetch_all(&self.pool)).await? {
             let binding = parse_binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
             by_account.entry(row.account).or_default().push(BindingRow {
                 id: BindingId(row.id.to_string()),
-                binding: self.unreadable.check(role_table(row.group_name.as_deref()), row.id, binding)?,
+                binding: self.unreadable.check(role_table(row.group_name.as_deref(), row.expires_at.is_some()), row.id, binding)?,
                 group: row.group_name,
+                expires_at: row.expires_at.map(Timestamp::from),
                 removable: false,
             });
         }
