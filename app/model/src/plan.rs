@@ -40,7 +40,11 @@ use serde::{Deserialize, Serialize};
 pub use step::{DiffLine, PlannedStep, Step, Write};
 pub use trigger::{PlannedPod, RestartBy, RestartTrigger, TriggerBlocker, is_shell_safe};
 
-use crate::{EnsembleName, Member, QuorumBar, Timestamp, action::ActionKind};
+use crate::{
+    EnsembleName, Member, QuorumBar, Timestamp,
+    action::ActionKind,
+    policy::{CheckResult, PolicyDecision},
+};
 
 /// A checked intent. The same value is displayed, returned by the API, confirmed by its fingerprint and stored with the operation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -69,6 +73,9 @@ pub struct Plan {
     /// The last successful run of this action. Set by the service.
     #[serde(default)]
     pub last: Option<LastRun>,
+    /// What the covering policies say, if there are any. Set by the service.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub policy: Option<PolicyDecision>,
 }
 
 /// Whether a plan may be run.
@@ -105,6 +112,7 @@ impl Plan {
             fingerprint: String::new(),
             planned_at: cx.now,
             last: None,
+            policy: None,
         }
     }
 
@@ -118,6 +126,23 @@ impl Plan {
         self.guards.push(guard);
         self.guards.sort_by_key(|guard| guard.outcome);
         self.verdict = verdict(&self.guards);
+    }
+
+    /// Attaches the decision of the policies, and a blocking guard for each refusal.
+    ///
+    /// Unavailable policies add no guard, so that the plan keeps its fingerprint and can be confirmed once Postgres is back.
+    pub fn set_policy(&mut self, decision: PolicyDecision) {
+        if !decision.is_unavailable() {
+            for check in decision.checks.iter().filter(|check| check.result == CheckResult::Refuses) {
+                self.add_guard(Guard::blocks(GuardFact::Policy(Box::new(check.clone()))));
+            }
+        }
+        self.policy = Some(decision);
+    }
+
+    /// Returns the typical duration of all steps.
+    pub fn estimate_s(&self) -> u32 {
+        self.steps.iter().map(|planned| u32::from(planned.estimate_s)).sum()
     }
 
     /// Returns the first blocking guard's fact.

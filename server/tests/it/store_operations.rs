@@ -53,6 +53,7 @@ fn new_operation(ensemble: &EnsembleName, intent: Intent) -> NewOperation {
         fingerprint: "f00d".into(),
         planned_at: at(0),
         last: None,
+        policy: None,
     };
     NewOperation {
         ensemble: ensemble.clone(),

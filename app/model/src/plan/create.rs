@@ -67,6 +67,7 @@ pub fn plan(name: EnsembleName, spec: CreateSpec, cx: CreateContext) -> Plan {
         fingerprint: String::new(),
         planned_at: cx.now,
         last: None,
+        policy: None,
     }
 }
 

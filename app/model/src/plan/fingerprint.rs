@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::{GuardFact, GuardOutcome, Intent, Plan, Step};
-use crate::EnsembleName;
+use crate::{EnsembleName, policy::PolicyDecision};
 
 /// The part of a plan that is hashed into its fingerprint.
 ///
@@ -15,6 +15,9 @@ pub struct FingerprintInput<'a> {
     intent: &'a Intent,
     against: Vec<(GuardOutcome, GuardFact)>,
     steps: Vec<&'a Step>,
+    /// A user who asked for an approval must not start the change because the rule was lifted meanwhile.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    needs_approval: bool,
 }
 
 impl Plan {
@@ -26,6 +29,7 @@ impl Plan {
             intent: &self.intent,
             against: against.map(|guard| (guard.outcome, guard.fact.without_volatile_parts())).collect(),
             steps: self.steps.iter().map(|planned| &planned.step).collect(),
+            needs_approval: self.policy.as_ref().is_some_and(PolicyDecision::needs_approval),
         }
     }
 }

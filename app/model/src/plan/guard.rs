@@ -9,6 +9,7 @@ use crate::{
     action::{create::VolumePolicy, setting::SettingKey, size::SizeError},
     ensemble::{driver::DriverKind, finding::DownCause, operator_problem::OperatorProblem},
     kubernetes::node::NodeFit,
+    policy::PolicyCheck,
 };
 
 /// The result of one safety check.
@@ -513,6 +514,8 @@ pub enum GuardFact {
     /// The owner continues on its own once it has started.
     #[serde(rename = "NotHeldBack")]
     CannotPause,
+    /// A policy refuses the change.
+    Policy(Box<PolicyCheck>),
 }
 
 impl Guard {

@@ -1,0 +1,63 @@
+//! The tolerations, node selectors, labels and annotations that a team may set.
+
+use serde::{Deserialize, Serialize};
+
+use crate::kubernetes::pod::{PodKey, Toleration, is_label_value, is_qualified_name};
+
+/// The patterns that new entries of a pod template must match. `None` allows any entry, and an empty list allows none.
+///
+/// A pattern is `key` for any value, `key=value` for one value, or `prefix*` for all keys that start so.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PodAllowLists {
+    pub tolerations: Option<Vec<String>>,
+    pub node_selectors: Option<Vec<String>>,
+    pub labels: Option<Vec<String>>,
+    pub annotations: Option<Vec<String>>,
+}
+
+impl PodAllowLists {
+    /// Returns the patterns for a field, or `None` if it isn't restricted.
+    pub fn patterns(&self, key: PodKey) -> Option<&[String]> {
+        match key {
+            PodKey::Tolerations => self.tolerations.as_deref(),
+            PodKey::NodeSelector => self.node_selectors.as_deref(),
+            PodKey::Labels => self.labels.as_deref(),
+            PodKey::Annotations => self.annotations.as_deref(),
+            PodKey::Cpu | PodKey::Memory | PodKey::HeapMb | PodKey::AntiAffinity | PodKey::LogLevel => None,
+        }
+    }
+
+    /// Returns whether a line may be added to a field.
+    pub fn allows(&self, field: PodKey, line: &str) -> bool {
+        let Some(patterns) = self.patterns(field) else { return true };
+        let is_listed = |key: &str, value: Option<&str>| patterns.iter().any(|pattern| matches(pattern, key, value));
+        if field == PodKey::Tolerations {
+            // A toleration without a key tolerates every taint. As the empty key, it only matches `*`.
+            Toleration::parse(line).is_some_and(|entry| is_listed(entry.key.as_deref().unwrap_or_default(), entry.value.as_deref()))
+        } else {
+            line.split_once('=').is_some_and(|(key, value)| is_listed(key, Some(value)))
+        }
+    }
+}
+
+fn matches(pattern: &str, key: &str, value: Option<&str>) -> bool {
+    match (pattern.split_once('='), pattern.strip_suffix('*')) {
+        (Some((listed_key, listed_value)), _) => key == listed_key && value == Some(listed_value),
+        (None, Some(prefix)) => key.starts_with(prefix),
+        (None, None) => key == pattern,
+    }
+}
+
+/// Returns whether some valid entry of the field could match the pattern.
+pub(super) fn is_pattern(field: PodKey, pattern: &str) -> bool {
+    let is_value = |value: &str| match field {
+        PodKey::Annotations => !value.chars().any(char::is_control),
+        _ => is_label_value(value),
+    };
+    match (pattern.split_once('='), pattern.strip_suffix('*')) {
+        (Some((key, value)), _) => is_qualified_name(key) && is_value(value),
+        (None, Some(prefix)) => is_qualified_name(&format!("{prefix}x")),
+        (None, None) => is_qualified_name(pattern),
+    }
+}

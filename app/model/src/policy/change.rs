@@ -1,0 +1,120 @@
+//! Describes a change by its effects, so that every way to the same effect meets the same rule.
+
+use super::{PolicyAction, TimeLimits};
+use crate::{
+    action::{
+        create::{CreateSpec, Preset},
+        pod_template::{PodChange, PodKey},
+    },
+    kubernetes::quantity::Quantity,
+    plan::{Intent, Plan, Step},
+};
+
+/// The effects of a change that policies have rules for.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ProposedChange<'a> {
+    pub actions: Vec<PolicyAction>,
+    /// The version that it installs.
+    pub version: Option<&'a str>,
+    /// The expected duration, which must fit into a window.
+    pub estimate_s: u32,
+    pub(super) restarts_members: bool,
+    pub(super) size: Option<SizeChange>,
+    pub(super) pods: &'a [PodChange],
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum SizeChange {
+    /// A new ensemble, with the preset whose size it has.
+    New(Option<Preset>),
+    GrowsTo(EnsembleSize),
+}
+
+impl<'a> ProposedChange<'a> {
+    /// Describes a change that has no plan.
+    pub fn new(actions: &[PolicyAction], version: Option<&'a str>) -> Self {
+        use PolicyAction::{Configure, PodTemplate, Stop, Upgrade};
+        let restarts_members = actions.iter().any(|action| matches!(action, Configure | PodTemplate | Stop | Upgrade));
+        Self { actions: actions.to_vec(), version, restarts_members, ..Self::default() }
+    }
+
+    /// Describes an intent for an ensemble of the `current` size.
+    pub fn from_intent(intent: &'a Intent, current: EnsembleSize) -> Self {
+        let change = Self::new(&[intent.action().into()], None);
+        let growth = |after: EnsembleSize| after.exceeds(current).then_some(SizeChange::GrowsTo(after));
+        match intent {
+            Intent::Create(spec) => {
+                Self { version: Some(&spec.version), size: Some(SizeChange::New(preset_of(spec))), pods: &spec.pods, ..change }
+            }
+            Intent::Scale { to } => Self { size: growth(EnsembleSize { members: *to, ..current }), ..change },
+            Intent::PodTemplate { changes } => Self { size: growth(current.with_changes(changes)), pods: changes, ..change },
+            Intent::Upgrade { version, .. } => Self { version: Some(version), ..change },
+            Intent::Configure { later, .. } => Self { restarts_members: !later, ..change },
+            Intent::Restart { .. } | Intent::Delete { .. } | Intent::Stop | Intent::Start | Intent::Repair | Intent::Replace { .. } => {
+                change
+            }
+        }
+    }
+
+    /// Like [`Self::from_intent`], with what only the steps tell.
+    pub fn from_plan(plan: &'a Plan, current: EnsembleSize) -> Self {
+        let mut change = Self::from_intent(&plan.intent, current);
+        change.estimate_s = plan.estimate_s();
+        if matches!(plan.intent, Intent::Scale { .. }) {
+            change.restarts_members = plan.steps.iter().any(|planned| matches!(planned.step, Step::RestartMember { .. }));
+        }
+        change
+    }
+
+    pub fn time_limits(&self) -> TimeLimits {
+        self.actions.iter().map(|action| action.time_limits()).max().unwrap_or(TimeLimits::None)
+    }
+}
+
+/// The dimensions in which an ensemble can grow. CPU and memory are per member, and `None` if not requested.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct EnsembleSize {
+    members: u16,
+    cpu: Option<Quantity>,
+    memory: Option<Quantity>,
+}
+
+impl EnsembleSize {
+    pub fn new(members: u16, cpu: Option<&str>, memory: Option<&str>) -> Self {
+        Self { members, cpu: cpu.and_then(Quantity::parse), memory: memory.and_then(Quantity::parse) }
+    }
+
+    /// Returns whether it is larger than `other` in any dimension.
+    pub(super) fn exceeds(self, other: Self) -> bool {
+        self.members > other.members || self.cpu > other.cpu || self.memory > other.memory
+    }
+
+    fn with_changes(mut self, changes: &[PodChange]) -> Self {
+        for change in changes {
+            // Without a value, a member may take whatever its node has.
+            let after = change.after.as_deref().and_then(Quantity::parse).unwrap_or(Quantity::from_units(u64::MAX));
+            match change.key {
+                PodKey::Cpu => self.cpu = Some(after),
+                PodKey::Memory => self.memory = Some(after),
+                _ => {}
+            }
+        }
+        self
+    }
+}
+
+impl From<Preset> for EnsembleSize {
+    fn from(preset: Preset) -> Self {
+        let [members, cpu, memory, ..] = preset.sizes();
+        Self::new(members.parse().unwrap_or_default(), Some(cpu), Some(memory))
+    }
+}
+
+/// Returns the preset with the same amounts, however they are written. The heap is part of the memory, so it may differ.
+fn preset_of(spec: &CreateSpec) -> Option<Preset> {
+    let size = EnsembleSize::new(spec.members, Some(&spec.cpu), Some(&spec.memory)).with_changes(&spec.pods);
+    Preset::ALL.into_iter().find(|&preset| {
+        let [.., storage] = preset.sizes();
+        size == EnsembleSize::from(preset) && Quantity::parse(&spec.storage) == Quantity::parse(storage)
+    })
+}

@@ -1,0 +1,1 @@
+//! Tests of the evaluation, validation and text forms of policies.

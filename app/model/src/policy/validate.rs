@@ -1,0 +1,192 @@
+//! Normalises and validates a policy. The server also checks its time zone.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
+
+use super::{PodAllowLists, Policy, Rule, allow_list::is_pattern};
+use crate::{
+    action::create::Preset,
+    form_field::{Field, FieldError, InvalidField},
+    kubernetes::pod::PodKey,
+};
+
+/// The maximum number of entries in each list of a policy.
+pub const MAX_ENTRIES: u16 = 50;
+const MAX_TEAM_CHARS: u16 = 80;
+const MAX_ENTRY_CHARS: u16 = 200;
+const EXCERPT_CHARS: usize = 80;
+
+/// A field of a policy, other than its scope.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
+pub enum PolicyField {
+    Team,
+    Contact,
+    Presets,
+    Versions,
+    MaxEnsembles,
+    MaxMembers,
+    MaxCpu,
+    MaxMemory,
+    MaxStorage,
+    Tolerations,
+    NodeSelectors,
+    Labels,
+    Annotations,
+    Rules,
+    TimeZone,
+    Windows,
+    Freezes,
+}
+
+impl PolicyField {
+    /// All fields, in form order.
+    pub const ALL: [Self; 17] = [
+        Self::Team,
+        Self::Contact,
+        Self::Presets,
+        Self::Versions,
+        Self::MaxEnsembles,
+        Self::MaxMembers,
+        Self::MaxCpu,
+        Self::MaxMemory,
+        Self::MaxStorage,
+        Self::Tolerations,
+        Self::NodeSelectors,
+        Self::Labels,
+        Self::Annotations,
+        Self::Rules,
+        Self::TimeZone,
+        Self::Windows,
+        Self::Freezes,
+    ];
+
+    /// Returns the field's name in forms.
+    pub const fn key(self) -> &'static str {
+        self.into_str()
+    }
+
+    pub fn invalid(self, error: impl Into<FieldError>) -> InvalidField {
+        InvalidField { field: Field::Policy(self), error: error.into() }
+    }
+
+    /// Returns the pod template field that this field restricts.
+    pub const fn pod_key(self) -> Option<PodKey> {
+        match self {
+            Self::Tolerations => Some(PodKey::Tolerations),
+            Self::NodeSelectors => Some(PodKey::NodeSelector),
+            Self::Labels => Some(PodKey::Labels),
+            Self::Annotations => Some(PodKey::Annotations),
+            _ => None,
+        }
+    }
+}
+
+/// The reason that a value of a policy is invalid. The messages are in the catalogue.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "snake_case")]
+#[error("{self:?}")]
+pub enum PolicyError {
+    NotAVersion {
+        value: String,
+    },
+    NotAPattern {
+        value: String,
+    },
+    NotAWindow {
+        value: String,
+    },
+    NotAFreeze {
+        value: String,
+    },
+    /// A window or a freeze doesn't end after it starts.
+    EmptyPeriod {
+        value: String,
+    },
+    UnknownTimeZone {
+        value: String,
+    },
+    ControlCharacter,
+    /// A list has more than [`MAX_ENTRIES`].
+    TooManyEntries,
+}
+
+impl From<PolicyError> for FieldError {
+    fn from(error: PolicyError) -> Self {
+        Self::Policy(error)
+    }
+}
+
+impl Policy {
+    /// Returns the form in which the policy is stored, so that saving the same rules again changes nothing.
+    #[must_use]
+    pub fn normalized(self) -> Self {
+        let time_zone = self.time_zone.trim();
+        Self {
+            team: self.team.trim().to_owned(),
+            contact: self.contact.trim().to_owned(),
+            presets: Preset::ALL.into_iter().filter(|preset| self.presets.contains(preset)).collect(),
+            versions: normalize_list(self.versions),
+            pods: PodAllowLists {
+                tolerations: self.pods.tolerations.map(normalize_list),
+                node_selectors: self.pods.node_selectors.map(normalize_list),
+                labels: self.pods.labels.map(normalize_list),
+                annotations: self.pods.annotations.map(normalize_list),
+            },
+            rules: self.rules.into_iter().filter(|(_, rule)| *rule != Rule::Free).collect(),
+            time_zone: if time_zone.is_empty() { "UTC" } else { time_zone }.to_owned(),
+            ..self
+        }
+    }
+
+    /// Returns the first error of each field of a normalised policy.
+    pub fn errors(&self) -> Vec<InvalidField> {
+        let scope = self.scope.path().map(|_| InvalidField { field: Field::Scope, error: FieldError::PathNotAllowed });
+        let fields = PolicyField::ALL.into_iter().filter_map(|field| Some(field.invalid(self.field_error(field)?)));
+        scope.into_iter().chain(fields).collect()
+    }
+
+    fn field_error(&self, field: PolicyField) -> Option<FieldError> {
+        let entries = self.entries(field)?;
+        if entries.len() > usize::from(MAX_ENTRIES) {
+            return Some(PolicyError::TooManyEntries.into());
+        }
+        entries.iter().find_map(|entry| entry_error(field, entry))
+    }
+}
+
+fn entry_error(field: PolicyField, entry: &str) -> Option<FieldError> {
+    let limit = if field == PolicyField::Team { MAX_TEAM_CHARS } else { MAX_ENTRY_CHARS };
+    if entry.chars().count() > usize::from(limit) {
+        Some(FieldError::TooLong { limit })
+    } else if entry.chars().any(char::is_control) {
+        Some(PolicyError::ControlCharacter.into())
+    } else if field == PolicyField::Versions && !is_version(entry) {
+        Some(PolicyError::NotAVersion { value: excerpt(entry) }.into())
+    } else if field.pod_key().is_some_and(|key| !is_pattern(key, entry)) {
+        Some(PolicyError::NotAPattern { value: excerpt(entry) }.into())
+    } else {
+        None
+    }
+}
+
+/// Accepts numbers separated by dots, optionally with a build suffix such as `-jre-17`.
+fn is_version(text: &str) -> bool {
+    let (numbers, suffix) = text.split_once('-').unwrap_or((text, ""));
+    let is_number = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+    numbers.split('.').all(is_number) && !text.ends_with('-') && suffix.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c))
+}
+
+/// Trims the entries and drops repeated ones. A blank entry stays and is invalid, because an empty list may allow everything.
+fn normalize_list(entries: Vec<String>) -> Vec<String> {
+    let mut seen = BTreeSet::new();
+    entries.into_iter().map(|entry| entry.trim().to_owned()).filter(|entry| seen.insert(entry.clone())).collect()
+}
+
+/// Shortens invalid input for an error message.
+pub(super) fn excerpt(text: &str) -> String {
+    text.trim().chars().take(EXCERPT_CHARS).collect()
+}
