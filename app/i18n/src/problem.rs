@@ -83,6 +83,7 @@ impl Rejection {
                 None => AppError::BadRequest,
             },
             "no_account" => AppError::NoAccount,
+            "no_policy" => AppError::NoPolicy,
             "no_such_grant" => AppError::NoSuchGrant,
             "cluster_silent" => return Some(Self::ClusterUnreachable),
             "no_ensemble" => return Some(Self::EnsembleGone),

@@ -112,6 +112,9 @@ pub enum AuditAction {
     /// Override an alert rule's limit or duration.
     SetThreshold,
     RemoveThreshold,
+    /// Create or replace the policy of a scope.
+    SetPolicy,
+    RemovePolicy,
     /// Send a test notification.
     TestReceiver,
     /// Create a link to a status page.
@@ -123,7 +126,7 @@ pub enum AuditAction {
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [AuditAction; 65] = [
+    pub const ALL: [AuditAction; 67] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
         AuditAction::Create,
@@ -186,6 +189,8 @@ impl AuditAction {
         AuditAction::UnmuteAlerts,
         AuditAction::SetThreshold,
         AuditAction::RemoveThreshold,
+        AuditAction::SetPolicy,
+        AuditAction::RemovePolicy,
         AuditAction::TestReceiver,
         AuditAction::CreateStatusLink,
         AuditAction::RevokeStatusLink,

@@ -64,6 +64,8 @@ pub enum AppError {
     NoAccount,
     /// There is no such API token, role binding or web session.
     NoSuchGrant,
+    /// The scope has no policy of its own.
+    NoPolicy,
     /// The change would remove the last global administrator.
     LastAdmin,
     /// Granting access takes an administrator whose role doesn't expire.
@@ -250,7 +252,7 @@ pub enum AppError {
 
 impl AppError {
     /// The keys of all variants, except five that only occur when a browser signs in.
-    pub const KINDS: [&'static str; 53] = [
+    pub const KINDS: [&'static str; 54] = [
         "signed_out",
         "sign_in_refused",
         "sign_in_slowed",
@@ -259,6 +261,7 @@ impl AppError {
         "starting",
         "no_account",
         "no_such_grant",
+        "no_policy",
         "last_admin",
         "temporary_admin",
         "wrong_password",
@@ -327,6 +330,7 @@ impl AppError {
             | AppError::NoZnode { .. }
             | AppError::NoObject { .. }
             | AppError::NoAccount
+            | AppError::NoPolicy
             | AppError::NoSuchGrant => 404,
             AppError::PlanOutdated
             | AppError::Busy { .. }

@@ -13,6 +13,7 @@ use crate::{
     ensemble::driver::DriverKind,
     kubernetes::node::NodeFit,
     name::LabelError,
+    policy::{PolicyError, PolicyField},
     znode::change::{QuotaLimit, ZnodeInputError},
 };
 
@@ -90,6 +91,7 @@ pub enum Field {
     Setting(SettingKey),
     /// A field of the pod template.
     Pod(PodKey),
+    Policy(PolicyField),
 }
 
 impl Field {
@@ -141,6 +143,7 @@ impl Field {
             Field::Quota(limit) => limit.key(),
             Field::Setting(key) => key.key(),
             Field::Pod(key) => key.key(),
+            Field::Policy(field) => field.key(),
         }
     }
 }
@@ -298,6 +301,8 @@ pub enum FieldError {
     Setting(SettingError),
     /// Invalid value for a pod template field.
     Pod(PodFieldError),
+    /// Invalid value for a field of a policy.
+    Policy(PolicyError),
     /// Invalid input for a znode.
     Znode(ZnodeInputError),
 }

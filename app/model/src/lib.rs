@@ -25,6 +25,7 @@ pub mod notice;
 pub mod operation;
 pub mod package;
 pub mod plan;
+pub mod policy;
 pub mod shared;
 pub mod timestamp;
 pub mod znode;

@@ -51,7 +51,7 @@ impl FormError {
             | "backup_blocked" | "platform_refused" | "nobody_yet" => Some(409),
             "invalid" | "wrong_password" | "package_faults" => Some(422),
             "forbidden" | "kubernetes_refused" | "account_disabled" | "temporary_admin" => Some(403),
-            "no_ensemble" | "no_account" | "no_such_grant" | "no_cluster" | "no_package" | "no_operator" => Some(404),
+            "no_ensemble" | "no_account" | "no_such_grant" | "no_policy" | "no_cluster" | "no_package" | "no_operator" => Some(404),
             "too_large" => Some(413),
             "sign_in_refused" | "signed_out" | "token_refused" | "company_refused" => Some(401),
             "sign_in_slowed" => Some(429),

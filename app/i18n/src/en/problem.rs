@@ -139,6 +139,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         }
         AppError::TokenRefused => pair("Invalid token.", "It is unknown, expired or revoked."),
         AppError::NoAccount => pair("Account not found.", "Check the address."),
+        AppError::NoPolicy => pair("This scope has no policy of its own.", "The policies of wider scopes still apply."),
         AppError::NoSuchGrant => pair("It no longer exists.", "It has already been removed."),
         AppError::TemporaryAdmin => pair("A temporary administrator can't grant access.", "Ask an administrator whose role doesn't expire."),
         AppError::LastAdmin => pair("This is the last administrator.", "Make someone else an administrator of everything first."),

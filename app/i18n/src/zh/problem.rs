@@ -129,6 +129,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::Starting => pair("Menagerie 仍在启动。", "它还不知道谁可以使用。请几秒后重试；如果一直如此，说明数据库没有应答。"),
         AppError::TokenRefused => pair("令牌无效。", "它不存在、已到期或已被吊销。"),
         AppError::NoAccount => pair("没有这个账号。", "地址输入有误。"),
+        AppError::NoPolicy => pair("此范围没有自己的策略。", "更大范围的策略仍然适用。"),
         AppError::NoSuchGrant => pair("它已不存在。", "已有人把它移除了。"),
         AppError::TemporaryAdmin => pair("临时管理员不能授予访问权限。", "请联系角色不会到期的管理员。"),
         AppError::LastAdmin => pair("没有执行：否则将没有人拥有全部权限。", "请先让另一个人成为全局管理员。"),

@@ -130,7 +130,7 @@ pub(super) fn all() -> Vec<ErrorResponse> {
             "The operation does not exist or is not visible to the caller.",
             vec![AppError::NoOperation { id: operation().0 }],
         ),
-        response("NoGrant", 404, "The resource does not exist.", vec![AppError::NoAccount, AppError::NoSuchGrant]),
+        response("NoGrant", 404, "The resource does not exist.", vec![AppError::NoAccount, AppError::NoSuchGrant, AppError::NoPolicy]),
         response(
             "Conflict",
             409,
