@@ -1,0 +1,90 @@
+//! Who may see a request and act on it.
+
+use serde::{Deserialize, Serialize};
+
+use super::{ChangeRequest, RequestAction};
+use crate::{Verb, access::Rights, error::AppError};
+
+/// Why an account with the right role still can't approve a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ApprovalRefusal {
+    OwnRequest,
+    /// One person controls both accounts, having set a password or issued a token.
+    SharedControl,
+    ServiceAccount,
+}
+
+/// An account's permissions and its relation to a request.
+#[derive(Clone, Debug)]
+pub struct Caller {
+    pub rights: Rights,
+    pub is_requester: bool,
+    pub is_person: bool,
+    /// Whether one person controls both this account and the requester's.
+    pub shares_control: bool,
+}
+
+/// What the viewer can do with a request now.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RequestAbilities {
+    pub actions: Vec<RequestAction>,
+    /// Why the viewer can't approve, although their role would allow it.
+    pub refusal: Option<ApprovalRefusal>,
+}
+
+impl Caller {
+    /// Returns whether the caller may know of the request. A requester who has lost sight of an ensemble loses sight of its requests.
+    pub fn may_view(&self, request: &ChangeRequest) -> bool {
+        if self.is_requester {
+            return request.subject.ensemble().is_none_or(|name| self.rights.may(Verb::View, name));
+        }
+        self.rights.may_within(request.subject.view_verb(), &request.scope)
+    }
+
+    /// Checks an action: first visibility, then the role, then the state, then the rule of two people.
+    pub fn check(&self, action: RequestAction, request: &ChangeRequest) -> Result<(), AppError> {
+        if !self.may_view(request) {
+            return Err(AppError::NoRequest { id: request.id.0.clone() });
+        }
+        if action == RequestAction::Withdraw && !self.is_requester {
+            return Err(AppError::NotRequester);
+        }
+        let missing = match action {
+            RequestAction::Withdraw | RequestAction::Override if self.is_requester => request.subject.missing_verb(&self.rights),
+            _ => Some(request.subject.approve_verb()).filter(|verb| !self.rights.may_within(*verb, &request.scope)),
+        };
+        if let Some(verb) = missing {
+            return Err(AppError::Forbidden { verb });
+        }
+        if !action.applies_to(request.state) {
+            return Err(AppError::WrongRequestState { state: request.state });
+        }
+        match self.approval_refusal() {
+            Some(refusal) if action == RequestAction::Approve => Err(AppError::ApprovalRefused { refusal }),
+            _ => Ok(()),
+        }
+    }
+
+    pub fn abilities(&self, request: &ChangeRequest) -> RequestAbilities {
+        // Requesters withdraw their own requests.
+        let offered = RequestAction::ALL.into_iter().filter(|action| !(self.is_requester && *action == RequestAction::Decline));
+        let refusal = match self.check(RequestAction::Approve, request) {
+            Err(AppError::ApprovalRefused { refusal }) => Some(refusal),
+            _ => None,
+        };
+        RequestAbilities { actions: offered.filter(|action| self.check(*action, request).is_ok()).collect(), refusal }
+    }
+
+    const fn approval_refusal(&self) -> Option<ApprovalRefusal> {
+        if self.is_requester {
+            Some(ApprovalRefusal::OwnRequest)
+        } else if !self.is_person {
+            Some(ApprovalRefusal::ServiceAccount)
+        } else if self.shares_control {
+            Some(ApprovalRefusal::SharedControl)
+        } else {
+            None
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! The states of a request, and the actions by which people change them.
+
+use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
+
+/// The lifecycle state of a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
+pub enum RequestState {
+    /// Waits for a second person.
+    Pending,
+    /// Waits for its start. A request that needs no approval begins here.
+    Approved,
+    /// The operation was recorded, or the direct change is running.
+    Started,
+    /// The direct change was made, or the role granted.
+    Done,
+    /// The direct change failed.
+    Failed,
+    Declined,
+    Withdrawn,
+    /// Not approved or not started in time.
+    Expired,
+    /// What was approved no longer matches the ensemble, the policies or the roles.
+    Outdated,
+}
+
+impl RequestState {
+    pub const ALL: [Self; 9] = [
+        Self::Pending,
+        Self::Approved,
+        Self::Started,
+        Self::Done,
+        Self::Failed,
+        Self::Declined,
+        Self::Withdrawn,
+        Self::Expired,
+        Self::Outdated,
+    ];
+
+    /// Returns the key used in URLs and in the database.
+    pub const fn key(self) -> &'static str {
+        self.into_str()
+    }
+
+    pub fn from_key(key: &str) -> Option<Self> {
+        key.parse().ok()
+    }
+
+    /// Returns whether the request still waits.
+    pub const fn is_open(self) -> bool {
+        matches!(self, Self::Pending | Self::Approved)
+    }
+}
+
+/// What a person can do with an open request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
+pub enum RequestAction {
+    Approve,
+    /// Refuses a pending request, or stops an approved one before its start.
+    Decline,
+    Withdraw,
+    /// Starts an approved request now, regardless of its time, windows and freezes.
+    Override,
+}
+
+impl RequestAction {
+    pub const ALL: [Self; 4] = [Self::Approve, Self::Decline, Self::Withdraw, Self::Override];
+
+    /// Returns the key used in URLs.
+    pub const fn key(self) -> &'static str {
+        self.into_str()
+    }
+
+    pub fn from_key(key: &str) -> Option<Self> {
+        key.parse().ok()
+    }
+
+    pub const fn applies_to(self, state: RequestState) -> bool {
+        match self {
+            Self::Approve => matches!(state, RequestState::Pending),
+            Self::Override => matches!(state, RequestState::Approved),
+            Self::Decline | Self::Withdraw => state.is_open(),
+        }
+    }
+
+    pub const fn needs_reason(self) -> bool {
+        matches!(self, Self::Decline | Self::Override)
+    }
+}

@@ -1,0 +1,114 @@
+//! What a request asks for.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Cause, warnings};
+use crate::{
+    EnsembleName, Verb,
+    access::{Rights, RoleRequest, Scope},
+    audit::AuditAction,
+    direct_change::DirectChange,
+    plan::{GuardFact, Intent, Plan},
+};
+
+/// The requested change.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Subject {
+    /// An operation. Its steps aren't stored: they name pods and the leader, which may change before the start.
+    Operation {
+        ensemble: EnsembleName,
+        /// The ensemble's UID. Empty for a creation.
+        uid: String,
+        intent: Intent,
+        /// The warnings that the requester or the approver has accepted.
+        warnings: Vec<GuardFact>,
+    },
+    /// A change without steps.
+    Direct(DirectChange),
+    /// A role for the requester.
+    Role(RoleRequest),
+}
+
+impl Subject {
+    pub fn from_plan(plan: &Plan) -> Self {
+        Self::Operation {
+            ensemble: plan.ensemble.clone(),
+            uid: plan.uid.clone(),
+            intent: plan.intent.clone(),
+            warnings: warnings::of(plan).cloned().collect(),
+        }
+    }
+
+    pub fn scope(&self) -> Scope {
+        match self {
+            Self::Operation { ensemble, .. } => Scope::Ensemble(ensemble.clone()),
+            Self::Direct(change) => Scope::Ensemble(change.ensemble.clone()).with_path(change.znode_path()),
+            Self::Role(role) => role.scope.clone(),
+        }
+    }
+
+    /// Returns the ensemble that would change. A role changes none.
+    pub const fn ensemble(&self) -> Option<&EnsembleName> {
+        match self {
+            Self::Operation { ensemble, .. } | Self::Direct(DirectChange { ensemble, .. }) => Some(ensemble),
+            Self::Role(_) => None,
+        }
+    }
+
+    /// Returns the action under which the change itself is audited.
+    pub fn audit_action(&self) -> AuditAction {
+        match self {
+            Self::Operation { intent, .. } => intent.action().descriptor().audit_action,
+            Self::Direct(change) => change.audit_action(),
+            Self::Role(_) => AuditAction::BindRole,
+        }
+    }
+
+    /// Returns the verb that lets others than the requester see the request.
+    pub fn view_verb(&self) -> Verb {
+        match self {
+            Self::Direct(change) if change.znode_path().is_some() => Verb::ZnodeRead,
+            Self::Operation { .. } | Self::Direct(_) => Verb::View,
+            Self::Role(_) => Verb::Admin,
+        }
+    }
+
+    /// Returns the verb that an approver needs.
+    pub const fn approve_verb(&self) -> Verb {
+        match self {
+            Self::Operation { .. } | Self::Direct(_) => Verb::Approve,
+            Self::Role(_) => Verb::Admin,
+        }
+    }
+
+    /// Returns the verb that a requester with these rights lacks. Any account can ask for a role.
+    pub fn missing_verb(&self, rights: &Rights) -> Option<Verb> {
+        match self {
+            Self::Operation { ensemble, intent, .. } => Some(intent.action().descriptor().verb).filter(|verb| !rights.may(*verb, ensemble)),
+            Self::Direct(change) => (!change.is_permitted(rights)).then(|| change.verb()),
+            Self::Role(_) => None,
+        }
+    }
+
+    /// Returns why a fresh plan is not for the requested change, if it isn't.
+    pub fn mismatch(&self, plan: &Plan) -> Option<Cause> {
+        match self {
+            Self::Operation { uid, .. } if *uid != plan.uid => Some(Cause::EnsembleGone),
+            Self::Operation { intent, .. } if *intent == plan.intent => None,
+            _ => Some(Cause::ChangeDiffers),
+        }
+    }
+
+    /// Returns the warnings of a fresh plan that haven't been accepted.
+    pub fn new_warnings(&self, plan: &Plan) -> Vec<GuardFact> {
+        let Self::Operation { warnings: accepted, .. } = self else { return Vec::new() };
+        warnings::of(plan).filter(|warning| !warnings::is_accepted(warning, accepted)).cloned().collect()
+    }
+
+    pub fn accept_warnings(&mut self, new: Vec<GuardFact>) {
+        if let Self::Operation { warnings, .. } = self {
+            warnings.extend(new);
+        }
+    }
+}

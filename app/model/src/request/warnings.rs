@@ -1,0 +1,59 @@
+//! Compares the warnings of two plans that may be days apart.
+//!
+//! An election or a live figure must not void an approval. Any other difference does, so a new kind of warning is strict by default.
+
+use crate::{
+    kubernetes::node::NodeFit,
+    plan::{GuardFact, GuardOutcome, Plan},
+};
+
+/// Returns the warnings that a person must accept.
+///
+/// Pauses for elections come and go with the leader, and an image that may have to be pulled only costs time.
+pub fn of(plan: &Plan) -> impl Iterator<Item = &GuardFact> {
+    let warnings = plan.guards.iter().filter(|guard| guard.outcome == GuardOutcome::Warns).map(|guard| &guard.fact);
+    warnings.filter(|fact| !matches!(fact, GuardFact::WritesPause { .. } | GuardFact::LeaderNotLast { .. } | GuardFact::ImagePull { .. }))
+}
+
+/// Returns whether one of `accepted` is the same warning.
+pub fn is_accepted(warning: &GuardFact, accepted: &[GuardFact]) -> bool {
+    let warning = normalize(warning);
+    accepted.iter().any(|accepted| normalize(accepted) == warning)
+}
+
+/// Clears live figures, and sorts the lists whose order depends on the leader.
+pub fn normalize(warning: &GuardFact) -> GuardFact {
+    let mut warning = warning.clone();
+    match &mut warning {
+        GuardFact::VoterDown { cause, .. } => *cause = None,
+        GuardFact::ClientsConnected { clients } => *clients = 0,
+        GuardFact::NodesFit { fit } | GuardFact::PodUnschedulable { fit, .. } => *fit = NodeFit::default(),
+        GuardFact::HeapPressure { data_mb, .. } => *data_mb = 0,
+        GuardFact::InitLimitShort { needed_s, .. } => *needed_s = 0,
+        GuardFact::QuotaExceeded { used, .. } => used.clear(),
+        GuardFact::QuorumStops { pods } | GuardFact::OtherTemplate { pods, .. } | GuardFact::PodsResized { pods } => pods.sort(),
+        _ => {}
+    }
+    warning
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_leader_and_live_figures_are_ignored() {
+        use GuardFact::{ClientsConnected, HeapPressure, QuorumStops, RedundancyFalls, SingleMemberOutage};
+        let stops = |pods: &[&str]| QuorumStops { pods: pods.iter().map(|&pod| pod.into()).collect() };
+        for (accepted, fresh, is_same) in [
+            (ClientsConnected { clients: 3 }, ClientsConnected { clients: 40 }, true),
+            (stops(&["zk-0", "zk-1"]), stops(&["zk-1", "zk-0"]), true),
+            (HeapPressure { data_mb: 90, heap_mb: 256 }, HeapPressure { data_mb: 91, heap_mb: 256 }, true),
+            (stops(&["zk-0"]), stops(&["zk-0", "zk-1"]), false),
+            (RedundancyFalls { from: 2, to: 1 }, RedundancyFalls { from: 3, to: 1 }, false),
+            (ClientsConnected { clients: 3 }, SingleMemberOutage, false),
+        ] {
+            assert_eq!(is_accepted(&fresh, &[accepted]), is_same, "{fresh:?}");
+        }
+    }
+}
