@@ -31,6 +31,16 @@ pub enum AuditAction {
     Continue,
     /// Abort an operation.
     Abort,
+    /// File a change request.
+    FileRequest,
+    ApproveRequest,
+    DeclineRequest,
+    WithdrawRequest,
+    StartRequest,
+    /// A change request expired or became outdated, or its direct change ended.
+    EndRequest,
+    /// Skip maintenance windows and freezes.
+    EmergencyOverride,
     /// A request that the caller's roles don't permit. `before` names the verb.
     #[serde(rename = "ask")]
     #[strum(serialize = "ask")]
@@ -126,7 +136,7 @@ pub enum AuditAction {
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [AuditAction; 67] = [
+    pub const ALL: [AuditAction; 74] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
         AuditAction::Create,
@@ -138,6 +148,13 @@ impl AuditAction {
         AuditAction::Pause,
         AuditAction::Continue,
         AuditAction::Abort,
+        AuditAction::FileRequest,
+        AuditAction::ApproveRequest,
+        AuditAction::DeclineRequest,
+        AuditAction::WithdrawRequest,
+        AuditAction::StartRequest,
+        AuditAction::EndRequest,
+        AuditAction::EmergencyOverride,
         AuditAction::AccessDenied,
         AuditAction::AddAccount,
         AuditAction::SetPassword,

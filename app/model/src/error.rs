@@ -4,12 +4,13 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
 use crate::{
-    EnsembleName, OperationId, Permission,
+    EnsembleName, OperationId, Permission, Timestamp,
     access::{TlsError, Verb},
     backup::BackupBlocker,
     form_field::{Field, FieldError},
     package::{PackageBlocker, PackageError, operator::OperatorBlocker},
     plan::GuardFact,
+    request::{ApprovalRefusal, RequestState},
     znode::{PathError, ZnodePath, change::ZnodeBlocker},
 };
 
@@ -184,6 +185,30 @@ pub enum AppError {
     #[serde(rename = "not_now")]
     #[strum(serialize = "not_now")]
     InvalidState,
+    /// A policy requires an approval, and the caller didn't allow a change request.
+    ApprovalRequired,
+    /// A maintenance window or a freeze keeps the change from starting. `until` is the next opening, if there is one.
+    OutsideWindow {
+        until: Option<Timestamp>,
+    },
+    /// There is no such change request.
+    NoRequest {
+        id: String,
+    },
+    /// The action doesn't apply to a change request in this state.
+    WrongRequestState {
+        state: RequestState,
+    },
+    /// The approval wouldn't be that of a second person.
+    ApprovalRefused {
+        refusal: ApprovalRefusal,
+    },
+    /// Only the requester can withdraw a change request.
+    NotRequester,
+    /// The account has reached its limit of open change requests.
+    TooManyRequests {
+        max: u32,
+    },
     /// Postgres is unreachable. Reads continue, but nothing can be recorded.
     CannotRecord,
     /// The cluster's API server doesn't respond.
@@ -252,7 +277,7 @@ pub enum AppError {
 
 impl AppError {
     /// The keys of all variants, except five that only occur when a browser signs in.
-    pub const KINDS: [&'static str; 54] = [
+    pub const KINDS: [&'static str; 61] = [
         "signed_out",
         "sign_in_refused",
         "sign_in_slowed",
@@ -289,6 +314,13 @@ impl AppError {
         "platform_refused",
         "kubernetes_refused",
         "not_now",
+        "approval_required",
+        "outside_window",
+        "no_request",
+        "wrong_request_state",
+        "approval_refused",
+        "not_requester",
+        "too_many_requests",
         "cannot_record",
         "cluster_silent",
         "ensemble_silent",
@@ -314,6 +346,8 @@ impl AppError {
         match self {
             AppError::SignedOut | AppError::SignInRefused { .. } | AppError::OidcRefused { .. } | AppError::TokenRefused => 401,
             AppError::Forbidden { .. }
+            | AppError::ApprovalRefused { .. }
+            | AppError::NotRequester
             | AppError::AccountDisabled
             | AppError::TemporaryAdmin
             | AppError::ZnodeDenied { .. }
@@ -323,6 +357,7 @@ impl AppError {
             | AppError::KubernetesRefused { .. } => 403,
             AppError::NoEnsemble { .. }
             | AppError::NoOperation { .. }
+            | AppError::NoRequest { .. }
             | AppError::NoCluster { .. }
             | AppError::NoPackage { .. }
             | AppError::NoOperator { .. }
@@ -341,6 +376,10 @@ impl AppError {
             | AppError::BackupBlocked { .. }
             | AppError::PlatformRefused { .. }
             | AppError::InvalidState
+            | AppError::ApprovalRequired
+            | AppError::OutsideWindow { .. }
+            | AppError::WrongRequestState { .. }
+            | AppError::TooManyRequests { .. }
             | AppError::SetupRequired
             | AppError::LastAdmin => 409,
             AppError::Invalid { .. }

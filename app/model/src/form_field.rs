@@ -35,6 +35,10 @@ pub enum Field {
     Volumes,
     NetworkPolicy,
     Reason,
+    /// When a change should start.
+    StartAt,
+    /// The reason to skip windows and freezes.
+    Emergency,
     Account,
     /// An OpenID Connect group.
     Group,
@@ -112,6 +116,8 @@ impl Field {
             Field::Volumes => "volumes",
             Field::NetworkPolicy => "networkPolicy",
             Field::Reason => "reason",
+            Field::StartAt => "startAt",
+            Field::Emergency => "emergency",
             Field::Account => "account",
             Field::Group => "group",
             Field::Kind => "kind",
@@ -161,6 +167,12 @@ pub struct InvalidField {
 pub enum FieldError {
     /// The field is empty.
     Missing,
+    /// The start time has passed, or is too far ahead.
+    StartOutOfRange {
+        max_days: u16,
+    },
+    /// An emergency was combined with a later start.
+    ScheduledEmergency,
     /// Not a valid Kubernetes name.
     Label(LabelError),
     /// The driver's operator isn't installed, so the cluster doesn't serve its resource types.

@@ -6,7 +6,7 @@ use menagerie_model::{
     form_field::{Field, FieldError},
     znode::{ZnodePath, change::ZnodeBlocker},
 };
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 /// The query parameters that `Href::with_problem` writes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -47,11 +47,26 @@ impl FormError {
     pub fn status(&self) -> Option<u16> {
         match self.problem.as_str() {
             "" => None,
-            "plan_outdated" | "busy" | "blocked" | "not_now" | "last_admin" | "package_blocked" | "operator_blocked" | "znode_blocked"
-            | "backup_blocked" | "platform_refused" | "nobody_yet" => Some(409),
+            "plan_outdated"
+            | "busy"
+            | "blocked"
+            | "not_now"
+            | "approval_required"
+            | "outside_window"
+            | "wrong_request_state"
+            | "too_many_requests"
+            | "last_admin"
+            | "package_blocked"
+            | "operator_blocked"
+            | "znode_blocked"
+            | "backup_blocked"
+            | "platform_refused"
+            | "nobody_yet" => Some(409),
             "invalid" | "wrong_password" | "package_faults" => Some(422),
-            "forbidden" | "kubernetes_refused" | "account_disabled" | "temporary_admin" => Some(403),
-            "no_ensemble" | "no_account" | "no_such_grant" | "no_policy" | "no_cluster" | "no_package" | "no_operator" => Some(404),
+            "forbidden" | "approval_refused" | "not_requester" | "kubernetes_refused" | "account_disabled" | "temporary_admin" => Some(403),
+            "no_ensemble" | "no_request" | "no_account" | "no_such_grant" | "no_policy" | "no_cluster" | "no_package" | "no_operator" => {
+                Some(404)
+            }
             "too_large" => Some(413),
             "sign_in_refused" | "signed_out" | "token_refused" | "company_refused" => Some(401),
             "sign_in_slowed" => Some(429),
@@ -59,6 +74,11 @@ impl FormError {
             "internal" => Some(500),
             _ => Some(400),
         }
+    }
+
+    /// Returns the value that the error carries.
+    pub fn parse_details<T: DeserializeOwned>(&self) -> Option<T> {
+        serde_json::from_str(&self.details).ok()
     }
 
     /// Returns the invalid field and its error.

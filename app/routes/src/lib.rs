@@ -66,6 +66,9 @@ impl Href {
             AppError::SignInRefused { tries_left } => pairs.push(("tries", tries_left.to_string())),
             AppError::SignInThrottled { wait_s } => pairs.push(("wait", wait_s.to_string())),
             AppError::Invalid { field, error } => pairs.push(("fault", serde_json::to_string(&(field, error)).unwrap_or_default())),
+            AppError::OutsideWindow { until } => pairs.push(("fault", serde_json::to_string(until).unwrap_or_default())),
+            AppError::WrongRequestState { state } => pairs.push(("fault", serde_json::to_string(state).unwrap_or_default())),
+            AppError::ApprovalRefused { refusal } => pairs.push(("fault", serde_json::to_string(refusal).unwrap_or_default())),
             AppError::BackupBlocked { blocker } => pairs.push(("fault", serde_json::to_string(blocker).unwrap_or_default())),
             AppError::ZnodeBlocked { path, blocker } => pairs.push(("fault", serde_json::to_string(&(path, blocker)).unwrap_or_default())),
             AppError::PlatformRefused { message } | AppError::KubernetesRefused { message } | AppError::OidcRefused { message } => {

@@ -4,6 +4,7 @@ use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
     name::LabelError,
+    request::{ApprovalRefusal, RequestState},
     znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError},
 };
 use menagerie_routes::FormError;
@@ -44,6 +45,8 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::NetworkPolicy => "Network access",
         Field::Volumes => "Data",
         Field::Reason => "Reason",
+        Field::StartAt => "Start time",
+        Field::Emergency => "Emergency reason",
         Field::Account => "Account",
         Field::Group => "Group",
         Field::Kind => "Kind",
@@ -148,6 +151,37 @@ fn message_and_advice(error: &AppError) -> (String, String) {
             format!("Ensemble {}/{} not found on {}.", name.namespace, name.name, name.cluster),
             "It may have been deleted; check the address.".into(),
         ),
+        AppError::ApprovalRequired => pair(
+            "Not started: a policy requires the approval of a second person.",
+            "File the change as a request. With REST, send it again with `?request=true`.",
+        ),
+        AppError::OutsideWindow { until: Some(until) } => (
+            format!("Not started: maintenance windows and freezes next allow this change at {}.", until.format_utc()),
+            "Schedule it for the next window, or declare an emergency. With REST, add `?startAt=window` or `?emergency=REASON`.".into(),
+        ),
+        AppError::OutsideWindow { until: None } => pair(
+            "Not started: the change fits into no maintenance window within a year.",
+            "Ask the policy's contact for a window, or declare an emergency. With REST, add `?emergency=REASON`.",
+        ),
+        AppError::NoRequest { .. } => pair("Request not found.", "Check the address. Your roles decide which requests you can see."),
+        AppError::WrongRequestState { state } => match state {
+            RequestState::Pending => pair("The request hasn't been approved yet.", "An emergency doesn't replace the approval."),
+            RequestState::Approved => pair("The request has already been approved.", "Reload it to see when it starts."),
+            RequestState::Expired => pair("The request has expired.", "File the change again."),
+            _ => pair("The request is no longer open.", "Reload it to see its outcome."),
+        },
+        AppError::ApprovalRefused { refusal } => match refusal {
+            ApprovalRefusal::OwnRequest => pair("You can't approve your own request.", "Send its link to another approver."),
+            ApprovalRefusal::SharedControl => pair(
+                "One person controls both your account and the requester's, having set a password or issued a token.",
+                "Ask another approver. Or have both holders change their own passwords, and then file the request again.",
+            ),
+            ApprovalRefusal::ServiceAccount => pair("Service accounts can't approve requests.", "Sign in, or use a personal token."),
+        },
+        AppError::NotRequester => pair("Only the requester can withdraw a request.", "An approver can decline it."),
+        AppError::TooManyRequests { max } => {
+            (format!("You have {max} open requests, which is the limit."), "Withdraw some, or wait until they are decided.".into())
+        }
         AppError::NoOperation { id } => (format!("Operation {id} not found."), "Check the address.".into()),
         AppError::NoCluster { cluster } => (format!("Cluster {cluster} not found."), "Check the address.".into()),
         AppError::NoPackage { package } => (format!("Package {package} not found."), "It may have been removed; check the address.".into()),
@@ -333,6 +367,8 @@ fn field_error(field: Field, error: &FieldError) -> String {
             PemError::OtherKey => "The client certificate for this key is missing.",
         }
         .into(),
+        FieldError::StartOutOfRange { max_days } => format!("Enter a time in the future, at most {max_days} days ahead."),
+        FieldError::ScheduledEmergency => "An emergency can't be scheduled. Remove the emergency reason or the start time.".into(),
         FieldError::TooLong { limit } => format!("At most {limit} characters."),
         FieldError::NameMismatch { name } => format!("The name does not match. Type “{name}”."),
         FieldError::NotADuration => "Enter a duration from 1m to 365d, such as 30m, 2h or 7d.".into(),

@@ -4,6 +4,7 @@ use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
     name::LabelError,
+    request::{ApprovalRefusal, RequestState},
     znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError},
 };
 use menagerie_routes::FormError;
@@ -44,6 +45,8 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::NetworkPolicy => "网络访问",
         Field::Volumes => "数据",
         Field::Reason => "原因",
+        Field::StartAt => "开始时间",
+        Field::Emergency => "紧急原因",
         Field::Account => "账号",
         Field::Group => "组",
         Field::Kind => "类型",
@@ -137,6 +140,32 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::NoEnsemble { name } => {
             (format!("{} 上没有集群 {}/{}。", name.cluster, name.namespace, name.name), "它已被删除，或地址输入有误。".into())
         }
+        AppError::ApprovalRequired => pair("没有开始：策略要求由另一人批准。", "请以申请的方式提交。使用 REST 时，请加上 `?request=true` 重新发送。"),
+        AppError::OutsideWindow { until: Some(until) } => (
+            format!("没有开始：按维护窗口和冻结期，此变更最早可在 {} 开始。", until.format_utc()),
+            "请预约下一个窗口，或声明紧急情况。使用 REST 时，请加上 `?startAt=window` 或 `?emergency=REASON`。".into(),
+        ),
+        AppError::OutsideWindow { until: None } => pair(
+            "没有开始：一年内没有能容纳此变更的维护窗口。",
+            "请向策略联系人申请窗口，或声明紧急情况。使用 REST 时，请加上 `?emergency=REASON`。",
+        ),
+        AppError::NoRequest { .. } => pair("找不到该申请。", "请检查地址。能看到哪些申请取决于你的角色。"),
+        AppError::WrongRequestState { state } => match state {
+            RequestState::Pending => pair("该申请尚未获批。", "紧急情况不能代替审批。"),
+            RequestState::Approved => pair("该申请已获批准。", "请刷新以查看开始时间。"),
+            RequestState::Expired => pair("该申请已过期。", "请重新提交变更。"),
+            _ => pair("该申请已不在等待中。", "请刷新以查看结果。"),
+        },
+        AppError::ApprovalRefused { refusal } => match refusal {
+            ApprovalRefusal::OwnRequest => pair("不能批准自己的申请。", "请把链接发给另一位审批人。"),
+            ApprovalRefusal::SharedControl => pair(
+                "同一个人通过设置密码或签发令牌，控制着你和申请人的账号。",
+                "请找另一位审批人；或由双方各自修改密码，再重新提交申请。",
+            ),
+            ApprovalRefusal::ServiceAccount => pair("服务账号不能批准申请。", "请登录，或使用个人令牌。"),
+        },
+        AppError::NotRequester => pair("只有申请人可以撤回申请。", "审批人可以拒绝该申请。"),
+        AppError::TooManyRequests { max } => (format!("你已有 {max} 个未结束的申请，达到了上限。"), "请撤回一些，或等待审批。".into()),
         AppError::NoOperation { id } => (format!("没有操作 {id}。"), "地址输入有误。".into()),
         AppError::NoCluster { cluster } => (format!("这里没有 Kubernetes 集群 {cluster}。"), "地址输入有误。".into()),
         AppError::NoPackage { package } => (format!("没有软件包 {package}。"), "它已被移除，或地址输入有误。".into()),
@@ -307,6 +336,8 @@ fn field_error(field: Field, error: &FieldError) -> String {
             PemError::OtherKey => "缺少与此私钥对应的客户端证书。",
         }
         .into(),
+        FieldError::StartOutOfRange { max_days } => format!("请输入未来 {max_days} 天以内的时间。"),
+        FieldError::ScheduledEmergency => "紧急变更不能预约。请去掉紧急原因或开始时间。".into(),
         FieldError::TooLong { limit } => format!("最多 {limit} 个字符。"),
         FieldError::NameMismatch { name } => format!("请输入其名称“{name}”，以免误操作。"),
         FieldError::NotADuration => "请输入 1m 到 365d 之间的时长，例如 30m、2h 或 7d。".into(),
