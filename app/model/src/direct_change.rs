@@ -14,6 +14,13 @@ use crate::{
     znode::{ZnodePath, change::NoUndo},
 };
 
+/// The maximum number of writes in a request.
+pub const MAX_WRITES: usize = 10_000;
+/// The maximum number of those that set data. The approver is shown each of them.
+pub const MAX_DATA_WRITES: usize = 1_000;
+/// The maximum size of a request's paths, data and ACLs.
+pub const MAX_BYTES: usize = 2 << 20;
+
 /// A change that waits for an approval or a time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DirectChange {
@@ -129,6 +136,8 @@ pub struct DirectPreview {
     pub writes: Vec<WritePreview>,
     /// The number of writes that were left out.
     pub omitted: u64,
+    /// The number of znodes whose sequence counters are advanced if they are behind.
+    pub counters: u64,
     pub no_undo: Option<NoUndo>,
     /// The number of znodes in the backup of a restore.
     pub backup_znodes: Option<u64>,
@@ -139,7 +148,7 @@ pub struct DirectPreview {
 impl DirectPreview {
     /// Returns the preview of a change that has no further details.
     pub const fn new(change: DirectChange) -> Self {
-        Self { change, writes: Vec::new(), omitted: 0, no_undo: None, backup_znodes: None, substitute_acl: Vec::new() }
+        Self { change, writes: Vec::new(), omitted: 0, counters: 0, no_undo: None, backup_znodes: None, substitute_acl: Vec::new() }
     }
 }
 

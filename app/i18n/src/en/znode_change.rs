@@ -1,5 +1,6 @@
 use menagerie_model::{
     audit::{AuditAction, AuditResult},
+    direct_change,
     znode::{
         ZnodePath,
         change::{InputFormat, MAX_ZNODES, NoUndo, QuotaLimit, ZnodeAction, ZnodeBlocker, ZnodeInputError, ZnodeMode, ZnodeOwner},
@@ -7,7 +8,7 @@ use menagerie_model::{
 };
 
 use super::{super::znode_change::ZnodeChangeMessages, count, problem::path_error};
-use crate::number::bytes;
+use crate::number::{bytes, thousands};
 
 pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
     open: |action| match action {
@@ -92,7 +93,7 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
         let ephemeral = if subtree.ephemeral == 0 { String::new() } else { format!(", {} of them ephemeral", subtree.ephemeral) };
         format!("{} with {}{ephemeral}", count(subtree.count, "znode", "znodes"), bytes(subtree.bytes))
     },
-    subtree_more: |more| format!("and {} more", super::super::number::thousands(more)),
+    subtree_more: |more| format!("and {} more", thousands(more)),
     recursive: |action, total| match action {
         ZnodeAction::Acl => format!("Also apply it to everything below: {}", count(total, "znode", "znodes")),
         _ => format!("Delete all {}", count(total, "znode", "znodes")),
@@ -203,6 +204,19 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
         ZnodeBlocker::LocksOut => advice(
             format!("This ACL may lock Menagerie out of {path}."),
             "Without READ and ADMIN it can't undo this. Add an entry for one of its credentials, or confirm below.",
+        ),
+        ZnodeBlocker::TooLargeToRequest => (
+            format!("The change of {path} is too large for a request."),
+            format!(
+                "Split it into parts of at most {} znodes, {} of them with data, and {}. Or ask an administrator to relax the policy meanwhile.",
+                thousands(direct_change::MAX_WRITES as u64),
+                thousands(direct_change::MAX_DATA_WRITES as u64),
+                bytes(direct_change::MAX_BYTES as u64)
+            ),
+        ),
+        ZnodeBlocker::SecretNeedsKey => advice(
+            format!("{path} is secret, so its data can't be stored with a request."),
+            "Ask an administrator to configure an encryption key.",
         ),
         ZnodeBlocker::Quota => advice(format!("A quota blocks {path}."), "Raise the quota, or delete something first."),
         ZnodeBlocker::HasQuota => {

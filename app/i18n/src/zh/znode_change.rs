@@ -1,5 +1,6 @@
 use menagerie_model::{
     audit::{AuditAction, AuditResult},
+    direct_change,
     znode::{
         ZnodePath,
         change::{InputFormat, MAX_ZNODES, NoUndo, QuotaLimit, ZnodeAction, ZnodeBlocker, ZnodeInputError, ZnodeMode, ZnodeOwner},
@@ -195,6 +196,16 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
             format!("此 ACL 可能使 Menagerie 无法再访问 {path}。"),
             "没有 READ 和 ADMIN 权限就无法撤销。请为其凭据添加条目，或在下方确认。",
         ),
+        ZnodeBlocker::TooLargeToRequest => (
+            format!("对 {path} 的修改过大，无法提交申请。"),
+            format!(
+                "请拆分，每份最多 {} 个 znode（其中 {} 个含数据）、{}。也可请管理员暂时放宽策略。",
+                thousands(direct_change::MAX_WRITES as u64),
+                thousands(direct_change::MAX_DATA_WRITES as u64),
+                bytes(direct_change::MAX_BYTES as u64)
+            ),
+        ),
+        ZnodeBlocker::SecretNeedsKey => advice(format!("{path} 被配置为机密，其数据无法随申请保存。"), "请联系管理员配置加密密钥。"),
         ZnodeBlocker::Quota => advice(format!("配额不允许修改 {path}。"), "请提高配额，或先删除部分内容。"),
         ZnodeBlocker::HasQuota => advice(format!("{path} 已有配额。"), "ZooKeeper 在同一分支上只允许一个配额。请修改或移除它。"),
         ZnodeBlocker::NoQuota => advice(format!("{path} 没有配额。"), "请填写限额以设置配额。"),

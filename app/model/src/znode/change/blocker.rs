@@ -89,6 +89,10 @@ pub enum ZnodeBlocker {
     CountersBehind {
         more: u64,
     },
+    /// The change would have to wait as a request, and exceeds the limits of one.
+    TooLargeToRequest,
+    /// The change would have to wait as a request, but its data is below `znodes.secret` and can't be encrypted.
+    SecretNeedsKey,
     /// The connection broke before the response, so the outcome is unknown.
     Unknown,
 }
