@@ -1,0 +1,149 @@
+//! Requested changes that aren't operations.
+
+use std::fmt;
+
+use menagerie_model::{
+    direct_change::{self, DataPreview, Effect, WritePreview},
+    plan::DiffLine,
+    znode::escape_invisible,
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// A requested change that isn't an operation.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"action": "write_znode", "path": "/config/limits", "objects": [], "backupAt": null, "package": null}))]
+pub struct DirectChange {
+    /// The action under which the change is audited.
+    pub action: String,
+    /// The selected znode, which is the source of a copy or a move.
+    pub path: Option<String>,
+    /// The volume claims to delete, or the StatefulSets to hide.
+    pub objects: Vec<String>,
+    /// The time of the backup to restore.
+    pub backup_at: Option<String>,
+    /// The package to update to.
+    pub package: Option<String>,
+}
+
+impl From<direct_change::DirectChange> for DirectChange {
+    fn from(change: direct_change::DirectChange) -> Self {
+        let base = Self { action: change.audit_action().key().into(), ..Self::default() };
+        match change.effect {
+            Effect::Znodes(znodes) => Self { path: Some(znodes.path.into()), ..base },
+            Effect::Restore { backup_at, .. } => Self { backup_at: Some(backup_at.rfc3339()), ..base },
+            Effect::RemoveVolumes { claims } => Self { objects: claims.into_iter().map(|claim| claim.name).collect(), ..base },
+            Effect::Hide { stateful_sets } => Self { objects: stateful_sets, ..base },
+            Effect::UpdatePackage { to, .. } => Self { package: Some(to), ..base },
+        }
+    }
+}
+
+/// What a requested change that isn't an operation would do now.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"objects": ["data-zk-0"], "writes": [], "omitted": 0, "counters": 0, "noUndo": null, "backupOf": null,
+    "backupZnodes": null, "substituteAcl": []}))]
+pub struct DirectPreview {
+    /// The volume claims to delete, or the StatefulSets to hide.
+    pub objects: Vec<String>,
+    /// The writes to znodes, in order. Includes all that set data.
+    pub writes: Vec<RequestedWrite>,
+    /// The number of further deletions and ACL changes.
+    pub omitted: u64,
+    /// The number of znodes whose sequence counters are advanced if they are behind.
+    pub counters: u64,
+    /// The reason why the writes couldn't be undone.
+    pub no_undo: Option<String>,
+    /// The ensemble whose backup is restored.
+    pub backup_of: Option<String>,
+    /// The number of znodes in that backup.
+    pub backup_znodes: Option<u64>,
+    /// The entries that replace the backup's hidden digests.
+    pub substitute_acl: Vec<String>,
+}
+
+impl From<direct_change::DirectPreview> for DirectPreview {
+    fn from(preview: direct_change::DirectPreview) -> Self {
+        Self {
+            backup_of: if let Effect::Restore { source, .. } = &preview.change.effect { Some(source.to_string()) } else { None },
+            objects: DirectChange::from(preview.change).objects,
+            writes: preview.writes.into_iter().map(RequestedWrite::from).collect(),
+            omitted: preview.omitted,
+            counters: preview.counters,
+            no_undo: preview.no_undo.map(|reason| reason.key().into()),
+            backup_znodes: preview.backup_znodes,
+            substitute_acl: preview.substitute_acl,
+        }
+    }
+}
+
+impl fmt::Display for DirectPreview {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut lines = self.objects.clone();
+        lines.extend(self.writes.iter().flat_map(RequestedWrite::lines));
+        lines.extend((self.omitted > 0).then(|| format!("and {} more", self.omitted)));
+        lines.extend((self.counters > 0).then(|| format!("sequence counters to advance: up to {}", self.counters)));
+        lines.extend(self.no_undo.iter().map(|reason| format!("warning: this can't be undone: {}", reason.replace('_', " "))));
+        lines.extend(self.backup_of.iter().map(|source| format!("backup of {source}")));
+        lines.extend(self.backup_znodes.map(|count| format!("znodes in the backup: {count}")));
+        lines.extend(self.substitute_acl.iter().map(|entry| format!("substitute ACL: {entry}")));
+        // Control characters in the requester's data could hide lines on the approver's terminal.
+        let printable = |c: char| if c.is_control() && c != '\t' { c.escape_default().to_string() } else { c.to_string() };
+        f.write_str(&lines.iter().map(|line| line.chars().map(printable).collect()).collect::<Vec<String>>().join("\n"))
+    }
+}
+
+/// One requested write to a znode.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"path": "/config/limits", "kind": "set_data", "diff": ["-max=10", "+max=20"], "bytes": null, "sha256": null, "acl": []}))]
+pub struct RequestedWrite {
+    /// The znode's path.
+    pub path: String,
+    /// `create`, `set_data`, `set_acl` or `delete`.
+    pub kind: String,
+    /// The change of the text. Each line starts with `+`, `-` or a space.
+    pub diff: Vec<String>,
+    /// The size of new data that has no diff.
+    pub bytes: Option<u64>,
+    /// The hash of new data that has no diff, unless an ACL hides the data.
+    pub sha256: Option<String>,
+    /// The change of the ACL, in the format of `diff`. Digests are masked.
+    pub acl: Vec<String>,
+}
+
+impl RequestedWrite {
+    fn lines(&self) -> Vec<String> {
+        let mut lines = vec![format!("{} {}", self.kind.replace('_', " "), escape_invisible(&self.path))];
+        lines.extend(self.diff.iter().map(|line| format!("  {line}")));
+        lines.extend(self.bytes.map(|bytes| match &self.sha256 {
+            Some(hash) => format!("  {bytes} bytes, SHA-256 {hash}"),
+            None => format!("  {bytes} bytes, hidden by an ACL"),
+        }));
+        lines.extend(self.acl.iter().map(|line| format!("  ACL {line}")));
+        lines
+    }
+}
+
+impl From<WritePreview> for RequestedWrite {
+    fn from(write: WritePreview) -> Self {
+        let kind = <&str>::from(write.kind).into();
+        let base = Self { path: write.path.into(), kind, diff: Vec::new(), bytes: None, sha256: None, acl: format_diff(write.acl) };
+        match write.data {
+            None => base,
+            Some(DataPreview::Diff(lines)) => Self { diff: format_diff(lines), ..base },
+            Some(DataPreview::Hashed { bytes, sha256 }) => Self { bytes: Some(bytes), sha256: Some(sha256), ..base },
+            Some(DataPreview::Hidden { bytes }) => Self { bytes: Some(bytes), ..base },
+        }
+    }
+}
+
+fn format_diff(lines: Vec<DiffLine>) -> Vec<String> {
+    let format_line = |line| match line {
+        DiffLine::Same(text) => format!(" {text}"),
+        DiffLine::Added(text) => format!("+{text}"),
+        DiffLine::Removed(text) => format!("-{text}"),
+    };
+    lines.into_iter().map(format_line).collect()
+}
