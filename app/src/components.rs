@@ -2,6 +2,7 @@
 
 mod counters_behind;
 mod differences;
+mod direct_change;
 mod ensemble_title;
 mod finding_shape;
 mod forbidden;
@@ -19,6 +20,7 @@ mod zxid;
 
 pub use counters_behind::counters_behind;
 pub use differences::Differences;
+pub use direct_change::DirectChangePreview;
 pub use ensemble_title::{EnsembleHeading, EnsembleTitle};
 pub use finding_shape::finding_shape;
 pub use forbidden::Forbidden;

@@ -9,6 +9,7 @@ mod configure;
 mod create;
 mod data_at_risk;
 mod delete;
+mod direct_change;
 mod ensemble;
 mod finding;
 mod fleet;
@@ -78,6 +79,7 @@ pub static PAGES: PageMessages = PageMessages {
     clients: clients::CLIENTS,
     configure: configure::CONFIGURE,
     create: create::CREATE,
+    direct_change: direct_change::DIRECT_CHANGE,
     delete: delete::DELETE,
     ensemble: ensemble::ENSEMBLE,
     finding: finding::FINDINGS,

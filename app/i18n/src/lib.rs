@@ -20,6 +20,7 @@ pub mod clients;
 pub mod configure;
 pub mod create;
 pub mod delete;
+pub mod direct_change;
 mod en;
 pub mod ensemble;
 pub mod finding;
@@ -91,6 +92,7 @@ pub struct PageMessages {
     pub configure: configure::ConfigureMessages,
     pub pod_template: pod_template::PodTemplateMessages,
     pub create: create::CreateMessages,
+    pub direct_change: direct_change::DirectChangeMessages,
     pub delete: delete::DeleteMessages,
     pub ensemble: ensemble::EnsembleMessages,
     pub finding: finding::FindingMessages,

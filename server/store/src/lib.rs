@@ -12,6 +12,7 @@ mod backup;
 mod bookmark;
 mod configuration;
 mod credential;
+pub mod direct_change;
 mod error;
 mod history;
 mod idempotency;
