@@ -38,7 +38,8 @@ pub enum AccessChange {
     SetPassword {
         account: Uuid,
         password_hash: String,
-        set_by: Uuid,
+        /// `None` if the password stays the same, and so is known to the same people.
+        set_by: Option<Uuid>,
     },
     /// Disables an account and ends its sessions.
     Disable {

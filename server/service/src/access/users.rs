@@ -10,7 +10,7 @@ use menagerie_model::{
     error::AppError,
 };
 use menagerie_store::AccessChange;
-use secrecy::SecretString;
+use secrecy::{ExposeSecret, SecretString};
 use serde_json::json;
 use uuid::Uuid;
 
@@ -81,7 +81,7 @@ impl Services {
         let (account, name) = self.resolve_account(id).await?;
         let password = secret::generate_password();
         let password_hash = self.accounts.hash_password(SecretString::from(password.clone())).await?;
-        let change = AccessChange::SetPassword { account, password_hash, set_by: cx.account() };
+        let change = AccessChange::SetPassword { account, password_hash, set_by: Some(cx.account()) };
         self.change_access(cx, AuditAction::SetPassword, &change, (None, Some(json!({ "account": name })))).await?;
         Ok(OneTimeSecret { name, secret: password })
     }
@@ -93,12 +93,13 @@ impl Services {
         if cx.access.token().is_some() {
             return Err(Error::forbidden(Verb::Admin));
         }
-        validate::password(secrecy::ExposeSecret::expose_secret(&new))?;
+        validate::password(new.expose_secret())?;
+        let set_by = (new.expose_secret() != old.expose_secret()).then(|| cx.account());
         if !self.accounts.verify_password(cx, old).await? {
             return Err(Error::new(AppError::WrongPassword, "could not change a password: the old one did not match"));
         }
         let password_hash = self.accounts.hash_password(new).await?;
-        let change = AccessChange::SetPassword { account: cx.account(), password_hash, set_by: cx.account() };
+        let change = AccessChange::SetPassword { account: cx.account(), password_hash, set_by };
         self.change_access(cx, AuditAction::SetPassword, &change, (None, Some(json!({ "account": cx.actor })))).await
     }
 

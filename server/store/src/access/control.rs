@@ -34,7 +34,7 @@ impl Store {
 pub(super) async fn record(tx: &mut PgConnection, change: &AccessChange) -> sqlx::Result<()> {
     match change {
         AccessChange::AddAccount { id: account, password_hash: Some(_), created_by: Some(set_by), .. }
-        | AccessChange::SetPassword { account, set_by, .. } => {
+        | AccessChange::SetPassword { account, set_by: Some(set_by), .. } => {
             let update = sqlx::query!(
                 "update account set password_known_to = (select id from account where id = $2 and id <> $1) where id = $1",
                 account,
