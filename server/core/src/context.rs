@@ -13,6 +13,7 @@ use menagerie_model::{
     EnsembleName,
     access::{Rights, Scope, Verb},
     error::AppError,
+    request::SubmitOptions,
     znode::ZnodePath,
 };
 use uuid::Uuid;
@@ -31,9 +32,16 @@ pub struct RequestContext {
     /// The client's address.
     pub origin: String,
     pub denials: Denials,
+    /// When a change should start, and whether it may become a request.
+    pub submit: SubmitOptions,
 }
 
 impl RequestContext {
+    #[must_use]
+    pub fn with_submit(&self, submit: SubmitOptions) -> Self {
+        Self { submit, ..self.clone() }
+    }
+
     pub fn account(&self) -> Uuid {
         self.access.account()
     }

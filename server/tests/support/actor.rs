@@ -3,7 +3,10 @@
 use std::{collections::HashMap, sync::Arc};
 
 use menagerie_core::context::{Access, AccessCache, AccountEntry, AuthMethod, Denials, RequestContext};
-use menagerie_model::access::{AccountKind, Binding, Role, Scope};
+use menagerie_model::{
+    access::{AccountKind, Binding, Role, Scope},
+    request::SubmitOptions,
+};
 use tokio::sync::watch;
 use uuid::Uuid;
 
@@ -21,6 +24,7 @@ pub fn with_roles(name: &str, bindings: Vec<Binding>) -> RequestContext {
         access: Access::new(cache, Uuid::nil(), AuthMethod::Session([0; 32])),
         request_id: "test".into(),
         origin: "127.0.0.1".into(),
+        submit: SubmitOptions::default(),
         denials: Denials::channel().0,
     }
 }

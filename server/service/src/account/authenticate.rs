@@ -9,7 +9,7 @@ use menagerie_core::{
     context::{Access, AuthMethod, RequestContext},
     error::{Error, Result},
 };
-use menagerie_model::error::AppError;
+use menagerie_model::{error::AppError, request::SubmitOptions};
 use tower_sessions::session::Id;
 use uuid::Uuid;
 
@@ -106,6 +106,7 @@ impl Accounts {
             request_id: visitor.request_id.clone(),
             origin: visitor.origin.clone(),
             denials: self.denials.clone(),
+            submit: SubmitOptions::default(),
         }
     }
 
