@@ -1,8 +1,8 @@
 //! URLs for users, roles, tokens and sessions.
 
 use menagerie_model::access::{
-    AccessQuery, AccountForm, AccountId, BindingId, CredentialForm, CredentialId, GroupRuleForm, GroupRuleId, OidcQuery, TokenForm,
-    TokenId, UsersQuery, Verb,
+    AccessQuery, AccountForm, AccountId, BindingId, CredentialForm, CredentialId, GroupRuleForm, GroupRuleId, OidcQuery, RoleForm,
+    TokenForm, TokenId, UsersQuery, Verb,
 };
 
 use super::{Href, encode_segment, query};
@@ -18,8 +18,8 @@ pub fn add_account(form: &AccountForm) -> Href {
 }
 
 /// Links to a user's page, with the role binding form prefilled.
-pub fn bind_form(id: &AccountId, role: &str, scope: &str) -> Href {
-    let pairs = [("open", id.0.clone()), ("role", role.to_owned()), ("scope", scope.to_owned())];
+pub fn bind_form(id: &AccountId, form: &RoleForm) -> Href {
+    let pairs = [("open", id.0.clone()), ("role", form.role.clone()), ("scope", form.scope.clone()), ("duration", form.duration.clone())];
     Href(format!("/access?{}", query::encode_pairs(&pairs)))
 }
 
@@ -61,6 +61,16 @@ pub fn confirm_credential(id: &CredentialId) -> Href {
 /// Returns the form target that removes a credential.
 pub fn remove_credential(id: &CredentialId) -> Href {
     Href(format!("/access/credentials/{}/remove", encode_segment(&id.0)))
+}
+
+/// Links to the viewer's roles. The form that requests one posts there too.
+pub fn own_roles() -> Href {
+    role_request_form(&RoleForm::default())
+}
+
+/// Links to the viewer's roles, with the request form prefilled.
+pub fn role_request_form(form: &RoleForm) -> Href {
+    Href(format!("/access/roles{}", query::suffix(form)))
 }
 
 /// Links to the API tokens.

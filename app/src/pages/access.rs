@@ -12,7 +12,7 @@ use menagerie_model::access::{UsersPage, UsersQuery, Verb, role_table};
 use menagerie_routes as routes;
 
 use self::{add::AddAccount, details::AccountDetails, row::Row};
-pub(super) use self::{add::role_choices, secret::SecretNote, tabs::Tabs};
+pub(super) use self::{add::role_choices, details::BindingItem, secret::SecretNote, tabs::Tabs};
 use crate::{
     components::PageTitle,
     i18n::messages,

@@ -1,7 +1,8 @@
 //! Explains an access decision: the user's roles, the roles that would grant the verb, and the administrators who can bind one.
 
 use leptos::prelude::*;
-use menagerie_model::access::{AccessExplanation, AccessQuery, RoleMatch};
+use menagerie_model::access::{AccessExplanation, AccessQuery, Role, RoleForm, RoleMatch};
+use menagerie_routes as routes;
 
 use crate::{
     components::PageTitle,
@@ -44,8 +45,14 @@ fn Body(explanation: AccessExplanation) -> impl IntoView {
     });
     let rows = rows.collect_view();
     let help = (!allowed).then(|| {
+        let narrowest = roles.iter().copied().find(|role| *role != Role::Admin).unwrap_or(Role::Admin);
+        let form = RoleForm { role: narrowest.key().into(), scope: scope.to_string(), ..RoleForm::default() };
         let roles: Vec<String> = roles.into_iter().map(|role| (messages().shell.role)(role).to_owned()).collect();
-        view! { <p>{(text.required_roles)(&roles)}</p> <p>{(text.assignable_by)(&administrators)}</p> }
+        view! {
+            <p>{(text.required_roles)(&roles)}</p>
+            <p>{(text.assignable_by)(&administrators)}</p>
+            <p><a class="btn" href=routes::role_request_form(&form).to_string()>{messages().roles.request}</a></p>
+        }
     });
     view! {
         <header class="stack tight"><h1>{(text.verdict)(allowed, verb, &scope)}</h1>{help}</header>

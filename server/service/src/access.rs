@@ -8,6 +8,7 @@ mod binding;
 mod credential;
 mod explain;
 mod group;
+mod own_roles;
 mod scopes;
 pub mod secret;
 mod session;

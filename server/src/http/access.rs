@@ -19,13 +19,13 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{AccountForm, AccountId, BindingId, OneTimeSecret, UsersQuery},
+    access::{AccountForm, AccountId, BindingId, OneTimeSecret, RoleForm, UsersQuery},
     error::AppError,
 };
 use menagerie_routes as routes;
 use menagerie_routes::Href;
 use menagerie_service::Services;
-pub(crate) use self_service::{change_password, create_token, end_session, revoke_token};
+pub(crate) use self_service::{change_password, create_token, end_session, request_role, revoke_token};
 use serde::{Deserialize, de::DeserializeOwned};
 
 use super::{AppState, ui};
@@ -67,27 +67,19 @@ fn retry_url(form: &AddForm) -> Href {
     if form.reset.is_empty() { routes::add_account(&form.account) } else { account_url(&AccountId(form.reset.clone())) }
 }
 
-/// The form that binds a role to an account.
-#[derive(Default, Deserialize)]
-#[serde(default)]
-pub struct BindForm {
-    role: String,
-    scope: String,
-}
-
 /// Binds a role.
 pub(crate) async fn bind(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path(id): Path<String>,
-    Form(form): Form<BindForm>,
+    Form(form): Form<RoleForm>,
 ) -> Response {
     let id = AccountId(id);
     let bound = async {
         services.check_form_scope(&cx, &form.scope)?;
-        services.bind_role(&cx, &id, &form.role, &form.scope).await.map(drop)
+        services.add_binding(&cx, &id, &form).await.map(drop)
     };
-    redirect(bound.await, &cx, &routes::bind_form(&id, &form.role, &form.scope))
+    redirect(bound.await, &cx, &routes::bind_form(&id, &form))
 }
 
 /// Removes a role binding.

@@ -3,7 +3,8 @@
 use leptos::prelude::*;
 use menagerie_model::{
     Timestamp,
-    access::{AccountId, AccountKind, AccountRow, BindingRow, SessionRow, UsersQuery},
+    access::{AccountId, AccountKind, AccountRow, BindingRow, RoleForm, SessionRow, UsersQuery},
+    form_field,
 };
 use menagerie_routes as routes;
 
@@ -51,7 +52,7 @@ pub fn AccountDetails(
 }
 
 #[component]
-fn BindingItem(row: BindingRow) -> impl IntoView {
+pub fn BindingItem(row: BindingRow) -> impl IntoView {
     let text = messages();
     let description = format!("{} · {}", (text.shell.role)(row.binding.role), (text.access.binding_scope)(&row.binding));
     let label = (text.access.users_page.unbind_label)(&description);
@@ -59,18 +60,20 @@ fn BindingItem(row: BindingRow) -> impl IntoView {
         view! { <form method="post" action=routes::unbind(&row.id).to_string()><button class="btn s" aria-label=label>{text.access.users_page.unbind}</button></form> }
     });
     let source = row.group.map(|group| view! { <span class="dim small">{(text.access.users_page.by_group)(&group)}</span> });
-    view! { <li class="row">{view! { <super::row::BindingLabel binding=row.binding/> }}{source}{remove}</li> }
+    view! { <li class="row">{view! { <super::row::BindingLabel binding=row.binding expires_at=row.expires_at/> }}{source}{remove}</li> }
 }
 
 /// The form that adds a binding. Rejected input comes back in the URL.
 #[component]
 fn AddBinding(account: AccountId, scopes: Vec<String>) -> impl IntoView {
     let text = &messages().access;
-    let form = use_query::<menagerie_model::access::AccountForm>().get_untracked();
+    let form = use_query::<RoleForm>().get_untracked();
+    let duration_label = (messages().problem.field)(form_field::Field::Duration);
     view! {
         <form method="post" action=routes::account_change(&account, "bind").to_string() class="row binder">
             <Field name="role" label=text.users_page.role value=form.role choices=role_choices(None)/>
             <Field name="scope" label=text.users_page.scope value=form.scope hint=text.scope_hint list=scopes/>
+            <Field name="duration" label=duration_label value=form.duration hint=messages().roles.optional_duration_hint/>
             <button class="btn">{text.users_page.bind}</button>
         </form>
     }

@@ -20,7 +20,13 @@ pub fn Row(account: AccountRow, query: UsersQuery, is_selected: bool, now: Times
     let bindings = if account.bindings.is_empty() {
         Either::Left(view! { <span class="dim">{text.users_page.no_binding}</span> })
     } else {
-        Either::Right(account.bindings.iter().map(|row| view! { <BindingLabel binding=row.binding.clone()/> }).collect_view())
+        Either::Right(
+            account
+                .bindings
+                .iter()
+                .map(|row| view! { <BindingLabel binding=row.binding.clone() expires_at=row.expires_at/> })
+                .collect_view(),
+        )
     };
     let last_seen = match account.seen_at {
         Some(at) => Either::Left(view! { <Ago at now/> }),
@@ -39,7 +45,8 @@ pub fn Row(account: AccountRow, query: UsersQuery, is_selected: bool, now: Times
 
 /// A binding's role and scope, such as `operator alpha/orders`.
 #[component]
-pub fn BindingLabel(binding: Binding) -> impl IntoView {
+pub fn BindingLabel(binding: Binding, expires_at: Option<Timestamp>) -> impl IntoView {
     let text = messages();
-    view! { <span class="bind"><b>{(text.shell.role)(binding.role)}</b> " " <span class="soft">{(text.access.binding_scope)(&binding)}</span></span> }
+    let expiry = expires_at.map(|at| view! { " " <time class="dim small" datetime=at.rfc3339()>{(text.roles.until)(at)}</time> });
+    view! { <span class="bind"><b>{(text.shell.role)(binding.role)}</b> " " <span class="soft">{(text.access.binding_scope)(&binding)}</span>{expiry}</span> }
 }

@@ -20,6 +20,7 @@ pub fn Tabs(active: &'static str, can_admin: bool) -> impl IntoView {
             {tab("tokens", routes::tokens().to_string(), text.tokens)}
             {oidc}
             {credentials}
+            {tab("roles", routes::own_roles().to_string(), messages().roles.title)}
             {tab("you", routes::sessions().to_string(), text.profile)}
         </nav>
     }

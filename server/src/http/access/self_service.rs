@@ -1,4 +1,4 @@
-//! Form handlers for a user's own sessions, password and tokens. A global administrator can also manage those of other users.
+//! Form handlers for a user's own roles, sessions, password and tokens. A global administrator can also manage those of other users.
 
 use std::sync::Arc;
 
@@ -8,13 +8,13 @@ use axum::{
     response::Response,
 };
 use menagerie_core::context::RequestContext;
-use menagerie_model::access::{AccountId, TokenForm, TokenId};
+use menagerie_model::access::{AccountId, RoleForm, TokenForm, TokenId};
 use menagerie_routes as routes;
 use menagerie_service::Services;
 use secrecy::SecretString;
 use serde::Deserialize;
 
-use super::{AppState, account_url, read_form, redirect, render_with_secret};
+use super::{AppState, account_url, read_form, redirect, redirect_with_reason, render_with_secret};
 
 /// Ends a web session.
 pub(crate) async fn end_session(
@@ -62,4 +62,29 @@ pub(crate) async fn revoke_token(
     Path(id): Path<String>,
 ) -> Response {
     redirect(services.revoke_token(&cx, &TokenId(id)).await, &cx, &routes::tokens())
+}
+
+/// The form that requests a role.
+#[derive(Deserialize)]
+pub struct RoleRequestForm {
+    #[serde(flatten)]
+    role: RoleForm,
+    #[serde(default)]
+    reason: String,
+}
+
+/// Requests a role, and redirects to the request.
+pub(crate) async fn request_role(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Form(form): Form<RoleRequestForm>,
+) -> Response {
+    let requested = async {
+        services.check_form_scope(&cx, &form.role.scope)?;
+        services.request_role(&cx, &form.role, &form.reason).await
+    };
+    match requested.await {
+        Ok(id) => redirect(Ok(()), &cx, &routes::request(&id)),
+        Err(error) => redirect_with_reason(Err(error), &cx, &routes::role_request_form(&form.role), &form.reason),
+    }
 }
