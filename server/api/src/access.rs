@@ -6,7 +6,7 @@ use axum::{Extension, Json, extract::State, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::access::{TokenForm, TokenId, Verb};
 use menagerie_service::Services;
-use menagerie_wire::{Me, NewPassword, NewToken, Page, Secret, Token};
+use menagerie_wire::{Binding, Me, NewPassword, NewToken, Page, Secret, Token};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
@@ -20,13 +20,15 @@ use crate::problem::ApiError;
 #[utoipa::path(get, path = "/me", tag = "access", operation_id = "getMe", responses((status = 200, body = Me)))]
 pub(super) async fn me(Extension(cx): Extension<RequestContext>) -> Json<Me> {
     let rights = cx.rights();
+    let permanent = cx.access.permanent_rights();
+    let temporary = cx.access.temporary_bindings();
     Json(Me {
         id: cx.account().to_string(),
         name: cx.actor.clone(),
         token: cx.access.token().map(str::to_owned),
-        bindings: rights.bindings().iter().map(Into::into).collect(),
+        bindings: permanent.bindings().iter().map(Binding::from).chain(temporary.iter().map(Binding::from)).collect(),
         limit: rights.limit().map(Into::into),
-        verbs: Verb::ALL.into_iter().filter(|verb| rights.may_somewhere(*verb)).map(Verb::key).collect(),
+        verbs: Verb::ALL.into_iter().filter(|verb| rights.may_somewhere(*verb)).map(|verb| verb.key().to_owned()).collect(),
     })
 }
 

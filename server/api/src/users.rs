@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use axum::{Extension, Json, extract::State, http::StatusCode};
+use axum::{Extension, Json, extract::State, http::StatusCode, response::Response};
 use menagerie_core::context::RequestContext;
-use menagerie_model::access::{AccountForm, AccountId, BindingId, UsersQuery};
-use menagerie_service::Services;
-use menagerie_wire::{Account, NewAccount, NewBinding, Page, Secret};
+use menagerie_model::access::{AccountForm, AccountId, BindingId, RoleForm, UsersQuery};
+use menagerie_service::{Services, access::validate};
+use menagerie_wire::{Account, ChangeRequest, NewAccount, NewBinding, NewRoleRequest, Page, Secret};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
@@ -14,6 +14,7 @@ use super::{
     access::IdPath,
     cursor,
     extract::{ApiJson, ApiPath, ApiQuery},
+    requests::respond_requested,
 };
 use crate::problem::ApiError;
 
@@ -113,7 +114,7 @@ pub(super) async fn reset_password(
     Ok((StatusCode::CREATED, Json(Secret { id: path.id, secret: Some(password.secret) })))
 }
 
-/// Binds a role to an account.
+/// Binds a role to an account, permanently or for a time.
 #[utoipa::path(post, path = "/people/{id}/bindings", tag = "access", operation_id = "bindRole", params(IdPath), request_body = NewBinding,
     responses((status = 201, body = menagerie_wire::Binding)))]
 pub(super) async fn bind(
@@ -122,8 +123,25 @@ pub(super) async fn bind(
     ApiPath(path): ApiPath<IdPath>,
     ApiJson(body): ApiJson<NewBinding>,
 ) -> Result<(StatusCode, Json<menagerie_wire::Binding>), ApiError> {
-    let (id, binding) = services.bind_role(&cx, &AccountId(path.id), &body.role, &body.scope).await?;
-    Ok((StatusCode::CREATED, Json(menagerie_wire::Binding { id: Some(id.0), ..(&binding).into() })))
+    // An empty duration is probably a script's unset variable, and must not make the role permanent.
+    if let Some(duration) = &body.duration {
+        validate::duration(duration)?;
+    }
+    let form = RoleForm { role: body.role, scope: body.scope, duration: body.duration.unwrap_or_default() };
+    Ok((StatusCode::CREATED, Json(services.add_binding(&cx, &AccountId(path.id), &form).await?.into())))
+}
+
+/// Requests a temporary role for the caller. An administrator of the scope approves or declines it.
+#[utoipa::path(post, path = "/role-requests", tag = "access", operation_id = "requestRole", request_body = NewRoleRequest,
+    responses((status = 202, body = ChangeRequest)))]
+pub(super) async fn request_role(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiJson(body): ApiJson<NewRoleRequest>,
+) -> Result<Response, ApiError> {
+    let form = RoleForm { role: body.role, scope: body.scope, duration: body.duration };
+    let id = services.request_role(&cx, &form, &body.reason).await?;
+    respond_requested(&services, &cx, &id).await
 }
 
 /// Removes a role binding.

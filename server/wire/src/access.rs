@@ -5,7 +5,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// A role within a scope.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000004", "role": "operator", "scope": "alpha/orders"}))]
 pub struct Binding {
     /// The binding's ID; null for a token's limit or a role granted through a group.
@@ -15,20 +16,37 @@ pub struct Binding {
     #[schema(nullable = false)]
     pub group: Option<String>,
     /// `viewer`, `editor`, `operator`, `approver`, `admin` or `auditor`.
-    pub role: &'static str,
+    pub role: String,
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
     #[schema(example = "alpha/orders")]
     pub scope: String,
+    /// When the role expires. Absent if it is permanent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
+    pub expires_at: Option<String>,
 }
 
 impl From<&access::Binding> for Binding {
     fn from(binding: &access::Binding) -> Self {
-        Self { id: None, group: None, role: binding.role.key(), scope: binding.scope.to_string() }
+        Self { id: None, group: None, role: binding.role.key().into(), scope: binding.scope.to_string(), expires_at: None }
+    }
+}
+
+impl From<&access::TemporaryBinding> for Binding {
+    fn from(temporary: &access::TemporaryBinding) -> Self {
+        Self { expires_at: Some(temporary.expires_at.rfc3339()), ..(&temporary.binding).into() }
+    }
+}
+
+impl From<access::BindingRow> for Binding {
+    fn from(row: access::BindingRow) -> Self {
+        let id = row.group.is_none().then_some(row.id.0);
+        Self { id, group: row.group, expires_at: row.expires_at.map(|at| at.rfc3339()), ..(&row.binding).into() }
     }
 }
 
 /// The caller's identity and permissions.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000003", "name": "mei", "token": "checkout-ci (mng_x7Qa)", "bindings": [{"id": "0199c0de-0000-7000-8000-000000000004", "role": "operator", "scope": "alpha/orders"}],
     "limit": {"id": null, "role": "viewer", "scope": "alpha/orders"}, "verbs": ["view", "znode_read"]}))]
 pub struct Me {
@@ -43,7 +61,7 @@ pub struct Me {
     pub limit: Option<Binding>,
     /// The verbs granted in at least one scope.
     #[schema(example = json!(["view", "znode_read"]))]
-    pub verbs: Vec<&'static str>,
+    pub verbs: Vec<String>,
 }
 
 /// An API token, without its secret.

@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 use super::Binding;
 
 /// A user or a service account.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000003", "name": "mei", "kind": "person", "bindings": [{"id": "0199c0de-0000-7000-8000-000000000004", "role": "operator", "scope": "alpha/orders"}],
     "disabled": false, "seenAt": "2026-11-25T14:02:17Z"}))]
@@ -16,7 +16,7 @@ pub struct Account {
     pub id: String,
     pub name: String,
     /// `person` or `service`.
-    pub kind: &'static str,
+    pub kind: String,
     pub bindings: Vec<Binding>,
     pub disabled: bool,
     #[schema(format = DateTime)]
@@ -25,14 +25,9 @@ pub struct Account {
 
 impl From<AccountRow> for Account {
     fn from(row: AccountRow) -> Self {
-        let bindings = row.bindings.iter().map(|grant| Binding {
-            id: grant.group.is_none().then(|| grant.id.0.clone()),
-            group: grant.group.clone(),
-            ..(&grant.binding).into()
-        });
-        let bindings = bindings.collect();
+        let bindings = row.bindings.into_iter().map(Binding::from).collect();
         let seen_at = row.seen_at.map(|at| at.rfc3339());
-        Self { id: row.id.0, name: row.name, kind: row.kind.key(), bindings, disabled: row.disabled_at.is_some(), seen_at }
+        Self { id: row.id.0, name: row.name, kind: row.kind.key().into(), bindings, disabled: row.disabled_at.is_some(), seen_at }
     }
 }
 
@@ -95,7 +90,7 @@ pub struct NewPassword {
 }
 
 /// A request to bind a role.
-#[derive(Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"role": "operator", "scope": "alpha/orders"}))]
 pub struct NewBinding {
@@ -103,4 +98,25 @@ pub struct NewBinding {
     pub role: String,
     #[schema(example = "alpha/orders")]
     pub scope: String,
+    /// How long the role lasts, from `1m` to `365d`. If omitted, it is permanent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, example = "2h")]
+    pub duration: Option<String>,
+}
+
+/// A request for a temporary role for the caller.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"role": "editor", "scope": "alpha/orders:/config", "duration": "2h", "reason": "Fix the feature flag"}))]
+pub struct NewRoleRequest {
+    #[schema(example = "editor")]
+    pub role: String,
+    #[schema(example = "alpha/orders:/config")]
+    pub scope: String,
+    /// How long the role lasts after its approval, from `1m` to `365d`.
+    #[schema(example = "2h")]
+    pub duration: String,
+    /// Why the role is needed.
+    #[schema(min_length = 1)]
+    pub reason: String,
 }

@@ -48,7 +48,7 @@ pub fn scope(input: &str) -> Result<Scope> {
     if input.trim().is_empty() { Err(invalid(Field::Scope, FieldError::Missing)) } else { input.parse().map_err(not_a_scope) }
 }
 
-pub(super) fn duration(input: &str) -> Result<RoleDuration> {
+pub fn duration(input: &str) -> Result<RoleDuration> {
     input.parse().map_err(|_| invalid(Field::Duration, FieldError::NotADuration))
 }
 
