@@ -26,6 +26,7 @@ mod oidc;
 mod operation;
 mod operations;
 mod operator;
+mod own_roles;
 mod package;
 mod package_update;
 mod packages;

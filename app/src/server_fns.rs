@@ -8,7 +8,9 @@ mod resource;
 
 use menagerie_model::{
     EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
-    access::{AccessExplanation, AccessQuery, CredentialsPage, OidcPage, OidcQuery, SessionsPage, TokensPage, UsersPage, UsersQuery},
+    access::{
+        AccessExplanation, AccessQuery, CredentialsPage, OidcPage, OidcQuery, RolesPage, SessionsPage, TokensPage, UsersPage, UsersQuery,
+    },
     action::{
         ActionKind,
         create::CreateForm,
@@ -73,6 +75,7 @@ reads! {
     "get_credentials" => fn get_credentials() -> Result<CredentialsPage, AppError>;
     /// Lists the user's own web sessions.
     "list_sessions" => fn list_sessions() -> Result<SessionsPage, AppError>;
+    "list_own_roles" => fn list_own_roles() -> Result<RolesPage, AppError>;
     /// Returns the signed-in user and the data that the layout shows.
     "get_viewer" => fn get_viewer() -> Result<Viewer, RawError>;
     /// Lists the alerts in `scope`, or in the whole fleet if it is empty.

@@ -102,6 +102,7 @@ pub fn router(state: AppState) -> Router {
         .route("/access/credentials", post(credentials::add))
         .route("/access/credentials/{id}/confirm", post(credentials::confirm))
         .route("/access/credentials/{id}/remove", post(credentials::remove))
+        .route("/access/roles", post(access::request_role))
         .route("/access/password", post(access::change_password))
         .route("/access/tokens", post(access::create_token))
         .route("/access/tokens/{id}/revoke", post(access::revoke_token))

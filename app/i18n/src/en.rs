@@ -38,6 +38,7 @@ mod repair;
 mod replace;
 mod restart;
 mod risk;
+mod roles;
 mod scale;
 mod search;
 mod server_fault;
@@ -73,6 +74,7 @@ pub static ENGLISH: Messages = Messages {
 
 pub static PAGES: PageMessages = PageMessages {
     access: access::ACCESS,
+    roles: roles::ROLES,
     alerts: alerts::ALERTS,
     status: status::STATUS,
     audit: audit::AUDIT,

@@ -42,6 +42,7 @@ pub mod publish;
 pub mod quorum_bar;
 pub mod replace;
 pub mod restart;
+pub mod roles;
 pub mod search;
 pub mod shell;
 pub mod status;
@@ -85,6 +86,7 @@ pub struct Messages {
 /// The messages of all pages other than the fleet. [`Messages`] dereferences to them.
 pub struct PageMessages {
     pub access: access::AccessMessages,
+    pub roles: roles::RoleMessages,
     pub alerts: alerts::AlertMessages,
     pub status: status::StatusMessages,
     pub audit: audit::AuditMessages,

@@ -46,6 +46,7 @@ mod repair;
 mod replace;
 mod restart;
 mod risk;
+mod roles;
 mod scale;
 mod search;
 mod server_fault;
@@ -81,6 +82,7 @@ pub static CHINESE: Messages = Messages {
 
 pub static PAGES: PageMessages = PageMessages {
     access: access::ACCESS,
+    roles: roles::ROLES,
     alerts: alerts::ALERTS,
     status: status::STATUS,
     audit: audit::AUDIT,

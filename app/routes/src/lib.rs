@@ -20,7 +20,7 @@ use std::fmt;
 
 pub use access::{
     account_change, add_account, bind_form, confirm_credential, credentials, end_session, explain_access, oidc, oidc_rule, oidc_rule_form,
-    oidc_rules, password, remove_credential, revoke, sessions, token_form, tokens, unbind, users,
+    oidc_rules, own_roles, password, remove_credential, revoke, role_request_form, sessions, token_form, tokens, unbind, users,
 };
 pub use alerts::{
     acknowledge, alert_rules, alerts, mute_form, mutes, receivers, remove_threshold, revoke_status_link, status, status_links,

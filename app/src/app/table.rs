@@ -47,6 +47,7 @@ const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/access/company", Page::Oidc),
     ("/access/credentials", Page::Credentials),
     ("/access/sessions", Page::Sessions),
+    ("/access/roles", Page::OwnRoles),
     ("/access/why", Page::Why),
     ("/audit", Page::Audit),
     ("/packages", Page::Packages),

@@ -152,6 +152,7 @@ fn api_routes() -> OpenApiRouter<Arc<Services>> {
         .routes(route!(users::reset_password))
         .routes(route!(users::bind))
         .routes(route!(users::unbind))
+        .routes(route!(users::request_role))
         .routes(route!(group_rules::list))
         .routes(route!(group_rules::add))
         .routes(route!(group_rules::enforce))

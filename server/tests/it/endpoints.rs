@@ -64,6 +64,7 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 55] = [
     ("POST", "/access/credentials"),
     ("POST", "/access/credentials/nothing/confirm"),
     ("POST", "/access/credentials/nothing/remove"),
+    ("POST", "/access/roles"),
     ("POST", "/access/password"),
     ("POST", "/access/tokens"),
     ("POST", "/access/tokens/nothing/revoke"),

@@ -69,6 +69,7 @@ fn every_link_matches_a_page_route() {
         users(&Default::default()),
         explain_access(Verb::Scale, "alpha"),
         tokens(),
+        own_roles(),
         sessions(),
         oidc(&Default::default()),
         credentials(&Default::default()),

@@ -77,7 +77,7 @@ pub use receiver::{Delivery, Receiver};
 pub use setting::{Setting, Settings};
 pub use stream::StreamEvent;
 pub use timeline::{Series, SeriesLine, Timeline, TimelineEntry};
-pub use user::{Account, NewAccount, NewBinding, NewPassword, Session};
+pub use user::{Account, NewAccount, NewBinding, NewPassword, NewRoleRequest, Session};
 pub use znode::{AclEntry, Child, Data, Stat, Znode, ZnodeDifference, ZnodeHit};
 pub use znode_change::{ChildrenCleared, Subtree, ZnodeChangeResult, ZnodeChangeRow};
 pub use znode_quota::{SetZnodeQuota, ZnodeQuota};

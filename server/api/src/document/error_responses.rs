@@ -87,7 +87,7 @@ pub(super) fn all() -> Vec<ErrorResponse> {
             "Forbidden",
             403,
             "The caller's roles or the token's limit do not permit this.",
-            vec![AppError::Forbidden { verb: Verb::Restart }],
+            vec![AppError::Forbidden { verb: Verb::Restart }, AppError::TemporaryAdmin],
         ),
         response(
             "NoEnsemble",

@@ -9,8 +9,8 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
     access::{
-        AccessExplanation, AccessQuery, CredentialsPage, OidcPage, OidcQuery, OneTimeSecret, SessionsPage, TokensPage, UsersPage,
-        UsersQuery,
+        AccessExplanation, AccessQuery, CredentialsPage, OidcPage, OidcQuery, OneTimeSecret, RolesPage, SessionsPage, TokensPage,
+        UsersPage, UsersQuery,
     },
     action::{
         ActionKind,
@@ -262,6 +262,10 @@ impl Backend for UserBackend {
     async fn get_credentials(&self) -> Result<CredentialsPage, AppError> {
         self.map_error(self.services.get_credentials(&self.cx))
     }
+    async fn list_own_roles(&self) -> Result<RolesPage, AppError> {
+        self.map_error(self.services.list_own_roles(&self.cx).await)
+    }
+
     async fn list_sessions(&self) -> Result<SessionsPage, AppError> {
         self.map_error(self.services.list_sessions(&self.cx).await)
     }
