@@ -1,6 +1,6 @@
 //! Responses stored under the caller's idempotency key, so that a retried request runs only once.
 
-use menagerie_model::{OperationId, Timestamp};
+use menagerie_model::{OperationId, Timestamp, request::RequestId};
 use sqlx::types::Uuid;
 
 use super::{Result, Store, error::run_query, sanitize_text};
@@ -21,6 +21,8 @@ pub enum KeyState {
     InProgress,
     /// The same request started this operation, but its response was never stored.
     OperationStarted(OperationId),
+    /// The same request filed this change request, but its response was never stored.
+    RequestFiled(RequestId),
     /// The same request has completed with this response.
     Completed(StoredResponse),
     /// The key belongs to a different request.
@@ -53,7 +55,8 @@ impl Store {
              on conflict (account, key) do update
              set request_hash = $3, taken_at = $4, request_id = $7, status = null, content_type = null, location = null, body = null
              where kept.taken_at < $5 or (kept.status is null and kept.taken_at < $6
-                and not exists (select from operation where operation.request_id = kept.request_id))",
+                and not exists (select from operation where operation.request_id = kept.request_id)
+                and not exists (select from change_request where change_request.request_id = kept.request_id))",
             account,
             key,
             &hash[..],
@@ -67,7 +70,8 @@ impl Store {
         }
         let row = sqlx::query!(
             "select request_hash, status, content_type, location, body,
-                (select id from operation where operation.request_id = kept.request_id and kept.taken_at < $3) as begun
+                (select id from operation where operation.request_id = kept.request_id and kept.taken_at < $3) as begun,
+                (select id from change_request where change_request.request_id = kept.request_id and kept.taken_at < $3) as filed
              from idempotency_key as kept where account = $1 and key = $2",
             account,
             key,
@@ -78,7 +82,11 @@ impl Store {
             None => KeyState::InProgress,
             Some(row) if row.request_hash != hash => KeyState::Mismatch,
             Some(row) => match row.status {
-                None => row.begun.map_or(KeyState::InProgress, |id| KeyState::OperationStarted(OperationId(id.to_string()))),
+                None => match (row.begun, row.filed) {
+                    (Some(id), _) => KeyState::OperationStarted(OperationId(id.to_string())),
+                    (None, Some(id)) => KeyState::RequestFiled(RequestId(id.to_string())),
+                    (None, None) => KeyState::InProgress,
+                },
                 Some(status) => KeyState::Completed(StoredResponse {
                     status: status as u16,
                     content_type: row.content_type,
@@ -103,11 +111,12 @@ impl Store {
         run_query("save a response", query.execute(&self.pool)).await.map(drop)
     }
 
-    /// Releases a key so that the request can be retried, unless it has started an operation.
+    /// Releases a key so that the request can be retried, unless it has started an operation or filed a change request.
     pub async fn release_idempotency_key(&self, account: Uuid, key: &str) -> Result<()> {
         let query = sqlx::query!(
             "delete from idempotency_key as kept where account = $1 and key = $2
-                and not exists (select from operation where operation.request_id = kept.request_id)",
+                and not exists (select from operation where operation.request_id = kept.request_id)
+                and not exists (select from change_request where change_request.request_id = kept.request_id)",
             account,
             sanitize_text(key, 200)
         );

@@ -10,11 +10,12 @@ mod record;
 
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
+    capacity::{CapacityClaim, CeilingExceeded},
     operation::{ControlRequest, FailureReason, OperationState, StepRecord, StepState},
     plan::Plan,
 };
 
-use super::Error;
+use super::{AuditedNotice, Error, StoredRequest};
 
 /// A checked plan that a user has confirmed.
 #[derive(Clone, Debug)]
@@ -29,12 +30,27 @@ pub struct NewOperation {
     pub requested_at: Timestamp,
 }
 
+/// What is committed together with a new operation, or not at all.
+#[derive(Clone, Debug, Default)]
+pub struct BeginOptions {
+    /// The capacity to reserve.
+    pub claim: Option<CapacityClaim>,
+    /// The request that starts the operation, in its new state.
+    pub request: Option<StoredRequest>,
+    pub events: Vec<AuditedNotice>,
+}
+
 /// The reason why an operation wasn't created.
 #[derive(Debug, thiserror::Error)]
 pub enum BeginError {
     /// Another operation is open on the ensemble.
     #[error("operation {0} holds the ensemble")]
     Busy(OperationId),
+    #[error("a ceiling would be exceeded")]
+    Ceiling(Box<CeilingExceeded>),
+    /// Another replica started the request, or a person decided otherwise.
+    #[error("the request has changed since it was read")]
+    RequestChanged,
     /// The operation couldn't be stored.
     #[error(transparent)]
     Database(#[from] Error),

@@ -10,8 +10,14 @@ use sqlx::{
     types::{Json, Uuid},
 };
 
-use super::{BeginError, NewOperation};
-use crate::{AuditIntent, Error, Result, Store, audit::append_intent, error::run_query, sanitize_text};
+use super::{BeginError, BeginOptions, NewOperation};
+use crate::{
+    AuditIntent, Error, Result, Store,
+    audit::append_intent,
+    capacity::{self, Holder},
+    error::run_query,
+    request, sanitize_text,
+};
 
 /// The number of attempts. The insert is retried if the conflicting operation ends before it can be identified.
 const MAX_ATTEMPTS: usize = 3;
@@ -19,24 +25,53 @@ const MAX_ATTEMPTS: usize = 3;
 impl Store {
     /// Queues an operation with its audit row. Fails if another operation is open on the ensemble.
     pub async fn begin_operation(&self, new: &NewOperation, intent: &AuditIntent) -> Result<OperationId, BeginError> {
+        self.begin_operation_with(new, intent, &BeginOptions::default()).await
+    }
+
+    /// Like [`Self::begin_operation`], and in the same transaction starts its request and reserves its capacity.
+    pub async fn begin_operation_with(
+        &self,
+        new: &NewOperation,
+        intent: &AuditIntent,
+        options: &BeginOptions,
+    ) -> Result<OperationId, BeginError> {
         let id = new_id(new);
         for _ in 0..MAX_ATTEMPTS {
-            match run_query("record an operation", self.try_begin(id, new, intent)).await? {
+            match run_query("record an operation", self.try_begin(id, new, intent, options)).await? {
                 InsertOutcome::Inserted => return Ok(OperationId(id.to_string())),
-                InsertOutcome::Busy(other) => return Err(BeginError::Busy(OperationId(other.to_string()))),
+                InsertOutcome::Refused(error) => return Err(error),
                 InsertOutcome::Retry => {}
             }
         }
         Err(BeginError::Database(Error::failed("record an operation", sqlx::Error::RowNotFound)))
     }
 
-    async fn try_begin(&self, id: Uuid, new: &NewOperation, intent: &AuditIntent) -> sqlx::Result<InsertOutcome> {
+    async fn try_begin(&self, id: Uuid, new: &NewOperation, intent: &AuditIntent, options: &BeginOptions) -> sqlx::Result<InsertOutcome> {
         let mut tx = self.begin().await?;
+        if let Some(stored) = &options.request
+            && !request::update(&mut tx, stored).await?
+        {
+            return Ok(InsertOutcome::Refused(BeginError::RequestChanged));
+        }
         if !insert(&mut tx, id, new).await? {
             let other = find_open_operation(&mut tx, new).await?;
-            return Ok(other.map_or(InsertOutcome::Retry, InsertOutcome::Busy));
+            let busy = other.map(|other| BeginError::Busy(OperationId(other.to_string())));
+            return Ok(busy.map_or(InsertOutcome::Retry, InsertOutcome::Refused));
+        }
+        if let Some(stored) = &options.request {
+            sqlx::query!("update change_request set operation = $2 where id = $1", stored.id, id).execute(&mut *tx).await?;
+        }
+        if let Some(claim) = &options.claim
+            && let Err(exceeded) = capacity::reserve(&mut tx, claim, Holder::Operation(id)).await?
+        {
+            return Ok(InsertOutcome::Refused(BeginError::Ceiling(Box::new(exceeded))));
         }
         let intent = AuditIntent { operation: Some(OperationId(id.to_string())), ..intent.clone() };
+        let mut events = options.events.clone();
+        for event in &mut events {
+            event.notice.operation.clone_from(&intent.operation);
+        }
+        request::append_events(&mut tx, &events).await?;
         append_intent(&mut tx, &intent).await?;
         tx.commit().await?;
         Ok(InsertOutcome::Inserted)
@@ -45,7 +80,7 @@ impl Store {
 
 enum InsertOutcome {
     Inserted,
-    Busy(Uuid),
+    Refused(BeginError),
     /// The conflicting operation has ended in the meantime.
     Retry,
 }
