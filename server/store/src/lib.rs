@@ -22,6 +22,7 @@ mod notice;
 mod oidc;
 mod operation;
 mod platform_action;
+mod request;
 mod restore;
 mod scopes;
 mod session;
@@ -46,7 +47,8 @@ pub use history::{PackedSeries, StoredState, TimelineRow};
 pub use idempotency::{KeyState, StoredResponse};
 pub use note::StoredView;
 pub use oidc::{Identity, LinkedAccount, OidcSession};
-pub use operation::{BeginError, ControlOutcome, Lease, NewOperation, OperationOutcome, Progress};
+pub use operation::{BeginError, BeginOptions, ControlOutcome, Lease, NewOperation, OperationOutcome, Progress};
+pub use request::{Audience, AuditedNotice, NewRequest, Principal, RequestEffect, RequestError, RequestFilter, RequestList, StoredRequest};
 use secrecy::{ExposeSecret, SecretString};
 pub use session::{SessionRow, session_key};
 use sqlx::{
