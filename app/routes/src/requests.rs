@@ -1,0 +1,43 @@
+//! URLs of change requests, and the form fields that schedule a change.
+
+use menagerie_model::request::{RequestAction, RequestId, page::RequestQuery};
+use serde::{Deserialize, Serialize};
+
+use super::{Href, encode_segment, query};
+
+pub fn requests(query: &RequestQuery) -> Href {
+    Href(format!("/requests{}", query::suffix(query)))
+}
+
+pub fn request(id: &RequestId) -> Href {
+    Href(format!("/requests/{}", encode_segment(&id.0)))
+}
+
+/// Returns the form target that approves, declines, withdraws or overrides a request.
+pub fn decide_request(id: &RequestId, action: RequestAction) -> Href {
+    Href(format!("{}/{}", request(id).0, action.key()))
+}
+
+/// The fields of a confirmation form that say when the change starts. Left empty, it starts as soon as the policies allow.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(default)]
+pub struct SubmitForm {
+    /// A local date and time, such as `2027-01-09T22:00`.
+    pub start_at: String,
+    /// The IANA time zone of `start_at`. Empty for UTC.
+    pub start_zone: String,
+    /// The reason to skip windows and freezes.
+    pub emergency: String,
+}
+
+impl SubmitForm {
+    /// Adds the input to the URL that a rejected form returns to.
+    pub fn append_to(&self, url: String) -> String {
+        let fields = query::encode(self);
+        if fields.is_empty() {
+            return url;
+        }
+        let separator = if url.contains('?') { '&' } else { '?' };
+        format!("{url}{separator}{fields}")
+    }
+}
