@@ -63,6 +63,14 @@ impl ApiClient {
         fetch_json(self.request(Method::POST, path)?.query(query).json(body)).await
     }
 
+    pub async fn put<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)], body: &impl Serialize) -> Result<T, Failure> {
+        fetch_json(self.request(Method::PUT, path)?.query(query).json(body)).await
+    }
+
+    pub async fn delete(&self, path: &[&str], query: &[(&str, &str)]) -> Result<(), Failure> {
+        execute(self.request(Method::DELETE, path)?.query(query)).await.map(drop)
+    }
+
     pub async fn post_bytes<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)], bytes: Vec<u8>) -> Result<T, Failure> {
         let request = self.request(Method::POST, path)?.query(query);
         fetch_json(request.header("content-type", "application/octet-stream").body(bytes)).await
