@@ -11,7 +11,9 @@ use super::{
     finding::down_cause,
     list, node,
     owner::OWNER,
-    permissions, pod_template, preflight,
+    permissions, pod_template,
+    policy::POLICY,
+    preflight,
     problem::{size_error, verb_label},
     release, repair, replace, restart, scale, stop,
     upgrade::UPGRADE,
@@ -162,6 +164,7 @@ fn fact(fact: &GuardFact) -> String {
         | GuardFact::TriggerIgnored { .. }
         | GuardFact::LeaderNotLast { .. }
         | GuardFact::CannotPause => restart::guard(fact),
+        GuardFact::Policy(check) => (POLICY.check)(check),
         GuardFact::UpgradeUnsupported { .. } => "Menagerie can't change the image of this ensemble.".into(),
     }
 }
@@ -273,6 +276,7 @@ fn note(fact: &GuardFact) -> String {
         | GuardFact::TriggerIgnored { .. }
         | GuardFact::LeaderNotLast { .. }
         | GuardFact::CannotPause => restart::note(fact),
+        GuardFact::Policy(check) => (POLICY.check_note)(check),
         GuardFact::PodTemplateSource { .. } | GuardFact::HeapPressure { .. } | GuardFact::NodesNotSeen | GuardFact::AntiAffinityNodes { .. } => pod_template::note(fact),
         GuardFact::NodesFit { .. } | GuardFact::AntiAffinityDomains { .. } => node::note(fact),
         GuardFact::PodUnschedulable { .. }

@@ -7,7 +7,9 @@ use super::{
     finding::down_cause,
     list, node,
     owner::OWNER,
-    permissions, pod_template, preflight,
+    permissions, pod_template,
+    policy::POLICY,
+    preflight,
     problem::{size_error, verb_label},
     release, repair, replace, restart, scale, stop,
     upgrade::UPGRADE,
@@ -142,6 +144,7 @@ fn fact(fact: &GuardFact) -> String {
         | GuardFact::TriggerIgnored { .. }
         | GuardFact::LeaderNotLast { .. }
         | GuardFact::CannotPause => restart::guard(fact),
+        GuardFact::Policy(check) => (POLICY.check)(check),
         GuardFact::UpgradeUnsupported { .. } => "此集群的镜像不由 Menagerie 决定。".into(),
     }
 }
@@ -243,6 +246,7 @@ fn note(fact: &GuardFact) -> String {
         | GuardFact::TriggerIgnored { .. }
         | GuardFact::LeaderNotLast { .. }
         | GuardFact::CannotPause => restart::note(fact),
+        GuardFact::Policy(check) => (POLICY.check_note)(check),
         GuardFact::PodTemplateSource { .. }
         | GuardFact::HeapPressure { .. }
         | GuardFact::NodesNotSeen
