@@ -4,6 +4,7 @@ use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     plan,
     plan::{DiffLine, Guard, PlannedStep, Write},
+    policy::{self, Timing},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -34,6 +35,10 @@ pub struct Plan {
     pub planned_at: String,
     /// The last successful run of the same action on this ensemble.
     pub last_time: Option<LastRun>,
+    /// Absent if no policy covers the ensemble. A refusal is also among the guards.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub policy: Option<PolicyDecision>,
 }
 
 /// The timings of an action's last successful run.
@@ -67,6 +72,7 @@ impl From<plan::Plan> for Plan {
             fingerprint: plan.fingerprint,
             planned_at: plan.planned_at.rfc3339(),
             last_time: plan.last.map(LastRun::from),
+            policy: plan.policy.map(PolicyDecision::from),
             cluster: plan.ensemble.cluster,
             namespace: plan.ensemble.namespace,
             ensemble: plan.ensemble.name,
@@ -92,6 +98,70 @@ impl From<Guard> for GuardResult {
             outcome: variant_name(&guard.outcome),
             fact: (ENGLISH.plan.guard)(&guard.fact),
             note: (ENGLISH.plan.guard_note)(&guard.fact),
+        }
+    }
+}
+
+/// What the policies that cover an ensemble say about a change.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"needsApproval": true, "timing": "open", "opensAt": null,
+    "checks": [{"scope": "alpha/orders", "contact": "#platform", "rule": "action", "result": "needs_approval",
+        "fact": "The policy of alpha/orders requires approval for restarts.", "note": "Ask #platform about this rule."}]}))]
+pub struct PolicyDecision {
+    pub needs_approval: bool,
+    /// `open` if windows and freezes allow a start now, `waits` if they do at `opensAt`, or `no_opening` if not within a year.
+    pub timing: String,
+    #[schema(format = DateTime)]
+    pub opens_at: Option<String>,
+    /// Strictest first.
+    pub checks: Vec<PolicyCheck>,
+}
+
+impl From<policy::PolicyDecision> for PolicyDecision {
+    fn from(decision: policy::PolicyDecision) -> Self {
+        let (timing, opens_at) = match decision.timing() {
+            Timing::Open => ("open", None),
+            Timing::WaitsUntil(at) => ("waits", Some(at.rfc3339())),
+            Timing::NoOpening => ("no_opening", None),
+        };
+        Self {
+            needs_approval: decision.needs_approval(),
+            timing: timing.into(),
+            opens_at,
+            checks: decision.checks.into_iter().map(PolicyCheck::from).collect(),
+        }
+    }
+}
+
+/// The result of one rule of one policy.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"scope": "alpha/orders", "contact": "#platform", "rule": "version", "result": "refuses",
+    "fact": "The policy of alpha/orders forbids ZooKeeper 3.8.4.", "note": "Allowed: 3.9. Ask #platform about this rule."}))]
+pub struct PolicyCheck {
+    /// The scope of the policy.
+    pub scope: String,
+    /// Whom to ask; may be empty.
+    pub contact: String,
+    /// `action`, `restarts_members`, `preset`, `custom_size`, `version`, `pod_entries`, `ceiling`, `window` or `freeze`. It is `unreadable`
+    /// or `unavailable` if the policy couldn't be loaded.
+    pub rule: String,
+    /// `refuses`, `needs_approval`, `waits` or `passes`.
+    pub result: String,
+    pub fact: String,
+    /// What is allowed instead, and whom to ask; empty if the check passes.
+    pub note: String,
+}
+
+impl From<policy::PolicyCheck> for PolicyCheck {
+    fn from(check: policy::PolicyCheck) -> Self {
+        Self {
+            scope: check.scope.to_string(),
+            rule: check.fact.key().into(),
+            result: variant_name(&check.result),
+            fact: (ENGLISH.policy.check)(&check),
+            note: (ENGLISH.policy.check_note)(&check),
+            contact: check.contact,
         }
     }
 }
