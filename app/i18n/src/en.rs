@@ -29,6 +29,7 @@ mod package_error;
 mod package_update;
 mod plan;
 mod pod_template;
+mod policy;
 mod preflight;
 mod problem;
 mod publish;
@@ -94,6 +95,7 @@ pub static PAGES: PageMessages = PageMessages {
     package: package::PACKAGE,
     plan: plan::PLAN,
     pod_template: pod_template::POD_TEMPLATE,
+    policy: policy::POLICY,
     problem: problem::PROBLEMS,
     publish: publish::PUBLISH,
     replace: replace::REPLACE,

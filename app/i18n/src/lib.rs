@@ -37,6 +37,7 @@ pub mod owner;
 pub mod package;
 pub mod plan;
 pub mod pod_template;
+pub mod policy;
 pub mod problem;
 pub mod publish;
 pub mod quorum_bar;
@@ -106,6 +107,7 @@ pub struct PageMessages {
     pub owner: owner::OwnerMessages,
     pub package: package::PackageMessages,
     pub plan: plan::PlanMessages,
+    pub policy: policy::PolicyMessages,
     pub problem: problem::ProblemMessages,
     pub restart: restart::RestartMessages,
     pub publish: publish::PublishMessages,

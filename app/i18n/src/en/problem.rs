@@ -16,6 +16,7 @@ use super::{
     guard::GUARDS,
     node, operator, package_error,
     pod_template::POD_TEMPLATE,
+    policy::POLICY,
     publish,
     znode_change::{self, ZNODE_CHANGE},
 };
@@ -77,6 +78,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Ttl => "Time to live",
         Field::Quota(limit) => (ZNODE_CHANGE.limit)(limit),
         Field::Setting(key) => key.key(),
+        Field::Policy(field) => (POLICY.field)(field),
         Field::Pod(key) => (POD_TEMPLATE.label)(key),
     },
 };
@@ -311,6 +313,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::Setting(cause) => setting_error(field, cause),
         FieldError::TooMany { limit } => format!("You have {limit} already, which is the limit. Remove one first."),
         FieldError::Znode(cause) => znode_change::describe_error(cause),
+        FieldError::Policy(cause) => (POLICY.error)(cause),
         FieldError::Pod(cause) => (POD_TEMPLATE.error)(cause),
         FieldError::Missing if field == Field::Reason => "Enter a reason; the audit log keeps it.".into(),
         FieldError::Missing => "Required.".into(),

@@ -16,6 +16,7 @@ use super::{
     guard::GUARDS,
     node, operator, package_error,
     pod_template::POD_TEMPLATE,
+    policy::POLICY,
     publish,
     znode_change::{self, ZNODE_CHANGE},
 };
@@ -77,6 +78,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Ttl => "存活时间",
         Field::Quota(limit) => (ZNODE_CHANGE.limit)(limit),
         Field::Setting(key) => key.key(),
+        Field::Policy(field) => (POLICY.field)(field),
         Field::Pod(key) => (POD_TEMPLATE.label)(key),
     },
 };
@@ -284,6 +286,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::Setting(cause) => setting_error(field, cause),
         FieldError::TooMany { limit } => format!("已达到 {limit} 个的上限。请先删除一个。"),
         FieldError::Znode(cause) => znode_change::describe_error(cause),
+        FieldError::Policy(cause) => (POLICY.error)(cause),
         FieldError::Pod(cause) => (POD_TEMPLATE.error)(cause),
         FieldError::Missing if field == Field::Reason => "请说明原因；审计会保存。".into(),
         FieldError::Missing => "请填写。".into(),
