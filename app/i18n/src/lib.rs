@@ -42,6 +42,7 @@ pub mod problem;
 pub mod publish;
 pub mod quorum_bar;
 pub mod replace;
+pub mod request;
 pub mod restart;
 pub mod roles;
 pub mod search;
@@ -109,6 +110,7 @@ pub struct PageMessages {
     pub plan: plan::PlanMessages,
     pub policy: policy::PolicyMessages,
     pub problem: problem::ProblemMessages,
+    pub request: request::RequestMessages,
     pub restart: restart::RestartMessages,
     pub publish: publish::PublishMessages,
     pub replace: replace::ReplaceMessages,

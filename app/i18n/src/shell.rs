@@ -22,6 +22,7 @@ pub struct ShellMessages {
     pub alerts: &'static str,
     pub objects: &'static str,
     pub password: &'static str,
+    pub requests: &'static str,
     pub operations: &'static str,
     pub packages: &'static str,
     pub audit: &'static str,

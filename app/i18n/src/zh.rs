@@ -45,6 +45,7 @@ mod quorum_bar;
 mod release;
 mod repair;
 mod replace;
+mod request;
 mod restart;
 mod risk;
 mod roles;
@@ -107,6 +108,7 @@ pub static PAGES: PageMessages = PageMessages {
     problem: problem::PROBLEMS,
     publish: publish::PUBLISH,
     replace: replace::REPLACE,
+    request: request::REQUEST,
     restart: restart::RESTART,
     verdict: verdict::verdict,
     upgrade: upgrade::UPGRADE,

@@ -238,6 +238,12 @@ pub enum FieldError {
     },
     /// The name contains a colon, which would end it.
     NoColon,
+    /// Not a date and time without a zone.
+    NotALocalTime {
+        value: String,
+    },
+    /// A clock change skips or repeats the local time.
+    AmbiguousLocalTime,
     /// Not a label selector.
     NotASelector,
     /// A threshold was given for a rule that has none.

@@ -14,6 +14,7 @@ mod history;
 mod packages;
 mod page_kind;
 mod query;
+mod requests;
 mod znodes;
 
 use std::fmt;
@@ -45,6 +46,7 @@ pub use packages::{new_operator, operator, operators_after, package, package_upd
 pub use page_kind::{PageKind, page_kind};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 pub use query::{clear_field, parse_query};
+pub use requests::{SubmitForm, decide_request, request, requests};
 pub use znodes::{
     bookmark_znode, compare_znodes, copy_znodes, export_znodes, find_znodes, import_znodes, undo_znode_change, znode, znode_change,
     znode_data, znode_usage, znodes,

@@ -360,6 +360,8 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::ScopeTooNarrow => {
             "This rule applies to a whole cluster, or to Menagerie itself. Widen the scope and use no labels.".into()
         }
+        FieldError::NotALocalTime { value } => format!("“{value}” is not a date and time like 2027-01-09T22:00."),
+        FieldError::AmbiguousLocalTime => "A clock change skips or repeats this time. Choose another time, or enter it in UTC.".into(),
         FieldError::NoColon => "“:” is not allowed in a name.".into(),
         FieldError::PathNotAllowed => "A credential is for whole ensembles. Leave out the path.".into(),
         FieldError::NoEncryptionKey => "Menagerie has no key to encrypt it with. Set `encryption_key_file` in its configuration.".into(),

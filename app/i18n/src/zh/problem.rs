@@ -329,6 +329,8 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::NotASelector => "请按 team=orders,tier!=test 的格式填写标签。".into(),
         FieldError::NoLimit => "该规则没有数值，阈值请留空。".into(),
         FieldError::ScopeTooNarrow => "该规则针对整个 Kubernetes 集群或 Menagerie 自身。请扩大范围，且不要填写标签。".into(),
+        FieldError::NotALocalTime { value } => format!("“{value}”不是形如 2027-01-09T22:00 的日期和时间。"),
+        FieldError::AmbiguousLocalTime => "夏令时切换会跳过或重复这个时间。请选择其他时间，或按 UTC 填写。".into(),
         FieldError::NoColon => "名称中不能有“:”。".into(),
         FieldError::PathNotAllowed => "凭据适用于整个集群。请去掉路径。".into(),
         FieldError::NoEncryptionKey => "Menagerie 没有用于加密的密钥。请在配置中设置 `encryption_key_file`。".into(),
