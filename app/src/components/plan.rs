@@ -12,12 +12,16 @@ use menagerie_routes as routes;
 use menagerie_routes::{FormError, Href};
 
 pub use self::confirm::HiddenFields;
-use self::{confirm::Confirm, drift::Drift, summary::Summary};
+use self::{
+    confirm::Confirm,
+    drift::Drift,
+    summary::{Summary, describe_plan},
+};
 use crate::{
-    components::QuorumBarView,
+    components::{PolicyChecks, QuorumBarView},
     i18n::messages,
     state::use_clock,
-    ui::{Ago, FormErrorNote, Icon, IconName, Mark, Panel, Shape},
+    ui::{Ago, FormErrorNote, Icon, IconName, Mark, Note, Panel, Shape, erased},
 };
 
 /// The URLs and extra fields of a plan's confirmation form.
@@ -52,7 +56,7 @@ pub fn PlanView(
     use_clock().sync(plan.planned_at);
     let drift = Drift::watch(&plan);
     let is_empty = plan.steps.is_empty();
-    let guards = view! { <Guards guards=plan.guards.clone()/> };
+    let guards = checks(&plan);
     let confirm = view! { <Confirm plan=plan.clone() plan_form=plan_form.clone() reason is_outdated=drift.is_outdated/> };
     let body = if is_empty {
         view! { <div class="stack gap">{guards} {confirm}</div> }.into_any()
@@ -77,6 +81,22 @@ pub fn PlanView(
             {body}
         </div>
     }
+}
+
+/// A plan without its form, for the people who decide a request.
+#[component]
+pub fn PlanPreview(plan: Plan) -> impl IntoView {
+    let verdict = view! { <Note shape=Shape::from(plan.verdict) title=(messages().plan.verdict)(&plan) detail=describe_plan(&plan)/> };
+    let checks = checks(&plan);
+    let count = plan.steps.len() as u16;
+    let steps = (count > 0).then(|| view! { <PlanSteps steps=plan.steps/> <Writes writes=plan.writes steps=count/> });
+    view! { {verdict} {checks} {steps} }
+}
+
+/// Renders the checks of the policies, then the plan's own. A policy's refusal is also a guard, but is shown only once.
+fn checks(plan: &Plan) -> AnyView {
+    let guards: Vec<Guard> = plan.guards.iter().filter(|guard| !matches!(guard.fact, GuardFact::Policy(_))).cloned().collect();
+    erased(view! { <PolicyChecks decision=plan.policy.clone()/> <Guards guards/> })
 }
 
 /// A plan's guards, blocking ones first.

@@ -7,7 +7,7 @@ use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    components::{PageTitle, PlanForm, PlanView},
+    components::{PageTitle, PlanForm, PlanView, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
@@ -43,6 +43,7 @@ fn DeletePlan(volumes: bool) -> impl IntoView {
     let name = use_ensemble_name();
     let form_error = use_form_error();
     let reason = RwSignal::new(form_error.read_untracked().reason.clone());
+    provide_submit_input();
     let plan = server_fns::page_resource(move || name.get(), move |name| server_fns::plan_delete(name, volumes));
     let replan = Callback::new(move |()| plan.refetch());
     let body = move |plan: Plan| {

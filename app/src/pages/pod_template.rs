@@ -14,7 +14,7 @@ use menagerie_routes::FormError;
 use self::fields::Fields;
 use super::create::ErrorSummary;
 use crate::{
-    components::{EnsembleTitle, LiveHealth, PageTitle, PlanForm, PlanView},
+    components::{EnsembleTitle, LiveHealth, PageTitle, PlanForm, PlanView, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
@@ -29,6 +29,7 @@ pub fn PodTemplate() -> impl IntoView {
     let request = move || (name.get(), PodForm::from_pairs(pairs.get()));
     let page = server_fns::page_resource(request, |(name, form)| server_fns::get_pod_template(name, form));
     let reason = RwSignal::new(form_error.read_untracked().reason.clone());
+    provide_submit_input();
     let replan = Callback::new(move |()| page.refetch());
     let body = move |page: PodTemplatePage| view! { <Body page form_error=form_error.get_untracked() reason replan/> };
     view! {

@@ -11,7 +11,7 @@ use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    components::{PageTitle, PlanForm, PlanView},
+    components::{PageTitle, PlanForm, PlanView, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
@@ -41,6 +41,7 @@ fn RestartPlan(by: RestartBy) -> impl IntoView {
     let name = use_ensemble_name();
     let form_error = use_form_error();
     let reason = RwSignal::new(form_error.read_untracked().reason.clone());
+    provide_submit_input();
     let page = server_fns::page_resource(move || name.get(), move |name| server_fns::get_restart(name, by));
     let replan = Callback::new(move |()| page.refetch());
     let body = move |RestartPage { driver, plan, methods }: RestartPage| {

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use self::choice::SizeChoice;
 use crate::{
-    components::{PageTitle, PlanForm, PlanView},
+    components::{PageTitle, PlanForm, PlanView, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
@@ -44,6 +44,7 @@ fn ScalePlan(to: u16) -> impl IntoView {
     let name = use_ensemble_name();
     let form_error = use_form_error();
     let reason = RwSignal::new(form_error.read_untracked().reason.clone());
+    provide_submit_input();
     let plan = server_fns::page_resource(move || name.get(), move |name| server_fns::plan_scale(name, to));
     let replan = Callback::new(move |()| plan.refetch());
     let body = move |plan: Plan| {

@@ -8,7 +8,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    components::{PageTitle, PlanForm, PlanView},
+    components::{PageTitle, PlanForm, PlanView, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_path},
@@ -27,6 +27,7 @@ fn plan_page(simple: SimpleAction) -> impl IntoView {
     let name = use_ensemble_name();
     let form_error = use_form_error();
     let reason = RwSignal::new(form_error.read_untracked().reason.clone());
+    provide_submit_input();
     let plan = server_fns::page_resource(move || name.get(), move |name| server_fns::plan_simple_action(name, action));
     let replan = Callback::new(move |()| plan.refetch());
     let body = move |plan: Plan| {

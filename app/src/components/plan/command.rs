@@ -4,11 +4,13 @@ use leptos::prelude::*;
 use menagerie_model::{
     ensemble::driver::DriverKind,
     plan::{Intent, Plan, RestartBy},
+    policy::Timing,
 };
 use menagerie_routes as routes;
 use serde_json::{Map, Value, json};
 
 use crate::{
+    components::use_submit_input,
     i18n::messages,
     ui::{Icon, IconName},
 };
@@ -18,8 +20,11 @@ use crate::{
 pub fn CurlCommand(plan: Plan, reason: RwSignal<String>) -> impl IntoView {
     let text = &messages().plan;
     let command = move || reason.with(|reason| curl_command(&plan, if reason.trim().is_empty() { text.command_reason } else { reason }));
+    // The command has no start time and no override, so it would not do the same as a form that has one.
+    let input = use_submit_input();
+    let is_hidden = move || input.try_with(|input| !input.start_at.is_empty() || !input.emergency.is_empty()).unwrap_or_default();
     view! {
-        <details class="command">
+        <details class="command" hidden=is_hidden>
             <summary><Icon name=IconName::Right/>{text.command}</summary>
             <pre class="code" tabindex="0" role="region" aria-label=text.command>{command}</pre>
             <p class="hint">{text.command_note}</p>
@@ -32,6 +37,8 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
         Intent::Create(_) => routes::api_ensembles(),
         _ => routes::api_action(&plan.ensemble, plan.intent.action()),
     };
+    let must_wait = plan.policy.as_ref().is_some_and(|policy| policy.needs_approval() || policy.timing() != Timing::Open);
+    let query = if must_wait { "?request=true" } else { "" };
     let mut body = match &plan.intent {
         Intent::Restart { by } if *by != RestartBy::Menagerie => into_object(json!({ "by": by.key() })),
         Intent::Replace { myid } => into_object(json!({ "member": myid })),
@@ -68,7 +75,7 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
     body.insert("plan".into(), plan.fingerprint.clone().into());
     let body = Value::Object(body).to_string().replace('\'', "'\\''");
     format!(
-        "curl -X POST \"$MENAGERIE_SERVER{url}\" \\\n  -H \"Authorization: Bearer $MENAGERIE_TOKEN\" \\\n  -H 'Content-Type: application/json' \\\n  -d '{body}'"
+        "curl -X POST \"$MENAGERIE_SERVER{url}{query}\" \\\n  -H \"Authorization: Bearer $MENAGERIE_TOKEN\" \\\n  -H 'Content-Type: application/json' \\\n  -d '{body}'"
     )
 }
 

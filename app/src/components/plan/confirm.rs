@@ -5,7 +5,11 @@ use leptos::{either::Either, prelude::*};
 use menagerie_model::plan::{Intent, Plan, PlanVerdict};
 
 use super::{PlanForm, command::CurlCommand};
-use crate::{i18n::messages, ui::textarea_text};
+use crate::{
+    components::{SubmitFields, submit_label},
+    i18n::messages,
+    ui::textarea_text,
+};
 
 /// Names and values of hidden inputs.
 pub type HiddenFields = Vec<(&'static str, String)>;
@@ -21,7 +25,7 @@ pub fn Confirm(plan: Plan, plan_form: PlanForm, reason: RwSignal<String>, is_out
     if plan.verdict == PlanVerdict::Blocked {
         return Either::Left(view! { <p><a class="btn" data-key="Escape" href=cancel_url.to_string()>{(text.back)(&plan.intent)}</a></p> });
     }
-    let submit = (text.submit)(&plan.intent);
+    let submit = submit_label(plan.policy.as_ref(), (text.submit)(&plan.intent));
     let cancel = (text.leave)(&plan.intent);
     let deletes_data = plan.intent.action().descriptor().deletes_data;
     let hint =
@@ -42,6 +46,7 @@ pub fn Confirm(plan: Plan, plan_form: PlanForm, reason: RwSignal<String>, is_out
                     <p class="hint" id="reason-note">{text.reason_hint}</p>
                 </div>
                 {confirm_name.map(|name| view! { <ConfirmName name hint/> })}
+                <SubmitFields decision=plan.policy/>
                 <div class="row">
                     <button class="btn primary" class:danger=deletes_data disabled=is_outdated aria-describedby=move || is_outdated.get().then_some("sum")>{submit}</button>
                     <a class="btn plain" data-key="Escape" href=cancel_url.to_string()>{cancel}</a>

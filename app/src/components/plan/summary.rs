@@ -60,7 +60,7 @@ pub fn Summary(plan: Plan, drift: Drift) -> impl IntoView {
     }
 }
 
-fn describe_plan(plan: &Plan) -> String {
+pub fn describe_plan(plan: &Plan) -> String {
     let text = &messages().plan;
     match (plan.verdict, plan.steps.is_empty()) {
         (PlanVerdict::Blocked, true) => text.blocked_empty.to_owned(),
