@@ -1,0 +1,140 @@
+//! A change request: its state, what the change would do now, and the form that decides it.
+//!
+//! # Invariants
+//!
+//! - The page never refreshes itself for a viewer who can approve. An approval accepts the warnings on the page, which must be the ones that
+//!   the approver read.
+
+mod decide;
+mod details;
+
+use std::time::Duration;
+
+use leptos::prelude::*;
+use leptos_router::hooks::use_params_map;
+use menagerie_model::{
+    plan::{GuardFact, Intent},
+    request::{
+        ChangeRequest, RequestAction, RequestId, RequestState, Subject,
+        page::{Preview, RequestPage},
+    },
+};
+use menagerie_routes as routes;
+use menagerie_routes::FormError;
+
+use self::{
+    decide::Decide,
+    details::{Details, requested_values},
+};
+use crate::{
+    components::{DirectChangePreview, PageTitle, PlanPreview},
+    i18n::messages,
+    server_fns,
+    state::{subscribe_layout, use_form_error, use_interval},
+    ui::{FormErrorNote, Loaded, Mark, Note, Shape, erased},
+};
+
+const POLL_WHILE_STARTING: Duration = Duration::from_secs(1);
+/// Each poll plans the change again.
+const POLL_WHILE_WAITING: Duration = Duration::from_secs(10);
+
+#[component]
+pub fn Request() -> impl IntoView {
+    let params = use_params_map();
+    let id = move || RequestId(params.with(|params| params.get("id").unwrap_or_default()));
+    let form_error = use_form_error();
+    let comment = RwSignal::new(form_error.read_untracked().reason.clone());
+    let resource = server_fns::page_resource(id, server_fns::get_request);
+    subscribe_layout();
+    let render = move |page: RequestPage| {
+        if let Some(interval) = poll_interval(&page) {
+            use_interval(interval, move || {
+                if !matches!(document().query_selector(".request-page :is(.diff:hover, :focus-visible)"), Ok(Some(_))) {
+                    resource.refetch();
+                }
+            });
+        }
+        body(page, form_error.get_untracked(), comment)
+    };
+    view! {
+        <PageTitle text=messages().request.details/>
+        <Loaded resource now=|page: &RequestPage| Some(page.now) view=render/>
+    }
+}
+
+fn poll_interval(page: &RequestPage) -> Option<Duration> {
+    let request = &page.request;
+    if request.is_final() || page.abilities.actions.contains(&RequestAction::Approve) {
+        return None;
+    }
+    let is_due = request.emergency.is_some() || request.start.time().is_none_or(|at| at <= page.now);
+    let is_starting = request.state != RequestState::Pending && request.cause.is_none() && is_due;
+    Some(if is_starting { POLL_WHILE_STARTING } else { POLL_WHILE_WAITING })
+}
+
+fn body(page: RequestPage, form_error: FormError, comment: RwSignal<String>) -> impl IntoView {
+    let text = &messages().request;
+    let RequestPage { request, preview, new_warnings, fingerprint, abilities, now } = page;
+    let has_new_warnings = !new_warnings.is_empty();
+    let preview = preview.map(|preview| match preview {
+        Preview::Plan(plan) => erased(view! { <PlanPreview plan=*plan/> }),
+        Preview::Direct(preview) => erased(view! { <DirectChangePreview preview=*preview/> }),
+        Preview::Unavailable(cause) => erased(view! { <Note shape=Shape::Warn title=text.unavailable detail=(text.cause)(&cause)/> }),
+    });
+    view! {
+        <div class="view plan-page request-page">
+            {header(&request)}
+            <FormErrorNote error=form_error/>
+            {status(&request)}
+            {new_warnings.into_iter().map(new_warning).collect_view()}
+            <div class="cols">
+                <div class="stack">
+                    <Details request=request.clone() now/>
+                    {requested_values(&request.subject)}
+                    {preview}
+                </div>
+                <aside class="stack"><Decide id=request.id.clone() abilities fingerprint has_new_warnings comment/></aside>
+            </div>
+        </div>
+    }
+}
+
+fn header(request: &ChangeRequest) -> AnyView {
+    let scope = request.scope.to_string();
+    let is_creation = matches!(request.subject, Subject::Operation { intent: Intent::Create(_), .. });
+    let existing = request.subject.ensemble().filter(|_| !is_creation || request.operation.is_some());
+    let target = match existing {
+        Some(name) => erased(view! { <a href=routes::ensemble(name).to_string()>{scope}</a> }),
+        None => erased(scope),
+    };
+    erased(view! {
+        <header class="row">
+            <h1>{(messages().request.subject)(&request.subject)}</h1>
+            <span class="soft">{target}</span>
+        </header>
+    })
+}
+
+fn status(request: &ChangeRequest) -> AnyView {
+    let text = &messages().request;
+    let shape = Shape::from(request.state);
+    let is_open_role = request.state.is_open() && matches!(request.subject, Subject::Role(_));
+    let cause = request.cause.as_ref().map(|cause| view! { <p>{(text.cause)(cause)}</p> });
+    let operation = request.operation.as_ref().map(|id| routes::operation(id).to_string());
+    erased(view! {
+        <section class="panel sum" data-s=shape.key() aria-labelledby="state">
+            <div>
+                <h2 id="state"><Mark shape/>{(text.state)(request.state)}</h2>
+                {cause}
+                <p class="soft">{(text.outlook)(request)} " " {is_open_role.then_some(text.role_note)}</p>
+            </div>
+            {operation.map(|href| view! { <a class="btn primary" href=href>{text.open_operation}</a> })}
+        </section>
+    })
+}
+
+fn new_warning(fact: GuardFact) -> impl IntoView {
+    let text = &messages().plan;
+    let detail = format!("{} {}", (text.guard)(&fact), (text.guard_note)(&fact));
+    view! { <Note shape=Shape::Warn title=messages().request.new_warning detail/> }
+}

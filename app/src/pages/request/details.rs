@@ -1,0 +1,70 @@
+//! The record of a request: who asked for what, and who decided. Unlike the preview, it stays after the request has ended.
+
+use leptos::prelude::*;
+use menagerie_model::{
+    Timestamp,
+    form_field::Field,
+    plan::Intent,
+    request::{ChangeRequest, Decision, RequestState, Subject},
+};
+
+use crate::{
+    i18n::messages,
+    ui::{Ago, Panel, erased},
+};
+
+#[component]
+pub fn Details(request: ChangeRequest, now: Timestamp) -> impl IntoView {
+    let text = &messages().request;
+    let closed_by = if request.state == RequestState::Withdrawn { text.withdrawn_by } else { text.declined_by };
+    let decisions = [(text.approved_by, request.approval), (text.overridden_by, request.emergency), (closed_by, request.closure)];
+    let decisions = decisions.into_iter().filter_map(|(label, decision)| Some(decision_entry(label, decision?, now))).collect_view();
+    let start = request.subject.ensemble().map(|_| entry(text.start, (text.start_time)(request.start)));
+    let expiry = request.state.is_open().then(|| entry(text.expires, request.expires_at.format_utc()));
+    let end = request.ended_at.map(|at| entry(text.ended, at.format_utc()));
+    let list = erased(view! {
+        <dl class="kv">
+            <dt>{text.requested_by}</dt>
+            <dd>{request.requested_by} ", " <Ago at=request.requested_at now/></dd>
+            {entry(text.reason, request.reason)}
+            {start}
+            {decisions}
+            {expiry}
+            {end}
+            <dt>{text.id}</dt>
+            <dd class="mono">{request.id.0}</dd>
+        </dl>
+    });
+    view! { <Panel id="details" title=text.details><div class="body">{list}</div></Panel> }
+}
+
+/// Lists the values of an operation that has more of them than its title shows.
+pub fn requested_values(subject: &Subject) -> Option<AnyView> {
+    let text = &messages().request;
+    let Subject::Operation { intent, .. } = subject else { return None };
+    let values: Vec<(Field, Option<String>)> = match intent {
+        Intent::Configure { changes, .. } => changes.iter().map(|change| (Field::Setting(change.key), change.after.clone())).collect(),
+        Intent::PodTemplate { changes } => changes.iter().map(|change| (Field::Pod(change.key), change.after.clone())).collect(),
+        Intent::Create(spec) => {
+            let size =
+                [(Field::Version, &spec.version), (Field::Cpu, &spec.cpu), (Field::Memory, &spec.memory), (Field::Storage, &spec.storage)];
+            let pods = spec.pods.iter().map(|change| (Field::Pod(change.key), change.after.clone()));
+            size.into_iter().map(|(field, value)| (field, Some(value.clone()))).chain(pods).collect()
+        }
+        _ => return None,
+    };
+    let label = messages().problem.field;
+    let entries =
+        values.into_iter().map(|(field, value)| entry(label(field), value.unwrap_or_else(|| text.unset.to_owned()))).collect_view();
+    Some(erased(view! { <Panel id="values" title=text.values><div class="body"><dl class="kv">{entries}</dl></div></Panel> }))
+}
+
+fn entry(label: &'static str, value: String) -> impl IntoView {
+    view! { <dt>{label}</dt><dd>{value}</dd> }
+}
+
+fn decision_entry(label: &'static str, decision: Decision, now: Timestamp) -> impl IntoView {
+    let Decision { by, at, comment } = decision;
+    let comment = (!comment.is_empty()).then(|| view! { <p class="soft">{comment}</p> });
+    view! { <dt>{label}</dt><dd>{by} ", " <Ago at now/>{comment}</dd> }
+}
