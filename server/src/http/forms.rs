@@ -1,12 +1,13 @@
-//! Form handlers that start and control operations.
+//! Form handlers that start and control operations, and that decide requests.
 //!
-//! Success redirects to the operation's page. A failure redirects back to the form with the error and the user's input, so nothing is lost.
-//! Forms work the same with and without scripts.
+//! Success redirects to the page of the operation or request. A failure redirects back to the form with the error and the user's input, so
+//! nothing is lost. Forms work the same with and without scripts.
 
 pub mod alerts;
 mod backups;
 mod notes;
 mod objects;
+pub mod submit;
 mod znode_import;
 mod znodes;
 
@@ -25,11 +26,14 @@ use menagerie_model::{
     error::AppError,
     operation::ControlRequest,
     plan::{Intent, RestartBy},
+    request::{RequestAction, RequestId, Submitted},
 };
 use menagerie_routes as routes;
+use menagerie_routes::{Href, SubmitForm};
 use menagerie_service::Services;
 use serde::Deserialize;
 
+use self::submit::{WithSubmit, submit_context};
 pub use self::znodes::RejectedForm;
 pub(crate) use self::{
     backups::{back_up, restore_backup, take_snapshot},
@@ -68,12 +72,13 @@ pub(crate) async fn restart(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
-    Form(form): Form<ConfirmForm>,
+    WithSubmit(form, submit): WithSubmit<ConfirmForm>,
 ) -> Response {
     // An unknown value falls back to a restart by Menagerie, which the fingerprint of another method's plan won't match.
     let by = RestartBy::from_key(&form.by).unwrap_or_default();
-    let result = services.request(&cx, &name, Intent::Restart { by }, &form.reason, Some(&form.fingerprint)).await;
-    redirect_to_operation(result, &cx, |kind| routes::restart_by(&name, by).with_problem(kind, &form.reason))
+    let change =
+        async |cx: RequestContext| services.request(&cx, &name, Intent::Restart { by }, &form.reason, Some(&form.fingerprint)).await;
+    submit_change(&cx, &submit, change, |kind| routes::restart_by(&name, by).with_problem(kind, &form.reason)).await
 }
 
 /// Confirms the action without parameters that the route provides as an extension.
@@ -82,15 +87,17 @@ pub(crate) async fn simple_action(
     Extension(cx): Extension<RequestContext>,
     Extension(action): Extension<SimpleAction>,
     Path(name): EnsemblePath,
-    Form(form): Form<ConfirmForm>,
+    WithSubmit(form, submit): WithSubmit<ConfirmForm>,
 ) -> Response {
     let intent = action.intent.clone();
-    let result = if action.needs_typed_name {
-        services.request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
-    } else {
-        services.request(&cx, &name, intent, &form.reason, Some(&form.fingerprint)).await
+    let change = async |cx: RequestContext| {
+        if action.needs_typed_name {
+            services.request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
+        } else {
+            services.request(&cx, &name, intent, &form.reason, Some(&form.fingerprint)).await
+        }
     };
-    redirect_to_operation(result, &cx, |kind| routes::action(&name, action.kind()).with_problem(kind, &form.reason))
+    submit_change(&cx, &submit, change, |kind| routes::action(&name, action.kind()).with_problem(kind, &form.reason)).await
 }
 
 /// Confirms a member replacement. The user must type the pod's name.
@@ -98,13 +105,14 @@ pub(crate) async fn replace(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
-    Form(form): Form<ConfirmForm>,
+    WithSubmit(form, submit): WithSubmit<ConfirmForm>,
 ) -> Response {
     // An unparsable ID becomes 0, and is refused as an unknown member.
     let myid = form.member.trim().parse().unwrap_or_default();
-    let result =
-        services.request_with_confirmation(&cx, &name, Intent::Replace { myid }, &form.typed, &form.reason, Some(&form.fingerprint)).await;
-    redirect_to_operation(result, &cx, |kind| routes::replace(&name, Some(myid)).with_problem(kind, &form.reason))
+    let change = async |cx: RequestContext| {
+        services.request_with_confirmation(&cx, &name, Intent::Replace { myid }, &form.typed, &form.reason, Some(&form.fingerprint)).await
+    };
+    submit_change(&cx, &submit, change, |kind| routes::replace(&name, Some(myid)).with_problem(kind, &form.reason)).await
 }
 
 /// Confirms a deletion. The user must type the ensemble's name.
@@ -112,12 +120,14 @@ pub(crate) async fn delete(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
-    Form(form): Form<ConfirmForm>,
+    WithSubmit(form, submit): WithSubmit<ConfirmForm>,
 ) -> Response {
     let volumes = form.volumes == routes::DELETE_VOLUMES;
     let intent = Intent::Delete { volumes };
-    let result = services.request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await;
-    redirect_to_operation(result, &cx, |kind| routes::delete(&name, volumes).with_problem(kind, &form.reason))
+    let change = async |cx: RequestContext| {
+        services.request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
+    };
+    submit_change(&cx, &submit, change, |kind| routes::delete(&name, volumes).with_problem(kind, &form.reason)).await
 }
 
 /// The confirmation form for scaling. Scaling down also requires typing the ensemble's name.
@@ -134,15 +144,15 @@ pub(crate) async fn scale(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
-    Form(ConfirmScale { typed, form }): Form<ConfirmScale>,
+    WithSubmit(ConfirmScale { typed, form }, submit): WithSubmit<ConfirmScale>,
 ) -> Response {
-    let result = match form.to.trim().parse() {
+    let change = async |cx: RequestContext| match form.to.trim().parse() {
         Ok(to) if services.scale_needs_typed_name(&name, to) => {
             services.request_with_confirmation(&cx, &name, Intent::Scale { to }, &typed, &form.reason, Some(&form.fingerprint)).await
         }
         _ => services.request_scale(&cx, &name, &form.to, &form.reason, Some(&form.fingerprint)).await,
     };
-    redirect_to_operation(result, &cx, |kind| routes::scale(&name, &form.to).with_problem(kind, &form.reason))
+    submit_change(&cx, &submit, change, |kind| routes::scale(&name, &form.to).with_problem(kind, &form.reason)).await
 }
 
 /// The confirmation form for an upgrade.
@@ -159,11 +169,11 @@ pub(crate) async fn upgrade(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
-    Form(ConfirmUpgrade { version, confirm }): Form<ConfirmUpgrade>,
+    WithSubmit(ConfirmUpgrade { version, confirm }, submit): WithSubmit<ConfirmUpgrade>,
 ) -> Response {
     let intent = Intent::Upgrade { version: version.clone(), image: String::new() };
-    let result = services.request(&cx, &name, intent, &confirm.reason, Some(&confirm.fingerprint)).await;
-    redirect_to_operation(result, &cx, |kind| routes::upgrade(&name, &version).with_problem(kind, &confirm.reason))
+    let change = async |cx: RequestContext| services.request(&cx, &name, intent, &confirm.reason, Some(&confirm.fingerprint)).await;
+    submit_change(&cx, &submit, change, |kind| routes::upgrade(&name, &version).with_problem(kind, &confirm.reason)).await
 }
 
 /// Confirms a settings change. The request contains both the settings form and the confirmation.
@@ -171,13 +181,13 @@ pub(crate) async fn configure(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
-    Form(pairs): Form<Vec<(String, String)>>,
+    WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
 ) -> Response {
     let reason = form_field(&pairs, "reason");
     let fingerprint = form_field(&pairs, "fingerprint");
     let form = ConfigureForm::from_pairs(pairs);
-    let result = services.request_configure(&cx, &name, &form, &reason, Some(&fingerprint)).await;
-    redirect_to_operation(result, &cx, |kind| routes::configure_with(&name, &form).with_problem(kind, &reason))
+    let change = async |cx: RequestContext| services.request_configure(&cx, &name, &form, &reason, Some(&fingerprint)).await;
+    submit_change(&cx, &submit, change, |kind| routes::configure_with(&name, &form).with_problem(kind, &reason)).await
 }
 
 /// Confirms a pod template change. The request contains both the template form and the confirmation.
@@ -185,13 +195,13 @@ pub(crate) async fn pod_template(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
-    Form(pairs): Form<Vec<(String, String)>>,
+    WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
 ) -> Response {
     let reason = form_field(&pairs, "reason");
     let fingerprint = form_field(&pairs, "fingerprint");
     let form = PodForm::from_pairs(pairs);
-    let result = services.request_pod_template(&cx, &name, &form, &reason, Some(&fingerprint)).await;
-    redirect_to_operation(result, &cx, |kind| routes::pod_template_with(&name, &form).with_problem(kind, &reason))
+    let change = async |cx: RequestContext| services.request_pod_template(&cx, &name, &form, &reason, Some(&fingerprint)).await;
+    submit_change(&cx, &submit, change, |kind| routes::pod_template_with(&name, &form).with_problem(kind, &reason)).await
 }
 
 /// The form of the review page: the new ensemble's fields and the confirmation.
@@ -210,15 +220,15 @@ pub struct ConfirmCreate {
 pub(crate) async fn create(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
-    Form(ConfirmCreate { form, confirm, first }): Form<ConfirmCreate>,
+    WithSubmit(ConfirmCreate { form, confirm, first }, submit): WithSubmit<ConfirmCreate>,
 ) -> Response {
     let (form, fingerprint) = if first == "yes" {
         (services.first_ensemble_form(&cx).unwrap_or_default(), None)
     } else {
         (form, Some(confirm.fingerprint.as_str()))
     };
-    let result = services.request_create(&cx, &form, &confirm.reason, fingerprint).await;
-    redirect_to_operation(result, &cx, |kind| routes::create(&form).with_problem(kind, &confirm.reason))
+    let change = async |cx: RequestContext| services.request_create(&cx, &form, &confirm.reason, fingerprint).await;
+    submit_change(&cx, &submit, change, |kind| routes::create(&form).with_problem(kind, &confirm.reason)).await
 }
 
 /// Requests that a running operation pause, resume or abort.
@@ -229,8 +239,20 @@ pub(crate) async fn control_operation(
 ) -> Response {
     let Some(control) = ControlRequest::from_key(&control) else { return problem(&AppError::NoPage) };
     let id = OperationId(id);
-    let result = services.control_operation(&cx, &id, control).await.map(|()| id.clone());
-    redirect_to_operation(result, &cx, |kind| routes::operation(&id).with_problem(kind, ""))
+    let result = services.control_operation(&cx, &id, control).await;
+    redirect_back(result, &cx, &routes::operation(&id), "")
+}
+
+/// Approves, declines, withdraws or overrides a change request.
+pub(crate) async fn decide_request(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path((id, action)): Path<(RequestId, String)>,
+    Form(form): Form<ConfirmForm>,
+) -> Response {
+    let Some(action) = RequestAction::from_key(&action) else { return problem(&AppError::NoPage) };
+    let result = services.decide_request(&cx, &id, action, &form.reason, Some(&form.fingerprint)).await;
+    redirect_back(result, &cx, &routes::request(&id), &form.reason)
 }
 
 /// Returns the value of a form field, or an empty string if it is missing.
@@ -238,9 +260,26 @@ fn form_field(pairs: &[(String, String)], key: &str) -> String {
     pairs.iter().find(|(name, _)| name == key).map(|(_, value)| value.clone()).unwrap_or_default()
 }
 
-fn redirect_to_operation(result: Result<OperationId>, cx: &RequestContext, error_url: impl FnOnce(&AppError) -> String) -> Response {
-    match result {
-        Ok(id) => Redirect::to(&routes::operation(&id).to_string()).into_response(),
-        Err(error) => Redirect::to(&error_url(&problem::log(error, &cx.request_id))).into_response(),
-    }
+/// Submits a change with the form's start time. Redirects to its operation, to its request, or back to the form.
+async fn submit_change<F: Future<Output = Result<Submitted<OperationId>>>>(
+    cx: &RequestContext,
+    submit: &SubmitForm,
+    change: impl FnOnce(RequestContext) -> F,
+    error_url: impl FnOnce(&AppError) -> String,
+) -> Response {
+    let result = async { change(submit_context(cx, submit)?).await }.await;
+    let url = match result {
+        Ok(Submitted::Started(id)) => routes::operation(&id).to_string(),
+        Ok(Submitted::Requested(id)) => routes::request(&id).to_string(),
+        Err(error) => submit.append_to(error_url(&problem::log(error, &cx.request_id))),
+    };
+    Redirect::to(&url).into_response()
+}
+
+fn redirect_back(result: Result<()>, cx: &RequestContext, page: &Href, reason: &str) -> Response {
+    let url = match result {
+        Ok(()) => page.to_string(),
+        Err(error) => page.with_problem(&problem::log(error, &cx.request_id), reason),
+    };
+    Redirect::to(&url).into_response()
 }
