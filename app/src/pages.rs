@@ -34,6 +34,8 @@ mod pod_template;
 mod publish;
 mod receivers;
 mod replace;
+mod request;
+mod requests;
 mod restart;
 mod scale;
 mod search;

@@ -42,6 +42,10 @@ use menagerie_model::{
         operator::{OperatorForm, OperatorPage, OperatorPlan, OperatorQuery},
     },
     plan::{Plan, RestartBy},
+    request::{
+        RequestId,
+        page::{RequestPage, RequestQuery, RequestsPage},
+    },
     znode::{
         ZnodeQuery,
         change::ZnodeForm,
@@ -108,6 +112,10 @@ reads! {
     "list_objects" => fn list_objects() -> Result<ObjectsPage, AppError>;
     /// Plans removing leftover volumes, or hiding or showing a workload.
     "plan_object" => fn plan_object(#[server(default)] query: ObjectQuery) -> Result<ObjectPlan, AppError>;
+    /// Lists one page of change requests.
+    "list_requests" => fn list_requests(#[server(default)] query: RequestQuery) -> Result<RequestsPage, AppError>;
+    /// Returns a change request with a fresh preview.
+    "get_request" => fn get_request(id: RequestId) -> Result<RequestPage, AppError>;
     /// Lists one page of operations.
     "list_operations" => fn list_operations(query: OperationQuery) -> Result<OperationsPage, AppError>;
     /// Returns the data of an operation's page.

@@ -90,6 +90,7 @@ pub fn router(state: AppState) -> Router {
         .route("/alerts/receivers/{name}/test", post(forms::alerts::test_receiver))
         .route("/views", post(forms::save_view))
         .route("/views/{id}/remove", post(forms::remove_view))
+        .route("/requests/{id}/{action}", post(forms::decide_request))
         .route("/operations/{id}/{wish}", post(forms::control_operation))
         .route("/access", post(access::add_account))
         .route("/access/accounts/{id}/bind", post(access::bind))

@@ -64,6 +64,8 @@ const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/search", Page::Search),
     ("/objects", Page::Objects),
     ("/objects/:cluster/:namespace/:name/:deed", Page::Object),
+    ("/requests", Page::Requests),
+    ("/requests/:id", Page::Request),
     ("/operations", Page::Operations),
     ("/operations/:id", Page::Operation),
 ];

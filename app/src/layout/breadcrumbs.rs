@@ -7,6 +7,7 @@ use menagerie_model::{
     fleet::{FleetQuery, object_action::ObjectAction},
     operation::page::OperationQuery,
     package::{PackageAction, operator::OperatorAction},
+    request::page::RequestQuery,
     znode::{ZnodeQuery, change::ZnodeAction},
 };
 use menagerie_routes as routes;
@@ -67,6 +68,11 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
         ["packages"] => vec![last(text.packages)],
         ["packages", cluster, rest @ ..] => {
             vec![Crumb(text.packages.into(), Some(routes::packages().to_string())), last(&package_page_name(cluster, rest))]
+        }
+        ["requests"] => vec![last(text.requests)],
+        ["requests", id] => {
+            let list_url = routes::requests(&RequestQuery::default()).to_string();
+            vec![Crumb(text.requests.into(), Some(list_url)), last(&id.chars().take(8).collect::<String>())]
         }
         ["operations"] => vec![last(text.operations)],
         ["operations", id] => {

@@ -9,6 +9,7 @@ use menagerie_model::{
     audit::AuditQuery,
     fleet::{ClusterState, FleetQuery},
     operation::page::OperationQuery,
+    request::page::RequestQuery,
 };
 use menagerie_routes as routes;
 
@@ -74,6 +75,7 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
                 <NavLink href=fleet icon=IconName::Fleet name=text.fleet key="f" prefix="/ensembles" count=ensembles/>
                 <NavLink href=routes::findings().to_string() icon=IconName::Info name=text.findings key="i" prefix="/findings"/>
                 <NavLink href=routes::alerts("").to_string() icon=IconName::Bell name=text.alerts key="l" prefix="/alerts" count=alerts/>
+                <NavLink href=routes::requests(&RequestQuery::default()).to_string() icon=IconName::Check name=text.requests key="r" prefix="/requests"/>
                 <NavLink href=operations icon=IconName::Ops name=text.operations key="o" prefix="/operations" count=open/>
                 <NavLink href=routes::packages().to_string() icon=IconName::Folder name=text.packages key="k" prefix="/packages"/>
                 {reactive(move || can_read_audit().then(|| view! { <NavLink href=audit.clone() icon=IconName::Audit name=text.audit key="a" prefix="/audit"/> }))}

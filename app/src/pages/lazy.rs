@@ -55,7 +55,7 @@ lazy_pages! {
     alerts { alert_rules::AlertRules alerts::Alerts receivers::Receivers status_links::StatusLinks what_if::WhatIf }
     change {
         configure::Configure create::Create delete::Delete package_update::PackageUpdate pod_template::PodTemplate replace::Replace
-        restart::Restart scale::Scale simple_action::SimpleActionPlan upgrade::Upgrade
+        request::Request requests::Requests restart::Restart scale::Scale simple_action::SimpleActionPlan upgrade::Upgrade
     }
     packages {
         new_operator::NewOperator object::Object objects::Objects operator::Operator package::Package packages::Packages publish::Publish

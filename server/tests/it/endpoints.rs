@@ -53,6 +53,7 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 55] = [
     ("POST", "/views"),
     ("POST", "/views/nothing/remove"),
     ("POST", "/operations/nothing/nothing"),
+    ("POST", "/requests/nothing/nothing"),
     ("POST", "/access"),
     ("POST", "/access/accounts/nothing/bind"),
     ("POST", "/access/accounts/nothing/disable"),

@@ -12,6 +12,7 @@ use menagerie_model::{
         PackageAction,
         operator::{OperatorAction, OperatorForm},
     },
+    request::{RequestId, page::RequestQuery},
     znode::{ZnodeQuery, change::ZnodeAction, compare::CompareQuery, search::FindQuery, usage_page::UsageQuery},
 };
 use menagerie_routes::*;
@@ -64,6 +65,8 @@ fn every_link_matches_a_page_route() {
         pod_template(&name()),
         create(&CreateForm::default()),
         operations(&OperationQuery::default()),
+        requests(&RequestQuery::default()),
+        request(&RequestId("0199c0de".into())),
         operation(&id),
         audit(&AuditQuery::default()),
         users(&Default::default()),

@@ -44,6 +44,10 @@ use menagerie_model::{
         operator::{OperatorAction, OperatorForm, OperatorPage, OperatorPlan, OperatorQuery},
     },
     plan::{Intent, Plan, RestartBy},
+    request::{
+        RequestId,
+        page::{RequestPage, RequestQuery, RequestsPage},
+    },
     znode::{
         ZnodePath, ZnodeQuery,
         change::{ZnodeAction, ZnodeForm},
@@ -238,6 +242,12 @@ impl Backend for UserBackend {
     }
     async fn get_pod_template(&self, name: EnsembleName, form: PodForm) -> Result<PodTemplatePage, AppError> {
         self.map_error(self.services.get_pod_template(&self.cx, &name, form).await)
+    }
+    async fn list_requests(&self, query: RequestQuery) -> Result<RequestsPage, AppError> {
+        self.map_error(self.services.list_requests(&self.cx, &query).await)
+    }
+    async fn get_request(&self, id: RequestId) -> Result<RequestPage, AppError> {
+        self.map_error(self.services.get_request(&self.cx, &id).await)
     }
     async fn list_operations(&self, query: OperationQuery) -> Result<OperationsPage, AppError> {
         self.map_error(self.services.list_operations(&self.cx, &query).await)
