@@ -40,6 +40,8 @@ pub struct FleetState {
     /// The open operations of all replicas. Call `on_operations_changed` after changing them.
     pub operations: watch::Sender<OpenOperations>,
     ensembles: RwLock<Ensembles>,
+    /// The clusters whose first full listing has been applied.
+    listed: RwLock<HashSet<String>>,
     /// Serialises refreshes and removals, so that an older status can't overwrite a newer one or bring back a removed row.
     refresh_lock: Mutex<()>,
 }
@@ -64,6 +66,12 @@ impl FleetState {
         }
         let changed = self.write(|ensembles| ensembles.apply_stored_configs(Some(cluster)));
         self.refresh_or_remove(changed, now);
+        self.listed.write().insert(cluster.to_owned());
+    }
+
+    /// Returns whether a full listing of the cluster has been applied. Until then, some of its ensembles may be missing.
+    pub fn is_listed(&self, cluster: &str) -> bool {
+        self.listed.read().contains(cluster)
     }
 
     /// Restores the last reported configurations, for ensembles whose members can't be polled now.

@@ -1,0 +1,86 @@
+//! Counts what scopes use, and checks plans against ceilings. Callers authorize.
+//!
+//! The check of a plan takes no lock. The one that decides runs in the transaction that approves the request or records the operation.
+
+mod measure;
+
+use std::collections::HashMap;
+
+use menagerie_core::error::{Error, Result};
+use menagerie_model::{
+    access::Scope,
+    capacity::{Allocation, Allocations, CapacityClaim, CeilingCheck, CeilingExceeded, Footprint, ScopeUsage},
+    plan::Plan,
+    policy::{CheckResult, Policy, PolicyFact, enclosing_scopes},
+};
+
+use crate::Services;
+
+impl Services {
+    /// Checks a plan against the ceilings of the policies that cover it.
+    pub(crate) async fn ceiling_checks(&self, plan: &Plan, policies: &[Policy]) -> Result<Vec<CeilingCheck>> {
+        let Some(claim) = self.grown_allocation(plan).and_then(|target| self.claim_under(plan, target, policies)) else {
+            return Ok(Vec::new());
+        };
+        Ok(claim.check(self.store.reservations(claim.observed_at).await?))
+    }
+
+    /// Returns what must be reserved for a plan, or `None` if nothing grows or no ceiling applies.
+    pub(crate) async fn capacity_claim(&self, plan: &Plan) -> Result<Option<CapacityClaim>> {
+        let Some(target) = self.grown_allocation(plan) else { return Ok(None) };
+        Ok(self.claim_under(plan, target, &self.covering_policies(&plan.ensemble).await?))
+    }
+
+    fn claim_under(&self, plan: &Plan, target: Allocation, policies: &[Policy]) -> Option<CapacityClaim> {
+        let limited = policies.iter().filter(|policy| !policy.ceilings.is_empty());
+        let ceilings: Vec<_> = limited.map(|policy| (policy.scope.clone(), policy.ceilings)).collect();
+        let scopes = ceilings.iter().map(|(scope, _)| scope);
+        let widest = scopes.clone().reduce(|widest, scope| if scope.contains(widest) { scope } else { widest })?;
+        // Read these two first. Afterwards they might describe a newer view than the one that was measured.
+        let observed_at = self.clock.now();
+        let unknown = scopes.filter(|scope| !self.is_usage_current(scope)).cloned().collect();
+        let observed = self.observed_allocations(widest);
+        Some(CapacityClaim { ensemble: plan.ensemble.clone(), target, ceilings, observed, observed_at, unknown })
+    }
+
+    /// Converts a refused reservation to the error that the plan would have shown.
+    pub(crate) async fn ceiling_error(&self, exceeded: CeilingExceeded) -> Error {
+        let message = format!("could not reserve capacity: {exceeded}");
+        let check = *exceeded.0;
+        // The policy only adds whom to ask, so the refusal stands without it.
+        let policies = self.enclosing_policies(&check.scope).await.unwrap_or_default();
+        let policy = policies.into_iter().find(|policy| policy.scope == check.scope).unwrap_or_else(|| Policy::new(check.scope.clone()));
+        Error::new(policy.check(CheckResult::Refuses, PolicyFact::Ceiling(check)).into_error(), message)
+    }
+
+    /// Returns what counts against the ceilings of a scope.
+    pub(crate) async fn scope_usage(&self, scope: &Scope) -> Result<ScopeUsage> {
+        Ok(self.usage_within(scope).await?(scope))
+    }
+
+    /// Measures `scope` once, and returns a lookup for the use of any scope within it.
+    pub(crate) async fn usage_within(&self, scope: &Scope) -> Result<impl Fn(&Scope) -> ScopeUsage> {
+        let (observed, counted) = self.allocations(scope).await?;
+        let mut totals: HashMap<Scope, (Footprint, Footprint)> = HashMap::new();
+        for (name, footprint) in counted.footprints() {
+            let pending = footprint.saturating_sub(observed.get(name).footprint());
+            for scope in enclosing_scopes(&Scope::Ensemble(name.clone())) {
+                let (used, reserved) = totals.entry(scope).or_default();
+                *used = *used + footprint;
+                *reserved = *reserved + pending;
+            }
+        }
+        Ok(move |scope: &Scope| {
+            let (used, reserved) = totals.get(scope).copied().unwrap_or_default();
+            ScopeUsage { used, reserved, is_current: self.is_usage_current(scope) }
+        })
+    }
+
+    /// Returns the sizes in a scope without and with its reservations.
+    pub(crate) async fn allocations(&self, scope: &Scope) -> Result<(Allocations, Allocations)> {
+        let reservations = self.store.reservations(self.clock.now()).await?;
+        let observed = self.observed_allocations(scope);
+        let counted = observed.clone().with(reservations.into_iter().filter(|(name, _)| scope.covers(name)));
+        Ok((observed, counted))
+    }
+}
