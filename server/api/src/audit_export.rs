@@ -132,7 +132,7 @@ fn to_csv_row(event: &AuditEvent) -> String {
 }
 
 /// Quotes a value as in RFC 4180. Prefixes formulas with an apostrophe, because spreadsheets evaluate them even inside quotes.
-fn escape_cell(text: &str) -> String {
+pub(super) fn escape_cell(text: &str) -> String {
     let prefix = if text.starts_with(['=', '+', '-', '@', '\t', '\r']) { "'" } else { "" };
     if prefix.is_empty() && !text.contains([',', '"', '\n', '\r']) {
         text.to_owned()
