@@ -1,0 +1,42 @@
+use menagerie_model::capacity::Resource;
+
+use crate::team::TeamMessages;
+
+pub const TEAM: TeamMessages = TeamMessages {
+    note: "use against ceilings",
+    team: "Team",
+    search: "Name or scope",
+    find: "Find",
+    export: "Export CSV",
+    onboard: "Onboard a team",
+    policy: "Policy",
+    policies: "Policies",
+    empty: "No teams yet",
+    empty_detail: "A team is a scope with a policy. It is listed for users with a role on its whole scope.",
+    no_match: "No such team",
+    all_teams: "All teams",
+    nested: "A wider scope includes the use of the teams within it.",
+    contact: |contact| format!("For higher ceilings, ask {contact}."),
+    usage: "Use",
+    usage_note: "includes approved changes, stopped ensembles and kept volumes",
+    resource: |resource| match resource {
+        Resource::Ensembles => "Ensembles",
+        Resource::Members => "Members",
+        Resource::Cpu => "CPU",
+        Resource::Memory => "Memory",
+        Resource::Storage => "Storage",
+    },
+    of_ceiling: |limit| format!("of {limit}"),
+    reserved_amount: |amount| format!("includes {amount} reserved"),
+    no_ceiling: "no ceiling",
+    over_ceiling: "Over the ceiling",
+    stale: "Last known use",
+    stale_detail: "A cluster of this scope is unreachable or still loading. Growth under a ceiling is blocked until it responds.",
+    reserved: "Reserved",
+    kept_volumes: "Kept volumes",
+    no_ensembles: "This team has no ensembles yet.",
+    open_requests: "Open requests",
+    all_requests: "All requests",
+    more_requests: "Older open requests",
+    no_requests: "No request is waiting.",
+};

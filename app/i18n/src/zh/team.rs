@@ -1,0 +1,42 @@
+use menagerie_model::capacity::Resource;
+
+use crate::team::TeamMessages;
+
+pub const TEAM: TeamMessages = TeamMessages {
+    note: "用量与上限",
+    team: "团队",
+    search: "名称或范围",
+    find: "查找",
+    export: "导出 CSV",
+    onboard: "接入团队",
+    policy: "策略",
+    policies: "全部策略",
+    empty: "还没有团队",
+    empty_detail: "团队是设有策略的范围。在整个范围内拥有角色的用户才能看到它。",
+    no_match: "没有这样的团队",
+    all_teams: "全部团队",
+    nested: "较大范围的用量包含其中各团队的用量。",
+    contact: |contact| format!("如需提高上限，请联系 {contact}。"),
+    usage: "用量",
+    usage_note: "包括已批准的变更、已停止的集群和保留的卷",
+    resource: |resource| match resource {
+        Resource::Ensembles => "集群",
+        Resource::Members => "成员",
+        Resource::Cpu => "处理器（CPU）",
+        Resource::Memory => "内存",
+        Resource::Storage => "存储",
+    },
+    of_ceiling: |limit| format!("/ 上限 {limit}"),
+    reserved_amount: |amount| format!("其中预留 {amount}"),
+    no_ceiling: "无上限",
+    over_ceiling: "超出上限",
+    stale: "最近已知的用量",
+    stale_detail: "此范围内有 Kubernetes 集群无法访问或仍在加载。在其恢复之前，受上限约束的资源无法增加。",
+    reserved: "已预留",
+    kept_volumes: "保留的卷",
+    no_ensembles: "此团队还没有集群。",
+    open_requests: "未结束的申请",
+    all_requests: "全部申请",
+    more_requests: "更早的未结束申请",
+    no_requests: "没有等待中的申请。",
+};
