@@ -13,6 +13,7 @@ test('a restore is rehearsed into a new ensemble, and the page follows it to its
   await main.getByRole('link', { name: 'Create an ensemble' }).click();
   await expect(page.locator('#namespace')).toHaveValue('orders');
   await page.fill('#name', name);
+  await page.locator('#advanced > summary').click();
   await page.check('input[name=members][value="1"]');
   await page.getByRole('button', { name: 'Review' }).click();
   await page.fill('#reason', 'CHG-20: a rehearsal');

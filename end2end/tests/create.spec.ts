@@ -2,6 +2,7 @@ import { expect, more, test } from '../support/story.ts';
 
 test('everything that is wrong with a form is said at its field, and nothing typed is lost', async ({ page }) => {
   await page.goto('/create');
+  await page.locator('#advanced > summary').click();
   await page.selectOption('#cluster', 'beta');
   await page.fill('#namespace', 'shop');
   await page.fill('#name', 'Zk_Shop');
@@ -18,6 +19,7 @@ test('everything that is wrong with a form is said at its field, and nothing typ
 
 test('data that goes with the ensemble is warned of before it is made', async ({ page }) => {
   await page.goto('/create');
+  await page.locator('#advanced > summary').click();
   await page.selectOption('#cluster', 'beta');
   await page.fill('#namespace', 'shop');
   await page.fill('#name', 'zk-brief');
@@ -29,21 +31,34 @@ test('data that goes with the ensemble is warned of before it is made', async ({
   await expect(page.locator('#volumes')).toHaveValue('delete');
 });
 
-test('a preset fills the sizes and keeps what was typed; Enter in a field asks for the review', async ({ page }) => {
+test('a preset and a name lead to the review, and a custom size starts from the preset', async ({ page }) => {
   await page.goto('/create');
+  await expect(page.locator('#driver')).toBeHidden();
+  await page.getByRole('radio', { name: 'Production' }).check();
+  await expect(page.getByText('3 × 4Gi')).toBeVisible();
   await page.fill('#name', 'zk-preset');
-  await page.getByRole('button', { name: 'Production' }).click();
-  await expect(page.locator('#memory')).toHaveValue('4Gi');
-  await expect(page.locator('#name')).toHaveValue('zk-preset');
-  await expect(page.locator('input[name=members][value="3"]')).toBeChecked();
   await page.locator('#name').press('Enter');
   await expect(page.locator('#namespace')).toHaveAttribute('aria-invalid', 'true');
+  await expect(page.locator('#name')).toHaveValue('zk-preset');
+  await expect(page.getByRole('radio', { name: 'Production' })).toBeChecked();
+  await page.selectOption('#cluster', 'beta');
+  await page.fill('#namespace', 'shop');
+  await page.getByRole('button', { name: 'Review' }).click();
+  await expect(page.getByRole('main')).toContainText('storage: 50Gi');
+
+  await page.getByRole('link', { name: 'Change the form' }).click();
+  await page.locator('#advanced > summary').click();
+  await expect(page.locator('#memory')).toBeHidden();
+  await page.getByRole('radio', { name: 'Custom' }).check();
+  await expect(page.locator('#memory')).toBeVisible();
   await expect(page.locator('#memory')).toHaveValue('4Gi');
+  await expect(page.locator('input[name=members][value="3"]')).toBeChecked();
 });
 
 test('an ensemble is reviewed, asked for, followed until it serves, and deleted again by its name', async ({ page }, info) => {
   test.skip(info.project.name === 'with scripts', 'made once; every page of it is read with scripts elsewhere');
   await page.goto('/create');
+  await page.locator('#advanced > summary').click();
   await page.selectOption('#cluster', 'beta');
   await page.fill('#namespace', 'shop');
   const name = `zk-shop-${Date.now().toString(36)}`;

@@ -11,6 +11,7 @@ test('an ensemble of our own is stopped by its name, says so, and is started aga
   test.setTimeout(300_000);
   const name = `zk-rest-${Date.now().toString(36)}`;
   await page.goto('/create');
+  await page.locator('#advanced > summary').click();
   await page.selectOption('#cluster', 'beta');
   await page.fill('#namespace', 'shop');
   await page.fill('#name', name);

@@ -28,6 +28,7 @@ test('an ensemble of our own is upgraded step by step to its end', { tag: '@long
   test.setTimeout(300_000);
   const name = `zk-aged-${Date.now().toString(36)}`;
   await page.goto('/create');
+  await page.locator('#advanced > summary').click();
   await page.selectOption('#cluster', 'beta');
   await page.fill('#namespace', 'shop');
   await page.fill('#name', name);

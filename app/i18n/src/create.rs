@@ -22,8 +22,15 @@ pub struct CreateMessages {
     pub location: &'static str,
     pub topology: &'static str,
     pub topology_note: &'static str,
-    pub presets: &'static str,
-    pub presets_note: &'static str,
+    pub size: &'static str,
+    pub custom: &'static str,
+    pub custom_hint: &'static str,
+    /// Describes the sizes in the form, and where to change them.
+    pub custom_sizes: fn(&CreateForm) -> String,
+    pub advanced: &'static str,
+    pub advanced_note: &'static str,
+    /// Stands in for the size fields while a preset is selected.
+    pub set_by_preset: &'static str,
     pub preset: fn(Preset) -> &'static str,
     pub preset_hint: fn(Preset) -> &'static str,
     pub resources: &'static str,

@@ -4,21 +4,27 @@
 mod drivers;
 mod errors;
 mod form;
+mod presets;
 mod sizes;
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::{create::CreateForm, forms::CreatePage, size::SizeError},
+    action::{
+        create::{CUSTOM_SIZE, CreateForm, Preset},
+        forms::CreatePage,
+        size::SizeError,
+    },
     ensemble::driver::DriverKind,
     fleet::FleetQuery,
+    form_field::Field,
 };
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
 
-use self::{drivers::Drivers, form::FormFields, sizes::healthy_bar};
 pub(super) use self::{errors::ErrorSummary, form::field_error};
+use self::{form::FormFields, presets::Presets, sizes::healthy_bar};
 use crate::{
-    components::{LargeQuorumBar, PageTitle, PlanForm, PlanView},
+    components::{LargeQuorumBar, PageTitle, PlanForm, PlanView, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
@@ -32,6 +38,7 @@ pub fn Create() -> impl IntoView {
     let form_error = use_form_error();
     let page = server_fns::page_resource(move || form.get(), server_fns::get_create);
     let reason = RwSignal::new(form_error.read_untracked().reason.clone());
+    provide_submit_input();
     let replan = Callback::new(move |()| page.refetch());
     let body = move |page: CreatePage| view! { <Body page form_error=form_error.get_untracked() reason replan/> };
     view! {
@@ -67,6 +74,11 @@ fn Body(page: CreatePage, form_error: FormError, reason: RwSignal<String>, repla
 fn EditForm(page: CreatePage, form_error: FormError) -> impl IntoView {
     let text = &messages().create;
     subscribe_layout();
+    let mut page = page;
+    // A preset hides these fields, so their errors could be neither seen nor corrected.
+    if page.errors.iter().any(|error| matches!(error.field, Field::Members | Field::Cpu | Field::Memory | Field::HeapMb | Field::Storage)) {
+        page.form.preset = CUSTOM_SIZE.into();
+    }
     view! {
         <div class="view create-page">
             <h1>{text.title}</h1>
@@ -75,10 +87,8 @@ fn EditForm(page: CreatePage, form_error: FormError) -> impl IntoView {
             <form class="cols" method="get" action=routes::create(&CreateForm::default()).to_string()>
                 <input type="hidden" name="review" value="yes"/>
                 <input type="hidden" name="kept" value=page.form.reuse_volumes.clone()/>
-                // Enter in a field activates the form's first button, which must be the review and not a preset.
-                <button class="vh" tabindex="-1" aria-hidden="true">{text.review}</button>
                 <div class="stack gap">
-                    <Drivers page=page.clone()/>
+                    <Presets page=page.clone()/>
                     <FormFields page=page.clone()/>
                 </div>
                 <aside class="stack gap review">
@@ -121,12 +131,10 @@ fn hidden_fields(form: &CreateForm) -> Vec<(&'static str, String)> {
     ]
 }
 
-/// A summary of the submitted form: the failures that the ensemble would tolerate, and the resources that it would use.
-#[component]
-fn CreateSummary(form: CreateForm) -> impl IntoView {
+/// Renders the failures that a size tolerates and the resources that it uses. The style sheet shows only the selected size.
+fn size_totals(key: &'static str, form: &CreateForm) -> AnyView {
     let text = &messages().create;
-    let size = SizeError::check(&form.members).ok();
-    let totals = size.map(|n| {
+    let totals = SizeError::check(&form.members).ok().map(|n| {
         view! {
             <figure class="tl"><LargeQuorumBar bar=healthy_bar(n)/></figure>
             <p><strong>{(text.fault_tolerance)(n)}</strong> " " <span class="soft">{(text.write_cost)(n)}</span></p>
@@ -140,6 +148,15 @@ fn CreateSummary(form: CreateForm) -> impl IntoView {
             </dl>
         }
     });
+    view! { <div class="stack" data-size=key>{totals}</div> }.into_any()
+}
+
+/// A summary of the selected size, and of the objects that the submitted driver creates.
+#[component]
+fn CreateSummary(form: CreateForm) -> impl IntoView {
+    let text = &messages().create;
+    let presets = Preset::ALL.map(|preset| size_totals(preset.key(), &CreateForm::default().with_preset(preset)));
+    let totals = presets.into_iter().chain([size_totals(CUSTOM_SIZE, &form)]).collect_view();
     let driver = DriverKind::from_key(form.driver.trim()).unwrap_or_default();
     let objects = (text.object_list)(driver).iter().map(|object| view! { <li>{*object}</li> }).collect_view();
     view! {

@@ -12,7 +12,7 @@ use menagerie_model::{
     access::Scope,
     action::{
         ActionKind, create,
-        create::{CreateForm, CreateOffer, CreateSpec},
+        create::{CreateForm, CreateOffer, CreateSpec, Preset},
         forms::CreatePage,
     },
     ensemble::driver::DriverKind,
@@ -20,6 +20,7 @@ use menagerie_model::{
     form_field::{Field, FieldError, InvalidField},
     plan,
     plan::{Plan, PlanVerdict, create::CreateContext},
+    policy::{Policy, PolicyAction, Rule},
 };
 
 use super::{
@@ -32,15 +33,24 @@ impl Services {
     pub async fn get_create(&self, cx: &RequestContext, form: CreateForm) -> Result<CreatePage> {
         let scopes = cx.authorize_somewhere(Verb::Create)?;
         let options = self.create_options_within(&scopes);
-        let form = form.apply_preset();
-        if form.review != "yes" {
-            return Ok(CreatePage { offer: options, form, errors: Vec::new(), plan: None });
-        }
-        let (errors, plan) = match self.validate_create_within(&form, &options, &scopes).await {
-            Ok((name, spec)) => (Vec::new(), Some(self.plan_create(name, spec).await?)),
-            Err(errors) => (errors, None),
+        let form = match scopes.as_slice() {
+            [first, others @ ..] if form == CreateForm::default() && others.iter().all(|other| other == first) => form.located_in(first),
+            _ => form.apply_preset(),
         };
-        Ok(CreatePage { offer: options, form, errors, plan })
+        let (errors, plan) = if form.review == "yes" {
+            match self.validate_create_within(&form, &options, &scopes).await {
+                Ok((name, spec)) => (Vec::new(), Some(self.plan_create(name, spec).await?)),
+                Err(errors) => (errors, None),
+            }
+        } else {
+            (Vec::new(), None)
+        };
+        // These only narrow the form's choices. The plan enforces them, and reports if they can't be read.
+        let policies = match plan {
+            Some(_) => Vec::new(),
+            None => self.enclosing_policies(&known_location(&form, &scopes)).await.unwrap_or_default(),
+        };
+        Ok(CreatePage { errors, plan, ..form_page(form, options, &policies) })
     }
 
     /// Returns the form's options within the scopes where the caller may create ensembles.
@@ -114,7 +124,7 @@ impl Services {
     }
 
     /// Returns the reason, if any, why the retained volumes cannot be adopted.
-    async fn check_retained_volumes(&self, name: &EnsembleName, spec: &CreateSpec) -> Option<InvalidField> {
+    pub(crate) async fn check_retained_volumes(&self, name: &EnsembleName, spec: &CreateSpec) -> Option<InvalidField> {
         let mut retained = self.clusters.find(&name.cluster).filter(|_| spec.reuses_volumes)?.retained_volumes_for(name)?;
         retained.last_size = self.last_size(&retained).await;
         let members = retained.members();
@@ -147,7 +157,7 @@ impl Services {
         errors
     }
 
-    async fn plan_create(&self, name: EnsembleName, spec: CreateSpec) -> Result<Plan> {
+    pub(crate) async fn plan_create(&self, name: EnsembleName, spec: CreateSpec) -> Result<Plan> {
         let cluster = self.cluster(&name.cluster)?;
         let mut options = cluster.offer();
         if spec.package.is_some() {
@@ -183,6 +193,7 @@ impl Services {
             let dry_run = cluster.apply_bundle(&plan.ensemble, &spec, true).await;
             plan.add_guard(dry_run_guard(dry_run.map(|_| ())));
         }
+        self.apply_policies(&mut plan).await?;
         Ok(with_fingerprint(plan))
     }
 
@@ -190,6 +201,33 @@ impl Services {
     pub(super) fn is_image_in_use(&self, cluster: &str, image: &str) -> bool {
         self.state.all_observed().iter().any(|observed| observed.name.cluster == cluster && observed.image.as_deref() == Some(image))
     }
+}
+
+/// Returns the narrowest scope that the form names, as far as it overlaps `permitted`.
+fn known_location(form: &CreateForm, permitted: &[Scope]) -> Scope {
+    let parts = [form.cluster.trim(), form.namespace.trim(), form.name.trim()];
+    let mut scopes = (1..=parts.len()).rev().filter_map(|depth| parts[..depth].join("/").parse::<Scope>().ok());
+    scopes.find(|scope| permitted.iter().any(|permitted| permitted.intersect(scope).is_some())).unwrap_or(Scope::Everything)
+}
+
+/// Limits the form's choices to what the policies allow, and preselects among them.
+fn form_page(mut form: CreateForm, mut offer: CreateOffer, policies: &[Policy]) -> CreatePage {
+    let presets: Vec<_> =
+        Preset::ALL.into_iter().filter(|preset| policies.iter().all(|policy| policy.allowed_presets().contains(preset))).collect();
+    let custom_size = policies.iter().map(|policy| policy.rule(PolicyAction::CustomSize)).max().unwrap_or_default();
+    if let Some(preset) = presets.first().filter(|_| custom_size != Rule::Free && form.is_untouched()) {
+        form = form.with_preset(*preset);
+    }
+    // If no version is allowed, all stay, so that the review can name the rule.
+    let is_allowed = |version: &str| policies.iter().all(|policy| policy.allows_version(version));
+    if offer.versions.iter().any(|offered| is_allowed(&offered.version)) {
+        offer.versions.retain(|offered| is_allowed(&offered.version) || offered.version == form.version);
+    }
+    if form.version.is_empty() {
+        let newest = offer.versions.iter().find(|offered| offered.driver.key() == form.driver);
+        form.version = newest.map(|offered| offered.version.clone()).unwrap_or_default();
+    }
+    CreatePage { offer, presets, custom_size, form, errors: Vec::new(), plan: None }
 }
 
 pub(super) fn requested_name(form: &CreateForm) -> EnsembleName {

@@ -48,8 +48,15 @@ pub const CREATE: CreateMessages = CreateMessages {
     location: "Where",
     topology: "Topology",
     topology_note: "more voters, more failures tolerated",
-    presets: "Presets",
-    presets_note: "fill in members, CPU, memory, heap and volume",
+    size: "Size",
+    custom: "Custom",
+    custom_hint: "Set members, CPU, memory and volume under Advanced",
+    custom_sizes: |form| {
+        format!("{} × {} CPU, {} memory, {} volume; change it under Advanced", form.members, form.cpu, form.memory, form.storage)
+    },
+    advanced: "Advanced",
+    advanced_note: "driver, version, sizes, storage and placement",
+    set_by_preset: "The preset sets members, CPU, memory, heap and volume. Choose Custom to change them.",
     preset: |preset| match preset {
         Preset::Development => "Development",
         Preset::Production => "Production",

@@ -41,8 +41,15 @@ pub const CREATE: CreateMessages = CreateMessages {
     location: "位置",
     topology: "拓扑",
     topology_note: "按可承受的故障数选择",
-    presets: "规格用于",
-    presets_note: "填写成员数、CPU、内存、堆和卷；之后可随意修改",
+    size: "规格",
+    custom: "自定义",
+    custom_hint: "在“高级”中设置成员数、CPU、内存和卷",
+    custom_sizes: |form| {
+        format!("{} 个成员，每个 {} CPU、{} 内存、{} 卷；可在“高级”中修改", form.members, form.cpu, form.memory, form.storage)
+    },
+    advanced: "高级",
+    advanced_note: "管理方式、版本、规格、存储和调度",
+    set_by_preset: "成员数、CPU、内存、堆和卷由预设决定。如需修改，请选择“自定义”。",
     preset: |preset| match preset {
         Preset::Development => "开发",
         Preset::Production => "生产",

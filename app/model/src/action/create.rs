@@ -10,7 +10,7 @@ mod volumes;
 pub use check::check;
 pub(super) use check::{MIN_CPU, MIN_HEAP_MB, MIN_MEMORY, check_heap_share};
 pub(super) use platform::normalize_quantity;
-pub use preset::Preset;
+pub use preset::{CUSTOM_SIZE, Preset};
 pub use retained::RetainedVolumes;
 use serde::{Deserialize, Serialize};
 pub use volumes::VolumePolicy;
@@ -71,7 +71,7 @@ pub struct CreateForm {
     /// `yes` to reuse the volumes left by an earlier ensemble of the same name.
     #[serde(rename = "kept")]
     pub reuse_volumes: String,
-    /// The key of a preset that fills in the sizes.
+    /// The key of a preset that fills in the sizes, or [`CUSTOM_SIZE`].
     pub preset: String,
     /// `yes` to see the review page.
     pub review: String,

@@ -7,13 +7,14 @@ use serde::{Deserialize, Serialize};
 use crate::{
     EnsembleName, Timestamp,
     action::{
-        create::{CreateForm, CreateOffer},
+        create::{CreateForm, CreateOffer, Preset},
         pod_template::{CurrentPodField, CurrentVolume, PodForm, PodObject},
         setting::{ConfigureForm, CurrentSetting},
     },
     ensemble::driver::DriverKind,
     form_field::InvalidField,
     plan::{GuardFact, Plan, restart::RestartMethod, upgrade::UpgradeChoice},
+    policy::Rule,
 };
 
 /// The page that creates an ensemble.
@@ -21,6 +22,10 @@ use crate::{
 pub struct CreatePage {
     /// The available options.
     pub offer: CreateOffer,
+    /// The presets that the policies of the form's location allow.
+    pub presets: Vec<Preset>,
+    /// Their rule for any other size.
+    pub custom_size: Rule,
     pub form: CreateForm,
     /// Empty on the first visit.
     #[serde(rename = "faults")]

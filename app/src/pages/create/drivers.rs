@@ -1,4 +1,4 @@
-//! The choice of driver, which comes first: what each one supports, and which clusters have its operator.
+//! The choice of driver: what each one supports, and which clusters have its operator.
 
 use leptos::prelude::*;
 use menagerie_model::{

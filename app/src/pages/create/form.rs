@@ -10,15 +10,19 @@ use menagerie_model::{
     form_field::{Field as FieldName, InvalidField},
 };
 
-use super::sizes::Sizes;
+use super::{drivers::Drivers, sizes::Sizes};
 use crate::{
     i18n::messages,
     ui::{Choice, Field, Icon, IconName, Panel},
 };
 
+/// The location and name, then all other fields. Those are collapsed unless one has an error or a value of its own.
 #[component]
 pub fn FormFields(page: CreatePage) -> impl IntoView {
     let text = &messages().create;
+    let is_basic = |error: &InvalidField| matches!(error.field, FieldName::Cluster | FieldName::Namespace | FieldName::Name);
+    let is_open = page.form.has_advanced_input() || !page.errors.iter().all(is_basic);
+    let drivers = view! { <Drivers page=page.clone()/> };
     let names = view! { <NameFields page=page.clone()/> };
     let sizes = view! { <Sizes page=page.clone()/> };
     let pods = view! { <PodFields page=page.clone()/> };
@@ -27,13 +31,19 @@ pub fn FormFields(page: CreatePage) -> impl IntoView {
         <Panel id="place" title=text.location>
             <div class="body stack">{names}</div>
         </Panel>
-        <Panel id="topology" title=text.topology note=text.topology_note>
-            <div class="body stack">{sizes}</div>
-        </Panel>
-        <Panel id="resources" title=text.resources>
-            <div class="body stack">{resources}</div>
-        </Panel>
-        {pods}
+        <details class="command" id="advanced" open=is_open>
+            <summary><Icon name=IconName::Right/><strong>{text.advanced}</strong><span class="dim">{text.advanced_note}</span></summary>
+            <div class="stack gap">
+                {drivers}
+                <Panel id="topology" title=text.topology note=text.topology_note>
+                    <div class="body stack">{sizes}</div>
+                </Panel>
+                <Panel id="resources" title=text.resources>
+                    <div class="body stack">{resources}</div>
+                </Panel>
+                {pods}
+            </div>
+        </details>
     }
 }
 
@@ -77,7 +87,7 @@ fn Resources(page: CreatePage) -> impl IntoView {
         .map(|(value, is_restricted)| Choice { value: value.into(), label: (text.create.network)(is_restricted).into() })
         .into();
     view! {
-        <div class="g4">
+        <div class="g4" data-size="custom">
             <Field name="cpu" label=label(FieldName::Cpu) value=form.cpu hint=text.create.per_member error=field_error(&errors, FieldName::Cpu)/>
             <Field name="memory" label=label(FieldName::Memory) value=form.memory hint=text.create.per_member error=field_error(&errors, FieldName::Memory)/>
             <Field name="heap_mb" label=label(FieldName::HeapMb) value=form.heap_mb hint=text.create.heap_hint error=field_error(&errors, FieldName::HeapMb)/>

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use menagerie_model::{
     QuorumBar, VoterState,
-    action::{create::Preset, forms::CreatePage, size::SIZES},
+    action::{forms::CreatePage, size::SIZES},
     form_field::Field as FieldName,
 };
 
@@ -37,17 +37,9 @@ pub fn Sizes(page: CreatePage) -> impl IntoView {
             versions.push(Choice { value: offer.version.clone(), label: offer.version.clone() });
         }
     }
-    let presets = Preset::ALL.map(|preset| {
-        let current = page.form.matches_preset(preset).then_some("true");
-        let description = (text.create.preset_hint)(preset);
-        view! { <button class="btn s" name="preset" value=preset.key() aria-current=current title=description>{(text.create.preset)(preset)}</button> }
-    });
     view! {
-        <div class="row presets">
-            <span class="join" role="group" aria-label=text.create.presets>{presets.into_iter().collect_view()}</span>
-            <span class="dim small">{text.create.presets_note}</span>
-        </div>
-        <fieldset class="field" id="members" aria-describedby="members-err">
+        <p class="dim by-preset">{text.create.set_by_preset}</p>
+        <fieldset class="field" id="members" data-size="custom" aria-describedby="members-err">
             <legend>{text.create.members}</legend>
             <div class="pick p5">{options.into_iter().collect_view()}</div>
             {error}

@@ -4,7 +4,10 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
 use super::{ClusterOffer, CreateForm, CreateOffer, VersionOffer};
-use crate::ensemble::driver::DriverKind;
+use crate::{access::Scope, ensemble::driver::DriverKind};
+
+/// The value of [`CreateForm::preset`] that keeps the sizes as they were entered.
+pub const CUSTOM_SIZE: &str = "custom";
 
 /// A recommended set of sizes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
@@ -56,12 +59,43 @@ impl CreateForm {
         }
     }
 
-    /// Fills in the sizes of the requested preset, if any. Clears `review` so that the user sees the values first.
+    /// Fills in as much of cluster, namespace and name as the scope determines.
+    #[must_use]
+    pub fn located_in(self, scope: &Scope) -> Self {
+        let [cluster, namespace, name] = scope.parts().map(|part| part.unwrap_or_default().to_owned());
+        Self { cluster, namespace, name, ..self }
+    }
+
+    /// Fills in the sizes of the requested preset, if any.
     #[must_use]
     pub fn apply_preset(self) -> Self {
-        let Some(preset) = Preset::ALL.into_iter().find(|preset| preset.key() == self.preset) else { return self };
+        match Preset::from_key(&self.preset) {
+            Some(preset) => self.with_preset(preset),
+            None => self,
+        }
+    }
+
+    #[must_use]
+    pub fn with_preset(self, preset: Preset) -> Self {
         let [members, cpu, memory, heap_mb, storage] = preset.sizes().map(str::to_owned);
-        Self { members, cpu, memory, heap_mb, storage, preset: String::new(), review: String::new(), ..self }
+        Self { members, cpu, memory, heap_mb, storage, preset: String::new(), ..self }
+    }
+
+    /// Returns the preset to show as selected, or `None` for a custom size.
+    pub fn selected_preset(&self) -> Option<Preset> {
+        Preset::ALL.into_iter().find(|preset| self.preset != CUSTOM_SIZE && self.matches_preset(*preset))
+    }
+
+    /// Returns whether nothing was entered except, perhaps, cluster, namespace and name.
+    pub fn is_untouched(&self) -> bool {
+        self.clone().located_in(&Scope::Everything) == Self::default()
+    }
+
+    /// Returns whether a field differs from its default, other than those that a preset sets, the location and the version.
+    pub fn has_advanced_input(&self) -> bool {
+        let defaults = self.selected_preset().map_or_else(Self::default, |preset| Self::default().with_preset(preset));
+        let rest = Self { version: String::new(), preset: String::new(), review: String::new(), ..self.clone() };
+        rest.located_in(&Scope::Everything) != defaults
     }
 
     /// Returns whether the form's sizes equal the preset's.
@@ -78,11 +112,20 @@ mod tests {
     };
 
     #[test]
-    fn preset_fills_only_sizes_and_clears_review() {
+    fn preset_fills_only_sizes() {
         let input = CreateForm { name: "zk-shop".into(), preset: "production".into(), review: "yes".into(), ..CreateForm::default() };
         let form = input.apply_preset();
         assert!(form.matches_preset(Preset::Production) && !form.matches_preset(Preset::Development));
-        assert_eq!((form.name.as_str(), form.review.as_str(), form.preset.as_str()), ("zk-shop", "", ""));
+        assert_eq!((form.name.as_str(), form.review.as_str(), form.preset.as_str()), ("zk-shop", "yes", ""));
+    }
+
+    #[test]
+    fn only_input_beyond_preset_and_location_is_advanced() {
+        let simple = CreateForm { name: "zk-shop".into(), ..CreateForm::default() };
+        let production = simple.clone().with_preset(Preset::Production);
+        assert!(!simple.has_advanced_input() && !production.has_advanced_input());
+        assert!(CreateForm { memory: "8Gi".into(), ..production }.has_advanced_input());
+        assert!(CreateForm { volumes: "delete".into(), ..simple }.has_advanced_input());
     }
 
     #[test]

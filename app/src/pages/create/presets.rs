@@ -1,0 +1,45 @@
+//! The choice of size, which comes first: the presets that the policies allow, or a custom size.
+
+use leptos::prelude::*;
+use menagerie_model::{
+    action::{
+        create::{CUSTOM_SIZE, Preset},
+        forms::CreatePage,
+    },
+    policy::Rule,
+};
+
+use crate::{i18n::messages, ui::Panel};
+
+/// A choice that isn't allowed stays while it is selected, so that the form keeps its input. The review says which rule refuses it.
+#[component]
+pub fn Presets(page: CreatePage) -> impl IntoView {
+    let text = &messages().create;
+    let selected = page.form.selected_preset();
+    let presets = Preset::ALL.into_iter().filter_map(|preset| {
+        let rule = if page.presets.contains(&preset) { Rule::Free } else { Rule::Forbidden };
+        size_choice(preset.key(), (text.preset)(preset), (text.preset_hint)(preset).to_owned(), rule, selected == Some(preset))
+    });
+    let hint = if selected.is_none() { (text.custom_sizes)(&page.form) } else { text.custom_hint.to_owned() };
+    let choices = presets.chain(size_choice(CUSTOM_SIZE, text.custom, hint, page.custom_size, selected.is_none())).collect_view();
+    view! {
+        <Panel id="size" title=text.size>
+            <fieldset class="field body">
+                <legend class="vh">{text.size}</legend>
+                <div class="pick p3">{choices}</div>
+            </fieldset>
+        </Panel>
+    }
+}
+
+fn size_choice(key: &'static str, name: &'static str, hint: String, rule: Rule, is_selected: bool) -> Option<AnyView> {
+    let note = (rule != Rule::Free).then(|| view! { <strong class="small">{(messages().policy.rule)(rule)}</strong> });
+    let choice = view! {
+        <label>
+            <b><input type="radio" name="preset" value=key checked=is_selected/>{name}</b>
+            <span class="soft small wraps">{hint}</span>
+            {note}
+        </label>
+    };
+    (is_selected || rule != Rule::Forbidden).then(|| choice.into_any())
+}
