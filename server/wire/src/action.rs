@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use menagerie_model::{
-    action::create::{CreateForm, REQUIRED},
+    action::create::{CreateForm, Preset, REQUIRED},
     plan::RestartBy,
 };
 use serde::{Deserialize, Serialize};
@@ -140,6 +140,10 @@ pub struct NewEnsemble {
     pub members: u16,
     #[schema(example = "3.9.4")]
     pub version: String,
+    /// `development` (for 1 member) or `production` (for 3). Supplies `cpu`, `memory`, `heapMb` and `storage` where they are left out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, example = "production")]
+    pub preset: Option<Preset>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "250m")]
     pub cpu: Option<String>,
@@ -193,7 +197,7 @@ pub struct NewEnsemble {
 
 impl NewEnsemble {
     pub fn to_form(&self) -> CreateForm {
-        let defaults = CreateForm::default();
+        let defaults = self.preset.map_or_else(CreateForm::default, |preset| CreateForm::default().with_preset(preset));
         let or_default = |value: &Option<String>, default: String| value.clone().unwrap_or(default);
         CreateForm {
             driver: or_default(&self.driver, defaults.driver),
