@@ -44,6 +44,7 @@ mod simple_action;
 #[cfg(feature = "ssr")]
 mod status;
 mod status_links;
+mod teams;
 mod timeline;
 mod tokens;
 mod upgrade;

@@ -46,6 +46,7 @@ use menagerie_model::{
         RequestId,
         page::{RequestPage, RequestQuery, RequestsPage},
     },
+    team::{TeamPage, TeamQuery, TeamsPage, TeamsQuery},
     znode::{
         ZnodeQuery,
         change::ZnodeForm,
@@ -90,6 +91,8 @@ reads! {
     "list_receivers" => fn list_receivers() -> Result<ReceiversPage, AppError>;
     /// Predicts the impact of losing nodes, zones or pods.
     "what_if" => fn what_if(#[server(default)] query: WhatIfQuery) -> Result<WhatIfPage, AppError>;
+    "get_teams" => fn get_teams(#[server(default)] query: TeamsQuery) -> Result<TeamsPage, AppError>;
+    "get_team" => fn get_team(#[server(default)] query: TeamQuery) -> Result<Option<TeamPage>, AppError>;
     /// Lists the links to an ensemble's status page.
     "list_status_links" => fn list_status_links(name: EnsembleName) -> Result<StatusLinksPage, AppError>;
     /// Lists one page of audit events.

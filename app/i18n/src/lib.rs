@@ -48,6 +48,7 @@ pub mod roles;
 pub mod search;
 pub mod shell;
 pub mod status;
+pub mod team;
 pub mod time;
 pub mod timeline;
 pub mod upgrade;
@@ -74,6 +75,7 @@ pub use self::{
 ///
 /// The fleet page and the shell must use only the direct fields: the browser downloads [`PageMessages`] only for other pages.
 pub struct Messages {
+    pub team: team::TeamMessages,
     pub what_if: what_if::WhatIfMessages,
     pub fleet: fleet::FleetMessages,
     pub health: health::HealthMessages,

@@ -24,6 +24,7 @@ pub struct ShellMessages {
     pub password: &'static str,
     pub requests: &'static str,
     pub operations: &'static str,
+    pub teams: &'static str,
     pub packages: &'static str,
     pub audit: &'static str,
     pub access: &'static str,

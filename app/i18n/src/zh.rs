@@ -55,6 +55,7 @@ mod server_fault;
 mod shell;
 mod status;
 mod stop;
+mod team;
 mod time;
 mod timeline;
 mod upgrade;
@@ -72,6 +73,7 @@ use menagerie_model::Permission;
 use super::{Messages, PageMessages};
 
 pub static CHINESE: Messages = Messages {
+    team: team::TEAM,
     what_if: what_if::WHAT_IF,
     fleet: fleet::FLEET,
     health: health::HEALTH,

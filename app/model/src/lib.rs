@@ -28,6 +28,7 @@ pub mod plan;
 pub mod policy;
 pub mod request;
 pub mod shared;
+pub mod team;
 pub mod timestamp;
 pub mod znode;
 

@@ -15,6 +15,7 @@ mod packages;
 mod page_kind;
 mod query;
 mod requests;
+mod teams;
 mod znodes;
 
 use std::fmt;
@@ -47,6 +48,7 @@ pub use page_kind::{PageKind, page_kind};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 pub use query::{clear_field, parse_query};
 pub use requests::{SubmitForm, decide_request, request, requests};
+pub use teams::{team, team_with, teams, teams_csv, teams_with};
 pub use znodes::{
     bookmark_znode, compare_znodes, copy_znodes, export_znodes, find_znodes, import_znodes, undo_znode_change, znode, znode_change,
     znode_data, znode_usage, znodes,

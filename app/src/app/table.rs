@@ -59,6 +59,8 @@ const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/alerts", Page::Alerts),
     ("/alerts/rules", Page::AlertRules),
     ("/alerts/receivers", Page::Receivers),
+    ("/teams", Page::Teams),
+    ("/teams/home", Page::TeamHome),
     ("/what-if", Page::WhatIf),
     ("/views", Page::Views),
     ("/search", Page::Search),

@@ -77,6 +77,7 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
                 <NavLink href=routes::alerts("").to_string() icon=IconName::Bell name=text.alerts key="l" prefix="/alerts" count=alerts/>
                 <NavLink href=routes::requests(&RequestQuery::default()).to_string() icon=IconName::Check name=text.requests key="r" prefix="/requests"/>
                 <NavLink href=operations icon=IconName::Ops name=text.operations key="o" prefix="/operations" count=open/>
+                <NavLink href=routes::teams().to_string() icon=IconName::User name=text.teams key="t" prefix="/teams"/>
                 <NavLink href=routes::packages().to_string() icon=IconName::Folder name=text.packages key="k" prefix="/packages"/>
                 {reactive(move || can_read_audit().then(|| view! { <NavLink href=audit.clone() icon=IconName::Audit name=text.audit key="a" prefix="/audit"/> }))}
                 <NavLink href=access icon=IconName::Access name=text.access key="p" prefix="/access"/>

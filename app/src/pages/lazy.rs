@@ -50,6 +50,7 @@ macro_rules! lazy_pages {
 
 lazy_pages! {
     login { login::Login }
+    usage { teams::TeamHome teams::Teams }
     ensemble { clients::Clients ensemble::Ensemble manifest::Manifest operation::Operation operations::Operations znode_change::ZnodeChange znode_compare::ZnodeCompare znode_import::ZnodeImport znode_search::ZnodeSearch znodes::Znodes }
     data { backups::Backups logs::Logs timeline::Timeline znode_usage::ZnodeUsage }
     alerts { alert_rules::AlertRules alerts::Alerts receivers::Receivers status_links::StatusLinks what_if::WhatIf }

@@ -40,6 +40,7 @@ mod route;
 mod sessions;
 mod settings;
 mod status_links;
+mod team_usage;
 mod timeline;
 mod users;
 mod what_if;
@@ -109,6 +110,9 @@ fn api_routes() -> OpenApiRouter<Arc<Services>> {
         .routes(route!(backups::take_snapshot))
         .routes(route!(backups::get))
         .routes(route!(znode_changes::list))
+        .routes(route!(team_usage::list))
+        .routes(route!(team_usage::list_ensembles))
+        .routes(route!(team_usage::export_csv))
         .routes(route!(operations::list))
         .routes(route!(operations::get))
         .routes(route!(events::watch_operation))

@@ -10,6 +10,7 @@ mod exit;
 mod platform;
 mod run;
 mod table;
+mod teams;
 mod wait;
 mod watch;
 mod znode;
@@ -21,6 +22,7 @@ use clap::{Args, Subcommand, ValueEnum};
 pub use create::Create;
 pub use exit::Failure;
 pub use platform::{Operator, Package};
+pub use teams::Teams;
 pub use znode::ZnodeCommand;
 
 /// Connection and output options.
@@ -92,6 +94,9 @@ pub enum ClientCommand {
     /// Inspect and control operations.
     #[command(subcommand)]
     Operations(Operations),
+    /// Show what teams use.
+    #[command(subcommand)]
+    Teams(Teams),
     /// Read and change znodes.
     #[command(subcommand)]
     Znodes(ZnodeCommand),

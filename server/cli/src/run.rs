@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::{
     Change, ClientArgs, ClientCommand, Configure, Confirm, Ensembles, Failure, Operations, Output, PodTemplate,
     client::{ApiClient, Reply},
-    platform, table,
+    platform, table, teams,
     wait::wait,
     watch, znode,
 };
@@ -86,6 +86,7 @@ impl ClientCommand {
             Self::Operations(Operations::Pause { id }) => control_operation(&client, output, id, "pause").await,
             Self::Operations(Operations::Continue { id }) => control_operation(&client, output, id, "continue").await,
             Self::Operations(Operations::Abort { id }) => control_operation(&client, output, id, "abort").await,
+            Self::Teams(command) => teams::run(&client, output, command).await,
             Self::Znodes(command) => znode::run(&client, output, command).await,
         }
     }

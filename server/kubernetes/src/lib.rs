@@ -10,6 +10,7 @@ mod bundle;
 mod candidates;
 mod changes;
 mod chroots;
+mod claims;
 mod client;
 mod client_pod;
 mod connect;

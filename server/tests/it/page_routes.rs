@@ -44,6 +44,8 @@ fn every_link_matches_a_page_route() {
         alerts("alpha"),
         alert_rules(&Default::default()),
         receivers(),
+        teams(),
+        team_with(&Default::default()),
         what_if(&Default::default()),
         status_links(&name(), &Default::default()),
         status("secret"),

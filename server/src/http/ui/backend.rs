@@ -48,6 +48,7 @@ use menagerie_model::{
         RequestId,
         page::{RequestPage, RequestQuery, RequestsPage},
     },
+    team::{TeamPage, TeamQuery, TeamsPage, TeamsQuery},
     znode::{
         ZnodePath, ZnodeQuery,
         change::{ZnodeAction, ZnodeForm},
@@ -193,6 +194,14 @@ impl Backend for UserBackend {
 
     async fn list_receivers(&self) -> Result<ReceiversPage, AppError> {
         self.map_error(self.services.get_receivers_page(&self.cx).await)
+    }
+
+    async fn get_teams(&self, query: TeamsQuery) -> Result<TeamsPage, AppError> {
+        self.map_error(self.services.get_teams(&self.cx, &query).await)
+    }
+
+    async fn get_team(&self, query: TeamQuery) -> Result<Option<TeamPage>, AppError> {
+        self.map_error(self.services.get_team(&self.cx, &query).await)
     }
 
     async fn what_if(&self, query: WhatIfQuery) -> Result<WhatIfPage, AppError> {
