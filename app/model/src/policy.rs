@@ -76,10 +76,18 @@ impl Policy {
         }
     }
 
-    /// Returns the rule in force for an action. Where presets are listed, a custom size at least needs approval.
+    /// Returns the rule in force for an action.
+    ///
+    /// A custom size at least needs approval where presets are listed, and so does a restore where writing znodes isn't free. A ban on
+    /// writes doesn't ban restores, so that lost data can be recovered.
     pub fn rule(&self, action: PolicyAction) -> Rule {
         let rule = self.rules.get(&action).copied().unwrap_or_default();
-        if action == PolicyAction::CustomSize && !self.presets.is_empty() { rule.max(Rule::NeedsApproval) } else { rule }
+        let implies_approval = match action {
+            PolicyAction::CustomSize => !self.presets.is_empty(),
+            PolicyAction::Restore => self.rule(PolicyAction::ZnodeWrite) != Rule::Free,
+            _ => false,
+        };
+        if implies_approval { rule.max(Rule::NeedsApproval) } else { rule }
     }
 
     pub fn allowed_presets(&self) -> &[Preset] {

@@ -2,10 +2,12 @@
 
 use super::{PolicyAction, TimeLimits};
 use crate::{
+    Verb,
     action::{
         create::{CreateSpec, Preset},
         pod_template::{PodChange, PodKey},
     },
+    direct_change::Effect,
     kubernetes::quantity::Quantity,
     plan::{Intent, Plan, Step},
 };
@@ -36,6 +38,20 @@ impl<'a> ProposedChange<'a> {
         use PolicyAction::{Configure, PodTemplate, Stop, Upgrade};
         let restarts_members = actions.iter().any(|action| matches!(action, Configure | PodTemplate | Stop | Upgrade));
         Self { actions: actions.to_vec(), version, restarts_members, ..Self::default() }
+    }
+
+    /// Describes the direct change of a request.
+    pub fn from_effect(effect: &Effect) -> Self {
+        let action = |verb: Verb| if verb == Verb::ZnodeDelete { PolicyAction::ZnodeDelete } else { PolicyAction::ZnodeWrite };
+        let actions = match effect {
+            Effect::Znodes(znodes) => {
+                znodes.verbs.iter().map(|(verb, _)| *verb).filter(|verb| *verb != Verb::ZnodeRead).map(action).collect()
+            }
+            Effect::Restore { .. } => vec![PolicyAction::Restore],
+            Effect::RemoveVolumes { .. } | Effect::Hide { .. } => vec![PolicyAction::Delete],
+            Effect::UpdatePackage { .. } => vec![PolicyAction::Upgrade],
+        };
+        Self::new(&actions, None)
     }
 
     /// Describes an intent for an ensemble of the `current` size.
