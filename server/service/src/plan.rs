@@ -23,6 +23,7 @@ use menagerie_model::{
     kubernetes::node::Node,
     plan,
     plan::{GuardFact, Intent, Pace, Plan, PlanContext, PlanVerdict, RestartBy, restart::RestartMethod},
+    policy::PolicyDecision,
 };
 use sha2::{Digest, Sha256};
 use tokio::time::timeout;
@@ -39,12 +40,15 @@ impl Services {
         self.sync_ended_operation(name).await;
         let inputs = self.fetch_plan_inputs(name, intent).await?;
         let mut plan = self.compute_plan(name, intent, &inputs)?;
+        self.apply_policies(&mut plan).await?;
         if plan.verdict != PlanVerdict::Blocked {
             self.add_preflight(&mut plan).await;
             self.dry_run(&mut plan).await?;
         }
-        // Only informative, so the plan doesn't fail without Postgres.
-        plan.last = self.store.last_successful_run(name, intent.action()).await.ok().flatten();
+        // Only informative, so the plan neither fails without Postgres nor waits for it twice.
+        if !plan.policy.as_ref().is_some_and(PolicyDecision::is_unavailable) {
+            plan.last = self.store.last_successful_run(name, intent.action()).await.ok().flatten();
+        }
         Ok(with_fingerprint(plan))
     }
 

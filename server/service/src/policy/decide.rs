@@ -1,0 +1,115 @@
+//! Applies the covering policies to a change. Callers authorise.
+//!
+//! Policies are read from Postgres for each decision, so a saved one binds all replicas at once.
+
+use menagerie_core::{calendar, error::Result};
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    access::Scope,
+    capacity::CeilingCheck,
+    error::AppError,
+    plan::Plan,
+    policy::{
+        CheckResult, EnsembleSize, Policy, PolicyAction, PolicyCheck, PolicyDecision, PolicyFact, ProposedChange, Timing, enclosing_scopes,
+    },
+};
+use menagerie_store::{PolicyEntry, UnreadablePolicy};
+
+use super::unreadable_error;
+use crate::Services;
+
+impl Services {
+    /// Returns the policies that cover an ensemble, widest first. Fails if one is unreadable.
+    pub async fn covering_policies(&self, name: &EnsembleName) -> Result<Vec<Policy>> {
+        self.enclosing_policies(&Scope::Ensemble(name.clone())).await
+    }
+
+    /// Returns the policies that apply throughout a scope, widest first. Fails if one is unreadable.
+    pub async fn enclosing_policies(&self, scope: &Scope) -> Result<Vec<Policy>> {
+        all_readable(self.store.policies_of(&enclosing_scopes(scope)).await?).map_err(unreadable_error)
+    }
+
+    /// Adds the decision to a plan that has no fingerprint yet. Without a policy, the plan stays as it is.
+    pub async fn apply_policies(&self, plan: &mut Plan) -> Result<()> {
+        let change = ProposedChange::from_plan(plan, self.ensemble_size(&plan.ensemble));
+        let decision = or_unavailable(self.evaluate_policies(&plan.ensemble, &change, Some(plan)).await)?;
+        if let Some(decision) = decision {
+            plan.set_policy(decision);
+        }
+        Ok(())
+    }
+
+    /// Decides on a change that has no plan. Returns `None` if no policy covers the ensemble.
+    pub async fn policy_decision(
+        &self,
+        name: &EnsembleName,
+        actions: &[PolicyAction],
+        version: Option<&str>,
+    ) -> Result<Option<PolicyDecision>> {
+        or_unavailable(self.evaluate_policies(name, &ProposedChange::new(actions, version), None).await)
+    }
+
+    /// Returns when a change could start, from `at` on.
+    pub async fn policy_timing(&self, name: &EnsembleName, actions: &[PolicyAction], estimate_s: u32, at: Timestamp) -> Result<Timing> {
+        let limits = ProposedChange::new(actions, None).time_limits();
+        Ok(calendar::timing(&self.covering_policies(name).await?, limits, estimate_s, at))
+    }
+
+    async fn evaluate_policies(
+        &self,
+        name: &EnsembleName,
+        change: &ProposedChange<'_>,
+        plan: Option<&Plan>,
+    ) -> Result<Option<PolicyDecision>> {
+        let scopes = enclosing_scopes(&Scope::Ensemble(name.clone()));
+        let policies = match all_readable(self.store.policies_of(&scopes).await?) {
+            Ok(policies) if policies.is_empty() => return Ok(None),
+            Ok(policies) => policies,
+            Err(UnreadablePolicy { scope, .. }) => {
+                return Ok(Some(PolicyDecision::new(vec![PolicyCheck::refusal(scope, PolicyFact::Unreadable)], Timing::Open)));
+            }
+        };
+        let now = self.clock.now();
+        let mut checks: Vec<PolicyCheck> = policies.iter().flat_map(|policy| checks_at(policy, change, now)).collect();
+        if let Some(plan) = plan {
+            let ceilings = self.ceiling_checks(plan, &policies).await?;
+            checks.extend(ceilings.into_iter().map(|ceiling| ceiling_check(ceiling, &policies)));
+        }
+        Ok(Some(PolicyDecision::new(checks, calendar::timing(&policies, change.time_limits(), change.estimate_s, now))))
+    }
+
+    /// Returns the declared size, which is zero for an ensemble that doesn't exist.
+    pub(super) fn ensemble_size(&self, name: &EnsembleName) -> EnsembleSize {
+        let Some(observed) = self.state.observed(name) else { return EnsembleSize::default() };
+        EnsembleSize::new(observed.replicas, observed.requirements.cpu.as_deref(), observed.requirements.memory.as_deref())
+    }
+}
+
+/// Checks a change that starts at `at` against all of a policy but its ceilings.
+pub(super) fn checks_at(policy: &Policy, change: &ProposedChange<'_>, at: Timestamp) -> Vec<PolicyCheck> {
+    let mut checks = policy.evaluate(change);
+    checks.extend(calendar::checks(policy, change.time_limits(), change.estimate_s, at));
+    checks
+}
+
+pub(super) fn all_readable(entries: Vec<PolicyEntry>) -> Result<Vec<Policy>, UnreadablePolicy> {
+    entries.into_iter().map(|entry| entry.map(|stored| stored.policy)).collect()
+}
+
+fn ceiling_check(ceiling: CeilingCheck, policies: &[Policy]) -> PolicyCheck {
+    let policy = policies.iter().find(|policy| policy.scope == ceiling.scope);
+    PolicyCheck {
+        scope: ceiling.scope.clone(),
+        contact: policy.map(|policy| policy.contact.clone()).unwrap_or_default(),
+        result: if ceiling.blocks() { CheckResult::Refuses } else { CheckResult::Passes },
+        fact: PolicyFact::Ceiling(ceiling),
+    }
+}
+
+/// Turns an outage of Postgres into a decision, so that the change can still be previewed.
+fn or_unavailable(decision: Result<Option<PolicyDecision>>) -> Result<Option<PolicyDecision>> {
+    match decision {
+        Err(error) if error.kind == AppError::CannotRecord => Ok(Some(PolicyDecision::unavailable())),
+        other => other,
+    }
+}
