@@ -26,6 +26,7 @@ mod ownership;
 pub mod package;
 pub mod plan;
 pub mod pod_template;
+pub mod policy;
 mod search;
 pub mod settings;
 mod status_link;
