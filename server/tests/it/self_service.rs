@@ -1,1 +1,2 @@
 //! Policies, requests and the settings that teams manage themselves.
+mod ceilings;
