@@ -11,7 +11,10 @@ use crate::{
     access::{Rights, Verb},
     audit::AuditAction,
     plan::DiffLine,
-    znode::{ZnodePath, change::NoUndo},
+    znode::{
+        ZnodePath,
+        change::{NoUndo, ZnodeMode},
+    },
 };
 
 /// The maximum number of writes in a request.
@@ -161,6 +164,9 @@ pub struct WritePreview {
     pub data: Option<DataPreview>,
     /// The change of the ACL, with digests masked.
     pub acl: Vec<DiffLine>,
+    /// The mode of a new znode.
+    pub mode: ZnodeMode,
+    pub ttl_s: Option<u32>,
 }
 
 /// What a write does to its znode.

@@ -5,7 +5,7 @@ use menagerie_model::{
     direct_change::{DataPreview, DirectPreview, Effect, WritePreview},
     fleet::object_action::ObjectAction,
     plan::DiffLine,
-    znode::escape_invisible,
+    znode::{change::ZnodeMode, escape_invisible},
 };
 
 use super::diff_line;
@@ -80,7 +80,9 @@ fn write_entry(write: WritePreview) -> impl IntoView {
         DataPreview::Hidden { bytes } => view! { <p class="soft">{(text.hidden)(&size(bytes))}</p> }.into_any(),
     });
     let acl = (!write.acl.is_empty()).then(|| diff("ACL", &path, write.acl));
-    view! { <p><strong>{(text.write)(write.kind)}</strong>" "<span class="mono">{path}</span></p>{data}{acl} }
+    let mode = (write.mode != ZnodeMode::Persistent).then(|| format!(" · {}", write.mode.key()));
+    let ttl = write.ttl_s.map(|seconds| format!(" · TTL {seconds} s"));
+    view! { <p><strong>{(text.write)(write.kind)}</strong>" "<span class="mono">{path}</span>{mode}{ttl}</p>{data}{acl} }
 }
 
 fn diff(caption: &'static str, path: &str, lines: Vec<DiffLine>) -> AnyView {

@@ -5,7 +5,7 @@ use std::fmt;
 use menagerie_model::{
     direct_change::{self, DataPreview, Effect, WritePreview},
     plan::DiffLine,
-    znode::escape_invisible,
+    znode::{change::ZnodeMode, escape_invisible},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -97,7 +97,9 @@ impl fmt::Display for DirectPreview {
 
 /// One requested write to a znode.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"path": "/config/limits", "kind": "set_data", "diff": ["-max=10", "+max=20"], "bytes": null, "sha256": null, "acl": []}))]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"path": "/config/limits", "kind": "set_data", "diff": ["-max=10", "+max=20"], "bytes": null, "sha256": null,
+    "acl": [], "mode": null, "ttlSeconds": null}))]
 pub struct RequestedWrite {
     /// The znode's path.
     pub path: String,
@@ -111,11 +113,17 @@ pub struct RequestedWrite {
     pub sha256: Option<String>,
     /// The change of the ACL, in the format of `diff`. Digests are masked.
     pub acl: Vec<String>,
+    /// `sequential` or `container` for a new znode that isn't plainly persistent.
+    pub mode: Option<String>,
+    /// The time to live of a new znode.
+    pub ttl_seconds: Option<u32>,
 }
 
 impl RequestedWrite {
     fn lines(&self) -> Vec<String> {
         let mut lines = vec![format!("{} {}", self.kind.replace('_', " "), escape_invisible(&self.path))];
+        lines.extend(self.mode.iter().map(|mode| format!("  {mode}")));
+        lines.extend(self.ttl_seconds.map(|seconds| format!("  TTL {seconds} s")));
         lines.extend(self.diff.iter().map(|line| format!("  {line}")));
         lines.extend(self.bytes.map(|bytes| match &self.sha256 {
             Some(hash) => format!("  {bytes} bytes, SHA-256 {hash}"),
@@ -129,7 +137,16 @@ impl RequestedWrite {
 impl From<WritePreview> for RequestedWrite {
     fn from(write: WritePreview) -> Self {
         let kind = <&str>::from(write.kind).into();
-        let base = Self { path: write.path.into(), kind, diff: Vec::new(), bytes: None, sha256: None, acl: format_diff(write.acl) };
+        let base = Self {
+            path: write.path.into(),
+            kind,
+            diff: Vec::new(),
+            bytes: None,
+            sha256: None,
+            acl: format_diff(write.acl),
+            mode: (write.mode != ZnodeMode::Persistent).then(|| write.mode.key().into()),
+            ttl_seconds: write.ttl_s,
+        };
         match write.data {
             None => base,
             Some(DataPreview::Diff(lines)) => Self { diff: format_diff(lines), ..base },
