@@ -11,6 +11,7 @@ use menagerie_model::{
     EnsembleName, EnsembleStatus, Permission, Verb,
     action::{ActionKind, create::RetainedVolumes},
     audit::AuditAction,
+    direct_change::{Claim, Effect},
     ensemble::driver::ScalingMethod,
     error::AppError,
     fleet::{
@@ -19,10 +20,17 @@ use menagerie_model::{
     },
     form_field::{Field, FieldError},
     operation::OperationState,
+    request::Submitted,
 };
 use serde_json::json;
 
-use super::{Services, audited::Change, operation::invalid, package::ChangeOutcome};
+use super::{
+    Services,
+    audited::Change,
+    direct_change::{Handling, not_schedulable},
+    operation::invalid,
+    package::ChangeOutcome,
+};
 
 const DELETE_SECRET: Permission = Permission::new("delete", "", "secrets");
 
@@ -71,38 +79,95 @@ impl Services {
     /// Lists the objects that an action would change.
     pub fn plan_object(&self, cx: &RequestContext, name: &EnsembleName, action: ObjectAction) -> Result<ObjectPlan> {
         cx.authorize(required_verb(action), name)?;
-        let cluster = self.clusters.find(&name.cluster);
-        let retained = || cluster?.retained_volumes_for(name);
-        let objects: Vec<String> = match action {
-            ObjectAction::Remove => retained().into_iter().flat_map(|retained| retained.volumes).map(|volume| volume.claim).collect(),
-            ObjectAction::Show => {
-                let hidden = cluster.iter().flat_map(|cluster| cluster.hidden_stateful_sets());
-                hidden.filter(|set| set.name == *name).map(|set| set.name.name).collect()
-            }
-            ObjectAction::Hide => self.status_of(name).map(|status| hideable_sets(&status)).unwrap_or_default(),
-        };
+        let objects = self.affected_objects(name, action);
         if objects.is_empty() {
             return Err(Error::new(
                 AppError::NoObject { object: name.name.clone() },
                 format!("could not {} the objects of `{name}`", action.key()),
             ));
         }
-        Ok(ObjectPlan { ensemble: name.clone(), action, objects })
+        Ok(ObjectPlan { ensemble: name.clone(), action, objects, policy: None })
     }
 
-    /// Runs the action. To delete data, a confirmation must match the ensemble's name.
+    /// Returns the plan of an action together with what the policies say about it.
+    pub async fn review_object(&self, cx: &RequestContext, name: &EnsembleName, action: ObjectAction) -> Result<ObjectPlan> {
+        let plan = self.plan_object(cx, name, action)?;
+        Ok(ObjectPlan { policy: self.object_decision(name, action).await?, ..plan })
+    }
+
+    pub(crate) fn affected_objects(&self, name: &EnsembleName, action: ObjectAction) -> Vec<String> {
+        let cluster = self.clusters.find(&name.cluster);
+        let retained = || cluster?.retained_volumes_for(name);
+        match action {
+            ObjectAction::Remove => retained().into_iter().flat_map(|retained| retained.volumes).map(|volume| volume.claim).collect(),
+            ObjectAction::Show => {
+                let hidden = cluster.iter().flat_map(|cluster| cluster.hidden_stateful_sets());
+                hidden.filter(|set| set.name == *name).map(|set| set.name.name).collect()
+            }
+            ObjectAction::Hide => self.status_of(name).map(|status| hideable_sets(&status)).unwrap_or_default(),
+        }
+    }
+
+    /// Runs the action, or files a request for it. To delete data, a confirmation must match the ensemble's name.
     pub async fn change_object(
         self: &Arc<Self>,
         cx: &RequestContext,
         (name, action): (&EnsembleName, ObjectAction),
         reason: &str,
         confirmation: Option<&str>,
-    ) -> Result<ChangeOutcome> {
+    ) -> Result<Submitted<ChangeOutcome>> {
         let change = Change { action: audit_action(action), reason, ensemble: Some(name), details: json!({}) };
         let plan = self.audit_refused_change(cx, &change, self.validate_object_change(cx, name, action, confirmation)).await?;
-        let details = json!({"objects": plan.objects});
+        let decision = self.object_decision(name, action).await?;
+        let effect = match (action, self.admit_change(cx, &change, decision.as_ref()).await?) {
+            (ObjectAction::Remove, handling) => {
+                let claims = self.audit_refused_change(cx, &change, self.identify_claims(name, plan.objects).await).await?;
+                if handling == Handling::Run {
+                    return self.remove_volumes(cx, name, claims, reason).await.map(Submitted::Started);
+                }
+                Effect::RemoveVolumes { claims }
+            }
+            (_, Handling::Run) => return self.label_sets(cx, (name, action), plan.objects, reason).await.map(Submitted::Started),
+            (ObjectAction::Hide, Handling::Request) => Effect::Hide { stateful_sets: plan.objects },
+            (ObjectAction::Show, Handling::Request) => return Err(not_schedulable("showing a StatefulSet")),
+        };
+        self.request_effect(cx, (name, effect), decision.as_ref(), reason, None).await
+    }
+
+    /// Looks up the UIDs of volume claims. Omits those that are gone.
+    pub(crate) async fn identify_claims(&self, name: &EnsembleName, claims: Vec<String>) -> Result<Vec<Claim>> {
+        let cluster = self.cluster(&name.cluster)?;
+        let mut found = Vec::new();
+        for claim in claims {
+            let uid = cluster.claim_uid(&name.namespace, &claim).await.map_err(|error| map_write_error(name, error))?;
+            found.extend(uid.map(|uid| Claim { name: claim, uid }));
+        }
+        Ok(found)
+    }
+
+    pub(crate) async fn remove_volumes(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        claims: Vec<Claim>,
+        reason: &str,
+    ) -> Result<ChangeOutcome> {
+        let objects: Vec<&str> = claims.iter().map(|claim| claim.name.as_str()).collect();
+        let change = Change { action: AuditAction::RemoveVolumes, reason, ensemble: Some(name), details: json!({"objects": objects}) };
+        self.run_audited(cx, &change, delete_claims(self.cluster(&name.cluster)?.clone(), name.clone(), claims)).await
+    }
+
+    /// Shows or hides StatefulSets.
+    pub(crate) async fn label_sets(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        (name, action): (&EnsembleName, ObjectAction),
+        sets: Vec<String>,
+        reason: &str,
+    ) -> Result<ChangeOutcome> {
+        let change = Change { action: audit_action(action), reason, ensemble: Some(name), details: json!({"objects": sets}) };
         let cluster = self.cluster(&name.cluster)?.clone();
-        self.run_audited(cx, &Change { details, ..change }, async move { execute(&cluster, &plan).await }).await
+        self.run_audited(cx, &change, set_labels(cluster, name.clone(), sets, action == ObjectAction::Show)).await
     }
 
     fn validate_object_change(
@@ -130,24 +195,19 @@ pub(super) fn hideable_sets(status: &EnsembleStatus) -> Vec<String> {
     sets.map(|layer| layer.name.clone()).collect()
 }
 
-async fn execute(cluster: &Cluster, plan: &ObjectPlan) -> Result<ChangeOutcome> {
-    let name = &plan.ensemble;
-    let namespace = plan.ensemble.namespace.as_str();
-    let map_error = |error: WriteError| map_write_error(name, error);
-    for object in &plan.objects {
-        match plan.action {
-            ObjectAction::Remove => {
-                if let Some(uid) = cluster.claim_uid(namespace, object).await.map_err(map_error)? {
-                    cluster.delete_claim(namespace, object, &uid).await.map_err(map_error)?;
-                }
-            }
-            ObjectAction::Show => cluster.set_zookeeper_label(namespace, object, true).await.map_err(map_error)?,
-            ObjectAction::Hide => cluster.set_zookeeper_label(namespace, object, false).await.map_err(map_error)?,
-        }
+async fn delete_claims(cluster: Arc<Cluster>, name: EnsembleName, claims: Vec<Claim>) -> Result<ChangeOutcome> {
+    let map_error = |error: WriteError| map_write_error(&name, error);
+    for claim in &claims {
+        cluster.delete_claim(&name.namespace, &claim.name, &claim.uid).await.map_err(map_error)?;
     }
-    if plan.action == ObjectAction::Remove {
-        // Without the volumes, the ensemble's Secret and other remaining objects are useless.
-        cluster.delete_auxiliary(name, cluster.missing_permissions(&[DELETE_SECRET], namespace).is_empty()).await.map_err(map_error)?;
+    // Without the volumes, the ensemble's Secret and other remaining objects are useless.
+    cluster.delete_auxiliary(&name, cluster.missing_permissions(&[DELETE_SECRET], &name.namespace).is_empty()).await.map_err(map_error)?;
+    Ok(ChangeOutcome::Done)
+}
+
+async fn set_labels(cluster: Arc<Cluster>, name: EnsembleName, sets: Vec<String>, is_zookeeper: bool) -> Result<ChangeOutcome> {
+    for set in &sets {
+        cluster.set_zookeeper_label(&name.namespace, set, is_zookeeper).await.map_err(|error| map_write_error(&name, error))?;
     }
     Ok(ChangeOutcome::Done)
 }

@@ -112,7 +112,12 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
     let plan = page.plan.expect("a plan");
     let objects: Vec<_> = plan.writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(objects, [format!("Middleware {}/zk", name.namespace)]);
-    let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("the request is accepted");
+    let id = services
+        .request_create(&admin(), &form, "a new service", Some(&plan.fingerprint))
+        .await
+        .expect("the request is accepted")
+        .started()
+        .unwrap();
     assert_succeeded(&wait_for_end(services, &id, 240).await);
 }
 
@@ -297,7 +302,7 @@ async fn check_stuck_update(services: &Arc<Services>, ensemble: &TestEnsemble) {
     let plan = services.plan_package_update(&admin(), &name, None).unwrap();
     assert_eq!((plan.pending_version.as_deref(), plan.blocker.clone()), (Some("7.7.7"), None));
     let cancellation = UpdateConfirmation { cancel: true, reason: "a mistake", reviewed_version: Some(&plan.observed_version) };
-    assert_eq!(services.update_package(&admin(), &name, cancellation).await.unwrap(), ChangeOutcome::Done);
+    assert_eq!(services.update_package(&admin(), &name, cancellation).await.unwrap().started(), Some(ChangeOutcome::Done));
     wait_until("the ensemble is healthy again", 20, async || {
         services.state.statuses.find(&name).is_some_and(|row| row.status.health == Health::Healthy)
     })

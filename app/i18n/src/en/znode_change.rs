@@ -170,6 +170,9 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
         ZnodeBlocker::Recreated => {
             advice(format!("{path} was deleted and created again since it was read."), "Open it again and review it.")
         }
+        ZnodeBlocker::Deleted => {
+            advice(format!("{path} has been deleted since the request."), "Review the znodes and request the change again.")
+        }
         ZnodeBlocker::Exists => advice(format!("{path} already exists."), "Choose another name."),
         ZnodeBlocker::NoParent => advice(format!("{path} has no parent."), "Create the parent first."),
         ZnodeBlocker::EphemeralParent => advice(format!("{path} can't be created."), "Its parent is ephemeral and can't have children."),

@@ -163,6 +163,7 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
     match blocker {
         ZnodeBlocker::Changed { version } => advice(format!("{path} 现在的版本为 {version}。"), "请重新加载后再次修改。"),
         ZnodeBlocker::Recreated => advice(format!("{path} 在读取之后已被删除并重新创建。"), "请重新打开并查看。"),
+        ZnodeBlocker::Deleted => advice(format!("{path} 在申请之后已被删除。"), "请查看后重新申请。"),
         ZnodeBlocker::Exists => advice(format!("{path} 已存在。"), "请换一个名称。"),
         ZnodeBlocker::NoParent => advice(format!("{path} 没有父节点。"), "请先创建父节点。"),
         ZnodeBlocker::EphemeralParent => advice(format!("无法创建 {path}。"), "其父节点是临时节点，不能有子节点。"),

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{EnsembleName, Timestamp, action::create::RetainedVolumes, fleet::object_action::ObjectAction};
+use crate::{EnsembleName, Timestamp, action::create::RetainedVolumes, fleet::object_action::ObjectAction, policy::PolicyDecision};
 
 /// The volumes left by deleted ensembles, and the hidden StatefulSets.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -53,4 +53,6 @@ pub struct ObjectPlan {
     pub action: ObjectAction,
     /// The names of the objects that will be changed or deleted.
     pub objects: Vec<String>,
+    /// `None` without a policy.
+    pub policy: Option<PolicyDecision>,
 }

@@ -10,7 +10,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::PackageBlocker;
-use crate::EnsembleName;
+use crate::{EnsembleName, policy::PolicyDecision};
 
 /// The plan for requesting a package update, or for cancelling one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,6 +33,8 @@ pub struct PackageUpdate {
     /// The version of the object on which the plan is based.
     #[serde(rename = "seen")]
     pub observed_version: String,
+    /// `None` without a policy.
+    pub policy: Option<PolicyDecision>,
 }
 
 impl PackageUpdate {
@@ -70,6 +72,7 @@ mod tests {
             message: None,
             blocker: None,
             observed_version: "7".into(),
+            policy: None,
         }
     }
 

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{EnsembleName, Timestamp, znode::ZnodePath};
+use crate::{EnsembleName, Timestamp, policy::PolicyDecision, znode::ZnodePath};
 
 /// The query parameters of the comparison page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -39,6 +39,8 @@ pub struct ComparePage {
     /// Whether the viewer may write to the other subtree.
     #[serde(rename = "can_carry")]
     pub can_copy: bool,
+    /// `None` without a policy.
+    pub policy: Option<PolicyDecision>,
     /// The cursor for the next page, or `None` at the end.
     pub next: Option<String>,
     pub read_at: Timestamp,

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     EnsembleName,
+    policy::PolicyDecision,
     znode::{ZnodePath, compare::Difference},
 };
 
@@ -47,4 +48,6 @@ pub struct ImportPreview {
     /// Whether `rows` has all differences.
     #[serde(rename = "is_all")]
     pub is_complete: bool,
+    /// `None` without a policy.
+    pub policy: Option<PolicyDecision>,
 }

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     EnsembleName, Timestamp,
     ensemble::client::ClientSession,
+    policy::PolicyDecision,
     znode::{
         Acl, ChildrenPage, DataView, Stat, ZnodePath,
         change::{Conflict, NoUndo, Quota, SubtreeSummary, ZnodeAction, ZnodeChangeRecord, ZnodeForm, ZnodeOwner},
@@ -119,5 +120,7 @@ pub struct ZnodeChangePage {
     pub locks_out: bool,
     /// A concurrent write, if there was one.
     pub conflict: Option<Conflict>,
+    /// `None` without a policy.
+    pub policy: Option<PolicyDecision>,
     pub read_at: Timestamp,
 }

@@ -14,24 +14,35 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, Verb,
+    EnsembleName, Timestamp, Verb,
     access::Scope,
     audit::AuditAction,
     backup::{Backup, BackupBlocker, BackupState, Restore, RestoreForm, RestoreGaps},
+    direct_change::{DirectPreview, Effect},
     error::AppError,
+    request::Submitted,
+    znode::Acl,
 };
 use menagerie_store::{AuditIntent, AuditOutcome};
-use serde_json::json;
+use serde_json::{Value, json};
 use tokio::time::timeout;
 
 use super::{blocked, state_after};
-use crate::{Services, operation::validate_reason, znode::parse_substitute_acl};
+use crate::{Services, audited::Change, direct_change::Handling, operation::validate_reason, znode::parse_substitute_acl};
 
 /// Even an empty ensemble has ZooKeeper's own znodes and those of its operator.
 const MAX_ZNODES_WHEN_EMPTY: u64 = 7;
 /// The number of candidate targets at which the page tests authentication, each within `SIGN_IN_TIMEOUT`.
 const MAX_TRIED_TARGETS: usize = 16;
 const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// A restore whose target is empty, or holds an unfinished restore of the same backup.
+pub(crate) struct CheckedRestore {
+    backup: Backup,
+    target: EnsembleName,
+    /// The failed restores that this one resumes.
+    attempts: Vec<Restore>,
+}
 
 impl Services {
     /// Lists the latest restores of an ensemble's backups, omitting targets that are hidden from the caller.
@@ -43,8 +54,13 @@ impl Services {
         Ok(self.store.restores(name).await?.into_iter().filter(is_visible).collect())
     }
 
-    /// Starts a restore. Requesting a failed restore again resumes it.
-    pub async fn restore_backup(self: &Arc<Self>, cx: &RequestContext, name: &EnsembleName, form: &RestoreForm) -> Result<Restore> {
+    /// Starts a restore, or files a request if the target's policies ask for one. Repeating a failed restore resumes it.
+    pub async fn restore_backup(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: &RestoreForm,
+    ) -> Result<Submitted<Restore>> {
         cx.authorize(Verb::Admin, name)?;
         let backup = self.find_backup(cx, name, &form.at).await?;
         if form.at.is_empty() && Backup::last_before_emptied(&self.visible_backups(cx, name).await?).is_some() {
@@ -58,6 +74,61 @@ impl Services {
         if backup.hidden_digests > 0 && substitute.is_empty() {
             return Err(blocked(BackupBlocker::NeedsAcl));
         }
+        let restore = self.check_restore(cx, name, backup, target.clone()).await?;
+        let decision = self.restore_decision(&target).await?;
+        let change =
+            Change { action: AuditAction::RestoreBackup, reason, ensemble: Some(&target), details: audit_details(name, backup_at) };
+        match self.admit_change(cx, &change, decision.as_ref()).await? {
+            Handling::Run => self.start_restore(cx, name, restore, substitute, reason).await.map(Submitted::Started),
+            Handling::Request => {
+                let effect = Effect::Restore { source: name.clone(), backup_at };
+                self.request_effect(cx, (&target, effect), decision.as_ref(), reason, Some(self.encode_payload(&substitute)?)).await
+            }
+        }
+    }
+
+    /// Adds the substitute ACL to `preview`, and the backup's size if the caller can see its ensemble.
+    pub(crate) async fn preview_restore(
+        &self,
+        cx: &RequestContext,
+        source: &EnsembleName,
+        backup_at: Timestamp,
+        substitute: Vec<Acl>,
+        mut preview: DirectPreview,
+    ) -> Result<DirectPreview> {
+        if cx.rights().may(Verb::View, source) {
+            let backups = self.visible_backups(cx, source).await?;
+            preview.backup_znodes = backups.iter().find(|backup| backup.at == backup_at).map(|backup| backup.znodes);
+        }
+        preview.substitute_acl = substitute.into_iter().map(|entry| entry.masked().to_string()).collect();
+        Ok(preview)
+    }
+
+    /// Checks that the backup of a request still exists, and that its target is still empty.
+    pub(crate) async fn check_requested_restore(
+        &self,
+        cx: &RequestContext,
+        source: &EnsembleName,
+        backup_at: Timestamp,
+        target: &EnsembleName,
+    ) -> Result<CheckedRestore> {
+        let backup = self.find_backup(cx, source, &backup_at.rfc3339()).await?;
+        self.check_restore(cx, source, backup, target.clone()).await.map_err(|error| match error.kind {
+            // The target is known to exist, so the request can wait for it.
+            AppError::BackupBlocked { blocker: BackupBlocker::NoTarget } => {
+                Error::new(AppError::EnsembleUnreachable { name: target.clone() }, "could not start a restore").with_source(error)
+            }
+            _ => error,
+        })
+    }
+
+    async fn check_restore(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        backup: Backup,
+        target: EnsembleName,
+    ) -> Result<CheckedRestore> {
         let is_empty = self.is_empty(cx, &target).await.map_err(|error| {
             blocked(if requires_sign_in(&error) { BackupBlocker::NeedsCredential } else { BackupBlocker::NoTarget }).with_source(error)
         })?;
@@ -66,13 +137,25 @@ impl Services {
         if earlier.first().is_some_and(|last| last.state == BackupState::Running) {
             return Err(blocked(BackupBlocker::Running));
         }
-        let is_continued = |earlier: &Restore| !is_empty && is_unfinished(earlier) && earlier.backup_at == backup_at;
+        let is_continued = |earlier: &Restore| !is_empty && is_unfinished(earlier) && earlier.backup_at == backup.at;
         let attempts: Vec<Restore> = earlier.into_iter().take_while(is_continued).collect();
         if !is_empty && self.resumable_targets(&attempts).await?.is_empty() {
             return Err(blocked(BackupBlocker::NotEmpty));
         }
+        Ok(CheckedRestore { backup, target, attempts })
+    }
+
+    /// Starts a restore that the policies have admitted. A freeze that begins later doesn't stop it.
+    pub(crate) async fn start_restore(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        CheckedRestore { backup, target, attempts }: CheckedRestore,
+        substitute: Vec<Acl>,
+        reason: &str,
+    ) -> Result<Restore> {
         let at = self.clock.now();
-        let details = json!({ "of": name.to_string(), "backup": backup_at.rfc3339() });
+        let details = audit_details(name, backup.at);
         let intent = AuditIntent::new(cx, AuditAction::RestoreBackup, at)
             .with_ensemble(&target)
             .with_reason(reason)
@@ -80,7 +163,7 @@ impl Services {
         let number = self.store.begin_audit(&intent).await?;
         let initial = Restore {
             number,
-            backup_at,
+            backup_at: backup.at,
             into: target,
             actor: cx.actor.clone(),
             at,
@@ -140,6 +223,10 @@ impl Services {
     async fn refuses_sign_in(&self, cx: &RequestContext, name: &EnsembleName) -> bool {
         matches!(timeout(SIGN_IN_TIMEOUT, self.is_empty(cx, name)).await, Ok(Err(error)) if requires_sign_in(&error))
     }
+}
+
+fn audit_details(source: &EnsembleName, backup_at: Timestamp) -> Value {
+    json!({ "of": source.to_string(), "backup": backup_at.rfc3339() })
 }
 
 fn requires_sign_in(error: &Error) -> bool {

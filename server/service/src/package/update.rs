@@ -7,11 +7,17 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_kubernetes::Cluster;
-use menagerie_model::{EnsembleName, Verb, audit::AuditAction, error::AppError, package::PackageUpdate};
+use menagerie_model::{
+    EnsembleName, Verb, audit::AuditAction, direct_change::Effect, error::AppError, package::PackageUpdate, request::Submitted,
+};
 use serde_json::json;
 
 use super::{ChangeOutcome, map_write_error, wait};
-use crate::{Services, audited::Change};
+use crate::{
+    Services,
+    audited::Change,
+    direct_change::{Handling, not_schedulable},
+};
 
 /// The user's confirmation of a package update.
 #[derive(Clone, Copy, Debug)]
@@ -27,6 +33,26 @@ impl Services {
     /// Plans a package update or, by default if one is stuck, its cancellation.
     pub fn plan_package_update(&self, cx: &RequestContext, name: &EnsembleName, cancel: Option<bool>) -> Result<PackageUpdate> {
         cx.authorize(Verb::Upgrade, name)?;
+        self.current_package_update(name, cancel)
+    }
+
+    /// Returns the plan together with what the policies say about it.
+    pub async fn review_package_update(&self, cx: &RequestContext, name: &EnsembleName, cancel: Option<bool>) -> Result<PackageUpdate> {
+        let update = self.plan_package_update(cx, name, cancel)?;
+        let policy = if cancel.unwrap_or(update.is_pending()) { None } else { self.package_decision(name).await? };
+        Ok(PackageUpdate { policy, ..update })
+    }
+
+    /// Plans the update of a request again. Fails unless it still leads from `from` to `to`.
+    pub(crate) fn requested_package_update(&self, name: &EnsembleName, from: &str, to: &str) -> Result<PackageUpdate> {
+        let update = self.current_package_update(name, Some(false))?;
+        if update.blocker.is_some() || update.from != from || update.to != to {
+            return Err(Error::new(AppError::PlanOutdated, format!("could not update ensemble `{name}` from `{from}` to `{to}`")));
+        }
+        Ok(update)
+    }
+
+    fn current_package_update(&self, name: &EnsembleName, cancel: Option<bool>) -> Result<PackageUpdate> {
         self.status_of(name)?;
         let cluster = self.cluster(&name.cluster)?;
         let current = cluster.ensemble_package(name).unwrap_or_default();
@@ -40,25 +66,45 @@ impl Services {
             message: current.error,
             blocker: None,
             observed_version: current.resource_version,
+            policy: None,
         };
         let should_cancel = cancel.unwrap_or(update.is_pending());
         Ok(update.with_blocker(should_cancel))
     }
 
-    /// Requests or cancels a package update.
+    /// Starts or cancels a package update, or files a request for it. Cancelling is a recovery, so no policy restricts it.
     pub async fn update_package(
         self: &Arc<Self>,
         cx: &RequestContext,
         name: &EnsembleName,
         confirmation: UpdateConfirmation<'_>,
-    ) -> Result<ChangeOutcome> {
-        let action = if confirmation.cancel { AuditAction::CancelPackageUpdate } else { AuditAction::UpdatePackage };
+    ) -> Result<Submitted<ChangeOutcome>> {
+        let action = audit_action(confirmation.cancel);
         let change = Change { action, reason: confirmation.reason, ensemble: Some(name), details: json!({}) };
         let update = self.audit_refused_change(cx, &change, self.validate_package_update(cx, name, confirmation)).await?;
+        let UpdateConfirmation { cancel, reason, .. } = confirmation;
+        let decision = if cancel { None } else { self.package_decision(name).await? };
+        match self.admit_change(cx, &change, decision.as_ref()).await? {
+            Handling::Run => self.apply_package_update(cx, update, cancel, reason).await.map(Submitted::Started),
+            Handling::Request if cancel => Err(not_schedulable("withdrawing an update")),
+            Handling::Request => {
+                let effect = Effect::UpdatePackage { from: update.from, to: update.to };
+                self.request_effect(cx, (name, effect), decision.as_ref(), reason, None).await
+            }
+        }
+    }
+
+    pub(crate) async fn apply_package_update(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        update: PackageUpdate,
+        cancel: bool,
+        reason: &str,
+    ) -> Result<ChangeOutcome> {
+        let name = update.ensemble.clone();
         let details = json!({"from": update.from, "to": update.to, "asked": update.pending_version});
-        let cluster = self.cluster(&name.cluster)?.clone();
-        let task = execute(cluster, update, confirmation.cancel);
-        self.run_audited(cx, &Change { details, ..change }, task).await
+        let change = Change { action: audit_action(cancel), reason, ensemble: Some(&name), details };
+        self.run_audited(cx, &change, execute(self.cluster(&name.cluster)?.clone(), update, cancel)).await
     }
 
     fn validate_package_update(
@@ -81,6 +127,10 @@ impl Services {
         }
         Ok(update)
     }
+}
+
+const fn audit_action(cancel: bool) -> AuditAction {
+    if cancel { AuditAction::CancelPackageUpdate } else { AuditAction::UpdatePackage }
 }
 
 async fn execute(cluster: Arc<Cluster>, update: PackageUpdate, cancel: bool) -> Result<ChangeOutcome> {

@@ -17,6 +17,8 @@ mod history;
 mod inverse;
 mod page;
 mod prepare;
+mod preview;
+mod submit;
 mod undo;
 
 use std::sync::Arc;
@@ -30,6 +32,7 @@ use menagerie_model::{
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
+    request::Submitted,
     znode::{
         Acl, ZnodePath,
         change::{ClearOutcome, MAX_ZNODES, NoUndo, ObservedZxids, ZnodeBlocker, ZnodeChange, ZnodeMode},
@@ -79,14 +82,14 @@ pub struct AppliedChange {
 }
 
 impl Services {
-    /// Authorises, checks and applies a change.
+    /// Authorises, checks and applies a change, or files a request for it.
     pub async fn change_znode(
         self: &Arc<Self>,
         cx: &RequestContext,
         name: &EnsembleName,
         change: &ZnodeChange,
         confirmation: Confirmation<'_>,
-    ) -> Result<AppliedChange> {
+    ) -> Result<Submitted<AppliedChange>> {
         for (verb, path) in change.required_verbs() {
             cx.authorize_at(verb, name, path)?;
         }
@@ -126,13 +129,16 @@ impl Services {
             needs_undo: confirmation.needs_undo,
             clears: prepared.cleared,
         };
-        self.write_audited(cx, name, session, prepared.writes, record).await
+        self.submit_writes(cx, (name, change.path()), session, prepared.writes, record).await
     }
 
     /// Returns whether an ACL may leave the session without READ or ADMIN.
     pub(super) fn locks_out(&self, name: &EnsembleName, session: &Session, acl: &[Acl]) -> bool {
-        let are_acls_skipped = self.state.observed(name).is_some_and(|observed| observed.startup.acls_skipped.is_some());
-        !are_acls_skipped && session.identity.is_locked_out(acl)
+        !self.are_acls_skipped(name) && session.identity.is_locked_out(acl)
+    }
+
+    fn are_acls_skipped(&self, name: &EnsembleName) -> bool {
+        self.state.observed(name).is_some_and(|observed| observed.startup.acls_skipped.is_some())
     }
 
     pub(super) async fn require_session(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<Session> {
@@ -140,6 +146,8 @@ impl Services {
     }
 
     /// Stores the audit record and the undo, applies the writes, and records the outcome.
+    ///
+    /// Only for writes that the policies have admitted, such as the batches of a restore. All others go through [`Self::submit_writes`].
     pub(super) async fn write_audited(
         self: &Arc<Self>,
         cx: &RequestContext,
@@ -148,11 +156,7 @@ impl Services {
         writes: Vec<Write>,
         record: ChangeRecord<'_>,
     ) -> Result<AppliedChange> {
-        self.check_sizes(name, &session, &writes).await.map_err(|error| error.into_error(name, &record.path))?;
-        let undo = match self.prepare_undo(&session, &writes).await.map_err(|error| error.into_error(name, &record.path))? {
-            Err(reason) if record.needs_undo => return Err(blocked(&record.path, ZnodeBlocker::NoUndo(reason))),
-            undo => undo,
-        };
+        let undo = self.check_size_and_undo(name, &session, &writes, &record).await?;
         let mut no_undo = undo.as_ref().err().copied();
         let mut undo = undo.ok();
         // The undo of a change that creates znodes is stored once they are known.
@@ -210,8 +214,27 @@ impl Services {
         self.run_and_record(cx, number, task, |_, now| AuditOutcome::done(now)).await
     }
 
+    /// Returns the undo. Fails if a write is too large for the ensemble, or a promised undo can't be stored.
+    async fn check_size_and_undo(
+        &self,
+        name: &EnsembleName,
+        session: &Session,
+        writes: &[Write],
+        record: &ChangeRecord<'_>,
+    ) -> Result<Result<Inverse, NoUndo>> {
+        self.check_sizes(name, session, writes).await.map_err(|error| error.into_error(name, &record.path))?;
+        match self.prepare_undo(session, writes).await.map_err(|error| error.into_error(name, &record.path))? {
+            Err(reason) if record.needs_undo => Err(blocked(&record.path, ZnodeBlocker::NoUndo(reason))),
+            undo => Ok(undo),
+        }
+    }
+
+    fn is_secret(&self, path: &ZnodePath) -> bool {
+        self.config.znodes.secret.iter().any(|secret| secret.contains(path))
+    }
+
     async fn prepare_undo(&self, session: &Session, writes: &[Write]) -> Result<Result<Inverse, NoUndo>, ZnodeAccessError> {
-        if writes.iter().any(|write| self.config.znodes.secret.iter().any(|secret| secret.contains(write.path()))) {
+        if writes.iter().any(|write| self.is_secret(write.path())) {
             return Ok(Err(NoUndo::Secret));
         }
         inverse::build(session, writes).await

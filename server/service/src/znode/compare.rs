@@ -10,6 +10,7 @@ use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
     error::AppError,
+    request::Submitted,
     znode::{
         ZnodePath,
         change::ZnodeBlocker,
@@ -53,6 +54,7 @@ impl Services {
             self.status_of(name)?;
         }
         let can_copy = cx.rights().may_at(Verb::ZnodeWrite, &target_name, &target_path);
+        let policy = if can_copy { self.import_decision(cx, &target_name).await? } else { None };
         let choices = self.readable_ensembles(cx);
         let page = ComparePage {
             ensemble: name.clone(),
@@ -64,6 +66,7 @@ impl Services {
             read: 0,
             denied: 0,
             can_copy,
+            policy,
             next: None,
             read_at: self.clock.now(),
         };
@@ -91,7 +94,7 @@ impl Services {
         name: &EnsembleName,
         (query, selected): (&CompareQuery, &[String]),
         reason: &str,
-    ) -> Result<ImportSummary> {
+    ) -> Result<Submitted<ImportSummary>> {
         let (path, target_name, target_path) = parse_query(name, query)?;
         let mut selected: Vec<&str> = selected.iter().map(String::as_str).collect();
         selected.sort_by(|a, b| cmp_walk_order(a, b));

@@ -5,6 +5,7 @@ use std::{collections::HashSet, sync::Arc};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
+    request::Submitted,
     znode::{ZnodePath, compare::Difference},
 };
 use menagerie_zookeeper::{
@@ -14,7 +15,7 @@ use menagerie_zookeeper::{
 use tokio::time::Instant;
 
 use super::{
-    Record, ZnodeAccessError,
+    ImportSummary, Record, ZnodeAccessError,
     compare::{MAX_ROWS, PAGE_TIME_LIMIT, cmp_walk_order, is_compared},
 };
 use crate::Services;
@@ -38,21 +39,19 @@ impl Services {
     }
 
     /// Writes the file's data to the selected znodes. Creates missing parents and leaves existing ones unchanged.
-    ///
-    /// Returns the parents whose sequence counters weren't carried over.
     pub async fn import_selected(
         self: &Arc<Self>,
         cx: &RequestContext,
         name: &EnsembleName,
         (mut records, selected): (Vec<Record>, &HashSet<ZnodePath>),
         reason: &str,
-    ) -> Result<Vec<ZnodePath>> {
+    ) -> Result<Submitted<ImportSummary>> {
         let needed: HashSet<ZnodePath> = selected.iter().flat_map(ZnodePath::ancestry).collect();
         records.retain(|record| needed.contains(&record.path));
-        let created = self.import_znodes(cx, name, records.clone(), (false, reason, false)).await?;
-        records.retain(|record| selected.contains(&record.path));
-        self.import_znodes(cx, name, records, (true, reason, false)).await?;
-        Ok(created.counters_behind)
+        for record in &mut records {
+            record.keeps_data |= !selected.contains(&record.path);
+        }
+        self.import_znodes(cx, name, records, (true, reason, false)).await
     }
 }
 

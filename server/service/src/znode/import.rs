@@ -7,6 +7,8 @@ use menagerie_model::{
     EnsembleName, Verb, Zxid,
     audit::AuditAction,
     form_field::{Field, FieldError},
+    policy::PolicyDecision,
+    request::Submitted,
     znode::{
         Acl, ZnodePath,
         change::{ZnodeAction, ZnodeBlocker, ZnodeInputError, ZnodeMode, parse_acl},
@@ -58,6 +60,12 @@ impl Services {
         Ok(ImportPage { ensemble: name.clone(), max_bytes: MAX_IMPORT_FILE_BYTES as u64, preview: None })
     }
 
+    /// Returns what the policies say about an import.
+    pub async fn import_decision(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Option<PolicyDecision>> {
+        cx.authorize(Verb::ZnodeWrite, name)?;
+        self.znode_decision(name, &[Verb::ZnodeWrite]).await
+    }
+
     /// Returns whether the ensemble has no znodes created by clients.
     pub(crate) async fn is_empty(&self, cx: &RequestContext, name: &EnsembleName) -> Result<bool> {
         let root = ZnodePath::root();
@@ -69,14 +77,14 @@ impl Services {
         Ok(!names.iter().any(|child| is_client_znode(&root.child(child))))
     }
 
-    /// Creates missing znodes. Overwrites those with different data only if `replace` is set.
+    /// Creates missing znodes. Overwrites those with different data only if `replace` is set. A dry run never files a request.
     pub async fn import_znodes(
         self: &Arc<Self>,
         cx: &RequestContext,
         name: &EnsembleName,
         records: Vec<Record>,
         (replace, reason, dry_run): (bool, &str, bool),
-    ) -> Result<ImportSummary> {
+    ) -> Result<Submitted<ImportSummary>> {
         cx.authorize(Verb::ZnodeWrite, name)?;
         for record in &records {
             cx.authorize_at(Verb::ZnodeWrite, name, &record.path)?;
@@ -93,9 +101,11 @@ impl Services {
         name: &EnsembleName,
         records: Vec<Record>,
         (replace, reason, dry_run): (bool, &str, bool),
-    ) -> Result<ImportSummary> {
+    ) -> Result<Submitted<ImportSummary>> {
         self.status_of(name)?;
-        let Some(first) = records.first().map(|record| record.path.clone()) else { return Ok(ImportSummary::default()) };
+        let Some(first) = records.first().map(|record| record.path.clone()) else {
+            return Ok(Submitted::Started(ImportSummary::default()));
+        };
         let reason = if dry_run { "" } else { validate_reason(reason)? };
         let session = self.require_session(cx, name, &first).await?;
         let existing =
@@ -133,21 +143,25 @@ impl Services {
         if dry_run || (writes.is_empty() && missing.iter().all(|steps| *steps == 0)) {
             self.check_sizes(name, &session, &writes).await.map_err(map_error)?;
             let counters_behind = counters::over_budget(counters.iter().map(|counter| &counter.parent).zip(missing));
-            return Ok(ImportSummary { counters_behind, ..summary });
+            return Ok(Submitted::Started(ImportSummary { counters_behind, ..summary }));
         }
         let details = json!({ "znode": first, "created": summary.created, "replaced": summary.replaced });
         let audit = ChangeRecord {
             action: AuditAction::ImportZnodes,
             reason,
-            path: first,
+            path: first.clone(),
             details,
             undoes: None,
             counters,
             needs_undo: false,
             clears: None,
         };
-        let applied = self.write_audited(cx, name, session, writes, audit).await?;
-        Ok(ImportSummary { audit_number: Some(applied.number), counters_behind: applied.counters_behind, ..summary })
+        let submitted = self.submit_writes(cx, (name, &first), session, writes, audit).await?;
+        Ok(submitted.map(|applied| ImportSummary {
+            audit_number: Some(applied.number),
+            counters_behind: applied.counters_behind,
+            ..summary
+        }))
     }
 
     /// Returns whether an ACL depends on an entry that has a password in place of a digest.
@@ -166,28 +180,28 @@ impl Services {
         mut counters: Vec<Counter>,
         reason: &str,
         dry_run: bool,
-    ) -> Result<Vec<ZnodePath>> {
+    ) -> Result<Submitted<Vec<ZnodePath>>> {
         counters.iter().try_for_each(|counter| cx.authorize_at(Verb::ZnodeWrite, name, &counter.parent))?;
         counters.retain(|counter| is_client_znode(&counter.parent));
-        let Some(first) = counters.first().map(|counter| counter.parent.clone()) else { return Ok(Vec::new()) };
+        let Some(first) = counters.first().map(|counter| counter.parent.clone()) else { return Ok(Submitted::Started(Vec::new())) };
         self.status_of(name)?;
         let session = self.require_session(cx, name, &first).await?;
         let missing = session.missing_steps(&counters).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, &first))?;
         if dry_run || missing.iter().all(|steps| *steps == 0) {
-            return Ok(counters::over_budget(counters.iter().map(|counter| &counter.parent).zip(missing)));
+            return Ok(Submitted::Started(counters::over_budget(counters.iter().map(|counter| &counter.parent).zip(missing))));
         }
         let details = json!({ "znode": first, "counters": missing.iter().filter(|steps| **steps > 0).count() });
         let audit = ChangeRecord {
             action: AuditAction::ImportZnodes,
             reason: validate_reason(reason)?,
-            path: first,
+            path: first.clone(),
             details,
             undoes: None,
             counters,
             needs_undo: false,
             clears: None,
         };
-        Ok(self.write_audited(cx, name, session, Vec::new(), audit).await?.counters_behind)
+        Ok(self.submit_writes(cx, (name, &first), session, Vec::new(), audit).await?.map(|applied| applied.counters_behind))
     }
 }
 

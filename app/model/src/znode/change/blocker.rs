@@ -15,6 +15,8 @@ pub enum ZnodeBlocker {
     },
     /// The znode that was read has been deleted, and another created at its path.
     Recreated,
+    /// The znode has been deleted since the change was requested.
+    Deleted,
     /// The path already exists.
     Exists,
     NoParent,

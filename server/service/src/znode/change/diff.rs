@@ -18,7 +18,7 @@ pub fn conflict(version: i32, base: Option<&str>, current: &str, edited: &str) -
 }
 
 /// Returns the differing lines with some context. JSON is pretty-printed first, so that it is compared field by field.
-fn diff_lines(old: &str, new: &str) -> Vec<DiffLine> {
+pub fn diff_lines(old: &str, new: &str) -> Vec<DiffLine> {
     if old.len().max(new.len()) > MAX_DIFF_BYTES {
         return Vec::new();
     }

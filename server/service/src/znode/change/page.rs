@@ -3,7 +3,7 @@
 use futures::future::OptionFuture;
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, Verb,
     error::AppError,
     znode::{
         Acl, Stat, ZnodePath,
@@ -44,7 +44,12 @@ impl Services {
             let session = self.session(cx, name, &path).await?;
             self.load_change_page(name, &session, (action, form.clone()), (&path, refusal)).await
         };
-        self.retry_if_lost(name, read).await.map_err(|error| error.into_error(name, &path))
+        let page = self.retry_if_lost(name, read).await.map_err(|error| error.into_error(name, &path))?;
+        let mut verbs = vec![action.verb()];
+        if matches!(action, ZnodeAction::Copy | ZnodeAction::Move) {
+            verbs.push(Verb::ZnodeWrite);
+        }
+        Ok(ZnodeChangePage { policy: self.znode_decision(name, &verbs).await?, ..page })
     }
 
     async fn load_change_page(
@@ -89,7 +94,21 @@ impl Services {
         let ensemble = name.clone();
         let path = path.clone();
         let read_at = self.clock.now();
-        Ok(ZnodeChangePage { ensemble, action, path, stat, form, subtree, owner, no_undo, counters_behind, locks_out, conflict, read_at })
+        Ok(ZnodeChangePage {
+            ensemble,
+            action,
+            path,
+            stat,
+            form,
+            subtree,
+            owner,
+            no_undo,
+            counters_behind,
+            locks_out,
+            conflict,
+            policy: None,
+            read_at,
+        })
     }
 
     /// Returns why clearing the largest batch would have no undo. A smaller batch may still have one.

@@ -10,15 +10,16 @@ use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     audit::AuditAction,
     error::AppError,
+    request::Submitted,
     znode::{ZnodePath, change::ZnodeBlocker},
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{StatResult, Write, quota},
+    znodes::{StatResult, Write},
 };
 use serde_json::json;
 
-use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked};
+use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked, submit::required_verb};
 use crate::Services;
 
 /// How far the leader's clock may be ahead of Menagerie's.
@@ -26,7 +27,12 @@ const CLOCK_SKEW_MS: i64 = 1_000;
 
 impl Services {
     /// Restores the state before a completed change, or before the completed part of one.
-    pub async fn undo_znode_change(self: &Arc<Self>, cx: &RequestContext, name: &EnsembleName, number: i64) -> Result<AppliedChange> {
+    pub async fn undo_znode_change(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        number: i64,
+    ) -> Result<Submitted<AppliedChange>> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let undo = self
             .store
@@ -43,11 +49,7 @@ impl Services {
         let stored = undo.writes.as_deref().and_then(|writes| self.store.unreadable.check("znode_change", number, parse(writes)).ok());
         let mut writes = stored.ok_or_else(|| blocked(&undo.path, ZnodeBlocker::NoUndoData))?;
         for write in &writes {
-            let (verb, path) = match quota::target_path(write.path()) {
-                Some(owner) => (Verb::ZnodeWrite, owner),
-                None if matches!(write, Write::Delete { .. }) => (Verb::ZnodeDelete, write.path().clone()),
-                None => (Verb::ZnodeWrite, write.path().clone()),
-            };
+            let (verb, path) = required_verb(write);
             cx.authorize_at(verb, name, &path)?;
         }
         self.status_of(name)?;
@@ -58,14 +60,14 @@ impl Services {
         let record = ChangeRecord {
             action: AuditAction::UndoZnodeChange,
             reason: "",
-            path: undo.path,
+            path: undo.path.clone(),
             details,
             undoes: Some(number),
             counters: Vec::new(),
             needs_undo: false,
             clears: None,
         };
-        self.write_audited(cx, name, session, writes, record).await.map_err(as_superseded)
+        self.submit_writes(cx, (name, &undo.path), session, writes, record).await.map_err(as_superseded)
     }
 }
 
@@ -110,13 +112,13 @@ async fn check_unchanged(
     Ok(counters)
 }
 
-/// Raises the sequence counters in the undo of a move to `moved_to`, so that numbers issued since the move are not reused.
-fn raise_counters(writes: &mut [Write], moved_to: &ZnodePath, counters: &HashMap<ZnodePath, u32>) {
+/// Raises the sequence counters in stored writes that move the subtree at `source`, so that numbers issued since are not reused.
+pub(super) fn raise_counters(writes: &mut [Write], source: &ZnodePath, counters: &HashMap<ZnodePath, u32>) {
     let Some(Write::Create { path: origin, .. }) = writes.first() else { return };
     let origin = origin.clone();
     for write in writes {
         if let Write::Create { path, sequence, .. } = write {
-            *sequence = (*sequence).max(path.rebase(&origin, moved_to).and_then(|moved| counters.get(&moved).copied()));
+            *sequence = (*sequence).max(path.rebase(&origin, source).and_then(|moved| counters.get(&moved).copied()));
         }
     }
 }
