@@ -2,16 +2,24 @@
 
 use std::sync::Arc;
 
-use axum::{Extension, Json, extract::State, http::StatusCode, response::Response};
+use axum::{
+    Extension, Json,
+    extract::State,
+    http::StatusCode,
+    response::{IntoResponse, Response},
+};
 use menagerie_core::context::RequestContext;
+use menagerie_model::request::Submitted;
 use menagerie_service::Services;
-use menagerie_wire::{Backup, NewRestore, Page, Restore};
+use menagerie_wire::{Backup, ChangeRequest, NewRestore, Page, Restore};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
+    change_options::SubmitParams,
     ensembles::{EnsemblePath, single_page},
     extract::{ApiJson, ApiPath, ApiQuery},
+    requests::respond_requested,
 };
 use crate::{download::attachment, problem::ApiError};
 
@@ -76,15 +84,21 @@ pub(super) async fn list_restores(
 /// Starts restoring a backup into an empty ensemble, which is then compared with the backup.
 ///
 /// Poll `listRestores` for the result. Repeat a failed restore to resume it.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/restores", tag = "znodes", operation_id = "restoreBackup", params(EnsemblePath),
-    request_body = NewRestore, responses((status = 201, body = Restore)))]
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/restores", tag = "znodes", operation_id = "restoreBackup", params(EnsemblePath, SubmitParams),
+    request_body = NewRestore, responses((status = 201, body = Restore),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn restore(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<SubmitParams>,
     ApiJson(body): ApiJson<NewRestore>,
-) -> Result<(StatusCode, Json<Restore>), ApiError> {
-    Ok((StatusCode::CREATED, Json(services.restore_backup(&cx, &ensemble.into(), &body.into()).await?.into())))
+) -> Result<Response, ApiError> {
+    let cx = params.apply(cx)?;
+    match services.restore_backup(&cx, &ensemble.into(), &body.into()).await? {
+        Submitted::Started(restore) => Ok((StatusCode::CREATED, Json(Restore::from(restore))).into_response()),
+        Submitted::Requested(id) => respond_requested(&services, &cx, &id).await,
+    }
 }
 
 /// Takes a snapshot in ZooKeeper's native format, from a member running 3.9.4 or later.

@@ -2,18 +2,23 @@
 
 use std::sync::Arc;
 
-use axum::{Extension, Json, extract::State};
+use axum::{
+    Extension, Json,
+    extract::State,
+    response::{IntoResponse, Response},
+};
 use menagerie_core::{context::RequestContext, error::Error};
-use menagerie_model::{EnsembleName, error::AppError, fleet::object_action::ObjectAction};
+use menagerie_model::{EnsembleName, error::AppError, fleet::object_action::ObjectAction, request::Submitted};
 use menagerie_service::Services;
-use menagerie_wire::{ObjectChange, OtherObject, Page};
+use menagerie_wire::{ChangeRequest, ObjectChange, OtherObject, Page};
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 
 use super::{
-    change_options::DryRunParams,
+    change_options::ChangeParams,
     ensembles::single_page,
     extract::{ApiJson, ApiPath, ApiQuery},
+    requests::respond_requested,
 };
 use crate::problem::ApiError;
 
@@ -58,21 +63,26 @@ pub(super) async fn list(State(services): State<Arc<Services>>, Extension(cx): E
 ///
 /// `remove` deletes the volumes left by an ensemble, including their data. `show` lists a StatefulSet as an ensemble and `hide` unlists it,
 /// both through its `menagerie.dev/zookeeper` label.
-#[utoipa::path(post, path = "/objects/{cluster}/{namespace}/{name}/{deed}", tag = "clusters", operation_id = "changeObject", params(ObjectActionPath, DryRunParams),
-    request_body = ChangeObject, responses((status = 200, body = ObjectChange, description = "The result, or the plan with `dryRun=true`.")))]
+#[utoipa::path(post, path = "/objects/{cluster}/{namespace}/{name}/{deed}", tag = "clusters", operation_id = "changeObject", params(ObjectActionPath, ChangeParams),
+    request_body = ChangeObject, responses((status = 200, body = ObjectChange, description = "The result, or the plan with `dryRun=true`."),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn change(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<ObjectActionPath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<ChangeObject>,
-) -> Result<Json<ObjectChange>, ApiError> {
+) -> Result<Response, ApiError> {
+    let cx = params.apply(cx)?;
     let unknown_action = || Error::new(AppError::NoPage, format!("unknown object action `{}`", path.deed));
     let action = ObjectAction::from_key(&path.deed).ok_or_else(unknown_action)?;
     let name = EnsembleName::new(path.cluster, path.namespace, path.name);
-    let plan = services.plan_object(&cx, &name, action)?;
-    if !params.dry_run {
-        services.change_object(&cx, (&name, action), &body.reason, None).await?;
+    if params.dry_run {
+        return Ok(Json(ObjectChange::from_plan(services.review_object(&cx, &name, action).await?, false)).into_response());
     }
-    Ok(Json(ObjectChange::from_plan(plan, !params.dry_run)))
+    let plan = services.plan_object(&cx, &name, action)?;
+    match services.change_object(&cx, (&name, action), &body.reason, None).await? {
+        Submitted::Started(_) => Ok(Json(ObjectChange::from_plan(plan, true)).into_response()),
+        Submitted::Requested(id) => respond_requested(&services, &cx, &id).await,
+    }
 }

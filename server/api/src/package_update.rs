@@ -2,8 +2,14 @@
 
 use std::sync::Arc;
 
-use axum::{Extension, Json, extract::State, http::StatusCode};
+use axum::{
+    Extension, Json,
+    extract::State,
+    http::StatusCode,
+    response::{IntoResponse, Response},
+};
 use menagerie_core::context::RequestContext;
+use menagerie_model::request::Submitted;
 use menagerie_service::{
     Services,
     package::{ChangeOutcome, UpdateConfirmation},
@@ -11,9 +17,10 @@ use menagerie_service::{
 use menagerie_wire::{ChangePackage, PackageUpdate};
 
 use super::{
-    change_options::DryRunParams,
+    change_options::ChangeParams,
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
+    requests::respond_requested,
 };
 use crate::problem::ApiError;
 
@@ -21,32 +28,35 @@ use crate::problem::ApiError;
 ///
 /// If the ensemble's objects change, the ZooKeeper operator restarts the members in its own order.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/package", tag = "ensembles", operation_id = "updatePackage",
-    params(EnsemblePath, DryRunParams), request_body = ChangePackage,
+    params(EnsemblePath, ChangeParams), request_body = ChangePackage,
     responses((status = 200, body = PackageUpdate, description = "The result, or the plan with `dryRun=true`."),
-        (status = 202, body = PackageUpdate, description = "The change was written, but OpenSaola has not responded yet.")))]
+        (status = 202, body = PackageUpdate, description = "The change was written, but OpenSaola has not responded yet. \
+            With `request=true` or `startAt`, the body may be a `ChangeRequest` instead, whose `kind` is `request`.")))]
 pub(super) async fn update(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<ChangePackage>,
-) -> Result<(StatusCode, Json<PackageUpdate>), ApiError> {
+) -> Result<Response, ApiError> {
+    let cx = params.apply(cx)?;
     let name = ensemble.into();
     let is_withdrawal = body.take_back;
     if params.dry_run {
-        let plan = services.plan_package_update(&cx, &name, Some(is_withdrawal))?;
-        return Ok((StatusCode::OK, Json(PackageUpdate::new(plan, "planned"))));
+        let plan = services.review_package_update(&cx, &name, Some(is_withdrawal)).await?;
+        return Ok(Json(PackageUpdate::new(plan, "planned")).into_response());
     }
     // Plan first, because afterwards the plan would describe the next change. Defer any error, so that the update itself records it.
     let plan = services.plan_package_update(&cx, &name, Some(is_withdrawal));
     let confirmation = UpdateConfirmation { cancel: is_withdrawal, reason: &body.reason, reviewed_version: body.plan.as_deref() };
     let (status, state) = match services.update_package(&cx, &name, confirmation).await? {
-        ChangeOutcome::Done => (StatusCode::OK, "done"),
-        ChangeOutcome::Pending => (StatusCode::ACCEPTED, "waiting"),
+        Submitted::Started(ChangeOutcome::Done) => (StatusCode::OK, "done"),
+        Submitted::Started(ChangeOutcome::Pending) => (StatusCode::ACCEPTED, "waiting"),
+        Submitted::Requested(id) => return respond_requested(&services, &cx, &id).await,
     };
     let mut result = plan?;
     if is_withdrawal {
         result.to.clone_from(&result.from);
     }
-    Ok((status, Json(PackageUpdate::new(result, state))))
+    Ok((status, Json(PackageUpdate::new(result, state))).into_response())
 }

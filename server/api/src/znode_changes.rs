@@ -13,25 +13,30 @@ use axum::{
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName,
+    request::Submitted,
     znode::change::{ZnodeAction, ZnodeChange, ZnodeForm},
 };
-use menagerie_service::{Services, znode::Confirmation};
+use menagerie_service::{
+    Services,
+    znode::{AppliedChange, Confirmation},
+};
 use menagerie_wire::{
-    ClearZnode, CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl, SetZnodeQuota, UndoZnodeChange, WriteZnode, ZnodeChangeResult,
-    ZnodeChangeRow,
+    ChangeRequest, ClearZnode, CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl, SetZnodeQuota, UndoZnodeChange, WriteZnode,
+    ZnodeChangeResult, ZnodeChangeRow,
 };
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
-    change_options::DryRunParams,
+    change_options::{ChangeParams, SubmitParams},
     ensembles::{EnsemblePath, single_page},
     extract::{ApiJson, ApiPath, ApiQuery},
+    requests::respond_requested,
     znode_convert::{self, describe_change, parse_confirmation},
 };
 use crate::problem::ApiError;
 
-type ChangeResponse = Result<Json<ZnodeChangeResult>, ApiError>;
+type ChangeResponse = Result<Response, ApiError>;
 
 /// The znode to read.
 #[derive(Deserialize, IntoParams)]
@@ -78,26 +83,32 @@ pub(super) async fn list(
 }
 
 /// Creates a znode.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/create", tag = "znodes", operation_id = "createZnode", params(EnsemblePath),
-    request_body = CreateZnode, responses((status = 200, body = ZnodeChangeResult)))]
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/create", tag = "znodes", operation_id = "createZnode", params(EnsemblePath, SubmitParams),
+    request_body = CreateZnode, responses((status = 200, body = ZnodeChangeResult),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn create(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<SubmitParams>,
     ApiJson(body): ApiJson<CreateZnode>,
 ) -> ChangeResponse {
+    let cx = params.apply(cx)?;
     apply(&services, &cx, &ensemble.into(), znode_convert::parse_create(&body)?, parse_confirmation(&body.reason, "", "")?).await
 }
 
 /// Replaces a znode's data.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/write", tag = "znodes", operation_id = "writeZnode", params(EnsemblePath),
-    request_body = WriteZnode, responses((status = 200, body = ZnodeChangeResult)))]
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/write", tag = "znodes", operation_id = "writeZnode", params(EnsemblePath, SubmitParams),
+    request_body = WriteZnode, responses((status = 200, body = ZnodeChangeResult),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn write(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<SubmitParams>,
     ApiJson(body): ApiJson<WriteZnode>,
 ) -> ChangeResponse {
+    let cx = params.apply(cx)?;
     apply(
         &services,
         &cx,
@@ -109,15 +120,17 @@ pub(super) async fn write(
 }
 
 /// Replaces a znode's ACL, recursively if `below` is set.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/acl", tag = "znodes", operation_id = "setZnodeAcl", params(EnsemblePath, DryRunParams),
-    request_body = SetZnodeAcl, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`.")))]
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/acl", tag = "znodes", operation_id = "setZnodeAcl", params(EnsemblePath, ChangeParams),
+    request_body = SetZnodeAcl, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn set_acl(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<SetZnodeAcl>,
 ) -> ChangeResponse {
+    let cx = params.apply(cx)?;
     if params.dry_run {
         return plan(&services, &cx, &ensemble.into(), ZnodeAction::Acl, ZnodeForm { acl: body.acl.join("\n"), ..path_form(body.path) })
             .await;
@@ -126,14 +139,17 @@ pub(super) async fn set_acl(
 }
 
 /// Sets or removes a subtree's quota.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/quota", tag = "znodes", operation_id = "setZnodeQuota", params(EnsemblePath),
-    request_body = SetZnodeQuota, responses((status = 200, body = ZnodeChangeResult)))]
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/quota", tag = "znodes", operation_id = "setZnodeQuota", params(EnsemblePath, SubmitParams),
+    request_body = SetZnodeQuota, responses((status = 200, body = ZnodeChangeResult),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn set_quota(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<SubmitParams>,
     ApiJson(body): ApiJson<SetZnodeQuota>,
 ) -> ChangeResponse {
+    let cx = params.apply(cx)?;
     apply(
         &services,
         &cx,
@@ -145,41 +161,47 @@ pub(super) async fn set_quota(
 }
 
 /// Copies a subtree, except for ephemeral znodes.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/copy", tag = "znodes", operation_id = "copyZnode", params(EnsemblePath, DryRunParams),
-    request_body = CopyZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`.")))]
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/copy", tag = "znodes", operation_id = "copyZnode", params(EnsemblePath, ChangeParams),
+    request_body = CopyZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn copy(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<CopyZnode>,
 ) -> ChangeResponse {
+    let cx = params.apply(cx)?;
     copy_or_move(&services, &cx, &ensemble.into(), (ZnodeAction::Copy, params), body).await
 }
 
 /// Moves a subtree. The move is atomic if it fits into one transaction.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/move", tag = "znodes", operation_id = "moveZnode", params(EnsemblePath, DryRunParams),
-    request_body = CopyZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`.")))]
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/move", tag = "znodes", operation_id = "moveZnode", params(EnsemblePath, ChangeParams),
+    request_body = CopyZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn move_subtree(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<CopyZnode>,
 ) -> ChangeResponse {
+    let cx = params.apply(cx)?;
     copy_or_move(&services, &cx, &ensemble.into(), (ZnodeAction::Move, params), body).await
 }
 
 /// Deletes a znode, recursively if `below` is set.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/delete", tag = "znodes", operation_id = "deleteZnode", params(EnsemblePath, DryRunParams),
-    request_body = DeleteZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`.")))]
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/delete", tag = "znodes", operation_id = "deleteZnode", params(EnsemblePath, ChangeParams),
+    request_body = DeleteZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn delete(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<DeleteZnode>,
 ) -> ChangeResponse {
+    let cx = params.apply(cx)?;
     if params.dry_run {
         return plan(&services, &cx, &ensemble.into(), ZnodeAction::Delete, path_form(body.path)).await;
     }
@@ -187,15 +209,17 @@ pub(super) async fn delete(
 }
 
 /// Recursively deletes a batch of a znode's children, in name order. Repeat the request until `cleared.remaining` is 0.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/clear", tag = "znodes", operation_id = "clearZnode", params(EnsemblePath, DryRunParams),
-    request_body = ClearZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or with `dryRun=true` whether it could be undone.")))]
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/clear", tag = "znodes", operation_id = "clearZnode", params(EnsemblePath, ChangeParams),
+    request_body = ClearZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or with `dryRun=true` whether it could be undone."),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn clear(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<ClearZnode>,
 ) -> ChangeResponse {
+    let cx = params.apply(cx)?;
     if params.dry_run {
         return plan(&services, &cx, &ensemble.into(), ZnodeAction::Clear, path_form(body.path)).await;
     }
@@ -204,22 +228,25 @@ pub(super) async fn clear(
 }
 
 /// Undoes a change from the last 30 days, unless the znodes have been modified since.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/undo", tag = "znodes", operation_id = "undoZnodeChange", params(EnsemblePath),
-    request_body = UndoZnodeChange, responses((status = 200, body = ZnodeChangeResult)))]
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/undo", tag = "znodes", operation_id = "undoZnodeChange", params(EnsemblePath, SubmitParams),
+    request_body = UndoZnodeChange, responses((status = 200, body = ZnodeChangeResult),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn undo(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<SubmitParams>,
     ApiJson(body): ApiJson<UndoZnodeChange>,
 ) -> ChangeResponse {
-    Ok(Json(describe_change(services.undo_znode_change(&cx, &ensemble.into(), body.number).await?)))
+    let cx = params.apply(cx)?;
+    respond(&services, &cx, services.undo_znode_change(&cx, &ensemble.into(), body.number).await?).await
 }
 
 async fn copy_or_move(
     services: &Arc<Services>,
     cx: &RequestContext,
     name: &EnsembleName,
-    (action, params): (ZnodeAction, DryRunParams),
+    (action, params): (ZnodeAction, ChangeParams),
     body: CopyZnode,
 ) -> ChangeResponse {
     if params.dry_run {
@@ -242,12 +269,19 @@ async fn apply(
     change: ZnodeChange,
     confirmation: Confirmation<'_>,
 ) -> ChangeResponse {
-    Ok(Json(describe_change(services.change_znode(cx, name, &change, confirmation).await?)))
+    respond(services, cx, services.change_znode(cx, name, &change, confirmation).await?).await
+}
+
+async fn respond(services: &Services, cx: &RequestContext, submitted: Submitted<AppliedChange>) -> ChangeResponse {
+    match submitted {
+        Submitted::Started(applied) => Ok(Json(describe_change(applied)).into_response()),
+        Submitted::Requested(id) => respond_requested(services, cx, &id).await,
+    }
 }
 
 async fn plan(services: &Services, cx: &RequestContext, name: &EnsembleName, action: ZnodeAction, form: ZnodeForm) -> ChangeResponse {
     let page = services.plan_znode_change(cx, name, (action, form), None).await?;
-    Ok(Json(ZnodeChangeResult::from_plan(page)))
+    Ok(Json(ZnodeChangeResult::from_plan(page)).into_response())
 }
 
 fn path_form(path: String) -> ZnodeForm {

@@ -107,6 +107,7 @@ pub fn describe_change(change: AppliedChange) -> ZnodeChangeResult {
         below: None,
         no_undo: change.no_undo.map(|reason| reason.key().to_owned()),
         locks_out: false,
+        policy: None,
         counters_behind: change.counters_behind.into_iter().map(String::from).collect(),
         cleared: change.cleared.map(|ClearOutcome { deleted, skipped, remaining }| ChildrenCleared { deleted, skipped, remaining }),
     }

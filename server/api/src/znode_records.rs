@@ -14,22 +14,25 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
+    error::AppError,
     form_field::Field,
+    request::Submitted,
     znode::change::{ImportFileError, ZnodeInputError},
 };
 use menagerie_service::{
     Services,
     znode::{Record, parse_substitute_acl, substitute_hidden_digests},
 };
-use menagerie_wire::{ImportZnodes, ZnodesImported};
+use menagerie_wire::{ChangeRequest, ImportZnodes, ZnodesImported};
 use serde::Deserialize;
 use tracing::error;
 use utoipa::IntoParams;
 
 use super::{
-    change_options::DryRunParams,
+    change_options::ChangeParams,
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
+    requests::respond_requested,
     znode_convert::{describe_import, invalid_field, parse_counter, parse_znode},
 };
 use crate::problem::ApiError;
@@ -89,21 +92,33 @@ pub fn parse_record(znode: serde_json::Value) -> Result<Record> {
 }
 
 /// Imports znodes, parents first. Existing znodes keep their data unless `replace` is set.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/import", tag = "znodes", operation_id = "importZnodes", params(EnsemblePath, DryRunParams),
-    request_body = ImportZnodes, responses((status = 200, body = ZnodesImported, description = "The result, or a preview with `dryRun=true`.")))]
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/import", tag = "znodes", operation_id = "importZnodes", params(EnsemblePath, ChangeParams),
+    request_body = ImportZnodes, responses((status = 200, body = ZnodesImported, description = "The result, or a preview with `dryRun=true`."),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn import(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<ImportZnodes>,
-) -> Result<Json<ZnodesImported>, ApiError> {
+) -> Result<Response, ApiError> {
+    let cx = params.apply(cx)?;
+    if cx.submit.accepts_request() && !body.znodes.is_empty() && !body.counters.is_empty() {
+        let reason = "one request can't hold both `znodes` and `counters`; set `sequence` on each znode instead".into();
+        return Err(Error::new(AppError::BadParameter { name: "counters".into(), reason }, "could not request an import").into());
+    }
     let mut records = body.znodes.into_iter().map(parse_znode).collect::<Result<Vec<_>>>()?;
     substitute_hidden_digests(&mut records, &parse_substitute_acl(&body.substitute_acl.join("\n"))?)?;
     let options = (body.replace, body.reason.as_str(), params.dry_run);
     let counters = body.counters.into_iter().map(parse_counter).collect::<Result<Vec<_>>>()?;
     let name = ensemble.into();
-    let mut imported = services.import_znodes(&cx, &name, records, options).await?;
-    imported.counters_behind.extend(services.import_counters(&cx, &name, counters, &body.reason, params.dry_run).await?);
-    Ok(Json(describe_import(imported)))
+    let mut imported = match services.import_znodes(&cx, &name, records, options).await? {
+        Submitted::Started(imported) => imported,
+        Submitted::Requested(id) => return respond_requested(&services, &cx, &id).await,
+    };
+    match services.import_counters(&cx, &name, counters, &body.reason, params.dry_run).await? {
+        Submitted::Started(behind) => imported.counters_behind.extend(behind),
+        Submitted::Requested(id) => return respond_requested(&services, &cx, &id).await,
+    }
+    Ok(Json(describe_import(imported)).into_response())
 }

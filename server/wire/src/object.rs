@@ -4,6 +4,8 @@ use menagerie_model::fleet::objects::{HiddenRow, ObjectPlan, RetainedRow};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::plan::PolicyDecision;
+
 /// A ZooKeeper object that belongs to no listed ensemble.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
@@ -51,10 +53,18 @@ pub struct ObjectChange {
     pub state: &'static str,
     /// The volumes or StatefulSets.
     pub objects: Vec<String>,
+    /// What the policies say, in a dry run. Absent without a policy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub policy: Option<PolicyDecision>,
 }
 
 impl ObjectChange {
     pub fn from_plan(plan: ObjectPlan, is_done: bool) -> Self {
-        Self { deed: plan.action.key(), state: if is_done { "done" } else { "planned" }, objects: plan.objects }
+        Self {
+            deed: plan.action.key(),
+            state: if is_done { "done" } else { "planned" },
+            objects: plan.objects,
+            policy: plan.policy.map(PolicyDecision::from),
+        }
     }
 }

@@ -8,6 +8,8 @@ use menagerie_model::znode::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::plan::PolicyDecision;
+
 /// A planned or applied znode change.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
@@ -34,6 +36,9 @@ pub struct ZnodeChangeResult {
     pub counters_behind: Vec<String>,
     /// The result of `clearZnode`.
     pub cleared: Option<ChildrenCleared>,
+    /// What the policies say, in a dry run. Absent without a policy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub policy: Option<PolicyDecision>,
 }
 
 /// The result of deleting a batch of children.
@@ -96,6 +101,7 @@ impl ZnodeChangeResult {
             locks_out: page.locks_out,
             counters_behind: page.counters_behind.into_iter().map(String::from).collect(),
             cleared: None,
+            policy: page.policy.map(PolicyDecision::from),
         }
     }
 }

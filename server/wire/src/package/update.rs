@@ -4,7 +4,7 @@ use menagerie_model::{error::AppError, package};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::Problem;
+use crate::{Problem, plan::PolicyDecision};
 
 /// A planned or applied update of an OpenSaola ensemble's package.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -26,6 +26,9 @@ pub struct PackageUpdate {
     pub plan: String,
     /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but OpenSaola has not responded yet).
     pub state: String,
+    /// What the policies say, in a dry run. Absent without a policy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub policy: Option<PolicyDecision>,
 }
 
 impl PackageUpdate {
@@ -39,6 +42,7 @@ impl PackageUpdate {
             blocked_by,
             plan: update.observed_version,
             state: state.into(),
+            policy: update.policy.map(PolicyDecision::from),
         }
     }
 }
