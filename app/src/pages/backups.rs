@@ -13,7 +13,7 @@ use menagerie_routes as routes;
 
 use self::lists::{BackupList, Restores};
 use crate::{
-    components::{EnsembleHeading, PageTitle, ReasonField},
+    components::{EnsembleHeading, PageTitle, ReasonField, SubmitFields},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_form_error},
@@ -99,6 +99,7 @@ fn RestorePanel(page: BackupsPage) -> impl IntoView {
                 </div>
                 {substitute}
                 <ReasonField/>
+                <SubmitFields decision=None/>
                 <div class="row"><button class="btn primary">{text.restore}</button>{create}</div>
             </form>
         }

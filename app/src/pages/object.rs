@@ -9,7 +9,7 @@ use menagerie_model::fleet::{
 use menagerie_routes as routes;
 
 use crate::{
-    components::{PageTitle, ReasonField},
+    components::{PageTitle, PolicyChecks, ReasonField, SubmitFields, submit_label},
     i18n::messages,
     server_fns,
     state::use_form_error,
@@ -57,15 +57,19 @@ fn Body(plan: ObjectPlan) -> impl IntoView {
         }
     });
     let class = if is_removal { "btn danger" } else { "btn primary" };
+    let submit_fields = plan.policy.clone().map(|decision| view! { <SubmitFields decision=Some(decision)/> });
+    let label = submit_label(plan.policy.as_ref(), (text.action_label)(plan.action));
     view! {
+        <PolicyChecks decision=plan.policy.clone()/>
         <Panel id="writes" title=text.changes note=plan.ensemble.to_string()>
             <p class="body">{(text.action_detail)(plan.action)}</p>
             <ul class="body">{objects}</ul>
             <form class="body stack tight" method="post" action=routes::object(&plan.ensemble, plan.action).to_string()>
                 <ReasonField/>
                 {name_field}
+                {submit_fields}
                 <div class="row">
-                    <button class=class>{(text.action_label)(plan.action)}</button>
+                    <button class=class>{label}</button>
                     <a class="btn plain" data-key="Escape" href=routes::objects().to_string()>{messages().plan.cancel}</a>
                 </div>
             </form>

@@ -5,7 +5,7 @@ use menagerie_model::package::PackageUpdate as UpdatePlan;
 use menagerie_routes as routes;
 
 use crate::{
-    components::{PageTitle, ReasonField},
+    components::{PageTitle, PolicyChecks, ReasonField, SubmitFields, submit_label},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error},
@@ -42,6 +42,7 @@ fn Body(update: UpdatePlan) -> impl IntoView {
         None => Either::Right(view! { <ConfirmForm update=update.clone() cancel_url/> }),
     };
     view! {
+        <PolicyChecks decision=update.policy.clone()/>
         <Panel id="package" title=text.breadcrumb>
             <dl class="kv body">
                 <dt>{text.from}</dt><dd class="mono">{update.from}</dd>
@@ -59,12 +60,15 @@ fn ConfirmForm(update: UpdatePlan, cancel_url: String) -> impl IntoView {
     let text = &messages().publish.update;
     let is_revert = update.is_pending();
     let (description, submit) = if is_revert { (text.revert_detail, text.revert) } else { (text.detail, text.submit) };
+    let submit = submit_label(update.policy.as_ref(), submit);
+    let submit_fields = update.policy.clone().map(|decision| view! { <SubmitFields decision=Some(decision)/> });
     view! {
         <form class="stack tight" method="post" action=routes::package_update(&update.ensemble).to_string()>
             <p class="soft">{description}</p>
             <input type="hidden" name="seen" value=update.observed_version/>
             {is_revert.then(|| view! { <input type="hidden" name="back" value="yes"/> })}
             <ReasonField/>
+            {submit_fields}
             <div class="row">
                 <button class="btn primary">{submit}</button>
                 <a class="btn plain" data-key="Escape" href=cancel_url>{text.leave}</a>

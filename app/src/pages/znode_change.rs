@@ -20,7 +20,7 @@ use menagerie_routes as routes;
 
 use self::fields::Fields;
 use crate::{
-    components::{EnsembleHeading, PageTitle, counters_behind, diff_line},
+    components::{EnsembleHeading, PageTitle, PolicyChecks, SubmitFields, counters_behind, diff_line, submit_label},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
@@ -84,8 +84,14 @@ fn Body(page: ZnodeChangePage, rejection: Option<AppError>) -> impl IntoView {
     let submit_url = routes::znode_change(&page.ensemble, page.action, &page.path.to_string()).to_string();
     let cancel_url = routes::znode(&page.ensemble, page.path.as_str()).to_string();
     let is_destructive = matches!(page.action, ZnodeAction::Delete | ZnodeAction::Clear);
+    let form = &page.form;
+    let entered =
+        routes::SubmitForm { start_at: form.start_at.clone(), start_zone: form.start_zone.clone(), emergency: form.emergency.clone() };
+    let submit_fields = page.policy.clone().map(|decision| view! { <SubmitFields decision=Some(decision) entered/> });
+    let label = submit_label(page.policy.as_ref(), (text.submit)(page.action));
     view! {
         {error_note}
+        <PolicyChecks decision=page.policy.clone()/>
         {conflict}
         {owner_warning}
         {no_undo}
@@ -94,8 +100,9 @@ fn Body(page: ZnodeChangePage, rejection: Option<AppError>) -> impl IntoView {
         <form class="panel" method="post" enctype="multipart/form-data" action=submit_url aria-label=(text.title)(page.action, page.path.as_str())>
             <div class="body stack">
                 <Fields page=page.clone() invalid/>
+                {submit_fields}
                 <div class="row">
-                    <button class="btn primary" class:danger=is_destructive>{(text.submit)(page.action)}</button>
+                    <button class="btn primary" class:danger=is_destructive>{label}</button>
                     <a class="btn plain" data-key="Escape" href=cancel_url>{text.cancel}</a>
                     {undoable}
                 </div>
@@ -133,6 +140,9 @@ fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView {
             ("was", form.original.clone()),
             ("typed", form.confirmation.clone()),
             ("reason", form.reason.clone()),
+            ("start_at", form.start_at.clone()),
+            ("start_zone", form.start_zone.clone()),
+            ("emergency", form.emergency.clone()),
         ];
         let hidden = hidden.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
         view! { <form method="post" enctype="multipart/form-data" action=action>{hidden}<button class="btn primary">{text.merge}</button></form> }

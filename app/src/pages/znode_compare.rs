@@ -8,7 +8,7 @@ use menagerie_model::znode::{
 use menagerie_routes as routes;
 
 use crate::{
-    components::{Differences, EnsembleHeading, PageTitle, ReasonField},
+    components::{Differences, EnsembleHeading, PageTitle, PolicyChecks, ReasonField, SubmitFields, submit_label},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_form_error, use_query},
@@ -74,7 +74,16 @@ fn Results(page: ComparePage) -> impl IntoView {
     let can_copy = page.can_copy;
     let hidden = [("path", query.path), ("with", query.with), ("other", query.other)];
     let hidden = hidden.map(|(name, value)| view! { <input type="hidden" name=name value=value/> });
-    let copy = can_copy.then(|| view! { <ReasonField/><div class="row"><button class="btn">{text.copy_to}</button><span class="soft wide">{target.clone()}</span></div> });
+    let copy = can_copy.then(|| {
+        let label = submit_label(page.policy.as_ref(), text.copy_to);
+        let submit_fields = page.policy.clone().map(|decision| view! { <SubmitFields decision=Some(decision)/> });
+        view! {
+            <PolicyChecks decision=page.policy.clone()/>
+            <ReasonField/>
+            {submit_fields}
+            <div class="row"><button class="btn">{label}</button><span class="soft wide">{target.clone()}</span></div>
+        }
+    });
     view! {
         <p class="row"><span class="soft">{summary}</span>{next}</p>
         <form class="stack" method="post" action=routes::copy_znodes(&page.ensemble).to_string()>

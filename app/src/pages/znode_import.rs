@@ -6,7 +6,7 @@ use menagerie_model::znode::import::{ImportPage, ImportPreview};
 use menagerie_routes as routes;
 
 use crate::{
-    components::{Differences, EnsembleHeading, PageTitle, ReasonField, counters_behind},
+    components::{Differences, EnsembleHeading, PageTitle, PolicyChecks, ReasonField, SubmitFields, counters_behind, submit_label},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error},
@@ -63,10 +63,13 @@ fn Preview(preview: ImportPreview, action: String) -> impl IntoView {
     let conflicts = (preview.conflicts > 0).then(|| view! { <p>{(text.conflicts)(preview.conflicts)}</p> });
     let writes = preview.created + preview.replaced;
     let buttons = (writes + preview.conflicts > 0).then(|| {
+        let label = submit_label(preview.policy.as_ref(), (text.import)(writes));
+        let submit_fields = preview.policy.clone().map(|decision| view! { <SubmitFields decision=Some(decision)/> });
         view! {
             <ReasonField/>
+            {submit_fields}
             <div class="row">
-                {(writes > 0).then(|| view! { <button class="btn primary">{(text.import)(writes)}</button> })}
+                {(writes > 0).then(|| view! { <button class="btn primary">{label}</button> })}
                 <button class="btn" name="only" value="chosen">{text.import_selected}</button>
                 <span class="soft">{text.selected_hint}</span>
             </div>
@@ -86,6 +89,7 @@ fn Preview(preview: ImportPreview, action: String) -> impl IntoView {
         }
     });
     view! {
+        <PolicyChecks decision=preview.policy.clone()/>
         <Panel id="found" title=text.result>
             <div class="body stack">
                 <p>{(text.counts)([preview.created, preview.replaced, preview.same])}</p>

@@ -21,6 +21,7 @@ use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
     package::{CheckedUpload, PackageAction},
+    request::Submitted,
 };
 use menagerie_routes as routes;
 use menagerie_routes::Href;
@@ -31,7 +32,11 @@ use menagerie_service::{
 pub(crate) use operator::{change as change_operator, create as create_operator};
 use serde::Deserialize;
 
-use super::{AppState, ui};
+use super::{
+    AppState,
+    forms::submit::{WithSubmit, submit_context},
+    ui,
+};
 use crate::http::multipart;
 
 /// Checks an archive, or publishes one that was checked.
@@ -114,13 +119,15 @@ pub(crate) async fn update(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path((cluster, namespace, name)): Path<(String, String, String)>,
-    Form(form): Form<ConfirmUpdate>,
+    WithSubmit(form, submit): WithSubmit<ConfirmUpdate>,
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
     let confirmation = UpdateConfirmation { cancel: form.back == "yes", reason: &form.reason, reviewed_version: Some(&form.seen) };
-    let url = match services.update_package(&cx, &name, confirmation).await {
-        Ok(_) => routes::ensemble(&name).to_string(),
-        Err(error) => routes::package_update(&name).with_problem(&problem::log(error, &cx.request_id), &form.reason),
+    let submitted = async { services.update_package(&submit_context(&cx, &submit)?, &name, confirmation).await };
+    let url = match submitted.await {
+        Ok(Submitted::Started(_)) => routes::ensemble(&name).to_string(),
+        Ok(Submitted::Requested(id)) => routes::request(&id).to_string(),
+        Err(error) => submit.append_to(routes::package_update(&name).with_problem(&problem::log(error, &cx.request_id), &form.reason)),
     };
     Redirect::to(&url).into_response()
 }

@@ -3,17 +3,18 @@
 use std::sync::Arc;
 
 use axum::{
-    Extension, Form,
+    Extension,
     extract::{Path, State},
-    response::Response,
+    response::{IntoResponse, Redirect, Response},
 };
-use menagerie_api::download::attachment;
+use menagerie_api::{download::attachment, problem};
 use menagerie_core::context::RequestContext;
-use menagerie_model::{EnsembleName, backup::RestoreForm};
+use menagerie_model::{EnsembleName, backup::RestoreForm, request::Submitted};
 use menagerie_routes as routes;
 use menagerie_service::Services;
 
-use crate::http::access::{redirect, redirect_with_reason};
+use super::submit::{WithSubmit, submit_context};
+use crate::http::access::redirect;
 
 /// Starts a backup.
 pub(crate) async fn back_up(
@@ -24,14 +25,20 @@ pub(crate) async fn back_up(
     redirect(services.back_up(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
 }
 
-/// Starts a restore.
+/// Starts or requests a restore.
 pub(crate) async fn restore_backup(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path(name): Path<EnsembleName>,
-    Form(form): Form<RestoreForm>,
+    WithSubmit(form, submit): WithSubmit<RestoreForm>,
 ) -> Response {
-    redirect_with_reason(services.restore_backup(&cx, &name, &form).await.map(drop), &cx, &routes::backups(&name), &form.reason)
+    let submitted = async { services.restore_backup(&submit_context(&cx, &submit)?, &name, &form).await };
+    let url = match submitted.await {
+        Ok(Submitted::Started(_)) => routes::backups(&name).to_string(),
+        Ok(Submitted::Requested(id)) => routes::request(&id).to_string(),
+        Err(error) => submit.append_to(routes::backups(&name).with_problem(&problem::log(error, &cx.request_id), &form.reason)),
+    };
+    Redirect::to(&url).into_response()
 }
 
 /// Responds with a member's snapshot as a download.

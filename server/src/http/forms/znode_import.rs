@@ -22,6 +22,7 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName,
     form_field::{Field, FieldError},
+    request::Submitted,
     znode::{
         ZnodePath,
         change::{ImportFileError, ZnodeInputError},
@@ -34,7 +35,10 @@ use menagerie_service::{
     znode::{ImportSummary, MAX_IMPORT_FILE_BYTES, Record, invalid, parse_substitute_acl, substitute_hidden_digests},
 };
 
-use super::znodes::redirect_to_znode;
+use super::{
+    submit::submit_context,
+    znodes::{redirect_to_request, redirect_to_znode},
+};
 use crate::http::{AppState, multipart, ui};
 
 const MAX_LISTED_SKIPPED: usize = 10;
@@ -53,6 +57,7 @@ struct ImportForm {
     reason: Option<String>,
     selected: HashSet<ZnodePath>,
     only_selected: bool,
+    submit: routes::SubmitForm,
 }
 
 /// Previews an uploaded file, or imports one that was previewed.
@@ -64,39 +69,35 @@ pub(crate) async fn import_znodes(
 ) -> Response {
     let (mut parts, body) = request.into_parts();
     let mut reason = String::new();
-    let mut counters_behind = Vec::new();
-    let imported = async {
+    let response = async {
         state.services.open_import(&cx, &name)?;
         let form = read_form(Request::from_parts(parts.clone(), body)).await?;
         form.reason.as_deref().unwrap_or_default().clone_into(&mut reason);
         let records = parse_records(&form)?;
         let first = records.first().map_or_else(ZnodePath::root, |record| record.path.clone());
         let services = &state.services;
-        let preview = match (&form.reason, form.only_selected) {
-            (Some(reason), true) => {
-                counters_behind = services.import_selected(&cx, &name, (records, &form.selected), reason).await?;
-                Ok(None)
-            }
-            (Some(reason), false) => {
-                counters_behind = services.import_znodes(&cx, &name, records, (form.replace, reason, false)).await?.counters_behind;
-                Ok(None)
-            }
-            (None, _) => preview_import(services, &cx, &name, records, form).await.map(Some),
-        };
-        Ok((preview?, first))
-    };
-    match imported.await {
-        Ok((None, first)) => redirect_to_znode(&name, &first, &counters_behind),
-        Ok((Some(preview), _)) => {
+        if form.reason.is_none() {
+            let preview = preview_import(services, &cx, &name, records, form).await?;
             parts.method = Method::GET;
             parts.extensions.insert(preview);
-            ui::render(State(state), Request::from_parts(parts, Body::empty())).await
+            return Ok(ui::render(State(state.clone()), Request::from_parts(parts, Body::empty())).await);
         }
-        Err(error) => {
-            let page = routes::import_znodes(&name).with_problem(&problem::log(error, &cx.request_id), &reason);
-            Redirect::to(&page).into_response()
-        }
-    }
+        let cx = submit_context(&cx, &form.submit)?;
+        let submitted = if form.only_selected {
+            services.import_selected(&cx, &name, (records, &form.selected), &reason).await?
+        } else {
+            services.import_znodes(&cx, &name, records, (form.replace, &reason, false)).await?
+        };
+        Ok(match submitted {
+            Submitted::Started(imported) => redirect_to_znode(&name, &first, &imported.counters_behind),
+            Submitted::Requested(id) => redirect_to_request(&id),
+        })
+    };
+    let response: Result<Response> = response.await;
+    response.unwrap_or_else(|error| {
+        let page = routes::import_znodes(&name).with_problem(&problem::log(error, &cx.request_id), &reason);
+        Redirect::to(&page).into_response()
+    })
 }
 
 async fn preview_import(
@@ -109,7 +110,7 @@ async fn preview_import(
     let ImportForm { lines, skipped, to, acl, replace, .. } = form;
     let (rows, is_complete) = services.compare_file(cx, name, &records).await?;
     let ImportSummary { created, replaced, unchanged, conflicts, counters_behind, .. } =
-        services.import_znodes(cx, name, records, (replace, "", true)).await?;
+        services.import_znodes(cx, name, records, (replace, "", true)).await?.started().unwrap_or_default();
     Ok(ImportPreview {
         lines,
         to,
@@ -123,6 +124,7 @@ async fn preview_import(
         skipped,
         rows,
         is_complete,
+        policy: services.import_decision(cx, name).await?,
     })
 }
 
@@ -138,6 +140,9 @@ async fn read_form(request: Request) -> Result<ImportForm> {
             "on" => form.selected.extend(ZnodePath::parse_input(&text())),
             "only" => form.only_selected = true,
             "reason" => form.reason = Some(text()),
+            "start_at" => form.submit.start_at = text(),
+            "start_zone" => form.submit.start_zone = text(),
+            "emergency" => form.submit.emergency = text(),
             _ => {}
         }
     }

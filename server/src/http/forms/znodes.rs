@@ -16,6 +16,7 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName,
     error::AppError,
+    request::{RequestId, Submitted},
     znode::{
         ZnodePath,
         change::{ZnodeAction, ZnodeBlocker, ZnodeForm},
@@ -25,7 +26,10 @@ use menagerie_model::{
 use menagerie_routes as routes;
 use menagerie_service::znode::{Confirmation, invalid};
 
-use super::form_field;
+use super::{
+    form_field,
+    submit::{WithSubmit, submit_context},
+};
 use crate::http::{AppState, multipart, ui};
 
 /// A rejected form and its error, used to render the form's page again.
@@ -57,13 +61,16 @@ pub(crate) async fn change_znode(
             needs_undo: form.undoable == "yes",
             refuses_lockout: form.lockout != "yes",
         };
-        state.services.change_znode(&cx, &name, &change, confirmation).await
+        let submit =
+            routes::SubmitForm { start_at: form.start_at.clone(), start_zone: form.start_zone.clone(), emergency: form.emergency.clone() };
+        state.services.change_znode(&submit_context(&cx, &submit)?, &name, &change, confirmation).await
     };
     match changed.await {
-        Ok(changed) if changed.cleared.is_some_and(|cleared| cleared.remaining > 0) => {
+        Ok(Submitted::Requested(id)) => redirect_to_request(&id),
+        Ok(Submitted::Started(changed)) if changed.cleared.is_some_and(|cleared| cleared.remaining > 0) => {
             Redirect::to(&routes::znode_change(&name, action, changed.path.as_str()).to_string()).into_response()
         }
-        Ok(changed) => redirect_to_znode(&name, &changed.next_path, &changed.counters_behind),
+        Ok(Submitted::Started(changed)) => redirect_to_znode(&name, &changed.next_path, &changed.counters_behind),
         Err(error) => {
             let rejected = RejectedForm { form, problem: problem::log(error, &cx.request_id) };
             parts.method = Method::GET;
@@ -78,15 +85,18 @@ pub(crate) async fn copy_compared_znodes(
     State(services): State<Arc<menagerie_service::Services>>,
     Extension(cx): Extension<RequestContext>,
     Path(name): Path<EnsembleName>,
-    Form(pairs): Form<Vec<(String, String)>>,
+    WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
 ) -> Response {
     let field = |key| form_field(&pairs, key);
     let query = CompareQuery { path: field("path"), with: field("with"), other: field("other"), after: String::new() };
     let selected: Vec<String> = pairs.iter().filter(|(name, _)| name == "on").map(|(_, relative_path)| relative_path.clone()).collect();
     let page = routes::compare_znodes(&name, &query);
-    match services.copy_compared_znodes(&cx, &name, (&query, &selected), &field("reason")).await {
-        Ok(imported) => redirect_with_warning(&page, &imported.counters_behind),
-        Err(error) => Redirect::to(&page.with_problem(&problem::log(error, &cx.request_id), &field("reason"))).into_response(),
+    let reason = field("reason");
+    let submitted = async { services.copy_compared_znodes(&submit_context(&cx, &submit)?, &name, (&query, &selected), &reason).await };
+    match submitted.await {
+        Ok(Submitted::Requested(id)) => redirect_to_request(&id),
+        Ok(Submitted::Started(imported)) => redirect_with_warning(&page, &imported.counters_behind),
+        Err(error) => Redirect::to(&submit.append_to(page.with_problem(&problem::log(error, &cx.request_id), &reason))).into_response(),
     }
 }
 
@@ -96,14 +106,20 @@ pub(crate) async fn undo_znode_change(
     Path((cluster, namespace, name, number)): Path<(String, String, String, i64)>,
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
-    match services.undo_znode_change(&cx, &name, number).await {
-        Ok(changed) => redirect_to_znode(&name, &changed.next_path, &changed.counters_behind),
+    let submitted = async { services.undo_znode_change(&submit_context(&cx, &routes::SubmitForm::default())?, &name, number).await };
+    match submitted.await {
+        Ok(Submitted::Requested(id)) => redirect_to_request(&id),
+        Ok(Submitted::Started(changed)) => redirect_to_znode(&name, &changed.next_path, &changed.counters_behind),
         Err(error) => {
             let kind = problem::log(error, &cx.request_id);
             let path = if let AppError::ZnodeBlocked { path, .. } = &kind { path.as_str() } else { "" };
             Redirect::to(&routes::znode(&name, path).with_problem(&kind, "")).into_response()
         }
     }
+}
+
+pub(super) fn redirect_to_request(id: &RequestId) -> Response {
+    Redirect::to(&routes::request(id).to_string()).into_response()
 }
 
 /// Redirects to a znode after a change, with a warning if sequence counters were lost.

@@ -108,6 +108,11 @@ pub struct ZnodeForm {
     pub confirmation: String,
     /// The user's reason for the change.
     pub reason: String,
+    /// The local time at which to make the change. Empty for as soon as possible.
+    pub start_at: String,
+    pub start_zone: String,
+    /// The reason to skip a freeze.
+    pub emergency: String,
 }
 
 type InvalidInput = (Field, FieldError);
