@@ -3,6 +3,7 @@
 use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
+    policy::PolicyCheck,
 };
 use menagerie_routes::FormError;
 
@@ -70,7 +71,10 @@ impl Rejection {
             "cannot_record" => AppError::CannotRecord,
             "internal" => AppError::Internal { request_id: form.request.clone() },
             "signed_out" => AppError::SignedOut,
-            "blocked" => return Some(Self::Blocked),
+            "blocked" => match form.parse_details::<PolicyCheck>() {
+                Some(check) => check.into_error(),
+                None => return Some(Self::Blocked),
+            },
             "invalid" => match form.invalid_field() {
                 Some((field, error)) => AppError::Invalid { field, error },
                 None => return Some(Self::Incomplete),

@@ -40,7 +40,8 @@ use menagerie_model::{
     fleet::{FleetQuery, object_action::ObjectAction},
     kubernetes::manifest::ManifestQuery,
     operation::{ControlRequest, page::OperationQuery},
-    plan::RestartBy,
+    plan::{GuardFact, RestartBy},
+    policy::PolicyFact,
     znode::ZnodeQuery,
 };
 pub use packages::{new_operator, operator, operators_after, package, package_update, packages, packages_after, publish};
@@ -73,6 +74,14 @@ impl Href {
             AppError::OutsideWindow { until } => pairs.push(("fault", serde_json::to_string(until).unwrap_or_default())),
             AppError::WrongRequestState { state } => pairs.push(("fault", serde_json::to_string(state).unwrap_or_default())),
             AppError::ApprovalRefused { refusal } => pairs.push(("fault", serde_json::to_string(refusal).unwrap_or_default())),
+            // The forms for an undo and a restore list no checks.
+            AppError::Blocked { fact } => {
+                if let GuardFact::Policy(check) = &**fact
+                    && matches!(check.fact, PolicyFact::Action { .. } | PolicyFact::Unreadable)
+                {
+                    pairs.push(("fault", serde_json::to_string(check).unwrap_or_default()));
+                }
+            }
             AppError::BackupBlocked { blocker } => pairs.push(("fault", serde_json::to_string(blocker).unwrap_or_default())),
             AppError::ZnodeBlocked { path, blocker } => pairs.push(("fault", serde_json::to_string(&(path, blocker)).unwrap_or_default())),
             AppError::PlatformRefused { message } | AppError::KubernetesRefused { message } | AppError::OidcRefused { message } => {

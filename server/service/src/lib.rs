@@ -13,6 +13,7 @@ pub mod backup;
 mod capacity;
 mod clients;
 pub mod create;
+mod direct_change;
 pub mod ensemble;
 pub mod fleet;
 pub mod idempotency;

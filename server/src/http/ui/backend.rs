@@ -173,7 +173,8 @@ impl Backend for UserBackend {
         };
         let page = self.map_error(self.services.plan_znode_change(&self.cx, &name, (action, form), problem.as_ref()).await)?;
         set_status(problem.as_ref().map(AppError::status));
-        Ok((page, problem))
+        // The browser can't parse a failed check as an error. The page lists it with the policy's other checks.
+        Ok((page, problem.filter(|problem| !matches!(problem, AppError::Blocked { .. }))))
     }
     async fn get_manifest(&self, name: EnsembleName, query: ManifestQuery) -> Result<Manifest, AppError> {
         self.map_error(self.services.get_manifest(&self.cx, &name, &query).await)
@@ -219,7 +220,7 @@ impl Backend for UserBackend {
     async fn plan_object(&self, query: ObjectQuery) -> Result<ObjectPlan, AppError> {
         let action = ObjectAction::from_key(&query.action).ok_or(AppError::NoPage)?;
         let name = EnsembleName::new(query.cluster, query.namespace, query.name);
-        self.map_error(self.services.plan_object(&self.cx, &name, action))
+        self.map_error(self.services.review_object(&self.cx, &name, action).await)
     }
     async fn plan_delete(&self, name: EnsembleName, volumes: bool) -> Result<Plan, AppError> {
         self.map_error(self.services.plan(&self.cx, &name, &Intent::Delete { volumes }).await)
@@ -301,7 +302,7 @@ impl Backend for UserBackend {
         self.map_error(self.services.plan_package(&self.cx, request).await)
     }
     async fn plan_package_update(&self, name: EnsembleName) -> Result<PackageUpdate, AppError> {
-        self.map_error(self.services.plan_package_update(&self.cx, &name, None))
+        self.map_error(self.services.review_package_update(&self.cx, &name, None).await)
     }
     async fn get_operator(&self, form: OperatorForm) -> Result<OperatorPage, AppError> {
         self.map_error(self.services.get_operator(&self.cx, form).await)
