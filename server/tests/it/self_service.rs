@@ -1,2 +1,4 @@
 //! Policies, requests and the settings that teams manage themselves.
 mod ceilings;
+
+mod policy_rules;

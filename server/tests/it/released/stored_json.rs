@@ -20,6 +20,7 @@ use menagerie_model::{
     },
     operation::{ControlRequest, FailureReason, OperationState, StepRecord},
     plan::Plan,
+    policy::{Policy, PolicyDecision},
     znode::usage::Usage,
 };
 use menagerie_zookeeper::znodes::Write;
@@ -45,6 +46,8 @@ const FORMATS: [(&str, RoundTrip); 12] = [
     ("operation-failure", round_trip::<FailureReason>),
     ("operation-plan", round_trip::<Plan>),
     ("operation-step", round_trip::<StepRecord>),
+    ("policy", round_trip::<Policy>),
+    ("policy-decision", round_trip::<PolicyDecision>),
     ("timeline-event", round_trip::<Event>),
     ("timeline-state", round_trip::<PastState>),
     ("znode-undo", round_trip::<Write>),
