@@ -48,3 +48,18 @@ test('a token is made, shown once, and revoked', async ({ page }) => {
   await page.getByRole('button', { name: `Revoke ${name}` }).click();
   await expect(page.getByRole('row', { name })).toContainText('revoked');
 });
+
+test('a role is bound for a time, and a bad duration keeps the input', async ({ page }) => {
+  await page.goto('/access?open=new&kind=service');
+  await page.fill('#name', `ci-${randomUUID().slice(0, 8)}`);
+  await page.getByRole('button', { name: 'Add', exact: true }).click();
+  await page.fill('#duration', 'a while');
+  await page.selectOption('#role', 'editor');
+  await page.fill('#scope', 'alpha/orders:/config');
+  await page.click('.binder button');
+  await expect(page.getByRole('alert').filter({ hasText: 'Duration:' })).toBeVisible();
+  await expect(page.locator('#duration')).toHaveValue('a while');
+  await page.fill('#duration', '2h');
+  await page.click('.binder button');
+  await expect(page.getByRole('listitem').filter({ hasText: '/config' })).toContainText('until');
+});
