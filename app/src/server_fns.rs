@@ -80,6 +80,7 @@ reads! {
     "get_credentials" => fn get_credentials() -> Result<CredentialsPage, AppError>;
     /// Lists the user's own web sessions.
     "list_sessions" => fn list_sessions() -> Result<SessionsPage, AppError>;
+    /// Lists the user's own roles.
     "list_own_roles" => fn list_own_roles() -> Result<RolesPage, AppError>;
     /// Returns the signed-in user and the data that the layout shows.
     "get_viewer" => fn get_viewer() -> Result<Viewer, RawError>;

@@ -8,6 +8,7 @@ mod client;
 mod create;
 mod exit;
 mod platform;
+mod roles;
 mod run;
 mod table;
 mod teams;
@@ -22,6 +23,7 @@ use clap::{Args, Subcommand, ValueEnum};
 pub use create::Create;
 pub use exit::Failure;
 pub use platform::{Operator, Package};
+pub use roles::Roles;
 pub use teams::Teams;
 pub use znode::ZnodeCommand;
 
@@ -97,6 +99,9 @@ pub enum ClientCommand {
     /// Show what teams use.
     #[command(subcommand)]
     Teams(Teams),
+    /// List, bind, remove and request roles.
+    #[command(subcommand)]
+    Roles(Roles),
     /// Read and change znodes.
     #[command(subcommand)]
     Znodes(ZnodeCommand),

@@ -87,6 +87,7 @@ impl ClientCommand {
             Self::Operations(Operations::Continue { id }) => control_operation(&client, output, id, "continue").await,
             Self::Operations(Operations::Abort { id }) => control_operation(&client, output, id, "abort").await,
             Self::Teams(command) => teams::run(&client, output, command).await,
+            Self::Roles(command) => command.run(&client, output).await,
             Self::Znodes(command) => znode::run(&client, output, command).await,
         }
     }

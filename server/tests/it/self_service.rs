@@ -2,3 +2,6 @@
 mod ceilings;
 
 mod policy_rules;
+
+mod account_control;
+mod temporary_roles;
