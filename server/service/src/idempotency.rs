@@ -10,7 +10,7 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_model::{OperationId, error::AppError};
+use menagerie_model::{OperationId, error::AppError, request::Submitted};
 use menagerie_store::KeyState;
 pub use menagerie_store::StoredResponse;
 use tokio::time::{Instant, sleep};
@@ -23,8 +23,8 @@ const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 /// The outcome of an earlier request with the same key.
 pub enum PriorOutcome {
     Completed(StoredResponse),
-    /// The request started an operation, but its replica stopped before storing the response.
-    Started(OperationId),
+    /// The request started an operation or filed a change request, but its replica stopped before storing the response.
+    Accepted(Submitted<OperationId>),
 }
 
 impl Services {
@@ -35,7 +35,8 @@ impl Services {
             match self.store.acquire_idempotency_key(cx.account(), key, hash, &cx.request_id, self.clock.now()).await? {
                 KeyState::Acquired => return Ok(None),
                 KeyState::Completed(response) => return Ok(Some(PriorOutcome::Completed(response))),
-                KeyState::OperationStarted(id) => return Ok(Some(PriorOutcome::Started(id))),
+                KeyState::OperationStarted(id) => return Ok(Some(PriorOutcome::Accepted(Submitted::Started(id)))),
+                KeyState::RequestFiled(id) => return Ok(Some(PriorOutcome::Accepted(Submitted::Requested(id)))),
                 KeyState::Mismatch => return Err(Error::new(AppError::KeyReused, "could not use an Idempotency-Key for another request")),
                 KeyState::InProgress if Instant::now() > deadline => {
                     return Err(Error::new(AppError::InvalidState, "could not wait longer for the same request"));

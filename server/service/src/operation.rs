@@ -1,7 +1,7 @@
 //! Requests operations and reads their outcomes.
 //!
 //! An operation and its audit record are committed before anything is changed, and refusals are audited too. The plan defines the change,
-//! and the engine executes it.
+//! and the engine executes it. A change that must wait becomes a change request instead.
 
 mod confirm;
 mod refuse;
@@ -21,10 +21,11 @@ use menagerie_model::{
         page::{OperationPage, OperationQuery, OperationsPage},
     },
     plan::Intent,
+    request::Submitted,
 };
 use menagerie_store::{AuditIntent, ControlOutcome};
 
-pub(super) use self::confirm::{invalid, validate_reason};
+pub(super) use self::confirm::{invalid, validate_reason, validate_reason_in};
 use super::{Services, create::requested_name};
 
 impl Services {
@@ -36,7 +37,7 @@ impl Services {
         intent: Intent,
         reason: &str,
         fingerprint: Option<&str>,
-    ) -> Result<OperationId> {
+    ) -> Result<Submitted<OperationId>> {
         let action = intent.action();
         let result = self.confirm_plan(cx, name, &intent, reason, fingerprint).await;
         self.audit_refused_request(cx, action, name, reason, result).await
@@ -50,7 +51,7 @@ impl Services {
         to: &str,
         reason: &str,
         fingerprint: Option<&str>,
-    ) -> Result<OperationId> {
+    ) -> Result<Submitted<OperationId>> {
         match SizeError::check(to) {
             Ok(to) => self.request(cx, name, Intent::Scale { to }, reason, fingerprint).await,
             Err(error) => {
@@ -72,7 +73,7 @@ impl Services {
         confirmation: &str,
         reason: &str,
         fingerprint: Option<&str>,
-    ) -> Result<OperationId> {
+    ) -> Result<Submitted<OperationId>> {
         let expected = self.expected_confirmation(name, &intent);
         if confirmation.trim() == expected {
             return self.request(cx, name, intent, reason, fingerprint).await;
@@ -106,7 +107,7 @@ impl Services {
         form: &CreateForm,
         reason: &str,
         fingerprint: Option<&str>,
-    ) -> Result<OperationId> {
+    ) -> Result<Submitted<OperationId>> {
         let name = requested_name(form);
         let result = async {
             let plan = self.plan_creation(cx, form).await?;

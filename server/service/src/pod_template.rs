@@ -15,6 +15,7 @@ use menagerie_model::{
     error::AppError,
     form_field::InvalidField,
     plan::{Intent, Plan},
+    request::Submitted,
 };
 
 use super::Services;
@@ -57,7 +58,7 @@ impl Services {
         form: &PodForm,
         reason: &str,
         fingerprint: Option<&str>,
-    ) -> Result<OperationId> {
+    ) -> Result<Submitted<OperationId>> {
         let result = async {
             cx.authorize(Verb::Configure, name)?;
             let changes = self.pod_template_changes(name, form).await?;

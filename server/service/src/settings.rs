@@ -15,6 +15,7 @@ use menagerie_model::{
     error::AppError,
     form_field::InvalidField,
     plan::{Intent, Plan},
+    request::Submitted,
 };
 
 use super::Services;
@@ -58,7 +59,7 @@ impl Services {
         form: &ConfigureForm,
         reason: &str,
         fingerprint: Option<&str>,
-    ) -> Result<OperationId> {
+    ) -> Result<Submitted<OperationId>> {
         let result = async {
             cx.authorize(Verb::Configure, name)?;
             let intent = self.configure_intent(name, form).await?;

@@ -12,7 +12,12 @@ mod read;
 mod write;
 
 pub use audience::Audience;
-use menagerie_model::{Timestamp, capacity::CeilingExceeded, notice::Notice, request::ChangeRequest};
+use menagerie_model::{
+    Timestamp,
+    capacity::CeilingExceeded,
+    notice::Notice,
+    request::{Cause, ChangeRequest, RequestState},
+};
 pub use read::{RequestFilter, RequestList};
 use uuid::Uuid;
 pub use write::{NewRequest, RequestEffect};
@@ -32,6 +37,16 @@ pub struct StoredRequest {
     pub approver: Option<Principal>,
     /// When a replica next looks at the request. `None` once it is final.
     pub due_at: Option<Timestamp>,
+}
+
+impl StoredRequest {
+    /// Moves the request to a state in which it no longer waits.
+    pub fn end(&mut self, state: RequestState, cause: Option<Cause>, now: Timestamp) {
+        self.request.state = state;
+        self.request.cause = cause;
+        self.request.ended_at = Some(now);
+        self.due_at = None;
+    }
 }
 
 /// An account, and the token through which it acted.

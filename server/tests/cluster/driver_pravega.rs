@@ -100,7 +100,12 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
     let plan = page.plan.expect("a plan");
     let objects: Vec<_> = plan.writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(objects, [format!("ZookeeperCluster {}/zk", name.namespace)]);
-    let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("the request is accepted");
+    let id = services
+        .request_create(&admin(), &form, "a new service", Some(&plan.fingerprint))
+        .await
+        .expect("the request is accepted")
+        .started()
+        .unwrap();
     assert_succeeded(&wait_for_end(services, &id, 240).await);
 }
 

@@ -121,7 +121,12 @@ async fn create(services: &Services, ensemble: &TestEnsemble) {
     assert_eq!(plan.blocker(), None, "{:?}", plan.guards);
     let objects: Vec<_> = plan.writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(objects, [format!("ZookeeperCluster {}/zk", name.namespace)]);
-    let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("the request is accepted");
+    let id = services
+        .request_create(&admin(), &form, "a new service", Some(&plan.fingerprint))
+        .await
+        .expect("the request is accepted")
+        .started()
+        .unwrap();
 
     let is_reported = async || {
         let status = services.state.statuses.find(&name).map(|row| row.status);

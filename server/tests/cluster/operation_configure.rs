@@ -90,8 +90,12 @@ async fn configure_restarts_each_member_leader_last() {
     let form = settings_form(&[(SettingKey::SyncLimit, "12"), (SettingKey::MaxClientCnxns, "77")], false);
     let plan = wait_for_review(services, &name, &form).await;
     assert_eq!(plan.writes[0].object, format!("ConfigMap {}/zk-start", name.namespace));
-    let id =
-        services.request_configure(&admin(), &name, &form, "slow disks", Some(&plan.fingerprint)).await.expect("the request is accepted");
+    let id = services
+        .request_configure(&admin(), &name, &form, "slow disks", Some(&plan.fingerprint))
+        .await
+        .expect("the request is accepted")
+        .started()
+        .unwrap();
     let operation = wait_for_end(services, &id, 240).await;
     assert_succeeded(&operation);
 
@@ -149,7 +153,12 @@ async fn configure_validates_fields_and_can_defer_restart() {
     let form = settings_form(&[(SettingKey::SnapCount, "5000"), (SettingKey::MaxClientCnxns, "")], true);
     let plan = wait_for_review(services, &name, &form).await;
     assert!(plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == GuardFact::OldUntilRestart));
-    let id = services.request_configure(&admin(), &name, &form, "before the next restart", Some(&plan.fingerprint)).await.unwrap();
+    let id = services
+        .request_configure(&admin(), &name, &form, "before the next restart", Some(&plan.fingerprint))
+        .await
+        .unwrap()
+        .started()
+        .unwrap();
     assert_succeeded(&wait_for_end(services, &id, 60).await);
     assert_eq!(zoo_cfg(&ensemble).await, format!("{}snapCount=5000\n", text.replace("maxClientCnxns=200\n", "")));
     assert_eq!(ensemble.pod_uids().await, before, "no member was restarted");

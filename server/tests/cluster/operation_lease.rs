@@ -37,8 +37,8 @@ async fn lease_pauses_second_servers_operation() {
     let cx = admin();
     let confirm = |services| Services::request(services, &cx, &name, Intent::RESTART, "CHG-1", Some(&plan.fingerprint));
     let (id, second_id) = tokio::join!(confirm(services_a), confirm(services_b));
-    let id = id.expect("the request is accepted");
-    let second_id = second_id.expect("the second request is accepted");
+    let id = id.expect("the request is accepted").started().unwrap();
+    let second_id = second_id.expect("the second request is accepted").started().unwrap();
     let lost_race = async |services: &Services, id: &OperationId| {
         let is_decided = |operation: &Operation| operation.row.done > 0 || operation.row.state == OperationState::Paused;
         wait_for_state(services, id, 60, is_decided).await.row.state == OperationState::Paused

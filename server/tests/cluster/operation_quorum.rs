@@ -59,7 +59,12 @@ async fn restarting_decisive_voter_needs_confirmation() {
     let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
     assert!(plan.guards.contains(&Guard::warns(fact)), "{:?}", plan.guards);
     assert!(!plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::WritesPause { .. })), "{:?}", plan.guards);
-    let id = services.request(&admin(), &name, Intent::RESTART, "a test wants it", Some(&plan.fingerprint)).await.expect("confirmed");
+    let id = services
+        .request(&admin(), &name, Intent::RESTART, "a test wants it", Some(&plan.fingerprint))
+        .await
+        .expect("confirmed")
+        .started()
+        .unwrap();
     assert_succeeded(&wait_for_end(services, &id, 240).await);
     wait_until_healthy(services, &name).await;
 }

@@ -37,7 +37,7 @@ async fn operation_locks_ensemble_and_obeys_control_requests() {
     let no_reason = AppError::Invalid { field: Field::Reason, error: FieldError::Missing };
     assert_eq!(request("  ", &plan.fingerprint).await, Err(no_reason));
     assert_eq!(request("why not", "another plan").await, Err(AppError::PlanOutdated));
-    let id = request("why not", &plan.fingerprint).await.unwrap();
+    let id = request("why not", &plan.fingerprint).await.unwrap().started().unwrap();
     assert_eq!(request("me too", &plan.fingerprint).await, Err(AppError::Busy { operation: id.clone() }));
 
     let even_size = services.request_scale(&admin(), &name, "4", "why not", Some("")).await.unwrap_err().kind;
@@ -135,7 +135,7 @@ async fn abort_interrupts_waiting_step() {
     let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
-    let id = services.request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap();
+    let id = services.request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap().started().unwrap();
     wait_for_state(services, &id, 240, |operation| operation.steps.last().is_some_and(|watch| watch.state == StepState::Running)).await;
 
     services.control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();

@@ -120,7 +120,12 @@ async fn repair_restores_settings_after_failed_change() {
 
     let settings = vec![SettingInput { key: SettingKey::InitLimit, value: "5".into() }];
     let form = ConfigureForm { inputs: settings, later: String::new(), review: "yes".into() };
-    let id = services.request_configure(&admin(), &name, &form, "a test wants it", None).await.expect("the plan is not blocked");
+    let id = services
+        .request_configure(&admin(), &name, &form, "a test wants it", None)
+        .await
+        .expect("the plan is not blocked")
+        .started()
+        .unwrap();
     // Simulate the effect of a low `initLimit` on a large data set: isolate the member, so that it cannot sync.
     let mut partitions = Vec::new();
     let mut failed_ordinal = None;

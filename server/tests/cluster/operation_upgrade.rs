@@ -56,7 +56,12 @@ pub async fn create_on_old_version(services: &Services, name: &EnsembleName) {
     };
     wait_until("the namespace is known", 10, knows_namespace).await;
     let plan = services.get_create(&admin(), form.clone()).await.unwrap().plan.expect("a review");
-    let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("the plan is not blocked");
+    let id = services
+        .request_create(&admin(), &form, "a new service", Some(&plan.fingerprint))
+        .await
+        .expect("the plan is not blocked")
+        .started()
+        .unwrap();
     assert_succeeded(&wait_for_end(services, &id, 180).await);
     wait_until_healthy(services, name).await;
 }

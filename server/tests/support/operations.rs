@@ -8,6 +8,7 @@ use menagerie_model::{
     error::AppError,
     operation::{OperationState, StepState},
     plan::{Intent, Plan},
+    request::Submitted,
 };
 use menagerie_service::Services;
 
@@ -65,8 +66,9 @@ pub async fn start_operation(services: &Services, name: &EnsembleName, intent: I
 /// If the plan has become outdated or is briefly blocked, plans again as a user would, and prints both versions.
 pub async fn confirm_with_retry(
     get_plan: impl AsyncFn() -> Plan,
-    confirm: impl AsyncFn(Plan) -> menagerie_core::error::Result<OperationId>,
+    confirm: impl AsyncFn(Plan) -> menagerie_core::error::Result<Submitted<OperationId>>,
 ) -> Result<OperationId, AppError> {
+    let confirm = async |plan| confirm(plan).await.map(|submitted| submitted.started().expect("the change needs no request"));
     let mut plan = get_plan().await;
     for _ in 1..MAX_CONFIRM_ATTEMPTS {
         let previous = fingerprint_json(&plan);

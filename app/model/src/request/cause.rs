@@ -1,12 +1,21 @@
 //! Why a request waits, or why it ended without its change.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
-use crate::{Timestamp, error::AppError, package::PackageBlocker, plan::GuardFact};
+use crate::{
+    Timestamp,
+    capacity::CeilingResult,
+    error::AppError,
+    package::PackageBlocker,
+    plan::{Guard, GuardFact, GuardOutcome},
+    policy::PolicyFact,
+};
 
 /// What keeps or kept a request from starting.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
 pub enum Cause {
     /// No approver decided in time.
     NotDecided,
@@ -46,10 +55,23 @@ pub enum Cause {
 }
 
 impl Cause {
+    /// Returns what blocks a plan. A temporary blocker comes first, because the others may only be its symptoms.
+    pub fn from_guards(guards: &[Guard]) -> Option<Self> {
+        let blockers = guards.iter().filter(|guard| guard.outcome == GuardOutcome::Blocks);
+        blockers.min_by_key(|guard| !is_temporary_blocker(&guard.fact)).map(|guard| Self::Blocked { fact: Box::new(guard.fact.clone()) })
+    }
+
+    /// Returns the stable key used in responses and audit rows.
+    pub fn key(&self) -> &'static str {
+        if let Self::Refused { error } = self { error.key() } else { self.into() }
+    }
+
     /// Returns whether the cause may pass, so that the request should wait instead of ending.
     pub fn is_temporary(&self) -> bool {
         match self {
             Self::OutsideWindow { .. } => true,
+            // A member that is rejoining after an election.
+            Self::NewWarning { fact } => matches!(**fact, GuardFact::VoterRestartsFirst { .. }),
             Self::Blocked { fact } => is_temporary_blocker(fact),
             Self::Refused { error } => matches!(**error, AppError::Busy { .. } | AppError::RateLimited { .. }) || error.status() >= 500,
             _ => false,
@@ -63,6 +85,7 @@ impl From<AppError> for Cause {
         match error {
             AppError::Blocked { fact } => Self::Blocked { fact },
             AppError::PackageBlocked { blocker } => Self::PackageBlocked { blocker: Box::new(blocker) },
+            AppError::OutsideWindow { until } => Self::OutsideWindow { until },
             AppError::NoEnsemble { .. } => Self::EnsembleGone,
             AppError::PlanOutdated => Self::ChangeDiffers,
             error => Self::Refused { error: Box::new(error) },
@@ -72,6 +95,13 @@ impl From<AppError> for Cause {
 
 /// Returns whether a blocker describes a busy or unhealthy ensemble, and not a fault of the change.
 fn is_temporary_blocker(fact: &GuardFact) -> bool {
+    if let GuardFact::Policy(check) = fact {
+        return match &check.fact {
+            PolicyFact::Ceiling(ceiling) => ceiling.result == CeilingResult::Unknown,
+            // A newer replica can read it.
+            other => *other == PolicyFact::Unreadable,
+        };
+    }
     matches!(
         fact,
         GuardFact::AllVotersServe { .. }

@@ -32,6 +32,7 @@ pub fn normalize(warning: &GuardFact) -> GuardFact {
         GuardFact::InitLimitShort { needed_s, .. } => *needed_s = 0,
         GuardFact::QuotaExceeded { used, .. } => used.clear(),
         GuardFact::QuorumStops { pods } | GuardFact::OtherTemplate { pods, .. } | GuardFact::PodsResized { pods } => pods.sort(),
+        GuardFact::DataAtRisk(risk) => risk.pods.sort(),
         _ => {}
     }
     warning

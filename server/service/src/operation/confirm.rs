@@ -10,10 +10,12 @@ use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
     plan::{Intent, Plan},
+    policy::PolicyDecision,
+    request::Submitted,
 };
-use menagerie_store::{BeginError, NewOperation};
+use menagerie_store::{BeginError, BeginOptions, NewOperation};
 
-use crate::Services;
+use crate::{Services, request::Admission};
 
 const MAX_REASON_LEN: u16 = 500;
 
@@ -25,7 +27,7 @@ impl Services {
         intent: &Intent,
         reason: &str,
         fingerprint: Option<&str>,
-    ) -> Result<OperationId> {
+    ) -> Result<Submitted<OperationId>> {
         let planned = self.plan(cx, name, intent).await;
         // The user saw the ensemble when planning, so its disappearance is a conflict, not a wrong URL.
         let map_not_found = |error: Error| match error.kind {
@@ -35,14 +37,14 @@ impl Services {
         self.begin_operation(cx, planned.map_err(map_not_found)?, reason, fingerprint).await
     }
 
-    /// Runs the checks that every confirmed plan must pass, most informative first, then stores the operation.
+    /// Runs the checks that every confirmed plan must pass, most informative first, then stores the operation or files a request.
     pub(super) async fn begin_operation(
         &self,
         cx: &RequestContext,
         plan: Plan,
         reason: &str,
         fingerprint: Option<&str>,
-    ) -> Result<OperationId> {
+    ) -> Result<Submitted<OperationId>> {
         let name = plan.ensemble.clone();
         if let Some(operation) = self.running_operation(&name) {
             return Err(busy(&name, operation));
@@ -53,10 +55,32 @@ impl Services {
                 format!("could not change ensemble `{name}`: blocked"),
             ));
         }
+        // Without Postgres the policies are unknown, so the fingerprint may differ for no other reason.
+        if let Some(Err(kind)) = plan.policy.as_ref().map(PolicyDecision::ensure_allowed) {
+            return Err(Error::new(kind, format!("could not check the policies of ensemble `{name}`")));
+        }
         if fingerprint.is_some_and(|expected| expected != plan.fingerprint) {
             return Err(outdated(&name));
         }
         let reason = validate_reason(reason)?;
+        let events = match self.admit(cx, plan.policy.as_ref())? {
+            Admission::Request => return self.file_operation(cx, &plan, reason).await.map(Submitted::Requested),
+            Admission::Emergency => vec![self.emergency_event(cx, &name, plan.intent.action().descriptor().audit_action)],
+            Admission::Now => Vec::new(),
+        };
+        let options = BeginOptions { claim: self.capacity_claim(&plan).await?, request: None, events };
+        self.record_operation(cx, plan, reason, &options).await.map(Submitted::Started)
+    }
+
+    /// Stores the operation of a plan that has passed all checks, and wakes the engine.
+    pub(crate) async fn record_operation(
+        &self,
+        cx: &RequestContext,
+        plan: Plan,
+        reason: &str,
+        options: &BeginOptions,
+    ) -> Result<OperationId> {
+        let name = plan.ensemble.clone();
         let now = self.clock.now();
         let new = NewOperation {
             ensemble: name.clone(),
@@ -68,10 +92,13 @@ impl Services {
         };
         let action = new.plan.intent.action();
         let intent = self.operation_audit_intent(cx, action, &name, reason, Some(&new.plan));
-        let id = self.store.begin_operation(&new, &intent).await.map_err(|error| match error {
-            BeginError::Busy(operation) => busy(&name, operation),
-            BeginError::Database(error) => error.into(),
-        })?;
+        let id = match self.store.begin_operation_with(&new, &intent, options).await {
+            Ok(id) => id,
+            Err(BeginError::Busy(operation)) => return Err(busy(&name, operation)),
+            Err(BeginError::Ceiling(exceeded)) => return Err(self.ceiling_error(*exceeded).await),
+            Err(BeginError::RequestChanged) => return Err(outdated(&name)),
+            Err(BeginError::Database(error)) => return Err(error.into()),
+        };
         self.metrics.record_operation_start(action);
         self.operations_wake.notify_waiters();
         Ok(id)
@@ -94,10 +121,14 @@ pub(crate) fn invalid(field: Field, error: FieldError) -> Error {
 
 /// Trims a reason. Rejects one that is empty or too long, and never truncates it.
 pub(crate) fn validate_reason(reason: &str) -> Result<&str> {
+    validate_reason_in(Field::Reason, reason)
+}
+
+pub(crate) fn validate_reason_in(field: Field, reason: &str) -> Result<&str> {
     match reason.trim() {
-        "" => Err(invalid(Field::Reason, FieldError::Missing)),
+        "" => Err(invalid(field, FieldError::Missing)),
         reason if reason.chars().count() > usize::from(MAX_REASON_LEN) => {
-            Err(invalid(Field::Reason, FieldError::TooLong { limit: MAX_REASON_LEN }))
+            Err(invalid(field, FieldError::TooLong { limit: MAX_REASON_LEN }))
         }
         reason => Ok(reason),
     }

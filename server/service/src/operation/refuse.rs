@@ -1,7 +1,7 @@
 //! Audits refused requests with the kind of refusal. A failure to audit never replaces the original error.
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{EnsembleName, OperationId, action::ActionKind, error::AppError, plan::Plan};
+use menagerie_model::{EnsembleName, OperationId, action::ActionKind, error::AppError, plan::Plan, request::Submitted};
 use menagerie_store::AuditIntent;
 use serde_json::json;
 use tracing::error;
@@ -16,8 +16,8 @@ impl Services {
         action: ActionKind,
         name: &EnsembleName,
         reason: &str,
-        result: Result<OperationId>,
-    ) -> Result<OperationId> {
+        result: Result<Submitted<OperationId>>,
+    ) -> Result<Submitted<OperationId>> {
         // Permission denials are audited by the authorisation check.
         let refusal = result.as_ref().err().filter(|refusal| !matches!(refusal.kind, AppError::Forbidden { .. }));
         if let Some(refusal) = refusal {

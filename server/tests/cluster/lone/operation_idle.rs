@@ -122,7 +122,9 @@ async fn check_changes_wait_for_operator(services: &Services, ensemble: &TestEns
     let configure_id = services
         .request_configure(&admin(), &name, &form, "more clients", Some(&fingerprint))
         .await
-        .expect("the stopped operator is not detected yet");
+        .expect("the stopped operator is not detected yet")
+        .started()
+        .unwrap();
     wait_until("the settings change reports the inactive operator", 90, async || {
         reports_idle_operator(&get_operation(services, &configure_id).await)
     })

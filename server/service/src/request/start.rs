@@ -1,0 +1,168 @@
+//! Starts due requests, and ends those that can no longer start.
+
+use std::{convert::Infallible, sync::Arc, time::Duration};
+
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{
+    Timestamp,
+    direct_change::DirectChange,
+    notice::NoticeKind,
+    request::{Cause, RequestState, Subject},
+    timestamp::MINUTE,
+};
+use menagerie_store::{BeginOptions, RequestError, StoredRequest};
+use tokio::time::sleep;
+use tracing::warn;
+use uuid::Uuid;
+
+use super::{
+    admission::ensure_open,
+    event,
+    review::{Review, to_cause},
+};
+use crate::Services;
+
+/// How long other replicas leave a claimed request alone.
+const CLAIM_MS: i64 = 15_000;
+/// The time between two attempts while the ensemble is busy or unhealthy.
+const RETRY_MS: i64 = 5_000;
+/// The time between two attempts while a window is closed, since a policy may open it earlier.
+const WINDOW_RETRY_MS: i64 = MINUTE;
+/// How long after its last heartbeat a direct change counts as interrupted.
+const HEARTBEAT_TIMEOUT_MS: i64 = 2 * MINUTE;
+const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(15);
+
+impl Services {
+    /// Claims up to `limit` due requests for [`Self::advance_request`].
+    pub async fn claim_due_requests(&self, limit: usize) -> Result<Vec<Uuid>> {
+        let now = self.clock.now();
+        Ok(self.store.claim_due_requests(now, now.plus_ms(CLAIM_MS), limit).await?)
+    }
+
+    /// Starts, ends or defers a request. Safe to call at any time, and on several replicas at once.
+    pub async fn advance_request(self: &Arc<Self>, id: Uuid) -> Result<()> {
+        let Some(mut stored) = self.store.find_request(id).await?.filter(|stored| !stored.request.is_final()) else { return Ok(()) };
+        let now = self.clock.now();
+        let request = &stored.request;
+        let not_before = request.start.time().filter(|at| *at > now && request.emergency.is_none());
+        match (request.state, not_before) {
+            // A heartbeat sets a later time than a claim does.
+            (RequestState::Started, _) if stored.due_at > Some(now.plus_ms(CLAIM_MS)) => Ok(()),
+            (RequestState::Started, _) => self.end_request(&mut stored, RequestState::Failed, Some(Cause::Interrupted)).await,
+            (state, _) if now >= request.expires_at => {
+                let default = if state == RequestState::Pending { Cause::NotDecided } else { Cause::StartMissed };
+                let cause = request.cause.clone().unwrap_or(default);
+                self.end_request(&mut stored, RequestState::Expired, Some(cause)).await
+            }
+            (RequestState::Approved, None) => self.start_or_defer(stored).await,
+            (RequestState::Approved, Some(at)) => Ok(self.store.defer_request(&stored, at, None).await?),
+            _ => Ok(self.store.defer_request(&stored, request.expires_at, None).await?),
+        }
+    }
+
+    /// Ends a request on Menagerie's behalf, unless it has changed since it was read.
+    pub(super) async fn end_request(&self, stored: &mut StoredRequest, state: RequestState, cause: Option<Cause>) -> Result<()> {
+        let kind = match state {
+            RequestState::Done => NoticeKind::Done,
+            RequestState::Expired => NoticeKind::Expired,
+            RequestState::Outdated => NoticeKind::Outdated,
+            _ => NoticeKind::Failed,
+        };
+        let now = self.clock.now();
+        stored.end(state, cause, now);
+        let events = [event::by_server(&stored.request, kind, now)];
+        match self.store.update_request(stored, None, &events).await {
+            Ok(()) | Err(RequestError::Changed) => Ok(()),
+            Err(error) => Err(self.request_error(error).await),
+        }
+    }
+
+    /// If another replica or a person was faster, the start fails, and the writes here find another revision and do nothing.
+    async fn start_or_defer(self: &Arc<Self>, mut stored: StoredRequest) -> Result<()> {
+        let started = match self.review_for_start(&stored).await {
+            Ok(review) => self.start_request(stored.clone(), review).await.map_err(to_cause),
+            Err(cause) => Err(cause),
+        };
+        match started {
+            Ok(()) => Ok(()),
+            Err(cause) if cause.is_temporary() => {
+                let until = next_attempt(&cause, self.clock.now()).min(stored.request.expires_at);
+                Ok(self.store.defer_request(&stored, until, Some(&cause)).await?)
+            }
+            Err(cause) => self.end_request(&mut stored, RequestState::Outdated, Some(cause)).await,
+        }
+    }
+
+    /// Checks all that must hold at the start. The time comes before the plan's guards, which may change many times until then.
+    async fn review_for_start(&self, stored: &StoredRequest) -> Result<Review, Cause> {
+        let request = &stored.request;
+        if let Some(approver) = stored.approver {
+            let approver = self.context_for(approver.account, approver.token).await.map_err(to_cause)?;
+            if !approver.is_some_and(|cx| cx.rights().may_within(request.subject.approve_verb(), &request.scope)) {
+                return Err(Cause::ApproverLostRights);
+            }
+        }
+        let review = self.review_request(stored).await?;
+        if let Some(decision) = &review.decision {
+            decision.ensure_allowed()?;
+            if decision.needs_approval() && stored.approver.is_none() {
+                return Err(Cause::ApprovalRequired);
+            }
+            if request.emergency.is_none() {
+                ensure_open(decision.timing())?;
+            }
+        }
+        self.ensure_unblocked(stored, &review).await?;
+        match review.plan.as_ref().and_then(|plan| request.subject.new_warnings(plan).into_iter().next()) {
+            Some(fact) => Err(Cause::NewWarning { fact: Box::new(fact) }),
+            None => Ok(review),
+        }
+    }
+
+    async fn start_request(self: &Arc<Self>, mut stored: StoredRequest, review: Review) -> Result<()> {
+        let now = self.clock.now();
+        stored.end(RequestState::Started, None, now);
+        let events = vec![event::by_server(&stored.request, NoticeKind::Started, now)];
+        if let Some(plan) = review.plan {
+            let reason = stored.request.reason.clone();
+            let options = BeginOptions { claim: self.capacity_claim(&plan).await?, request: Some(stored), events };
+            self.record_operation(&review.requester, plan, &reason, &options).await?;
+        } else if let Subject::Direct(change) = stored.request.subject.clone() {
+            // The start is committed first, so a crash can cut the change short but never repeat it.
+            stored.due_at = Some(now.plus_ms(HEARTBEAT_TIMEOUT_MS));
+            if let Err(error) = self.store.update_request(&mut stored, None, &events).await {
+                return Err(self.request_error(error).await);
+            }
+            self.run_started_change(&review.requester, stored, &change).await?;
+        }
+        Ok(())
+    }
+
+    async fn run_started_change(self: &Arc<Self>, cx: &RequestContext, mut stored: StoredRequest, change: &DirectChange) -> Result<()> {
+        let result = tokio::select! {
+            result = Box::pin(self.run_direct_change(cx, stored.id, change, &stored.request.reason)) => result,
+            never = self.send_heartbeats(&stored) => match never {},
+        };
+        match result {
+            Ok(()) => self.end_request(&mut stored, RequestState::Done, None).await,
+            Err(error) => self.end_request(&mut stored, RequestState::Failed, Some(to_cause(error))).await,
+        }
+    }
+
+    async fn send_heartbeats(&self, stored: &StoredRequest) -> Infallible {
+        loop {
+            sleep(HEARTBEAT_INTERVAL).await;
+            if let Err(error) = self.store.defer_request(stored, self.clock.now().plus_ms(HEARTBEAT_TIMEOUT_MS), None).await {
+                warn!(request = %stored.id, error = %error, "could not record that a requested change still runs");
+            }
+        }
+    }
+}
+
+fn next_attempt(cause: &Cause, now: Timestamp) -> Timestamp {
+    match cause {
+        Cause::OutsideWindow { until: Some(opening) } => now.plus_ms(WINDOW_RETRY_MS).min(*opening),
+        Cause::OutsideWindow { until: None } => now.plus_ms(WINDOW_RETRY_MS),
+        _ => now.plus_ms(RETRY_MS),
+    }
+}
