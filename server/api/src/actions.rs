@@ -1,6 +1,6 @@
 //! Endpoints that create, scale, restart, upgrade, repair, stop, start or delete an ensemble, or replace a member.
 //!
-//! Each returns the plan with `dryRun=true`, and starts an operation otherwise.
+//! Each returns the plan with `dryRun=true`, and otherwise starts an operation or files a change request.
 
 use std::sync::Arc;
 
@@ -16,168 +16,170 @@ use menagerie_service::Services;
 use menagerie_wire::{Confirm, Delete, NewEnsemble, Operation, Plan, ReplaceMember, Restart, ScaleTo, UpgradeTo};
 
 use super::{
-    change_options::{DryRunParams, check_if_match},
+    change_options::{ChangeParams, check_if_match},
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
-    operations::respond_accepted,
+    requests::respond_submitted,
 };
 use crate::problem::ApiError;
 
 /// Creates an ensemble.
-#[utoipa::path(post, path = "/ensembles", tag = "ensembles", operation_id = "createEnsemble", params(DryRunParams), request_body = NewEnsemble,
+#[utoipa::path(post, path = "/ensembles", tag = "ensembles", operation_id = "createEnsemble", params(ChangeParams), request_body = NewEnsemble,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn create(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(request): ApiJson<NewEnsemble>,
 ) -> Result<Response, ApiError> {
     let form = request.to_form();
+    let cx = params.apply(cx)?;
     if params.dry_run {
         return Ok(Json(Plan::from(services.plan_creation(&cx, &form).await?)).into_response());
     }
-    let id = services.request_create(&cx, &form, &request.reason, request.plan.as_deref()).await?;
-    respond_accepted(&services, &cx, &id).await
+    let submitted = services.request_create(&cx, &form, &request.reason, request.plan.as_deref()).await?;
+    respond_submitted(&services, &cx, submitted).await
 }
 
 /// Changes the number of voters, one member at a time.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/scale", tag = "ensembles", operation_id = "scaleEnsemble",
-    params(EnsemblePath, DryRunParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ScaleTo,
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ScaleTo,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn scale(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(request): ApiJson<ScaleTo>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Scale { to: request.members };
-    plan_or_start(&services, &cx, &path.into(), intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
+    plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
 }
 
 /// Restarts every member, either through Menagerie, with the leader last, or through the ensemble's operator or controller.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/restart", tag = "ensembles", operation_id = "restartEnsemble",
-    params(EnsemblePath, DryRunParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Restart,
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Restart,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn restart(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(restart): ApiJson<Restart>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Restart { by: restart.by.into() };
-    plan_or_start(&services, &cx, &path.into(), intent, params, &headers, Confirm { reason: restart.reason, plan: restart.plan }).await
+    plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: restart.reason, plan: restart.plan }).await
 }
 
 /// Deletes the object that defines the ensemble, and with it the members. Volumes are deleted only on request.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/delete", tag = "ensembles", operation_id = "deleteEnsemble",
-    params(EnsemblePath, DryRunParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Delete,
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Delete,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn delete(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(delete): ApiJson<Delete>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Delete { volumes: delete.volumes };
-    plan_or_start(&services, &cx, &path.into(), intent, params, &headers, Confirm { reason: delete.reason, plan: delete.plan }).await
+    plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: delete.reason, plan: delete.plan }).await
 }
 
 /// Repairs an ensemble after a failed change. Restores the configuration of its healthy members and replaces only pods that aren't serving.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/repair", tag = "ensembles", operation_id = "repairEnsemble",
-    params(EnsemblePath, DryRunParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn repair(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(confirm): ApiJson<Confirm>,
 ) -> Result<Response, ApiError> {
-    plan_or_start(&services, &cx, &path.into(), Intent::Repair, params, &headers, confirm).await
+    plan_or_start(&services, cx, &path.into(), Intent::Repair, params, &headers, confirm).await
 }
 
 /// Replaces a permanently lost member. Its remaining objects are deleted, and the new member syncs from the others.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/replace", tag = "ensembles", operation_id = "replaceMember",
-    params(EnsemblePath, DryRunParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ReplaceMember,
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ReplaceMember,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn replace(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(replace): ApiJson<ReplaceMember>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Replace { myid: replace.member };
-    plan_or_start(&services, &cx, &path.into(), intent, params, &headers, Confirm { reason: replace.reason, plan: replace.plan }).await
+    plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: replace.reason, plan: replace.plan }).await
 }
 
 /// Stops all members and keeps their volumes. The ensemble serves no clients until it is started again.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/stop", tag = "ensembles", operation_id = "stopEnsemble",
-    params(EnsemblePath, DryRunParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn stop(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(confirm): ApiJson<Confirm>,
 ) -> Result<Response, ApiError> {
-    plan_or_start(&services, &cx, &path.into(), Intent::Stop, params, &headers, confirm).await
+    plan_or_start(&services, cx, &path.into(), Intent::Stop, params, &headers, confirm).await
 }
 
 /// Starts a stopped ensemble with its previous number of members.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/start", tag = "ensembles", operation_id = "startEnsemble",
-    params(EnsemblePath, DryRunParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn start(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(confirm): ApiJson<Confirm>,
 ) -> Result<Response, ApiError> {
-    plan_or_start(&services, &cx, &path.into(), Intent::Start, params, &headers, confirm).await
+    plan_or_start(&services, cx, &path.into(), Intent::Start, params, &headers, confirm).await
 }
 
 /// Changes ZooKeeper's version, one member at a time.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/upgrade", tag = "ensembles", operation_id = "upgradeEnsemble",
-    params(EnsemblePath, DryRunParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = UpgradeTo,
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = UpgradeTo,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn upgrade(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(request): ApiJson<UpgradeTo>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Upgrade { version: request.version, image: String::new() };
-    plan_or_start(&services, &cx, &path.into(), intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
+    plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
 }
 
 async fn plan_or_start(
     services: &Services,
-    cx: &RequestContext,
+    cx: RequestContext,
     name: &EnsembleName,
     intent: Intent,
-    params: DryRunParams,
+    params: ChangeParams,
     headers: &HeaderMap,
     confirm: Confirm,
 ) -> Result<Response, ApiError> {
-    check_if_match(services, cx, name, headers).await?;
+    check_if_match(services, &cx, name, headers).await?;
+    let cx = params.apply(cx)?;
     if params.dry_run {
-        return Ok(Json(Plan::from(services.plan(cx, name, &intent).await?)).into_response());
+        return Ok(Json(Plan::from(services.plan(&cx, name, &intent).await?)).into_response());
     }
-    let id = services.request(cx, name, intent, &confirm.reason, confirm.plan.as_deref()).await?;
-    respond_accepted(services, cx, &id).await
+    let submitted = services.request(&cx, name, intent, &confirm.reason, confirm.plan.as_deref()).await?;
+    respond_submitted(services, &cx, submitted).await
 }

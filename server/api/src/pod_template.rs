@@ -20,10 +20,10 @@ use menagerie_service::Services;
 use menagerie_wire::{ChangePodTemplate, FieldValue, Operation, Plan, PodTemplate};
 
 use super::{
-    change_options::{DryRunParams, check_if_match},
+    change_options::{ChangeParams, check_if_match},
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
-    operations::respond_accepted,
+    requests::respond_submitted,
 };
 use crate::problem::ApiError;
 
@@ -61,22 +61,23 @@ pub(super) async fn get(
 
 /// Changes the pod template and replaces every pod: one at a time with the leader last, or through the ensemble's operator.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/pod-template", tag = "ensembles", operation_id = "changePodTemplate",
-    params(EnsemblePath, DryRunParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ChangePodTemplate,
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ChangePodTemplate,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn change(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(body): ApiJson<ChangePodTemplate>,
 ) -> Result<Response, ApiError> {
     let name = ensemble.into();
     let form = to_form(&body)?;
     check_if_match(&services, &cx, &name, &headers).await?;
+    let cx = params.apply(cx)?;
     if params.dry_run {
         return Ok(Json(Plan::from(services.plan_pod_template(&cx, &name, &form).await?)).into_response());
     }
-    let id = services.request_pod_template(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
-    respond_accepted(&services, &cx, &id).await
+    let submitted = services.request_pod_template(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
+    respond_submitted(&services, &cx, submitted).await
 }

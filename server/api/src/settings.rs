@@ -20,10 +20,10 @@ use menagerie_service::Services;
 use menagerie_wire::{Configure, Operation, Plan, SettingValue, Settings};
 
 use super::{
-    change_options::{DryRunParams, check_if_match},
+    change_options::{ChangeParams, check_if_match},
     ensembles::EnsemblePath,
     extract::{ApiJson, ApiPath, ApiQuery},
-    operations::respond_accepted,
+    requests::respond_submitted,
 };
 use crate::problem::ApiError;
 
@@ -60,22 +60,23 @@ pub(super) async fn get(
 
 /// Changes settings and restarts the members one at a time to apply them.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/configure", tag = "ensembles", operation_id = "configureEnsemble",
-    params(EnsemblePath, DryRunParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Configure,
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Configure,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn configure(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<DryRunParams>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(body): ApiJson<Configure>,
 ) -> Result<Response, ApiError> {
     let name = ensemble.into();
     let form = to_form(&body)?;
     check_if_match(&services, &cx, &name, &headers).await?;
+    let cx = params.apply(cx)?;
     if params.dry_run {
         return Ok(Json(Plan::from(services.plan_configure(&cx, &name, &form).await?)).into_response());
     }
-    let id = services.request_configure(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
-    respond_accepted(&services, &cx, &id).await
+    let submitted = services.request_configure(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
+    respond_submitted(&services, &cx, submitted).await
 }
