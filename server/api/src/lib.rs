@@ -36,6 +36,7 @@ mod packages;
 mod pod_template;
 pub mod problem;
 mod receivers;
+mod requests;
 mod route;
 mod sessions;
 mod settings;
@@ -116,11 +117,18 @@ fn api_routes() -> OpenApiRouter<Arc<Services>> {
         .routes(route!(operations::list))
         .routes(route!(operations::get))
         .routes(route!(events::watch_operation))
+        .routes(route!(requests::list))
+        .routes(route!(requests::get))
+        .routes(route!(requests::preview))
         .routes(route!(audit::list))
         .routes(route!(audit::verify))
         .routes(route!(audit_export::export_csv))
         .routes(route!(audit_export::export_json_lines));
     let writes = OpenApiRouter::new()
+        .routes(route!(requests::approve))
+        .routes(route!(requests::decline))
+        .routes(route!(requests::withdraw))
+        .routes(route!(requests::override_schedule))
         .routes(route!(actions::create))
         .routes(route!(actions::scale))
         .routes(route!(actions::restart))

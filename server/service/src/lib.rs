@@ -28,6 +28,7 @@ pub mod package;
 pub mod plan;
 pub mod pod_template;
 pub mod policy;
+pub mod request;
 mod search;
 pub mod settings;
 mod status_link;

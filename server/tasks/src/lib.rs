@@ -22,6 +22,7 @@ pub mod open_snapshots;
 pub mod pod_usage;
 pub mod prepare;
 pub mod probe;
+pub mod requests;
 pub mod sweep;
 pub mod usage;
 pub mod watch;
@@ -73,6 +74,7 @@ async fn run_database_tasks(services: Arc<Services>, stop: CancellationToken) {
         engine::run(services.clone(), stop.clone()),
         open_operations::run(services.clone(), stop.clone()),
         actions::run(services.clone(), stop.clone()),
+        requests::run(services.clone(), stop.clone()),
         notes::run(services.clone(), stop.clone()),
         history::run(services.clone(), stop.clone()),
         usage::run(services.clone(), stop.clone()),

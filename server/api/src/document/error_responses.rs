@@ -8,6 +8,7 @@ use menagerie_model::{
     form_field::{Field, FieldError},
     package::{PackageBlocker, PackageError, PackageErrorKind, operator::OperatorBlocker},
     plan::GuardFact,
+    request::{ApprovalRefusal, MAX_OPEN_PER_ACCOUNT, RequestState},
     znode::{PathError, ZnodePath, change::ZnodeBlocker},
 };
 use menagerie_wire::Problem;
@@ -39,11 +40,15 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
     let is_backup = ["/backup", "/backups", "/restores", "/snapshot"].iter().any(|suffix| path.ends_with(suffix));
     let is_package = path.contains("/clusters/{cluster}/packages") || is_operator;
     let is_update = path.ends_with("/package");
+    let is_request = path.contains("/requests/{id}");
     let is_object = path.contains("/objects/");
     let reads_object = path.ends_with("/manifest") || path.contains("/logs");
     let is_archive = path.ends_with("/clusters/{cluster}/packages");
     match name {
         "Meaningless" | "Unknown" | "TooFast" | "Broken" | "Away" => true,
+        "NoRequest" => is_request,
+        "DecisionForbidden" | "RequestConflict" => is_request && is_post,
+        "Forbidden" | "Conflict" if is_request && is_post => false,
         "NoObject" => reads_object || is_object,
         "Unreadable" => reads_object,
         "Forbidden" => !is_package && !is_update && !path.contains("/znode") && !reads_object,
@@ -130,13 +135,38 @@ pub(super) fn all() -> Vec<ErrorResponse> {
             "The operation does not exist or is not visible to the caller.",
             vec![AppError::NoOperation { id: operation().0 }],
         ),
+        response(
+            "NoRequest",
+            404,
+            "The change request does not exist or is not visible to the caller.",
+            vec![AppError::NoRequest { id: "0199c0de-0000-7000-8000-000000000002".into() }],
+        ),
+        response(
+            "DecisionForbidden",
+            403,
+            "The caller's roles do not permit this, or another person must do it.",
+            vec![
+                AppError::Forbidden { verb: Verb::Approve },
+                AppError::ApprovalRefused { refusal: ApprovalRefusal::OwnRequest },
+                AppError::NotRequester,
+            ],
+        ),
+        response(
+            "RequestConflict",
+            409,
+            "The request is in another state, its plan has new warnings, or a policy blocks it; see `kind`.",
+            vec![AppError::WrongRequestState { state: RequestState::Withdrawn }, AppError::PlanOutdated],
+        ),
         response("NoGrant", 404, "The resource does not exist.", vec![AppError::NoAccount, AppError::NoSuchGrant, AppError::NoPolicy]),
         response(
             "Conflict",
             409,
-            "The ensemble is busy, or the plan is blocked or outdated; see `kind`. `operation` names any conflicting operation.",
+            "The ensemble is busy, or the plan is blocked, outdated or must wait; see `kind`. `operation` names any conflicting operation.",
             vec![
                 AppError::Busy { operation: operation() },
+                AppError::ApprovalRequired,
+                AppError::OutsideWindow { until: None },
+                AppError::TooManyRequests { max: MAX_OPEN_PER_ACCOUNT },
                 AppError::Blocked { fact: Box::new(GuardFact::VoterDown { myid: 3, cause: None }) },
                 AppError::PlanOutdated,
                 AppError::InvalidState,
