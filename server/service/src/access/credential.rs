@@ -50,6 +50,10 @@ impl Credentials {
         Self { cached: watch::Sender::default(), cipher: key.map(Cipher::from_secret) }
     }
 
+    pub(crate) const fn cipher(&self) -> Option<&Cipher> {
+        self.cipher.as_ref()
+    }
+
     pub fn all(&self) -> Arc<Vec<EncryptedCredential>> {
         self.cached.borrow().clone()
     }
