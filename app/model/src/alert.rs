@@ -131,6 +131,10 @@ pub enum DeliveryError {
     InvalidResponse,
     /// The receiver's address or secret can't be read.
     Misconfigured,
+    /// The host of a console receiver isn't among the allowed hosts.
+    HostNotAllowed,
+    /// The host of a console receiver resolved to a network that it can't use.
+    AddressNotAllowed,
 }
 
 /// A notification to one receiver, across all attempts.
@@ -145,8 +149,11 @@ pub struct Delivery {
     /// The error of the last attempt.
     #[serde(rename = "fault")]
     pub error: Option<DeliveryError>,
-    /// The first alert in the notification and whether it is resolved. `None` for a test notification.
+    /// The first alert in the notification and whether it is resolved. `None` for a test or an event.
     pub first: Option<(Scope, Rule, bool)>,
     /// Number of alerts in the notification.
     pub alerts: u32,
+    /// The type of the event, if the notification is one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub event: Option<String>,
 }

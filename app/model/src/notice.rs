@@ -1,6 +1,6 @@
 //! Notices: what receivers are told about requests and emergency overrides.
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 use strum::IntoStaticStr;
 
 use crate::{OperationId, Timestamp, access::Scope, audit::AuditAction};
@@ -18,6 +18,7 @@ pub struct Notice {
     /// The user who caused the event, or the requester if no user did.
     pub actor: String,
     /// The change that is asked for, such as `Restart`, `WriteZnode` or `BindRole`.
+    #[serde(deserialize_with = "lenient_action")]
     pub action: AuditAction,
     /// The reason that the actor gave. May be empty.
     pub reason: String,
@@ -50,4 +51,9 @@ impl NoticeKind {
     pub const fn key(self) -> &'static str {
         self.into_str()
     }
+}
+
+/// Accepts the actions of newer versions, so that their notices are still delivered during an upgrade.
+fn lenient_action<'de, D: Deserializer<'de>>(deserializer: D) -> Result<AuditAction, D::Error> {
+    Ok(AuditAction::from_key(&String::deserialize(deserializer)?).unwrap_or(AuditAction::Unreadable))
 }

@@ -223,6 +223,8 @@ pub struct LogConfig {
     pub format: LogFormat,
     /// A filter in `tracing`'s syntax.
     pub filter: String,
+    /// Whether audit rows are written to standard output as JSON lines.
+    pub audit: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]

@@ -14,7 +14,7 @@ pub const ALERTS: AlertMessages = AlertMessages {
     receivers: "Receivers",
     show_all: "Show all",
     disabled: ["Alerts are turned off.", "An administrator can set alerts.enabled."],
-    no_receivers: ["Alerts are not sent anywhere.", "An administrator can add a receiver under alerts.receivers in the configuration."],
+    no_receivers: ["Alerts are not sent anywhere.", "An operator or administrator can add a receiver under Receivers."],
     none: ["No alerts are firing", "Planned operations raise none."],
     more: |n| format!("{} more. Open an ensemble or narrow the scope to see them.", thousands(n)),
     rule,
@@ -139,6 +139,8 @@ fn delivery_error(error: DeliveryError) -> String {
         DeliveryError::Rejected(code) => format!("rejected with error code {code}"),
         DeliveryError::Certificate => "its TLS certificate is expired, untrusted or for another host".into(),
         DeliveryError::InvalidResponse => "unreadable response".into(),
+        DeliveryError::HostNotAllowed => "its host is no longer allowed".into(),
+        DeliveryError::AddressNotAllowed => "its host resolves to an address that isn't allowed".into(),
         DeliveryError::Misconfigured => "its address or secret can't be read".into(),
     }
 }

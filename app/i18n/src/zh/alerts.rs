@@ -14,7 +14,7 @@ pub const ALERTS: AlertMessages = AlertMessages {
     receivers: "接收方",
     show_all: "显示全部",
     disabled: ["告警已关闭。", "管理员可以设置 alerts.enabled。"],
-    no_receivers: ["告警不会发送给任何人。", "管理员可以在配置的 alerts.receivers 中添加接收方。"],
+    no_receivers: ["告警不会发送给任何人。", "运维人员或管理员可以在“接收方”页面添加。"],
     none: ["当前没有告警", "按计划进行的操作不会触发告警。"],
     more: |n| format!("另有 {} 条。打开某个集群或缩小范围即可查看。", thousands(n)),
     rule,
@@ -137,6 +137,8 @@ fn delivery_error(error: DeliveryError) -> String {
         DeliveryError::Rejected(code) => format!("被拒绝，错误码 {code}"),
         DeliveryError::Certificate => "其 TLS 证书已过期、不受信任或属于其他主机".into(),
         DeliveryError::InvalidResponse => "响应无法解析".into(),
+        DeliveryError::HostNotAllowed => "其主机已不再被允许".into(),
+        DeliveryError::AddressNotAllowed => "其主机解析到了不允许的地址".into(),
         DeliveryError::Misconfigured => "无法读取其地址或密钥".into(),
     }
 }

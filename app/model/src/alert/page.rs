@@ -5,8 +5,9 @@ use serde::{Deserialize, Serialize};
 use crate::{
     Timestamp,
     access::Scope,
-    alert::{Alert, Delivery, Mute, Rule, RuleSettings, Severity, Threshold},
+    alert::{Alert, Delivery, DeliveryError, Mute, Rule, RuleSettings, Severity, Threshold},
     kubernetes::selector::Selector,
+    receiver::{AllowedHost, ReceiverForm, ReceiverKind, Topic},
 };
 
 /// The firing alerts, the mutes and the resolved alerts.
@@ -72,10 +73,18 @@ pub struct RuleRow {
     pub firing: u32,
 }
 
-/// The configured receivers and the recent deliveries.
+/// The receivers, the allowed hosts and the recent deliveries.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReceiversPage {
     pub receivers: Vec<Receiver>,
+    /// Number of receivers that aren't listed.
+    pub more: u32,
+    pub hosts: Vec<AllowedHost>,
+    pub can_change_hosts: bool,
+    /// Whether an encryption key is configured.
+    pub can_store_secrets: bool,
+    /// The topics that the viewer can subscribe to.
+    pub topics: Vec<Topic>,
     /// The newest first.
     pub deliveries: Vec<Delivery>,
     pub frame: AlertsFrame,
@@ -85,8 +94,7 @@ pub struct ReceiversPage {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Receiver {
     pub name: String,
-    /// The receiver's kind, as spelled in the configuration.
-    pub kind: String,
+    pub kind: ReceiverKind,
     /// The scopes whose alerts are sent to this receiver.
     pub ensembles: Vec<Scope>,
     /// The selector for ensembles within those scopes.
@@ -95,4 +103,29 @@ pub struct Receiver {
     pub severity: Severity,
     /// Quiet hours, during which warnings are deferred: `22:00–07:00 Europe/Berlin`.
     pub quiet: Option<String>,
+    pub topics: Vec<Topic>,
+    /// A language tag.
+    pub language: String,
+    /// The host of a console receiver. `None` for one from the configuration file.
+    pub host: Option<String>,
+    /// The reason that every delivery will fail, if it is known without sending.
+    pub error: Option<DeliveryError>,
+    /// Whether the viewer can change and remove it.
+    pub can_change: bool,
+}
+
+impl Receiver {
+    /// Returns the form that changes a console receiver.
+    pub fn to_form(&self) -> ReceiverForm {
+        ReceiverForm {
+            name: self.name.clone(),
+            scope: self.ensembles.first().map(ToString::to_string).unwrap_or_default(),
+            kind: self.kind.as_str().into(),
+            topics: self.topics.iter().map(|topic| topic.key()).collect::<Vec<_>>().join(","),
+            severity: self.severity.key().into(),
+            labels: self.labels.to_string(),
+            language: self.language.clone(),
+            replace: true,
+        }
+    }
 }

@@ -1,15 +1,22 @@
 //! Configuration of alerts and their receivers.
 //!
-//! Receivers aren't stored in Postgres, so that only the administrator of the installation can point Menagerie at a URL, and so that they
-//! are available while Postgres is down.
+//! Receivers in the file can use any URL, and work even if Postgres is down at startup.
 
-use std::path::PathBuf;
+use std::{path::PathBuf, sync::Arc};
 
 use jiff::{civil::Time, tz::TimeZone};
 use lettre::message::Mailbox;
-use menagerie_model::{Language, Timestamp, access::Scope, alert::Severity, kubernetes::selector::Selector, name::check_label};
+pub use menagerie_model::receiver::ReceiverKind;
+use menagerie_model::{
+    Language, Timestamp,
+    access::Scope,
+    alert::Severity,
+    kubernetes::selector::Selector,
+    name::check_label,
+    receiver::{AllowedHost, Topic},
+};
 use secrecy::{ExposeSecret, SecretString};
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use url::Url;
 
 use super::{ConfigError, oidc, validate::invalid};
@@ -22,7 +29,7 @@ pub struct AlertsConfig {
     pub receivers: Vec<ReceiverConfig>,
 }
 
-/// A destination for alert notifications.
+/// A destination for alerts and events.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ReceiverConfig {
@@ -53,45 +60,11 @@ pub struct ReceiverConfig {
     pub language: Option<String>,
     /// Hours during which warnings are deferred.
     pub quiet: Option<QuietHours>,
-}
-
-/// A receiver's protocol.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum ReceiverKind {
-    /// Signed JSON.
-    #[default]
-    Webhook,
-    /// A Slack-compatible incoming webhook.
-    Slack,
-    /// The Alertmanager API, version 2.
-    Alertmanager,
-    /// SMTP.
-    Email,
-    /// A DingTalk group robot.
-    Dingtalk,
-    /// A Feishu or Lark custom bot.
-    Feishu,
-    /// A WeCom group robot.
-    Wecom,
-    /// A Microsoft Teams workflow webhook.
-    Teams,
-}
-
-impl ReceiverKind {
-    /// Returns the name used in the configuration.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Self::Webhook => "webhook",
-            Self::Slack => "slack",
-            Self::Alertmanager => "alertmanager",
-            Self::Email => "email",
-            Self::Dingtalk => "dingtalk",
-            Self::Feishu => "feishu",
-            Self::Wecom => "wecom",
-            Self::Teams => "teams",
-        }
-    }
+    /// What it subscribes to. [`Self::topics`] applies the default.
+    pub topics: Option<Vec<Topic>>,
+    /// The hosts that a console receiver is restricted to. `None` for a receiver from the file.
+    #[serde(skip)]
+    pub allowed_hosts: Option<Arc<[AllowedHost]>>,
 }
 
 /// A daily time range.
@@ -135,6 +108,9 @@ impl AlertsConfig {
             if receiver.ensembles.iter().any(|scope| scope.path().is_some()) {
                 return Err(invalid(key("ensembles"), "must not contain a path, because alerts apply to whole ensembles"));
             }
+            if let Some(topic) = receiver.topics().iter().find(|topic| !receiver.kind.supports(**topic)) {
+                return Err(invalid(key("topics"), format!("`{}` can't take `{}`; use a webhook", receiver.kind.as_str(), topic.key())));
+            }
             for (name, mailboxes) in [("from", std::slice::from_ref(&receiver.from)), ("to", &receiver.to)] {
                 if receiver.kind == ReceiverKind::Email
                     && (mailboxes.is_empty() || mailboxes.iter().any(|mailbox| mailbox.parse::<Mailbox>().is_err()))
@@ -148,6 +124,21 @@ impl AlertsConfig {
 }
 
 impl ReceiverConfig {
+    /// Returns the topics. By default, requests go only to people who take every alert of their scopes: a program or a pager must opt in.
+    pub fn topics(&self) -> &[Topic] {
+        let takes_every_alert = self.severity == Severity::Warning && self.labels.is_empty();
+        match &self.topics {
+            Some(topics) => topics,
+            None if self.kind.is_for_people() && takes_every_alert => &[Topic::Alerts, Topic::Requests],
+            None => &[Topic::Alerts],
+        }
+    }
+
+    /// Returns the scopes to notify about. There is at least one.
+    pub fn scopes(&self) -> &[Scope] {
+        if self.ensembles.is_empty() { &[Scope::Everything] } else { &self.ensembles }
+    }
+
     /// Reads the current URL. Errors never include it.
     pub fn read_url(&self, key: &str) -> Result<Url, ConfigError> {
         self.parse_url(key, &oidc::read_secret(key, self.url.as_ref(), self.url_file.as_deref())?)

@@ -52,7 +52,7 @@ impl Default for ZnodesConfig {
 /// `kube_client` is off because it logs every failed request, and the caller already reports the failure once.
 impl Default for LogConfig {
     fn default() -> Self {
-        Self { format: LogFormat::Json, filter: "info,kube_runtime=warn,kube_client=off,zookeeper_client=warn".into() }
+        Self { format: LogFormat::Json, filter: "info,kube_runtime=warn,kube_client=off,zookeeper_client=warn".into(), audit: false }
     }
 }
 

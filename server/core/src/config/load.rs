@@ -97,6 +97,7 @@ impl Config {
             log: LogConfig {
                 format: LogFormat::Text,
                 filter: "warn,menagerie_kubernetes::watcher=error,kube_runtime=error,kube_client=off".into(),
+                audit: false,
             },
         }
     }

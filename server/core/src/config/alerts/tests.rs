@@ -23,6 +23,7 @@ fn invalid_receiver_error_names_key_but_not_url() {
         (format!("{slack}language = 'de'"), ".language`"),
         (format!("{slack}quiet = {{ from = '22:00', to = '7', time_zone = 'UTC' }}"), ".quiet.to`"),
         (format!("{slack}quiet = {{ from = '22:00', to = '07:00', time_zone = 'Berlin' }}"), ".quiet.time_zone`"),
+        (format!("{slack}topics = ['audit']"), "].topics`"),
         (mail.into(), "].to`"),
     ] {
         let message = parse(&receiver).unwrap_err();
@@ -39,4 +40,18 @@ fn quiet_hours_span_midnight_and_follow_dst() {
     let times =
         ["2026-12-25T20:59Z", "2026-12-25T21:00Z", "2026-12-26T05:59Z", "2026-12-26T06:00Z", "2026-07-01T20:00Z", "2026-07-01T05:00Z"];
     assert_eq!(times.map(is_quiet), [false, true, true, false, true, false]);
+}
+
+#[test]
+fn programs_and_pagers_get_requests_only_by_opting_in() {
+    for (keys, expected) in [
+        ("kind = 'slack'", true),
+        ("kind = 'slack'\nseverity = 'critical'", false),
+        ("kind = 'slack'\nlabels = 'team=a'", false),
+        ("secret = 's'", false),
+        ("secret = 's'\ntopics = ['requests']", true),
+    ] {
+        let config = parse(&format!("name = 'a'\nurl = 'https://a'\n{keys}")).unwrap();
+        assert_eq!(config.receivers[0].topics().contains(&Topic::Requests), expected, "{keys}");
+    }
 }
