@@ -3,7 +3,6 @@
 
 create table receiver (
     name text primary key check (name <> ''),
-    scope text not null check (scope <> ''),
     -- New with every write, so that a write based on an older row is refused.
     revision uuid not null,
     body text not null,
@@ -15,8 +14,12 @@ create table receiver (
 -- The hosts that these receivers may use.
 create table receiver_host (
     pattern text primary key check (pattern <> ''),
-    allow_private boolean not null
+    is_internal boolean not null
 );
+
+-- Lets a team see the deliveries to its own receivers. Null in the rows of older releases.
+alter table alert_delivery add column receiver text;
+create index alert_delivery_by_receiver on alert_delivery (receiver, at);
 
 create table notice (
     -- Drawn under the audit's lock, so notices become visible in the order of their numbers.

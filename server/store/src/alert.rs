@@ -76,19 +76,27 @@ impl Store {
     /// Records a delivery attempt.
     pub async fn save_delivery(&self, delivery: &Delivery) -> Result<()> {
         let query = sqlx::query!(
-            "insert into alert_delivery as old (id, at, tries, body) values ($1, $2, $3, $4)
+            "insert into alert_delivery as old (id, at, tries, body, receiver) values ($1, $2, $3, $4, $5)
              on conflict (id) do update set at = excluded.at, tries = greatest(old.tries, excluded.tries), body = excluded.body",
             delivery.id,
             delivery.at.to_datetime(),
             i32::try_from(delivery.tries).unwrap_or(i32::MAX),
             json!(delivery).to_string(),
+            delivery.receiver,
         );
         run_query("save a delivery", query.execute(&self.pool)).await.map(drop)
     }
 
-    /// Lists the latest deliveries, newest first.
-    pub async fn deliveries(&self) -> Result<Vec<Delivery>> {
-        let rows = sqlx::query!("select id, body, tries from alert_delivery order by at desc limit $1", MAX_LISTED);
+    /// Lists the latest deliveries, newest first: all, or those to the receivers that have these names now.
+    pub async fn deliveries(&self, receivers: Option<&[String]>) -> Result<Vec<Delivery>> {
+        let rows = sqlx::query!(
+            "select id, body, tries from alert_delivery d
+             where $2::text[] is null
+                or (d.receiver = any($2) and not exists (select from receiver r where r.name = d.receiver and r.created_at > d.at))
+             order by at desc limit $1",
+            MAX_LISTED,
+            receivers,
+        );
         let rows = run_query("read deliveries", rows.fetch_all(&self.pool)).await?.into_iter();
         Ok(rows
             .filter_map(|row| Some(Delivery { tries: row.tries.unsigned_abs(), ..self.read_json("alert_delivery", &row.id, &row.body)? }))

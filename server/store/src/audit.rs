@@ -9,6 +9,7 @@ mod chain;
 mod filter;
 mod ledger;
 mod list;
+mod records;
 mod verify;
 
 pub(super) use ledger::{append_done, append_intent, append_operation_outcome, lock};

@@ -33,7 +33,7 @@ impl Store {
     }
 
     /// Lists the first `limit` notices within `scopes` whose numbers are above `after` and at most `until`. An unreadable one is `None`.
-    pub async fn notices(&self, scopes: &[Scope], after: i64, until: i64, limit: usize) -> Result<Vec<(i64, Option<Notice>)>> {
+    pub(crate) async fn notices(&self, scopes: &[Scope], after: i64, until: i64, limit: usize) -> Result<Vec<(i64, Option<Notice>)>> {
         let scopes: Vec<String> = scopes.iter().map(ToString::to_string).collect();
         let rows = sqlx::query!(
             "select number, body from notice
