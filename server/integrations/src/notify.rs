@@ -2,11 +2,12 @@
 //!
 //! # Invariants
 //!
-//! - Receivers' addresses come only from the configuration.
+//! - A console receiver connects only to an allowed host, at an address that was checked after resolving it.
 
 mod alertmanager;
 mod chat;
 mod email;
+mod event;
 mod http;
 mod slack;
 mod webhook;
@@ -19,10 +20,13 @@ use menagerie_model::{
     Language, Timestamp,
     access::Scope,
     alert::{Alert, Delivery, DeliveryError},
+    receiver::Event,
 };
 use menagerie_routes as routes;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
+
+pub use self::{http::check_url, webhook::signing_key};
 
 const SEND_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum alerts listed in a human-readable message. The rest are only counted.
@@ -31,28 +35,55 @@ const MAX_LISTED_ALERTS: usize = 20;
 /// A notification for one receiver.
 pub struct Message<'a> {
     pub receiver: &'a ReceiverConfig,
-    /// Most urgent first. Empty for a test message.
-    pub alerts: &'a [Alert],
+    pub content: Content<'a>,
     /// Menagerie's external origin, for links.
     pub origin: String,
     pub now: Timestamp,
+}
+
+#[derive(Clone, Copy)]
+pub enum Content<'a> {
+    Test,
+    /// Most urgent first.
+    Alerts(&'a [Alert]),
+    Event(&'a Event),
+}
+
+/// An alert or an event, as people read it.
+struct Summary {
+    title: String,
+    text: String,
+    link: String,
+}
+
+impl Summary {
+    fn to_plain_text(&self) -> String {
+        format!("{}\n{}\n{}", self.title, self.text, self.link)
+    }
 }
 
 impl Message<'_> {
     /// Returns an ID derived from the content. It is the same across replicas and retries, so that receivers can deduplicate.
     pub fn id(&self) -> String {
         let mut hash = Sha256::new().chain_update(&self.receiver.name);
-        for alert in self.alerts {
-            hash = hash.chain_update(&alert.id).chain_update([u8::from(alert.resolved_at.is_some())]);
+        match self.content {
+            Content::Test => hash.update(self.now.ms().to_be_bytes()),
+            Content::Alerts(alerts) => {
+                for alert in alerts {
+                    hash.update(&alert.id);
+                    hash.update([u8::from(alert.resolved_at.is_some())]);
+                }
+            }
+            Content::Event(event) => hash.update(format!(" {} {} {}", event.type_name(), event.number(), event.at().ms())),
         }
-        let hash = if self.alerts.is_empty() { hash.chain_update(self.now.ms().to_be_bytes()) } else { hash }.finalize();
+        let hash = hash.finalize();
         Uuid::from_bytes(std::array::from_fn(|index| hash[index])).to_string()
     }
 
     /// Makes one delivery attempt and returns its outcome.
     pub async fn send(&self) -> Delivery {
         let error = tokio::time::timeout(SEND_TIMEOUT, self.dispatch()).await.unwrap_or(Err(DeliveryError::Timeout)).err();
-        let first = self.alerts.first().map(|alert| (alert.scope.clone(), alert.rule, alert.resolved_at.is_some()));
+        let first = self.alerts().first().map(|alert| (alert.scope.clone(), alert.rule, alert.resolved_at.is_some()));
         Delivery {
             id: self.id(),
             receiver: self.receiver.name.clone(),
@@ -60,7 +91,8 @@ impl Message<'_> {
             tries: 1,
             error,
             first,
-            alerts: self.alerts.len() as u32,
+            alerts: self.alerts().len() as u32,
+            event: self.event().map(Event::type_name),
         }
     }
 
@@ -77,6 +109,21 @@ impl Message<'_> {
             ReceiverKind::Teams => chat::teams(self, url).await,
             ReceiverKind::Email => email::send(self, url, secret).await,
         }
+    }
+
+    fn alerts(&self) -> &[Alert] {
+        if let Content::Alerts(alerts) = self.content { alerts } else { &[] }
+    }
+
+    fn event(&self) -> Option<&Event> {
+        if let Content::Event(event) = self.content { Some(event) } else { None }
+    }
+
+    /// Summarizes each alert, or the event. Empty for a test.
+    fn summaries(&self) -> impl Iterator<Item = Summary> {
+        let alerts =
+            self.alerts().iter().map(|alert| Summary { title: self.title(alert), text: self.description(alert), link: self.link(alert) });
+        alerts.chain(self.event().map(|event| event::summarize(self, event)))
     }
 
     fn messages(&self) -> &'static Messages {
@@ -103,17 +150,17 @@ impl Message<'_> {
         format!("{}{page}", self.origin)
     }
 
-    /// Formats the message body, calling `render` for each listed alert.
-    fn format_list(&self, render: impl Fn(&Alert) -> String) -> String {
+    /// Formats the message body, calling `render` for each listed alert, or for the event.
+    fn format_list(&self, render: impl Fn(&Summary) -> String) -> String {
         self.format_first(MAX_LISTED_ALERTS, render)
     }
 
     /// Formats the first `count` alerts, followed by the number of remaining ones.
-    fn format_first(&self, count: usize, render: impl Fn(&Alert) -> String) -> String {
+    fn format_first(&self, count: usize, render: impl Fn(&Summary) -> String) -> String {
         let text = &self.messages().alerts;
-        let more = self.alerts.len().saturating_sub(count) as u64;
+        let more = self.alerts().len().saturating_sub(count) as u64;
         let more = (more > 0).then(|| format!("{}: {}{}", (text.and_more)(more), self.origin, routes::alerts("")));
-        let test = self.alerts.is_empty().then(|| text.test_message.to_owned());
-        self.alerts.iter().take(count).map(render).chain(more).chain(test).collect::<Vec<_>>().join("\n\n")
+        let test = matches!(self.content, Content::Test).then(|| text.test_message.to_owned());
+        self.summaries().take(count).map(|summary| render(&summary)).chain(more).chain(test).collect::<Vec<_>>().join("\n\n")
     }
 }

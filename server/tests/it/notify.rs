@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::{Router, http::Uri};
 use menagerie_core::config::{ReceiverConfig, ReceiverKind};
-use menagerie_integrations::notify::Message;
+use menagerie_integrations::notify::{Content, Message};
 use menagerie_model::{Timestamp, alert::DeliveryError};
 use parking_lot::Mutex;
 use serde_json::Value;
@@ -16,7 +16,7 @@ use tokio::{
 use crate::support::receivers::receiver;
 
 async fn send(to: &ReceiverConfig) -> Option<DeliveryError> {
-    Message { receiver: to, alerts: &[], origin: "https://menagerie.example".into(), now: Timestamp::from_ms(1_700_000_000_000) }
+    Message { receiver: to, content: Content::Test, origin: "https://menagerie.example".into(), now: Timestamp::from_ms(1_700_000_000_000) }
         .send()
         .await
         .error

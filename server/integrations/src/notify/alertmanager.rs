@@ -29,8 +29,9 @@ async fn send_to(message: &Message<'_>, mut url: Url, token: Option<&SecretStrin
         "startsAt": message.now.rfc3339(), "endsAt": message.now.plus_ms(2 * MINUTE).rfc3339(),
     });
     // Among alerts with equal labels the last wins, and a message lists firing alerts first.
-    let alerts = message.alerts.iter().rev().map(|alert| to_json(message, alert));
-    let request = http::post(url, Value::from_iter(alerts.chain(message.alerts.is_empty().then_some(test))).to_string());
+    let alerts = message.alerts().iter().rev().map(|alert| to_json(message, alert));
+    let request =
+        http::post(message.receiver, url, Value::from_iter(alerts.chain(message.alerts().is_empty().then_some(test))).to_string())?;
     http::send(token.iter().fold(request, |request, token| request.bearer_auth(token.expose_secret()))).await.map(drop)
 }
 

@@ -7,7 +7,7 @@ use ring::hmac;
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 
-use super::{Message, http};
+use super::{Message, Summary, http};
 
 const MAX_WECOM_BYTES: usize = 2_048;
 /// Below the other services' request size limits, the lowest of which is 20 kB.
@@ -19,7 +19,7 @@ pub(super) async fn dingtalk(message: &Message<'_>, mut url: Url, secret: Option
         let now_ms = message.now.ms().to_string();
         url.query_pairs_mut().append_pair("timestamp", &now_ms).append_pair("sign", &sign(secret, &format!("{now_ms}\n{secret}")));
     }
-    send(url, json!({ "msgtype": "text", "text": { "content": format_text(message, MAX_BYTES) } })).await
+    send(message, url, json!({ "msgtype": "text", "text": { "content": format_text(message, MAX_BYTES) } })).await
 }
 
 pub(super) async fn feishu(message: &Message<'_>, url: Url, secret: Option<SecretString>) -> Result<(), DeliveryError> {
@@ -30,11 +30,11 @@ pub(super) async fn feishu(message: &Message<'_>, url: Url, secret: Option<Secre
         body["sign"] = sign(&format!("{now_s}\n{}", secret.expose_secret()), "").into();
         body["timestamp"] = now_s.into();
     }
-    send(url, body).await
+    send(message, url, body).await
 }
 
 pub(super) async fn wecom(message: &Message<'_>, url: Url) -> Result<(), DeliveryError> {
-    send(url, json!({ "msgtype": "text", "text": { "content": format_text(message, MAX_WECOM_BYTES) } })).await
+    send(message, url, json!({ "msgtype": "text", "text": { "content": format_text(message, MAX_WECOM_BYTES) } })).await
 }
 
 pub(super) async fn teams(message: &Message<'_>, url: Url) -> Result<(), DeliveryError> {
@@ -42,14 +42,14 @@ pub(super) async fn teams(message: &Message<'_>, url: Url) -> Result<(), Deliver
     // A TextBlock would be parsed as Markdown.
     let block = |line: &str| json!({ "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "text": line }] });
     let body: Vec<Value> = text.lines().filter(|line| !line.is_empty()).map(block).collect();
-    let link = message.alerts.first().map(|alert| json!({ "type": "Action.OpenUrl", "title": "Menagerie", "url": message.link(alert) }));
+    let link = message.summaries().next().map(|first| json!({ "type": "Action.OpenUrl", "title": "Menagerie", "url": first.link }));
     let card = json!({ "type": "AdaptiveCard", "version": "1.4", "body": body, "actions": Vec::from_iter(link) });
     let attachment = json!({ "contentType": "application/vnd.microsoft.card.adaptive", "content": card });
-    send(url, json!({ "type": "message", "attachments": [attachment] })).await
+    send(message, url, json!({ "type": "message", "attachments": [attachment] })).await
 }
 
-async fn send(url: Url, body: Value) -> Result<(), DeliveryError> {
-    let response = http::send(http::post(url, body.to_string())).await?;
+async fn send(message: &Message<'_>, url: Url, body: Value) -> Result<(), DeliveryError> {
+    let response = http::send(http::post(message.receiver, url, body.to_string())?).await?;
     // Teams' older connectors report errors as text.
     if response.starts_with(b"Webhook message delivery failed") {
         return Err(DeliveryError::InvalidResponse);
@@ -66,9 +66,8 @@ pub(super) fn check_code(body: &[u8], keys: &[&str]) -> Result<(), DeliveryError
 
 /// Lists as many alerts as fit, and counts the others.
 fn format_text(message: &Message<'_>, max_bytes: usize) -> String {
-    let render = |alert: &_| format!("{}\n{}\n{}", message.title(alert), message.description(alert), message.link(alert));
     // Tags and `@` would mention users.
-    let render_first = |count| message.format_first(count, render).replace('<', "<\u{200b}").replace('@', "@\u{200b}");
+    let render_first = |count| message.format_first(count, Summary::to_plain_text).replace('<', "<\u{200b}").replace('@', "@\u{200b}");
     let fitting = (2..=super::MAX_LISTED_ALERTS).rev().map(render_first).find(|text| text.len() <= max_bytes);
     let mut text = fitting.unwrap_or_else(|| render_first(1));
     while text.len() > max_bytes {

@@ -11,7 +11,7 @@ use percent_encoding::percent_decode_str;
 use reqwest::Url;
 use secrecy::{ExposeSecret, SecretString};
 
-use super::Message;
+use super::{Message, Summary};
 
 pub(super) async fn send(message: &Message<'_>, mut url: Url, password: Option<SecretString>) -> Result<(), DeliveryError> {
     let mail = build_mail(message).ok_or(DeliveryError::Misconfigured)?;
@@ -71,10 +71,10 @@ async fn deliver(transport: &Transport, mail: &lettre::Message) -> Result<(), De
 
 fn build_mail(message: &Message<'_>) -> Option<lettre::Message> {
     let text = &message.messages().alerts;
-    let subject = match message.alerts {
-        [] => text.test_message.into(),
-        [alert] => message.title(alert),
-        [first, others @ ..] => format!("{} {}", message.title(first), (text.and_more)(others.len() as u64)),
+    let title = message.summaries().next().map_or_else(|| text.test_message.into(), |first| first.title);
+    let subject = match message.alerts().len() {
+        0 | 1 => title,
+        count => format!("{title} {}", (text.and_more)(count as u64 - 1)),
     };
     let from: Mailbox = message.receiver.from.parse().ok()?;
     let id = format!("<{}@{}>", message.id(), from.email.domain());
@@ -82,8 +82,7 @@ fn build_mail(message: &Message<'_>) -> Option<lettre::Message> {
     for to in &message.receiver.to {
         mail = mail.to(to.parse().ok()?);
     }
-    mail.body(message.format_list(|alert| format!("{}\n{}\n{}", message.title(alert), message.description(alert), message.link(alert))))
-        .ok()
+    mail.body(message.format_list(Summary::to_plain_text)).ok()
 }
 
 fn classify(error: &smtp::Error) -> DeliveryError {

@@ -7,10 +7,8 @@ use serde_json::json;
 use super::{Message, chat, http};
 
 pub(super) async fn send(message: &Message<'_>, url: Url) -> Result<(), DeliveryError> {
-    let text = message.format_list(|alert| {
-        format!("<{}|{}>\n{}", message.link(alert), escape(&message.title(alert)), escape(&message.description(alert)))
-    });
-    let response = http::send(http::post(url, json!({ "text": text, "unfurl_links": false }).to_string())).await?;
+    let text = message.format_list(|item| format!("<{}|{}>\n{}", item.link, escape(&item.title), escape(&item.text)));
+    let response = http::send(http::post(message.receiver, url, json!({ "text": text, "unfurl_links": false }).to_string())?).await?;
     // Users also configure other chat services' URLs as Slack receivers.
     chat::check_code(&response, &["errcode", "code"])
 }

@@ -10,7 +10,7 @@ use ring::hmac;
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::json;
 
-use super::{Message, chat, http};
+use super::{Message, chat, event, http};
 
 pub(super) async fn send(message: &Message<'_>, url: Url, secret: &SecretString) -> Result<(), DeliveryError> {
     let to_json = |alert: &Alert| {
@@ -25,23 +25,28 @@ pub(super) async fn send(message: &Message<'_>, url: Url, secret: &SecretString)
     };
     let id = message.id();
     let seconds = message.now.ms() / 1_000;
-    let alerts = message.alerts.iter().map(to_json).collect::<Vec<_>>();
-    let body = json!({ "type": if alerts.is_empty() { "test" } else { "alerts" }, "timestamp": message.now.rfc3339(), "alerts": alerts })
-        .to_string();
+    let body = match message.event() {
+        Some(event) => event::to_json(message, event),
+        None => {
+            let alerts = message.alerts().iter().map(to_json).collect::<Vec<_>>();
+            json!({ "type": if alerts.is_empty() { "test" } else { "alerts" }, "timestamp": message.now.rfc3339(), "alerts": alerts })
+        }
+    };
+    let body = body.to_string();
     let signature = sign(secret.expose_secret(), &format!("{id}.{seconds}.{body}")).ok_or(DeliveryError::Misconfigured)?;
     // Users also configure chat bot URLs as webhooks. For other receivers, `code` may mean anything.
     let error_keys: &[&str] = if url.path().starts_with("/open-apis/bot/") { &["code"] } else { &["errcode"] };
-    chat::check_code(
-        &http::send(
-            http::post(url, body).header("webhook-id", id).header("webhook-timestamp", seconds).header("webhook-signature", signature),
-        )
-        .await?,
-        error_keys,
-    )
+    let request = http::post(message.receiver, url, body)?;
+    let request = request.header("webhook-id", id).header("webhook-timestamp", seconds).header("webhook-signature", signature);
+    chat::check_code(&http::send(request).await?, error_keys)
 }
 
-/// Signs the payload. The key is the secret's bytes, or its Base64 content after a `whsec_` prefix.
+/// Returns the secret's bytes, or its Base64 content after a `whsec_` prefix. `None` if that content is invalid.
+pub fn signing_key(secret: &str) -> Option<Vec<u8>> {
+    secret.strip_prefix("whsec_").map_or_else(|| Ok(secret.into()), |encoded| STANDARD.decode(encoded)).ok()
+}
+
 fn sign(secret: &str, payload: &str) -> Option<String> {
-    let key = secret.strip_prefix("whsec_").map_or_else(|| Ok(secret.into()), |encoded| STANDARD.decode(encoded)).ok()?;
+    let key = signing_key(secret)?;
     Some(format!("v1,{}", STANDARD.encode(hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &key), payload.as_bytes()))))
 }
