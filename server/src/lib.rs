@@ -21,7 +21,7 @@ use menagerie_core::{
 };
 use menagerie_integrations::oidc::OidcProvider;
 use menagerie_kubernetes::Clusters;
-use menagerie_service::{Components, Services, access::Credentials, account::Accounts, stream::Streams};
+use menagerie_service::{Components, Services, access::Credentials, account::Accounts, receiver::ReceiverCache, stream::Streams};
 use menagerie_state::{FleetState, metrics::Metrics};
 use menagerie_store::Store;
 use menagerie_zookeeper::ZnodeCaches;
@@ -55,6 +55,7 @@ pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> R
         stored_actions: Default::default(),
         notes: Default::default(),
         alerting: Default::default(),
+        receivers: ReceiverCache::new(&config.alerts.receivers, key.as_ref()),
         credentials: Credentials::new(key.as_ref()),
         backups: Default::default(),
         archive,

@@ -3,7 +3,6 @@
 //! Alerts are cached in memory, so that they can be read without Postgres.
 
 mod change;
-mod receiver;
 mod rules;
 
 use std::sync::Arc;
@@ -16,9 +15,11 @@ use menagerie_model::{
         Alert, Mute, Threshold,
         page::{AlertRow, AlertsFrame, AlertsPage},
     },
+    receiver::Topic,
 };
 use tokio::sync::watch;
 
+pub(crate) use self::change::{not_found, parse_configurable_scope};
 use super::Services;
 
 /// The maximum number of alerts on a page.
@@ -113,11 +114,14 @@ impl Services {
         self.count_alerts(&[Scope::Ensemble(name.clone())])
     }
 
-    fn alerts_frame(&self, cx: &RequestContext) -> AlertsFrame {
+    pub(crate) fn alerts_frame(&self, cx: &RequestContext) -> AlertsFrame {
+        let visible = visible_scopes(cx, "");
+        let receivers = self.receivers.current();
+        let mut covered = receivers.subscribed_to(Topic::Alerts).flat_map(|receiver| receiver.config.scopes());
         AlertsFrame {
             is_enabled: self.config.alerts.enabled,
-            has_receivers: !self.config.alerts.receivers.is_empty(),
-            can_see_receivers: cx.rights().may_everywhere(Verb::Admin),
+            has_receivers: covered.any(|scope| overlaps(&visible, scope)),
+            can_see_receivers: cx.rights().may_somewhere(Verb::Configure),
             scopes: self.scopes_for(cx, Verb::Configure),
             now: self.clock.now(),
         }

@@ -71,7 +71,7 @@ impl Services {
         Ok(())
     }
 
-    pub(super) fn alert_intent(&self, cx: &RequestContext, action: AuditAction, scope: &Scope) -> AuditIntent {
+    pub(crate) fn alert_intent(&self, cx: &RequestContext, action: AuditAction, scope: &Scope) -> AuditIntent {
         let intent = AuditIntent::new(cx, action, self.clock.now());
         if let Scope::Ensemble(name) = scope { intent.with_ensemble(name) } else { intent }
     }
@@ -92,7 +92,7 @@ impl Services {
 }
 
 /// Parses a scope without a znode path, and checks that the caller may configure all of it.
-pub(super) fn parse_configurable_scope(cx: &RequestContext, input: &str) -> Result<Scope> {
+pub(crate) fn parse_configurable_scope(cx: &RequestContext, input: &str) -> Result<Scope> {
     cx.authorize_somewhere(Verb::Configure)?;
     let scope = validate::scope(input)?;
     if scope.path().is_some() {
@@ -113,6 +113,6 @@ pub(super) fn audit_json(scope: &Scope, rule: Option<Rule>) -> Value {
     json!({ "alerts": rule.map_or_else(|| scope.to_string(), |rule| format!("{scope} {}", rule.key())) })
 }
 
-pub(super) fn not_found() -> Error {
+pub(crate) fn not_found() -> Error {
     Error::new(AppError::NoSuchGrant, "could not find an alert, a mute, a threshold or a receiver")
 }

@@ -1,0 +1,115 @@
+//! The receivers of the configuration file and the console in memory, so that alerts go out while Postgres is down.
+
+use std::sync::Arc;
+
+use menagerie_core::{cipher::Cipher, config::ReceiverConfig, error::Result};
+use menagerie_integrations::notify::check_url;
+use menagerie_model::{
+    alert::DeliveryError,
+    receiver::{AllowedHost, Topic},
+};
+use menagerie_store::StoredReceiver;
+use secrecy::{ExposeSecret, SecretString};
+use tokio::sync::watch;
+
+use super::ReceiverSecrets;
+use crate::Services;
+
+pub struct ReceiverCache {
+    current: watch::Sender<Arc<Receivers>>,
+    pub(super) cipher: Option<Cipher>,
+}
+
+/// All receivers at one moment.
+pub struct Receivers {
+    pub entries: Vec<ReceiverEntry>,
+    pub(super) hosts: Arc<[AllowedHost]>,
+}
+
+#[derive(Clone)]
+pub struct ReceiverEntry {
+    /// Has no URL if that can't be decrypted.
+    pub config: ReceiverConfig,
+    /// `None` for a receiver from the configuration file.
+    pub stored: Option<StoredReceiver>,
+}
+
+impl ReceiverCache {
+    pub fn new(configured: &[ReceiverConfig], key: Option<&SecretString>) -> Self {
+        let entries = configured.iter().map(|config| ReceiverEntry { config: config.clone(), stored: None }).collect();
+        Self { current: watch::Sender::new(Arc::new(Receivers { entries, hosts: Arc::new([]) })), cipher: key.map(Cipher::from_secret) }
+    }
+
+    pub fn current(&self) -> Arc<Receivers> {
+        self.current.borrow().clone()
+    }
+
+    pub fn subscribe(&self) -> watch::Receiver<Arc<Receivers>> {
+        self.current.subscribe()
+    }
+
+    pub(super) fn decrypt(&self, stored: StoredReceiver, hosts: &Arc<[AllowedHost]>) -> ReceiverEntry {
+        let secrets = self.cipher.as_ref().and_then(|cipher| ReceiverSecrets::decrypt(cipher, &stored)).unwrap_or_default();
+        let non_empty = |secret: SecretString| Some(secret).filter(|secret| !secret.expose_secret().is_empty());
+        let settings = stored.settings.clone();
+        let config = ReceiverConfig {
+            name: settings.name,
+            kind: settings.kind,
+            url: non_empty(secrets.url),
+            secret: non_empty(secrets.secret),
+            ensembles: vec![settings.scope],
+            labels: settings.labels,
+            severity: settings.severity,
+            language: Some(settings.language),
+            topics: Some(settings.topics),
+            allowed_hosts: Some(hosts.clone()),
+            ..ReceiverConfig::default()
+        };
+        ReceiverEntry { config, stored: Some(stored) }
+    }
+}
+
+impl Receivers {
+    pub fn get(&self, name: &str) -> Option<&ReceiverEntry> {
+        self.entries.iter().find(|entry| entry.config.name == name)
+    }
+
+    pub fn subscribed_to(&self, topic: Topic) -> impl Iterator<Item = &ReceiverEntry> {
+        self.entries.iter().filter(move |entry| entry.is_subscribed_to(topic))
+    }
+
+    pub(super) fn stored(&self) -> impl Iterator<Item = &StoredReceiver> {
+        self.entries.iter().filter_map(|entry| entry.stored.as_ref())
+    }
+}
+
+impl ReceiverEntry {
+    pub fn is_subscribed_to(&self, topic: Topic) -> bool {
+        self.config.topics().contains(&topic)
+    }
+
+    /// Returns why every delivery to a console receiver will fail: the encryption key has changed, or its host was removed.
+    pub(super) fn known_error(&self) -> Option<DeliveryError> {
+        let hosts = self.config.allowed_hosts.as_ref()?;
+        let Some(url) = &self.config.url else { return Some(DeliveryError::Misconfigured) };
+        check_url(hosts, url.expose_secret()).is_err().then_some(DeliveryError::HostNotAllowed)
+    }
+}
+
+impl Services {
+    /// Reloads the console receivers and the allowed hosts. A receiver from the file hides a console receiver of its name.
+    pub async fn refresh_receivers(&self) -> Result<Arc<Receivers>> {
+        let hosts: Arc<[AllowedHost]> = self.store.allowed_hosts().await?.into();
+        let mut stored = self.store.receivers().await?;
+        stored.retain(|stored| self.config.alerts.receivers.iter().all(|configured| configured.name != stored.settings.name));
+        let current = self.receivers.current();
+        if current.hosts == hosts && current.stored().eq(&stored) {
+            return Ok(current);
+        }
+        let configured = current.entries.iter().filter(|entry| entry.stored.is_none()).cloned();
+        let entries = configured.chain(stored.into_iter().map(|stored| self.receivers.decrypt(stored, &hosts))).collect();
+        let receivers = Arc::new(Receivers { entries, hosts });
+        self.receivers.current.send_replace(receivers.clone());
+        Ok(receivers)
+    }
+}
