@@ -11,7 +11,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use futures::future::{join_all, join4};
+use futures::future::join4;
 use menagerie_core::error::Result;
 use menagerie_model::alert::Delivery;
 use menagerie_service::Services;
@@ -80,7 +80,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
             drop(services.store.sweep_alerts(services.clock.now()).await);
         }
     };
-    let notify_loops = join_all(services.config.alerts.receivers.iter().map(|receiver| notify::run(&services, receiver, &state)));
+    let notify_loops = notify::run_all(&services, &state);
     stop.run_until_cancelled(join4(evaluate_loop, sync_loop, prune_loop, notify_loops)).await;
     drop(timeout(SHUTDOWN_TIMEOUT, async { (flush(&services, &state).await, services.store.release_history(holder).await) }).await);
 }

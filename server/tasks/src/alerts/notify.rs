@@ -1,12 +1,17 @@
-//! Sends alerts to one receiver. Each receiver has its own loop, so that a slow one doesn't delay the others.
+//! Sends alerts to receivers. Each has its own loop, so that a slow one doesn't delay the others.
 
-use std::time::{Duration, Instant};
+use std::{
+    collections::HashSet,
+    time::{Duration, Instant},
+};
 
+use futures::{StreamExt, stream::FuturesUnordered};
 use menagerie_core::config::{ReceiverConfig, ReceiverKind};
-use menagerie_integrations::notify::Message;
+use menagerie_integrations::notify::{Content, Message};
 use menagerie_model::{
     access::Scope,
     alert::{Alert, Delivery, Severity},
+    receiver::Topic,
 };
 use menagerie_service::Services;
 use tokio::{sync::Mutex, time::sleep};
@@ -20,12 +25,42 @@ const MAX_BACKOFF: Duration = Duration::from_secs(60);
 /// How often firing alerts are sent to Alertmanager again.
 const RESEND_INTERVAL: Duration = Duration::from_secs(60);
 
-pub(super) async fn run(services: &Services, receiver: &ReceiverConfig, shared: &Mutex<AlertState>) {
+/// Keeps one loop running for each receiver of alerts, as receivers come and go.
+pub(super) async fn run_all(services: &Services, shared: &Mutex<AlertState>) {
+    let mut changes = services.receivers.subscribe();
+    let mut running = HashSet::new();
+    let mut loops = FuturesUnordered::new();
+    loop {
+        for receiver in services.receivers.current().subscribed_to(Topic::Alerts) {
+            let name = receiver.config.name.clone();
+            if running.insert(name.clone()) {
+                loops.push(async move {
+                    run(services, &name, shared).await;
+                    name
+                });
+            }
+        }
+        tokio::select! {
+            Some(name) = loops.next() => {
+                running.remove(&name);
+            }
+            _ = changes.changed() => {}
+        }
+    }
+}
+
+/// Sends alerts until the receiver is removed or unsubscribes.
+async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
     let mut delay = BATCH_INTERVAL;
     let mut resent_at = Instant::now();
     let mut failed = None::<Delivery>;
     loop {
         sleep(std::mem::replace(&mut delay, BATCH_INTERVAL)).await;
+        let receivers = services.receivers.current();
+        let Some(entry) = receivers.get(name).filter(|entry| entry.is_subscribed_to(Topic::Alerts)) else { return };
+        let receiver = &entry.config;
+        // Alerts remember receivers by name, and another team may have had this one.
+        let may_see = |alert: &Alert| entry.stored.is_none() || is_in_scope(receiver, alert);
         let now = services.clock.now();
         let mut state = shared.lock().await;
         if state.is_standby {
@@ -37,10 +72,11 @@ pub(super) async fn run(services: &Services, receiver: &ReceiverConfig, shared: 
         // Alerts that Alertmanager already has must be kept alive during quiet hours too.
         let is_urgent =
             |alert: &Alert| alert.rule.severity() == Severity::Critical || (is_alertmanager && alert.notified.contains_key(&receiver.name));
-        let mut due = state.tracker.due(&receiver.name, accepts, |alert| !is_quiet || is_urgent(alert));
+        let mut due = state.tracker.due(&receiver.name, accepts, |alert| may_see(alert) && (!is_quiet || is_urgent(alert)));
         let is_muted = |alert: &Alert| services.alerting.muted_until(alert, now).is_some();
-        let is_open_in_alertmanager =
-            |alert: &&Alert| is_alertmanager && alert.resolved_at.is_none() && alert.notified.contains_key(&receiver.name);
+        let is_open_in_alertmanager = |alert: &&Alert| {
+            is_alertmanager && may_see(alert) && alert.resolved_at.is_none() && alert.notified.contains_key(&receiver.name)
+        };
         // Alertmanager pages until it sees the alert resolved. The alert is sent again if it outlasts the mute.
         let muted = state.tracker.alerts().filter(is_open_in_alertmanager).filter(|alert| is_muted(alert));
         due.extend(muted.map(|alert| Alert { resolved_at: Some(now), ..alert.clone() }));
@@ -52,7 +88,7 @@ pub(super) async fn run(services: &Services, receiver: &ReceiverConfig, shared: 
         drop(state);
         if !firing.is_empty() {
             resent_at = Instant::now();
-            let message = Message { receiver, alerts: &firing, origin: services.config.origin(), now };
+            let message = Message { receiver, content: Content::Alerts(&firing), origin: services.config.origin(), now };
             if message.send().await.error.is_some() {
                 shared.lock().await.tracker.mark_repeat_failed(&receiver.name, &firing);
             }
@@ -60,7 +96,7 @@ pub(super) async fn run(services: &Services, receiver: &ReceiverConfig, shared: 
         if due.is_empty() {
             continue;
         }
-        let mut delivery = Message { receiver, alerts: &due, origin: services.config.origin(), now }.send().await;
+        let mut delivery = Message { receiver, content: Content::Alerts(&due), origin: services.config.origin(), now }.send().await;
         delivery.tries += failed.take().filter(|failed| failed.id == delivery.id).map_or(0, |failed| failed.tries);
         let mut state = shared.lock().await;
         match delivery.error {
@@ -84,12 +120,15 @@ pub(super) async fn run(services: &Services, receiver: &ReceiverConfig, shared: 
 /// Returns whether the receiver subscribes to this alert. Alerts on a cluster or on Menagerie itself go to every receiver whose scopes
 /// overlap them.
 fn matches_receiver(services: &Services, receiver: &ReceiverConfig, alert: &Alert) -> bool {
-    let is_in_scope = receiver.ensembles.is_empty() || receiver.ensembles.iter().any(|scope| scope.intersect(&alert.scope).is_some());
     let has_labels = || match &alert.scope {
         Scope::Ensemble(name) if !receiver.labels.is_empty() => {
             services.state.observed(name).is_some_and(|observed| receiver.labels.selects(&observed.labels))
         }
         _ => true,
     };
-    alert.rule.severity() <= receiver.severity && is_in_scope && has_labels()
+    alert.rule.severity() <= receiver.severity && is_in_scope(receiver, alert) && has_labels()
+}
+
+fn is_in_scope(receiver: &ReceiverConfig, alert: &Alert) -> bool {
+    receiver.scopes().iter().any(|scope| scope.intersect(&alert.scope).is_some())
 }
