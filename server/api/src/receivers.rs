@@ -1,23 +1,66 @@
-//! Endpoints for alert receivers and deliveries.
+//! Endpoints for receivers, their allowed hosts and deliveries.
 
 use std::sync::Arc;
 
-use axum::{Extension, Json, extract::State};
+use axum::{Extension, Json, extract::State, http::StatusCode};
 use menagerie_core::context::RequestContext;
-use menagerie_service::Services;
-use menagerie_wire::{Delivery, Page, Receiver};
+use menagerie_model::receiver::{HostForm, ReceiverForm};
+use menagerie_service::{Services, receiver::ReceiverSecrets};
+use menagerie_wire::{AllowedHost, Delivery, Page, Receiver, ReceiverSettings};
 
-use super::{access::IdPath, ensembles::single_page, extract::ApiPath};
+use super::{
+    access::IdPath,
+    ensembles::single_page,
+    extract::{ApiJson, ApiPath},
+};
 use crate::problem::ApiError;
 
-/// Lists the configured receivers.
+/// Lists the receivers whose scopes the caller may configure.
 #[utoipa::path(get, path = "/alert-receivers", tag = "alerts", operation_id = "listReceivers",
     responses((status = 200, body = Page<Receiver>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
 ) -> Result<Json<Page<Receiver>>, ApiError> {
-    Ok(single_page(services.list_receivers(&cx)?))
+    Ok(single_page(services.list_receivers(&cx).await?))
+}
+
+/// Returns the named receiver.
+#[utoipa::path(get, path = "/alert-receivers/{id}", tag = "alerts", operation_id = "getReceiver", params(IdPath),
+    responses((status = 200, body = Receiver)))]
+pub(super) async fn get(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+) -> Result<Json<Receiver>, ApiError> {
+    Ok(Json(services.get_receiver(&cx, &path.id).await?.into()))
+}
+
+/// Adds or replaces the named receiver. Names are unique across all scopes.
+#[utoipa::path(put, path = "/alert-receivers/{id}", tag = "alerts", operation_id = "saveReceiver", params(IdPath), request_body = ReceiverSettings,
+    responses((status = 200, body = Receiver)))]
+pub(super) async fn save(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+    ApiJson(body): ApiJson<ReceiverSettings>,
+) -> Result<Json<Receiver>, ApiError> {
+    let ReceiverSettings { scope, kind, topics, severity, labels, language, url, secret } = body;
+    let form = ReceiverForm { name: path.id, scope, kind, topics: topics.join(","), severity, labels, language, replace: true };
+    let secrets = ReceiverSecrets { url: url.unwrap_or_default().into(), secret: secret.unwrap_or_default().into() };
+    Ok(Json(services.save_receiver(&cx, &form, &secrets).await?.into()))
+}
+
+/// Removes the named receiver, and drops its undelivered events.
+#[utoipa::path(delete, path = "/alert-receivers/{id}", tag = "alerts", operation_id = "removeReceiver", params(IdPath),
+    responses((status = 204, description = "The receiver was removed.")))]
+pub(super) async fn remove(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+) -> Result<StatusCode, ApiError> {
+    services.remove_receiver(&cx, &path.id).await?;
+    Ok(StatusCode::NO_CONTENT)
 }
 
 /// Sends a test notification to the named receiver, without retries. If it is not delivered, `failure` gives the reason.
@@ -39,4 +82,37 @@ pub(super) async fn list_deliveries(
     Extension(cx): Extension<RequestContext>,
 ) -> Result<Json<Page<Delivery>>, ApiError> {
     Ok(single_page(services.list_deliveries(&cx).await?))
+}
+
+/// Lists the hosts that receivers may use.
+#[utoipa::path(get, path = "/alert-hosts", tag = "alerts", operation_id = "listAllowedHosts",
+    responses((status = 200, body = Page<AllowedHost>)))]
+pub(super) async fn list_hosts(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+) -> Result<Json<Page<AllowedHost>>, ApiError> {
+    Ok(single_page(services.list_allowed_hosts(&cx).await?))
+}
+
+/// Allows a host, or changes whether it is internal. Repeating the request changes nothing.
+#[utoipa::path(post, path = "/alert-hosts", tag = "alerts", operation_id = "allowHost", request_body = AllowedHost,
+    responses((status = 200, body = AllowedHost)))]
+pub(super) async fn allow_host(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiJson(body): ApiJson<AllowedHost>,
+) -> Result<Json<AllowedHost>, ApiError> {
+    Ok(Json(services.allow_host(&cx, &HostForm { host: body.host, internal: body.internal }).await?.into()))
+}
+
+/// Removes an allowed host, whose ID is its `host`. Deliveries to it fail until it is allowed again.
+#[utoipa::path(delete, path = "/alert-hosts/{id}", tag = "alerts", operation_id = "removeAllowedHost", params(IdPath),
+    responses((status = 204, description = "The host is no longer allowed.")))]
+pub(super) async fn remove_host(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+) -> Result<StatusCode, ApiError> {
+    services.remove_host(&cx, &path.id).await?;
+    Ok(StatusCode::NO_CONTENT)
 }

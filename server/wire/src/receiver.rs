@@ -1,13 +1,18 @@
-//! Alert receivers and deliveries to them.
+//! Receivers, their allowed hosts, and deliveries to them.
 
 use menagerie_i18n::ENGLISH;
-use menagerie_model::{alert, alert::page};
-use serde::Serialize;
+use menagerie_model::{
+    alert,
+    alert::page,
+    receiver::{self, ReceiverForm},
+};
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// An alert receiver. Its address and secret are never returned.
-#[derive(Serialize, ToSchema)]
-#[schema(example = json!({"name": "on-call", "kind": "webhook", "ensembles": ["alpha"], "labels": "", "severity": "critical", "quiet": null}))]
+/// A receiver of alerts and events. Its URL and secret are never returned.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"name": "on-call", "kind": "webhook", "ensembles": ["alpha"], "labels": "", "severity": "critical", "quiet": null,
+    "topics": ["alerts"], "host": null, "failure": null, "settings": null}))]
 pub struct Receiver {
     pub name: String,
     /// `webhook`, `slack`, `dingtalk`, `feishu`, `wecom`, `teams`, `alertmanager` or `email`.
@@ -16,27 +21,90 @@ pub struct Receiver {
     pub ensembles: Vec<String>,
     pub labels: String,
     /// The minimum severity that it receives.
-    pub severity: &'static str,
+    pub severity: String,
     /// A description of the quiet hours, during which warnings are deferred.
     pub quiet: Option<String>,
+    /// Any of `alerts`, `requests`, `operations` and `audit`.
+    pub topics: Vec<String>,
+    /// The URL's host; null for a receiver from the configuration file.
+    pub host: Option<String>,
+    /// Why every delivery will fail, if that is known without sending.
+    pub failure: Option<String>,
+    /// The body of a PUT that changes nothing; null for a receiver from the configuration file, which is read-only.
+    pub settings: Option<ReceiverSettings>,
 }
 
 impl From<page::Receiver> for Receiver {
-    fn from(page::Receiver { name, kind, ensembles, labels, severity, quiet }: page::Receiver) -> Self {
+    fn from(receiver: page::Receiver) -> Self {
+        let topics: Vec<String> = receiver.topics.iter().map(|topic| topic.key().into()).collect();
+        let settings = receiver.host.is_some().then(|| {
+            let ReceiverForm { scope, kind, severity, labels, language, .. } = receiver.to_form();
+            ReceiverSettings { scope, kind, topics: topics.clone(), severity, labels, language, url: None, secret: None }
+        });
         Self {
-            name,
-            kind,
-            ensembles: ensembles.into_iter().map(Into::into).collect(),
-            labels: labels.into(),
-            severity: severity.key(),
-            quiet,
+            name: receiver.name,
+            kind: receiver.kind.as_str().into(),
+            ensembles: receiver.ensembles.into_iter().map(Into::into).collect(),
+            labels: receiver.labels.into(),
+            severity: receiver.severity.key().into(),
+            quiet: receiver.quiet,
+            topics,
+            host: receiver.host,
+            failure: receiver.error.map(ENGLISH.alerts.delivery_error),
+            settings,
         }
     }
 }
 
+/// The settings of a receiver that isn't from the configuration file.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"scope": "alpha/orders", "kind": "slack", "topics": ["alerts", "requests"], "url": "https://hooks.example/T0/B0/key"}))]
+pub struct ReceiverSettings {
+    /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`. Can't be changed.
+    pub scope: String,
+    /// `webhook`, `slack`, `dingtalk`, `feishu`, `wecom`, `teams` or `alertmanager`.
+    pub kind: String,
+    /// At least one of `alerts`, `requests`, `operations` and `audit`. The last needs a webhook and permission to read the audit.
+    pub topics: Vec<String>,
+    /// The minimum severity of alerts: `warning` (the default) or `critical`.
+    #[serde(default)]
+    pub severity: String,
+    /// Selects the ensembles whose alerts are sent.
+    #[serde(default)]
+    pub labels: String,
+    /// `en` (the default) or `zh-Hans`.
+    #[serde(default)]
+    pub language: String,
+    /// A URL on an allowed host. Stored encrypted and never returned. If it is absent and the kind is unchanged, the stored one is kept.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub url: Option<String>,
+    /// The signing key or token. Stored encrypted and never returned. The stored one is kept only if `url` is absent too.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub secret: Option<String>,
+}
+
+/// A host that receivers may use. Those from the configuration file need no entry.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"host": "*.chat.example:8443", "internal": false}))]
+pub struct AllowedHost {
+    /// A name, `*.` and a domain, or an IP address. Without a port, only the default port is allowed.
+    pub host: String,
+    /// Whether private addresses and plain HTTP are allowed.
+    #[serde(default)]
+    pub internal: bool,
+}
+
+impl From<receiver::AllowedHost> for AllowedHost {
+    fn from(host: receiver::AllowedHost) -> Self {
+        Self { host: host.pattern.into(), internal: host.is_internal }
+    }
+}
+
 /// The delivery of one notification, including all retries.
-#[derive(Serialize, ToSchema)]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "receiver": "on-call", "at": "2026-12-25T03:05:14Z", "attempts": 2, "alerts": 1, "failure": "refused with status 503"}))]
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "receiver": "on-call", "at": "2026-12-25T03:05:14Z", "attempts": 2, "alerts": 1, "event": null, "failure": "refused with status 503"}))]
 pub struct Delivery {
     /// The ID, which webhooks receive as `webhook-id`.
     pub id: String,
@@ -45,14 +113,16 @@ pub struct Delivery {
     #[schema(format = DateTime)]
     pub at: String,
     pub attempts: u32,
-    /// The number of alerts in the notification; 0 for a test.
+    /// The number of alerts in the notification; 0 for a test or an event.
     pub alerts: u32,
+    /// The type of the event, such as `request.approved`; null for alerts and tests.
+    pub event: Option<String>,
     /// Why the last attempt failed; null if it succeeded.
     pub failure: Option<String>,
 }
 
 impl From<alert::Delivery> for Delivery {
-    fn from(alert::Delivery { id, receiver, at, tries: attempts, error, alerts, .. }: alert::Delivery) -> Self {
-        Self { id, receiver, at: at.rfc3339(), attempts, alerts, failure: error.map(ENGLISH.alerts.delivery_error) }
+    fn from(alert::Delivery { id, receiver, at, tries: attempts, error, alerts, event, .. }: alert::Delivery) -> Self {
+        Self { id, receiver, at: at.rfc3339(), attempts, alerts, event, failure: error.map(ENGLISH.alerts.delivery_error) }
     }
 }
