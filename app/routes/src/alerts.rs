@@ -5,6 +5,7 @@ use menagerie_model::{
     alert::{MuteForm, ThresholdForm},
     ensemble::status_link::StatusLinkForm,
     fleet::what_if::WhatIfQuery,
+    receiver::{HostForm, ReceiverForm},
 };
 
 use super::{Href, encode_segment, ensemble_path, query};
@@ -47,6 +48,31 @@ pub fn remove_threshold(id: &str) -> Href {
 /// Links to the receivers and their deliveries.
 pub fn receivers() -> Href {
     Href("/alerts/receivers".into())
+}
+
+/// Links to the receivers, with the receiver form prefilled.
+pub fn receiver_form(form: &ReceiverForm) -> Href {
+    Href(format!("/alerts/receivers{}", query::suffix(form)))
+}
+
+/// Returns the form target that removes a receiver.
+pub fn remove_receiver(name: &str) -> Href {
+    Href(format!("/alerts/receivers/{}/remove", encode_segment(name)))
+}
+
+/// Links to the receivers, with the form that allows a host prefilled.
+pub fn host_form(form: &HostForm) -> Href {
+    Href(format!("/alerts/receivers{}", query::suffix(form)))
+}
+
+/// Returns the form target that allows a host.
+pub fn allow_host() -> Href {
+    Href("/alerts/hosts".into())
+}
+
+/// Returns the form target that removes an allowed host.
+pub fn remove_host(pattern: &str) -> Href {
+    Href(format!("/alerts/hosts/{}/remove", encode_segment(pattern)))
 }
 
 /// Returns the form target that sends a test to a receiver.

@@ -8,9 +8,12 @@ use axum::{
     response::Response,
 };
 use menagerie_core::context::RequestContext;
-use menagerie_model::alert::{MuteForm, ThresholdForm};
+use menagerie_model::{
+    alert::{MuteForm, ThresholdForm},
+    receiver::{HostForm, ReceiverForm},
+};
 use menagerie_routes as routes;
-use menagerie_service::Services;
+use menagerie_service::{Services, receiver::ReceiverSecrets};
 
 use crate::http::access::{redirect, redirect_with_reason};
 
@@ -73,4 +76,54 @@ pub(crate) async fn test_receiver(
     Path(name): Path<String>,
 ) -> Response {
     redirect(services.test_receiver(&cx, &name).await.map(drop), &cx, &routes::receivers())
+}
+
+/// Saves a receiver. After an error, the form comes back without the URL and the secret.
+pub(crate) async fn save_receiver(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Form(pairs): Form<Vec<(String, String)>>,
+) -> Response {
+    // Each topic is a checkbox of the same name.
+    let field = |name: &str| pairs.iter().filter(|(key, _)| key == name).map(|(_, value)| value.as_str()).collect::<Vec<_>>().join(",");
+    let form = ReceiverForm {
+        name: field("name"),
+        scope: field("scope"),
+        kind: field("kind"),
+        topics: field("topics"),
+        severity: field("severity"),
+        labels: field("labels"),
+        language: field("language"),
+        replace: field("replace") == "true",
+    };
+    let secrets = ReceiverSecrets { url: field("url").into(), secret: field("secret").into() };
+    let result = services.save_receiver(&cx, &form, &secrets).await.map(drop);
+    let page = if result.is_ok() { routes::receivers() } else { routes::receiver_form(&form) };
+    redirect(result, &cx, &page)
+}
+
+pub(crate) async fn remove_receiver(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): Path<String>,
+) -> Response {
+    redirect(services.remove_receiver(&cx, &name).await, &cx, &routes::receivers())
+}
+
+pub(crate) async fn allow_host(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Form(form): Form<HostForm>,
+) -> Response {
+    let result = services.allow_host(&cx, &form).await.map(drop);
+    let page = if result.is_ok() { routes::receivers() } else { routes::host_form(&form.without_secrets()) };
+    redirect(result, &cx, &page)
+}
+
+pub(crate) async fn remove_host(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(pattern): Path<String>,
+) -> Response {
+    redirect(services.remove_host(&cx, &pattern).await, &cx, &routes::receivers())
 }

@@ -1,0 +1,105 @@
+//! The form that adds or changes a receiver.
+
+use leptos::prelude::*;
+use menagerie_model::{
+    Language,
+    alert::{Severity, page::ReceiversPage},
+    form_field::Field as FieldName,
+    receiver::{ReceiverForm, ReceiverKind, Topic},
+};
+use menagerie_routes as routes;
+
+use crate::{
+    i18n::{language, messages},
+    ui::{Choice, Field, Panel},
+};
+
+/// Renders the form, collapsed unless it comes back after an error, or says what is missing for it.
+pub(super) fn add(page: &ReceiversPage, mut form: ReceiverForm) -> AnyView {
+    let text = &messages().receivers;
+    if !page.can_store_secrets || page.hosts.is_empty() {
+        let note = if page.can_store_secrets { text.no_hosts } else { text.no_key };
+        return view! { <p class="more">{note}</p> }.into_any();
+    }
+    let is_prefilled = !form.kind.is_empty();
+    if !is_prefilled {
+        form.topics = [Topic::Alerts, Topic::Requests].map(Topic::key).join(",");
+        form.language = language().tag().into();
+    }
+    if form.scope.is_empty() {
+        form.scope = page.frame.scopes.first().cloned().unwrap_or_default();
+    }
+    let fields = fields(page, form);
+    view! { <details class="body" open=is_prefilled><summary class="btn s">{text.add}</summary>{fields}</details> }.into_any()
+}
+
+pub(super) fn edit(page: &ReceiversPage, form: ReceiverForm) -> AnyView {
+    let text = &messages().receivers;
+    let title = (text.edit)(&form.name);
+    let note = form.scope.clone();
+    let remove_label = (text.remove)(&form.name);
+    let remove_action = routes::remove_receiver(&form.name).to_string();
+    let fields = fields(page, form);
+    view! {
+        <Panel id="edit" title note>
+            <div class="body">{fields}</div>
+            <form method="post" action=remove_action class="body row">
+                <button class="btn s danger">{remove_label}</button>
+                <span class="soft">{text.remove_note}</span>
+            </form>
+        </Panel>
+    }
+    .into_any()
+}
+
+fn fields(page: &ReceiversPage, form: ReceiverForm) -> AnyView {
+    let text = &messages().receivers;
+    let alerts = &messages().alerts;
+    let label = messages().problem.field;
+    let ReceiverForm { name, scope, kind, topics, severity, labels, language, replace } = form;
+    let choice = |value: &str, label: &str| Choice { value: value.into(), label: label.into() };
+    let kinds = ReceiverKind::CONSOLE.map(|kind| choice(kind.as_str(), (text.kind)(kind))).to_vec();
+    let severities = [Severity::Warning, Severity::Critical].map(|level| choice(level.key(), (alerts.min_severity)(level))).to_vec();
+    let languages = Language::ALL.map(|language| choice(language.tag(), language.name())).to_vec();
+    let checkbox = |topic: Topic| {
+        let is_checked = topics.split(',').any(|key| key == topic.key());
+        view! { <label class="check"><input type="checkbox" name="topics" value=topic.key() checked=is_checked/><span>{(text.topic)(topic)}</span></label> }
+    };
+    let checkboxes = page.topics.iter().copied().map(checkbox).collect_view();
+    let identity = if replace {
+        view! { <input type="hidden" name="replace" value="true"/><input type="hidden" name="name" value=name/><input type="hidden" name="scope" value=scope/> }.into_any()
+    } else {
+        let scopes = page.frame.scopes.clone();
+        view! {
+            <Field name="name" label=label(FieldName::Name) value=name hint=text.name_hint/>
+            <Field name="scope" label=label(FieldName::Scope) value=scope hint=alerts.scope_hint list=scopes/>
+        }
+        .into_any()
+    };
+    let url_hint = if replace { text.keep_url_hint } else { text.url_hint };
+    view! {
+        <form method="post" action=routes::receivers().to_string() class="fields">
+            {identity}
+            <Field name="kind" label=label(FieldName::Kind) value=kind choices=kinds/>
+            <Field name="url" label=label(FieldName::Url) value="" hint=url_hint/>
+            <div class="field">
+                <label for="secret">{label(FieldName::Secret)}</label>
+                <input class="in" id="secret" name="secret" type="password" autocomplete="new-password" aria-describedby="secret-note"/>
+                <p class="hint" id="secret-note">{text.secret_hint}</p>
+            </div>
+            <fieldset class="field" aria-describedby="topics-note">
+                <legend>{label(FieldName::Topics)}</legend>
+                <div class="row">{checkboxes}</div>
+                <p class="hint" id="topics-note">{text.topics_hint}</p>
+            </fieldset>
+            <Field name="severity" label=label(FieldName::Severity) value=severity choices=severities/>
+            <Field name="labels" label=label(FieldName::Labels) value=labels hint=alerts.labels_hint/>
+            <Field name="language" label=label(FieldName::Language) value=language choices=languages/>
+            <div class="row">
+                <button class="btn primary">{text.save}</button>
+                {replace.then(|| view! { <a class="btn" href=routes::receivers().to_string()>{text.cancel}</a> })}
+            </div>
+        </form>
+    }
+    .into_any()
+}
