@@ -89,7 +89,7 @@ reads! {
     /// Returns the alert rules in effect in `scope`.
     "get_alert_rules" => fn get_alert_rules(#[server(default)] scope: String) -> Result<RulesPage, AppError>;
     /// Lists the alert receivers and their deliveries.
-    "list_receivers" => fn list_receivers() -> Result<ReceiversPage, AppError>;
+    "list_receivers" => fn list_receivers(scope: String) -> Result<ReceiversPage, AppError>;
     /// Predicts the impact of losing nodes, zones or pods.
     "what_if" => fn what_if(#[server(default)] query: WhatIfQuery) -> Result<WhatIfPage, AppError>;
     "get_teams" => fn get_teams(#[server(default)] query: TeamsQuery) -> Result<TeamsPage, AppError>;

@@ -34,6 +34,7 @@ mod preflight;
 mod problem;
 mod publish;
 mod quorum_bar;
+mod receivers;
 mod release;
 mod repair;
 mod replace;
@@ -79,6 +80,7 @@ pub static ENGLISH: Messages = Messages {
 pub static PAGES: PageMessages = PageMessages {
     access: access::ACCESS,
     roles: roles::ROLES,
+    receivers: receivers::RECEIVERS,
     alerts: alerts::ALERTS,
     status: status::STATUS,
     audit: audit::AUDIT,

@@ -41,6 +41,7 @@ pub mod policy;
 pub mod problem;
 pub mod publish;
 pub mod quorum_bar;
+pub mod receivers;
 pub mod replace;
 pub mod request;
 pub mod restart;
@@ -91,6 +92,7 @@ pub struct Messages {
 pub struct PageMessages {
     pub access: access::AccessMessages,
     pub roles: roles::RoleMessages,
+    pub receivers: receivers::ReceiverMessages,
     pub alerts: alerts::AlertMessages,
     pub status: status::StatusMessages,
     pub audit: audit::AuditMessages,

@@ -42,6 +42,7 @@ mod preflight;
 mod problem;
 mod publish;
 mod quorum_bar;
+mod receivers;
 mod release;
 mod repair;
 mod replace;
@@ -87,6 +88,7 @@ pub static CHINESE: Messages = Messages {
 pub static PAGES: PageMessages = PageMessages {
     access: access::ACCESS,
     roles: roles::ROLES,
+    receivers: receivers::RECEIVERS,
     alerts: alerts::ALERTS,
     status: status::STATUS,
     audit: audit::AUDIT,

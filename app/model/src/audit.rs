@@ -125,6 +125,12 @@ pub enum AuditAction {
     /// Create or replace the policy of a scope.
     SetPolicy,
     RemovePolicy,
+    /// Add or replace a console receiver.
+    SaveReceiver,
+    RemoveReceiver,
+    /// Let console receivers use a host.
+    AllowHost,
+    RemoveHost,
     /// Send a test notification.
     TestReceiver,
     /// Create a link to a status page.
@@ -136,7 +142,7 @@ pub enum AuditAction {
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [AuditAction; 74] = [
+    pub const ALL: [AuditAction; 78] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
         AuditAction::Create,
@@ -208,6 +214,10 @@ impl AuditAction {
         AuditAction::RemoveThreshold,
         AuditAction::SetPolicy,
         AuditAction::RemovePolicy,
+        AuditAction::SaveReceiver,
+        AuditAction::RemoveReceiver,
+        AuditAction::AllowHost,
+        AuditAction::RemoveHost,
         AuditAction::TestReceiver,
         AuditAction::CreateStatusLink,
         AuditAction::RevokeStatusLink,

@@ -14,6 +14,7 @@ use crate::{
     kubernetes::node::NodeFit,
     name::LabelError,
     policy::{PolicyError, PolicyField},
+    receiver::ReceiverError,
     znode::change::{QuotaLimit, ZnodeInputError},
 };
 
@@ -87,6 +88,16 @@ pub enum Field {
     Limit,
     /// How long a rule's condition must hold.
     Seconds,
+    /// A receiver's URL.
+    Url,
+    /// A receiver's signing key or token.
+    Secret,
+    /// What a receiver subscribes to.
+    Topics,
+    Severity,
+    Language,
+    /// A host that receivers may use.
+    Host,
     /// How long alerts are muted.
     Hours,
     /// A quota limit.
@@ -145,6 +156,12 @@ impl Field {
             Field::Labels => "labels",
             Field::Limit => "limit",
             Field::Seconds => "seconds",
+            Field::Url => "url",
+            Field::Secret => "secret",
+            Field::Topics => "topics",
+            Field::Severity => "severity",
+            Field::Language => "language",
+            Field::Host => "host",
             Field::Hours => "hours",
             Field::Quota(limit) => limit.key(),
             Field::Setting(key) => key.key(),
@@ -256,6 +273,8 @@ pub enum FieldError {
     PathNotAllowed,
     /// No encryption key is configured.
     NoEncryptionKey,
+    /// Invalid input for a receiver or an allowed host.
+    Receiver(ReceiverError),
     /// Unusable certificates.
     Pem(PemError),
     /// Too long to store.

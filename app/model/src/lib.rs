@@ -26,6 +26,7 @@ pub mod operation;
 pub mod package;
 pub mod plan;
 pub mod policy;
+pub mod receiver;
 pub mod request;
 pub mod shared;
 pub mod team;

@@ -25,8 +25,8 @@ pub use access::{
     oidc_rules, own_roles, password, remove_credential, revoke, role_request_form, sessions, token_form, tokens, unbind, users,
 };
 pub use alerts::{
-    acknowledge, alert_rules, alerts, mute_form, mutes, receivers, remove_threshold, revoke_status_link, status, status_links,
-    test_receiver, unmute, what_if,
+    acknowledge, alert_rules, alerts, allow_host, host_form, mute_form, mutes, receiver_form, receivers, remove_host, remove_receiver,
+    remove_threshold, revoke_status_link, status, status_links, test_receiver, unmute, what_if,
 };
 pub use backups::{backup, backups, restore_backup, take_snapshot};
 pub use base::{base, set_base, split_base, strip_base};

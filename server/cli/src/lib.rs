@@ -8,6 +8,7 @@ mod client;
 mod create;
 mod exit;
 mod platform;
+mod receiver;
 mod roles;
 mod run;
 mod table;
@@ -23,6 +24,7 @@ use clap::{Args, Subcommand, ValueEnum};
 pub use create::Create;
 pub use exit::Failure;
 pub use platform::{Operator, Package};
+pub use receiver::ReceiverCommand;
 pub use roles::Roles;
 pub use teams::Teams;
 pub use znode::ZnodeCommand;
@@ -102,6 +104,9 @@ pub enum ClientCommand {
     /// List, bind, remove and request roles.
     #[command(subcommand)]
     Roles(Roles),
+    /// Manage the receivers of alerts, requests, operations and audit rows.
+    #[command(subcommand)]
+    Receivers(ReceiverCommand),
     /// Read and change znodes.
     #[command(subcommand)]
     Znodes(ZnodeCommand),

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::{
     Change, ClientArgs, ClientCommand, Configure, Confirm, Ensembles, Failure, Operations, Output, PodTemplate,
     client::{ApiClient, Reply},
-    platform, table, teams,
+    platform, receiver, table, teams,
     wait::wait,
     watch, znode,
 };
@@ -88,6 +88,7 @@ impl ClientCommand {
             Self::Operations(Operations::Abort { id }) => control_operation(&client, output, id, "abort").await,
             Self::Teams(command) => teams::run(&client, output, command).await,
             Self::Roles(command) => command.run(&client, output).await,
+            Self::Receivers(command) => receiver::run(&client, output, command).await,
             Self::Znodes(command) => znode::run(&client, output, command).await,
         }
     }

@@ -28,6 +28,7 @@ pub mod package;
 pub mod plan;
 pub mod pod_template;
 pub mod policy;
+pub mod receiver;
 pub mod request;
 mod search;
 pub mod settings;
@@ -99,6 +100,8 @@ pub struct Components {
     pub notes: note::Notes,
     /// Alerts, mutes and thresholds, refreshed by `menagerie_tasks::alerts`.
     pub alerting: alert::AlertCache,
+    /// Receivers and their allowed hosts, refreshed by `menagerie_tasks::events`.
+    pub receivers: receiver::ReceiverCache,
     /// Ensemble credentials, refreshed by `menagerie_tasks::notes`.
     pub credentials: access::Credentials,
     /// The latest backups, refreshed by `menagerie_tasks::backups`.

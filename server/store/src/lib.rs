@@ -24,11 +24,13 @@ mod oidc;
 mod operation;
 mod platform_action;
 mod policy;
+mod receiver;
 mod request;
 mod restore;
 mod scopes;
 mod session;
 mod status_link;
+mod subscription;
 mod transaction;
 mod unreadable;
 mod znode_change;
@@ -51,6 +53,7 @@ pub use note::StoredView;
 pub use oidc::{Identity, LinkedAccount, OidcSession};
 pub use operation::{BeginError, BeginOptions, ControlOutcome, Lease, NewOperation, OperationOutcome, Progress};
 pub use policy::{PolicyDeletion, PolicyEntry, UnreadablePolicy};
+pub use receiver::{ReceiverChange, StoredReceiver};
 pub use request::{Audience, AuditedNotice, NewRequest, Principal, RequestEffect, RequestError, RequestFilter, RequestList, StoredRequest};
 use secrecy::{ExposeSecret, SecretString};
 pub use session::{SessionRow, session_key};
@@ -59,6 +62,7 @@ use sqlx::{
     postgres::{PgConnectOptions, PgPoolOptions},
 };
 pub use status_link::LinkTarget;
+pub use subscription::{EventBatch, Subscription, SubscriptionLease};
 pub use unreadable::UnreadableRows;
 pub use znode_change::{Incarnation, Undo};
 

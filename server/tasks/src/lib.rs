@@ -13,6 +13,7 @@ pub mod crash_log;
 pub mod default_password;
 pub mod diagnostics;
 pub mod engine;
+pub mod events;
 pub mod formed;
 pub mod history;
 pub mod notes;
@@ -75,6 +76,7 @@ async fn run_database_tasks(services: Arc<Services>, stop: CancellationToken) {
         open_operations::run(services.clone(), stop.clone()),
         actions::run(services.clone(), stop.clone()),
         requests::run(services.clone(), stop.clone()),
+        events::run(services.clone(), stop.clone()),
         notes::run(services.clone(), stop.clone()),
         history::run(services.clone(), stop.clone()),
         usage::run(services.clone(), stop.clone()),

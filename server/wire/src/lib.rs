@@ -75,7 +75,7 @@ pub use page::Page;
 pub use plan::{GuardResult, LastRun, ObjectDiff, Plan, PlanStep};
 pub use pod_template::{PodField, PodTemplate};
 pub use problem::Problem;
-pub use receiver::{Delivery, Receiver};
+pub use receiver::{AllowedHost, Delivery, Receiver, ReceiverSettings};
 pub use request::{ChangeRequest, RecordedDecision, RequestCause, RequestDecision, RequestPreview, RequestState};
 pub use setting::{Setting, Settings};
 pub use stream::StreamEvent;

@@ -193,8 +193,8 @@ impl Backend for UserBackend {
         Ok(self.services.alert_rules(&self.cx, &scope))
     }
 
-    async fn list_receivers(&self) -> Result<ReceiversPage, AppError> {
-        self.map_error(self.services.get_receivers_page(&self.cx).await)
+    async fn list_receivers(&self, scope: String) -> Result<ReceiversPage, AppError> {
+        self.map_error(self.services.get_receivers_page(&self.cx, &scope).await)
     }
 
     async fn get_teams(&self, query: TeamsQuery) -> Result<TeamsPage, AppError> {
