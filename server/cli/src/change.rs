@@ -3,7 +3,7 @@
 use clap::{Args, Subcommand, ValueEnum};
 use menagerie_wire::RestartStrategy;
 
-use super::Create;
+use super::{Create, request::Schedule};
 
 /// A change to plan.
 #[derive(Subcommand, Debug)]
@@ -180,7 +180,9 @@ pub struct Confirm {
     /// Confirm only the plan with this fingerprint.
     #[arg(long)]
     pub plan: Option<String>,
-    /// Wait until the operation has ended.
+    #[command(flatten)]
+    pub schedule: Schedule,
+    /// Wait until the operation has ended, also through its approval and its start time.
     #[arg(long)]
     pub wait: bool,
 }

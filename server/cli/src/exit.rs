@@ -3,11 +3,12 @@
 //! - 0: success
 //! - 1: failed, or not applied by OpenSaola
 //! - 2: invalid usage
-//! - 3: refused or blocked
+//! - 3: refused or blocked, or the request was declined or withdrawn
 //! - 4: not found
-//! - 5: conflict (busy or outdated)
+//! - 5: conflict (busy, outdated or expired)
 //! - 6: the server is unreachable
 //! - 7: stopped waiting (paused or timed out)
+//! - 8: not started yet: the change was filed as a request
 
 use std::{fmt, process::ExitCode};
 
@@ -28,6 +29,12 @@ pub enum Failure {
     Gateway(String),
     /// The awaited operation hasn't ended, and may need a user to intervene.
     Unfinished(String),
+    /// The change was filed as a request. A script must not carry on as if it had been made.
+    Requested(String),
+    /// The awaited request was declined or withdrawn.
+    Declined(String),
+    /// The awaited request expired or became outdated.
+    Outdated(String),
     /// Any other failure, such as a failed operation or an unreadable response.
     Failed(String),
     /// The reader closed stdout, as `| head` does. This counts as success.
@@ -49,9 +56,11 @@ impl Failure {
             Self::OutputClosed => 0,
             Self::Failed(_) | Self::Gateway(_) => 1,
             Self::Usage(_) => 2,
-            Self::Blocked(_) => 3,
+            Self::Blocked(_) | Self::Declined(_) => 3,
+            Self::Outdated(_) => 5,
             Self::Unreachable(_) => 6,
             Self::Unfinished(_) => 7,
+            Self::Requested(_) => 8,
             Self::Refused(problem) => match (problem.status, problem.kind.as_str()) {
                 (404, _) => 4,
                 (_, "blocked" | "package_blocked" | "operator_blocked") => 3,
@@ -71,6 +80,9 @@ impl fmt::Display for Failure {
             | Self::Failed(text)
             | Self::Gateway(text)
             | Self::Blocked(text)
+            | Self::Requested(text)
+            | Self::Declined(text)
+            | Self::Outdated(text)
             | Self::Unreachable(text)
             | Self::Unfinished(text) => f.write_str(text),
             Self::OutputClosed => f.write_str("output closed"),

@@ -66,13 +66,24 @@ pub fn ensemble(ensemble: &Ensemble, members: &[Member]) -> String {
 }
 
 pub fn plan(plan: &Plan) -> String {
+    format!("{}\n\nTo confirm exactly this: --plan {}", plan_review(plan), plan.fingerprint)
+}
+
+/// Formats a plan's verdict, checks and steps.
+pub fn plan_review(plan: &Plan) -> String {
     let mut steps = table(&["STEP", "WHAT", "QUORUM DURING", "ABOUT"]);
     for (number, step) in plan.steps.iter().enumerate() {
         steps.add_row([(number + 1).to_string(), step.says.clone(), step.quorum.clone(), format!("{} s", step.about_s)]);
     }
-    let guards: Vec<String> = plan.guards.iter().map(|guard| format!("{:7} {} {}", guard.outcome, guard.fact, guard.note)).collect();
+    let mut guards: Vec<String> = plan.guards.iter().map(|guard| format!("{:7} {} {}", guard.outcome, guard.fact, guard.note)).collect();
+    if let Some(policy) = &plan.policy {
+        // Refusals are among the guards, unless the policies couldn't be loaded.
+        let checks = policy.checks.iter().filter(|check| plan.guards.iter().all(|guard| guard.fact != check.fact));
+        guards.extend(checks.map(|check| format!("{:7} {} {}", check.result, check.fact, check.note)));
+        guards.extend(policy.opens_at.as_ref().map(|at| format!("{:7} The earliest start is {at}.", policy.timing)));
+    }
     let head = format!("{} {}: {}", plan.action, full_name(&plan.cluster, &plan.namespace, &plan.ensemble), plan.verdict);
-    format!("{head}\n\n{}\n\n{}\n\nTo confirm exactly this: --plan {}", guards.join("\n"), steps.trim_fmt(), plan.fingerprint)
+    format!("{head}\n\n{}\n\n{}", guards.join("\n"), steps.trim_fmt())
 }
 
 pub fn operations(items: &[OperationRow]) -> String {

@@ -11,7 +11,7 @@ use super::{
     table,
 };
 
-const POLL_INTERVAL: Duration = Duration::from_secs(1);
+pub(crate) const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How long an operation may stay paused before the wait ends. A user may have paused it only briefly.
 const PAUSE_GRACE: Duration = Duration::from_secs(10);
 
@@ -43,7 +43,11 @@ fn wait_state(state: &str, paused_for: Duration) -> WaitState {
 
 /// Polls until the operation finishes, stays paused or exceeds the timeout.
 pub(crate) async fn wait(client: &ApiClient, output: Output, id: &str) -> Result<(), Failure> {
-    let start = Instant::now();
+    wait_since(client, output, id, Instant::now()).await
+}
+
+/// Waits like [`wait`], but counts the timeout from `start`.
+pub(crate) async fn wait_since(client: &ApiClient, output: Output, id: &str, start: Instant) -> Result<(), Failure> {
     let mut paused_since = None::<Instant>;
     loop {
         let response: Reply<Operation> = client.with_retries(async || client.get(&["operations", id], &[]).await).await?;

@@ -1,0 +1,137 @@
+//! Submits a change that the server may file as a request, and follows that request into its operation.
+
+use std::time::{Duration, Instant};
+
+use clap::Args;
+use menagerie_wire::{ChangeRequest, RequestState};
+use serde::{Serialize, de::DeserializeOwned};
+use serde_json::Value;
+
+use super::table;
+use crate::{
+    Failure, Output,
+    client::{ApiClient, Reply},
+    run::show,
+    wait::{POLL_INTERVAL, wait_since},
+};
+
+/// A request can wait for days, so polling slows down to this interval.
+const MAX_POLL_INTERVAL: Duration = Duration::from_secs(5);
+
+/// Options for when a change starts.
+#[derive(Args, Debug, Default)]
+pub struct Schedule {
+    /// Start at this RFC 3339 time, such as 2027-01-09T22:00:00+01:00, or in the next maintenance `window`.
+    #[arg(long, value_name = "TIME")]
+    pub at: Option<String>,
+    /// Skip maintenance windows and freezes for this reason. The owners are notified, and approval still applies.
+    #[arg(long, value_name = "REASON")]
+    pub emergency: Option<String>,
+}
+
+/// Posts a change, and returns the response if it started at once.
+///
+/// Otherwise the change became a request, which is handled by [`report`]. `None` then means that it has been carried out.
+pub(crate) async fn submit<T: DeserializeOwned>(
+    client: &ApiClient,
+    output: Output,
+    path: &[&str],
+    query: &[(&str, &str)],
+    body: &impl Serialize,
+    schedule: &Schedule,
+    should_wait: bool,
+) -> Result<Option<Reply<T>>, Failure> {
+    let mut query = query.to_vec();
+    query.extend(schedule.at.as_deref().map(|at| ("startAt", at)));
+    query.extend(schedule.emergency.as_deref().map(|reason| ("emergency", reason)));
+    let response: Value = match client.post(path, &[query.as_slice(), &[("request", "true")]].concat(), body).await {
+        // An older server rejects the parameter before it changes anything.
+        Err(Failure::Refused(problem)) if problem.status == 400 && problem.detail.contains("unknown field `request`") => {
+            client.post(path, &query, body).await?
+        }
+        response => response?,
+    };
+    if response["kind"] != "request" {
+        return decode(response).map(Some);
+    }
+    report(client, output, &decode(response)?, should_wait).await?;
+    Ok(None)
+}
+
+/// Follows a request that was just filed. Without `should_wait`, prints it and fails with [`Failure::Requested`].
+pub(crate) async fn report(client: &ApiClient, output: Output, request: &Reply<ChangeRequest>, should_wait: bool) -> Result<(), Failure> {
+    let id = &request.body.id;
+    if should_wait {
+        return follow(client, output, id).await;
+    }
+    show(output, request, table::request)?;
+    Err(Failure::Requested(format!("{}. Follow it with: menagerie requests wait {id}", table::status(&request.body))))
+}
+
+/// Polls a request, and then its operation, under one timeout. Progress goes to stderr, so that stdout has only the result.
+pub(super) async fn follow(client: &ApiClient, output: Output, id: &str) -> Result<(), Failure> {
+    let start = Instant::now();
+    let mut last_status = String::new();
+    loop {
+        let reply: Reply<ChangeRequest> = client.with_retries(async || client.get(&["requests", id], &[]).await).await?;
+        if let Some(operation) = &reply.body.operation {
+            eprintln!("request {id} started operation {operation}");
+            return wait_since(client, output, operation, start).await;
+        }
+        let status = table::status(&reply.body);
+        if let Some(outcome) = outcome(reply.body.state, status.clone()) {
+            show(output, &reply, table::request)?;
+            return outcome;
+        }
+        if client.timeouts.completion.is_some_and(|completion| start.elapsed() >= completion) {
+            show(output, &reply, table::request)?;
+            let seconds = start.elapsed().as_secs();
+            return Err(Failure::Unfinished(format!("{status}. Stopped waiting after {seconds} s; the request stays open")));
+        }
+        if status != last_status {
+            eprintln!("{status}");
+            last_status = status;
+        }
+        tokio::time::sleep((start.elapsed() / 60).clamp(POLL_INTERVAL, MAX_POLL_INTERVAL)).await;
+    }
+}
+
+/// Returns how the command ends for a request without an operation, or `None` while that can still change.
+fn outcome(state: RequestState, status: String) -> Option<Result<(), Failure>> {
+    match state {
+        RequestState::Pending | RequestState::Approved | RequestState::Started => None,
+        RequestState::Done => Some(Ok(())),
+        RequestState::Failed => Some(Err(Failure::Failed(status))),
+        RequestState::Declined | RequestState::Withdrawn => Some(Err(Failure::Declined(status))),
+        RequestState::Expired | RequestState::Outdated => Some(Err(Failure::Outdated(status))),
+    }
+}
+
+fn decode<T: DeserializeOwned>(response: Value) -> Result<Reply<T>, Failure> {
+    serde_json::from_value(response).map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::process::ExitCode;
+
+    use super::*;
+
+    #[test]
+    fn request_state_determines_exit_code() {
+        for (state, expected) in [
+            (RequestState::Pending, None),
+            (RequestState::Approved, None),
+            (RequestState::Started, None),
+            (RequestState::Done, Some(0)),
+            (RequestState::Failed, Some(1)),
+            (RequestState::Declined, Some(3)),
+            (RequestState::Withdrawn, Some(3)),
+            (RequestState::Expired, Some(5)),
+            (RequestState::Outdated, Some(5)),
+        ] {
+            let code = outcome(state, String::new()).map(|result| result.err().map_or(ExitCode::SUCCESS, |failure| failure.exit_code()));
+            assert_eq!(code, expected.map(ExitCode::from), "{state:?}");
+        }
+    }
+}
