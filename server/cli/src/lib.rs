@@ -9,6 +9,7 @@ mod create;
 mod exit;
 mod platform;
 mod receiver;
+mod request;
 mod roles;
 mod run;
 mod table;
@@ -25,6 +26,7 @@ pub use create::Create;
 pub use exit::Failure;
 pub use platform::{Operator, Package};
 pub use receiver::ReceiverCommand;
+pub use request::{Requests, Schedule};
 pub use roles::Roles;
 pub use teams::Teams;
 pub use znode::ZnodeCommand;
@@ -41,7 +43,7 @@ pub struct ClientArgs {
     /// The output format.
     #[arg(short, long, value_enum, default_value = "table", global = true)]
     pub output: Output,
-    /// Exit with code 7 if `--wait` or `operations wait` takes longer than this.
+    /// Exit with code 7 if `--wait`, `operations wait` or `requests wait` takes longer than this.
     #[arg(long, value_name = "SECONDS", global = true)]
     pub timeout: Option<u64>,
     /// How long commands that wait or watch retry while the server doesn't respond.
@@ -98,6 +100,9 @@ pub enum ClientCommand {
     /// Inspect and control operations.
     #[command(subcommand)]
     Operations(Operations),
+    /// Inspect and decide changes that wait for approval or for their start time.
+    #[command(subcommand)]
+    Requests(Requests),
     /// Show what teams use.
     #[command(subcommand)]
     Teams(Teams),

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::{
     Change, ClientArgs, ClientCommand, Configure, Confirm, Ensembles, Failure, Operations, Output, PodTemplate,
     client::{ApiClient, Reply},
-    platform, receiver, table, teams,
+    platform, receiver, request, table, teams,
     wait::wait,
     watch, znode,
 };
@@ -35,7 +35,7 @@ impl ClientCommand {
             Self::Ensembles(Ensembles::Watch) => watch::ensembles(&client, output).await,
             Self::Create(args) | Self::Plan(Change::Create(args)) => {
                 let (reason, plan) = actions.confirmation(&args.confirm);
-                actions.post(&["ensembles"], &format!("create {}", args.ensemble), &args.body(reason, plan)?, args.confirm.wait).await
+                actions.post(&["ensembles"], &format!("create {}", args.ensemble), &args.body(reason, plan)?, &args.confirm).await
             }
             Self::Scale(args) | Self::Plan(Change::Scale(args)) => {
                 let body = |reason, plan| wire::ScaleTo { members: args.members, reason, plan };
@@ -89,6 +89,7 @@ impl ClientCommand {
             Self::Teams(command) => teams::run(&client, output, command).await,
             Self::Roles(command) => command.run(&client, output).await,
             Self::Receivers(command) => receiver::run(&client, output, command).await,
+            Self::Requests(command) => request::run(&client, output, command).await,
             Self::Znodes(command) => znode::run(&client, output, command).await,
         }
     }
@@ -141,10 +142,10 @@ impl Actions<'_> {
         body: impl FnOnce(String, Option<String>) -> B,
     ) -> Result<(), Failure> {
         let (reason, plan) = self.confirmation(confirm);
-        self.post(&ensemble_path(ensemble, &[action])?, &format!("{action} {ensemble}"), &body(reason, plan), confirm.wait).await
+        self.post(&ensemble_path(ensemble, &[action])?, &format!("{action} {ensemble}"), &body(reason, plan), confirm).await
     }
 
-    async fn post(&self, path: &[&str], description: &str, body: &impl Serialize, should_wait: bool) -> Result<(), Failure> {
+    async fn post(&self, path: &[&str], description: &str, body: &impl Serialize, confirm: &Confirm) -> Result<(), Failure> {
         if self.is_dry_run {
             let plan: Reply<Plan> = self.client.post(path, &[("dryRun", "true")], body).await?;
             show(self.output, &plan, table::plan)?;
@@ -153,8 +154,9 @@ impl Actions<'_> {
                 _ => Ok(()),
             };
         }
-        let operation: Reply<Operation> = self.client.post(path, &[], body).await?;
-        if should_wait {
+        let started = request::submit::<Operation>(self.client, self.output, path, &[], body, &confirm.schedule, confirm.wait).await?;
+        let Some(operation) = started else { return Ok(()) };
+        if confirm.wait {
             wait(self.client, self.output, &operation.body.row.id).await
         } else {
             show(self.output, &operation, table::operation)
