@@ -1,0 +1,20 @@
+//! Messages of the form that onboards a team.
+
+use menagerie_model::{access::Role, onboarding::TeamWarning};
+
+pub struct OnboardingMessages {
+    pub title: &'static str,
+    pub intro: &'static str,
+    pub people: [&'static str; 2],
+    pub role_hint: fn(Role) -> &'static str,
+    pub more_roles: &'static str,
+    pub create_accounts: &'static str,
+    pub new_account: fn(&str) -> String,
+    pub group: fn(&str) -> String,
+    pub warning: fn(TeamWarning) -> &'static str,
+    pub submit: fn(&str) -> String,
+    pub done: fn(&str) -> String,
+    pub done_hint: &'static str,
+    pub passwords: [&'static str; 2],
+    pub open_team: &'static str,
+}

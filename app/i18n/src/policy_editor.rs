@@ -1,0 +1,42 @@
+//! Messages of the pages that list, show and edit policies.
+
+use menagerie_model::policy::PolicyField;
+
+pub struct PolicyEditorMessages {
+    pub title: &'static str,
+    pub intro: &'static str,
+    pub empty: [&'static str; 2],
+    pub add: &'static str,
+    pub edit: &'static str,
+    pub restrictions: &'static str,
+    pub changed: &'static str,
+    pub first_page: &'static str,
+    pub policy_of: fn(&str) -> String,
+    pub unreadable: &'static str,
+    pub no_policy: [&'static str; 2],
+    pub also_applies: &'static str,
+    pub unrestricted: &'static str,
+    pub read_only: &'static str,
+    pub delete: &'static str,
+    pub delete_hint: &'static str,
+    /// The heading of a section of the form, as are the next five fields.
+    pub team: &'static str,
+    pub sizes: &'static str,
+    pub ceilings: [&'static str; 2],
+    pub rules: [&'static str; 2],
+    pub times: [&'static str; 2],
+    pub pods: [&'static str; 2],
+    pub scope_hint: &'static str,
+    pub hint: fn(PolicyField) -> &'static str,
+    pub review: &'static str,
+    pub review_title: &'static str,
+    /// The columns of the comparison: the field, and its old and new value.
+    pub columns: [&'static str; 3],
+    pub overruled: fn(&str) -> String,
+    pub unlisted_version: &'static str,
+    pub unchanged: &'static str,
+    pub conflict: [&'static str; 2],
+    pub reason_hint: &'static str,
+    pub save: &'static str,
+    pub back: &'static str,
+}
