@@ -21,6 +21,7 @@ mod manifest;
 mod no_access;
 mod node;
 mod objects;
+mod onboarding;
 mod operation;
 mod operator;
 mod owner;
@@ -30,6 +31,7 @@ mod package_update;
 mod plan;
 mod pod_template;
 mod policy;
+mod policy_editor;
 mod preflight;
 mod problem;
 mod publish;
@@ -101,6 +103,8 @@ pub static PAGES: PageMessages = PageMessages {
     plan: plan::PLAN,
     pod_template: pod_template::POD_TEMPLATE,
     policy: policy::POLICY,
+    policy_editor: policy_editor::POLICY_EDITOR,
+    onboarding: onboarding::ONBOARDING,
     problem: problem::PROBLEMS,
     publish: publish::PUBLISH,
     replace: replace::REPLACE,

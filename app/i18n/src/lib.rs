@@ -31,6 +31,7 @@ pub mod logs;
 pub mod manifest;
 pub mod number;
 pub mod objects;
+pub mod onboarding;
 pub mod operation;
 pub mod operator;
 pub mod owner;
@@ -38,6 +39,7 @@ pub mod package;
 pub mod plan;
 pub mod pod_template;
 pub mod policy;
+pub mod policy_editor;
 pub mod problem;
 pub mod publish;
 pub mod quorum_bar;
@@ -113,6 +115,8 @@ pub struct PageMessages {
     pub package: package::PackageMessages,
     pub plan: plan::PlanMessages,
     pub policy: policy::PolicyMessages,
+    pub policy_editor: policy_editor::PolicyEditorMessages,
+    pub onboarding: onboarding::OnboardingMessages,
     pub problem: problem::ProblemMessages,
     pub request: request::RequestMessages,
     pub restart: restart::RestartMessages,

@@ -29,6 +29,7 @@ mod manifest;
 mod no_access;
 mod node;
 mod objects;
+mod onboarding;
 mod operation;
 mod operator;
 mod owner;
@@ -38,6 +39,7 @@ mod package_update;
 mod plan;
 mod pod_template;
 mod policy;
+mod policy_editor;
 mod preflight;
 mod problem;
 mod publish;
@@ -109,6 +111,8 @@ pub static PAGES: PageMessages = PageMessages {
     plan: plan::PLAN,
     pod_template: pod_template::POD_TEMPLATE,
     policy: policy::POLICY,
+    policy_editor: policy_editor::POLICY_EDITOR,
+    onboarding: onboarding::ONBOARDING,
     problem: problem::PROBLEMS,
     publish: publish::PUBLISH,
     replace: replace::REPLACE,

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    access::PemError,
+    access::{PemError, Role},
     action::{
         create::platform::MissingPrerequisite,
         pod_template::{PodFieldError, PodKey},
@@ -13,6 +13,7 @@ use crate::{
     ensemble::driver::DriverKind,
     kubernetes::node::NodeFit,
     name::LabelError,
+    onboarding::OnboardingError,
     policy::{PolicyError, PolicyField},
     receiver::ReceiverError,
     znode::change::{QuotaLimit, ZnodeInputError},
@@ -100,6 +101,8 @@ pub enum Field {
     Host,
     /// How long alerts are muted.
     Hours,
+    /// The accounts and groups that get a role in a new team.
+    Grantees(Role),
     /// A quota limit.
     Quota(QuotaLimit),
     /// A ZooKeeper setting.
@@ -130,6 +133,7 @@ impl Field {
             Field::StartAt => "startAt",
             Field::Emergency => "emergency",
             Field::Account => "account",
+            Field::Grantees(role) => role.key(),
             Field::Group => "group",
             Field::Kind => "kind",
             Field::Role => "role",
@@ -261,6 +265,7 @@ pub enum FieldError {
     },
     /// A clock change skips or repeats the local time.
     AmbiguousLocalTime,
+    Onboarding(OnboardingError),
     /// Not a label selector.
     NotASelector,
     /// A threshold was given for a rule that has none.

@@ -67,6 +67,7 @@ impl FormError {
             "no_ensemble" | "no_request" | "no_account" | "no_such_grant" | "no_policy" | "no_cluster" | "no_package" | "no_operator" => {
                 Some(404)
             }
+            "changed" => Some(412),
             "too_large" => Some(413),
             "sign_in_refused" | "signed_out" | "token_refused" | "company_refused" => Some(401),
             "sign_in_slowed" => Some(429),

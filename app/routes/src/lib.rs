@@ -13,6 +13,7 @@ mod form_error;
 mod history;
 mod packages;
 mod page_kind;
+mod policies;
 mod query;
 mod requests;
 mod teams;
@@ -47,6 +48,7 @@ use menagerie_model::{
 pub use packages::{new_operator, operator, operators_after, package, package_update, packages, packages_after, publish};
 pub use page_kind::{PageKind, page_kind};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+pub use policies::{delete_policy, edit_policy, new_team, policies, policy};
 pub use query::{clear_field, parse_query};
 pub use requests::{SubmitForm, decide_request, request, requests};
 pub use teams::{team, team_with, teams, teams_csv, teams_with};
