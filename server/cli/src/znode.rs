@@ -6,11 +6,13 @@ mod folder;
 mod import;
 mod run;
 mod source;
+mod submit;
 
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 pub(crate) use run::run;
+use submit::SubmitArgs;
 
 /// Read and change znodes.
 #[derive(Subcommand, Debug)]
@@ -151,6 +153,8 @@ pub enum ZnodeCommand {
         ensemble: String,
         /// The change's number, as shown by `changes`.
         number: i64,
+        #[command(flatten)]
+        submit: SubmitArgs,
     },
     /// Export a znode and everything below it as JSON lines, or into a folder.
     Export {
@@ -202,6 +206,15 @@ pub enum ZnodeCommand {
         /// The reason, recorded in the audit log.
         #[arg(long, default_value = "")]
         reason: String,
+        /// Start at this RFC 3339 time, such as 2027-01-09T22:00:00+01:00.
+        #[arg(long, value_name = "TIME")]
+        start_at: Option<String>,
+        /// Skip freezes for this reason. The owners are notified, and approval still applies.
+        #[arg(long, value_name = "REASON")]
+        emergency: Option<String>,
+        /// If the restore needs approval or starts later, wait for that too.
+        #[arg(long)]
+        wait: bool,
     },
     /// Show the largest subtrees below a znode.
     Usage {
@@ -231,6 +244,8 @@ pub struct ImportArgs {
     /// The reason, recorded in the audit log.
     #[arg(long, default_value = "")]
     pub reason: String,
+    #[command(flatten)]
+    pub submit: SubmitArgs,
 }
 
 /// The znode to change, and the reason.
@@ -249,6 +264,8 @@ pub struct TargetArgs {
     /// The czxid that you read, e.g. 0x100000002. A znode that was recreated since is left unchanged.
     #[arg(long)]
     pub czxid: Option<String>,
+    #[command(flatten)]
+    pub submit: SubmitArgs,
 }
 
 /// The znode's data.

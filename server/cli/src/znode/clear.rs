@@ -1,5 +1,6 @@
 //! Deletes the children of a znode, one batch after another.
 
+use menagerie_model::direct_change::MAX_WRITES;
 use menagerie_wire::{ChildrenCleared, ClearZnode, ZnodeChangeResult};
 use serde_json::json;
 
@@ -12,6 +13,7 @@ use super::{
     },
     TargetArgs,
     run::fetch_stat,
+    submit::too_many_batches,
 };
 
 /// Limit on consecutive batches that delete nothing because clients changed the znodes first.
@@ -28,6 +30,7 @@ pub(crate) async fn clear(client: &ApiClient, output: Output, target: &TargetArg
         confirm: target.confirm.clone(),
         reason: target.reason.clone(),
     };
+    let endpoint = ensemble_path(&target.ensemble, &["znode", "clear"])?;
     let mut deleted = 0;
     let mut skipped = 0;
     let mut remaining = u64::try_from(stat.num_children).unwrap_or_default();
@@ -35,8 +38,18 @@ pub(crate) async fn clear(client: &ApiClient, output: Output, target: &TargetArg
     let mut idle_batches = 0;
     while remaining > 0 && deleted < limit {
         body.batch = Some(u32::try_from(batch.min(limit - deleted)).unwrap_or(u32::MAX));
-        let response: ZnodeChangeResult = match client.post(&ensemble_path(&target.ensemble, &["znode", "clear"])?, &[], &body).await {
-            Ok(response) => response,
+        let response: ZnodeChangeResult = match target.submit.post_batch(client, &endpoint, &body).await {
+            Ok(Some(response)) => response,
+            Ok(None) if has_started || remaining.min(limit) > batch.min(MAX_WRITES as u64) => {
+                return Err(too_many_batches(
+                    deleted,
+                    &format!("Request one batch at a time with --limit {}", batch.min(MAX_WRITES as u64)),
+                ));
+            }
+            Ok(None) => match target.submit.post::<ZnodeChangeResult>(client, output, &endpoint, &body).await? {
+                Some(reply) => reply.body,
+                None => return Ok(()),
+            },
             Err(failure) => match skipped_count(&failure) {
                 // Consumers deleted the remaining children since the last batch.
                 Some(count) if has_started || count == 0 => {

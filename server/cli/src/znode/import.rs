@@ -7,11 +7,13 @@ use serde_json::json;
 
 use super::{
     super::{
-        Failure,
+        Failure, Output,
         client::{ApiClient, Reply},
-        run::ensemble_path,
+        run::{ensemble_path, show},
+        table,
     },
     ImportArgs,
+    submit::too_many_batches,
 };
 
 const MAX_BATCH_BYTES: usize = 1_500_000;
@@ -30,6 +32,7 @@ pub struct Import<'a> {
     batch_bytes: usize,
     /// Sequence counters. Sent last, because creating a child advances its parent's counter.
     counters: Vec<ZnodeCounter>,
+    has_sent: bool,
     totals: ZnodesImported,
 }
 
@@ -46,6 +49,7 @@ impl<'a> Import<'a> {
             batch: Vec::new(),
             batch_bytes: 0,
             counters: Vec::new(),
+            has_sent: false,
             totals: ZnodesImported::default(),
         })
     }
@@ -78,9 +82,25 @@ impl<'a> Import<'a> {
         Ok(())
     }
 
-    /// Sends the last batch and the counters, and returns the totals.
-    pub async fn finish(mut self) -> Result<Reply<ZnodesImported>, Failure> {
-        self.send(&[]).await?;
+    /// Sends the last batch and the counters, and prints the totals. An import of a single batch can become a request.
+    pub async fn finish(mut self, output: Output) -> Result<(), Failure> {
+        let mut body = self.take_batch(&[]);
+        let imported = match self.post(&body).await? {
+            Some(imported) => imported,
+            None if self.has_sent => return Err(self.too_large()),
+            None => {
+                // The request must carry the counters, because no batch follows it.
+                for znode in &mut body.znodes {
+                    znode.sequence = self.counters.iter().find(|counter| counter.path == znode.path).map_or(0, |counter| counter.sequence);
+                }
+                self.counters.clear();
+                match self.options.submit.post::<ZnodesImported>(self.client, output, &self.endpoint, &body).await? {
+                    Some(reply) => reply.body,
+                    None => return Ok(()),
+                }
+            }
+        };
+        self.add_to_totals(imported);
         for counters in std::mem::take(&mut self.counters).chunks(MAX_BATCH_COUNTERS) {
             self.send(counters).await?;
         }
@@ -89,20 +109,42 @@ impl<'a> Import<'a> {
         if let Some(fields) = json.as_object_mut() {
             fields.remove("number");
         }
-        Ok(Reply { body: self.totals, json })
+        show(output, &Reply { body: self.totals, json }, table::import_totals)
     }
 
     async fn send(&mut self, counters: &[ZnodeCounter]) -> Result<(), Failure> {
-        let query: &[(&str, &str)] = if self.options.dry_run { &[("dryRun", "true")] } else { &[] };
-        let body = ImportZnodes {
+        let body = self.take_batch(counters);
+        let imported = self.post(&body).await?.ok_or_else(|| self.too_large())?;
+        self.has_sent = true;
+        self.add_to_totals(imported);
+        Ok(())
+    }
+
+    /// Returns `None` if the batch would have to wait as a request.
+    async fn post(&self, body: &ImportZnodes) -> Result<Option<ZnodesImported>, Failure> {
+        if self.options.dry_run {
+            return self.client.post(&self.endpoint, &[("dryRun", "true")], body).await.map(Some);
+        }
+        self.options.submit.post_batch(self.client, &self.endpoint, body).await
+    }
+
+    fn too_large(&self) -> Failure {
+        let way_out = format!("Import parts of at most {MAX_BATCH_ZNODES} znodes and {MAX_BATCH_BYTES} bytes, restore a backup");
+        too_many_batches(self.totals.created + self.totals.replaced, &way_out)
+    }
+
+    fn take_batch(&mut self, counters: &[ZnodeCounter]) -> ImportZnodes {
+        self.batch_bytes = 0;
+        ImportZnodes {
             znodes: std::mem::take(&mut self.batch),
             counters: counters.to_vec(),
             substitute_acl: self.options.substitute_acl.clone(),
             replace: self.options.replace,
             reason: self.options.reason.clone(),
-        };
-        self.batch_bytes = 0;
-        let imported: ZnodesImported = self.client.post(&self.endpoint, query, &body).await?;
+        }
+    }
+
+    fn add_to_totals(&mut self, imported: ZnodesImported) {
         self.totals.created += imported.created;
         self.totals.replaced += imported.replaced;
         self.totals.same += imported.same;
@@ -110,7 +152,6 @@ impl<'a> Import<'a> {
         self.totals.first.extend(imported.first);
         self.totals.first.truncate(MAX_LISTED_CONFLICTS);
         self.totals.counters_behind.extend(imported.counters_behind);
-        Ok(())
     }
 }
 

@@ -22,13 +22,14 @@ use super::{
         run::{ensemble_path, fetch_all, show, show_list},
         table,
     },
-    DataArgs, TargetArgs, ZnodeCommand,
+    DataArgs, SubmitArgs, TargetArgs, ZnodeCommand,
     clear::clear,
     export::Export,
     folder,
     import::Import,
     source,
 };
+use crate::request::Schedule;
 
 /// Runs a subcommand and prints its result.
 pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeCommand) -> Result<(), Failure> {
@@ -56,7 +57,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
                 reason: target.reason.clone(),
                 ..CreateZnode::default()
             };
-            post_change(client, output, &target.ensemble, "create", &body).await
+            post_change(client, output, (&target.ensemble, &target.submit), "create", &body).await
         }
         ZnodeCommand::Set { target, data, version } => {
             let version = version_or_current(client, target, |stat| stat.version, *version).await?;
@@ -70,7 +71,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
                 null: data.null,
                 ..WriteZnode::default()
             };
-            post_change(client, output, &target.ensemble, "write", &body).await
+            post_change(client, output, (&target.ensemble, &target.submit), "write", &body).await
         }
         ZnodeCommand::Acl { target, entries, version, all } => {
             let version = version_or_current(client, target, |stat| stat.aversion, *version).await?;
@@ -85,7 +86,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
                 below: *all,
                 ..SetZnodeAcl::default()
             };
-            post_change(client, output, &target.ensemble, "acl", &body).await
+            post_change(client, output, (&target.ensemble, &target.submit), "acl", &body).await
         }
         ZnodeCommand::Quota { target, znodes, bytes, hard_znodes, hard_bytes } => {
             let body = SetZnodeQuota {
@@ -99,10 +100,14 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
                 hard_bytes: parse_amount("--hard-bytes", hard_bytes.as_deref())?,
                 version: None,
             };
-            post_change(client, output, &target.ensemble, "quota", &body).await
+            post_change(client, output, (&target.ensemble, &target.submit), "quota", &body).await
         }
-        ZnodeCommand::Copy { target, to } => post_change(client, output, &target.ensemble, "copy", &copy_body(target, to)).await,
-        ZnodeCommand::Move { target, to } => post_change(client, output, &target.ensemble, "move", &copy_body(target, to)).await,
+        ZnodeCommand::Copy { target, to } => {
+            post_change(client, output, (&target.ensemble, &target.submit), "copy", &copy_body(target, to)).await
+        }
+        ZnodeCommand::Move { target, to } => {
+            post_change(client, output, (&target.ensemble, &target.submit), "move", &copy_body(target, to)).await
+        }
         ZnodeCommand::Delete { target, dry_run: true, .. } => show(output, &plan_deletion(client, target).await?, table::deletion_plan),
         ZnodeCommand::Delete { target, all, newest, .. } => delete(client, output, target, *all, newest.as_deref()).await,
         ZnodeCommand::Clear { target, limit, batch } => clear(client, output, target, limit.unwrap_or(u64::MAX), *batch).await,
@@ -110,8 +115,8 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             let changes: Page<_> = client.get(&ensemble_path(ensemble, &["znode", "changes"])?, &[("path", path)]).await?;
             show_list(output, changes.items, table::changes)
         }
-        ZnodeCommand::Undo { ensemble, number } => {
-            post_change(client, output, ensemble, "undo", &UndoZnodeChange { number: *number }).await
+        ZnodeCommand::Undo { ensemble, number, submit } => {
+            post_change(client, output, (ensemble, submit), "undo", &UndoZnodeChange { number: *number }).await
         }
         ZnodeCommand::Export { ensemble, path, to } => {
             let export = Export::start(client, ensemble, path).await?;
@@ -132,7 +137,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             for znode in source::read(from)? {
                 import.add(znode?).await?;
             }
-            show(output, &import.finish().await?, table::import_totals)
+            import.finish(output).await
         }
         ZnodeCommand::Transfer { ensemble, to, .. } if ensemble == to => {
             Err(Failure::Usage("within one ensemble, use `menagerie znodes copy`".into()))
@@ -143,16 +148,17 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             while let Some(znode) = export.next().await? {
                 import.add(znode).await?;
             }
-            show(output, &import.finish().await?, table::import_totals)
+            import.finish(output).await
         }
-        ZnodeCommand::Restore { ensemble, into, at, substitute_acl, reason } => {
+        ZnodeCommand::Restore { ensemble, into, at, substitute_acl, reason, start_at, emergency, wait } => {
             let request = NewRestore {
                 into: into.clone(),
                 at: at.clone().unwrap_or_default(),
                 substitute_acl: substitute_acl.clone(),
                 reason: reason.clone(),
             };
-            restore(client, output, ensemble, &request).await
+            let schedule = Schedule { at: start_at.clone(), emergency: emergency.clone() };
+            restore(client, output, ensemble, &request, &SubmitArgs { schedule, wait: *wait }).await
         }
         ZnodeCommand::Usage { ensemble, path } => {
             show(output, &client.get(&ensemble_path(ensemble, &["znode", "usage"])?, &[("path", path)]).await?, table::usage)
@@ -186,7 +192,7 @@ async fn delete(client: &ApiClient, output: Output, target: &TargetArgs, all: Op
             Some(reason) => warn_and_confirm(&format!("this can't be undone: {}", reason.replace('_', " ")), "nothing was deleted")?,
         }
     }
-    post_change(client, output, &target.ensemble, "delete", &body).await
+    post_change(client, output, (&target.ensemble, &target.submit), "delete", &body).await
 }
 
 /// Prompts for confirmation if the ACL may lock Menagerie out.
@@ -237,8 +243,15 @@ fn copy_body(target: &TargetArgs, to: &str) -> CopyZnode {
     }
 }
 
-async fn post_change(client: &ApiClient, output: Output, ensemble: &str, action: &str, body: &impl Serialize) -> Result<(), Failure> {
-    show(output, &client.post(&ensemble_path(ensemble, &["znode", action])?, &[], body).await?, table::change_result)
+async fn post_change(
+    client: &ApiClient,
+    output: Output,
+    (ensemble, submit): (&str, &SubmitArgs),
+    action: &str,
+    body: &impl Serialize,
+) -> Result<(), Failure> {
+    let applied = submit.post(client, output, &ensemble_path(ensemble, &["znode", action])?, body).await?;
+    applied.map_or(Ok(()), |applied| show(output, &applied, table::change_result))
 }
 
 fn parse_amount(option: &str, input: Option<&str>) -> Result<Option<u64>, Failure> {
@@ -265,14 +278,17 @@ fn read_base64(data: &DataArgs) -> Result<String, Failure> {
 const RESTORE_POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Starts a restore and waits for it. Fails if a znode, a subtree or a sequence counter is known to be missing.
-async fn restore(client: &ApiClient, output: Output, ensemble: &str, request: &NewRestore) -> Result<(), Failure> {
+async fn restore(client: &ApiClient, output: Output, ensemble: &str, request: &NewRestore, submit: &SubmitArgs) -> Result<(), Failure> {
     let endpoint = ensemble_path(ensemble, &["restores"])?;
-    let mut reply: Reply<Restore> = client.post(&endpoint, &[], request).await?;
+    let mut reply: Reply<Restore> = match submit.post(client, output, &endpoint, request).await? {
+        Some(started) => started,
+        // A request is done once its restore has begun.
+        None => find_restore(client, &endpoint, |restore| restore.into == request.into.trim()).await?,
+    };
     while reply.body.state == "running" {
         tokio::time::sleep(RESTORE_POLL_INTERVAL).await;
-        let restores: Page<Reply<Restore>> = client.with_retries(async || client.get(&endpoint, &[]).await).await?;
-        let current = restores.items.into_iter().find(|item| item.body.number == reply.body.number);
-        reply = current.ok_or_else(|| Failure::Failed("the restore is no longer listed; the audit has its result".into()))?;
+        let number = reply.body.number;
+        reply = find_restore(client, &endpoint, |restore| restore.number == number).await?;
     }
     let restore = &reply.body;
     let Restore { into, same, different, counters_behind, .. } = restore;
@@ -294,6 +310,13 @@ async fn restore(client: &ApiClient, output: Output, ensemble: &str, request: &N
         )),
         None => Ok(()),
     }
+}
+
+/// Returns the newest restore that matches.
+async fn find_restore(client: &ApiClient, endpoint: &[&str], matches: impl Fn(&Restore) -> bool) -> Result<Reply<Restore>, Failure> {
+    let restores: Page<Reply<Restore>> = client.with_retries(async || client.get(endpoint, &[]).await).await?;
+    let found = restores.items.into_iter().find(|item| matches(&item.body));
+    found.ok_or_else(|| Failure::Failed("the restore is no longer listed; the audit has its result".into()))
 }
 
 fn restore_warnings(restore: &Restore) -> String {
