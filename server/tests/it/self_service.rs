@@ -4,4 +4,5 @@ mod ceilings;
 mod policy_rules;
 
 mod account_control;
+mod receivers;
 mod temporary_roles;
