@@ -88,3 +88,6 @@ impl Caller {
         }
     }
 }
+
+#[cfg(test)]
+mod tests;

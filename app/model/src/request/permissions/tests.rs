@@ -1,0 +1,85 @@
+use super::*;
+use crate::{
+    EnsembleName, Role, Timestamp,
+    access::Binding,
+    plan::Intent,
+    request::{
+        RequestAction::{Approve, Decline, Override, Withdraw},
+        RequestId, RequestState, StartTime, Subject,
+    },
+};
+
+const INSIDE: [&str; 4] = ["*", "alpha", "alpha/orders", "alpha/orders/zk"];
+const OUTSIDE: [&str; 3] = ["beta", "alpha/order", "alpha/orders/zk2"];
+
+fn restart(state: RequestState) -> ChangeRequest {
+    let ensemble = EnsembleName::new("alpha", "orders", "zk");
+    let subject = Subject::Operation { ensemble, uid: "1".into(), intent: Intent::RESTART, warnings: Vec::new() };
+    ChangeRequest {
+        id: RequestId("1".into()),
+        scope: subject.scope(),
+        subject,
+        state,
+        reason: "CHG-1".into(),
+        requested_by: "mei".into(),
+        requested_at: Timestamp::from_ms(0),
+        start: StartTime::Now,
+        expires_at: Timestamp::from_ms(1),
+        approval: None,
+        emergency: None,
+        closure: None,
+        cause: None,
+        operation: None,
+        ended_at: None,
+    }
+}
+
+fn caller(role: Role, scope: &str, is_requester: bool) -> Caller {
+    let rights = Rights::new(vec![Binding { role, scope: scope.parse().unwrap() }]);
+    Caller { rights, is_requester, is_person: true, shares_control: false }
+}
+
+fn permitted(caller: &Caller, state: RequestState) -> Vec<RequestAction> {
+    RequestAction::ALL.into_iter().filter(|action| caller.check(*action, &restart(state)).is_ok()).collect()
+}
+
+#[test]
+fn every_role_scope_and_state_permits_only_its_actions() {
+    for (role, is_requester) in Role::ALL.into_iter().flat_map(|role| [(role, false), (role, true)]) {
+        for state in RequestState::ALL {
+            let expected: &[RequestAction] = match (role, is_requester, state) {
+                (Role::Admin | Role::Approver, false, RequestState::Pending) => &[Approve, Decline],
+                (Role::Admin | Role::Approver, false, RequestState::Approved) => &[Decline, Override],
+                (Role::Admin, true, RequestState::Pending) => &[Decline, Withdraw],
+                (Role::Admin, true, RequestState::Approved) => &[Decline, Withdraw, Override],
+                (Role::Approver, true, RequestState::Pending | RequestState::Approved) => &[Decline],
+                (Role::Operator, true, RequestState::Pending) => &[Withdraw],
+                (Role::Operator, true, RequestState::Approved) => &[Withdraw, Override],
+                _ => &[],
+            };
+            let case = format!("{role:?}, requester: {is_requester}, {state:?}");
+            for scope in INSIDE {
+                assert_eq!(permitted(&caller(role, scope, is_requester), state), expected, "{case}, {scope}");
+            }
+            for scope in OUTSIDE {
+                let errors = RequestAction::ALL.map(|action| caller(role, scope, is_requester).check(action, &restart(state)).unwrap_err());
+                assert_eq!(errors.map(|error| error.key()), ["no_request"; 4], "{case}, {scope}");
+            }
+            assert!(permitted(&caller(role, "alpha:/config", is_requester), state).is_empty(), "{case}");
+        }
+    }
+}
+
+#[test]
+fn approval_needs_second_person() {
+    let admin = || caller(Role::Admin, "*", false);
+    for (caller, refusal) in [
+        (admin(), None),
+        (Caller { is_requester: true, ..admin() }, Some(ApprovalRefusal::OwnRequest)),
+        (Caller { is_person: false, ..admin() }, Some(ApprovalRefusal::ServiceAccount)),
+        (Caller { shares_control: true, ..admin() }, Some(ApprovalRefusal::SharedControl)),
+    ] {
+        let abilities = caller.abilities(&restart(RequestState::Pending));
+        assert_eq!((abilities.refusal, abilities.actions.contains(&Approve)), (refusal, refusal.is_none()));
+    }
+}
