@@ -38,6 +38,7 @@ mod operation_votes;
 mod operators;
 mod packages;
 mod port_forward;
+mod request_election;
 mod rest_curl;
 mod rest_retries;
 mod retained_volumes;

@@ -30,6 +30,7 @@ use Requirement::{Anywhere, Global, OnCluster, OnEnsemble, SignedIn};
 /// - `{n}`: the same, as arguments of a server function
 /// - `{ns}`: the namespace
 /// - `{o}`: an operation on that ensemble
+/// - `{r}`: a restart of that ensemble, scheduled by the administrator
 /// - `{admin}`: the account of a global administrator
 const ROUTES: &[(&str, &str, Requirement)] = &[
     ("GET", "/", SignedIn),
@@ -74,6 +75,11 @@ const ROUTES: &[(&str, &str, Requirement)] = &[
     ("GET", "/views", SignedIn),
     ("GET", "/search?q=zk", SignedIn),
     ("GET", "/objects/{e}/hide", OnEnsemble(Verb::Configure)),
+    ("GET", "/requests", SignedIn),
+    ("GET", "/requests/{r}", OnEnsemble(Verb::View)),
+    ("GET", "/ui/list_requests", SignedIn),
+    ("GET", "/ui/get_request?id={r}", OnEnsemble(Verb::View)),
+    ("POST", "/requests/{r}/decline", OnEnsemble(Verb::Approve)),
     ("GET", "/operations", SignedIn),
     ("GET", "/operations/{o}", OnEnsemble(Verb::View)),
     ("GET", "/audit", Anywhere(Verb::AuditRead)),
@@ -309,6 +315,14 @@ const REST_OPERATIONS: &[(&str, Requirement, &str)] = &[
     ("pauseOperation", OnEnsemble(Verb::Restart), "{}"),
     ("continueOperation", OnEnsemble(Verb::Restart), "{}"),
     ("abortOperation", OnEnsemble(Verb::Restart), "{}"),
+    ("listRequests", SignedIn, ""),
+    ("getRequest", OnEnsemble(Verb::View), ""),
+    ("previewRequest", OnEnsemble(Verb::View), ""),
+    ("approveRequest", OnEnsemble(Verb::Approve), "{}"),
+    ("declineRequest", OnEnsemble(Verb::Approve), "{}"),
+    // The tokens belong to the requester.
+    ("withdrawRequest", OnEnsemble(Verb::Restart), "{}"),
+    ("overrideRequest", OnEnsemble(Verb::Restart), "{}"),
     ("listAudit", Anywhere(Verb::AuditRead), ""),
     ("exportAudit", Anywhere(Verb::AuditRead), ""),
     ("exportAuditLines", Anywhere(Verb::AuditRead), ""),

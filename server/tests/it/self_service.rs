@@ -5,4 +5,5 @@ mod policy_rules;
 
 mod account_control;
 mod receivers;
+mod request_lifecycle;
 mod temporary_roles;

@@ -7,6 +7,7 @@ use menagerie_model::{
     EnsembleName, OperationId,
     access::{Role, Verb},
     plan::Intent,
+    timestamp::DAY,
 };
 use reqwest::Response;
 use server::http::{simple_action_routes, ui::page_routes};
@@ -58,6 +59,7 @@ fn classify(response: &Response) -> Outcome {
         404 => Outcome::Hidden,
         303 if redirect.contains("problem=forbidden") => Outcome::Forbidden,
         303 if redirect.contains("problem=no_ensemble") || redirect.contains("problem=no_operation") => Outcome::Hidden,
+        303 if redirect.contains("problem=no_request") => Outcome::Hidden,
         _ => Outcome::Allowed,
     }
 }
@@ -66,6 +68,7 @@ fn classify(response: &Response) -> Outcome {
 struct Placeholders<'a> {
     namespace: &'a str,
     operation: &'a OperationId,
+    request: &'a str,
     admin: &'a str,
 }
 
@@ -77,6 +80,7 @@ impl Placeholders<'_> {
             .replace("{ns}", namespace)
             .replace("{e}", &format!("test/{namespace}/zk"))
             .replace("{n}", &name)
+            .replace("{r}", self.request)
             .replace("{o}", &self.operation.0);
         path.replace("{admin}", self.admin)
     }
@@ -98,6 +102,7 @@ async fn request_rest(client: &ApiClient, operation: &Operation, body: &str, tar
         ("/clusters/nothing/operators", "/clusters/test/operators"),
         ("/objects/nothing/nothing/nothing/nothing", "/objects/{e}/hide"),
         ("/operations/nothing", "/operations/{o}"),
+        ("/requests/nothing", "/requests/{r}"),
         ("/people/nothing", "/people/{admin}"),
     ];
     let path = replacements.iter().fold(operation.path.clone(), |path, (pattern, replacement)| path.replacen(pattern, replacement, 1));
@@ -117,7 +122,7 @@ async fn request_rest(client: &ApiClient, operation: &Operation, body: &str, tar
 fn normalize_route(method: &str, path: &str) -> String {
     let path = path.split('?').next().unwrap_or_default().replace("{e}", "x/x/x");
     let parts = path.split('/').map(|part| {
-        if part.starts_with(['{', ':']) || ["nothing", "pause", "test", "remove", "hide", "write", "1"].contains(&part) {
+        if part.starts_with(['{', ':']) || ["nothing", "pause", "decline", "test", "remove", "hide", "write", "1"].contains(&part) {
             "x"
         } else {
             part
@@ -186,6 +191,17 @@ async fn run_restart(server: &TestServer, namespace: &str) -> OperationId {
     id
 }
 
+/// Schedules a restart for tomorrow, and returns the request's ID.
+async fn schedule_restart(server: &TestServer, namespace: &str) -> String {
+    let services = &server.app.services;
+    let name = EnsembleName::new("test", namespace, "zk");
+    operations::wait_for_plan(services, &name, &Intent::RESTART).await;
+    let path = format!("/ensembles/{name}/restart?startAt={}", services.clock.now().plus_ms(DAY).rfc3339());
+    let (status, request) = api_client(server, "operator", "*").await.post(&path, &serde_json::json!({"reason": "x"})).await;
+    assert_eq!(status, 202, "{request}");
+    request["id"].as_str().unwrap().to_owned()
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn every_role_gets_expected_outcome_on_every_route() {
     let (inside, outside) = tokio::join!(Members::start("inside", 1, "3.9.4"), Members::start("outside", 1, "3.9.4"));
@@ -210,9 +226,11 @@ async fn every_role_gets_expected_outcome_on_every_route() {
         tokio::join!(run_restart(&server, &inside.namespace), run_restart(&server, &outside.namespace));
     let users = server.app.services.list_users(&operations::admin(), &Default::default()).await.unwrap();
     let admin = users.rows[0].id.0.as_str();
+    let inside_request = schedule_restart(&server, &inside.namespace).await;
+    let outside_request = schedule_restart(&server, &outside.namespace).await;
     let targets = [
-        (Placeholders { namespace: &inside.namespace, operation: &inside_operation, admin }, true),
-        (Placeholders { namespace: &outside.namespace, operation: &outside_operation, admin }, false),
+        (Placeholders { namespace: &inside.namespace, operation: &inside_operation, request: &inside_request, admin }, true),
+        (Placeholders { namespace: &outside.namespace, operation: &outside_operation, request: &outside_request, admin }, false),
     ];
     let rest_operations = documented_operations();
     let mut cells = 0;

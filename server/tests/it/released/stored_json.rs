@@ -23,6 +23,7 @@ use menagerie_model::{
     plan::Plan,
     policy::{Policy, PolicyDecision},
     receiver::ReceiverSettings,
+    request::{Decision, RequestState, StartTime, Subject},
     znode::usage::Usage,
 };
 use menagerie_zookeeper::znodes::Write;
@@ -52,6 +53,9 @@ const FORMATS: [(&str, RoundTrip); 12] = [
     ("policy", round_trip::<Policy>),
     ("policy-decision", round_trip::<PolicyDecision>),
     ("receiver", round_trip::<ReceiverSettings>),
+    ("request-decision", round_trip::<Decision>),
+    ("request-start", round_trip::<StartTime>),
+    ("request-subject", round_trip::<Subject>),
     ("timeline-event", round_trip::<Event>),
     ("timeline-state", round_trip::<PastState>),
     ("znode-undo", round_trip::<Write>),
@@ -214,6 +218,7 @@ fn stored_enum_lists_have_every_variant() {
         missing_variants(&Metric::ALL),
         missing_variants(&OperationState::ALL),
         missing_variants(&ControlRequest::ALL),
+        missing_variants(&RequestState::ALL),
         missing_variants(&Role::ALL),
         missing_variants(&Scheme::ALL),
         missing_variants(&Verb::ALL),
@@ -232,6 +237,7 @@ fn column_keys_match_released_values() {
     add("audit_event.action", &AuditAction::ALL.map(AuditAction::key));
     add("audit_event.result", &AuditResult::ALL.map(AuditResult::key));
     add("backup.state", &BACKUP_STATES.map(|state| state.key()));
+    add("change_request.state", &RequestState::ALL.map(RequestState::key));
     add("operation.action", &ActionKind::ALL.map(ActionKind::key));
     add("operation.state", &OperationState::ALL.map(OperationState::key));
     add("operation.wish", &ControlRequest::ALL.map(ControlRequest::key));
