@@ -10,6 +10,7 @@ use crate::{
         setting::{SettingError, SettingKey},
         size::SizeError,
     },
+    bulk::{BulkError, BulkField},
     ensemble::driver::DriverKind,
     kubernetes::node::NodeFit,
     name::LabelError,
@@ -110,6 +111,7 @@ pub enum Field {
     /// A field of the pod template.
     Pod(PodKey),
     Policy(PolicyField),
+    Bulk(BulkField),
 }
 
 impl Field {
@@ -170,6 +172,7 @@ impl Field {
             Field::Quota(limit) => limit.key(),
             Field::Setting(key) => key.key(),
             Field::Pod(key) => key.key(),
+            Field::Bulk(field) => field.key(),
             Field::Policy(field) => field.key(),
         }
     }
@@ -345,6 +348,8 @@ pub enum FieldError {
     Pod(PodFieldError),
     /// Invalid value for a field of a policy.
     Policy(PolicyError),
+    /// Invalid selection for a bulk change.
+    Bulk(BulkError),
     /// Invalid input for a znode.
     Znode(ZnodeInputError),
 }

@@ -11,6 +11,7 @@ pub mod action;
 pub mod alert;
 pub mod audit;
 pub mod backup;
+pub mod bulk;
 pub mod capacity;
 pub mod direct_change;
 pub mod ensemble;

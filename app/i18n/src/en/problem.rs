@@ -1,6 +1,7 @@
 use menagerie_model::{
     access::{PemError, TlsError, Verb},
     action::{create::platform::MissingPrerequisite, pod_template::PodKey, setting::SettingError, size::SizeError},
+    bulk::{BulkError, BulkField, MAX_ENSEMBLES},
     error::AppError,
     form_field::{Field, FieldError},
     name::LabelError,
@@ -86,6 +87,11 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Quota(limit) => (ZNODE_CHANGE.limit)(limit),
         Field::Setting(key) => key.key(),
         Field::Policy(field) => (POLICY.field)(field),
+        Field::Bulk(BulkField::Ensembles) => "Ensembles",
+        Field::Bulk(BulkField::Action) => "Action",
+        Field::Bulk(BulkField::Settings) => "Settings",
+        Field::Bulk(BulkField::Canary) => "Canary",
+        Field::Bulk(BulkField::Concurrency) => "At a time",
         Field::Pod(key) => (POD_TEMPLATE.label)(key),
     },
 };
@@ -321,6 +327,12 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::TooMany { limit } => format!("You have {limit} already, which is the limit. Remove one first."),
         FieldError::Znode(cause) => znode_change::describe_error(cause),
         FieldError::Policy(cause) => (POLICY.error)(cause),
+        FieldError::Bulk(BulkError::SelectionSize) => format!("Select 1 to {MAX_ENSEMBLES} ensembles."),
+        FieldError::Bulk(BulkError::NotAnEnsemble { value }) => format!("“{value}” isn't an ensemble. Enter cluster/namespace/name."),
+        FieldError::Bulk(BulkError::Blocked { ensemble }) => {
+            format!("The plan for {ensemble} is blocked. Fix what it reports, or leave the ensemble out.")
+        }
+        FieldError::Bulk(BulkError::NothingToChange) => "Every selected ensemble has this version or these settings already.".into(),
         FieldError::Pod(cause) => (POD_TEMPLATE.error)(cause),
         FieldError::Missing if field == Field::Reason => "Enter a reason; the audit log keeps it.".into(),
         FieldError::Missing => "Required.".into(),
