@@ -1,11 +1,24 @@
 //! Messages about backups, restores and snapshots.
 
-use menagerie_model::backup::{BackupState, Restore};
+use menagerie_model::{
+    Timestamp,
+    backup::{BackupState, Restore},
+};
 
 pub struct BackupMessages {
     pub title: &'static str,
     /// Takes the interval in hours and the number of backups retained.
     pub schedule: fn(u16, u16) -> String,
+    pub schedule_title: &'static str,
+    pub custom_schedule: &'static str,
+    pub default_schedule: &'static str,
+    pub interval_hint: &'static str,
+    pub keep_hint: &'static str,
+    pub save_schedule: &'static str,
+    pub use_default: &'static str,
+    /// Takes the interval in hours and the number of backups retained.
+    pub file_schedule: fn(u16, u16) -> String,
+    pub confirm_deletion: fn(u32) -> String,
     pub back_up: &'static str,
     pub snapshot: &'static str,
     pub refresh: &'static str,
@@ -56,4 +69,8 @@ impl<'a> RestoreOutcome<'a> {
             BackupState::Failed { reason } => Self::Failed { reason },
         }
     }
+}
+
+pub(crate) fn format_period(first: Timestamp, last: Timestamp) -> String {
+    if first == last { first.format_utc() } else { format!("{} – {}", first.format_utc(), last.format_utc()) }
 }

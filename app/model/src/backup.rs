@@ -1,6 +1,7 @@
 //! Backups of an ensemble's znodes, stored in a folder or a bucket, and their restores.
 
 pub mod page;
+pub mod schedule;
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
@@ -195,6 +196,8 @@ pub enum BackupBlocker {
     SnapshotDenied,
     /// The server wrote a snapshot too recently.
     SnapshotTooSoon,
+    /// A lower retention would remove these stored backups, and that was not confirmed.
+    DeletesBackups { count: u32, oldest: Timestamp, newest: Timestamp },
 }
 
 #[cfg(test)]

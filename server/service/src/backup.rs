@@ -7,6 +7,7 @@ mod create;
 mod file;
 mod restore;
 mod retention;
+mod schedule;
 mod snapshot;
 
 use std::{collections::HashMap, sync::Arc};
@@ -38,9 +39,12 @@ pub struct Download {
     pub content: Content<'static>,
 }
 
-/// A cache of each ensemble's latest backups.
+/// A cache of each ensemble's latest backups and schedule.
 #[derive(Default)]
-pub struct BackupCache(watch::Sender<Arc<HashMap<EnsembleName, LatestBackups>>>);
+pub struct BackupCache {
+    latest: watch::Sender<Arc<HashMap<EnsembleName, LatestBackups>>>,
+    schedules: watch::Sender<schedule::Schedules>,
+}
 
 #[derive(Clone, Default)]
 struct LatestBackups {
@@ -52,8 +56,9 @@ struct LatestBackups {
 }
 
 impl Services {
-    /// Reloads the cache of latest backups.
+    /// Reloads the cache of latest backups and schedules.
     pub async fn refresh_backups(&self) -> Result<()> {
+        self.refresh_schedules().await?;
         let mut cache: HashMap<EnsembleName, LatestBackups> = HashMap::new();
         for (name, period, backup) in self.store.newest_backups().await? {
             if self.state.observed(&name).is_some() && !self.is_backup_of_current(&name, &backup) {
@@ -72,13 +77,13 @@ impl Services {
                 BackupState::Running => {}
             }
         }
-        self.backups.0.send_replace(Arc::new(cache));
+        self.backups.latest.send_replace(Arc::new(cache));
         Ok(())
     }
 
     /// Returns the serving ensembles that have no backup for the current period.
     pub fn due_backups(&self) -> Vec<EnsembleName> {
-        let cache = self.backups.0.borrow().clone();
+        let cache = self.backups.latest.borrow().clone();
         let now = self.clock.now();
         // A retry in the same period would only hit the limit again.
         let hit_limit = |name: &EnsembleName| {
@@ -97,7 +102,7 @@ impl Services {
     ///
     /// An ensemble's first period begins with its creation, so that it doesn't share one with an earlier ensemble of its name.
     fn period_start(&self, name: &EnsembleName, at: Timestamp) -> i64 {
-        let start = at.ms() - at.ms() % (i64::from(self.config.backup.every_hours) * HOUR_MS);
+        let start = at.ms() - at.ms() % (i64::from(self.cached_schedule(name).every_hours) * HOUR_MS);
         start.max(self.lifetime_start(name).ms())
     }
 
@@ -107,7 +112,7 @@ impl Services {
 
     /// Returns the last backup of each ensemble that has one.
     pub fn last_backups(&self) -> Vec<LastBackup> {
-        let cache = self.backups.0.borrow().clone();
+        let cache = self.backups.latest.borrow().clone();
         let last = |(name, latest): (&EnsembleName, &LatestBackups)| {
             Some(LastBackup { ensemble: name.clone(), is_complete: latest.last.as_ref()?.is_complete(), complete_at: latest.complete_at })
         };
@@ -116,7 +121,7 @@ impl Services {
 
     /// Returns the summary for an ensemble's page, or `None` if the ensemble isn't backed up and has no backup.
     pub(super) fn backup_summary(&self, rights: &Rights, name: &EnsembleName) -> Option<BackupSummary> {
-        let LatestBackups { last, failed, .. } = self.backups.0.borrow().get(name).cloned().unwrap_or_default();
+        let LatestBackups { last, failed, .. } = self.backups.latest.borrow().get(name).cloned().unwrap_or_default();
         let is_later = |failed: &Backup| last.as_ref().is_none_or(|last| last.at < failed.at);
         let failed = failed.filter(is_later);
         let can_download = rights.may(Verb::Admin, name);
@@ -136,6 +141,13 @@ impl Services {
         Ok(backups)
     }
 
+    /// Lists the backups that retention applies to. Those of a deleted ensemble with this name are kept.
+    async fn current_backups(&self, name: &EnsembleName) -> Result<Vec<Backup>> {
+        let mut backups = self.store.backups(name).await?;
+        backups.retain(|backup| self.is_backup_of_current(name, backup));
+        Ok(backups)
+    }
+
     /// Loads the backups page, which outlives the ensemble.
     pub async fn get_backups_page(&self, cx: &RequestContext, name: &EnsembleName) -> Result<BackupsPage> {
         let (backups, restores) = tokio::try_join!(self.list_backups(cx, name), self.list_restores(cx, name))?;
@@ -147,10 +159,10 @@ impl Services {
             (restore, address)
         };
         let rights = cx.rights();
-        let config = &self.config.backup;
+        let is_scheduled = self.is_backed_up(name) && self.status_of(name).is_ok();
         Ok(BackupsPage {
             ensemble: name.clone(),
-            schedule: (self.is_backed_up(name) && self.status_of(name).is_ok()).then_some((config.every_hours, config.keep)),
+            schedule: if is_scheduled { Some(self.load_schedule(name).await?) } else { None },
             backups,
             targets: self.restore_targets(cx, &restores).await?,
             restores: restores.into_iter().map(with_address).collect(),

@@ -1,5 +1,7 @@
 //! Backup metadata. The files themselves are in the archive.
 
+mod schedule;
+
 use menagerie_model::{
     EnsembleName, Timestamp,
     backup::{Backup, BackupState},

@@ -1,13 +1,22 @@
 use menagerie_model::backup::{BackupBlocker, BackupState, Restore};
 
 use super::{
-    super::backups::{BackupMessages, RestoreOutcome},
+    super::backups::{BackupMessages, RestoreOutcome, format_period},
     count,
 };
 
 pub const BACKUPS: BackupMessages = BackupMessages {
     title: "Backups",
     schedule: |hours, retained| format!("Backed up every {hours} h, keeping {}.", count(retained, "backup", "backups")),
+    schedule_title: "Schedule",
+    custom_schedule: "Set for this ensemble",
+    default_schedule: "From the configuration file",
+    interval_hint: "An interval that divides 24 counts from 00:00 UTC.",
+    keep_hint: "Older ones are removed after the next successful backup.",
+    save_schedule: "Save schedule",
+    use_default: "Use the default",
+    file_schedule: |hours, retained| format!("Default from the configuration file (read-only): every {hours} h, keeping {retained}."),
+    confirm_deletion: |backups| format!("Remove {} after the next backup", count(backups, "stored backup", "stored backups")),
     back_up: "Back up now",
     snapshot: "Download a snapshot",
     refresh: "Refresh",
@@ -63,6 +72,11 @@ fn result(restore: &Restore) -> String {
 
 pub fn blocker(blocker: BackupBlocker) -> (String, String) {
     let (message, advice) = match blocker {
+        BackupBlocker::DeletesBackups { count: backups, oldest, newest } => {
+            let period = format_period(oldest, newest);
+            let advice = format!("Nothing was changed. Confirm it in the form, or with --delete-backups {backups} (REST: deleteBackups).");
+            return (format!("This schedule removes {}: {period}.", count(backups, "stored backup", "stored backups")), advice);
+        }
         BackupBlocker::Off => (
             "Backups are not set up for this ensemble.",
             "Set backup.folder or backup.s3 in Menagerie's configuration, and check backup.ensembles.",

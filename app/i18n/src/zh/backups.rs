@@ -1,13 +1,22 @@
 use menagerie_model::backup::{BackupBlocker, BackupState, Restore};
 
 use super::{
-    super::backups::{BackupMessages, RestoreOutcome},
+    super::backups::{BackupMessages, RestoreOutcome, format_period},
     count,
 };
 
 pub const BACKUPS: BackupMessages = BackupMessages {
     title: "备份",
     schedule: |hours, retained| format!("每 {hours} 小时备份一次，保留 {}。", count(retained, "个备份")),
+    schedule_title: "备份计划",
+    custom_schedule: "为此集群单独设置",
+    default_schedule: "来自配置文件",
+    interval_hint: "能整除 24 的间隔从 00:00 UTC 起算。",
+    keep_hint: "更早的备份会在下次备份成功后删除。",
+    save_schedule: "保存计划",
+    use_default: "使用默认值",
+    file_schedule: |hours, retained| format!("配置文件中的默认值（只读）：每 {hours} 小时一次，保留 {retained} 个。"),
+    confirm_deletion: |backups| format!("下次备份后删除 {backups} 个已有备份"),
     back_up: "立即备份",
     snapshot: "下载快照",
     refresh: "刷新",
@@ -56,6 +65,11 @@ fn result(restore: &Restore) -> String {
 
 pub fn blocker(blocker: BackupBlocker) -> (String, String) {
     let (message, advice) = match blocker {
+        BackupBlocker::DeletesBackups { count: backups, oldest, newest } => {
+            let period = format_period(oldest, newest);
+            let advice = format!("未做任何修改。请在表单中确认，或使用 --delete-backups {backups}（REST：deleteBackups）。");
+            return (format!("此计划会删除 {backups} 个已有备份：{period}。"), advice);
+        }
         BackupBlocker::Off => ("此集群未配置备份。", "请在 Menagerie 的配置中设置 backup.folder 或 backup.s3，并检查 backup.ensembles。"),
         BackupBlocker::Running => ("另一个备份或恢复正在进行。", "请等待其完成。"),
         BackupBlocker::NoBackup => ("没有这个备份。", "请从列表中选择。已删除集群的备份请联系 Kubernetes 集群的管理员。"),

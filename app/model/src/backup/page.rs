@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     EnsembleName, Timestamp,
-    backup::{Backup, BackupState, Restore},
+    backup::{Backup, BackupState, Restore, schedule::ScheduleSettings},
 };
 
 /// An ensemble's backups and restores, and the actions available to the viewer.
@@ -12,8 +12,8 @@ use crate::{
 pub struct BackupsPage {
     /// The ensemble, which might no longer exist.
     pub ensemble: EnsembleName,
-    /// The interval in hours and the number of backups retained. `None` if no backups are scheduled.
-    pub schedule: Option<(u16, u16)>,
+    /// `None` if no backups are scheduled.
+    pub schedule: Option<ScheduleSettings>,
     /// Newest first.
     pub backups: Vec<Backup>,
     /// Newest first, each with the client address of its target ensemble.

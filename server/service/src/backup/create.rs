@@ -102,16 +102,11 @@ impl Services {
     async fn remove_old_backups(&self, name: &EnsembleName) -> Result<()> {
         // An incomplete backup must not be mistaken for the last complete one.
         let unchecked = self.check_older_backups(Some(name)).await?;
-        let keep = self.config.backup.keep.into();
-        // Backups of a deleted ensemble with this name are kept.
-        let load_backups = || async {
-            let all = self.store.backups(name).await?;
-            Ok::<Vec<_>, Error>(all.into_iter().filter(|backup| self.is_backup_of_current(name, backup)).collect())
-        };
-        for at in retention::before_drops(&load_backups().await?, keep) {
+        let keep = self.load_schedule(name).await?.effective().keep.into();
+        for at in retention::before_drops(&self.current_backups(name).await?, keep) {
             self.store.mark_backup_before_drop(name, at).await?;
         }
-        for at in retention::expired(&load_backups().await?, keep, &unchecked) {
+        for at in retention::expired(&self.current_backups(name).await?, keep, &unchecked) {
             self.archive()?
                 .remove(&archive_key(name, at))
                 .await

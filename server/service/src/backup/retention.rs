@@ -42,6 +42,18 @@ pub fn expired(all: &[Backup], keep: usize, unchecked: &[Timestamp]) -> Vec<Time
     old.map(|backup| backup.at).filter(|at| !protected.contains(at)).collect()
 }
 
+/// Returns the finished backups that the next one removes with `new_keep`, but not with `old_keep`. `all` is newest first.
+///
+/// Assumes that the next backup is complete and as large as the last, which protects the fewest.
+pub fn lost_by_change(all: &[Backup], old_keep: usize, new_keep: usize) -> Vec<Timestamp> {
+    let mut done: Vec<Backup> = all.iter().filter(|backup| backup.state == BackupState::Done).cloned().collect();
+    let Some(last) = done.first() else { return Vec::new() };
+    let next = Backup { state: BackupState::Done, znodes: last.znodes, bytes: last.bytes, ..Backup::started(last.at.plus_ms(1)) };
+    done.insert(0, next);
+    let lost_anyway = expired(&done, old_keep, &[]);
+    expired(&done, new_keep, &[]).into_iter().filter(|at| !lost_anyway.contains(at)).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -66,6 +78,17 @@ mod tests {
         let all = [(3, 1), (2, 0), (1, 0), (0, 0)].map(backup);
         assert_eq!(expired(&all, 1, &[]), [at(1), at(0)]);
         assert_eq!(expired(&all, 1, &[at(2)]), [at(0)]);
+    }
+
+    #[test]
+    fn lower_retention_lists_only_additional_losses() {
+        let backup = |ms| Backup { state: BackupState::Done, precedes_drop: ms == 30, ..Backup::started(Timestamp::from_ms(ms)) };
+        let all = [50, 40, 30, 20, 10].map(backup);
+        for (old_keep, new_keep, expected) in [(14, 6, vec![]), (14, 5, vec![10]), (5, 2, vec![40, 20]), (5, 5, vec![]), (2, 5, vec![])] {
+            let lost: Vec<i64> = lost_by_change(&all, old_keep, new_keep).into_iter().map(Timestamp::ms).collect();
+            assert_eq!(lost, expected, "{old_keep} to {new_keep}");
+        }
+        assert!(lost_by_change(&[], 14, 1).is_empty());
     }
 
     fn sizes(znodes: &[u64]) -> Vec<(u64, u64)> {

@@ -1,0 +1,150 @@
+//! The schedule and retention of single ensembles. The configuration file gives the default, and decides which ensembles are backed up.
+//!
+//! # Invariants
+//!
+//! - Retention is read from Postgres before files are removed, never from the cache.
+//! - A change that removes stored backups is saved only if the caller has accepted their number.
+
+use std::collections::HashMap;
+
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{
+    EnsembleName, Verb,
+    audit::AuditAction,
+    backup::{
+        BackupBlocker,
+        schedule::{BackupSchedule, MAX_EVERY_HOURS, MAX_KEEP, ScheduleForm, SchedulePlan, ScheduleSettings},
+    },
+    form_field::Field,
+};
+use menagerie_store::AuditIntent;
+use serde_json::{Value, json};
+
+use super::{blocked, retention};
+use crate::{Services, access::validate, operation::validate_reason};
+
+/// The custom schedules, each with the UID of its ensemble.
+pub(super) type Schedules = HashMap<EnsembleName, (String, BackupSchedule)>;
+
+impl Services {
+    /// Fails if the ensemble isn't backed up.
+    pub async fn get_backup_schedule(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ScheduleSettings> {
+        cx.authorize(Verb::View, name)?;
+        self.load_schedule(name).await
+    }
+
+    /// Validates a change, and lists the backups that it would remove.
+    pub async fn plan_backup_schedule(&self, cx: &RequestContext, name: &EnsembleName, form: &ScheduleForm) -> Result<SchedulePlan> {
+        cx.authorize(Verb::Admin, name)?;
+        self.plan_schedule(name, self.load_schedule(name).await?, form).await
+    }
+
+    /// Saves a schedule, unless it would remove more than `max_deleted` backups. The reason may be empty.
+    pub async fn save_backup_schedule(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: &ScheduleForm,
+        max_deleted: u32,
+        reason: &str,
+    ) -> Result<SchedulePlan> {
+        cx.authorize(Verb::Admin, name)?;
+        let uid = self.status_of(name)?.uid.clone();
+        let current = self.load_schedule(name).await?;
+        let plan = self.plan_schedule(name, current, form).await?;
+        let reason = if reason.trim().is_empty() { "" } else { validate_reason(reason)? };
+        if plan.settings == current {
+            return Ok(plan);
+        }
+        let count = plan.deletes.len() as u32;
+        if count > max_deleted
+            && let Some((&newest, &oldest)) = plan.deletes.first().zip(plan.deletes.last())
+        {
+            return Err(blocked(BackupBlocker::DeletesBackups { count, oldest, newest }));
+        }
+        let intent = AuditIntent::new(cx, AuditAction::SetBackupSchedule, self.clock.now())
+            .with_ensemble(name)
+            .with_reason(reason)
+            .with_change(Some(audit_state(current)), Some(audit_state(plan.settings)));
+        self.store.save_backup_schedule((name, &uid), plan.settings.custom, &intent).await?;
+        Ok(plan)
+    }
+
+    async fn plan_schedule(&self, name: &EnsembleName, current: ScheduleSettings, form: &ScheduleForm) -> Result<SchedulePlan> {
+        let settings = ScheduleSettings { custom: parse(form, current.default)?, ..current };
+        let backups = self.current_backups(name).await?;
+        let deletes = retention::lost_by_change(&backups, current.effective().keep.into(), settings.effective().keep.into());
+        Ok(SchedulePlan { settings, deletes })
+    }
+
+    pub(super) async fn load_schedule(&self, name: &EnsembleName) -> Result<ScheduleSettings> {
+        let uid = self.status_of(name)?.uid.clone();
+        if !self.is_backed_up(name) {
+            return Err(blocked(BackupBlocker::Off));
+        }
+        Ok(ScheduleSettings { default: self.default_schedule(), custom: self.store.find_backup_schedule(name, &uid).await? })
+    }
+
+    pub(super) async fn refresh_schedules(&self) -> Result<()> {
+        let stored = self.store.backup_schedules().await?;
+        self.backups.schedules.send_replace(stored.into_iter().map(|(name, uid, schedule)| (name, (uid, schedule))).collect());
+        Ok(())
+    }
+
+    /// Returns the schedule as of the last refresh.
+    pub(super) fn cached_schedule(&self, name: &EnsembleName) -> BackupSchedule {
+        let custom = self.backups.schedules.borrow().get(name).cloned();
+        let current = custom.filter(|(uid, _)| self.state.observed(name).is_some_and(|observed| observed.uid == *uid));
+        current.map_or_else(|| self.default_schedule(), |(_, schedule)| schedule)
+    }
+
+    fn default_schedule(&self) -> BackupSchedule {
+        BackupSchedule { every_hours: self.config.backup.every_hours, keep: self.config.backup.keep }
+    }
+}
+
+/// Returns `None` for a reset. The default's own values are always valid.
+fn parse(form: &ScheduleForm, default: BackupSchedule) -> Result<Option<BackupSchedule>> {
+    if form.is_reset() {
+        return Ok(None);
+    }
+    Ok(Some(BackupSchedule {
+        every_hours: validate::number(Field::EveryHours, (1, MAX_EVERY_HOURS.max(default.every_hours)), &form.every_hours)?,
+        keep: validate::number(Field::Keep, (1, MAX_KEEP.max(default.keep)), &form.keep)?,
+    }))
+}
+
+fn audit_state(settings: ScheduleSettings) -> Value {
+    let BackupSchedule { every_hours, keep } = settings.effective();
+    json!({ "every_hours": every_hours, "keep": keep, "default": settings.custom.is_none() })
+}
+
+#[cfg(test)]
+mod tests {
+    use menagerie_model::error::AppError;
+
+    use super::*;
+
+    #[test]
+    fn schedule_is_parsed_or_names_its_field() {
+        let default = BackupSchedule { every_hours: 24, keep: 365 };
+        for (every_hours, keep, expected) in [
+            (" 6 ", "28", Ok((6, 28))),
+            ("720", "365", Ok((720, 365))),
+            ("0", "1", Err(Field::EveryHours)),
+            ("721", "1", Err(Field::EveryHours)),
+            ("1.5", "1", Err(Field::EveryHours)),
+            ("1", "", Err(Field::Keep)),
+            ("1", "0", Err(Field::Keep)),
+            ("1", "65537", Err(Field::Keep)),
+        ] {
+            let form = ScheduleForm { every_hours: every_hours.into(), keep: keep.into(), reset: String::new() };
+            let parsed = match parse(&form, default).map_err(|error| error.kind) {
+                Ok(Some(schedule)) => Ok((schedule.every_hours, schedule.keep)),
+                Err(AppError::Invalid { field, .. }) => Err(field),
+                other => panic!("{other:?}"),
+            };
+            assert_eq!(parsed, expected, "{form:?}");
+        }
+    }
+}
