@@ -1,8 +1,8 @@
 //! URLs for an ensemble's backups.
 
-use menagerie_model::{EnsembleName, Timestamp};
+use menagerie_model::{EnsembleName, Timestamp, backup::schedule::ScheduleForm};
 
-use super::{Href, ensemble_path};
+use super::{Href, ensemble_path, query};
 
 /// Links to the backups page. Posting to it starts a backup.
 pub fn backups(name: &EnsembleName) -> Href {
@@ -22,4 +22,14 @@ pub fn restore_backup(name: &EnsembleName) -> Href {
 /// Returns the form target that makes a member take a snapshot.
 pub fn take_snapshot(name: &EnsembleName) -> Href {
     Href(ensemble_path(name, "/backups/snapshot"))
+}
+
+/// Returns the form target that changes the schedule.
+pub fn backup_schedule(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/backups/schedule"))
+}
+
+/// Links to the backups page, with the schedule form filled in.
+pub fn backups_with(name: &EnsembleName, form: &ScheduleForm) -> Href {
+    Href(ensemble_path(name, "/backups") + &query::suffix(form))
 }

@@ -1,17 +1,21 @@
 //! An ensemble's backups and restores. The page polls while one is running.
 
 mod lists;
+mod schedule;
 
 use std::time::Duration;
 
 use leptos::prelude::*;
 use menagerie_model::{
     action::create::CreateForm,
-    backup::{Backup, BackupState, page::BackupsPage},
+    backup::{Backup, BackupState, page::BackupsPage, schedule::ScheduleSettings},
 };
 use menagerie_routes as routes;
 
-use self::lists::{BackupList, Restores};
+use self::{
+    lists::{BackupList, Restores},
+    schedule::SchedulePanel,
+};
 use crate::{
     components::{EnsembleHeading, PageTitle, ReasonField, SubmitFields},
     i18n::messages,
@@ -57,12 +61,19 @@ fn Body(page: BackupsPage, refetch: Callback<()>) -> impl IntoView {
     let snapshot = button(page.has_snapshots, routes::take_snapshot(&page.ensemble), text.snapshot);
     let refresh =
         is_busy.then(|| view! { <a class="btn" rel="external" href=routes::backups(&page.ensemble).to_string()>{text.refresh}</a> });
-    let schedule = page.schedule.map(|(hours, retained)| view! { <span class="soft">{(text.schedule)(hours, retained)}</span> });
+    let schedule = page
+        .schedule
+        .map(ScheduleSettings::effective)
+        .map(|schedule| view! { <span class="soft">{(text.schedule)(schedule.every_hours, schedule.keep)}</span> });
+    let forms = page.can_manage.then(|| {
+        let schedule = page.schedule.map(|settings| view! { <SchedulePanel name=page.ensemble.clone() settings/> });
+        view! { <div class="stack"><RestorePanel page=page.clone()/>{schedule}</div> }
+    });
     view! {
         <div class="row">{back_up}{refresh}{snapshot}{schedule}</div>
         <div class="both">
-            <div class="stack"><Restores page=page.clone()/><BackupList page=page.clone()/></div>
-            {page.can_manage.then(|| view! { <RestorePanel page/> })}
+            <div class="stack"><Restores page=page.clone()/><BackupList page/></div>
+            {forms}
         </div>
     }
 }

@@ -5,6 +5,7 @@ mod export;
 mod folder;
 mod import;
 mod run;
+mod schedule;
 mod source;
 mod submit;
 
@@ -171,6 +172,8 @@ pub enum ZnodeCommand {
         /// `cluster/namespace/name`.
         ensemble: String,
     },
+    /// Show or change how often an ensemble is backed up, and how many backups are kept.
+    Schedule(schedule::ScheduleArgs),
     /// Import znodes from JSON lines or a folder. Existing znodes are left unchanged unless --replace is given.
     Import {
         /// `cluster/namespace/name`.

@@ -129,6 +129,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             let backups: Page<_> = client.get(&ensemble_path(ensemble, &["backups"])?, &[]).await?;
             show_list(output, backups.items, table::backups)
         }
+        ZnodeCommand::Schedule(args) => super::schedule::run(client, output, args).await,
         ZnodeCommand::Import { ensemble, from, options } => {
             let mut import = Import::new(client, ensemble, options)?;
             if from.is_dir() && options.under.is_none() {

@@ -3,15 +3,20 @@
 use std::sync::Arc;
 
 use axum::{
-    Extension,
+    Extension, Form,
     extract::{Path, State},
     response::{IntoResponse, Redirect, Response},
 };
 use menagerie_api::{download::attachment, problem};
 use menagerie_core::context::RequestContext;
-use menagerie_model::{EnsembleName, backup::RestoreForm, request::Submitted};
+use menagerie_model::{
+    EnsembleName,
+    backup::{RestoreForm, schedule::ScheduleForm},
+    request::Submitted,
+};
 use menagerie_routes as routes;
 use menagerie_service::Services;
+use serde::Deserialize;
 
 use super::submit::{WithSubmit, submit_context};
 use crate::http::access::redirect;
@@ -48,4 +53,25 @@ pub(crate) async fn take_snapshot(
     Path(name): Path<EnsembleName>,
 ) -> Response {
     services.take_snapshot(&cx, &name).await.map_or_else(|error| redirect(Err(error), &cx, &routes::backups(&name)), attachment)
+}
+
+/// The schedule form, with the number of stored backups whose removal the user has confirmed.
+#[derive(Deserialize)]
+pub struct ConfirmSchedule {
+    #[serde(flatten)]
+    form: ScheduleForm,
+    #[serde(default)]
+    delete_backups: String,
+}
+
+/// Sets or resets the backup schedule.
+pub(crate) async fn save_backup_schedule(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): Path<EnsembleName>,
+    Form(ConfirmSchedule { form, delete_backups }): Form<ConfirmSchedule>,
+) -> Response {
+    let saved = services.save_backup_schedule(&cx, &name, &form, delete_backups.parse().unwrap_or(0), "").await;
+    let page = if saved.is_ok() { routes::backups(&name) } else { routes::backups_with(&name, &form) };
+    redirect(saved.map(drop), &cx, &page)
 }

@@ -1,0 +1,70 @@
+//! The form for an ensemble's backup schedule. A change that removes stored backups comes back with a box to confirm that.
+
+use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName,
+    backup::{
+        BackupBlocker,
+        schedule::{ScheduleForm, ScheduleSettings},
+    },
+    form_field::Field as FormField,
+};
+use menagerie_routes as routes;
+
+use crate::{
+    i18n::messages,
+    state::{use_form_error, use_query},
+    ui::{Field, Panel},
+};
+
+#[component]
+pub fn SchedulePanel(name: EnsembleName, settings: ScheduleSettings) -> impl IntoView {
+    let text = &messages().backups;
+    let form_error = use_form_error().get_untracked();
+    let entered = use_query::<ScheduleForm>().get_untracked();
+    let is_reset = entered.is_reset();
+    let current = settings.effective();
+    let [every_hours, keep] = if is_reset || entered == ScheduleForm::default() {
+        [current.every_hours, current.keep].map(|number| number.to_string())
+    } else {
+        [entered.every_hours, entered.keep]
+    };
+    let [interval_error, keep_error] = [FormField::EveryHours, FormField::Keep].map(|field| {
+        let (_, error) = form_error.invalid_field().filter(|(invalid, _)| *invalid == field)?;
+        Some((messages().problem.field_error)(field, &error))
+    });
+    let deleted = match form_error.backup_blocker() {
+        Some(BackupBlocker::DeletesBackups { count, .. }) => Some(count),
+        _ => None,
+    };
+    let action = routes::backup_schedule(&name).to_string();
+    let reset = settings.custom.is_some().then(|| {
+        view! {
+            <form class="stack tight" method="post" action=action.clone()>
+                <input type="hidden" name="reset" value="yes"/>
+                {deleted.filter(|_| is_reset).map(confirm_deletion)}
+                <div class="row"><button class="btn">{text.use_default}</button></div>
+            </form>
+        }
+    });
+    let origin = if settings.custom.is_some() { text.custom_schedule } else { text.default_schedule };
+    view! {
+        <Panel id="schedule" title=text.schedule_title note=origin>
+            <div class="body stack tight">
+                <form class="stack tight" method="post" action=action>
+                    <Field name="every_hours" label=(messages().problem.field)(FormField::EveryHours) value=every_hours hint=text.interval_hint error=interval_error/>
+                    <Field name="keep" label=(messages().problem.field)(FormField::Keep) value=keep hint=text.keep_hint error=keep_error/>
+                    {deleted.filter(|_| !is_reset).map(confirm_deletion)}
+                    <div class="row"><button class="btn">{text.save_schedule}</button></div>
+                </form>
+                <p class="soft">{(text.file_schedule)(settings.default.every_hours, settings.default.keep)}</p>
+                {reset}
+            </div>
+        </Panel>
+    }
+}
+
+fn confirm_deletion(count: u32) -> impl IntoView {
+    let label = (messages().backups.confirm_deletion)(count);
+    view! { <label class="check"><input type="checkbox" name="delete_backups" value=count.to_string()/><span>{label}</span></label> }
+}

@@ -1,0 +1,58 @@
+//! An ensemble's backup schedule.
+
+use menagerie_model::{
+    Timestamp,
+    backup::schedule::{ScheduleForm, SchedulePlan},
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// How often an ensemble is backed up, and how many backups are kept. A response can be sent back unchanged.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+#[schema(example = json!({"everyHours": 6, "keep": 28}))]
+pub struct BackupSchedule {
+    /// The interval, from 1 to 720.
+    #[schema(example = 6)]
+    pub every_hours: u32,
+    /// The number of backups to keep, from 1 to 200.
+    #[schema(example = 28)]
+    pub keep: u32,
+    /// Set in responses, and ignored in requests.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub status: Option<BackupScheduleStatus>,
+}
+
+/// The origin and the consequences of a backup schedule.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"source": "console", "defaultEveryHours": 24, "defaultKeep": 14, "deletes": []}))]
+pub struct BackupScheduleStatus {
+    /// `file` for the default from the configuration file, or `console` if the schedule was set for this ensemble.
+    pub source: String,
+    /// The interval in the configuration file.
+    pub default_every_hours: u32,
+    /// The retention in the configuration file.
+    pub default_keep: u32,
+    /// The times of the stored backups that this change removes after the next backup, newest first.
+    pub deletes: Vec<String>,
+}
+
+impl From<SchedulePlan> for BackupSchedule {
+    fn from(SchedulePlan { settings, deletes }: SchedulePlan) -> Self {
+        let status = BackupScheduleStatus {
+            source: if settings.custom.is_some() { "console" } else { "file" }.into(),
+            default_every_hours: settings.default.every_hours.into(),
+            default_keep: settings.default.keep.into(),
+            deletes: deletes.into_iter().map(Timestamp::rfc3339).collect(),
+        };
+        let schedule = settings.effective();
+        Self { every_hours: schedule.every_hours.into(), keep: schedule.keep.into(), status: Some(status) }
+    }
+}
+
+impl From<BackupSchedule> for ScheduleForm {
+    fn from(schedule: BackupSchedule) -> Self {
+        Self { every_hours: schedule.every_hours.to_string(), keep: schedule.keep.to_string(), reset: String::new() }
+    }
+}
