@@ -71,6 +71,7 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/bookmark", post(forms::bookmark_znode))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups", post(forms::back_up))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/restore", post(forms::restore_backup))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/schedule", post(forms::save_backup_schedule))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/snapshot", post(forms::take_snapshot))
         .route("/ensembles/{cluster}/{namespace}/{name}/status-links", post(status::create_link))
         .route("/ensembles/{cluster}/{namespace}/{name}/status-links/{id}/revoke", post(status::revoke_link))

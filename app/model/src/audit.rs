@@ -115,6 +115,8 @@ pub enum AuditAction {
     RestoreBackup,
     /// Request a member's native snapshot.
     TakeSnapshot,
+    /// Set or reset an ensemble's backup schedule.
+    SetBackupSchedule,
     AcknowledgeAlert,
     MuteAlerts,
     /// End a mute early.
@@ -142,7 +144,7 @@ pub enum AuditAction {
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [AuditAction; 78] = [
+    pub const ALL: [AuditAction; 79] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
         AuditAction::Create,
@@ -207,6 +209,7 @@ impl AuditAction {
         AuditAction::BackUp,
         AuditAction::RestoreBackup,
         AuditAction::TakeSnapshot,
+        AuditAction::SetBackupSchedule,
         AuditAction::AcknowledgeAlert,
         AuditAction::MuteAlerts,
         AuditAction::UnmuteAlerts,

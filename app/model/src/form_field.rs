@@ -49,6 +49,10 @@ pub enum Field {
     Role,
     Scope,
     Days,
+    /// The interval between backups.
+    EveryHours,
+    /// The number of backups to keep.
+    Keep,
     /// How long a role lasts.
     Duration,
     Password,
@@ -142,6 +146,8 @@ impl Field {
             Field::Scope => "scope",
             Field::Duration => "duration",
             Field::Days => "days",
+            Field::EveryHours => "everyHours",
+            Field::Keep => "keep",
             Field::Password => "password",
             Field::Certificates => "certificates",
             Field::UsedFor => "used_for",

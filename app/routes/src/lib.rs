@@ -29,7 +29,7 @@ pub use alerts::{
     acknowledge, alert_rules, alerts, allow_host, host_form, mute_form, mutes, receiver_form, receivers, remove_host, remove_receiver,
     remove_threshold, revoke_status_link, status, status_links, test_receiver, unmute, what_if,
 };
-pub use backups::{backup, backups, restore_backup, take_snapshot};
+pub use backups::{backup, backup_schedule, backups, backups_with, restore_backup, take_snapshot};
 pub use base::{base, set_base, split_base, strip_base};
 pub use form_error::FormError;
 pub use history::{logs, logs_file, timeline};

@@ -10,6 +10,7 @@ mod actions;
 mod alerts;
 mod audit;
 mod audit_export;
+mod backup_schedule;
 mod backups;
 pub mod body_limit;
 mod change_options;
@@ -110,6 +111,9 @@ fn api_routes() -> OpenApiRouter<Arc<Services>> {
         .routes(route!(backups::restore))
         .routes(route!(backups::take_snapshot))
         .routes(route!(backups::get))
+        .routes(route!(backup_schedule::get))
+        .routes(route!(backup_schedule::set))
+        .routes(route!(backup_schedule::reset))
         .routes(route!(znode_changes::list))
         .routes(route!(team_usage::list))
         .routes(route!(team_usage::list_ensembles))

@@ -33,6 +33,7 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 55] = [
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/bookmark"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/restore"),
+    ("POST", "/ensembles/nothing/nothing/nothing/backups/schedule"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/snapshot"),
     ("POST", "/ensembles/nothing/nothing/nothing/status-links"),
     ("POST", "/ensembles/nothing/nothing/nothing/status-links/nothing/revoke"),

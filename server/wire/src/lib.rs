@@ -16,6 +16,7 @@ mod action;
 mod alert;
 mod audit;
 mod backup;
+mod backup_schedule;
 mod client;
 mod cluster;
 mod credential;
@@ -55,6 +56,7 @@ pub use action::{
 pub use alert::{Alert, AlertRule, Mute, NewMute, NewThreshold, Threshold};
 pub use audit::{AuditChain, AuditEvent};
 pub use backup::{Backup, NewRestore, Restore};
+pub use backup_schedule::{BackupSchedule, BackupScheduleStatus};
 pub use client::Client;
 pub use cluster::{Cluster, Offer, OfferedCluster};
 pub use credential::{ConfirmCredential, Credential, NewCredential};

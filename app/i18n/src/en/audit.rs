@@ -90,6 +90,7 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::UndoZnodeChange => "Undo znode change",
         AuditAction::BackUp => "Back up",
         AuditAction::RestoreBackup => "Restore backup",
+        AuditAction::SetBackupSchedule => "Set backup schedule",
         AuditAction::TakeSnapshot => "Take snapshot",
     },
     result: |result| match result {

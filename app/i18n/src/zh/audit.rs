@@ -90,6 +90,7 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::UndoZnodeChange => "撤销 znode 修改",
         AuditAction::BackUp => "备份",
         AuditAction::RestoreBackup => "恢复备份",
+        AuditAction::SetBackupSchedule => "设置备份计划",
         AuditAction::TakeSnapshot => "获取快照",
     },
     result: |result| match result {

@@ -2,12 +2,13 @@
 
 use menagerie_model::{
     EnsembleName, OperationId, Permission,
-    access::{TlsError, Verb},
+    access::{Scope, TlsError, Verb},
     backup::BackupBlocker,
     error::AppError,
     form_field::{Field, FieldError},
     package::{PackageBlocker, PackageError, PackageErrorKind, operator::OperatorBlocker},
     plan::GuardFact,
+    policy::{PolicyAction, PolicyCheck, PolicyFact},
     request::{ApprovalRefusal, MAX_OPEN_PER_ACCOUNT, RequestState},
     znode::{PathError, ZnodePath, change::ZnodeBlocker},
 };
@@ -37,7 +38,7 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
     let is_delete = *method == HttpMethod::Delete;
     let is_access = ["/people", "/tokens", "/bindings", "/group-rules", "/credentials", "/me"].iter().any(|part| path.contains(part));
     let is_operator = path.contains("/clusters/{cluster}/operators");
-    let is_backup = ["/backup", "/backups", "/restores", "/snapshot"].iter().any(|suffix| path.ends_with(suffix));
+    let is_backup = ["/backup", "/backups", "/backup-schedule", "/restores", "/snapshot"].iter().any(|suffix| path.ends_with(suffix));
     let is_package = path.contains("/clusters/{cluster}/packages") || is_operator;
     let is_update = path.ends_with("/package");
     let is_request = path.contains("/requests/{id}");
@@ -76,6 +77,13 @@ pub(super) fn all() -> Vec<ErrorResponse> {
     let operation = || OperationId("0199c0de-0000-7000-8000-000000000001".into());
     let missing = |field| AppError::Invalid { field, error: FieldError::Missing };
     let response = |name, status, description, kinds| ErrorResponse { name, status, description, kinds };
+    // Changes that aren't operations meet the policies too.
+    let with_policy = |mut kinds: Vec<AppError>| {
+        let forbidden = PolicyCheck::refusal(Scope::Everything, PolicyFact::Action { action: PolicyAction::ZnodeWrite }).into_error();
+        let too_many = AppError::TooManyRequests { max: MAX_OPEN_PER_ACCOUNT };
+        kinds.extend([forbidden, AppError::ApprovalRequired, AppError::OutsideWindow { until: None }, too_many]);
+        kinds
+    };
     let mut responses = vec![
         response(
             "Meaningless",
@@ -176,13 +184,13 @@ pub(super) fn all() -> Vec<ErrorResponse> {
             "ZnodeConflict",
             409,
             "The znode has changed, or the change is not possible. Nothing was written, unless the detail says otherwise.",
-            vec![AppError::ZnodeBlocked { path: ZnodePath::root(), blocker: ZnodeBlocker::Changed { version: 4 } }],
+            with_policy(vec![AppError::ZnodeBlocked { path: ZnodePath::root(), blocker: ZnodeBlocker::Changed { version: 4 } }]),
         ),
         response(
             "BackupConflict",
             409,
             "The backup, restore or snapshot is not currently possible.",
-            vec![AppError::BackupBlocked { blocker: BackupBlocker::NotEmpty }],
+            with_policy(vec![AppError::BackupBlocked { blocker: BackupBlocker::NotEmpty }]),
         ),
         response(
             "LastAdministrator",
@@ -286,11 +294,11 @@ fn package_responses() -> Vec<ErrorResponse> {
             "PackageConflict",
             409,
             "The package is still in use, OpenSaola reported an error, or the plan is outdated.",
-            vec![
+            with_policy(vec![
                 AppError::PackageBlocked { blocker: PackageBlocker::Used { by: vec!["orders/zk-orders".into()] } },
                 AppError::PlatformRefused { message: "parse baselines/cluster.yaml: did not find expected key".into() },
                 AppError::PlanOutdated,
-            ],
+            ]),
         ),
         response(
             "NoOperatorThere",
