@@ -81,7 +81,7 @@ fn audit_intent(new: &NewOperation) -> AuditIntent {
     }
 }
 
-async fn begin(store: &Store, ensemble: &EnsembleName, intent: Intent) -> Result<OperationId, BeginError> {
+pub(crate) async fn begin(store: &Store, ensemble: &EnsembleName, intent: Intent) -> Result<OperationId, BeginError> {
     let new = new_operation(ensemble, intent);
     store.begin_operation(&new, &audit_intent(&new)).await
 }
