@@ -4,7 +4,8 @@ use std::slice;
 
 use menagerie_core::{calendar, context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, Verb,
+    access::Scope,
     policy::{
         AffectedRequest, CheckResult, FieldChange, OverCeiling, Policy, PolicyCheck, PolicyPreview, ProposedChange, RuleChange, Sample,
         StoredPolicy, TimeLimits, Timing, enclosing_scopes,
@@ -33,7 +34,7 @@ impl Services {
         };
         let wider = all_readable(entries).map_err(unreadable_error)?;
         let in_force: Vec<Policy> = wider.iter().chain([&policy]).cloned().collect();
-        let requests = self.affected_requests(&before, &policy).await?;
+        let requests = self.affected_requests(cx, &before, &policy).await?;
         let usage = self.scope_usage(scope).await?;
 
         let ceilings = policy.ceilings.limits().map(|(resource, limit)| OverCeiling { resource, used: usage.used.get(resource), limit });
@@ -57,7 +58,7 @@ impl Services {
         })
     }
 
-    async fn affected_requests(&self, before: &Policy, after: &Policy) -> Result<Sample<AffectedRequest>> {
+    async fn affected_requests(&self, cx: &RequestContext, before: &Policy, after: &Policy) -> Result<Sample<AffectedRequest>> {
         let mut affected = Sample::default();
         let mut cursor = None;
         loop {
@@ -65,22 +66,41 @@ impl Services {
             let Some(last) = requests.last() else { return Ok(affected) };
             cursor = Some(last.id.clone());
             for request in requests {
-                if let Some(check) = self.strictest_new_check(&request, before, after) {
+                let changes = self.changes_within(&after.scope, &request.subject);
+                let checks = changes.iter().filter_map(|change| self.strictest_new_check(&request, change, before, after));
+                if let Some(check) = checks.min_by_key(|check| check.result) {
+                    // A bulk change can include ensembles that the caller doesn't see.
+                    if request.subject.bulk().is_some_and(|bulk| !bulk.is_granted(&cx.rights(), Verb::View)) {
+                        continue;
+                    }
                     affected.push(AffectedRequest { id: request.id, scope: request.scope, requested_by: request.requested_by, check });
                 }
             }
         }
     }
 
+    fn changes_within<'a>(&self, scope: &Scope, subject: &'a Subject) -> Vec<ProposedChange<'a>> {
+        match subject {
+            Subject::Operation { ensemble, intent, .. } => vec![ProposedChange::from_intent(intent, self.ensemble_size(ensemble))],
+            Subject::Bulk(bulk) => {
+                let items = bulk.items.iter().filter(|item| scope.covers(&item.ensemble));
+                items.map(|item| ProposedChange::from_intent(&item.intent, self.ensemble_size(&item.ensemble))).collect()
+            }
+            Subject::Direct(change) => vec![ProposedChange::from_effect(&change.effect)],
+            Subject::Role(_) => Vec::new(),
+        }
+    }
+
     /// Returns the strictest check that holds a request back under `after`, but not under `before`.
     ///
     /// The request isn't planned again, so its duration and the ceilings are left out.
-    fn strictest_new_check(&self, request: &ChangeRequest, before: &Policy, after: &Policy) -> Option<PolicyCheck> {
-        let change = match &request.subject {
-            Subject::Operation { ensemble, intent, .. } => ProposedChange::from_intent(intent, self.ensemble_size(ensemble)),
-            Subject::Direct(change) => ProposedChange::from_effect(&change.effect),
-            Subject::Role(_) => return None,
-        };
+    fn strictest_new_check(
+        &self,
+        request: &ChangeRequest,
+        change: &ProposedChange<'_>,
+        before: &Policy,
+        after: &Policy,
+    ) -> Option<PolicyCheck> {
         let now = self.clock.now();
         let earliest = request.start.time().map_or(now, |at| at.max(now));
         // A request that waits already is affected by what happens at the opening that it waits for.
@@ -88,7 +108,7 @@ impl Services {
             Timing::WaitsUntil(opening) => opening,
             Timing::Open | Timing::NoOpening => earliest,
         };
-        let known = checks_at(before, &change, start);
+        let known = checks_at(before, change, start);
         let is_new = |check: &PolicyCheck| !known.iter().any(|old| old.fact == check.fact && old.result == check.result);
         let holds_back = |check: &PolicyCheck| match check.result {
             CheckResult::Refuses => true,
@@ -96,6 +116,6 @@ impl Services {
             CheckResult::Waits => request.emergency.is_none(),
             CheckResult::Passes => false,
         };
-        checks_at(after, &change, start).into_iter().filter(is_new).filter(holds_back).min_by_key(|check| check.result)
+        checks_at(after, change, start).into_iter().filter(is_new).filter(holds_back).min_by_key(|check| check.result)
     }
 }

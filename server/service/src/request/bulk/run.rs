@@ -1,0 +1,181 @@
+//! Advances a bulk change by at most one ensemble at a time.
+//!
+//! # Invariants
+//!
+//! - Nothing is kept in memory between two calls, so any replica can take over from a killed one.
+//! - An item and its operation are committed together, over the revision that was read. No ensemble starts twice, or after a pause.
+
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{
+    Timestamp, Verb,
+    bulk::{BulkChange, BulkItem, ItemPlan, ItemState},
+    notice::NoticeKind,
+    plan::Plan,
+    request::{Cause, ChangeRequest, RequestState, Subject},
+    timestamp::{DAY, MINUTE},
+};
+use menagerie_store::{BeginOptions, RequestError, StoredRequest};
+
+use super::not_bulk;
+use crate::{
+    Services,
+    request::{admission::ensure_open, event, review::to_cause},
+};
+
+/// How often running operations are read.
+const POLL_MS: i64 = 1_000;
+/// The time between two attempts while an ensemble is busy or unhealthy.
+const RETRY_MS: i64 = 10_000;
+/// The time between two attempts while a window is closed, since a policy may open it earlier. A hundred ensembles may be waiting.
+const WINDOW_RETRY_MS: i64 = 5 * MINUTE;
+/// How long after one start the next may follow. That allows for a missed weekly window.
+const MAX_IDLE_MS: i64 = 15 * DAY;
+/// How long an emergency skips windows and freezes. Without a limit, a paused bulk change could keep one for later.
+const EMERGENCY_MS: i64 = DAY;
+
+/// How an item's turn ended, unless something stood in its way.
+enum Turn {
+    Started,
+    Unchanged,
+    /// Another operation failed or paused while the item was planned.
+    HeldBack,
+}
+
+impl Services {
+    /// Follows the running operations, tries the next ensemble if there is room, and ends the request after the last.
+    pub(in crate::request) async fn advance_bulk(&self, stored: StoredRequest) -> Result<()> {
+        let mut bulk = stored.request.subject.bulk().ok_or_else(not_bulk)?.clone();
+        self.observe_bulk(&mut bulk).await?;
+        let now = self.clock.now();
+        if now >= stored.request.expires_at {
+            bulk.cancel_waiting();
+        }
+        if let Some(index) = bulk.next_item(now) {
+            let turn = self.take_turn(&stored, &mut bulk, index, now).await;
+            let item = &mut bulk.items[index];
+            match turn {
+                Ok(Turn::Started) => return Ok(()),
+                Ok(Turn::HeldBack) => {}
+                Ok(Turn::Unchanged) => item.settle(ItemState::Unchanged, None),
+                Err(cause) if !cause.is_temporary() => item.settle(ItemState::Outdated, Some(cause)),
+                // Until its canary starts, the request waits as any other does, and an override ends the wait at once.
+                Err(cause) if stored.request.state == RequestState::Approved => {
+                    let until = retry_time(&cause, now).min(stored.request.expires_at);
+                    return Ok(self.store.defer_request(&stored, until, Some(&cause)).await?);
+                }
+                Err(cause) => {
+                    item.retry_at = Some(retry_time(&cause, now));
+                    item.cause = Some(cause);
+                }
+            }
+        }
+        if bulk.failure().is_some() {
+            bulk.cancel_waiting();
+        }
+        self.save_progress(stored, bulk).await
+    }
+
+    async fn take_turn(&self, stored: &StoredRequest, bulk: &mut BulkChange, index: usize, now: Timestamp) -> Result<Turn, Cause> {
+        let item = &bulk.items[index];
+        let requester = self.bulk_requester(stored).await?;
+        if let Some(approver) = stored.approver {
+            let approver = self.context_for(approver.account, approver.token).await.map_err(to_cause)?;
+            if !approver.is_some_and(|cx| cx.rights().may(Verb::Approve, &item.ensemble)) {
+                return Err(Cause::ApproverLostRights);
+            }
+        }
+        let plan = match self.review_item(&requester, item).await {
+            ItemPlan::Planned(plan) => *plan,
+            ItemPlan::Unchanged => return Ok(Turn::Unchanged),
+            ItemPlan::Unavailable(cause) => return Err(cause),
+        };
+        ensure_startable(&stored.request, item, &plan, now)?;
+        self.observe_bulk(bulk).await.map_err(to_cause)?;
+        if bulk.next_item(now).is_none() {
+            return Ok(Turn::HeldBack);
+        }
+        self.start_item(&requester, stored.clone(), bulk.clone(), plan).await.map_err(to_cause)?;
+        Ok(Turn::Started)
+    }
+
+    async fn start_item(&self, requester: &RequestContext, mut stored: StoredRequest, bulk: BulkChange, plan: Plan) -> Result<()> {
+        let now = self.clock.now();
+        stored.request.subject = Subject::Bulk(bulk);
+        let mut events = Vec::new();
+        if stored.request.state == RequestState::Approved {
+            stored.end(RequestState::Started, None, now);
+            events.push(event::by_server(&stored.request, NoticeKind::Started, now));
+        }
+        stored.due_at = Some(now);
+        stored.request.expires_at = now.plus_ms(MAX_IDLE_MS);
+        let reason = stored.request.reason.clone();
+        let options = BeginOptions { claim: self.capacity_claim(&plan).await?, request: Some(stored), events };
+        self.record_operation(requester, plan, &reason, &options).await.map(drop)
+    }
+
+    /// If another replica or a person was faster, the writes here find another revision and do nothing.
+    async fn save_progress(&self, mut stored: StoredRequest, bulk: BulkChange) -> Result<()> {
+        let due_at = next_visit(&bulk, self.clock.now());
+        let outcome = bulk.is_finished().then(|| outcome(&stored.request, &bulk));
+        let is_unchanged = stored.request.subject.bulk() == Some(&bulk);
+        stored.request.subject = Subject::Bulk(bulk);
+        if let Some((state, cause)) = outcome {
+            return self.end_request(&mut stored, state, cause).await;
+        }
+        if is_unchanged {
+            return Ok(self.store.defer_request(&stored, due_at, None).await?);
+        }
+        stored.due_at = Some(due_at);
+        match self.store.update_request(&mut stored, None, &[]).await {
+            Ok(()) | Err(RequestError::Changed) => Ok(()),
+            Err(error) => Err(self.request_error(error).await),
+        }
+    }
+}
+
+/// Checks a fresh plan. The time comes before the guards, which may change many times until a window opens.
+fn ensure_startable(request: &ChangeRequest, item: &BulkItem, plan: &Plan, now: Timestamp) -> Result<(), Cause> {
+    if let Some(decision) = &plan.policy {
+        decision.ensure_allowed()?;
+        if decision.needs_approval() && request.approval.is_none() {
+            return Err(Cause::ApprovalRequired);
+        }
+        // A request stops waiting, and so has `ended_at`, when its canary starts.
+        let is_emergency = request.emergency.is_some() && request.ended_at.is_none_or(|started| now < started.plus_ms(EMERGENCY_MS));
+        if !is_emergency {
+            ensure_open(decision.timing())?;
+        }
+    }
+    let new_warning = || item.new_warnings(plan).into_iter().next().map(|fact| Cause::NewWarning { fact: Box::new(fact) });
+    Cause::from_guards(&plan.guards).or_else(new_warning).map_or(Ok(()), Err)
+}
+
+fn retry_time(cause: &Cause, now: Timestamp) -> Timestamp {
+    match cause {
+        Cause::OutsideWindow { until: Some(opening) } => now.plus_ms(WINDOW_RETRY_MS).min(*opening),
+        Cause::OutsideWindow { until: None } => now.plus_ms(WINDOW_RETRY_MS),
+        _ => now.plus_ms(RETRY_MS),
+    }
+}
+
+fn next_visit(bulk: &BulkChange, now: Timestamp) -> Timestamp {
+    if bulk.next_item(now).is_some() {
+        now
+    } else if bulk.count(ItemState::Running) > 0 {
+        now.plus_ms(POLL_MS)
+    } else {
+        let retries = bulk.items.iter().filter_map(|item| item.retry_at).filter(|at| *at > now);
+        retries.fold(now.plus_ms(RETRY_MS), Timestamp::min)
+    }
+}
+
+/// Returns the final state of a finished bulk change.
+fn outcome(request: &ChangeRequest, bulk: &BulkChange) -> (RequestState, Option<Cause>) {
+    match bulk.failure() {
+        Some(item) if request.state == RequestState::Approved => (RequestState::Outdated, item.cause.clone()),
+        Some(item) => (RequestState::Failed, item.cause.clone()),
+        None if request.closure.is_some() => (RequestState::Withdrawn, None),
+        None if bulk.count(ItemState::Cancelled) > 0 => (RequestState::Expired, Some(Cause::StartMissed)),
+        None => (RequestState::Done, None),
+    }
+}
