@@ -13,6 +13,7 @@ mod audit_export;
 mod backup_schedule;
 mod backups;
 pub mod body_limit;
+mod bulk;
 mod change_options;
 mod clients;
 mod clusters;
@@ -132,6 +133,10 @@ fn api_routes() -> OpenApiRouter<Arc<Services>> {
         .routes(route!(requests::approve))
         .routes(route!(requests::decline))
         .routes(route!(requests::withdraw))
+        .routes(route!(bulk::request))
+        .routes(route!(bulk::pause))
+        .routes(route!(bulk::resume))
+        .routes(route!(bulk::abort))
         .routes(route!(requests::override_schedule))
         .routes(route!(actions::create))
         .routes(route!(actions::scale))

@@ -10,6 +10,7 @@ mod attempt;
 mod audit;
 mod backup;
 mod bookmark;
+mod bulk;
 mod capacity;
 mod configuration;
 mod credential;

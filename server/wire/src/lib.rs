@@ -17,6 +17,7 @@ mod alert;
 mod audit;
 mod backup;
 mod backup_schedule;
+pub mod bulk;
 mod client;
 mod cluster;
 mod credential;

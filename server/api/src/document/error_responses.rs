@@ -47,6 +47,7 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
     let is_archive = path.ends_with("/clusters/{cluster}/packages");
     match name {
         "Meaningless" | "Unknown" | "TooFast" | "Broken" | "Away" => true,
+        "NoEnsemble" if path.ends_with("/bulk-changes") => true,
         "NoRequest" => is_request,
         "DecisionForbidden" | "RequestConflict" => is_request && is_post,
         "Forbidden" | "Conflict" if is_request && is_post => false,
@@ -163,7 +164,7 @@ pub(super) fn all() -> Vec<ErrorResponse> {
             "RequestConflict",
             409,
             "The request is in another state, its plan has new warnings, or a policy blocks it; see `kind`.",
-            vec![AppError::WrongRequestState { state: RequestState::Withdrawn }, AppError::PlanOutdated],
+            vec![AppError::WrongRequestState { state: RequestState::Withdrawn }, AppError::InvalidState, AppError::PlanOutdated],
         ),
         response("NoGrant", 404, "The resource does not exist.", vec![AppError::NoAccount, AppError::NoSuchGrant, AppError::NoPolicy]),
         response(
