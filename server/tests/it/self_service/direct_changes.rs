@@ -1,0 +1,322 @@
+//! Policies and requests for changes that aren't operations, and the backup schedules of teams.
+
+use std::fs;
+
+use kube::api::{DeleteParams, Patch, PatchParams, PostParams};
+use menagerie_core::config::{BackupConfig, Config};
+use menagerie_model::{
+    access::Scope,
+    policy::{Policy, PolicyAction, Rule},
+};
+use serde_json::{Value, from_value, json};
+use zookeeper_client::{Acls, Client, CreateMode};
+
+use crate::support::{
+    actor,
+    ensemble::TestEnsemble,
+    members::{Members, connector},
+    operations::{wait_until, wait_until_healthy},
+    postgres::TestDatabase,
+    shell::Shell,
+    test_server::{TestServer, config, shared_ensemble_path, test_cluster},
+    users::{ApiClient, TestUser, api_client, signed_in_user},
+};
+
+struct Team {
+    server: TestServer,
+    database: TestDatabase,
+    requester: ApiClient,
+    approver: TestUser,
+}
+
+impl Team {
+    async fn start(role: &str, configure: impl FnOnce(&str) -> Config) -> Self {
+        let database = TestDatabase::new().await;
+        let server = TestServer::start(configure(&database.url())).await;
+        server.sign_in().await;
+        let requester = api_client(&server, role, "*").await;
+        let approver = signed_in_user(&server, "mei", "approver", "*").await;
+        Self { server, database, requester, approver }
+    }
+
+    async fn set_rules(&self, rules: &[(PolicyAction, Rule)]) {
+        self.set_policy(Policy { contact: "#platform".into(), rules: rules.iter().copied().collect(), ..Policy::new(Scope::Everything) })
+            .await;
+    }
+
+    async fn set_policy(&self, policy: Policy) {
+        self.server.app.services.save_policy(&actor::admin("admin"), policy, None, "onboarding").await.unwrap();
+    }
+
+    /// Files a request, and returns its URL.
+    async fn file(&self, url: &str, body: &Value) -> String {
+        let (status, request) = self.requester.post(&format!("{url}?request=true"), body).await;
+        assert_eq!(status, 202, "{url}: {request}");
+        format!("/requests/{}", request["id"].as_str().unwrap())
+    }
+
+    async fn approve(&self, request: &str) {
+        let location = TestServer::location(&self.approver.post(&format!("{request}/approve"), &[]).await);
+        assert_eq!(location, request);
+    }
+
+    /// Starts a request that waits for the end of a freeze.
+    async fn override_freeze(&self, request: &str) {
+        let (status, response) = self.requester.post(&format!("{request}/override"), &json!({"reason": "INC-1"})).await;
+        assert_eq!(status, 200, "{response}");
+    }
+
+    async fn expect_end(&self, request: &str, state: &str) {
+        let read = async || self.requester.get(request).await.1;
+        self.server
+            .wait_until("the request has ended", async || !read().await["endedAt"].is_null() && read().await["state"] != "started")
+            .await;
+        let ended = read().await;
+        assert_eq!(ended["state"], state, "{ended}");
+    }
+
+    async fn count(&self, query: &'static str) -> i64 {
+        sqlx::query_scalar(query).fetch_one(&self.database.pool).await.unwrap()
+    }
+
+    async fn freeze(&self) {
+        let now = self.server.app.services.clock.now();
+        let [first, last] = [-1, 2].map(|days| now.plus_ms(days * 86_400_000).rfc3339()[..10].to_owned());
+        self.set_policy(Policy { freezes: vec![format!("{first}..{last} sale").parse().unwrap()], ..Policy::new(Scope::Everything) }).await;
+    }
+}
+
+/// A tree in the shared ensemble, with one child `a`.
+struct Tree {
+    team: Team,
+    url: String,
+    root: String,
+    client: Client,
+}
+
+impl Tree {
+    async fn new() -> Self {
+        let members = Members::shared().await;
+        let team = Team::start("editor", |url| config(url, vec![members.cluster()])).await;
+        let url = shared_ensemble_path(&team.server).await;
+        team.server.wait_until("the ensemble is serving", async || team.requester.get(&url).await.1["health"] == "serves").await;
+        let client = connector().connect(&members.addresses[0].to_string()).await.unwrap();
+        let root = format!("/policy-{:08x}", rand::random::<u32>());
+        create(&client, &root).await;
+        create(&client, &format!("{root}/a")).await;
+        Self { team, url, root, client }
+    }
+
+    fn path(&self, name: &str) -> String {
+        format!("{}/{name}", self.root)
+    }
+
+    fn endpoint(&self, action: &str) -> String {
+        format!("{}/znode/{action}", self.url)
+    }
+
+    async fn text(&self, name: &str) -> Option<String> {
+        self.client.sync("/").await.unwrap();
+        self.client.get_data(&self.path(name)).await.ok().map(|(data, _)| String::from_utf8(data).unwrap())
+    }
+}
+
+async fn create(client: &Client, path: &str) {
+    client.create(path, b"old", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn every_znode_change_meets_the_rule_of_its_writes() {
+    use PolicyAction::{ZnodeDelete, ZnodeWrite};
+    let tree = Tree::new().await;
+    let team = &tree.team;
+    let [a, b] = ["a", "b"].map(|name| tree.path(name));
+    let created = team.requester.post(&tree.endpoint("create"), &json!({"path": tree.path("c"), "reason": "x"})).await.1;
+    let changes = [
+        (ZnodeWrite, "create", json!({"path": b, "reason": "x"})),
+        (ZnodeWrite, "write", json!({"path": a, "text": "new", "version": 0, "reason": "x"})),
+        (ZnodeWrite, "acl", json!({"path": a, "acl": ["world:anyone:ra"], "version": 0, "reason": "x"})),
+        (ZnodeWrite, "quota", json!({"path": a, "znodes": 5, "reason": "x"})),
+        (ZnodeWrite, "copy", json!({"path": a, "to": b, "reason": "x"})),
+        (ZnodeWrite, "move", json!({"path": a, "to": b, "reason": "x"})),
+        (ZnodeWrite, "import", json!({"znodes": [{"path": b, "text": "", "acl": ["world:anyone:cdrwa"]}], "reason": "x"})),
+        (ZnodeWrite, "import", json!({"znodes": [], "counters": [{"path": a, "sequence": 9}], "reason": "x"})),
+        (ZnodeDelete, "move", json!({"path": a, "to": b, "reason": "x"})),
+        (ZnodeDelete, "delete", json!({"path": a, "reason": "x"})),
+        (ZnodeDelete, "clear", json!({"path": tree.root, "confirm": tree.root[1..], "reason": "x"})),
+        (ZnodeDelete, "undo", json!({"number": created["number"]})),
+    ];
+    let stats = async || {
+        tree.client.sync("/").await.unwrap();
+        [tree.client.check_stat(&tree.root).await.unwrap(), tree.client.check_stat(&a).await.unwrap()]
+    };
+    let before = stats().await;
+    for (rule, query, kind) in [(Rule::NeedsApproval, "", "approval_required"), (Rule::Forbidden, "?request=true&emergency=x", "blocked")] {
+        for (action, endpoint, body) in &changes {
+            team.set_rules(&[(*action, rule)]).await;
+            let (status, problem) = team.requester.post(&(tree.endpoint(endpoint) + query), body).await;
+            assert_eq!((status, problem["kind"].as_str()), (409, Some(kind)), "{endpoint}: {problem}");
+            if rule == Rule::NeedsApproval {
+                let page = team.approver.get_text(&team.file(&tree.endpoint(endpoint), body).await).await;
+                assert!(page.contains("Only these writes are applied"), "{endpoint}: {page}");
+            }
+        }
+    }
+    let refused = team.server.post(&format!("{}/znodes/delete", tree.url), &[("path", &a), ("version", "0"), ("reason", "x")]).await;
+    assert_eq!(refused.status(), 409);
+    assert!(refused.text().await.unwrap().contains("#platform"));
+    assert_eq!(stats().await, before);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn approved_znode_change_is_applied_and_its_data_erased() {
+    let tree = Tree::new().await;
+    let team = &tree.team;
+    team.set_rules(&[(PolicyAction::ZnodeWrite, Rule::NeedsApproval)]).await;
+    let path = tree.path("a");
+    let form = [("path", path.as_str()), ("data", "open-sesame"), ("version", "0"), ("reason", "CHG-7")];
+    let request = TestServer::location(&team.server.post(&format!("{}/znodes/write", tree.url), &form).await);
+    assert!(team.approver.get_text(&request).await.contains("open-sesame"));
+    let neighbour = signed_in_user(&team.server, "li", "editor", &format!("*:{}", tree.path("other"))).await;
+    assert_eq!(neighbour.get(&request).await.status(), 404);
+    assert_eq!(tree.text("a").await.unwrap(), "old");
+    team.approve(&request).await;
+    team.expect_end(&request, "done").await;
+    assert_eq!(tree.text("a").await.unwrap(), "open-sesame");
+    assert_eq!(team.count("select count(*) from request_payload").await, 0);
+    assert_eq!(team.count("select count(*) from audit_event a, change_request r where a::text || r::text like '%sesame%'").await, 0);
+
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let import = async |znodes: usize| {
+        let line = |n: usize| {
+            json!({"path": tree.path(&n.to_string()), "text": "", "sequence": 7, "acl": ["world:anyone:cdrwa"]}).to_string() + "\n"
+        };
+        fs::write(&file, (0..znodes).map(line).collect::<String>()).unwrap();
+        let arguments = ["znodes", "import", tree.url.trim_start_matches("/ensembles/"), file.path().to_str().unwrap(), "--reason", "x"];
+        Shell::new(&team.server.url, &team.requester.secret).run(&arguments).await
+    };
+    let (code, output) = import(1_001).await;
+    assert!(code == 3 && output.contains("nothing was changed") && output.contains("Import parts"), "{code} {output}");
+    let (code, output) = import(2).await;
+    assert_eq!(code, 8, "{output}");
+    let request = format!("/requests/{}", team.requester.get("/requests?view=open").await.1["items"][0]["id"].as_str().unwrap());
+    team.approve(&request).await;
+    team.expect_end(&request, "done").await;
+    let sequential = CreateMode::PersistentSequential.with_acls(Acls::anyone_all());
+    assert_eq!(tree.client.create(&tree.path("1/n"), b"", &sequential).await.unwrap().1.into_i64(), 7, "the counter was requested too");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn waiting_request_leaves_changed_znodes_alone() {
+    let tree = Tree::new().await;
+    let team = &tree.team;
+    team.freeze().await;
+    let mut requests = Vec::new();
+    for name in ["edited", "recreated", "grown", "same"] {
+        create(&tree.client, &tree.path(name)).await;
+        let body = json!({"path": tree.path(name), "to": tree.path(&format!("a/{name}")), "reason": "x"});
+        requests.push((name, team.file(&tree.endpoint("move"), &body).await));
+    }
+    tree.client.set_data(&tree.path("edited"), b"theirs", None).await.unwrap();
+    tree.client.delete(&tree.path("recreated"), None).await.unwrap();
+    create(&tree.client, &tree.path("recreated")).await;
+    create(&tree.client, &tree.path("grown/child")).await;
+    for (name, request) in requests {
+        let is_moved = name == "same";
+        team.override_freeze(&request).await;
+        team.expect_end(&request, if is_moved { "done" } else { "outdated" }).await;
+        assert_eq!([tree.text(name).await.is_none(), tree.text(&format!("a/{name}")).await.is_some()], [is_moved; 2], "{name}");
+    }
+    assert_eq!(team.count("select count(*) from request_payload").await, 0);
+
+    let write = json!({"path": tree.path("a"), "text": "new", "version": 0, "reason": "x"});
+    assert_eq!(team.requester.post(&tree.endpoint("write"), &write).await.1["kind"], "outside_window");
+    assert_eq!(team.requester.post(&tree.endpoint("write?emergency=INC-2"), &write).await.0, 200);
+    assert!(team.count("select count(*) from audit_event a where a::text like '%INC-2%'").await > 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn request_removes_only_the_volumes_that_it_was_filed_for() {
+    let namespace = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let team = Team::start("operator", |url| config(url, vec![namespace.cluster()])).await;
+    let claims = namespace.claims();
+    let create_claim = async || {
+        let labels = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk"});
+        let spec = json!({"accessModes": ["ReadWriteOnce"], "storageClassName": "none", "resources": {"requests": {"storage": "1Mi"}}});
+        let claim = from_value(json!({"metadata": {"name": "data-zk-0", "labels": labels}, "spec": spec})).unwrap();
+        claims.create(&PostParams::default(), &claim).await.unwrap();
+        team.server.wait_until("the volume is listed", async || team.requester.get("/objects").await.1["items"] != json!([])).await;
+    };
+    let is_kept = async || claims.get_opt("data-zk-0").await.unwrap().is_some_and(|claim| claim.metadata.deletion_timestamp.is_none());
+    let url = format!("/objects/{}/remove", namespace.name());
+    let body = json!({"reason": "the shop has moved"});
+    create_claim().await;
+    team.freeze().await;
+    let stale = team.file(&url, &body).await;
+    claims.patch("data-zk-0", &PatchParams::default(), &Patch::Merge(json!({"metadata": {"finalizers": null}}))).await.unwrap();
+    claims.delete("data-zk-0", &DeleteParams::default()).await.unwrap();
+    team.server.wait_until("the claim is gone", async || claims.get_opt("data-zk-0").await.unwrap().is_none()).await;
+    create_claim().await;
+    team.override_freeze(&stale).await;
+    team.expect_end(&stale, "outdated").await;
+
+    team.set_rules(&[(PolicyAction::Delete, Rule::NeedsApproval)]).await;
+    assert_eq!(team.requester.post(&url, &body).await.1["kind"], "approval_required");
+    let request = team.file(&url, &body).await;
+    assert!(is_kept().await);
+    team.approve(&request).await;
+    team.expect_end(&request, "done").await;
+    assert!(!is_kept().await);
+}
+
+/// Covers two subjects, because both need an ensemble of their own.
+#[tokio::test(flavor = "multi_thread")]
+async fn backups_follow_their_schedule_and_restore_after_approval() {
+    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
+    let folder = tempfile::tempdir().unwrap();
+    let backup = BackupConfig { folder: Some(folder.path().into()), keep: 1, every_hours: u16::MAX, ..BackupConfig::default() };
+    let team = Team::start("admin", |url| Config { backup, ..config(url, vec![ensemble.cluster()]) }).await;
+    let services = &team.server.app.services;
+    wait_until_healthy(services, &ensemble.name()).await;
+    let client = connector().connect(&ensemble.client_address().await).await.unwrap();
+    create(&client, "/app").await;
+    let name = ensemble.name().to_string();
+    let url = format!("/ensembles/{name}");
+    let shell = Shell::new(&team.server.url, &team.requester.secret);
+    let schedule = async |arguments: &[&str]| shell.run(&[&["znodes", "schedule", &name], arguments].concat()).await;
+    let back_up = async |kept: usize| {
+        wait_until("a backup begins", 60, async || team.requester.post(&format!("{url}/backups"), &json!({})).await.0 == 201).await;
+        let has_settled = async || {
+            let backups = team.database.store.backups(&ensemble.name()).await.unwrap();
+            backups.len() == kept && backups[0].is_complete()
+        };
+        wait_until("retention has run", 60, has_settled).await;
+    };
+
+    for kept in 1..=2 {
+        assert_eq!(schedule(&["--keep", "3"]).await.0, 0);
+        back_up(kept).await;
+    }
+    assert_eq!(team.count("select count(*) from audit_event where before_state like '%every_hours%'").await, 1, "a repeat changes nothing");
+    let (code, output) = schedule(&["--reset", "--delete-backups", "1"]).await;
+    assert!(code == 5 && output.contains("removes 2 stored backups"), "{code} {output}");
+    let form = [("every_hours", "720"), ("keep", "2"), ("delete_backups", "1")];
+    let refused = TestServer::location(&team.server.post(&format!("{url}/backups/schedule"), &form[..2]).await);
+    let page = team.server.get(&refused).await.text().await.unwrap();
+    assert!(page.contains("Remove 1 stored backup") && page.contains("value=\"720\""), "{page}");
+    team.server.post(&format!("{url}/backups/schedule"), &form).await;
+    back_up(2).await;
+    sqlx::query("update backup_schedule set ensemble_uid = 'an earlier ensemble'").execute(&team.database.pool).await.unwrap();
+    assert!(schedule(&[]).await.1.contains("from the configuration file"));
+
+    client.delete("/app", None).await.unwrap();
+    team.set_rules(&[(PolicyAction::Restore, Rule::Forbidden)]).await;
+    let refused = team.server.post(&format!("{url}/backups/restore"), &[("into", &name), ("reason", "x")]).await;
+    assert!(team.server.get(&TestServer::location(&refused)).await.text().await.unwrap().contains("#platform"));
+    team.set_rules(&[(PolicyAction::ZnodeWrite, Rule::Forbidden)]).await;
+    let request = team.file(&format!("{url}/restores"), &json!({"into": name, "reason": "x"})).await;
+    assert_eq!(client.check_stat("/app").await.unwrap(), None);
+    team.approve(&request).await;
+    team.expect_end(&request, "done").await;
+    team.server.wait_until("the znode is back", async || client.get_data("/app").await.is_ok()).await;
+}
