@@ -1,5 +1,6 @@
 //! Policies, requests and the settings that teams manage themselves.
 mod ceilings;
+mod direct_changes;
 
 mod policy_rules;
 
