@@ -20,7 +20,7 @@ use menagerie_service::{
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use super::operations::respond_accepted;
+use super::requests::respond_submitted;
 use crate::{body_limit::body_limit, problem};
 
 const KEY_HEADER: HeaderName = HeaderName::from_static("idempotency-key");
@@ -52,8 +52,8 @@ async fn run_or_replay(services: &Services, cx: &RequestContext, key: &str, requ
     let hash = hash_request(parts.method.as_str(), &parts.uri.to_string(), &body);
     let response = match services.claim_idempotency_key(cx, key, &hash).await? {
         Some(PriorOutcome::Completed(stored)) => return Ok(replay(stored)),
-        Some(PriorOutcome::Started(id)) => {
-            let mut response = respond_accepted(services, cx, &id).await.into_response();
+        Some(PriorOutcome::Accepted(submitted)) => {
+            let mut response = respond_submitted(services, cx, submitted).await.into_response();
             response.headers_mut().insert(REPLAYED_HEADER, HeaderValue::from_static("true"));
             response
         }
@@ -82,11 +82,12 @@ async fn store_response(services: &Services, cx: &RequestContext, key: &str, res
     Ok(Response::from_parts(parts, Body::from(body)))
 }
 
-/// Replaces the `secret` field with null, because secrets are returned once and never stored.
+/// Replaces the fields that hold secrets with null, because secrets are returned once and never stored.
 fn redact_secret(body: &[u8]) -> String {
+    let is_secret = |name: &String| name == "secret" || name == "passwords";
     match serde_json::from_slice::<Value>(body) {
-        Ok(Value::Object(mut fields)) if fields.contains_key("secret") => {
-            fields.insert("secret".into(), Value::Null);
+        Ok(Value::Object(mut fields)) if fields.keys().any(is_secret) => {
+            fields.iter_mut().filter(|(name, _)| is_secret(name)).for_each(|(_, value)| *value = Value::Null);
             Value::Object(fields).to_string()
         }
         _ => String::from_utf8_lossy(body).into_owned(),
