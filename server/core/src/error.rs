@@ -2,7 +2,7 @@
 
 use std::{error::Error as StdError, fmt};
 
-use menagerie_model::{Verb, error::AppError};
+use menagerie_model::{Verb, error::AppError, form_field::InvalidField};
 
 pub type Result<T, E = Error> = std::result::Result<T, E>;
 
@@ -51,6 +51,12 @@ impl Error {
             source = cause.source();
         }
         text
+    }
+}
+
+impl From<InvalidField> for Error {
+    fn from(InvalidField { field, error }: InvalidField) -> Self {
+        Self::new(AppError::Invalid { field, error }, format!("could not accept the field `{}`", field.key()))
     }
 }
 

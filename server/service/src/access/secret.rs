@@ -31,7 +31,7 @@ pub fn sha256(secret: &str) -> [u8; 32] {
 }
 
 /// Generates a password of 144 random bits.
-pub(super) fn generate_password() -> String {
+pub(crate) fn generate_password() -> String {
     URL_SAFE_NO_PAD.encode(rand::random::<[u8; 18]>())
 }
 
