@@ -1,6 +1,10 @@
 //! URLs of change requests, and the form fields that schedule a change.
 
-use menagerie_model::request::{RequestAction, RequestId, page::RequestQuery};
+use menagerie_model::{
+    bulk_page::{BulkQuery, ENSEMBLES_PARAM},
+    operation::ControlRequest,
+    request::{RequestAction, RequestId, page::RequestQuery},
+};
 use serde::{Deserialize, Serialize};
 
 use super::{Href, encode_segment, query};
@@ -16,6 +20,22 @@ pub fn request(id: &RequestId) -> Href {
 /// Returns the form target that approves, declines, withdraws or overrides a request.
 pub fn decide_request(id: &RequestId, action: RequestAction) -> Href {
     Href(format!("{}/{}", request(id).0, action.key()))
+}
+
+/// Links to the form of a bulk change, or to its plan.
+pub fn bulk(query: &BulkQuery) -> Href {
+    Href(format!("/bulk?{}", query::encode_pairs(&query.pairs())))
+}
+
+/// Links to the form of a bulk change of these ensembles. Without any, it is the target of forms.
+pub fn bulk_of(ensembles: &[String]) -> Href {
+    let params = query::encode_pairs(&[(ENSEMBLES_PARAM, ensembles.join(" "))]);
+    Href(if params.is_empty() { "/bulk".into() } else { format!("/bulk?{params}") })
+}
+
+/// Returns the form target that pauses, continues or aborts a bulk change.
+pub fn control_bulk(id: &RequestId, control: ControlRequest) -> Href {
+    Href(format!("{}/{}", request(id).0, control.key()))
 }
 
 /// The fields of a confirmation form that say when the change starts. Left empty, it starts as soon as the policies allow.

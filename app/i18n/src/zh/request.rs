@@ -110,11 +110,15 @@ fn subject(subject: &Subject) -> String {
         }
         Subject::Operation { intent, .. } => (PAGES.plan.submit)(intent),
         Subject::Direct(change) => (PAGES.direct_change.title)(change),
+        Subject::Bulk(bulk) => (PAGES.bulk.change)(bulk),
         Subject::Role(role) => format!("授予{}角色 {}", (SHELL.role)(role.role), (PAGES.roles.duration)(role.duration)),
     }
 }
 
 fn outlook(request: &ChangeRequest) -> String {
+    if let Some(outlook) = request.subject.bulk().and_then(|bulk| (PAGES.bulk.outlook)(bulk, request.state)) {
+        return outlook;
+    }
     let is_role = matches!(request.subject, Subject::Role(_));
     match request.state {
         RequestState::Pending if is_role => "需要此范围的管理员批准。".into(),
