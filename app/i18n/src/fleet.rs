@@ -58,6 +58,9 @@ pub struct FleetMessages {
     pub range: fn(u64, u64, u64) -> String,
     pub order_frozen: &'static str,
     pub re_sort: &'static str,
+    pub bulk_note: &'static str,
+    pub change_selected: &'static str,
+    pub change_all: &'static str,
     /// The heading of the problems that appeared while the page was open.
     pub new_problems: &'static str,
     pub more_problems: fn(u64) -> String,

@@ -226,6 +226,9 @@ pub struct FleetPage {
     pub has_role: bool,
     /// Whether the viewer can create ensembles in any scope.
     pub can_create: bool,
+    /// Whether the viewer can make a bulk change in any scope.
+    #[serde(default)]
+    pub can_change: bool,
     /// Server time when the page was built.
     pub now: Timestamp,
 }

@@ -80,7 +80,9 @@ fn Body(
     });
     let can_create = page.can_create;
     let empty = page.rows.is_empty().then(|| view! { <EmptyFleet page=(*page).clone() query=query.clone()/> });
-    let table = (!page.rows.is_empty()).then(|| view! { <Table state=state.clone() query=query.clone() page=page.page refetch/> });
+    let is_selectable = page.can_change && page.rows.len() > 1;
+    let table =
+        (!page.rows.is_empty()).then(|| view! { <Table state=state.clone() query=query.clone() page=page.page is_selectable refetch/> });
     view! {
         <div class="view fleet-page">
         <Alarm state=state.clone() refetch/>

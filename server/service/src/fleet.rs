@@ -12,6 +12,7 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, OperationId, Shared, Verb,
     access::Scope,
+    bulk::BulkAction,
     fleet::{ClusterState, FleetPage, FleetQuery, FleetRow},
     operation::OperationRow,
 };
@@ -20,8 +21,8 @@ pub use self::cache::ResponseCache;
 pub(super) use self::cache::{CacheKey, Inputs};
 use super::Services;
 
-/// Recently built fleet pages, keyed by the query and by whether the caller may create ensembles.
-pub type PageCache = ResponseCache<(FleetQuery, bool), Shared<FleetPage>>;
+/// Recently built fleet pages, keyed by the query and by whether the caller may create and may change ensembles.
+pub type PageCache = ResponseCache<(FleetQuery, bool, bool), Shared<FleetPage>>;
 
 /// A request for one page of the list: the ensembles after a name, ordered by name.
 pub struct PageRequest<'a> {
@@ -48,8 +49,9 @@ impl Services {
         let rights = cx.rights();
         let scopes = rights.scopes(Verb::View);
         let inputs = self.fleet_inputs(&scopes);
-        let cache_key = CacheKey { scopes, request: (query.clone(), rights.may_somewhere(Verb::Create)) };
-        Ok(self.page_cache.get(cache_key, inputs, |CacheKey { scopes, request: (query, can_create) }, inputs| {
+        let can_change = BulkAction::KINDS.iter().any(|action| rights.may_somewhere(action.descriptor().verb));
+        let cache_key = CacheKey { scopes, request: (query.clone(), rights.may_somewhere(Verb::Create), can_change) };
+        Ok(self.page_cache.get(cache_key, inputs, |CacheKey { scopes, request: (query, can_create, can_change) }, inputs| {
             let page = menagerie_state::fleet::page(
                 &self.visible_statuses(scopes),
                 query,
@@ -57,7 +59,7 @@ impl Services {
                 inputs.clusters.clone(),
                 inputs.now,
             );
-            Shared::new(FleetPage { has_role: !scopes.is_empty(), can_create: *can_create, ..page })
+            Shared::new(FleetPage { has_role: !scopes.is_empty(), can_create: *can_create, can_change: *can_change, ..page })
         }))
     }
 

@@ -42,6 +42,7 @@ pub fn page(
         operations_unknown: operations.is_none(),
         has_role: true,
         can_create: true,
+        can_change: true,
         now,
     }
 }

@@ -4,7 +4,7 @@ use leptos::{
     either::{Either, EitherOf3},
     prelude::*,
 };
-use menagerie_model::{Health, Timestamp, fleet::FleetRow};
+use menagerie_model::{Health, Timestamp, bulk_page::ENSEMBLES_PARAM, fleet::FleetRow};
 use menagerie_routes as routes;
 
 use super::state::{Row, Summary};
@@ -16,7 +16,7 @@ use crate::{
 };
 
 #[component]
-pub fn RowView(row: Row, summary: RwSignal<Summary>) -> impl IntoView {
+pub fn RowView(row: Row, summary: RwSignal<Summary>, is_selectable: bool) -> impl IntoView {
     let live = use_live();
     let loaded_at = summary.with_untracked(|fleet| fleet.now);
     // A row that starts without problems shows later ones within its current height, so the rows below don't shift.
@@ -30,20 +30,23 @@ pub fn RowView(row: Row, summary: RwSignal<Summary>) -> impl IntoView {
     });
     reactive(move || {
         let (row, is_gone) = current();
-        cells(&row, is_gone, is_compact, loaded_at)
+        cells(&row, is_gone, is_compact, is_selectable, loaded_at)
     })
 }
 
-fn cells(row: &FleetRow, is_gone: bool, is_compact: bool, now: Timestamp) -> impl IntoView + use<> {
+fn cells(row: &FleetRow, is_gone: bool, is_compact: bool, is_selectable: bool, now: Timestamp) -> impl IntoView + use<> {
     let text = &messages().fleet;
     let needs_attention = row.needs_attention();
     let tone = (needs_attention && row.health == Health::NoQuorum).then_some("down");
     let reason = if is_gone { text.gone.to_owned() } else { language().select(&row.summary).clone() };
     let reason = (!reason.is_empty()).then(|| view! { <span class="why">{reason}</span> });
     let lag = row.lag.filter(|lag| *lag > 0 && needs_attention).map(|_| "");
+    let checkbox = is_selectable.then(|| {
+        view! { <label class="select"><input type="checkbox" form="selection" name=ENSEMBLES_PARAM value=row.name.to_string() aria-label=row.name.to_string()/></label> }
+    });
     view! {
         <tr data-s=tone class:gone=is_gone class:calm=is_compact>
-            <td><Badge shape=Shape::for_health(row.health, row.maintenance) label=messages().health.status_label(row.health, row.maintenance)/></td>
+            <td>{checkbox}<Badge shape=Shape::for_health(row.health, row.maintenance) label=messages().health.status_label(row.health, row.maintenance)/></td>
             <th scope="row">
                 <a class="go" href=routes::ensemble(&row.name).to_string()><span class="ns">{row.name.namespace.clone()} "/"</span>{row.name.name.clone()}</a>
                 {reason}

@@ -17,11 +17,11 @@ use crate::{
 };
 
 #[component]
-pub fn Table(state: PageState, query: FleetQuery, page: u32, refetch: Callback<()>) -> impl IntoView {
+pub fn Table(state: PageState, query: FleetQuery, page: u32, is_selectable: bool, refetch: Callback<()>) -> impl IntoView {
     let text = &messages().fleet;
     let groups = group_rows(&state, &query).into_iter().map(|(title, rows)| {
         let title = title.map(|title| view! { <tr class="group"><th scope="rowgroup" colspan="12">{title}</th></tr> });
-        let rows = rows.into_iter().map(|row| view! { <RowView row summary=state.summary/> }).collect_view();
+        let rows = rows.into_iter().map(|row| view! { <RowView row summary=state.summary is_selectable/> }).collect_view();
         view! { <tbody>{title}{rows}</tbody> }
     });
     view! {
@@ -30,7 +30,20 @@ pub fn Table(state: PageState, query: FleetQuery, page: u32, refetch: Callback<(
             <Columns query=query.clone()/>
             {groups.collect_view()}
         </table>
+        {is_selectable.then(|| selection_form(state.rows.iter().map(|(name, _)| name.to_string()).collect()))}
         <Footer state=state.clone() query page refetch/>
+    }
+}
+
+/// The form that the rows' checkboxes belong to. Only the browser holds the selection, so the HTML is the same for every user.
+fn selection_form(all: Vec<String>) -> impl IntoView {
+    let text = &messages().fleet;
+    view! {
+        <form id="selection" class="row selection" method="get" action=routes::bulk_of(&[]).to_string()>
+            <span class="dim small">{text.bulk_note}</span>
+            <button class="btn s">{text.change_selected}</button>
+            <a class="btn s plain" href=routes::bulk_of(&all).to_string()>{text.change_all}</a>
+        </form>
     }
 }
 
