@@ -1,6 +1,7 @@
 //! The plan review that the action pages share: a summary, the steps with the quorum during each, the writes, the guards and the
 //! confirmation form. It also detects changes to the state that the plan is based on.
 
+mod bulk;
 mod command;
 mod confirm;
 mod drift;
@@ -11,7 +12,7 @@ use menagerie_model::plan::{DiffLine, Guard, GuardFact, GuardOutcome, Plan, Plan
 use menagerie_routes as routes;
 use menagerie_routes::{FormError, Href};
 
-pub use self::confirm::HiddenFields;
+pub use self::{bulk::BulkPlanView, confirm::HiddenFields};
 use self::{
     confirm::Confirm,
     drift::Drift,

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 use menagerie_model::{
     Timestamp,
+    bulk::ItemState,
     request::{ChangeRequest, RequestState},
 };
 use menagerie_routes as routes;
@@ -21,6 +22,33 @@ impl From<RequestState> for Shape {
             RequestState::Failed => Shape::Down,
             RequestState::Declined | RequestState::Withdrawn | RequestState::Expired | RequestState::Outdated => Shape::Stopped,
         }
+    }
+}
+
+impl From<ItemState> for Shape {
+    fn from(state: ItemState) -> Self {
+        match state {
+            ItemState::Waiting => Shape::Wait,
+            ItemState::Running => Shape::Busy,
+            ItemState::Paused => Shape::Warn,
+            ItemState::Succeeded | ItemState::Unchanged => Shape::Ok,
+            ItemState::Failed | ItemState::Outdated => Shape::Down,
+            ItemState::Cancelled => Shape::Stopped,
+        }
+    }
+}
+
+/// Returns the mark and the label of a request's state. A bulk change that has started reads like an operation.
+pub fn request_state(request: &ChangeRequest) -> (Shape, &'static str) {
+    let text = &messages().bulk;
+    match (request.state, request.subject.bulk()) {
+        (RequestState::Started, Some(bulk)) => {
+            let is_paused = bulk.paused.is_some() || bulk.count(ItemState::Paused) > 0;
+            let state = if is_paused { ItemState::Paused } else { ItemState::Running };
+            (state.into(), (text.state)(state))
+        }
+        (RequestState::Withdrawn, Some(bulk)) if bulk.items.iter().any(|item| item.operation.is_some()) => (Shape::Stopped, text.aborted),
+        (state, _) => (state.into(), (messages().request.state)(state)),
     }
 }
 
@@ -49,10 +77,11 @@ pub fn RequestTable(rows: Vec<ChangeRequest>, now: Timestamp) -> impl IntoView {
 
 fn row(request: ChangeRequest, now: Timestamp) -> impl IntoView {
     let text = &messages().request;
-    let ChangeRequest { id, scope, subject, state, reason, requested_by, requested_at, .. } = request;
+    let (shape, label) = request_state(&request);
+    let ChangeRequest { id, scope, subject, reason, requested_by, requested_at, .. } = request;
     view! {
         <tr>
-            <td><Badge shape=Shape::from(state) label=(text.state)(state)/></td>
+            <td><Badge shape label/></td>
             <th scope="row"><a class="go" href=routes::request(&id).to_string()>{(text.subject)(&subject)}</a></th>
             <td>{scope.to_string()}</td>
             <td class="opt soft reason">{reason}</td>

@@ -1,4 +1,4 @@
-//! A change request: its state, what the change would do now, and the form that decides it.
+//! A change request: its state, what the change would do now, and the form that decides it. For a bulk change, also its progress.
 //!
 //! # Invariants
 //!
@@ -7,12 +7,15 @@
 
 mod decide;
 mod details;
+mod progress;
 
 use std::time::Duration;
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
+    EnsembleName,
+    bulk::BulkProgress,
     plan::{GuardFact, Intent},
     request::{
         ChangeRequest, RequestAction, RequestId, RequestState, Subject,
@@ -27,7 +30,7 @@ use self::{
     details::{Details, requested_values},
 };
 use crate::{
-    components::{DirectChangePreview, PageTitle, PlanPreview},
+    components::{BulkPlanView, DirectChangePreview, PageTitle, PlanPreview, PolicyChecks, request_state},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_interval},
@@ -46,19 +49,22 @@ pub fn Request() -> impl IntoView {
     let comment = RwSignal::new(form_error.read_untracked().reason.clone());
     let resource = server_fns::page_resource(id, server_fns::get_request);
     subscribe_layout();
-    let render = move |page: RequestPage| {
+    let render = move |(page, progress): (RequestPage, Option<BulkProgress>)| {
         if let Some(interval) = poll_interval(&page) {
             use_interval(interval, move || {
-                if !matches!(document().query_selector(".request-page :is(.diff:hover, :focus-visible)"), Ok(Some(_))) {
+                if !matches!(
+                    document().query_selector(".request-page :is(.diff:hover, :active, :focus-visible, .submit-option[open])"),
+                    Ok(Some(_))
+                ) {
                     resource.refetch();
                 }
             });
         }
-        body(page, form_error.get_untracked(), comment)
+        body(page, progress, form_error.get_untracked(), comment)
     };
     view! {
         <PageTitle text=messages().request.details/>
-        <Loaded resource now=|page: &RequestPage| Some(page.now) view=render/>
+        <Loaded resource now=|(page, _): &(RequestPage, Option<BulkProgress>)| Some(page.now) view=render/>
     }
 }
 
@@ -72,12 +78,19 @@ fn poll_interval(page: &RequestPage) -> Option<Duration> {
     Some(if is_starting { POLL_WHILE_STARTING } else { POLL_WHILE_WAITING })
 }
 
-fn body(page: RequestPage, form_error: FormError, comment: RwSignal<String>) -> impl IntoView {
+fn body(page: RequestPage, progress: Option<BulkProgress>, form_error: FormError, comment: RwSignal<String>) -> impl IntoView {
     let text = &messages().request;
     let RequestPage { request, preview, new_warnings, fingerprint, abilities, now } = page;
+    let new_warnings: Vec<_> = match (request.subject.bulk(), &preview) {
+        (Some(bulk), Some(Preview::Bulk(plan))) => {
+            bulk.new_warnings(plan).into_iter().map(|(name, fact)| new_warning(Some(name), fact)).collect()
+        }
+        _ => new_warnings.into_iter().map(|fact| new_warning(None, fact)).collect(),
+    };
     let has_new_warnings = !new_warnings.is_empty();
     let preview = preview.map(|preview| match preview {
         Preview::Plan(plan) => erased(view! { <PlanPreview plan=*plan/> }),
+        Preview::Bulk(plan) => erased(view! { <PolicyChecks decision=plan.policy()/> <BulkPlanView plan=*plan/> }),
         Preview::Direct(preview) => erased(view! { <DirectChangePreview preview=*preview/> }),
         Preview::Unavailable(cause) => erased(view! { <Note shape=Shape::Warn title=text.unavailable detail=(text.cause)(&cause)/> }),
     });
@@ -86,14 +99,18 @@ fn body(page: RequestPage, form_error: FormError, comment: RwSignal<String>) -> 
             {header(&request)}
             <FormErrorNote error=form_error/>
             {status(&request)}
-            {new_warnings.into_iter().map(new_warning).collect_view()}
+            {new_warnings}
             <div class="cols">
                 <div class="stack">
+                    {progress.as_ref().and_then(progress::items)}
                     <Details request=request.clone() now/>
                     {requested_values(&request.subject)}
                     {preview}
                 </div>
-                <aside class="stack"><Decide id=request.id.clone() abilities fingerprint has_new_warnings comment/></aside>
+                <aside class="stack">
+                    {progress.as_ref().and_then(progress::controls)}
+                    <Decide id=request.id.clone() abilities fingerprint has_new_warnings comment/>
+                </aside>
             </div>
         </div>
     }
@@ -117,14 +134,14 @@ fn header(request: &ChangeRequest) -> AnyView {
 
 fn status(request: &ChangeRequest) -> AnyView {
     let text = &messages().request;
-    let shape = Shape::from(request.state);
+    let (shape, label) = request_state(request);
     let is_open_role = request.state.is_open() && matches!(request.subject, Subject::Role(_));
     let cause = request.cause.as_ref().map(|cause| view! { <p>{(text.cause)(cause)}</p> });
     let operation = request.operation.as_ref().map(|id| routes::operation(id).to_string());
     erased(view! {
         <section class="panel sum" data-s=shape.key() aria-labelledby="state">
             <div>
-                <h2 id="state"><Mark shape/>{(text.state)(request.state)}</h2>
+                <h2 id="state"><Mark shape/>{label}</h2>
                 {cause}
                 <p class="soft">{(text.outlook)(request)} " " {is_open_role.then_some(text.role_note)}</p>
             </div>
@@ -133,8 +150,9 @@ fn status(request: &ChangeRequest) -> AnyView {
     })
 }
 
-fn new_warning(fact: GuardFact) -> impl IntoView {
+fn new_warning(ensemble: Option<EnsembleName>, fact: GuardFact) -> impl IntoView {
     let text = &messages().plan;
-    let detail = format!("{} {}", (text.guard)(&fact), (text.guard_note)(&fact));
+    let prefix = ensemble.map(|name| format!("{name} · ")).unwrap_or_default();
+    let detail = format!("{prefix}{} {}", (text.guard)(&fact), (text.guard_note)(&fact));
     view! { <Note shape=Shape::Warn title=messages().request.new_warning detail/> }
 }

@@ -23,6 +23,7 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, OperationId,
     action::{SimpleAction, create::CreateForm, pod_template::PodForm, setting::ConfigureForm},
+    bulk_page::BulkQuery,
     error::AppError,
     operation::ControlRequest,
     plan::{Intent, RestartBy},
@@ -231,6 +232,20 @@ pub(crate) async fn create(
     submit_change(&cx, &submit, change, |kind| routes::create(&form).with_problem(kind, &confirm.reason)).await
 }
 
+/// Confirms a bulk change. The request contains both its form and the confirmation.
+pub(crate) async fn bulk_change(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
+) -> Response {
+    let reason = form_field(&pairs, "reason");
+    let fingerprint = form_field(&pairs, "fingerprint");
+    let query = BulkQuery::from_pairs(pairs);
+    let change =
+        async |cx: RequestContext| services.request_bulk(&cx, &query.form, &reason, Some(&fingerprint)).await.map(Submitted::Requested);
+    submit_change(&cx, &submit, change, |kind| routes::bulk(&query).with_problem(kind, &reason)).await
+}
+
 /// Requests that a running operation pause, resume or abort.
 pub(crate) async fn control_operation(
     State(services): State<Arc<Services>>,
@@ -243,15 +258,18 @@ pub(crate) async fn control_operation(
     redirect_back(result, &cx, &routes::operation(&id), "")
 }
 
-/// Approves, declines, withdraws or overrides a change request.
+/// Approves, declines, withdraws or overrides a change request, or controls a bulk change.
 pub(crate) async fn decide_request(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path((id, action)): Path<(RequestId, String)>,
     Form(form): Form<ConfirmForm>,
 ) -> Response {
-    let Some(action) = RequestAction::from_key(&action) else { return problem(&AppError::NoPage) };
-    let result = services.decide_request(&cx, &id, action, &form.reason, Some(&form.fingerprint)).await;
+    let result = match (RequestAction::from_key(&action), ControlRequest::from_key(&action)) {
+        (Some(action), _) => services.decide_request(&cx, &id, action, &form.reason, Some(&form.fingerprint)).await,
+        (_, Some(control)) => services.control_bulk(&cx, &id, control).await,
+        _ => return problem(&AppError::NoPage),
+    };
     redirect_back(result, &cx, &routes::request(&id), &form.reason)
 }
 

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 use menagerie_model::{
     Timestamp,
+    bulk::BulkField,
     form_field::Field,
     plan::Intent,
     request::{ChangeRequest, Decision, RequestState, Subject},
@@ -16,18 +17,28 @@ use crate::{
 #[component]
 pub fn Details(request: ChangeRequest, now: Timestamp) -> impl IntoView {
     let text = &messages().request;
-    let closed_by = if request.state == RequestState::Withdrawn { text.withdrawn_by } else { text.declined_by };
+    let closed_by = match (request.state, request.subject.bulk()) {
+        (RequestState::Declined, _) => text.declined_by,
+        (_, Some(bulk)) if bulk.items.iter().any(|item| item.operation.is_some()) => messages().bulk.aborted_by,
+        _ => text.withdrawn_by,
+    };
+    let concurrency = request
+        .subject
+        .bulk()
+        .map(|bulk| entry((messages().problem.field)(Field::Bulk(BulkField::Concurrency)), bulk.concurrency.to_string()));
     let decisions = [(text.approved_by, request.approval), (text.overridden_by, request.emergency), (closed_by, request.closure)];
     let decisions = decisions.into_iter().filter_map(|(label, decision)| Some(decision_entry(label, decision?, now))).collect_view();
-    let start = request.subject.ensemble().map(|_| entry(text.start, (text.start_time)(request.start)));
+    let start = (!matches!(request.subject, Subject::Role(_))).then(|| entry(text.start, (text.start_time)(request.start)));
     let expiry = request.state.is_open().then(|| entry(text.expires, request.expires_at.format_utc()));
-    let end = request.ended_at.map(|at| entry(text.ended, at.format_utc()));
+    let end_of_wait = if request.state == RequestState::Started { messages().operation.started } else { text.ended };
+    let end = request.ended_at.map(|at| entry(end_of_wait, at.format_utc()));
     let list = erased(view! {
         <dl class="kv">
             <dt>{text.requested_by}</dt>
             <dd>{request.requested_by} ", " <Ago at=request.requested_at now/></dd>
             {entry(text.reason, request.reason)}
             {start}
+            {concurrency}
             {decisions}
             {expiry}
             {end}
@@ -41,8 +52,28 @@ pub fn Details(request: ChangeRequest, now: Timestamp) -> impl IntoView {
 /// Lists the values of an operation that has more of them than its title shows.
 pub fn requested_values(subject: &Subject) -> Option<AnyView> {
     let text = &messages().request;
-    let Subject::Operation { intent, .. } = subject else { return None };
-    let values: Vec<(Field, Option<String>)> = match intent {
+    let intents = match subject {
+        Subject::Operation { intent, .. } => vec![intent],
+        Subject::Bulk(bulk) => bulk.items.iter().map(|item| &item.intent).collect(),
+        Subject::Direct(_) | Subject::Role(_) => Vec::new(),
+    };
+    let mut values = Vec::new();
+    for value in intents.into_iter().flat_map(intent_values) {
+        if !values.contains(&value) {
+            values.push(value);
+        }
+    }
+    if values.is_empty() {
+        return None;
+    }
+    let label = messages().problem.field;
+    let entries =
+        values.into_iter().map(|(field, value)| entry(label(field), value.unwrap_or_else(|| text.unset.to_owned()))).collect_view();
+    Some(erased(view! { <Panel id="values" title=text.values><div class="body"><dl class="kv">{entries}</dl></div></Panel> }))
+}
+
+fn intent_values(intent: &Intent) -> Vec<(Field, Option<String>)> {
+    match intent {
         Intent::Configure { changes, .. } => changes.iter().map(|change| (Field::Setting(change.key), change.after.clone())).collect(),
         Intent::PodTemplate { changes } => changes.iter().map(|change| (Field::Pod(change.key), change.after.clone())).collect(),
         Intent::Create(spec) => {
@@ -51,12 +82,8 @@ pub fn requested_values(subject: &Subject) -> Option<AnyView> {
             let pods = spec.pods.iter().map(|change| (Field::Pod(change.key), change.after.clone()));
             size.into_iter().map(|(field, value)| (field, Some(value.clone()))).chain(pods).collect()
         }
-        _ => return None,
-    };
-    let label = messages().problem.field;
-    let entries =
-        values.into_iter().map(|(field, value)| entry(label(field), value.unwrap_or_else(|| text.unset.to_owned()))).collect_view();
-    Some(erased(view! { <Panel id="values" title=text.values><div class="body"><dl class="kv">{entries}</dl></div></Panel> }))
+        _ => Vec::new(),
+    }
 }
 
 fn entry(label: &'static str, value: String) -> impl IntoView {
