@@ -31,6 +31,7 @@ mod package;
 mod package_update;
 mod packages;
 mod pod_template;
+mod policies;
 mod publish;
 mod receivers;
 mod replace;

@@ -36,12 +36,14 @@ use menagerie_model::{
         what_if::{WhatIfPage, WhatIfQuery},
     },
     kubernetes::manifest::{Manifest, ManifestQuery},
+    onboarding::OnboardingPage,
     operation::page::{OperationPage, OperationQuery, OperationsPage},
     package::{
         PackagePlan, PackageQuery, PackageUpdate, PackagesPage, PublishPage,
         operator::{OperatorForm, OperatorPage, OperatorPlan, OperatorQuery},
     },
     plan::{Plan, RestartBy},
+    policy_form::{PoliciesPage, PolicyEditorPage, PolicyPage},
     request::{
         RequestId,
         page::{RequestPage, RequestQuery, RequestsPage},
@@ -152,6 +154,14 @@ reads! {
     "get_upgrade" => fn get_upgrade(name: EnsembleName) -> Result<UpgradePage, AppError>;
     /// Returns the current pod template, the form's errors and, for a review, its plan.
     "get_pod_template" => fn get_pod_template(name: EnsembleName, form: PodForm) -> Result<PodTemplatePage, AppError>;
+    /// Lists one page of policies, starting after a scope.
+    "list_policies" => fn list_policies(#[server(default)] after: String) -> Result<PoliciesPage, AppError>;
+    /// Returns the policies that apply throughout a scope.
+    "get_policy" => fn get_policy(#[server(default)] scope: String) -> Result<PolicyPage, AppError>;
+    /// Returns the form of a scope's policy or, after a submission, its errors or its review.
+    "get_policy_editor" => fn get_policy_editor(#[server(default)] scope: String) -> Result<PolicyEditorPage, AppError>;
+    /// Returns the form that onboards a team or, after a submission, its next stage.
+    "get_onboarding" => fn get_onboarding(#[server(default)] scope: String) -> Result<OnboardingPage, AppError>;
     /// Runs the global search.
     "search" => fn search(#[server(default)] q: String) -> Result<Vec<SearchHit>, AppError>;
     /// Returns an ensemble's past events and metrics.

@@ -19,6 +19,7 @@ pub mod metrics;
 mod multipart;
 mod oidc;
 pub mod packages;
+mod policies;
 pub mod session;
 pub mod sign_in;
 pub mod state;
@@ -97,6 +98,9 @@ pub fn router(state: AppState) -> Router {
         .route("/views/{id}/remove", post(forms::remove_view))
         .route("/requests/{id}/{action}", post(forms::decide_request))
         .route("/operations/{id}/{wish}", post(forms::control_operation))
+        .route("/policies/edit", post(policies::edit))
+        .route("/policies/delete", post(policies::delete))
+        .route("/teams/new", post(policies::onboard))
         .route("/access", post(access::add_account))
         .route("/access/accounts/{id}/bind", post(access::bind))
         .route("/access/accounts/{id}/disable", post(access::disable))

@@ -7,6 +7,7 @@ use menagerie_model::{
     fleet::{FleetQuery, object_action::ObjectAction},
     operation::page::OperationQuery,
     package::{PackageAction, operator::OperatorAction},
+    policy_form::PoliciesQuery,
     request::page::RequestQuery,
     znode::{ZnodeQuery, change::ZnodeAction},
 };
@@ -80,6 +81,13 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
         ["operations", id] => {
             let list_url = routes::operations(&OperationQuery::default()).to_string();
             vec![Crumb(text.operations.into(), Some(list_url)), last(&id.chars().take(8).collect::<String>())]
+        }
+        ["teams", "new"] => vec![Crumb(text.teams.into(), Some(routes::teams().to_string())), last(messages().onboarding.title)],
+        ["policies"] => vec![Crumb(text.teams.into(), Some(routes::teams().to_string())), last(messages().policy_editor.title)],
+        ["policies", page @ ("show" | "edit")] => {
+            let text = &messages().policy_editor;
+            let list_url = routes::policies(&PoliciesQuery::default()).to_string();
+            vec![Crumb(text.title.into(), Some(list_url)), last(if *page == "edit" { text.edit } else { text.restrictions })]
         }
         ["audit", ..] => vec![last(text.audit)],
         ["access", ..] => vec![last(text.access)],

@@ -58,6 +58,7 @@ lazy_pages! {
         configure::Configure create::Create delete::Delete package_update::PackageUpdate pod_template::PodTemplate replace::Replace
         request::Request requests::Requests restart::Restart scale::Scale simple_action::SimpleActionPlan upgrade::Upgrade
     }
+    policies { policies::Onboarding policies::Policies policies::PolicyDetails policies::PolicyEditor }
     packages {
         new_operator::NewOperator object::Object objects::Objects operator::Operator package::Package packages::Packages publish::Publish
     }

@@ -36,6 +36,7 @@ mod operators;
 mod package_update;
 mod packages;
 mod pod_template;
+mod policies;
 pub mod problem;
 mod receivers;
 mod requests;
@@ -174,6 +175,13 @@ fn api_routes() -> OpenApiRouter<Arc<Services>> {
         .routes(route!(users::bind))
         .routes(route!(users::unbind))
         .routes(route!(users::request_role))
+        .routes(route!(policies::list))
+        .routes(route!(policies::get))
+        .routes(route!(policies::preview))
+        .routes(route!(policies::save))
+        .routes(route!(policies::delete))
+        .routes(route!(policies::preview_team))
+        .routes(route!(policies::onboard_team))
         .routes(route!(group_rules::list))
         .routes(route!(group_rules::add))
         .routes(route!(group_rules::enforce))

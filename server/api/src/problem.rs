@@ -12,7 +12,7 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, panic_message},
 };
-use menagerie_model::error::AppError;
+use menagerie_model::{error::AppError, form_field::InvalidField};
 use menagerie_wire::Problem;
 use parking_lot::Mutex;
 use tracing::{error, warn};
@@ -74,6 +74,12 @@ pub fn handle_panic(cause: Box<dyn Any + Send + 'static>) -> Response {
 
 /// An error returned by a handler. [`map_errors`] logs it with the request ID.
 pub struct ApiError(Error);
+
+impl From<InvalidField> for ApiError {
+    fn from(error: InvalidField) -> Self {
+        Self(error.into())
+    }
+}
 
 impl From<Error> for ApiError {
     fn from(error: Error) -> Self {

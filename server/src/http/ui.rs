@@ -25,7 +25,7 @@ use menagerie_api::problem::problem;
 use menagerie_core::context::RequestContext;
 use menagerie_model::{access::OneTimeSecret, error::AppError, package::CheckedUpload, znode::import::ImportPreview};
 
-use super::{AppState, forms::RejectedForm, language};
+use super::{AppState, forms::RejectedForm, language, policies::SubmittedPage};
 
 /// Builds the routes for the server functions and all pages that require sign-in.
 pub fn pages(state: &AppState) -> Router<AppState> {
@@ -60,11 +60,12 @@ pub fn page_routes() -> &'static [AxumRouteListing] {
 fn backend_for(state: &AppState, request: &Request) -> BackendHandle {
     let cx = request.extensions().get::<RequestContext>().cloned();
     let secret = request.extensions().get::<OneTimeSecret>().cloned();
+    let policy_page = request.extensions().get::<SubmittedPage>().cloned();
     let review = request.extensions().get::<CheckedUpload>().cloned();
     let import = request.extensions().get::<ImportPreview>().cloned();
     let rejected_form = request.extensions().get::<RejectedForm>().cloned();
     BackendHandle(cx.map(|cx| {
-        Arc::new(UserBackend { services: state.services.clone(), cx, secret, review, import, rejected_form })
+        Arc::new(UserBackend { services: state.services.clone(), cx, policy_page, secret, review, import, rejected_form })
             as Arc<dyn app::server_fns::Backend>
     }))
 }

@@ -29,11 +29,13 @@ mod log;
 mod manifest;
 mod member;
 mod object;
+mod onboarding;
 mod operation;
 mod package;
 mod page;
 mod plan;
 mod pod_template;
+mod policy;
 mod problem;
 mod receiver;
 mod request;
@@ -69,6 +71,7 @@ pub use log::{LogEntry, Logs};
 pub use manifest::Manifest;
 pub use member::{Member, variant_name};
 pub use object::{ObjectChange, OtherObject};
+pub use onboarding::{NewTeam, OnboardedTeam, TeamPreview};
 pub use operation::{Evidence, Operation, OperationRow, Step};
 pub use package::{
     ChangePackage, ConfirmPackage, FieldOverride, NewOperator, OperatorChange, Package, PackageChange, PackageCheck, PackageError,
@@ -77,6 +80,7 @@ pub use package::{
 pub use page::Page;
 pub use plan::{GuardResult, LastRun, ObjectDiff, Plan, PlanStep};
 pub use pod_template::{PodField, PodTemplate};
+pub use policy::{Policy, PolicyCeilings, PolicyDifference, PolicyPods, PolicyPreview, SavePolicy, StoredPolicy};
 pub use problem::Problem;
 pub use receiver::{AllowedHost, Delivery, Receiver, ReceiverSettings};
 pub use request::{ChangeRequest, RecordedDecision, RequestCause, RequestDecision, RequestPreview, RequestState};

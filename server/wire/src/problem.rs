@@ -1,7 +1,7 @@
 //! The body of every error response. Every field has a default, because a proxy may send a JSON error of its own.
 
 use menagerie_i18n::ENGLISH;
-use menagerie_model::{error::AppError, znode::change::ZnodeBlocker};
+use menagerie_model::{error::AppError, form_field::Field, znode::change::ZnodeBlocker};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -54,6 +54,8 @@ impl Problem {
     pub fn new(kind: &AppError) -> Self {
         let message = (ENGLISH.problem.describe)(kind);
         let (field, operation, request_id) = match kind {
+            AppError::Invalid { field: Field::Policy(field), .. } => (Some(crate::Policy::path_of(*field).to_owned()), None, None),
+            AppError::Invalid { field: Field::Grantees(role), .. } => (Some(format!("roles.{}", role.key())), None, None),
             AppError::Invalid { field, .. } => (Some(field.key().to_owned()), None, None),
             AppError::BadParameter { name, .. } => (Some(name.clone()), None, None),
             AppError::Busy { operation } => (None, Some(operation.0.clone()), None),

@@ -38,12 +38,14 @@ use menagerie_model::{
         what_if::{WhatIfPage, WhatIfQuery},
     },
     kubernetes::manifest::{Manifest, ManifestQuery},
+    onboarding::OnboardingPage,
     operation::page::{OperationPage, OperationQuery, OperationsPage},
     package::{
         CheckedUpload, PackageAction, PackagePlan, PackageQuery, PackageUpdate, PackagesPage, PublishPage,
         operator::{OperatorAction, OperatorForm, OperatorPage, OperatorPlan, OperatorQuery},
     },
     plan::{Intent, Plan, RestartBy},
+    policy_form::{PoliciesPage, PolicyEditorPage, PolicyForm, PolicyPage},
     request::{
         RequestId,
         page::{RequestPage, RequestQuery, RequestsPage},
@@ -67,7 +69,7 @@ use menagerie_service::{
 };
 use tokio::time::sleep;
 
-use crate::http::forms::RejectedForm;
+use crate::http::{forms::RejectedForm, policies::SubmittedPage};
 
 /// Retry count and delay for a page that shows a new secret.
 const MAX_RETRIES: u8 = 5;
@@ -77,6 +79,8 @@ const RETRY_DELAY: Duration = Duration::from_millis(500);
 pub struct UserBackend {
     pub services: Arc<Services>,
     pub cx: RequestContext,
+    /// The response to a policy form that this request submitted.
+    pub policy_page: Option<SubmittedPage>,
     /// A secret that this request created.
     pub secret: Option<OneTimeSecret>,
     /// The review of an archive that this request uploaded.
@@ -132,6 +136,26 @@ impl Backend for UserBackend {
             return Err(AppError::NoPage);
         }
         self.map_error(self.services.open_znode(&self.cx, &name, &query).await)
+    }
+    async fn list_policies(&self, after: String) -> Result<PoliciesPage, AppError> {
+        self.map_error(self.services.policies_page(&self.cx, &after).await)
+    }
+    async fn get_policy(&self, scope: String) -> Result<PolicyPage, AppError> {
+        self.map_error(self.services.policy_page(&self.cx, &scope).await)
+    }
+    async fn get_policy_editor(&self, scope: String) -> Result<PolicyEditorPage, AppError> {
+        if let Some(SubmittedPage::Editor(page)) = self.policy_page.clone() {
+            set_status(page.state.status());
+            return Ok(*page);
+        }
+        self.map_error(self.services.policy_editor(&self.cx, &scope).await)
+    }
+    async fn get_onboarding(&self, scope: String) -> Result<OnboardingPage, AppError> {
+        if let Some(SubmittedPage::Onboarding(page)) = self.policy_page.clone() {
+            set_status(page.state.status());
+            return Ok(*page);
+        }
+        self.map_error(self.services.onboarding_page(&self.cx, PolicyForm::for_new_team(&scope)))
     }
     async fn list_clients(&self, name: EnsembleName) -> Result<Clients, AppError> {
         self.map_error(self.services.list_clients(&self.cx, &name).await)

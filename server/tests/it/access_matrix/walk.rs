@@ -89,6 +89,7 @@ impl Placeholders<'_> {
 async fn request_route(user: &TestUser, method: &str, path: &str, target: &Placeholders<'_>) -> Response {
     match method {
         "GET" => user.get(&target.fill(path)).await,
+        _ if path == "/policies/delete" => user.post(path, &[("scope", &target.fill("test/{ns}"))]).await,
         _ => user.post(&target.fill(path), &[("cluster", "test"), ("namespace", target.namespace), ("name", "zk-new"), ("to", "3")]).await,
     }
 }
@@ -103,6 +104,7 @@ async fn request_rest(client: &ApiClient, operation: &Operation, body: &str, tar
         ("/objects/nothing/nothing/nothing/nothing", "/objects/{e}/hide"),
         ("/operations/nothing", "/operations/{o}"),
         ("/requests/nothing", "/requests/{r}"),
+        ("/policy", "/policy?scope=test/{ns}"),
         ("/people/nothing", "/people/{admin}"),
     ];
     let path = replacements.iter().fold(operation.path.clone(), |path, (pattern, replacement)| path.replacen(pattern, replacement, 1));
