@@ -6,6 +6,7 @@ mod alert_rules;
 mod alerts;
 mod audit;
 mod backups;
+mod bulk;
 mod clients;
 mod configure;
 mod create;

@@ -21,6 +21,8 @@ use menagerie_model::{
     alert::page::{AlertsPage, ReceiversPage, RulesPage},
     audit::{AuditPage, AuditQuery},
     backup::page::BackupsPage,
+    bulk::BulkProgress,
+    bulk_page::BulkPage,
     ensemble::{
         client::Clients,
         log_page::{LogPage, LogQuery},
@@ -120,8 +122,10 @@ reads! {
     "plan_object" => fn plan_object(#[server(default)] query: ObjectQuery) -> Result<ObjectPlan, AppError>;
     /// Lists one page of change requests.
     "list_requests" => fn list_requests(#[server(default)] query: RequestQuery) -> Result<RequestsPage, AppError>;
-    /// Returns a change request with a fresh preview.
-    "get_request" => fn get_request(id: RequestId) -> Result<RequestPage, AppError>;
+    /// Returns a change request with a fresh preview or, for a bulk change that no longer waits, its progress.
+    "get_request" => fn get_request(id: RequestId) -> Result<(RequestPage, Option<BulkProgress>), AppError>;
+    /// Returns the form or the plan of a bulk change. Takes the page's query string, which is shorter than nested arguments would be.
+    "get_bulk" => fn get_bulk(#[server(default)] query: String) -> Result<BulkPage, AppError>;
     /// Lists one page of operations.
     "list_operations" => fn list_operations(query: OperationQuery) -> Result<OperationsPage, AppError>;
     /// Returns the data of an operation's page.

@@ -76,6 +76,7 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/snapshot", post(forms::take_snapshot))
         .route("/ensembles/{cluster}/{namespace}/{name}/status-links", post(status::create_link))
         .route("/ensembles/{cluster}/{namespace}/{name}/status-links/{id}/revoke", post(status::revoke_link))
+        .route("/bulk", post(forms::bulk_change))
         .route("/create", post(forms::create))
         .route("/packages/{cluster}/publish", post(packages::publish).layer(DefaultBodyLimit::max(UPLOAD_LIMIT)))
         .route("/packages/{cluster}/operator", post(packages::create_operator))

@@ -16,6 +16,7 @@ pub mod access;
 pub mod alerts;
 pub mod audit;
 pub mod backups;
+pub mod bulk;
 pub mod clients;
 pub mod configure;
 pub mod create;
@@ -98,6 +99,7 @@ pub struct PageMessages {
     pub alerts: alerts::AlertMessages,
     pub status: status::StatusMessages,
     pub audit: audit::AuditMessages,
+    pub bulk: bulk::BulkMessages,
     pub clients: clients::ClientMessages,
     pub configure: configure::ConfigureMessages,
     pub pod_template: pod_template::PodTemplateMessages,

@@ -12,6 +12,7 @@ mod access;
 mod alerts;
 mod audit;
 mod backups;
+mod bulk;
 mod clients;
 mod configure;
 mod create;
@@ -94,6 +95,7 @@ pub static PAGES: PageMessages = PageMessages {
     alerts: alerts::ALERTS,
     status: status::STATUS,
     audit: audit::AUDIT,
+    bulk: bulk::BULK,
     clients: clients::CLIENTS,
     configure: configure::CONFIGURE,
     create: create::CREATE,

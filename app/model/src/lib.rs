@@ -12,6 +12,7 @@ pub mod alert;
 pub mod audit;
 pub mod backup;
 pub mod bulk;
+pub mod bulk_page;
 pub mod capacity;
 pub mod direct_change;
 pub mod ensemble;

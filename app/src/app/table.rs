@@ -41,6 +41,7 @@ const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/ensembles/:cluster/:namespace/:name/znodes/find", Page::ZnodeSearch),
     ("/ensembles/:cluster/:namespace/:name/znodes/usage", Page::ZnodeUsage),
     ("/ensembles/:cluster/:namespace/:name/znodes/:deed", Page::ZnodeChange),
+    ("/bulk", Page::Bulk),
     ("/create", Page::Create),
     ("/access", Page::Access),
     ("/access/tokens", Page::Tokens),

@@ -55,6 +55,7 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
     match segments.as_slice() {
         [] => vec![last(text.fleet)],
         ["create"] => vec![fleet(), last(text.create)],
+        ["bulk"] => vec![fleet(), last(messages().bulk.title)],
         ["search"] => vec![fleet(), last(messages().search.title)],
         ["findings"] => vec![fleet(), last(messages().finding.title)],
         ["alerts", ..] => vec![last(messages().alerts.title)],

@@ -56,7 +56,7 @@ lazy_pages! {
     alerts { alert_rules::AlertRules alerts::Alerts receivers::Receivers status_links::StatusLinks what_if::WhatIf }
     change {
         configure::Configure create::Create delete::Delete package_update::PackageUpdate pod_template::PodTemplate replace::Replace
-        request::Request requests::Requests restart::Restart scale::Scale simple_action::SimpleActionPlan upgrade::Upgrade
+        bulk::Bulk request::Request requests::Requests restart::Restart scale::Scale simple_action::SimpleActionPlan upgrade::Upgrade
     }
     policies { policies::Onboarding policies::Policies policies::PolicyDetails policies::PolicyEditor }
     packages {

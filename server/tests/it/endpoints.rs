@@ -60,6 +60,7 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 55] = [
     ("POST", "/findings/reopen"),
     ("POST", "/views"),
     ("POST", "/views/nothing/remove"),
+    ("POST", "/bulk"),
     ("POST", "/operations/nothing/nothing"),
     ("POST", "/requests/nothing/nothing"),
     ("POST", "/access"),

@@ -67,6 +67,7 @@ fn every_link_matches_a_page_route() {
         pod_template(&name()),
         create(&CreateForm::default()),
         operations(&OperationQuery::default()),
+        bulk_of(&[name().to_string()]),
         requests(&RequestQuery::default()),
         request(&RequestId("0199c0de".into())),
         operation(&id),

@@ -22,6 +22,8 @@ use menagerie_model::{
     alert::page::{AlertsPage, ReceiversPage, RulesPage},
     audit::{AuditPage, AuditQuery},
     backup::page::BackupsPage,
+    bulk::BulkProgress,
+    bulk_page::{BulkPage, BulkQuery},
     ensemble::{
         client::Clients,
         log_page::{LogPage, LogQuery},
@@ -280,8 +282,26 @@ impl Backend for UserBackend {
     async fn list_requests(&self, query: RequestQuery) -> Result<RequestsPage, AppError> {
         self.map_error(self.services.list_requests(&self.cx, &query).await)
     }
-    async fn get_request(&self, id: RequestId) -> Result<RequestPage, AppError> {
-        self.map_error(self.services.get_request(&self.cx, &id).await)
+    async fn get_request(&self, id: RequestId) -> Result<(RequestPage, Option<BulkProgress>), AppError> {
+        let page = self.map_error(self.services.get_request(&self.cx, &id).await)?;
+        if page.request.subject.bulk().is_none() || page.request.state.is_open() {
+            return Ok((page, None));
+        }
+        let progress = self.map_error(self.services.bulk_progress(&self.cx, &id).await)?;
+        Ok((RequestPage { request: progress.request.clone(), ..page }, Some(progress)))
+    }
+    async fn get_bulk(&self, query: String) -> Result<BulkPage, AppError> {
+        let BulkQuery { form, is_review } = BulkQuery::from_pairs(routes::parse_query(&query));
+        let form_page = |error| BulkPage::Form { versions: self.services.bulk_versions(&self.cx, &form), error };
+        if !is_review {
+            return Ok(form_page(None));
+        }
+        match self.map_error(self.services.plan_bulk(&self.cx, &form).await) {
+            Err(error @ (AppError::Invalid { .. } | AppError::NoEnsemble { .. } | AppError::Forbidden { .. })) => {
+                Ok(form_page(Some(error)))
+            }
+            result => result.map(BulkPage::Plan),
+        }
     }
     async fn list_operations(&self, query: OperationQuery) -> Result<OperationsPage, AppError> {
         self.map_error(self.services.list_operations(&self.cx, &query).await)
