@@ -1,0 +1,164 @@
+//! Bulk changes on three standalone servers, each in a namespace of its own.
+
+use futures::future::join_all;
+use menagerie_model::{
+    Operation,
+    access::Scope,
+    bulk::{
+        BulkChange,
+        ItemState::{self, Cancelled, Failed, Outdated, Running, Succeeded, Waiting},
+    },
+    operation::ControlRequest,
+    plan::Intent,
+    policy::{Policy, PolicyAction, Rule},
+    request::{Cause, ChangeRequest, RequestAction, RequestState},
+    timestamp::DAY,
+};
+use menagerie_store::Store;
+use serde_json::json;
+use uuid::Uuid;
+
+use crate::support::{
+    ensemble::TestEnsemble,
+    operations::{admin, wait_for_plan, wait_until, wait_until_healthy},
+    process::ServerProcess,
+    test_server::{TestServer, signed_in, test_cluster},
+    users::{ApiClient, api_client, signed_in_user},
+};
+
+async fn three_ensembles(server: &TestServer) -> Vec<TestEnsemble> {
+    let cluster = test_cluster();
+    let ensembles = join_all((0..3).map(|_| TestEnsemble::plain(&cluster, 1))).await;
+    for ensemble in &ensembles {
+        wait_until_healthy(&server.app.services, &ensemble.name()).await;
+    }
+    ensembles
+}
+
+struct Bulk {
+    id: Uuid,
+    store: Store,
+}
+
+impl Bulk {
+    async fn restart(server: &TestServer, client: &ApiClient, store: &Store, ensembles: &[TestEnsemble]) -> Self {
+        for ensemble in ensembles {
+            wait_for_plan(&server.app.services, &ensemble.name(), &Intent::RESTART).await;
+        }
+        let names: Vec<String> = ensembles.iter().map(|ensemble| ensemble.name().to_string()).collect();
+        let body = json!({"ensembles": names, "action": "restart", "concurrency": 2, "reason": "new certificates"});
+        let (status, request) = client.post("/bulk-changes", &body).await;
+        assert_eq!(status, 202, "{request}");
+        Self { id: request["id"].as_str().unwrap().parse().unwrap(), store: store.clone() }
+    }
+
+    async fn request(&self) -> ChangeRequest {
+        self.store.find_request(self.id).await.unwrap().unwrap().request
+    }
+
+    async fn change(&self) -> BulkChange {
+        self.request().await.subject.bulk().unwrap().clone()
+    }
+
+    async fn operation(&self, index: usize) -> Operation {
+        self.store.find_operation(self.change().await.items[index].operation.as_ref().unwrap()).await.unwrap().unwrap()
+    }
+
+    async fn control(&self, client: &ApiClient, control: &str) -> u16 {
+        client.post(&format!("/requests/{}/{control}", self.id), &json!({})).await.0
+    }
+
+    async fn wait_for(&self, states: [ItemState; 3]) -> RequestState {
+        let has_states = async || {
+            let request = self.request().await;
+            let is_reached = request.subject.bulk().unwrap().items.iter().map(|item| item.state).eq(states);
+            assert!(is_reached || !request.is_final(), "expected {states:?}: {request:#?}");
+            is_reached
+        };
+        wait_until(&format!("the items are {states:?}"), 120, has_states).await;
+        self.request().await.state
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn approved_bulk_restart_survives_killed_replica() {
+    let (server, database) = signed_in().await;
+    let services = &server.app.services;
+    let ensembles = three_ensembles(&server).await;
+    let before = join_all(ensembles.iter().map(TestEnsemble::pod_uids)).await;
+    let rules = [(PolicyAction::Restart, Rule::NeedsApproval)].into();
+    services.save_policy(&admin(), Policy { rules, ..Policy::new(Scope::Ensemble(ensembles[2].name())) }, None, "").await.unwrap();
+    let client = api_client(&server, "operator", "*").await;
+    let bulk = Bulk::restart(&server, &client, &database.store, &ensembles).await;
+    assert_eq!(bulk.wait_for([Waiting; 3]).await, RequestState::Pending);
+
+    // The approver sees the request only with the role on every ensemble.
+    let lin = signed_in_user(&server, "lin", "", "").await;
+    let approver = services.context_for(lin.id.0.parse().unwrap(), None).await.unwrap().unwrap();
+    let id = bulk.request().await.id;
+    for ensemble in &ensembles {
+        assert_eq!(services.inbox_count(&approver).await.unwrap(), 0);
+        assert!(services.bulk_progress(&approver, &id).await.is_err());
+        services.bind_role(&admin(), &lin.id, "approver", &ensemble.name().to_string()).await.unwrap();
+    }
+    assert_eq!(services.inbox_count(&approver).await.unwrap(), 1);
+    services.decide_request(&approver, &id, RequestAction::Approve, "", None).await.unwrap();
+    drop(server);
+
+    let first = ServerProcess::start(&database.url(), &test_cluster());
+    wait_until("the second ensemble starts", 120, async || bulk.change().await.items[1].operation.is_some()).await;
+    first.kill();
+    assert_eq!(bulk.request().await.state, RequestState::Started);
+    let _replicas = [(); 2].map(|()| ServerProcess::start(&database.url(), &test_cluster()));
+    assert_eq!(bulk.wait_for([Succeeded; 3]).await, RequestState::Done);
+
+    let operations: i64 = sqlx::query_scalar("select count(*) from operation").fetch_one(&database.pool).await.unwrap();
+    assert_eq!(operations, 3);
+    let canary_end = bulk.operation(0).await.row.ended_at.unwrap();
+    for (index, ensemble) in ensembles.iter().enumerate() {
+        assert!(index == 0 || bulk.operation(index).await.row.requested_at >= canary_end);
+        assert_ne!(ensemble.pod_uids().await, before[index]);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn pause_freeze_failure_and_new_rule_hold_ensembles_back() {
+    let (server, database) = signed_in().await;
+    let services = &server.app.services;
+    let ensembles = three_ensembles(&server).await;
+    let untouched = ensembles[1].pod_uids().await;
+    let client = api_client(&server, "operator", "*").await;
+    let start = async || {
+        let bulk = Bulk::restart(&server, &client, &database.store, &ensembles).await;
+        bulk.wait_for([Running, Waiting, Waiting]).await;
+        bulk
+    };
+    let second = Policy::new(Scope::Ensemble(ensembles[1].name()));
+
+    // A pause holds back both, and a freeze only its own ensemble.
+    let bulk = start().await;
+    assert_eq!([bulk.control(&client, "pause").await, bulk.control(&client, "pause").await], [200, 409]);
+    bulk.wait_for([Succeeded, Waiting, Waiting]).await;
+    services.advance_request(bulk.id).await.unwrap();
+    assert_eq!(bulk.change().await.count(Waiting), 2);
+    let freeze = format!("2000-01-01..{}", services.clock.now().plus_ms(DAY).to_datetime().date());
+    services.save_policy(&admin(), Policy { freezes: vec![freeze.parse().unwrap()], ..second.clone() }, None, "").await.unwrap();
+    assert_eq!(bulk.control(&client, "continue").await, 200);
+    bulk.wait_for([Succeeded, Waiting, Running]).await;
+    assert!(matches!(bulk.change().await.items[1].cause, Some(Cause::OutsideWindow { until: Some(_) })));
+    assert_eq!(bulk.control(&client, "abort").await, 200);
+    assert_eq!(bulk.wait_for([Succeeded, Cancelled, Succeeded]).await, RequestState::Withdrawn);
+
+    // A canary that doesn't succeed ends the change.
+    let bulk = start().await;
+    services.control_operation(&admin(), &bulk.operation(0).await.row.id, ControlRequest::Abort).await.unwrap();
+    assert_eq!(bulk.wait_for([Failed, Cancelled, Cancelled]).await, RequestState::Failed);
+
+    // So does a rule that is saved while it runs.
+    let bulk = start().await;
+    let rules = [(PolicyAction::Restart, Rule::NeedsApproval)].into();
+    services.save_policy(&admin(), Policy { rules, ..second }, None, "").await.unwrap();
+    assert_eq!(bulk.wait_for([Succeeded, Outdated, Cancelled]).await, RequestState::Failed);
+    assert_eq!(bulk.request().await.cause, Some(Cause::ApprovalRequired));
+    assert_eq!(ensembles[1].pod_uids().await, untouched);
+}
