@@ -6,6 +6,7 @@
 mod support;
 
 mod api_audit;
+mod bulk_change;
 mod cluster_bundle;
 mod cluster_discovery;
 mod command_platform;

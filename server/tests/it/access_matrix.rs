@@ -341,6 +341,10 @@ const REST_OPERATIONS: &[(&str, Requirement, &str)] = &[
     // The tokens belong to the requester.
     ("withdrawRequest", OnEnsemble(Verb::Restart), "{}"),
     ("overrideRequest", OnEnsemble(Verb::Restart), "{}"),
+    ("requestBulkChange", OnEnsemble(Verb::Restart), r#"{"ensembles":["test/{ns}/zk"],"action":"restart"}"#),
+    ("pauseBulkChange", OnEnsemble(Verb::Restart), "{}"),
+    ("continueBulkChange", OnEnsemble(Verb::Restart), "{}"),
+    ("abortBulkChange", OnEnsemble(Verb::Restart), "{}"),
     ("listAudit", Anywhere(Verb::AuditRead), ""),
     ("exportAudit", Anywhere(Verb::AuditRead), ""),
     ("exportAuditLines", Anywhere(Verb::AuditRead), ""),

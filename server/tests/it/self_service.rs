@@ -5,6 +5,7 @@ mod direct_changes;
 mod policy_rules;
 
 mod account_control;
+mod bulk_requests;
 mod receivers;
 mod request_lifecycle;
 mod temporary_roles;

@@ -13,6 +13,7 @@ use menagerie_model::{
     alert::{Alert, Delivery, Mute, Threshold},
     audit::{AuditAction, AuditResult},
     backup::BackupState,
+    bulk::BulkChange,
     ensemble::{
         past::PastState,
         series::{Metric, ROLES},
@@ -45,6 +46,7 @@ const FORMATS: [(&str, RoundTrip); 12] = [
     ("alert-delivery", round_trip::<Delivery>),
     ("alert-mute", round_trip::<Mute>),
     ("alert-threshold", round_trip::<Threshold>),
+    ("bulk-change", round_trip::<BulkChange>),
     ("ensemble-configuration", round_trip::<CommittedConfig>),
     ("notice", round_trip::<Notice>),
     ("operation-failure", round_trip::<FailureReason>),
