@@ -75,7 +75,7 @@ pub(super) async fn list(
 pub struct RequestPath {
     /// The request's ID.
     #[param(example = "0199c0de-0000-7000-8000-000000000002")]
-    id: String,
+    pub(super) id: String,
 }
 
 /// Returns a change request. To follow one, poll it until `isFinal` is true.

@@ -1,6 +1,6 @@
 //! Endpoints to read and change an ensemble's settings.
 
-use std::sync::Arc;
+use std::{collections::BTreeMap, sync::Arc};
 
 use axum::{
     Extension, Json,
@@ -27,7 +27,7 @@ use super::{
 };
 use crate::problem::ApiError;
 
-fn to_form(body: &Configure) -> Result<ConfigureForm> {
+pub(super) fn to_inputs(settings: &BTreeMap<String, SettingValue>) -> Result<Vec<SettingInput>> {
     let to_input = |(name, value): (&String, &SettingValue)| {
         let value = match value {
             SettingValue::Number(number) => number.to_string(),
@@ -36,9 +36,12 @@ fn to_form(body: &Configure) -> Result<ConfigureForm> {
         };
         SettingKey::from_key(name).map(|key| SettingInput { key, value }).ok_or_else(|| unknown_setting(name))
     };
-    let inputs: Result<Vec<SettingInput>> = body.settings.iter().map(to_input).collect();
+    settings.iter().map(to_input).collect()
+}
+
+fn to_form(body: &Configure) -> Result<ConfigureForm> {
     let later = if body.later { "yes" } else { "" };
-    Ok(ConfigureForm { inputs: inputs?, later: later.into(), review: "yes".into() })
+    Ok(ConfigureForm { inputs: to_inputs(&body.settings)?, later: later.into(), review: "yes".into() })
 }
 
 fn unknown_setting(name: &str) -> Error {

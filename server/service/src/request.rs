@@ -7,6 +7,7 @@
 //! - A request starts at most once, whichever replicas try.
 
 mod admission;
+mod bulk;
 mod decide;
 mod event;
 mod file;
@@ -78,9 +79,15 @@ impl Services {
         let preview = self.preview_request(cx, &stored).await;
         let new_warnings = match &preview {
             Some(Preview::Plan(plan)) => stored.request.subject.new_warnings(plan),
+            Some(Preview::Bulk(plan)) => {
+                stored.request.subject.bulk().iter().flat_map(|change| change.new_warnings(plan)).map(|(_, fact)| fact).collect()
+            }
             _ => Vec::new(),
         };
-        let fingerprint = review::fingerprint(stored.id, &new_warnings);
+        let fingerprint = match (&preview, stored.request.subject.bulk()) {
+            (Some(Preview::Bulk(plan)), Some(change)) => bulk::warnings_fingerprint(stored.id, &change.new_warnings(plan)),
+            _ => review::fingerprint(stored.id, &new_warnings),
+        };
         Ok(RequestPage { request: stored.request, preview, new_warnings, fingerprint, abilities, now: self.clock.now() })
     }
 
@@ -152,7 +159,8 @@ fn view_filter(cx: &RequestContext, view: RequestView, within: &Scope) -> Reques
         RequestView::Mine | RequestView::All => RequestState::ALL.into(),
     };
     let except_requester = (view == RequestView::Inbox).then(|| cx.account());
-    RequestFilter { audiences: narrow(audiences, std::slice::from_ref(within)), states, except_requester }
+    let bulk_scopes = rights.scopes(if view == RequestView::Inbox { Verb::Approve } else { Verb::View });
+    RequestFilter { audiences: narrow(audiences, std::slice::from_ref(within)), bulk_scopes, states, except_requester }
 }
 
 /// Limits each audience to the parts of its scope that lie within one of `limits`.

@@ -46,6 +46,9 @@ impl StoredRequest {
         self.request.cause = cause;
         self.request.ended_at = Some(now);
         self.due_at = None;
+        if let Some(bulk) = self.request.subject.bulk_mut().filter(|_| state != RequestState::Started) {
+            bulk.cancel_waiting();
+        }
     }
 }
 
@@ -60,7 +63,8 @@ pub struct Principal {
 #[derive(Clone, Debug)]
 pub struct AuditedNotice {
     pub audit: AuditIntent,
-    pub notice: Notice,
+    /// One for each scope whose receivers should hear of it.
+    pub notices: Vec<Notice>,
 }
 
 /// The reason why a request wasn't written.

@@ -12,7 +12,10 @@ use menagerie_model::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{DirectPreview, GuardResult, Plan};
+use super::{
+    DirectPreview, GuardResult, Plan,
+    bulk::{BulkChange, BulkPlan},
+};
 
 /// A change that waits for an approval or for its time, or did so.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -20,7 +23,7 @@ use super::{DirectPreview, GuardResult, Plan};
 #[schema(example = json!({"kind": "request", "id": "0199c0de-0000-7000-8000-000000000002", "state": "pending", "isFinal": false,
     "scope": "alpha/orders/zk-orders", "action": "restart", "title": "Restart", "reason": "CHG-1042: new certificates", "requestedBy": "mei",
     "requestedAt": "2026-11-25T14:02:17Z", "startAt": null, "expiresAt": "2026-12-02T14:02:17Z", "approval": null, "emergency": null,
-    "closure": null, "cause": null, "operation": null, "endedAt": null}))]
+    "closure": null, "cause": null, "operation": null, "bulk": null, "endedAt": null}))]
 pub struct ChangeRequest {
     /// Always `request`, which tells this 202 response from that of a started change.
     pub kind: String,
@@ -52,6 +55,8 @@ pub struct ChangeRequest {
     pub cause: Option<RequestCause>,
     /// The ID of the operation that the request started.
     pub operation: Option<String>,
+    /// The ensembles of a bulk change, with their progress.
+    pub bulk: Option<BulkChange>,
     #[schema(format = DateTime)]
     pub ended_at: Option<String>,
 }
@@ -76,6 +81,7 @@ impl From<model::ChangeRequest> for ChangeRequest {
             closure: request.closure.map(Into::into),
             cause: request.cause.map(Into::into),
             operation: request.operation.map(|id| id.0),
+            bulk: request.subject.bulk().cloned().map(Into::into),
             ended_at: request.ended_at.map(Timestamp::rfc3339),
         }
     }
@@ -148,13 +154,15 @@ impl From<model::Cause> for RequestCause {
 /// What an open request would do now.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"plan": null, "change": null, "unavailable": null, "newWarnings": [], "actions": ["approve", "decline"],
+#[schema(example = json!({"plan": null, "change": null, "bulk": null, "unavailable": null, "newWarnings": [], "actions": ["approve", "decline"],
     "fingerprint": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"}))]
 pub struct RequestPreview {
     /// The fresh plan of an operation.
     pub plan: Option<Plan>,
     /// The writes of a change that isn't an operation.
     pub change: Option<DirectPreview>,
+    /// The fresh plans of a bulk change.
+    pub bulk: Option<BulkPlan>,
     /// Why the change can't be planned.
     pub unavailable: Option<RequestCause>,
     /// The plan's warnings that neither the requester nor an approver has accepted.
@@ -170,6 +178,7 @@ impl From<RequestPage> for RequestPreview {
         let mut preview = Self {
             plan: None,
             change: None,
+            bulk: None,
             unavailable: None,
             new_warnings: page.new_warnings.into_iter().map(|fact| Guard::warns(fact).into()).collect(),
             fingerprint: page.fingerprint,
@@ -179,6 +188,7 @@ impl From<RequestPage> for RequestPreview {
             Some(Preview::Plan(plan)) => preview.plan = Some((*plan).into()),
             Some(Preview::Direct(change)) => preview.change = Some((*change).into()),
             Some(Preview::Unavailable(cause)) => preview.unavailable = Some(cause.into()),
+            Some(Preview::Bulk(plan)) => preview.bulk = Some((*plan).into()),
             None => {}
         }
         preview

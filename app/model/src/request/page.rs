@@ -6,6 +6,7 @@ use strum::{EnumString, IntoStaticStr};
 use super::{Cause, ChangeRequest, RequestAbilities, RequestId};
 use crate::{
     Timestamp,
+    bulk::BulkPlan,
     direct_change::DirectPreview,
     plan::{GuardFact, Plan},
 };
@@ -82,6 +83,7 @@ pub struct RequestPage {
 pub enum Preview {
     Plan(Box<Plan>),
     Direct(Box<DirectPreview>),
+    Bulk(Box<BulkPlan>),
     /// The change can't be planned.
     Unavailable(Cause),
 }

@@ -36,10 +36,10 @@ pub struct RequestAbilities {
 impl Caller {
     /// Returns whether the caller may know of the request. A requester who has lost sight of an ensemble loses sight of its requests.
     pub fn may_view(&self, request: &ChangeRequest) -> bool {
-        if self.is_requester {
+        if self.is_requester && request.subject.bulk().is_none() {
             return request.subject.ensemble().is_none_or(|name| self.rights.may(Verb::View, name));
         }
-        self.rights.may_within(request.subject.view_verb(), &request.scope)
+        request.subject.is_granted(&self.rights, request.subject.view_verb())
     }
 
     /// Checks an action: first visibility, then the role, then the state, then the rule of two people.
@@ -52,7 +52,7 @@ impl Caller {
         }
         let missing = match action {
             RequestAction::Withdraw | RequestAction::Override if self.is_requester => request.subject.missing_verb(&self.rights),
-            _ => Some(request.subject.approve_verb()).filter(|verb| !self.rights.may_within(*verb, &request.scope)),
+            _ => Some(request.subject.approve_verb()).filter(|verb| !request.subject.is_granted(&self.rights, *verb)),
         };
         if let Some(verb) = missing {
             return Err(AppError::Forbidden { verb });

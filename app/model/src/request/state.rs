@@ -12,11 +12,11 @@ pub enum RequestState {
     Pending,
     /// Waits for its start. A request that needs no approval begins here.
     Approved,
-    /// The operation was recorded, or the direct change is running.
+    /// The operation was recorded, or the direct or bulk change is running.
     Started,
-    /// The direct change was made, or the role granted.
+    /// The direct or bulk change was made, or the role granted.
     Done,
-    /// The direct change failed.
+    /// The direct or bulk change failed.
     Failed,
     Declined,
     Withdrawn,

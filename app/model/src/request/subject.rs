@@ -7,6 +7,7 @@ use crate::{
     EnsembleName, Verb,
     access::{Rights, RoleRequest, Scope},
     audit::AuditAction,
+    bulk::BulkChange,
     direct_change::DirectChange,
     plan::{GuardFact, Intent, Plan},
 };
@@ -28,6 +29,8 @@ pub enum Subject {
     Direct(DirectChange),
     /// A role for the requester.
     Role(RoleRequest),
+    /// One operation on each of several ensembles, with the progress so far.
+    Bulk(BulkChange),
 }
 
 impl Subject {
@@ -45,14 +48,31 @@ impl Subject {
             Self::Operation { ensemble, .. } => Scope::Ensemble(ensemble.clone()),
             Self::Direct(change) => Scope::Ensemble(change.ensemble.clone()).with_path(change.znode_path()),
             Self::Role(role) => role.scope.clone(),
+            Self::Bulk(bulk) => bulk.scope(),
         }
     }
 
-    /// Returns the ensemble that would change. A role changes none.
+    pub const fn bulk(&self) -> Option<&BulkChange> {
+        if let Self::Bulk(bulk) = self { Some(bulk) } else { None }
+    }
+
+    pub const fn bulk_mut(&mut self) -> Option<&mut BulkChange> {
+        if let Self::Bulk(bulk) = self { Some(bulk) } else { None }
+    }
+
+    /// Returns whether the rights grant `verb` on everything that the request is about.
+    pub fn is_granted(&self, rights: &Rights, verb: Verb) -> bool {
+        match self {
+            Self::Bulk(bulk) => bulk.is_granted(rights, verb),
+            _ => rights.may_within(verb, &self.scope()),
+        }
+    }
+
+    /// Returns the ensemble that would change, if the request is about a single one.
     pub const fn ensemble(&self) -> Option<&EnsembleName> {
         match self {
             Self::Operation { ensemble, .. } | Self::Direct(DirectChange { ensemble, .. }) => Some(ensemble),
-            Self::Role(_) => None,
+            Self::Role(_) | Self::Bulk(_) => None,
         }
     }
 
@@ -62,6 +82,7 @@ impl Subject {
             Self::Operation { intent, .. } => intent.action().descriptor().audit_action,
             Self::Direct(change) => change.audit_action(),
             Self::Role(_) => AuditAction::BindRole,
+            Self::Bulk(bulk) => bulk.action.descriptor().audit_action,
         }
     }
 
@@ -69,7 +90,7 @@ impl Subject {
     pub fn view_verb(&self) -> Verb {
         match self {
             Self::Direct(change) if change.znode_path().is_some() => Verb::ZnodeRead,
-            Self::Operation { .. } | Self::Direct(_) => Verb::View,
+            Self::Operation { .. } | Self::Direct(_) | Self::Bulk(_) => Verb::View,
             Self::Role(_) => Verb::Admin,
         }
     }
@@ -77,7 +98,7 @@ impl Subject {
     /// Returns the verb that an approver needs.
     pub const fn approve_verb(&self) -> Verb {
         match self {
-            Self::Operation { .. } | Self::Direct(_) => Verb::Approve,
+            Self::Operation { .. } | Self::Direct(_) | Self::Bulk(_) => Verb::Approve,
             Self::Role(_) => Verb::Admin,
         }
     }
@@ -88,6 +109,7 @@ impl Subject {
             Self::Operation { ensemble, intent, .. } => Some(intent.action().descriptor().verb).filter(|verb| !rights.may(*verb, ensemble)),
             Self::Direct(change) => (!change.is_permitted(rights)).then(|| change.verb()),
             Self::Role(_) => None,
+            Self::Bulk(bulk) => Some(bulk.action.descriptor().verb).filter(|verb| !bulk.is_granted(rights, *verb)),
         }
     }
 

@@ -98,6 +98,9 @@ impl Services {
         stored: &mut StoredRequest,
         fingerprint: Option<&str>,
     ) -> Result<Option<RequestEffect>> {
+        if stored.request.subject.bulk().is_some() {
+            return self.approve_bulk(stored, fingerprint).await.map(|()| None);
+        }
         let review = self.review_for_approval(stored).await?;
         let now = self.clock.now();
         if let Subject::Role(role) = stored.request.subject.clone() {

@@ -1,5 +1,7 @@
 //! The audit rows and notices of requests and emergencies.
 
+use std::collections::BTreeSet;
+
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Timestamp,
@@ -34,7 +36,7 @@ impl Services {
             action,
             reason: reason.to_owned(),
         };
-        AuditedNotice { audit: audit.with_change(None, Some(json!({"action": action}))), notice }
+        AuditedNotice { audit: audit.with_change(None, Some(json!({"action": action}))), notices: vec![notice] }
     }
 }
 
@@ -45,7 +47,7 @@ pub(super) fn by_user(cx: &RequestContext, request: &ChangeRequest, kind: Notice
         after: Some(audited_state(request)),
         ..AuditIntent::new(cx, audit_action(kind), at).with_reason(reason)
     };
-    AuditedNotice { audit, notice: Notice { actor: cx.actor.clone(), reason: reason.to_owned(), ..notice(request, kind, at) } }
+    AuditedNotice { audit, notices: notices(request, kind, &cx.actor, reason, at) }
 }
 
 /// Describes a step that Menagerie took. `request` is in its new state.
@@ -64,19 +66,27 @@ pub(super) fn by_server(request: &ChangeRequest, kind: NoticeKind, at: Timestamp
         after: Some(audited_state(request)),
         token: None,
     };
-    AuditedNotice { audit, notice: notice(request, kind, at) }
+    AuditedNotice { audit, notices: notices(request, kind, &request.requested_by, &request.reason, at) }
 }
 
-fn notice(request: &ChangeRequest, kind: NoticeKind, at: Timestamp) -> Notice {
-    Notice {
+fn notices(request: &ChangeRequest, kind: NoticeKind, actor: &str, reason: &str, at: Timestamp) -> Vec<Notice> {
+    let notice = |scope| Notice {
         kind,
         at,
-        scope: request.scope.clone(),
+        scope,
         request: Some(request.id.0.clone()),
         operation: None,
-        actor: request.requested_by.clone(),
+        actor: actor.to_owned(),
         action: request.subject.audit_action(),
-        reason: request.reason.clone(),
+        reason: reason.to_owned(),
+    };
+    // A receiver of a wider scope gets every copy, so a bulk change tells each namespace only what its people may have to act on.
+    match (request.subject.bulk(), kind) {
+        (Some(bulk), NoticeKind::Requested | NoticeKind::Overridden | NoticeKind::Failed) => {
+            let namespaces: BTreeSet<_> = bulk.ensembles().map(|name| (name.cluster.clone(), name.namespace.clone())).collect();
+            namespaces.into_iter().map(|(cluster, namespace)| notice(Scope::Namespace(cluster, namespace))).collect()
+        }
+        _ => vec![notice(request.scope.clone())],
     }
 }
 
@@ -106,6 +116,7 @@ fn audited_state(request: &ChangeRequest) -> String {
     match &request.subject {
         Subject::Operation { intent, .. } => state["intent"] = json!(intent),
         Subject::Direct(_) => {}
+        Subject::Bulk(bulk) => state["ensembles"] = bulk.ensembles().map(ToString::to_string).collect(),
         Subject::Role(role) => {
             state["account"] = json!(request.requested_by);
             state["binding"] = json!(role);

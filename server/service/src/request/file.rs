@@ -63,7 +63,7 @@ impl Services {
         Ok(self.capacity_claim(plan).await?.map(|claim| RequestEffect::Reserve(Box::new(claim))))
     }
 
-    async fn pending_request(&self, cx: &RequestContext, subject: Subject, reason: &str) -> Result<StoredRequest> {
+    pub(super) async fn pending_request(&self, cx: &RequestContext, subject: Subject, reason: &str) -> Result<StoredRequest> {
         let id = Uuid::now_v7();
         let now = self.clock.now();
         let expires_at = cx.submit.start.approval_deadline(now);
@@ -90,7 +90,7 @@ impl Services {
         Ok(StoredRequest { id, revision: 0, request, requester: principal(cx)?, controllers, approver: None, due_at: Some(expires_at) })
     }
 
-    async fn insert_request(
+    pub(super) async fn insert_request(
         &self,
         cx: &RequestContext,
         stored: &StoredRequest,
@@ -135,6 +135,6 @@ pub(super) fn schedule(stored: &mut StoredRequest, decision: Option<&PolicyDecis
     stored.due_at = Some(start.time().unwrap_or(now));
 }
 
-fn ensure_schedulable(timing: Timing) -> Result<()> {
+pub(super) fn ensure_schedulable(timing: Timing) -> Result<()> {
     ensure_open(timing).map_err(|kind| Error::new(kind, "could not schedule a change outside of its windows"))
 }

@@ -53,7 +53,7 @@ impl Services {
             Subject::Direct(change) => {
                 Ok(Review { requester, plan: None, decision: self.direct_decision(change).await.map_err(to_cause)? })
             }
-            Subject::Role(_) => Ok(Review { requester, plan: None, decision: None }),
+            Subject::Role(_) | Subject::Bulk(_) => Ok(Review { requester, plan: None, decision: None }),
         }
     }
 
@@ -68,6 +68,9 @@ impl Services {
                 Ok(preview) => Preview::Direct(Box::new(preview)),
                 Err(error) => Preview::Unavailable(to_cause(error)),
             }),
+            (Ok(_), Subject::Bulk(bulk)) => {
+                Some(self.review_bulk(stored, bulk).await.map_or_else(Preview::Unavailable, |plan| Preview::Bulk(Box::new(plan))))
+            }
             (Ok(review), _) => review.plan.map(|plan| Preview::Plan(Box::new(plan))),
         }
     }
@@ -81,7 +84,7 @@ impl Services {
     }
 
     /// Settings and pod fields go through their forms, so that they are compared with the current values and validated against them.
-    async fn plan_again(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
+    pub(super) async fn plan_again(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
         match intent {
             Intent::Create(spec) => self.plan_creation_again(name, spec).await,
             Intent::Configure { changes, later } => self.plan_configure(cx, name, &ConfigureForm::from_changes(changes, *later)).await,

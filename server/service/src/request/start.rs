@@ -46,6 +46,9 @@ impl Services {
         let request = &stored.request;
         let not_before = request.start.time().filter(|at| *at > now && request.emergency.is_none());
         match (request.state, not_before) {
+            (RequestState::Started, _) | (RequestState::Approved, None) if request.subject.bulk().is_some() => {
+                Box::pin(self.advance_bulk(stored)).await
+            }
             // A heartbeat sets a later time than a claim does.
             (RequestState::Started, _) if stored.due_at > Some(now.plus_ms(CLAIM_MS)) => Ok(()),
             (RequestState::Started, _) => self.end_request(&mut stored, RequestState::Failed, Some(Cause::Interrupted)).await,
@@ -66,6 +69,7 @@ impl Services {
             RequestState::Done => NoticeKind::Done,
             RequestState::Expired => NoticeKind::Expired,
             RequestState::Outdated => NoticeKind::Outdated,
+            RequestState::Withdrawn => NoticeKind::Withdrawn,
             _ => NoticeKind::Failed,
         };
         let now = self.clock.now();

@@ -47,8 +47,12 @@ impl Store {
     }
 
     async fn try_begin(&self, id: Uuid, new: &NewOperation, intent: &AuditIntent, options: &BeginOptions) -> sqlx::Result<InsertOutcome> {
+        let mut stored = options.request.clone();
+        if let Some(bulk) = stored.as_mut().and_then(|stored| stored.request.subject.bulk_mut()) {
+            bulk.link_operation(&new.ensemble, OperationId(id.to_string()));
+        }
         let mut tx = self.begin().await?;
-        if let Some(stored) = &options.request
+        if let Some(stored) = &stored
             && !request::update(&mut tx, stored).await?
         {
             return Ok(InsertOutcome::Refused(BeginError::RequestChanged));
@@ -58,7 +62,7 @@ impl Store {
             let busy = other.map(|other| BeginError::Busy(OperationId(other.to_string())));
             return Ok(busy.map_or(InsertOutcome::Retry, InsertOutcome::Refused));
         }
-        if let Some(stored) = &options.request {
+        if let Some(stored) = stored.filter(|stored| stored.request.subject.bulk().is_none()) {
             sqlx::query!("update change_request set operation = $2 where id = $1", stored.id, id).execute(&mut *tx).await?;
         }
         if let Some(claim) = &options.claim
@@ -68,8 +72,8 @@ impl Store {
         }
         let intent = AuditIntent { operation: Some(OperationId(id.to_string())), ..intent.clone() };
         let mut events = options.events.clone();
-        for event in &mut events {
-            event.notice.operation.clone_from(&intent.operation);
+        for notice in events.iter_mut().flat_map(|event| &mut event.notices) {
+            notice.operation.clone_from(&intent.operation);
         }
         request::append_events(&mut tx, &events).await?;
         append_intent(&mut tx, &intent).await?;

@@ -1,6 +1,8 @@
 //! The index keys by which a user's requests are found, however many others there are.
 
-use menagerie_model::{Verb, access::Scope};
+use std::collections::BTreeSet;
+
+use menagerie_model::{Verb, access::Scope, policy::enclosing_scopes, request::Subject};
 use uuid::Uuid;
 
 use super::StoredRequest;
@@ -32,13 +34,14 @@ impl Audience {
 pub(super) fn keys(stored: &StoredRequest) -> Vec<String> {
     let subject = &stored.request.subject;
     let account = stored.requester.account;
-    let own = if subject.ensemble().is_some() { Audience::Requester(account) } else { Audience::Grantee(account) };
-    let parts = stored.request.scope.parts();
-    let enclosing = (0..=parts.iter().flatten().count()).filter_map(|depth| {
-        let part = |index: usize| parts[index].filter(|_| index < depth).map(str::to_owned);
-        Scope::from_parts(part(0), part(1), part(2)).ok()
-    });
-    enclosing.flat_map(|scope| [Audience::Verb(subject.view_verb()).key(&scope), own.key(&scope)]).collect()
+    let own = if matches!(subject, Subject::Role(_)) { Audience::Grantee(account) } else { Audience::Requester(account) };
+    let targets = match subject.bulk() {
+        Some(bulk) => bulk.ensembles().cloned().map(Scope::Ensemble).collect(),
+        None => vec![stored.request.scope.ensembles().clone()],
+    };
+    let enclosing = targets.iter().flat_map(enclosing_scopes);
+    let keys: BTreeSet<_> = enclosing.flat_map(|scope| [Audience::Verb(subject.view_verb()).key(&scope), own.key(&scope)]).collect();
+    keys.into_iter().collect()
 }
 
 /// Returns a scope's znode path with a trailing slash, so that a subtree is a prefix.

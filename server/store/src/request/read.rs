@@ -18,6 +18,8 @@ use crate::{Result, Store, error::run_query};
 pub struct RequestFilter {
     /// A request must have one of these audiences, and lie within its scope.
     pub audiences: Vec<(Audience, Scope)>,
+    /// A bulk change matches `audiences` through any of its ensembles. All of them must also lie within these scopes.
+    pub bulk_scopes: Vec<Scope>,
     pub states: Vec<RequestState>,
     /// Leaves out the requests of this account.
     pub except_requester: Option<Uuid>,
@@ -73,6 +75,7 @@ impl Store {
     pub async fn open_requests_within(&self, scope: &Scope, after: Option<&RequestId>, limit: i64) -> Result<Vec<ChangeRequest>> {
         let filter = RequestFilter {
             audiences: [Verb::View, Verb::ZnodeRead].map(|verb| (Audience::Verb(verb), scope.clone())).into(),
+            bulk_scopes: vec![Scope::Everything],
             states: vec![RequestState::Pending, RequestState::Approved],
             except_requester: None,
         };
@@ -88,15 +91,21 @@ impl Store {
 
 async fn select_ids(tx: &mut PgConnection, filter: &RequestFilter, before: Option<Uuid>, limit: usize) -> sqlx::Result<Vec<Uuid>> {
     // The best index depends on the values: states for an inbox, audiences for a small team, IDs for an administrator.
-    sqlx::query!("set local plan_cache_mode = force_custom_plan").execute(&mut *tx).await?;
+    // Compiling the subqueries would take longer than running them.
+    sqlx::query!("select set_config('plan_cache_mode', 'force_custom_plan', true) as plans, set_config('jit', 'off', true) as jit")
+        .fetch_one(&mut *tx)
+        .await?;
     let (keys, prefixes): (Vec<String>, Vec<String>) =
         filter.audiences.iter().map(|(audience, scope)| (audience.key(scope), path_prefix(scope))).unzip();
     let states: Vec<String> = filter.states.iter().map(|state| state.key().to_owned()).collect();
+    let name_prefix = |scope: &Scope| scope.parts().into_iter().flatten().flat_map(|part| [part, "/"]).collect();
+    let bulk_prefixes: Vec<String> = filter.bulk_scopes.iter().map(name_prefix).collect();
     let query = sqlx::query_scalar!(
         "select id from change_request
          where audience && $1::text[]
            and ('/' = all ($2::text[])
                 or exists (select from unnest($1, $2) as granted (key, prefix) where key = any (audience) and starts_with(path, prefix)))
+           and (bulk_ensembles = '{}' or (select bool_and((name || '/') ^@ any ($7::text[])) from unnest(bulk_ensembles) as name))
            and state = any ($3) and ($4::uuid is null or requester <> $4) and ($5::uuid is null or id < $5)
          order by id desc limit $6",
         &keys,
@@ -105,6 +114,7 @@ async fn select_ids(tx: &mut PgConnection, filter: &RequestFilter, before: Optio
         filter.except_requester,
         before,
         limit as i64,
+        &bulk_prefixes,
     );
     query.fetch_all(tx).await
 }

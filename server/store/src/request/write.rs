@@ -136,10 +136,11 @@ async fn insert(tx: &mut PgConnection, new: &NewRequest<'_>) -> sqlx::Result<()>
     let stored = new.stored;
     let request = &stored.request;
     let audience = audience::keys(stored);
+    let bulk_ensembles: Vec<String> = request.subject.bulk().iter().flat_map(|bulk| bulk.ensembles()).map(ToString::to_string).collect();
     let query = sqlx::query!(
         "insert into change_request (id, state, subject, scope, path, audience, reason, start, requested_by, requested_at, request_id,
-            requester, requester_token, controllers, emergency, cause, expires_at, due_at)
-         values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18)",
+            requester, requester_token, controllers, emergency, cause, expires_at, due_at, bulk_ensembles)
+         values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19)",
         stored.id,
         request.state.key(),
         json!(request.subject),
@@ -158,6 +159,7 @@ async fn insert(tx: &mut PgConnection, new: &NewRequest<'_>) -> sqlx::Result<()>
         request.cause.as_ref().map(|cause| json!(cause)),
         request.expires_at.to_datetime(),
         stored.due_at.map(Timestamp::to_datetime),
+        &bulk_ensembles,
     );
     query.execute(tx).await.map(drop)
 }
@@ -205,7 +207,9 @@ async fn apply_effect(
 pub(crate) async fn append_events(tx: &mut PgConnection, events: &[AuditedNotice]) -> sqlx::Result<()> {
     for event in events {
         append_done(tx, &event.audit).await?;
-        notice::enqueue(tx, &event.notice).await?;
+        for notice in &event.notices {
+            notice::enqueue(tx, notice).await?;
+        }
     }
     Ok(())
 }
