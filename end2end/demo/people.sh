@@ -19,8 +19,9 @@ people() {
   rm -f "$jar"
 }
 
+# sign_in JAR [NAME PASSWORD]: as the administrator by default.
 sign_in() {
-  send "$1" login -o /dev/null -D - --data-urlencode "name=admin" --data-urlencode "password=$(cat "$RUN/password")" -d next=/ | grep -qi '^location: /[[:cntrl:]]*$'
+  send "$1" login -o /dev/null -D - --data-urlencode "name=${2:-admin}" --data-urlencode "password=${3:-$(cat "$RUN/password")}" -d next=/ | grep -qi '^location: /[[:cntrl:]]*$'
 }
 
 # person JAR NAME ROLE SCOPE: adds them and prints name, role, scope and password, with tabs between.

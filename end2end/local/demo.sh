@@ -13,6 +13,7 @@ INDEX=${MENAGERIE_INDEX:-1}
 . "$REPO/end2end/demo/ensembles.sh"
 . "$REPO/end2end/demo/people.sh"
 . "$REPO/end2end/demo/own-ensemble.sh"
+. "$REPO/end2end/demo/team.sh"
 
 node_of() { if [ "$DEMO" = demo ]; then echo "$1"; else echo "$DEMO-$1"; fi; }
 
@@ -78,7 +79,10 @@ panel_parts() {
   step "Postgres" database
   step "Panel" panel
   step "People: three, with different roles" people
-  if [ -z "${KUBECONFIG:-}" ]; then step "An ensemble that Menagerie creates" own_ensemble; fi
+  if [ -z "${KUBECONFIG:-}" ]; then
+    step "An ensemble that Menagerie creates" own_ensemble
+    step "A team with a policy and an open request" team
+  fi
 }
 
 # rest: what nobody has to wait for. Pages work without their scripts, and the panel shows how the operators' ensembles come.
@@ -165,10 +169,11 @@ farewell() {
   if [ -n "${KUBECONFIG:-}" ]; then return; fi
   cat <<T
 
-  Three things to try:
+  Four things to try:
   1. Open inventory / zk-inventory in cluster beta: one of its volumes is full, and the panel says what that means.
   2. Look at orders / zk-orders while you run   end2end/local/node.sh kubectl $(node_of alpha) delete pod -n orders zk-orders-0
   3. Open shop / zk-shop, which Menagerie created. Scale it from 3 to 5, or upgrade it to 3.9.4: each begins with a plan.
+  4. Open Requests and approve mei's restart of orders / zk-orders: the policy of the Orders team asks for a second person.
 
   Operators will add three more ensembles: events / zk-events, metrics / zk-metrics and ledger / zk-ledger.
 
