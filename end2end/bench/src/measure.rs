@@ -8,6 +8,7 @@ mod load;
 mod logs;
 mod process;
 mod report;
+mod self_service;
 mod server;
 mod startup;
 mod trees;
@@ -67,6 +68,7 @@ enum Suite {
     Trees,
     Logs,
     History,
+    SelfService,
 }
 
 /// Runs the selected measurements in order and prints the report.
@@ -118,6 +120,9 @@ pub async fn run(arguments: Arguments) -> BenchResult {
     drop(server);
     if is_selected(Suite::History) {
         history::measure(&arguments, &api, &mut report).await?;
+    }
+    if is_selected(Suite::SelfService) {
+        self_service::measure(&arguments, &api, &mut report).await?;
     }
     println!("\n{report}");
     Ok(())

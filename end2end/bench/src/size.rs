@@ -15,6 +15,7 @@ pub struct Size {
     pub log_lines: usize,
     pub streams: usize,
     pub deleted_pods: usize,
+    pub past_requests: usize,
     /// The length of one round of load, in seconds.
     pub load_s: u16,
     /// The time after which every ensemble's configuration has been read and the memory used at startup is released.
@@ -31,6 +32,7 @@ const FULL: Size = Size {
     log_lines: 99_000,
     streams: 200,
     deleted_pods: 40,
+    past_requests: 100_000,
     load_s: 4,
     settle: Duration::from_secs(150),
     idle: Duration::from_secs(60),
@@ -45,6 +47,7 @@ const SMOKE: Size = Size {
     log_lines: 2_000,
     streams: 5,
     deleted_pods: 3,
+    past_requests: 500,
     load_s: 1,
     settle: Duration::ZERO,
     idle: Duration::from_secs(3),

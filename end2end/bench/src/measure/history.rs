@@ -91,7 +91,7 @@ fn sample_rows(now: u64) -> BenchResult<String> {
     Ok(rows)
 }
 
-fn psql(database: &str, text: &str) -> BenchResult<String> {
+pub(super) fn psql(database: &str, text: &str) -> BenchResult<String> {
     let mut psql =
         Command::new("psql").args(["-qAt", "-v", "ON_ERROR_STOP=1", database]).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
     psql.stdin.take().ok_or("psql has no input")?.write_all(text.as_bytes())?;

@@ -6,7 +6,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use reqwest::{Client, Response, header, redirect::Policy};
+use reqwest::{Client, Method, Response, header, redirect::Policy};
 use serde_json::{Value, json};
 
 use super::Arguments;
@@ -96,6 +96,16 @@ impl ApiClient {
     /// Sends a GET as a browser.
     pub async fn get_with_cookie(&self, path: &str) -> BenchResult<Response> {
         self.get(path, header::COOKIE, &self.cookie).await
+    }
+
+    /// Sends JSON to a path below `/api/v1` with the administrator's session.
+    pub async fn send_json(&self, method: Method, path: &str, body: &Value) -> BenchResult<Value> {
+        let request = self.client.request(method, format!("{}/api/v1{path}", self.url)).json(body);
+        let response = request.header(header::COOKIE, &self.cookie).header("sec-fetch-site", "same-origin").send().await?;
+        if !response.status().is_success() {
+            return Err(format!("{path} was refused: {}", response.text().await?).into());
+        }
+        Ok(response.json().await?)
     }
 
     async fn get(&self, path: &str, header: header::HeaderName, value: &str) -> BenchResult<Response> {
