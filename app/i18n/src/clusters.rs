@@ -1,0 +1,36 @@
+//! Messages of the page that manages Kubernetes clusters.
+
+use menagerie_model::cluster_connection::ConnectionError;
+
+pub struct ClusterMessages {
+    pub title: &'static str,
+    pub name: &'static str,
+    pub state: &'static str,
+    pub server: &'static str,
+    pub namespace: &'static str,
+    pub namespace_hint: &'static str,
+    pub all_namespaces: &'static str,
+    pub settings: &'static str,
+    pub from_file: &'static str,
+    pub overridden: &'static str,
+    pub connecting: &'static str,
+    pub add: &'static str,
+    pub edit: &'static str,
+    pub step_manifest: &'static str,
+    pub manifest: &'static str,
+    pub manifest_read_only: &'static str,
+    pub step_commands: &'static str,
+    pub commands: &'static str,
+    pub step_paste: &'static str,
+    pub authority: &'static str,
+    pub authority_hint: &'static str,
+    pub token: &'static str,
+    pub token_hint: &'static str,
+    pub token_keep_hint: &'static str,
+    pub save: &'static str,
+    pub remove: &'static str,
+    pub remove_detail: &'static str,
+    pub no_key: &'static str,
+    pub no_key_detail: &'static str,
+    pub error: fn(&ConnectionError) -> String,
+}

@@ -1,0 +1,42 @@
+//! Form handlers for clusters that are added in the console. Tokens are write-only.
+
+use std::sync::Arc;
+
+use axum::{Extension, Form, extract::State, response::Response};
+use menagerie_core::context::RequestContext;
+use menagerie_model::cluster_connection::ConnectionsQuery;
+use menagerie_routes as routes;
+use menagerie_service::{Services, cluster_connection::echoed_input};
+use secrecy::SecretString;
+use serde::Deserialize;
+
+use super::access::redirect;
+
+/// The form that adds or changes a cluster.
+#[derive(Deserialize)]
+pub struct SaveForm {
+    #[serde(flatten)]
+    query: ConnectionsQuery,
+    #[serde(default)]
+    token: SecretString,
+}
+
+pub(crate) async fn save(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Form(SaveForm { query, token }): Form<SaveForm>,
+) -> Response {
+    let ConnectionsQuery { edit, input } = query;
+    let result =
+        if edit.is_empty() { services.add_cluster(&cx, &input, &token).await } else { services.save_cluster(&cx, &input, &token).await };
+    let next = if result.is_ok() { ConnectionsQuery::default() } else { ConnectionsQuery { edit, input: echoed_input(&input) } };
+    redirect(result.map(drop), &cx, &routes::clusters(&next))
+}
+
+pub(crate) async fn remove(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Form(form): Form<ConnectionsQuery>,
+) -> Response {
+    redirect(services.remove_cluster(&cx, &form.edit).await, &cx, &routes::clusters(&ConnectionsQuery::default()))
+}
