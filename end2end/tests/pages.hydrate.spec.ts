@@ -56,6 +56,14 @@ const pages = {
   tokens: '/access/tokens',
   company: '/access/company',
   credentials: '/access/credentials',
+  'own roles': '/access/roles',
+  clusters: '/clusters',
+  teams: '/teams',
+  'team home': '/teams/home?scope=alpha/orders',
+  onboarding: '/teams/new',
+  policies: '/policies',
+  policy: '/policies/show?scope=alpha/orders',
+  'policy editor': '/policies/edit?scope=alpha/orders',
   sessions: '/access/sessions',
 };
 
