@@ -37,7 +37,7 @@ use serde::Deserialize;
 use self::submit::{WithSubmit, submit_context};
 pub use self::znodes::RejectedForm;
 pub(crate) use self::{
-    backups::{back_up, restore_backup, take_snapshot},
+    backups::{back_up, restore_backup, save_backup_schedule, take_snapshot},
     notes::{accept_findings, bookmark_znode, remove_view, reopen_finding, save_view},
     objects::object,
     znode_import::import_znodes,
