@@ -133,6 +133,11 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &Requests) 
     }
 }
 
+/// Pauses, continues or aborts a bulk change.
+pub(crate) async fn control(client: &ApiClient, output: Output, id: &str, control: &str) -> Result<(), Failure> {
+    show(output, &client.post(&["requests", id, control], &[], &serde_json::json!({})).await?, table::request)
+}
+
 async fn list(client: &ApiClient, output: Output, query: &[(&str, &str)], limit: usize) -> Result<(), Failure> {
     let mut page: Page<Reply<ChangeRequest>> = client.get(&["requests"], query).await?;
     let mut items = page.items;

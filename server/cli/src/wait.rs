@@ -13,7 +13,7 @@ use super::{
 
 pub(crate) const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How long an operation may stay paused before the wait ends. A user may have paused it only briefly.
-const PAUSE_GRACE: Duration = Duration::from_secs(10);
+pub(crate) const PAUSE_GRACE: Duration = Duration::from_secs(10);
 
 /// Timeouts from the command line.
 #[derive(Clone, Copy, Debug)]

@@ -12,7 +12,7 @@ use crate::{
     Failure, Output,
     client::{ApiClient, Reply},
     run::show,
-    wait::{POLL_INTERVAL, wait_since},
+    wait::{PAUSE_GRACE, POLL_INTERVAL, wait_since},
 };
 
 /// A request can wait for days, so polling slows down to this interval.
@@ -72,6 +72,7 @@ pub(crate) async fn report(client: &ApiClient, output: Output, request: &Reply<C
 pub(super) async fn follow(client: &ApiClient, output: Output, id: &str) -> Result<(), Failure> {
     let start = Instant::now();
     let mut last_status = String::new();
+    let mut paused_since = None::<Instant>;
     loop {
         let reply: Reply<ChangeRequest> = client.with_retries(async || client.get(&["requests", id], &[]).await).await?;
         if let Some(operation) = &reply.body.operation {
@@ -83,7 +84,10 @@ pub(super) async fn follow(client: &ApiClient, output: Output, id: &str) -> Resu
             show(output, &reply, table::request)?;
             return outcome;
         }
-        if client.timeouts.completion.is_some_and(|completion| start.elapsed() >= completion) {
+        let is_paused = reply.body.bulk.as_ref().and_then(table::pause).is_some();
+        paused_since = is_paused.then(|| paused_since.unwrap_or_else(Instant::now));
+        let stays_paused = paused_since.is_some_and(|since| since.elapsed() >= PAUSE_GRACE);
+        if stays_paused || client.timeouts.completion.is_some_and(|completion| start.elapsed() >= completion) {
             show(output, &reply, table::request)?;
             let seconds = start.elapsed().as_secs();
             return Err(Failure::Unfinished(format!("{status}. Stopped waiting after {seconds} s; the request stays open")));

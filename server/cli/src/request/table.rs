@@ -1,6 +1,6 @@
 //! Formats requests for the terminal. Their text comes from other users, so control characters are escaped.
 
-use menagerie_wire::{ChangeRequest, RequestPreview, RequestState};
+use menagerie_wire::{ChangeRequest, RequestPreview, RequestState, bulk::BulkChange};
 use serde_json::json;
 
 use crate::table::{or_dash, plan_review, table};
@@ -32,14 +32,43 @@ pub fn request(request: &ChangeRequest) -> String {
     lines.extend(request.start_at.as_ref().map(|at| format!("scheduled for {at}")));
     lines.extend(request.ended_at.is_none().then(|| format!("expires at {}", request.expires_at)));
     lines.extend(request.operation.as_ref().map(|operation| format!("operation {operation}")));
-    lines.iter().map(|line| escape_controls(line)).collect::<Vec<_>>().join("\n")
+    lines.extend(request.bulk.as_ref().and_then(pause));
+    let mut lines: Vec<String> = lines.iter().map(|line| escape_controls(line)).collect();
+    lines.extend(request.bulk.as_ref().map(|bulk| format!("\n{}", bulk_items(bulk))));
+    lines.join("\n")
+}
+
+fn bulk_items(bulk: &BulkChange) -> String {
+    let mut table = table(&["ENSEMBLE", "STATE", "OPERATION", "CAUSE"]);
+    for item in &bulk.items {
+        let cause = item.cause.as_ref().map(|cause| escape_controls(&cause.message));
+        table.add_row([item.ensemble.clone(), item.state.clone(), or_dash(item.operation.as_ref()), or_dash(cause)]);
+    }
+    table.trim_fmt()
+}
+
+/// Says what holds a bulk change back, if a person has to continue it.
+pub fn pause(bulk: &BulkChange) -> Option<String> {
+    let operation = bulk.items.iter().find(|item| item.state == "paused").and_then(|item| item.operation.as_ref());
+    operation.map(|id| format!("operation {id} is paused")).or_else(|| bulk.paused_by.as_ref().map(|name| format!("paused by {name}")))
+}
+
+fn bulk_status(bulk: &BulkChange) -> String {
+    let done = bulk.items.iter().filter(|item| matches!(item.state.as_str(), "succeeded" | "unchanged")).count();
+    let failure = bulk.items.iter().find(|item| matches!(item.state.as_str(), "failed" | "outdated"));
+    let mut parts = vec![format!("{done} of {} done", bulk.items.len())];
+    parts.extend(failure.map(|item| format!("stopped at {}", item.ensemble)));
+    parts.extend(pause(bulk));
+    format!(" ({})", parts.join(", "))
 }
 
 /// Formats the paragraphs that follow an open request.
 pub fn preview(id: &str, preview: &RequestPreview) -> String {
     let mut paragraphs = Vec::new();
     paragraphs.extend(preview.plan.as_ref().map(plan_review));
-    for write in preview.plan.iter().flat_map(|plan| &plan.writes) {
+    paragraphs.extend(preview.bulk.as_ref().map(crate::bulk::review));
+    let bulk_plans = preview.bulk.iter().flat_map(|bulk| &bulk.items).filter_map(|item| item.plan.as_ref());
+    for write in preview.plan.iter().chain(bulk_plans).flat_map(|plan| &plan.writes) {
         let lines: Vec<String> = write.diff.iter().map(|line| escape_controls(line)).collect();
         paragraphs.push(format!("{}\n{}", write.object, lines.join("\n")));
     }
@@ -66,7 +95,8 @@ pub fn status(request: &ChangeRequest) -> String {
         (state, _) => format!("is {}", state_key(state)),
     };
     let cause = request.cause.as_ref().map(|cause| suffix(cause.message.trim_end_matches('.'))).unwrap_or_default();
-    escape_controls(&format!("request {} {state}{cause}", request.id))
+    let progress = request.bulk.as_ref().map(bulk_status).unwrap_or_default();
+    escape_controls(&format!("request {} {state}{progress}{cause}", request.id))
 }
 
 fn suffix(detail: &str) -> String {
