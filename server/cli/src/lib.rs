@@ -3,6 +3,7 @@
 //! [`ClientCommand`] defines and runs them, [`ClientArgs`] holds their global options, and [`Failure`] maps errors to exit codes. The
 //! server enforces all rules, so this crate must not depend on the service, storage, Kubernetes or ZooKeeper crates.
 
+mod bulk;
 mod change;
 mod client;
 mod create;
@@ -20,6 +21,7 @@ mod znode;
 
 use std::path::PathBuf;
 
+pub use bulk::Bulk;
 pub use change::{Change, Configure, Confirm, Delete, PodTemplate, Repair, Replace, Restart, Scale, Start, Stop, Upgrade};
 use clap::{Args, Subcommand, ValueEnum};
 pub use create::Create;
@@ -97,6 +99,9 @@ pub enum ClientCommand {
     Operator(Operator),
     /// Change the pod template and recreate all pods.
     PodTemplate(PodTemplate),
+    /// Restart, upgrade or configure many ensembles: a canary first, stopping at the first failure.
+    #[command(subcommand)]
+    Bulk(Bulk),
     /// Inspect and control operations.
     #[command(subcommand)]
     Operations(Operations),

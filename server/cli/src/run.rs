@@ -7,7 +7,7 @@ use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
 
 use super::{
-    Change, ClientArgs, ClientCommand, Configure, Confirm, Ensembles, Failure, Operations, Output, PodTemplate,
+    Change, ClientArgs, ClientCommand, Configure, Confirm, Ensembles, Failure, Operations, Output, PodTemplate, bulk,
     client::{ApiClient, Reply},
     platform, receiver, request, table, teams,
     wait::wait,
@@ -90,6 +90,7 @@ impl ClientCommand {
             Self::Roles(command) => command.run(&client, output).await,
             Self::Receivers(command) => receiver::run(&client, output, command).await,
             Self::Requests(command) => request::run(&client, output, command).await,
+            Self::Bulk(command) => bulk::run(&client, output, command).await,
             Self::Znodes(command) => znode::run(&client, output, command).await,
         }
     }

@@ -7,5 +7,6 @@ mod policy_rules;
 mod account_control;
 mod bulk_requests;
 mod receivers;
+mod request_clients;
 mod request_lifecycle;
 mod temporary_roles;
