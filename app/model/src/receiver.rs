@@ -103,6 +103,15 @@ pub struct ReceiverSettings {
     pub language: String,
 }
 
+/// What saving a receiver would change.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReceiverPreview {
+    pub before: Option<ReceiverSettings>,
+    pub after: ReceiverSettings,
+    /// Whether the URL or the secret differs from the stored one.
+    pub has_new_secrets: bool,
+}
+
 /// The fields of the receiver form that may appear in a URL.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]

@@ -6,7 +6,7 @@ use axum::{Extension, Json, extract::State, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::receiver::{HostForm, ReceiverForm};
 use menagerie_service::{Services, receiver::ReceiverSecrets};
-use menagerie_wire::{AllowedHost, Delivery, Page, Receiver, ReceiverSettings};
+use menagerie_wire::{AllowedHost, Delivery, Page, Receiver, ReceiverPreview, ReceiverSettings};
 
 use super::{
     access::IdPath,
@@ -45,10 +45,28 @@ pub(super) async fn save(
     ApiPath(path): ApiPath<IdPath>,
     ApiJson(body): ApiJson<ReceiverSettings>,
 ) -> Result<Json<Receiver>, ApiError> {
-    let ReceiverSettings { scope, kind, topics, severity, labels, language, url, secret } = body;
-    let form = ReceiverForm { name: path.id, scope, kind, topics: topics.join(","), severity, labels, language, replace: true };
-    let secrets = ReceiverSecrets { url: url.unwrap_or_default().into(), secret: secret.unwrap_or_default().into() };
+    let (form, secrets) = to_form(path.id, body);
     Ok(Json(services.save_receiver(&cx, &form, &secrets).await?.into()))
+}
+
+/// Checks the settings as saving would, and returns what would change. Nothing is written or sent.
+#[utoipa::path(post, path = "/alert-receivers/{id}/preview", tag = "alerts", operation_id = "previewReceiver", params(IdPath),
+    request_body = ReceiverSettings, responses((status = 200, body = ReceiverPreview)))]
+pub(super) async fn preview(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<IdPath>,
+    ApiJson(body): ApiJson<ReceiverSettings>,
+) -> Result<Json<ReceiverPreview>, ApiError> {
+    let (form, secrets) = to_form(path.id, body);
+    Ok(Json(services.preview_receiver(&cx, &form, &secrets).await?.into()))
+}
+
+fn to_form(name: String, body: ReceiverSettings) -> (ReceiverForm, ReceiverSecrets) {
+    let ReceiverSettings { scope, kind, topics, severity, labels, language, url, secret } = body;
+    let form = ReceiverForm { name, scope, kind, topics: topics.join(","), severity, labels, language, replace: true };
+    let secrets = ReceiverSecrets { url: url.unwrap_or_default().into(), secret: secret.unwrap_or_default().into() };
+    (form, secrets)
 }
 
 /// Removes the named receiver, and drops its undelivered events.

@@ -84,6 +84,40 @@ pub struct ReceiverSettings {
     pub secret: Option<String>,
 }
 
+impl From<receiver::ReceiverSettings> for ReceiverSettings {
+    fn from(settings: receiver::ReceiverSettings) -> Self {
+        Self {
+            scope: settings.scope.into(),
+            kind: settings.kind.as_str().into(),
+            topics: settings.topics.iter().map(|topic| topic.key().into()).collect(),
+            severity: settings.severity.key().into(),
+            labels: settings.labels.into(),
+            language: settings.language,
+            url: None,
+            secret: None,
+        }
+    }
+}
+
+/// What saving a receiver would change.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"before": null, "newSecrets": true,
+    "after": {"scope": "alpha/orders", "kind": "slack", "topics": ["alerts"], "severity": "warning", "labels": "", "language": "en"}}))]
+pub struct ReceiverPreview {
+    /// Null if the receiver is new.
+    pub before: Option<ReceiverSettings>,
+    pub after: ReceiverSettings,
+    /// Whether the URL or the secret differs from the stored one.
+    pub new_secrets: bool,
+}
+
+impl From<receiver::ReceiverPreview> for ReceiverPreview {
+    fn from(preview: receiver::ReceiverPreview) -> Self {
+        Self { before: preview.before.map(Into::into), after: preview.after.into(), new_secrets: preview.has_new_secrets }
+    }
+}
+
 /// A host that receivers may use. Those from the configuration file need no entry.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

@@ -11,7 +11,7 @@ use menagerie_model::{
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
-    receiver::{ReceiverError, ReceiverForm, ReceiverSettings, Topic},
+    receiver::{ReceiverError, ReceiverForm, ReceiverPreview, ReceiverSettings, Topic},
 };
 use menagerie_store::{AuditIntent, ReceiverChange, StoredReceiver};
 use serde_json::{Value, json};
@@ -28,9 +28,36 @@ const MAX_RECEIVERS: u16 = 1_000;
 /// Includes the receivers of single ensembles, so that one team can't use up the total.
 const MAX_PER_NAMESPACE: u16 = 20;
 
+/// A save that has passed every check.
+struct PreparedSave {
+    old: Option<StoredReceiver>,
+    new: StoredReceiver,
+    has_new_secrets: bool,
+}
+
 impl Services {
     /// Adds or replaces a receiver. Saving what is already stored writes nothing.
     pub async fn save_receiver(&self, cx: &RequestContext, form: &ReceiverForm, secrets: &ReceiverSecrets) -> Result<Receiver> {
+        let PreparedSave { old, new, has_new_secrets } = self.prepare_receiver(cx, form, secrets).await?;
+        let old = old.as_ref();
+        if has_new_secrets || old.is_none_or(|old| old.settings != new.settings) {
+            let mut after = audit_json(&new);
+            after["new_url_or_secret"] = has_new_secrets.into();
+            let intent =
+                self.alert_intent(cx, AuditAction::SaveReceiver, &new.settings.scope).with_change(old.map(audit_json), Some(after));
+            let change = old.map_or(ReceiverChange::Add(&new), |old| ReceiverChange::Replace { old, new: &new });
+            self.change_receivers(change, &intent).await?;
+        }
+        Ok(describe(&cx.rights(), &self.receivers.decrypt(new, &self.receivers.current().hosts)))
+    }
+
+    /// Runs every check of [`Self::save_receiver`], and writes nothing.
+    pub async fn preview_receiver(&self, cx: &RequestContext, form: &ReceiverForm, secrets: &ReceiverSecrets) -> Result<ReceiverPreview> {
+        let PreparedSave { old, new, has_new_secrets } = self.prepare_receiver(cx, form, secrets).await?;
+        Ok(ReceiverPreview { before: old.map(|old| old.settings), after: new.settings, has_new_secrets })
+    }
+
+    async fn prepare_receiver(&self, cx: &RequestContext, form: &ReceiverForm, secrets: &ReceiverSecrets) -> Result<PreparedSave> {
         let mut settings = parse_settings(form, parse_configurable_scope(cx, &form.scope)?)?;
         self.check_form_scope(cx, &form.scope)?;
         authorize_topics(cx, &settings)?;
@@ -54,16 +81,7 @@ impl Services {
         settings.host = secrets.validate(settings.kind, &receivers.hosts)?;
         let has_new_secrets = old_secrets.is_none_or(|old| old.expose() != secrets.expose());
         let new = StoredReceiver { encrypted: secrets.encrypt(cipher, &settings), settings, revision: Uuid::now_v7() };
-
-        if has_new_secrets || old.is_none_or(|old| old.settings != new.settings) {
-            let mut after = audit_json(&new);
-            after["new_url_or_secret"] = has_new_secrets.into();
-            let intent =
-                self.alert_intent(cx, AuditAction::SaveReceiver, &new.settings.scope).with_change(old.map(audit_json), Some(after));
-            let change = old.map_or(ReceiverChange::Add(&new), |old| ReceiverChange::Replace { old, new: &new });
-            self.change_receivers(change, &intent).await?;
-        }
-        Ok(describe(&cx.rights(), &self.receivers.decrypt(new, &receivers.hosts)))
+        Ok(PreparedSave { old: old.cloned(), new, has_new_secrets })
     }
 
     /// Removes a receiver. Its undelivered events are dropped.

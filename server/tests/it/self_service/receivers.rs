@@ -99,6 +99,9 @@ async fn team_manages_only_its_own_receivers_and_never_sees_secrets() {
     let (status, saved) = put(&team, "chat", &body).await;
     assert_eq!(status, 200, "{saved}");
     assert_eq!(put(&team, "chat", &saved["settings"]).await, (200, saved.clone()));
+    let unchanged = json!({"before": saved["settings"], "after": saved["settings"], "newSecrets": false});
+    assert_eq!(team.post("/alert-receivers/chat/preview", &body).await, (200, unchanged));
+    assert_eq!(team.post("/alert-receivers/new/preview", &body).await.1["newSecrets"], true);
     assert_eq!(items(&admin, "/audit?action=save_receiver").await.len(), 1);
     assert_eq!(send_test(&team, "chat").await, Value::Null);
 
