@@ -207,6 +207,7 @@ fn api_routes() -> OpenApiRouter<Arc<Services>> {
         .routes(route!(receivers::list))
         .routes(route!(receivers::get))
         .routes(route!(receivers::save))
+        .routes(route!(receivers::preview))
         .routes(route!(receivers::remove))
         .routes(route!(receivers::list_hosts))
         .routes(route!(receivers::allow_host))

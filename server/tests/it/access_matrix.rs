@@ -256,6 +256,7 @@ const REST_OPERATIONS: &[(&str, Requirement, &str)] = &[
     ("listReceivers", Anywhere(Verb::Configure), ""),
     ("getReceiver", Anywhere(Verb::Configure), ""),
     ("saveReceiver", Anywhere(Verb::Configure), r#"{"scope":"test/{ns}","kind":"slack","topics":["alerts"]}"#),
+    ("previewReceiver", Anywhere(Verb::Configure), r#"{"scope":"test/{ns}","kind":"slack","topics":["alerts"]}"#),
     ("removeReceiver", Anywhere(Verb::Configure), ""),
     ("listAllowedHosts", Anywhere(Verb::Configure), ""),
     ("allowHost", Global, r#"{"host":"hooks.example"}"#),

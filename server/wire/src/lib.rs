@@ -82,7 +82,7 @@ pub use plan::{GuardResult, LastRun, ObjectDiff, Plan, PlanStep};
 pub use pod_template::{PodField, PodTemplate};
 pub use policy::{Policy, PolicyCeilings, PolicyDifference, PolicyPods, PolicyPreview, SavePolicy, StoredPolicy};
 pub use problem::Problem;
-pub use receiver::{AllowedHost, Delivery, Receiver, ReceiverSettings};
+pub use receiver::{AllowedHost, Delivery, Receiver, ReceiverPreview, ReceiverSettings};
 pub use request::{ChangeRequest, RecordedDecision, RequestCause, RequestDecision, RequestPreview, RequestState};
 pub use setting::{Setting, Settings};
 pub use stream::StreamEvent;
