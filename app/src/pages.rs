@@ -8,6 +8,7 @@ mod audit;
 mod backups;
 mod bulk;
 mod clients;
+mod clusters;
 mod configure;
 mod create;
 mod credentials;

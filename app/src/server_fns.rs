@@ -23,6 +23,7 @@ use menagerie_model::{
     backup::page::BackupsPage,
     bulk::BulkProgress,
     bulk_page::BulkPage,
+    cluster_connection::ConnectionsPage,
     ensemble::{
         client::Clients,
         log_page::{LogPage, LogQuery},
@@ -80,6 +81,8 @@ reads! {
     "list_tokens" => fn list_tokens() -> Result<TokensPage, AppError>;
     /// Returns the OIDC provider's status, group rules and users.
     "get_company" => fn get_oidc(query: OidcQuery) -> Result<OidcPage, AppError>;
+    /// Lists the clusters with their connections.
+    "get_cluster_connections" => fn get_cluster_connections() -> Result<ConnectionsPage, AppError>;
     /// Lists the credentials for ensembles.
     "get_credentials" => fn get_credentials() -> Result<CredentialsPage, AppError>;
     /// Lists the user's own web sessions.

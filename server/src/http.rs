@@ -7,6 +7,7 @@
 pub mod access;
 pub mod assets;
 mod base;
+mod clusters;
 mod credentials;
 pub mod events;
 pub mod forms;
@@ -110,6 +111,8 @@ pub fn router(state: AppState) -> Router {
         .route("/access/bindings/{id}/remove", post(access::unbind))
         .route("/access/company", post(oidc::add_rule))
         .route("/access/company/{id}/{change}", post(oidc::change_rule))
+        .route("/clusters", post(clusters::save))
+        .route("/clusters/remove", post(clusters::remove))
         .route("/access/credentials", post(credentials::add))
         .route("/access/credentials/{id}/confirm", post(credentials::confirm))
         .route("/access/credentials/{id}/remove", post(credentials::remove))

@@ -6,6 +6,7 @@ mod audit;
 mod backups;
 mod bulk;
 mod clients;
+mod clusters;
 mod configure;
 mod create;
 mod data_at_risk;
@@ -70,6 +71,7 @@ use super::{Messages, PageMessages};
 
 pub static ENGLISH: Messages = Messages {
     team: team::TEAM,
+    clusters: clusters::CLUSTERS,
     what_if: what_if::WHAT_IF,
     fleet: fleet::FLEET,
     health: health::HEALTH,

@@ -18,6 +18,7 @@ pub mod audit;
 pub mod backups;
 pub mod bulk;
 pub mod clients;
+pub mod clusters;
 pub mod configure;
 pub mod create;
 pub mod delete;
@@ -80,6 +81,7 @@ pub use self::{
 /// The fleet page and the shell must use only the direct fields: the browser downloads [`PageMessages`] only for other pages.
 pub struct Messages {
     pub team: team::TeamMessages,
+    pub clusters: clusters::ClusterMessages,
     pub what_if: what_if::WhatIfMessages,
     pub fleet: fleet::FleetMessages,
     pub health: health::HealthMessages,

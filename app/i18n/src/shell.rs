@@ -25,6 +25,7 @@ pub struct ShellMessages {
     pub requests: &'static str,
     pub operations: &'static str,
     pub teams: &'static str,
+    pub manage_clusters: &'static str,
     pub packages: &'static str,
     pub audit: &'static str,
     pub access: &'static str,

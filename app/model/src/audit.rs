@@ -60,6 +60,9 @@ pub enum AuditAction {
     /// Add a credential for ensembles.
     AddCredential,
     RemoveCredential,
+    /// Adds a Kubernetes cluster, or changes its connection.
+    SetCluster,
+    RemoveCluster,
     /// Change the ZooKeeper version.
     Upgrade,
     /// Stop every member.
@@ -144,7 +147,7 @@ pub enum AuditAction {
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [AuditAction; 79] = [
+    pub const ALL: [AuditAction; 81] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
         AuditAction::Create,
@@ -176,6 +179,8 @@ impl AuditAction {
         AuditAction::RevokeToken,
         AuditAction::AddCredential,
         AuditAction::RemoveCredential,
+        AuditAction::SetCluster,
+        AuditAction::RemoveCluster,
         AuditAction::Upgrade,
         AuditAction::Stop,
         AuditAction::Start,

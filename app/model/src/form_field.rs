@@ -11,6 +11,7 @@ use crate::{
         size::SizeError,
     },
     bulk::{BulkError, BulkField},
+    cluster_connection::ConnectionError,
     ensemble::driver::DriverKind,
     kubernetes::node::NodeFit,
     name::LabelError,
@@ -115,6 +116,9 @@ pub enum Field {
     /// A field of the pod template.
     Pod(PodKey),
     Policy(PolicyField),
+    ApiServer,
+    CertificateAuthority,
+    BearerToken,
     Bulk(BulkField),
 }
 
@@ -179,6 +183,9 @@ impl Field {
             Field::Setting(key) => key.key(),
             Field::Pod(key) => key.key(),
             Field::Bulk(field) => field.key(),
+            Field::ApiServer => "server",
+            Field::CertificateAuthority => "certificateAuthority",
+            Field::BearerToken => "token",
             Field::Policy(field) => field.key(),
         }
     }
@@ -354,6 +361,7 @@ pub enum FieldError {
     Pod(PodFieldError),
     /// Invalid value for a field of a policy.
     Policy(PolicyError),
+    Connection(ConnectionError),
     /// Invalid selection for a bulk change.
     Bulk(BulkError),
     /// Invalid input for a znode.

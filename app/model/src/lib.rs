@@ -14,6 +14,7 @@ pub mod backup;
 pub mod bulk;
 pub mod bulk_page;
 pub mod capacity;
+pub mod cluster_connection;
 pub mod direct_change;
 pub mod ensemble;
 pub mod error;

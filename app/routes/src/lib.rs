@@ -9,6 +9,7 @@ mod access;
 mod alerts;
 mod backups;
 mod base;
+mod clusters;
 mod form_error;
 mod history;
 mod packages;
@@ -31,6 +32,7 @@ pub use alerts::{
 };
 pub use backups::{backup, backup_schedule, backups, backups_with, restore_backup, take_snapshot};
 pub use base::{base, set_base, split_base, strip_base};
+pub use clusters::{cluster_manifest, clusters, remove_cluster};
 pub use form_error::FormError;
 pub use history::{logs, logs_file, timeline};
 use menagerie_model::{

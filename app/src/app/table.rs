@@ -66,6 +66,7 @@ const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/alerts/receivers", Page::Receivers),
     ("/teams", Page::Teams),
     ("/teams/home", Page::TeamHome),
+    ("/clusters", Page::Clusters),
     ("/what-if", Page::WhatIf),
     ("/views", Page::Views),
     ("/search", Page::Search),

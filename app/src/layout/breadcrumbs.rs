@@ -61,6 +61,7 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
         ["alerts", ..] => vec![last(messages().alerts.title)],
         ["teams"] => vec![last(text.teams)],
         ["teams", "home"] => vec![Crumb(text.teams.into(), Some(routes::teams().to_string())), last(messages().team.team)],
+        ["clusters"] => vec![last(text.clusters)],
         ["what-if"] => vec![fleet(), last(messages().what_if.title)],
         ["views"] => vec![fleet(), last(messages().fleet.views.title)],
         ["objects"] => vec![fleet(), last(messages().objects.title)],

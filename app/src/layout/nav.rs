@@ -50,6 +50,9 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
     let audit = routes::audit(&AuditQuery::default()).to_string();
     let can_read_audit = move || live.viewer().map_or(could_read_audit, |viewer| viewer.has(Verb::AuditRead));
     let access = if viewer.has(Verb::Admin) { routes::users(&UsersQuery::default()) } else { routes::tokens() }.to_string();
+    let manage_clusters = viewer.is_global_admin().then(|| {
+        view! { <a href=routes::clusters(&Default::default()).to_string()><Icon name=IconName::Plus/><span>{text.manage_clusters}</span></a> }
+    });
     let role = role_label(&viewer);
     let count = |extract: fn(&Viewer) -> Option<u32>| Count { rendered: extract(&viewer), extract };
     let ensembles = count(|viewer| Some(viewer.ensembles));
@@ -86,6 +89,7 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
             <nav class="nav" aria-label=text.clusters>
                 <h2>{text.clusters}</h2>
                 {clusters}
+                {manage_clusters}
             </nav>
             <div class="nav you" data-end="">
                 <details>

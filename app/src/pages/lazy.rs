@@ -63,7 +63,7 @@ lazy_pages! {
         new_operator::NewOperator object::Object objects::Objects operator::Operator package::Package packages::Packages publish::Publish
     }
     admin {
-        access::Access audit::Audit oidc::Oidc own_roles::OwnRoles credentials::Credentials findings::Findings search::Search sessions::Sessions tokens::Tokens views::Views why::Why
+        access::Access audit::Audit clusters::Clusters oidc::Oidc own_roles::OwnRoles credentials::Credentials findings::Findings search::Search sessions::Sessions tokens::Tokens views::Views why::Why
     }
 }
 

@@ -16,6 +16,7 @@ pub mod body_limit;
 mod bulk;
 mod change_options;
 mod clients;
+mod cluster_connections;
 mod clusters;
 mod credentials;
 mod cursor;
@@ -187,6 +188,10 @@ fn api_routes() -> OpenApiRouter<Arc<Services>> {
         .routes(route!(group_rules::enforce))
         .routes(route!(group_rules::suspend))
         .routes(route!(group_rules::remove))
+        .routes(route!(cluster_connections::list))
+        .routes(route!(cluster_connections::save))
+        .routes(route!(cluster_connections::remove))
+        .routes(route!(cluster_connections::get_manifest))
         .routes(route!(credentials::list))
         .routes(route!(credentials::add))
         .routes(route!(credentials::remove))

@@ -6,6 +6,7 @@
 mod bulk;
 mod change;
 mod client;
+mod clusters;
 mod create;
 mod exit;
 mod platform;
@@ -24,6 +25,7 @@ use std::path::PathBuf;
 pub use bulk::Bulk;
 pub use change::{Change, Configure, Confirm, Delete, PodTemplate, Repair, Replace, Restart, Scale, Start, Stop, Upgrade};
 use clap::{Args, Subcommand, ValueEnum};
+pub use clusters::Clusters;
 pub use create::Create;
 pub use exit::Failure;
 pub use platform::{Operator, Package};
@@ -117,6 +119,9 @@ pub enum ClientCommand {
     /// Manage the receivers of alerts, requests, operations and audit rows.
     #[command(subcommand)]
     Receivers(ReceiverCommand),
+    /// Manage Kubernetes clusters.
+    #[command(subcommand)]
+    Clusters(Clusters),
     /// Read and change znodes.
     #[command(subcommand)]
     Znodes(ZnodeCommand),

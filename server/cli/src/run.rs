@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::{
     Change, ClientArgs, ClientCommand, Configure, Confirm, Ensembles, Failure, Operations, Output, PodTemplate, bulk,
     client::{ApiClient, Reply},
-    platform, receiver, request, table, teams,
+    clusters, platform, receiver, request, table, teams,
     wait::wait,
     watch, znode,
 };
@@ -91,6 +91,7 @@ impl ClientCommand {
             Self::Receivers(command) => receiver::run(&client, output, command).await,
             Self::Requests(command) => request::run(&client, output, command).await,
             Self::Bulk(command) => bulk::run(&client, output, command).await,
+            Self::Clusters(command) => clusters::run(&client, output, command).await,
             Self::Znodes(command) => znode::run(&client, output, command).await,
         }
     }

@@ -22,6 +22,8 @@ use tower::BoxError;
 use tracing::{info, warn};
 
 use self::connection::Connection;
+pub(crate) use self::load::apply_client_defaults;
+use crate::added::TokenAccess;
 
 /// Access to a configured cluster, with whichever credentials are current.
 pub(super) struct Access {
@@ -53,14 +55,23 @@ pub(super) struct AccessError(NoAccess);
 impl Access {
     /// Starts connecting in the background. Must be called within a Tokio runtime.
     pub(super) fn new(config: ClusterConfig) -> Self {
+        Self::start(config.name.clone(), |shared| reload::run(config, shared))
+    }
+
+    /// Like [`Self::new`], with credentials from memory instead of files.
+    pub(super) fn with_token(cluster: String, access: watch::Receiver<TokenAccess>) -> Self {
+        Self::start(cluster, |shared| reload::follow_token(access, shared))
+    }
+
+    fn start<F: Future<Output = ()> + Send + 'static>(cluster: String, reload: impl FnOnce(Arc<Shared>) -> F) -> Self {
         // This fails if a provider is already installed, which is fine.
         drop(rustls::crypto::ring::default_provider().install_default());
-        let shared = Arc::new(Shared { cluster: config.name.clone(), state: watch::Sender::default() });
+        let shared = Arc::new(Shared { cluster, state: watch::Sender::default() });
         let service = tower::service_fn({
             let shared = shared.clone();
             move |request| shared.clone().send(request)
         });
-        let reloader = tokio::spawn(reload::run(config, shared.clone()));
+        let reloader = tokio::spawn(reload(shared.clone()));
         Self { client: Client::new(service, "default"), shared, _reloader: AbortOnDropHandle::new(reloader) }
     }
 

@@ -1,7 +1,7 @@
 //! A Kubernetes cluster's client, caches and reachability. Construction never waits for the network, so an unreachable cluster blocks
 //! nothing.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use futures::future::BoxFuture;
 use kube::Client;
@@ -16,9 +16,11 @@ use menagerie_model::{
     fleet::ClusterState,
 };
 use parking_lot::Mutex;
+use tokio::sync::watch;
 
 use super::{
     access::Access,
+    added::TokenAccess,
     candidates::Candidates,
     changes::{Changed, Changes},
     connect::TransportCache,
@@ -61,7 +63,22 @@ struct Heartbeat {
 impl Cluster {
     /// Starts connecting in the background. Must be called within a Tokio runtime.
     pub fn connect(config: &ClusterConfig) -> Self {
-        let access = Access::new(config.clone());
+        Self::with_access(config, Access::new(config.clone()))
+    }
+
+    /// Like [`Self::connect`], for a cluster that was added in the console. Follows changes of its token and authority.
+    pub fn connect_added(access: watch::Receiver<TokenAccess>) -> Self {
+        let connection = access.borrow().connection.clone();
+        let config = ClusterConfig {
+            namespace: Some(connection.namespace).filter(|namespace| !namespace.is_empty()),
+            // Another cluster's pod addresses may belong to something else in Menagerie's own network.
+            route: Route::PortForward,
+            ..ClusterConfig::named(connection.name)
+        };
+        Self { is_in_cluster: false, ..Self::with_access(&config, Access::with_token(config.name.clone(), access)) }
+    }
+
+    fn with_access(config: &ClusterConfig, access: Access) -> Self {
         Self {
             name: config.name.clone(),
             is_in_cluster: config.kubeconfig.is_none(),
@@ -200,25 +217,6 @@ impl Heartbeat {
 fn is_default(meta: &k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta) -> bool {
     let keys = ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"];
     meta.annotations.as_ref().is_some_and(|a| keys.iter().any(|key| a.get(*key).is_some_and(|v| v == "true")))
-}
-
-/// Every configured cluster, in the order of the configuration.
-#[derive(Clone)]
-pub struct Clusters(Arc<[Arc<Cluster>]>);
-
-impl Clusters {
-    /// Starts connecting in the background. Must be called within a Tokio runtime.
-    pub fn connect(configs: &[ClusterConfig]) -> Self {
-        Self(configs.iter().map(|config| Arc::new(Cluster::connect(config))).collect())
-    }
-
-    pub fn iter(&self) -> impl Iterator<Item = &Arc<Cluster>> {
-        self.0.iter()
-    }
-
-    pub fn find(&self, name: &str) -> Option<&Arc<Cluster>> {
-        self.0.iter().find(|cluster| cluster.name == name)
-    }
 }
 
 #[cfg(test)]

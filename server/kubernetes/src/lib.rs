@@ -6,6 +6,7 @@
 //! This crate must not depend on the store, the ZooKeeper client or the fleet state, and never decides whether an action is allowed.
 
 mod access;
+pub mod added;
 mod bundle;
 mod candidates;
 mod changes;
@@ -13,6 +14,7 @@ mod chroots;
 mod claims;
 mod client;
 mod client_pod;
+mod clusters;
 mod connect;
 mod contexts;
 mod custom;
@@ -39,7 +41,8 @@ mod write;
 
 pub use candidates::Candidate;
 pub use changes::Changed;
-pub use client::{Cluster, Clusters};
+pub use client::Cluster;
+pub use clusters::Clusters;
 pub use connect::{ConnectError, MemberEndpoint, MemberStream, PodPort, Tls};
 pub use contexts::clusters_from_kubeconfigs;
 pub use custom::DEFAULT_PASSWORD;

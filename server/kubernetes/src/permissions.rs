@@ -18,9 +18,9 @@ use kube::Client;
 use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind};
 use parking_lot::RwLock;
 
-pub(super) use self::actions::PORT_FORWARD;
 use self::actions::{CREATE_NAMESPACE, all_permissions};
 pub use self::actions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions};
+pub(super) use self::{actions::PORT_FORWARD, review::access_review};
 use super::Cluster;
 
 /// Permissions change only when an administrator changes them.

@@ -81,7 +81,7 @@ impl Services {
 
     /// Returns the reachable clusters with their namespaces and storage classes, and the configured versions.
     fn create_options(&self) -> CreateOffer {
-        let is_reachable = |cluster: &&Arc<Cluster>| cluster.state().ready && cluster.unreachable_since().is_none();
+        let is_reachable = |cluster: &Arc<Cluster>| cluster.state().ready && cluster.unreachable_since().is_none();
         let clusters = self.clusters.iter().filter(is_reachable).map(|cluster| cluster.offer()).collect();
         CreateOffer { clusters, versions: self.config.versions.clone() }
     }
@@ -140,6 +140,7 @@ impl Services {
     fn explain_leftovers(&self, name: &EnsembleName, mut errors: Vec<InvalidField>) -> Vec<InvalidField> {
         let cluster = self.clusters.find(&name.cluster);
         let retained = cluster
+            .as_ref()
             .filter(|cluster| cluster.name_conflict_ignoring_volumes(name).is_none())
             .and_then(|cluster| cluster.retained_volumes_for(name));
         if let Some(retained) = retained {

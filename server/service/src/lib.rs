@@ -12,6 +12,7 @@ mod audited;
 pub mod backup;
 mod capacity;
 mod clients;
+pub mod cluster_connection;
 pub mod create;
 mod direct_change;
 pub mod ensemble;

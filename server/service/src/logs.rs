@@ -86,7 +86,7 @@ impl Services {
     }
 
     /// Returns the containers to read. `pod` must be empty or one of the ensemble's pods.
-    fn log_sources<'a>(&'a self, status: &'a EnsembleStatus, pod: &str) -> Result<Vec<Source<'a>>> {
+    fn log_sources<'a>(&self, status: &'a EnsembleStatus, pod: &str) -> Result<Vec<Source<'a>>> {
         let cluster = self.cluster(&status.name.cluster)?;
         let namespace = &status.name.namespace;
         let refuse = |kind| Err(Error::new(kind, format!("could not read the logs of {}", status.name)));
@@ -96,10 +96,10 @@ impl Services {
         let mut sources = Vec::new();
         for member in status.members.iter().filter(|member| pod.is_empty() || member.pod == pod) {
             if member.facts.as_ref().is_some_and(|facts| facts.restarts > 0) {
-                sources.push(Source { cluster, namespace, member, previous: true });
+                sources.push(Source { cluster: cluster.clone(), namespace, member, previous: true });
             }
             if member.facts.is_some() {
-                sources.push(Source { cluster, namespace, member, previous: false });
+                sources.push(Source { cluster: cluster.clone(), namespace, member, previous: false });
             }
         }
         let is_known = pod.is_empty() || status.members.iter().any(|member| member.pod == pod);

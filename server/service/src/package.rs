@@ -51,7 +51,7 @@ impl Services {
             .clusters
             .iter()
             .filter(|cluster| is_visible(cluster.name()))
-            .map(|cluster| self.packages_with_actions(cluster, &scopes))
+            .map(|cluster| self.packages_with_actions(&cluster, &scopes))
             .collect();
         for cluster in &mut clusters {
             let cluster_scope = Scope::Cluster(cluster.cluster.clone());
@@ -95,14 +95,14 @@ impl Services {
     }
 
     /// Returns the cluster if the caller may change its packages.
-    fn package_cluster(&self, cx: &RequestContext, cluster: &str) -> Result<&Arc<Cluster>> {
+    fn package_cluster(&self, cx: &RequestContext, cluster: &str) -> Result<Arc<Cluster>> {
         cx.authorize_within(Verb::Package, &Scope::Cluster(cluster.to_owned()))?;
         let not_found = || Error::new(AppError::NoCluster { cluster: cluster.to_owned() }, format!("could not find cluster `{cluster}`"));
         self.clusters.find(cluster).ok_or_else(not_found)
     }
 
     /// Like [`Self::package_cluster`], but also requires OpenSaola to be installed.
-    fn opensaola_cluster(&self, cx: &RequestContext, cluster: &str) -> Result<&Arc<Cluster>> {
+    fn opensaola_cluster(&self, cx: &RequestContext, cluster: &str) -> Result<Arc<Cluster>> {
         let cluster = self.package_cluster(cx, cluster)?;
         match cluster.packages().missing {
             Some(missing @ MissingPrerequisite::Platform) => Err(invalid(Field::Cluster, FieldError::Platform { missing })),

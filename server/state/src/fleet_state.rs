@@ -69,6 +69,14 @@ impl FleetState {
         self.listed.write().insert(cluster.to_owned());
     }
 
+    /// Removes all ensembles of a cluster that is no longer watched.
+    pub fn remove_cluster(&self, cluster: &str, now: Timestamp) {
+        self.listed.write().remove(cluster);
+        for name in self.read(|ensembles| ensembles.missing(cluster, &HashSet::new())) {
+            self.remove(&name, now);
+        }
+    }
+
     /// Returns whether a full listing of the cluster has been applied. Until then, some of its ensembles may be missing.
     pub fn is_listed(&self, cluster: &str) -> bool {
         self.listed.read().contains(cluster)

@@ -20,10 +20,11 @@ const MAX_LISTED: u32 = 200;
 
 /// Synchronises the actions until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
-    let mut saved: Vec<SavedActions> = services.clusters.iter().map(|_| SavedActions::default()).collect();
+    let mut saved: HashMap<String, SavedActions> = HashMap::new();
     loop {
-        for (cluster, saved) in services.clusters.iter().zip(&mut saved) {
-            if let Err(error) = saved.sync(&services, cluster).await {
+        saved.retain(|name, _| services.clusters.find(name).is_some());
+        for cluster in services.clusters.iter() {
+            if let Err(error) = saved.entry(cluster.name().to_owned()).or_default().sync(&services, &cluster).await {
                 debug!("{}", menagerie_core::error::Error::from(error).chain());
             }
         }

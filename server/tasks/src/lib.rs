@@ -5,6 +5,7 @@
 
 pub mod access;
 pub mod actions;
+pub mod added_clusters;
 pub mod alerts;
 pub mod backups;
 pub mod candidates;
@@ -37,7 +38,7 @@ use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
 /// Spawns all background tasks.
 pub fn start(services: &Arc<Services>, denials: mpsc::Receiver<Denial>, tasks: &TaskTracker, stop: &CancellationToken) {
-    for cluster in services.clusters.iter() {
+    for cluster in services.clusters.configured() {
         tasks.spawn(watch::run(services.clone(), cluster.clone(), stop.clone()));
         tasks.spawn(candidates::run(services.clone(), cluster.clone(), stop.clone()));
     }
@@ -72,6 +73,7 @@ async fn run_database_tasks(services: Arc<Services>, stop: CancellationToken) {
     committed_config::load_saved(&services).await;
     tokio::join!(
         prepare::ensure_first_admin(&services, &stop),
+        added_clusters::run(services.clone(), stop.clone()),
         engine::run(services.clone(), stop.clone()),
         open_operations::run(services.clone(), stop.clone()),
         actions::run(services.clone(), stop.clone()),

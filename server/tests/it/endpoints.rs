@@ -71,6 +71,8 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 55] = [
     ("POST", "/access/bindings/nothing/remove"),
     ("POST", "/access/company"),
     ("POST", "/access/company/nothing/nothing"),
+    ("POST", "/clusters"),
+    ("POST", "/clusters/remove"),
     ("POST", "/access/credentials"),
     ("POST", "/access/credentials/nothing/confirm"),
     ("POST", "/access/credentials/nothing/remove"),

@@ -46,6 +46,7 @@ fn every_link_matches_a_page_route() {
         receivers(),
         teams(),
         team_with(&Default::default()),
+        clusters(&Default::default()),
         what_if(&Default::default()),
         status_links(&name(), &Default::default()),
         status("secret"),

@@ -45,7 +45,7 @@ pub struct TestNamespace {
 pub async fn watch_cluster(kubeconfig: PathBuf, route: Route, namespace: Option<&str>) -> (Arc<Cluster>, JoinHandle<()>) {
     let config = ClusterConfig { kubeconfig: Some(kubeconfig), route, namespace: namespace.map(str::to_owned), ..test_cluster() };
     let clusters = Clusters::connect(&[config]);
-    let cluster = clusters.find("test").unwrap().clone();
+    let cluster = clusters.find("test").unwrap();
     let watch_task = tokio::spawn({
         let cluster = cluster.clone();
         async move { cluster.watch(Clock).await }

@@ -29,6 +29,7 @@ pub const SHELL: ShellMessages = ShellMessages {
     requests: "Requests",
     operations: "Operations",
     teams: "Teams",
+    manage_clusters: "Add or edit",
     packages: "Packages",
     audit: "Audit",
     access: "Access",

@@ -29,6 +29,7 @@ pub const SHELL: ShellMessages = ShellMessages {
     requests: "申请",
     operations: "操作",
     teams: "团队",
+    manage_clusters: "添加或编辑",
     packages: "软件包",
     audit: "审计",
     access: "访问权限",

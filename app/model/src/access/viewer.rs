@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    access::{Binding, Verb},
+    access::{Binding, Scope, Verb},
     fleet::{ClusterState, FleetQuery},
 };
 
@@ -53,6 +53,11 @@ pub struct Viewer {
 }
 
 impl Viewer {
+    /// Returns whether the user administers everything. Only used to hide links.
+    pub fn is_global_admin(&self) -> bool {
+        self.bindings.iter().any(|binding| binding.scope_for(Verb::Admin) == Some(Scope::Everything))
+    }
+
     /// Returns whether the user has `verb` in any scope.
     pub fn has(&self, verb: Verb) -> bool {
         self.verbs.contains(&verb)

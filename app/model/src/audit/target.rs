@@ -6,8 +6,21 @@ use super::AuditEvent;
 use crate::access::Binding;
 
 /// The JSON keys that name the target in a recorded state, most specific first.
-const TARGET_KEYS: [&str; 12] =
-    ["znode", "token", "group", "account", "credential", "operator", "package", "alerts", "receiver", "host", "link", "policy"];
+const TARGET_KEYS: [&str; 13] = [
+    "znode",
+    "token",
+    "group",
+    "account",
+    "credential",
+    "connection",
+    "operator",
+    "package",
+    "alerts",
+    "receiver",
+    "host",
+    "link",
+    "policy",
+];
 
 /// The target of an audit event, such as a znode, an account, a token or a package.
 #[derive(Clone, Debug, PartialEq)]

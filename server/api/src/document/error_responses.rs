@@ -46,6 +46,7 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
     let reads_object = path.ends_with("/manifest") || path.contains("/logs");
     let is_archive = path.ends_with("/clusters/{cluster}/packages");
     match name {
+        "Invalid" | "Changed" | "NoPackage" if path.contains("/cluster-connections/") => true,
         "Meaningless" | "Unknown" | "TooFast" | "Broken" | "Away" => true,
         "NoEnsemble" if path.ends_with("/bulk-changes") => true,
         "NoRequest" => is_request,

@@ -24,6 +24,12 @@ pub(super) async fn load_config(config: &ClusterConfig, files: &mut WatchedFiles
         }
         None => Config::incluster().map_err(|error| errors::from_in_cluster(&error))?,
     };
+    apply_client_defaults(&mut client_config);
+    Ok(client_config)
+}
+
+/// Applies the settings that every client needs, wherever its credentials come from.
+pub(crate) fn apply_client_defaults(client_config: &mut Config) {
     client_config.connect_timeout = Some(CONNECT_TIMEOUT);
     // Watches and port-forwards are long-lived. Every other call sets its own timeout.
     client_config.read_timeout = None;
@@ -33,7 +39,6 @@ pub(super) async fn load_config(config: &ClusterConfig, files: &mut WatchedFiles
         // There is no user to prompt.
         plugin.interactive_mode = Some(ExecInteractiveMode::Never);
     }
-    Ok(client_config)
 }
 
 async fn from_kubeconfig(kubeconfig: Kubeconfig, context: Option<String>, files: &mut WatchedFiles) -> Result<Config, NoAccess> {

@@ -6,9 +6,13 @@ use k8s_openapi::jiff::{Timestamp, ToSpan};
 use kube::{Client, Config};
 use menagerie_core::config::ClusterConfig;
 use menagerie_model::kubernetes::no_access::{ExecFailure, NoAccess};
-use tokio::time::{sleep, timeout};
+use tokio::{
+    sync::watch,
+    time::{sleep, timeout},
+};
 
 use super::{Shared, connection::Connection, errors, exec_auth::ExecAuthRuntime, files::WatchedFiles, load::load_config};
+use crate::added::TokenAccess;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// Maximum number of poll intervals between failed attempts.
@@ -27,6 +31,20 @@ pub(super) async fn run(config: ClusterConfig, shared: Arc<Shared>) {
         let expires_at = connection.as_ref().ok().and_then(|connection| *connection.client.valid_until());
         shared.set_connection(connection);
         backoff = wait_for_reload(&shared, &files, expires_at, backoff).await;
+    }
+}
+
+/// Builds a client for each new token, until the cluster is removed.
+pub(super) async fn follow_token(mut access: watch::Receiver<TokenAccess>, shared: Arc<Shared>) {
+    loop {
+        let config = access.borrow_and_update().client_config();
+        shared.set_connection(match config {
+            Ok(config) => connect(config, &shared).await,
+            Err(_) => Err(NoAccess::Unusable("the stored token can't be decrypted; enter it again".into())),
+        });
+        if access.changed().await.is_err() {
+            return;
+        }
     }
 }
 

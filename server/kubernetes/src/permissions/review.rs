@@ -13,6 +13,12 @@ use crate::write;
 
 /// Checks a permission in a namespace, or cluster-wide. Returns `None` if the request fails.
 pub(super) async fn is_allowed(client: &Client, permission: &Permission, namespace: Option<&str>) -> Option<bool> {
+    let api: Api<SelfSubjectAccessReview> = Api::all(client.clone());
+    let response = send(api.create(&PostParams::default(), &access_review(permission, namespace))).await?;
+    response.status.map(|status| status.allowed)
+}
+
+pub(crate) fn access_review(permission: &Permission, namespace: Option<&str>) -> SelfSubjectAccessReview {
     let (resource, subresource) = match permission.resource.split_once('/') {
         Some((resource, subresource)) => (resource, Some(subresource.to_owned())),
         None => (&*permission.resource, None),
@@ -26,10 +32,7 @@ pub(super) async fn is_allowed(client: &Client, permission: &Permission, namespa
         ..ResourceAttributes::default()
     };
     let spec = SelfSubjectAccessReviewSpec { resource_attributes: Some(attributes), ..SelfSubjectAccessReviewSpec::default() };
-    let review = SelfSubjectAccessReview { spec, ..SelfSubjectAccessReview::default() };
-    let api: Api<SelfSubjectAccessReview> = Api::all(client.clone());
-    let response = send(api.create(&PostParams::default(), &review)).await?;
-    response.status.map(|status| status.allowed)
+    SelfSubjectAccessReview { spec, ..SelfSubjectAccessReview::default() }
 }
 
 pub(super) struct Rules(Vec<ResourceRule>);

@@ -17,7 +17,7 @@ impl Services {
     /// Returns the scopes throughout which the caller has `verb`, widest first.
     pub(crate) fn scopes_for(&self, cx: &RequestContext, verb: Verb) -> Vec<String> {
         let rights = cx.rights();
-        let clusters = self.config.clusters.iter().map(|cluster| Scope::Cluster(cluster.name.clone()));
+        let clusters = self.clusters.iter().map(|cluster| Scope::Cluster(cluster.name().to_owned()));
         let narrower = self
             .state
             .names()
@@ -35,7 +35,7 @@ impl Services {
     pub fn check_form_scope(&self, cx: &RequestContext, input: &str) -> Result<()> {
         let Ok(scope) = input.parse::<Scope>() else { return Ok(()) };
         let [Some(cluster), ..] = scope.parts() else { return Ok(()) };
-        if self.config.clusters.iter().any(|configured| configured.name == cluster) {
+        if self.clusters.find(cluster).is_some() {
             return Ok(());
         }
         let rights = cx.rights();

@@ -27,7 +27,8 @@ impl Services {
     /// Returns whether every cluster of the scope is listed and reachable.
     pub(super) fn is_usage_current(&self, scope: &Scope) -> bool {
         let mut clusters = self.clusters.iter().filter(|cluster| includes_cluster(scope, cluster.name()));
-        clusters.all(|cluster| self.state.is_listed(cluster.name()) && cluster.unreachable_since().is_none())
+        let is_complete = *scope != Scope::Everything || self.clusters.is_complete();
+        is_complete && clusters.all(|cluster| self.state.is_listed(cluster.name()) && cluster.unreachable_since().is_none())
     }
 
     /// Returns the ensemble's size after the plan, or `None` if nothing grows.

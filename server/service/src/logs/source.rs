@@ -1,6 +1,6 @@
 //! Reads one container's log, entry by entry.
 
-use std::{collections::VecDeque, io};
+use std::{collections::VecDeque, io, sync::Arc};
 
 use futures::{
     StreamExt, TryStreamExt,
@@ -21,7 +21,7 @@ pub(super) const MAX_TAIL_LINES: u32 = 100_000;
 
 /// A container that has a log.
 pub(super) struct Source<'a> {
-    pub cluster: &'a Cluster,
+    pub cluster: Arc<Cluster>,
     pub namespace: &'a str,
     pub member: &'a Member,
     pub previous: bool,

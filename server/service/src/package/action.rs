@@ -41,7 +41,7 @@ impl Services {
     /// Plans an action without writing anything.
     pub async fn plan_package(&self, cx: &RequestContext, request: PackageRequest<'_>) -> Result<PackagePlan> {
         let cluster = self.package_cluster(cx, request.cluster)?;
-        build_plan(cluster, request).await.map(|(plan, _)| plan)
+        build_plan(&cluster, request).await.map(|(plan, _)| plan)
     }
 
     /// Runs and audits a confirmed action.
@@ -67,7 +67,7 @@ impl Services {
         request: PackageRequest<'_>,
         confirmation: Confirmation<'_>,
     ) -> Result<(Arc<Cluster>, PackagePlan, LivePackage)> {
-        let cluster = self.package_cluster(cx, request.cluster)?.clone();
+        let cluster = self.package_cluster(cx, request.cluster)?;
         let (plan, live) = build_plan(&cluster, request).await?;
         let message = || format!("could not {} package `{}`", request.action.key(), request.package);
         if let Some(blocker) = plan.blocker.clone() {

@@ -47,7 +47,7 @@ impl Services {
     /// Returns the latest OpenSaola actions on an ensemble, newest first.
     pub(crate) fn recent_actions(&self, name: &EnsembleName) -> Vec<ActionRow> {
         let Some(cluster) = self.clusters.find(&name.cluster) else { return Vec::new() };
-        let mut actions = self.opensaola_actions(cluster, |action| action.ensemble == *name);
+        let mut actions = self.opensaola_actions(&cluster, |action| action.ensemble == *name);
         actions.truncate(MAX_RECENT_ACTIONS);
         actions
     }

@@ -43,7 +43,7 @@ impl Services {
             return Ok(OperatorPage { namespaces, form: self.prefill_operator_form(form), errors: Vec::new(), plan: None });
         }
         let (errors, plan) = match check(&form, &namespaces) {
-            Ok(spec) => (Vec::new(), Some(plan::create(cluster, &spec).await?)),
+            Ok(spec) => (Vec::new(), Some(plan::create(&cluster, &spec).await?)),
             Err(errors) => (errors, None),
         };
         Ok(OperatorPage { namespaces, form, errors, plan })
@@ -52,7 +52,7 @@ impl Services {
     /// Plans a new operator without writing anything. Fails with the form's first error.
     pub async fn plan_new_operator(&self, cx: &RequestContext, form: &OperatorForm) -> Result<OperatorPlan> {
         let cluster = self.opensaola_cluster(cx, &form.cluster)?;
-        plan::create(cluster, &plan::parse_form(cluster, form)?).await
+        plan::create(&cluster, &plan::parse_form(&cluster, form)?).await
     }
 
     /// Creates an operator. Here the confirmation's reviewed version is the name of the package that the user saw.
@@ -74,7 +74,7 @@ impl Services {
     /// Plans a change to an operator without writing anything.
     pub async fn plan_operator(&self, cx: &RequestContext, request: OperatorRequest<'_>) -> Result<OperatorPlan> {
         let cluster = self.package_cluster(cx, request.cluster)?;
-        plan::change(cluster, request).await.map(|(plan, _)| plan)
+        plan::change(&cluster, request).await.map(|(plan, _)| plan)
     }
 
     /// Runs and audits a confirmed change.
@@ -99,7 +99,7 @@ impl Services {
         form: &OperatorForm,
         confirmation: Confirmation<'_>,
     ) -> Result<(Arc<Cluster>, OperatorSpec, OperatorPlan)> {
-        let cluster = self.opensaola_cluster(cx, &form.cluster)?.clone();
+        let cluster = self.opensaola_cluster(cx, &form.cluster)?;
         let spec = plan::parse_form(&cluster, form)?;
         let plan = plan::create(&cluster, &spec).await?;
         plan::validate(&plan, confirmation)?;
@@ -113,7 +113,7 @@ impl Services {
         request: OperatorRequest<'_>,
         confirmation: Confirmation<'_>,
     ) -> Result<(Arc<Cluster>, OperatorPlan, LiveOperator)> {
-        let cluster = self.package_cluster(cx, request.cluster)?.clone();
+        let cluster = self.package_cluster(cx, request.cluster)?;
         let (plan, live) = plan::change(&cluster, request).await?;
         plan::validate(&plan, confirmation)?;
         if confirmation.typed_name.is_some_and(|typed_name| request.action == OperatorAction::Remove && typed_name.trim() != request.name) {

@@ -37,7 +37,8 @@ impl Services {
 
     /// Checks an archive without writing anything.
     pub async fn check_package(&self, cx: &RequestContext, cluster: &str, archive: Vec<u8>) -> Result<CheckedUpload> {
-        let CheckedPackage { check, archive, .. } = check_for_cluster(self.opensaola_cluster(cx, cluster)?, archive).await?;
+        let target = self.opensaola_cluster(cx, cluster)?;
+        let CheckedPackage { check, archive, .. } = check_for_cluster(&target, archive).await?;
         let archive = if check.errors.is_empty() { URL_SAFE_NO_PAD.encode(archive) } else { String::new() };
         Ok(CheckedUpload { check, archive })
     }
@@ -78,7 +79,7 @@ impl Services {
         archive: Vec<u8>,
         expected: Option<&str>,
     ) -> Result<(Arc<Cluster>, CheckedPackage)> {
-        let cluster = self.opensaola_cluster(cx, cluster)?.clone();
+        let cluster = self.opensaola_cluster(cx, cluster)?;
         let checked = check_for_cluster(&cluster, archive).await?;
         if !checked.check.errors.is_empty() {
             return Err(check_failed(checked.check.errors));

@@ -24,6 +24,7 @@ use menagerie_model::{
     backup::page::BackupsPage,
     bulk::BulkProgress,
     bulk_page::{BulkPage, BulkQuery},
+    cluster_connection::ConnectionsPage,
     ensemble::{
         client::Clients,
         log_page::{LogPage, LogQuery},
@@ -229,6 +230,10 @@ impl Backend for UserBackend {
 
     async fn get_team(&self, query: TeamQuery) -> Result<Option<TeamPage>, AppError> {
         self.map_error(self.services.get_team(&self.cx, &query).await)
+    }
+
+    async fn get_cluster_connections(&self) -> Result<ConnectionsPage, AppError> {
+        self.map_error(self.services.get_cluster_connections(&self.cx).await)
     }
 
     async fn what_if(&self, query: WhatIfQuery) -> Result<WhatIfPage, AppError> {

@@ -41,6 +41,11 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
             reachable.push(cluster.name);
         }
     }
+    // Nothing else would ever resolve the alerts of a cluster that was removed in the console.
+    let is_removed = |scope: &Scope| scope.parts()[0].is_some_and(|cluster| services.clusters.find(cluster).is_none());
+    for scope in tracker.subjects().into_iter().filter(is_removed) {
+        tracker.update(&scope, Rule::ALL.map(|rule| with_settings(&scope, (rule, Evaluation::Clear))), now);
+    }
     // An ensemble is known to be gone only while its cluster is reachable.
     let is_gone =
         |scope: &Scope| matches!(scope, Scope::Ensemble(name) if reachable.contains(&name.cluster) && services.status_of(name).is_err());

@@ -199,7 +199,7 @@ impl<'a> Run<'a> {
 
     /// Returns the ensemble's Kubernetes cluster. If the cluster is no longer configured, the ensemble counts as gone.
     pub fn cluster(&self) -> Result<Arc<Cluster>, Halt> {
-        self.services.clusters.find(&self.name.cluster).cloned().ok_or(Halt::Failed(FailureReason::EnsembleGone))
+        self.services.clusters.find(&self.name.cluster).ok_or(Halt::Failed(FailureReason::EnsembleGone))
     }
 
     /// Records the UID of the created ensemble, for this engine and any later one.

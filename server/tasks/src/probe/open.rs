@@ -19,7 +19,7 @@ pub type Certificates = Arc<dyn Fn(&EnsembleName) -> Option<Arc<ClientConfig>> +
 /// Returns a connector that uses each cluster's own transport.
 pub fn via_clusters(clusters: Clusters) -> Connector {
     Arc::new(move |cluster, target| {
-        let found = clusters.find(&cluster).cloned();
+        let found = clusters.find(&cluster);
         async move {
             match found {
                 Some(cluster) => cluster.open_stream(&target).await,
