@@ -6,6 +6,7 @@ mod policy_rules;
 
 mod account_control;
 mod bulk_requests;
+mod clusters;
 mod receivers;
 mod request_clients;
 mod request_lifecycle;
