@@ -127,7 +127,7 @@ impl Services {
     }
 
     /// Returns a cluster, or an error if it is no longer configured.
-    pub(super) fn cluster(&self, name: &str) -> Result<&Arc<Cluster>> {
+    pub(super) fn cluster(&self, name: &str) -> Result<Arc<Cluster>> {
         let not_found =
             || Error::new(AppError::ClusterUnreachable { cluster: name.to_owned() }, format!("could not find cluster `{name}`"));
         self.clusters.find(name).ok_or_else(not_found)
