@@ -97,7 +97,7 @@ impl Services {
 
     pub(crate) fn affected_objects(&self, name: &EnsembleName, action: ObjectAction) -> Vec<String> {
         let cluster = self.clusters.find(&name.cluster);
-        let retained = || cluster?.retained_volumes_for(name);
+        let retained = || cluster.as_ref()?.retained_volumes_for(name);
         match action {
             ObjectAction::Remove => retained().into_iter().flat_map(|retained| retained.volumes).map(|volume| volume.claim).collect(),
             ObjectAction::Show => {
@@ -154,7 +154,7 @@ impl Services {
     ) -> Result<ChangeOutcome> {
         let objects: Vec<&str> = claims.iter().map(|claim| claim.name.as_str()).collect();
         let change = Change { action: AuditAction::RemoveVolumes, reason, ensemble: Some(name), details: json!({"objects": objects}) };
-        self.run_audited(cx, &change, delete_claims(self.cluster(&name.cluster)?.clone(), name.clone(), claims)).await
+        self.run_audited(cx, &change, delete_claims(self.cluster(&name.cluster)?, name.clone(), claims)).await
     }
 
     /// Shows or hides StatefulSets.
@@ -166,7 +166,7 @@ impl Services {
         reason: &str,
     ) -> Result<ChangeOutcome> {
         let change = Change { action: audit_action(action), reason, ensemble: Some(name), details: json!({"objects": sets}) };
-        let cluster = self.cluster(&name.cluster)?.clone();
+        let cluster = self.cluster(&name.cluster)?;
         self.run_audited(cx, &change, set_labels(cluster, name.clone(), sets, action == ObjectAction::Show)).await
     }
 

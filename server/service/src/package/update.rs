@@ -104,7 +104,7 @@ impl Services {
         let name = update.ensemble.clone();
         let details = json!({"from": update.from, "to": update.to, "asked": update.pending_version});
         let change = Change { action: audit_action(cancel), reason, ensemble: Some(&name), details };
-        self.run_audited(cx, &change, execute(self.cluster(&name.cluster)?.clone(), update, cancel)).await
+        self.run_audited(cx, &change, execute(self.cluster(&name.cluster)?, update, cancel)).await
     }
 
     fn validate_package_update(
