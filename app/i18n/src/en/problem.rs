@@ -5,6 +5,7 @@ use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
     name::LabelError,
+    plan::GuardFact,
     request::{ApprovalRefusal, RequestState},
     znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError},
 };
@@ -241,6 +242,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
             pair("Not started: the ensemble changed after this plan was made.", "This is the updated plan. Review and confirm it.")
         }
         AppError::Busy { .. } => pair("Not started: another operation is running on this ensemble.", "Wait until it has finished."),
+        AppError::Blocked { fact } if let GuardFact::Policy(check) = &**fact => ("Blocked by a policy.".into(), format!("{} {}", (POLICY.check)(check), (POLICY.check_note)(check))),
         AppError::Blocked { fact } => ("Blocked by a failed check.".into(), (GUARDS.fact)(fact)),
         AppError::InvalidState => pair("Too late: the operation has already moved on.", "Its page shows the current step."),
         AppError::CannotRecord => {

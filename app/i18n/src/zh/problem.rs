@@ -5,6 +5,7 @@ use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
     name::LabelError,
+    plan::GuardFact,
     request::{ApprovalRefusal, RequestState},
     znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError},
 };
@@ -218,6 +219,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::Invalid { field, error: invalid } => (format!("{}：{}", (PROBLEMS.field)(*field), field_error(*field, invalid)), String::new()),
         AppError::PlanOutdated => pair("没有写入：计划之后情况已变化。", "这是新的计划。请阅读后重新请求。"),
         AppError::Busy { .. } => pair("没有写入：另一个操作正占用此集群。", "等它结束；同一时间只执行一个操作，以保证法定人数。"),
+        AppError::Blocked { fact } if let GuardFact::Policy(check) = &**fact => ("策略不允许此变更。".into(), (POLICY.check)(check) + &(POLICY.check_note)(check)),
         AppError::Blocked { fact } => ("没有写入：检查未通过。".into(), (GUARDS.fact)(fact)),
         AppError::InvalidState => pair("太晚了：操作已进入下一阶段。", "它的页面显示当前进度。"),
         AppError::CannotRecord => pair("数据库没有应答。", "无法记录，因此没有做任何更改。仍可查看集群。"),
