@@ -9,6 +9,7 @@
 //! - 6: the server is unreachable
 //! - 7: stopped waiting (paused or timed out)
 //! - 8: not started yet: the change was filed as a request
+//! - 9: `diff` found differences
 
 use std::{fmt, process::ExitCode};
 
@@ -35,6 +36,8 @@ pub enum Failure {
     Declined(String),
     /// The awaited request expired or became outdated.
     Outdated(String),
+    /// `diff` found differences.
+    Differs(String),
     /// Any other failure, such as a failed operation or an unreadable response.
     Failed(String),
     /// The reader closed stdout, as `| head` does. This counts as success.
@@ -61,6 +64,7 @@ impl Failure {
             Self::Unreachable(_) => 6,
             Self::Unfinished(_) => 7,
             Self::Requested(_) => 8,
+            Self::Differs(_) => 9,
             Self::Refused(problem) => match (problem.status, problem.kind.as_str()) {
                 (404, _) => 4,
                 (_, "blocked" | "package_blocked" | "operator_blocked") => 3,
@@ -80,6 +84,7 @@ impl fmt::Display for Failure {
             | Self::Failed(text)
             | Self::Gateway(text)
             | Self::Blocked(text)
+            | Self::Differs(text)
             | Self::Requested(text)
             | Self::Declined(text)
             | Self::Outdated(text)
