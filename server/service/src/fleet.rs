@@ -123,9 +123,11 @@ impl Services {
         statuses.iter().map(|status| (status.name.clone(), open_operation_id(open.as_deref(), &status.name))).collect()
     }
 
-    /// Returns whether every cluster has either been read once or is known to be unreachable.
+    /// Returns whether every configured cluster has either been read once or is known to be unreachable.
+    ///
+    /// Added clusters are left out, because adding one would make all replicas unready at once.
     pub fn knows_every_cluster(&self) -> bool {
-        self.clusters.iter().map(|cluster| cluster.state()).all(|state| state.ready || state.unreachable_since.is_some())
+        self.clusters.configured().iter().map(|cluster| cluster.state()).all(|state| state.ready || state.unreachable_since.is_some())
     }
 
     /// Returns the ensembles within `scopes`. Others must be neither listed nor counted.
