@@ -113,6 +113,14 @@ pub struct ClusterConfig {
     pub opensaola_namespace: String,
 }
 
+impl ClusterConfig {
+    /// Returns a cluster with the defaults of the configuration file.
+    pub fn named(name: String) -> Self {
+        let opensaola_namespace = defaults::opensaola_namespace();
+        Self { name, kubeconfig: None, context: None, namespace: None, route: Route::default(), opensaola_namespace }
+    }
+}
+
 /// How members are reached.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]

@@ -89,7 +89,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
 async fn sync(services: &Services, holder: Uuid, state: &Mutex<AlertState>) -> Result<()> {
     flush(services, state).await?;
     // Cluster names can't contain a slash. Replicas with a different set of clusters use a different lease.
-    let mut clusters: Vec<&str> = services.clusters.iter().map(|cluster| cluster.name()).collect();
+    let mut clusters: Vec<&str> = services.clusters.configured().iter().map(|cluster| cluster.name()).collect();
     clusters.sort_unstable();
     let is_standby = services.store.lease_history(holder, &[format!("alerts/{}", clusters.join("/"))]).await?.is_empty();
     let stored = services.refresh_alerts().await?;
