@@ -53,7 +53,12 @@ pub(super) fn finish(mut document: OpenApi) -> OpenApi {
     schemas::normalize(&mut document);
     let errors = error_responses::all();
     for (path, item) in &mut document.paths.paths {
-        let methods = [(HttpMethod::Get, &mut item.get), (HttpMethod::Post, &mut item.post), (HttpMethod::Delete, &mut item.delete)];
+        let methods = [
+            (HttpMethod::Get, &mut item.get),
+            (HttpMethod::Post, &mut item.post),
+            (HttpMethod::Put, &mut item.put),
+            (HttpMethod::Delete, &mut item.delete),
+        ];
         for (method, operation) in methods.into_iter().filter_map(|(method, operation)| Some((method, operation.as_mut()?))) {
             complete_operation(&errors, &method, path, operation);
         }

@@ -66,7 +66,8 @@ fn every_operation_has_summary_and_error_responses() {
             assert!(operation["summary"].as_str().is_some_and(|text| !text.is_empty()), "{operation}");
             let mut statuses = vec!["400", "401", "403", "429", "500", "503"];
             statuses.extend(path.contains('{').then_some("404"));
-            statuses.extend(["409", "413", "415", "422"].into_iter().filter(|_| method == "post"));
+            statuses.extend((method == "post").then_some("409"));
+            statuses.extend(["413", "415", "422"].into_iter().filter(|_| method == "post" || method == "put"));
             for status in statuses {
                 let content = &resolve_response(&document, &operation["responses"][status])["content"]["application/problem+json"];
                 assert_eq!(content["schema"]["$ref"], "#/components/schemas/Problem", "{method} {path} {status}");
@@ -175,7 +176,7 @@ async fn operations_require_auth_and_return_documented_statuses() {
         );
         for body in [Value::Null, json!({}), json!({ "name": 1 }), json!([1])] {
             let request = admin.request(&method, &path);
-            let response = if method == "POST" { request.json(&body).send() } else { request.send() }.await.unwrap();
+            let response = if method == "POST" || method == "PUT" { request.json(&body).send() } else { request.send() }.await.unwrap();
             let status = response.status().as_u16();
             assert!(status < 500 && documented_statuses.contains(&status.to_string()), "{id} returned {status} for {body}");
         }

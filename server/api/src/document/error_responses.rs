@@ -35,6 +35,7 @@ pub(super) struct ErrorResponse {
 /// Returns whether the response called `name` applies to an operation.
 pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_match: bool) -> bool {
     let is_post = *method == HttpMethod::Post;
+    let is_put = *method == HttpMethod::Put;
     let is_delete = *method == HttpMethod::Delete;
     let is_access = ["/people", "/tokens", "/bindings", "/group-rules", "/credentials", "/me"].iter().any(|part| path.contains(part));
     let is_operator = path.contains("/clusters/{cluster}/operators");
@@ -55,6 +56,8 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
         "NoGrant" | "Invalid" | "Changed" | "Conflict" if path.ends_with("/policy") => true,
         "Conflict" if path.ends_with("/policies") => true,
         "Changed" if is_post && path.ends_with("/teams") => true,
+        "Invalid" | "Changed" if (is_put || is_delete) && path.contains("/alert-receivers/") => true,
+        "Changed" if is_delete && path.contains("/alert-hosts/") => true,
         "NoObject" => reads_object || is_object,
         "Unreadable" => reads_object,
         "Forbidden" => !is_package && !is_update && !path.contains("/znode") && !reads_object,
@@ -72,7 +75,7 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
         "ZnodeConflict" => is_post && path.contains("/znode"),
         "LastAdministrator" => is_access && (is_post || is_delete),
         "Changed" => has_if_match,
-        "TooLarge" | "NoJson" | "Invalid" => is_post && !is_archive,
+        "TooLarge" | "NoJson" | "Invalid" => (is_post || is_put) && !is_archive,
         _ => false,
     }
 }

@@ -27,6 +27,10 @@ use crate::{
     },
 };
 
+/// The operations that also authorize a scope in the request body.
+const SCOPE_IN_BODY: &[&str] =
+    &["bindRole", "addGroupRule", "addCredential", "muteAlerts", "setThreshold", "saveReceiver", "previewReceiver"];
+
 /// An access decision as the client sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Outcome {
@@ -279,13 +283,8 @@ async fn every_role_gets_expected_outcome_on_every_route() {
             let operation = rest_operations.iter().find(|operation| operation.id == *id).unwrap();
             for (target, is_inside) in &targets {
                 let response = request_rest(&client, operation, body, target).await;
-                // A scope in the request body is authorized separately.
                 let expected = match requirement.expected(role, *is_inside) {
-                    Outcome::Allowed
-                        if ["bindRole", "addGroupRule", "addCredential", "muteAlerts", "setThreshold"].contains(id) && !is_inside =>
-                    {
-                        Outcome::Forbidden
-                    }
+                    Outcome::Allowed if SCOPE_IN_BODY.contains(id) && !is_inside => Outcome::Forbidden,
                     expected => expected,
                 };
                 check(format!("REST {id} inside={is_inside}"), &response, *requirement, expected);
