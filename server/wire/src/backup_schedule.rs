@@ -20,6 +20,7 @@ pub struct BackupSchedule {
     pub keep: u32,
     /// Set in responses, and ignored in requests.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub status: Option<BackupScheduleStatus>,
 }
 

@@ -55,6 +55,7 @@ pub struct ObjectChange {
     pub objects: Vec<String>,
     /// What the policies say, in a dry run. Absent without a policy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub policy: Option<PolicyDecision>,
 }
 

@@ -38,6 +38,7 @@ pub struct ZnodeChangeResult {
     pub cleared: Option<ChildrenCleared>,
     /// What the policies say, in a dry run. Absent without a policy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub policy: Option<PolicyDecision>,
 }
 

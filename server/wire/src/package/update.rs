@@ -28,6 +28,7 @@ pub struct PackageUpdate {
     pub state: String,
     /// What the policies say, in a dry run. Absent without a policy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub policy: Option<PolicyDecision>,
 }
 
