@@ -1,7 +1,7 @@
 //! Explains an access decision: the user's roles, the roles that would grant the verb, and the administrators who can bind one.
 
 use leptos::prelude::*;
-use menagerie_model::access::{AccessExplanation, AccessQuery, Role, RoleForm, RoleMatch};
+use menagerie_model::access::{AccessExplanation, AccessQuery, RoleMatch};
 use menagerie_routes as routes;
 
 use crate::{
@@ -29,6 +29,7 @@ pub fn Why() -> impl IntoView {
 #[component]
 fn Body(explanation: AccessExplanation) -> impl IntoView {
     let text = &messages().access.permissions;
+    let form = explanation.role_request();
     let AccessExplanation { verb, scope, allowed, bindings, roles, administrators } = explanation;
     let empty = bindings.is_empty().then(|| view! { <p class="body soft">{text.no_role}</p> });
     let rows = bindings.into_iter().map(|(binding, role_match)| {
@@ -45,8 +46,6 @@ fn Body(explanation: AccessExplanation) -> impl IntoView {
     });
     let rows = rows.collect_view();
     let help = (!allowed).then(|| {
-        let narrowest = roles.iter().copied().find(|role| *role != Role::Admin).unwrap_or(Role::Admin);
-        let form = RoleForm { role: narrowest.key().into(), scope: scope.to_string(), ..RoleForm::default() };
         let roles: Vec<String> = roles.into_iter().map(|role| (messages().shell.role)(role).to_owned()).collect();
         view! {
             <p>{(text.required_roles)(&roles)}</p>

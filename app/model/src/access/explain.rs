@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Binding, Role, Scope, Verb};
+use super::{Binding, Role, RoleForm, Scope, Verb};
 
 /// The URL parameters that select the decision to explain.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -27,6 +27,14 @@ pub struct AccessExplanation {
     pub roles: Vec<Role>,
     /// Up to ten users who can bind a role in this scope.
     pub administrators: Vec<String>,
+}
+
+impl AccessExplanation {
+    /// Returns a request for a role that would grant the verb. It asks for `admin` only if no other role does.
+    pub fn role_request(&self) -> RoleForm {
+        let role = self.roles.iter().copied().find(|role| *role != Role::Admin).unwrap_or(Role::Admin);
+        RoleForm { role: role.key().into(), scope: self.scope.to_string(), ..RoleForm::default() }
+    }
 }
 
 /// How a binding applies to a requested verb and scope.
