@@ -370,6 +370,7 @@ const REST_OPERATIONS: &[(&str, Requirement, &str)] = &[
     ("listSessions", Global, ""),
     ("endSession", Global, ""),
     ("bindRole", Anywhere(Verb::Admin), r#"{"role":"viewer","scope":"test/{ns}"}"#),
+    ("requestRole", SignedIn, r#"{"role":"viewer","scope":"*","duration":"2h","reason":""}"#),
     ("unbindRole", Anywhere(Verb::Admin), ""),
     ("listCredentials", Anywhere(Verb::Admin), ""),
     ("addCredential", Anywhere(Verb::Admin), r#"{"kind":"super","scope":"test/{ns}","usedFor":"admin"}"#),
