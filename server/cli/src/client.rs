@@ -21,6 +21,9 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 const READ_TIMEOUT: Duration = Duration::from_secs(120);
 /// The delay between attempts while the server is unavailable.
 const RETRY_DELAY: Duration = Duration::from_secs(1);
+/// How often, and for how many seconds each time, to wait for the rate limit.
+const MAX_RATE_LIMIT_WAITS: u8 = 5;
+const MAX_RETRY_AFTER_S: u64 = 10;
 
 /// A client for one Menagerie server.
 pub struct ApiClient {
@@ -69,6 +72,11 @@ impl ApiClient {
 
     pub async fn delete(&self, path: &[&str], query: &[(&str, &str)]) -> Result<(), Failure> {
         execute(self.request(Method::DELETE, path)?.query(query)).await.map(drop)
+    }
+
+    /// Posts to an endpoint that has no body in either direction.
+    pub async fn post_empty(&self, path: &[&str]) -> Result<(), Failure> {
+        execute(self.request(Method::POST, path)?).await.map(drop)
     }
 
     pub async fn post_bytes<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)], bytes: Vec<u8>) -> Result<T, Failure> {
@@ -168,12 +176,28 @@ async fn fetch_json<T: DeserializeOwned>(request: RequestBuilder) -> Result<T, F
 }
 
 async fn execute(request: RequestBuilder) -> Result<Response, Failure> {
-    let response = request.send().await.map_err(|error| Failure::Unreachable(format!("could not reach the server: {error}")))?;
+    let response = send(request).await.map_err(|error| Failure::Unreachable(format!("could not reach the server: {error}")))?;
     if response.status().is_success() {
         return Ok(response);
     }
     let status = response.status();
     Err(map_error(status, &response.bytes().await.unwrap_or_default()))
+}
+
+/// Sends a request, and again after a short `Retry-After`. That is safe for changes too, because a 429 means that nothing was done.
+async fn send(request: RequestBuilder) -> reqwest::Result<Response> {
+    for _ in 0..MAX_RATE_LIMIT_WAITS {
+        let Some(attempt) = request.try_clone() else { break };
+        let response = attempt.send().await?;
+        let retry_after = response.headers().get("retry-after").and_then(|value| value.to_str().ok()?.parse().ok());
+        match (response.status(), retry_after) {
+            (StatusCode::TOO_MANY_REQUESTS, Some(seconds @ 0..=MAX_RETRY_AFTER_S)) => {
+                tokio::time::sleep(Duration::from_secs(seconds)).await
+            }
+            _ => return Ok(response),
+        }
+    }
+    request.send().await
 }
 
 fn map_error(status: StatusCode, body: &[u8]) -> Failure {
