@@ -5,15 +5,15 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// A rule that grants the members of an OIDC group a role within a scope.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000005", "group": "zk-operators", "role": "operator", "scope": "alpha/orders", "inForce": true}))]
 pub struct GroupRule {
     pub id: String,
     /// The group's name at the identity provider. `*` matches all OIDC users.
     pub group: String,
-    /// `viewer`, `editor`, `operator`, `admin` or `auditor`.
-    pub role: &'static str,
+    /// `viewer`, `editor`, `operator`, `approver`, `admin` or `auditor`.
+    pub role: String,
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
     pub scope: String,
     /// Whether the rule is enforced. If not, its effect is only previewed.
@@ -23,12 +23,12 @@ pub struct GroupRule {
 impl From<access::GroupRule> for GroupRule {
     fn from(rule: access::GroupRule) -> Self {
         let access::GroupRule { id, group, binding, enforced: in_force, .. } = rule;
-        Self { id: id.0, group, role: binding.role.key(), scope: binding.scope.to_string(), in_force }
+        Self { id: id.0, group, role: binding.role.key().into(), scope: binding.scope.to_string(), in_force }
     }
 }
 
 /// A request to add a group rule.
-#[derive(Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"group": "zk-operators", "role": "operator", "scope": "alpha/orders"}))]
 pub struct NewGroupRule {
@@ -41,7 +41,7 @@ pub struct NewGroupRule {
 }
 
 /// The ID of a new resource.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000005"}))]
 pub struct Created {
     pub id: String,

@@ -1,13 +1,13 @@
 //! An ensemble's pod template.
 
 use menagerie_model::action::{forms::PodTemplatePage, pod_template::CurrentPodField};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::member::variant_name;
 
 /// An ensemble's current pod template.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"object": "StatefulSet zk-orders", "items": [{"key": "heapMb", "value": "256", "refused": null}],
     "volumeSize": "10Gi", "storageClass": "standard", "readAt": "2026-11-25T14:02:17Z"}))]
@@ -25,13 +25,13 @@ pub struct PodTemplate {
 }
 
 /// A field of the pod template.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"key": "heapMb", "value": "256", "refused": null}))]
 pub struct PodField {
     /// `cpu`, `memory`, `heapMb`, `nodeSelector`, `tolerations`, `antiAffinity`, `labels`, `annotations` or `logLevel`.
     #[schema(example = "heapMb")]
-    pub key: &'static str,
+    pub key: String,
     /// The value, with one entry per line for lists; `null` if unset.
     pub value: Option<String>,
     /// Why the field cannot be changed; `null` if it can.
@@ -52,6 +52,6 @@ impl From<PodTemplatePage> for PodTemplate {
 
 impl From<CurrentPodField> for PodField {
     fn from(field: CurrentPodField) -> Self {
-        Self { key: field.key.key(), value: field.value, refused: field.read_only_reason.map(|reason| variant_name(&reason)) }
+        Self { key: field.key.key().into(), value: field.value, refused: field.read_only_reason.map(|reason| variant_name(&reason)) }
     }
 }

@@ -4,13 +4,13 @@ use menagerie_model::action::{
     forms::ConfigurePage,
     setting::{CurrentSetting, SettingEffect},
 };
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::member::variant_name;
 
 /// An ensemble's current settings.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"object": "ConfigMap zk-orders-start", "items": [{"key": "syncLimit", "value": "10", "default": null, "unit": "ticks",
     "least": 1, "most": 1000, "changeable": true}], "readAt": "2026-11-25T14:02:17Z"}))]
@@ -24,13 +24,13 @@ pub struct Settings {
 }
 
 /// A ZooKeeper setting.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"key": "syncLimit", "value": "10", "default": null, "unit": "ticks", "least": 1, "most": 1000, "changeable": true}))]
 pub struct Setting {
     /// The key in `zoo.cfg`.
     #[schema(example = "syncLimit")]
-    pub key: &'static str,
+    pub key: String,
     /// The value; `null` if unset.
     pub value: Option<String>,
     /// The value that applies if unset; `null` if members cannot start without the setting.
@@ -56,7 +56,7 @@ impl From<ConfigurePage> for Settings {
 impl From<CurrentSetting> for Setting {
     fn from(setting: CurrentSetting) -> Self {
         Self {
-            key: setting.key.key(),
+            key: setting.key.key().into(),
             value: setting.value,
             default: setting.default,
             unit: variant_name(&setting.key.setting().unit),

@@ -1,0 +1,197 @@
+//! The files that `menagerie apply` reads and `menagerie get` writes, and their JSON Schema.
+
+use std::collections::BTreeMap;
+
+use menagerie_model::action::create::Preset;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use utoipa::{PartialSchema, ToSchema};
+
+use crate::{Policy, is_default};
+
+/// What should exist in Menagerie. Whatever isn't listed stays as it is.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Declarations {
+    /// Each replaces the whole policy of its scope.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub policies: Vec<Policy>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub bindings: Vec<Binding>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub receivers: Vec<Receiver>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub ensembles: Vec<Ensemble>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub schedules: Vec<Schedule>,
+}
+
+/// A permanent role of either an existing account or an OIDC group.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct Binding {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub account: Option<String>,
+    /// The group's rule is enforced at once.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub group: Option<String>,
+    /// `viewer`, `editor`, `operator`, `approver`, `admin` or `auditor`.
+    pub role: String,
+    /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`, optionally followed by `:/path`.
+    pub scope: String,
+}
+
+/// A receiver of alerts and events.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct Receiver {
+    pub name: String,
+    pub scope: String,
+    /// `webhook`, `slack`, `dingtalk`, `feishu`, `wecom`, `teams` or `alertmanager`.
+    pub kind: String,
+    /// Any of `alerts`, `requests`, `operations` and `audit`.
+    pub topics: Vec<String>,
+    /// The minimum severity of alerts: `warning` (the default) or `critical`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub severity: String,
+    /// Selects the ensembles whose alerts are sent.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub labels: String,
+    /// `en` (the default) or `zh-Hans`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub language: String,
+    /// Required for a new receiver. If it is absent, the stored URL is kept.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub url_from: Option<SecretSource>,
+    /// The signing key or token. The stored one is kept only if `urlFrom` is absent too.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub secret_from: Option<SecretSource>,
+}
+
+/// Where the command reads a secret: either `env` or `file`.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct SecretSource {
+    /// The name of an environment variable.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub env: Option<String>,
+    /// A path, relative to the file that names it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub file: Option<String>,
+}
+
+/// An ensemble. Fields that are absent keep their values.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct Ensemble {
+    /// `cluster/namespace/name`.
+    pub name: String,
+    /// The number of voters. A new ensemble has those of its preset, or else 3.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub members: Option<u16>,
+    /// Required for a new ensemble.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub version: Option<String>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub pods: Pods,
+    /// Values by `zoo.cfg` key. Null restores the default.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub settings: BTreeMap<String, Option<String>>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub on_create: OnCreate,
+}
+
+/// The pod template. A list or a map is replaced as a whole.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct Pods {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cpu: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub memory: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub heap_mb: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub node_selector: Option<BTreeMap<String, String>>,
+    /// Such as `dedicated=zk:NoSchedule`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tolerations: Option<Vec<String>>,
+    /// `off`, `preferred`, `preferred_hostname`, `preferred_zone`, `required_hostname` or `required_zone`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub anti_affinity: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub labels: Option<BTreeMap<String, String>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub annotations: Option<BTreeMap<String, String>>,
+    /// `ERROR`, `WARN`, `INFO`, `DEBUG` or `TRACE`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub log_level: Option<String>,
+}
+
+/// Choices that can't be changed later. They have no effect on an ensemble that exists.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct OnCreate {
+    /// `development` or `production`. Supplies the sizes that are absent.
+    #[schema(value_type = Option<String>)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub preset: Option<Preset>,
+    /// `stateful_set` (the default), `open_saola`, `pravega` or `stackable`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub driver: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub storage: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub storage_class: Option<String>,
+    /// `retain` (the default), `delete` or `ephemeral`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub volumes: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub network_policy: Option<bool>,
+}
+
+/// An ensemble's backup schedule.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct Schedule {
+    /// `cluster/namespace/name`.
+    pub ensemble: String,
+    pub every_hours: u32,
+    /// The number of backups to keep.
+    pub keep: u32,
+}
+
+impl Declarations {
+    pub fn json_schema() -> Value {
+        let mut definitions = Vec::new();
+        <Self as ToSchema>::schemas(&mut definitions);
+        let mut schema = json!(<Self as PartialSchema>::schema());
+        schema["$schema"] = "https://json-schema.org/draft/2020-12/schema".into();
+        schema["$defs"] = json!(BTreeMap::from_iter(definitions));
+        adapt_to_files(&mut schema);
+        schema.sort_all_objects();
+        schema
+    }
+}
+
+/// Makes OpenAPI's references local, and lets text go without quotes: the command reads `cpu: 2` and `version: 3.10` as they are written.
+fn adapt_to_files(schema: &mut Value) {
+    match schema {
+        Value::Object(fields) => {
+            fields.remove("example");
+            fields.remove("format");
+            fields.remove("propertyNames");
+            if let Some(Value::String(reference)) = fields.get_mut("$ref") {
+                *reference = reference.replace("components/schemas", "$defs");
+            }
+            match fields.get_mut("type") {
+                Some(kind) if *kind == "string" => *kind = json!(["string", "number", "boolean"]),
+                Some(Value::Array(kinds)) if kinds.contains(&json!("string")) => kinds.extend([json!("number"), json!("boolean")]),
+                _ => {}
+            }
+            fields.values_mut().for_each(adapt_to_files);
+        }
+        Value::Array(items) => items.iter_mut().for_each(adapt_to_files),
+        _ => {}
+    }
+}
