@@ -56,10 +56,10 @@ fn print(output: Output, event: &Event) -> Result<(), Failure> {
 
 fn format_event(output: Output, event: &Event) -> serde_json::Result<Option<String>> {
     Ok(match (output, event.kind.as_str()) {
-        (Output::Json, kind) => {
+        (Output::Json | Output::Yaml, kind) => {
             let mut row: Map<String, Value> = serde_json::from_str(&event.data)?;
             row.insert("event".into(), kind.into());
-            Some(Value::Object(row).to_string())
+            Some(if output == Output::Yaml { crate::declared::to_yaml(&row) } else { Value::Object(row).to_string() })
         }
         (Output::Table, "ensemble") => Some(table::ensemble_cells(&serde_json::from_str(&event.data)?).join(" ")),
         (Output::Table, "gone") => Some(format!("{} gone", serde_json::from_str::<EnsembleName>(&event.data)?)),

@@ -1,0 +1,214 @@
+//! Derives the actions that take an ensemble to its declared state.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{
+    action::{
+        ActionKind,
+        pod_template::{LOG_LEVELS, PodKey, Toleration, pairs},
+        setting::SettingKey,
+    },
+    form_field::{Field, FieldError},
+};
+use menagerie_wire::{
+    NewEnsemble, PodField, Setting,
+    declared::{Ensemble, Pods},
+};
+use serde_json::{Value, json};
+
+use super::entry::{Difference, EntryError, Result};
+use crate::run::split_name;
+
+const DEFAULT_MEMBERS: u16 = 3;
+
+/// An ensemble as it is now.
+#[derive(Default)]
+pub struct Current {
+    pub members: u16,
+    pub version: String,
+    pub pods: Pods,
+    pub settings: Vec<Setting>,
+    /// The ID of its open operation.
+    pub operation: Option<String>,
+}
+
+pub struct Step {
+    pub action: ActionKind,
+    /// The entry's field that asks for it.
+    pub field: &'static str,
+    /// The request's body, without the reason.
+    pub body: Value,
+    pub differences: Vec<Difference>,
+}
+
+/// Returns the steps in order. Scaling is last, so that new members start as declared and need no restart.
+pub fn steps(declared: &Ensemble, current: Option<&Current>) -> Result<Vec<Step>> {
+    check_pairs(&declared.pods)?;
+    let Some(current) = current else { return creation(declared) };
+    let single = |action, field: &'static str, before: String, after: String, value: Value| {
+        (before != after).then(|| Step {
+            action,
+            field,
+            body: json!({ field: value }),
+            differences: vec![Difference::field(field, before, after)],
+        })
+    };
+    let upgrade =
+        declared.version.as_ref().and_then(|to| single(ActionKind::Upgrade, "version", current.version.clone(), to.clone(), json!(to)));
+    let scale =
+        declared.members.and_then(|to| single(ActionKind::Scale, "members", current.members.to_string(), to.to_string(), json!(to)));
+    Ok([upgrade, change_pods(&declared.pods, &current.pods), configure(declared, &current.settings)?, scale]
+        .into_iter()
+        .flatten()
+        .collect())
+}
+
+/// Returns the creation, and then the steps for what it can't set. Those can't have a dry run yet, so their values are checked here.
+fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
+    let Ensemble { pods, on_create, .. } = declared;
+    let [cluster, namespace, name] = split_name(&declared.name, "cluster/namespace/name")?;
+    let version =
+        declared.version.clone().ok_or_else(|| EntryError::new("version", "the ensemble doesn't exist, and a new one needs a version"))?;
+    if pods.log_level.as_deref().is_some_and(|level| !LOG_LEVELS.contains(&level)) {
+        return Err(EntryError::new("pods.logLevel", format!("expected one of {}", LOG_LEVELS.join(", "))));
+    }
+    for (name, value) in &declared.settings {
+        let key = setting_key(name)?;
+        if let Some(Err(error)) = value.as_ref().map(|value| key.check(value, key.setting().bounds)) {
+            let message = (ENGLISH.problem.field_error)(Field::Setting(key), &FieldError::Setting(error));
+            return Err(EntryError::new(format!("settings.{name}"), message));
+        }
+    }
+    let members = declared.members.or_else(|| on_create.preset?.sizes()[0].parse().ok()).unwrap_or(DEFAULT_MEMBERS);
+    let mut differences = vec![Difference::field("members", "", members), Difference::field("version", "", &version)];
+    let initial = PodKey::ALL.into_iter().filter(|key| *key != PodKey::LogLevel);
+    differences.extend(initial.filter_map(|key| Some(Difference::field(format!("pods.{}", key.key()), "", pod_text(pods, key)?))));
+    let body = json!(NewEnsemble {
+        cluster: cluster.into(),
+        namespace: namespace.into(),
+        name: name.into(),
+        members,
+        version,
+        preset: on_create.preset,
+        driver: on_create.driver.clone(),
+        storage: on_create.storage.clone(),
+        storage_class: on_create.storage_class.clone(),
+        volumes: on_create.volumes.clone(),
+        network_policy: on_create.network_policy,
+        cpu: pods.cpu.clone(),
+        memory: pods.memory.clone(),
+        heap_mb: pods.heap_mb,
+        node_selector: pod_text(pods, PodKey::NodeSelector),
+        tolerations: pod_text(pods, PodKey::Tolerations),
+        anti_affinity: pods.anti_affinity.clone(),
+        labels: pod_text(pods, PodKey::Labels),
+        annotations: pod_text(pods, PodKey::Annotations),
+        ..NewEnsemble::default()
+    });
+    let create = Step { action: ActionKind::Create, field: "", body, differences };
+    let log_level = change_pods(&Pods { log_level: pods.log_level.clone(), ..Pods::default() }, &Pods::default());
+    Ok([Some(create), log_level, configure(declared, &[])?].into_iter().flatten().collect())
+}
+
+/// Rejects the pairs that would mean something else as `key=value` lines.
+fn check_pairs(pods: &Pods) -> Result<()> {
+    for (field, map) in [("nodeSelector", &pods.node_selector), ("labels", &pods.labels), ("annotations", &pods.annotations)] {
+        if let Some((key, _)) = map.iter().flatten().find(|(key, value)| key.contains(['=', '\n']) || value.trim().contains('\n')) {
+            return Err(EntryError::new(format!("pods.{field}.{key}"), "expected a key without `=` and a value on one line"));
+        }
+    }
+    Ok(())
+}
+
+fn change_pods(declared: &Pods, current: &Pods) -> Option<Step> {
+    let mut fields = BTreeMap::new();
+    let mut differences = Vec::new();
+    for key in PodKey::ALL {
+        let before = pod_text(current, key).unwrap_or_default();
+        if let Some(after) = pod_text(declared, key).filter(|after| !key.is_equivalent(after, &before)) {
+            differences.push(Difference::field(format!("pods.{}", key.key()), before, &after));
+            fields.insert(key.key(), after);
+        }
+    }
+    (!fields.is_empty()).then(|| Step { action: ActionKind::PodTemplate, field: "pods", body: json!({ "fields": fields }), differences })
+}
+
+/// Compares the values in effect, so that spelling out a default restarts nothing.
+fn configure(declared: &Ensemble, current: &[Setting]) -> Result<Option<Step>> {
+    let mut settings = BTreeMap::new();
+    let mut differences = Vec::new();
+    for (name, value) in &declared.settings {
+        let key = setting_key(name)?;
+        let setting = current.iter().find(|setting| setting.key == *name);
+        let default = setting.and_then(|setting| setting.default.as_deref()).unwrap_or_default();
+        let before = key.normalize(setting.and_then(|setting| setting.value.as_deref()).unwrap_or(default));
+        let after = key.normalize(value.as_deref().filter(|value| !value.is_empty()).unwrap_or(default));
+        if before != after {
+            differences.push(Difference::field(format!("settings.{name}"), before, after));
+            settings.insert(name, value);
+        }
+    }
+    Ok((!settings.is_empty()).then(|| Step {
+        action: ActionKind::Configure,
+        field: "settings",
+        body: json!({ "settings": settings }),
+        differences,
+    }))
+}
+
+fn setting_key(name: &str) -> Result<SettingKey> {
+    let known = || SettingKey::ALL.map(SettingKey::key).join(", ");
+    SettingKey::from_key(name)
+        .ok_or_else(|| EntryError::new(format!("settings.{name}"), format!("unknown setting, expected one of {}", known())))
+}
+
+/// Returns a field as the REST API takes it, with lines sorted.
+fn pod_text(pods: &Pods, key: PodKey) -> Option<String> {
+    let join = |lines: BTreeSet<String>| Vec::from_iter(lines).join("\n");
+    let pairs = |map: &BTreeMap<String, String>| join(map.iter().map(|(key, value)| format!("{key}={}", value.trim())).collect());
+    let toleration = |line: &String| Toleration::parse(line).map_or_else(|| line.clone(), |toleration| toleration.to_string());
+    match key {
+        PodKey::Cpu => pods.cpu.clone(),
+        PodKey::Memory => pods.memory.clone(),
+        PodKey::HeapMb => pods.heap_mb.map(|mb| mb.to_string()),
+        PodKey::NodeSelector => pods.node_selector.as_ref().map(pairs),
+        PodKey::Tolerations => pods.tolerations.as_ref().map(|lines| join(lines.iter().map(toleration).collect())),
+        PodKey::AntiAffinity => pods.anti_affinity.clone(),
+        PodKey::Labels => pods.labels.as_ref().map(pairs),
+        PodKey::Annotations => pods.annotations.as_ref().map(pairs),
+        PodKey::LogLevel => pods.log_level.clone(),
+    }
+}
+
+pub fn to_pods(fields: &[PodField]) -> Pods {
+    let text = |key: PodKey| fields.iter().find(|field| field.key == key.key()).and_then(|field| field.value.clone());
+    let map = |key| text(key).map(|text| pairs(&text).into_iter().map(|(key, value)| (key.to_owned(), value.to_owned())).collect());
+    Pods {
+        cpu: text(PodKey::Cpu),
+        memory: text(PodKey::Memory),
+        heap_mb: text(PodKey::HeapMb).and_then(|mb| mb.parse().ok()),
+        node_selector: map(PodKey::NodeSelector),
+        tolerations: text(PodKey::Tolerations).map(|text| text.lines().map(str::to_owned).collect()),
+        anti_affinity: text(PodKey::AntiAffinity),
+        labels: map(PodKey::Labels),
+        annotations: map(PodKey::Annotations),
+        log_level: text(PodKey::LogLevel),
+    }
+}
+
+impl Step {
+    /// Returns the entry's field for the one that a problem names.
+    pub fn field_for(&self, name: &str) -> String {
+        match name {
+            "members" | "version" => name.into(),
+            "cluster" | "namespace" | "name" => "name".into(),
+            "heap_mb" => "pods.heapMb".into(),
+            "storage_class" => "onCreate.storageClass".into(),
+            "preset" | "driver" | "storage" | "volumes" | "networkPolicy" => format!("onCreate.{name}"),
+            _ if PodKey::from_key(name).is_some() => format!("pods.{name}"),
+            _ if SettingKey::from_key(name).is_some() => format!("settings.{name}"),
+            _ => self.field.into(),
+        }
+    }
+}

@@ -1,0 +1,142 @@
+//! `get`: writes what exists as a file that applies without a change.
+
+use std::collections::BTreeMap;
+
+use clap::{Args, ValueEnum};
+use menagerie_model::access::Scope;
+use menagerie_wire::{
+    self as wire, Account, BackupSchedule, EnsembleRow, GroupRule, PodTemplate, ReceiverSettings, Settings, StoredPolicy,
+    declared::{Binding, Declarations, Ensemble, OnCreate, Receiver, Schedule},
+};
+use serde_json::json;
+
+use super::{binding::is_declarable, ensemble_steps::to_pods, none_if, to_yaml};
+use crate::{
+    Failure, Output,
+    client::ApiClient,
+    run::{ensemble_path, fetch_all, print},
+    table::full_name,
+};
+
+#[derive(Args, Debug)]
+pub struct Get {
+    /// What to write. The default is every kind that the token can read.
+    #[arg(value_enum, value_delimiter = ',')]
+    kinds: Vec<Kind>,
+    /// Only what lies within this scope, such as `cluster/namespace`.
+    #[arg(long, default_value = "*")]
+    scope: Scope,
+}
+
+#[derive(ValueEnum, Clone, Copy, Debug)]
+enum Kind {
+    Policies,
+    Bindings,
+    Receivers,
+    Ensembles,
+    Schedules,
+}
+
+impl Get {
+    pub(crate) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
+        let mut file = Declarations::default();
+        let kinds = if self.kinds.is_empty() { Kind::value_variants() } else { &self.kinds };
+        for kind in kinds {
+            let result = match kind {
+                Kind::Policies => self.policies(client).await.map(|items| file.policies = items),
+                Kind::Bindings => self.bindings(client).await.map(|items| file.bindings = items),
+                Kind::Receivers => self.receivers(client).await.map(|items| file.receivers = items),
+                Kind::Ensembles => self.ensembles(client).await.map(|items| file.ensembles = items),
+                Kind::Schedules => self.schedules(client).await.map(|items| file.schedules = items),
+            };
+            if !self.kinds.is_empty() {
+                result?;
+            } else if none_if("forbidden", result)?.is_none() {
+                eprintln!("{kind:?} are left out: the token lacks permission to read them.");
+            }
+        }
+        print(&if output == Output::Json { json!(file).to_string() } else { to_yaml(&file) })
+    }
+
+    fn includes(&self, scope: &str) -> bool {
+        scope.parse().is_ok_and(|scope| self.scope.contains(&scope))
+    }
+
+    async fn policies(&self, client: &ApiClient) -> Result<Vec<wire::Policy>, Failure> {
+        let stored: Vec<StoredPolicy> = fetch_all(client, &["policies"], &[]).await?;
+        Ok(stored.into_iter().map(|stored| stored.policy).filter(|policy| self.includes(&policy.scope)).collect())
+    }
+
+    /// Leaves out temporary roles and suspended rules, because applying them would grant more than exists.
+    async fn bindings(&self, client: &ApiClient) -> Result<Vec<Binding>, Failure> {
+        let mut bindings = Vec::new();
+        for account in fetch_all::<Account>(client, &["people"], &[]).await? {
+            let held = account.bindings.into_iter().filter(is_declarable);
+            bindings.extend(held.map(|held| Binding {
+                account: Some(account.name.clone()),
+                group: None,
+                role: held.role,
+                scope: held.scope,
+            }));
+        }
+        let rules = fetch_all::<GroupRule>(client, &["group-rules"], &[]).await?.into_iter().filter(|rule| rule.in_force);
+        bindings.extend(rules.map(|rule| Binding { account: None, group: Some(rule.group), role: rule.role, scope: rule.scope }));
+        bindings.retain(|binding| self.includes(&binding.scope));
+        Ok(bindings)
+    }
+
+    async fn receivers(&self, client: &ApiClient) -> Result<Vec<Receiver>, Failure> {
+        let receivers: Vec<wire::Receiver> = fetch_all(client, &["alert-receivers"], &[]).await?;
+        Ok(receivers.into_iter().filter_map(to_receiver).filter(|receiver| self.includes(&receiver.scope)).collect())
+    }
+
+    async fn ensembles(&self, client: &ApiClient) -> Result<Vec<Ensemble>, Failure> {
+        let mut ensembles = Vec::new();
+        for (name, row) in self.rows(client).await? {
+            let mut template: PodTemplate = client.get(&ensemble_path(&name, &["pod-template"])?, &[]).await?;
+            template.items.retain(|field| field.refused.is_none());
+            let settings: Settings = client.get(&ensemble_path(&name, &["settings"])?, &[]).await?;
+            let settings = settings.items.into_iter().filter(|setting| setting.changeable && setting.value.is_some());
+            ensembles.push(Ensemble {
+                name,
+                members: Some(row.voters),
+                version: row.version,
+                pods: to_pods(&template.items),
+                settings: settings.map(|setting| (setting.key, setting.value)).collect(),
+                on_create: OnCreate {
+                    driver: Some(row.driver),
+                    storage: template.volume_size,
+                    storage_class: template.storage_class,
+                    ..OnCreate::default()
+                },
+            });
+        }
+        Ok(ensembles)
+    }
+
+    async fn schedules(&self, client: &ApiClient) -> Result<Vec<Schedule>, Failure> {
+        let mut schedules = Vec::new();
+        for (ensemble, _) in self.rows(client).await? {
+            let schedule = client.get::<BackupSchedule>(&ensemble_path(&ensemble, &["backup-schedule"])?, &[]).await;
+            if let Some(BackupSchedule { every_hours, keep, status: Some(status) }) = none_if("backup_blocked", schedule)?
+                && status.source == "console"
+            {
+                schedules.push(Schedule { ensemble, every_hours, keep });
+            }
+        }
+        Ok(schedules)
+    }
+
+    /// Returns the scope's ensembles by name.
+    async fn rows(&self, client: &ApiClient) -> Result<BTreeMap<String, EnsembleRow>, Failure> {
+        let rows: Vec<EnsembleRow> = fetch_all(client, &["ensembles"], &[]).await?;
+        let named = rows.into_iter().map(|row| (full_name(&row.cluster, &row.namespace, &row.name), row));
+        Ok(named.filter(|(name, _)| self.includes(name)).collect())
+    }
+}
+
+/// Returns `None` for a receiver from the configuration file.
+fn to_receiver(receiver: wire::Receiver) -> Option<Receiver> {
+    let ReceiverSettings { scope, kind, topics, severity, labels, language, .. } = receiver.settings?;
+    Some(Receiver { name: receiver.name, scope, kind, topics, severity, labels, language, url_from: None, secret_from: None })
+}

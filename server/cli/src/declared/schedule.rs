@@ -1,0 +1,54 @@
+//! Declared backup schedules.
+
+use menagerie_model::backup::schedule::{MAX_EVERY_HOURS, MAX_KEEP};
+use menagerie_wire::{BackupSchedule, declared::Schedule};
+
+use super::{
+    entry::{Context, Difference, EntryError, Outcome, Result},
+    none_if,
+};
+use crate::run::ensemble_path;
+
+pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Difference>> {
+    for (field, value, max) in [("everyHours", schedule.every_hours, MAX_EVERY_HOURS), ("keep", schedule.keep, MAX_KEEP)] {
+        if !(1..=u32::from(max)).contains(&value) {
+            return Err(EntryError::new(field, format!("{value} is not between 1 and {max}")));
+        }
+    }
+    let path = path(schedule)?;
+    let Some(current) = none_if("no_ensemble", cx.client.get::<BackupSchedule>(&path, &[]).await)? else {
+        if !cx.files.iter().flat_map(|file| &file.content.ensembles).any(|ensemble| ensemble.name == schedule.ensemble) {
+            return Err(EntryError::new("ensemble", format!("there is no ensemble {}", schedule.ensemble)));
+        }
+        return Ok(vec![Difference::field("everyHours", "", schedule.every_hours), Difference::field("keep", "", schedule.keep)]);
+    };
+    let fields = [("everyHours", current.every_hours, schedule.every_hours), ("keep", current.keep, schedule.keep)];
+    let changed = fields.into_iter().filter(|(_, before, after)| before != after);
+    let mut differences: Vec<_> = changed.map(|(field, before, after)| Difference::field(field, before, after)).collect();
+    if differences.is_empty() {
+        return Ok(differences);
+    }
+    let planned: BackupSchedule = cx.client.put(&path, &[("dryRun", "true")], &to_body(schedule)).await?;
+    match planned.status.map_or(0, |status| status.deletes.len()) {
+        0 => {}
+        count if cx.may_delete_backups => differences.push(Difference::note(format!("This deletes {count} of the stored backups."))),
+        count => return Err(EntryError::new("keep", format!("this deletes {count} of the stored backups: confirm with --delete-backups"))),
+    }
+    Ok(differences)
+}
+
+/// Sets the schedule, or defers it if its ensemble is yet to be created.
+pub async fn apply(cx: &Context<'_>, schedule: &Schedule) -> Result<Outcome> {
+    let max_deleted = if cx.may_delete_backups { u16::MAX } else { 0 }.to_string();
+    let query = [("reason", cx.reason), ("deleteBackups", &max_deleted)];
+    let saved = none_if("no_ensemble", cx.client.put::<BackupSchedule>(&path(schedule)?, &query, &to_body(schedule)).await)?;
+    Ok(if saved.is_some() { Outcome::Applied } else { Outcome::Deferred })
+}
+
+fn path(schedule: &Schedule) -> Result<Vec<&str>> {
+    ensemble_path(&schedule.ensemble, &["backup-schedule"]).map_err(|failure| EntryError { field: "ensemble".into(), failure })
+}
+
+const fn to_body(schedule: &Schedule) -> BackupSchedule {
+    BackupSchedule { every_hours: schedule.every_hours, keep: schedule.keep, status: None }
+}

@@ -1,0 +1,100 @@
+use std::path::Path;
+
+use menagerie_model::action::ActionKind;
+use menagerie_wire::{Policy, Setting};
+use proptest::{prelude::*, test_runner::RngSeed};
+
+use super::{
+    ensemble_steps::{Current, steps},
+    file::read_text,
+    *,
+};
+
+fn parse(text: &str) -> Result<File, String> {
+    File::parse(Path::new("team.yaml"), text)
+}
+
+#[test]
+fn unquoted_text_is_read_as_written() {
+    let file = parse("policies:\n- {scope: alpha, team: no, versions: [3.10], ceilings: {cpu: 2}}").unwrap();
+    assert_eq!(json!(file.content.policies), json!([{"scope": "alpha", "team": "no", "versions": ["3.10"], "ceilings": {"cpu": "2"}}]));
+}
+
+#[test]
+fn error_names_file_line_and_field() {
+    for (line, expected) in [
+        ("celings: {}", "policies[0].celings: "),
+        ("ceilings: {members: many}", "policies[0].ceilings.members: "),
+        ("contact: #platform", "policies[0].contact: the value is missing"),
+        ("scope: beta", "policies[0].scope: "),
+        ("windows: Sat 02:00-04:00", "policies[0].windows: "),
+    ] {
+        let error = parse(&format!("policies:\n- scope: alpha\n  {line}\n  team: Checkout\n")).err().unwrap();
+        assert!(error.starts_with(&format!("team.yaml:3: {expected}")), "{error}");
+    }
+}
+
+#[test]
+fn pasted_secret_is_rejected_without_being_quoted() {
+    for field in ["url", "urlFrom", "secret", "secretFrom"] {
+        let error = parse(&format!("receivers:\n- {field}: hunter2")).err().unwrap();
+        assert!(error.contains(field) && !error.contains("hunter2"), "{error}");
+    }
+}
+
+#[test]
+fn lists_continue_across_documents() {
+    let file = parse("policies: [{scope: a}]\n---\n# nothing\n---\npolicies:\n- scope: b\n  ceilings:\n    cpu: 1\n---\n").unwrap();
+    assert_eq!(file.content.policies.len(), 2);
+    assert_eq!(file.locate("policies[1].ceilings.cpu"), "team.yaml:8: policies[1].ceilings.cpu");
+    assert_eq!(file.locate("policies[1].team"), "team.yaml:6: policies[1].team");
+}
+
+#[test]
+fn byte_order_mark_selects_encoding() {
+    let text = "\u{feff}team: 结算\r\n";
+    let utf16 = |to_bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(to_bytes).collect::<Vec<_>>();
+    for bytes in [text.as_bytes().to_vec(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
+        assert_eq!(read_text(bytes.as_slice()).unwrap(), "team: 结算\r\n");
+    }
+    for bytes in [&b"caf\xe9"[..], b"a\0b\0", b"\xff\xfea"] {
+        assert!(read_text(bytes).is_err(), "{bytes:?}");
+    }
+}
+
+#[test]
+fn only_real_differences_become_actions() {
+    use ActionKind::{Configure, Create, PodTemplate, Scale, Upgrade};
+    let ensemble = |fields: &str| parse(&format!("ensembles: [{{name: a/b/c, {fields}}}]")).unwrap().content.ensembles.remove(0);
+    let actions = |fields: &str, current| steps(&ensemble(fields), current).unwrap().iter().map(|step| step.action).collect::<Vec<_>>();
+    let setting: Setting =
+        serde_json::from_value(json!({"key": "maxClientCnxns", "default": "60", "unit": "", "changeable": true})).unwrap();
+    let pods = ensemble("pods: {cpu: 500m, tolerations: [a, b], labels: {team: x}}").pods;
+    let current = Current { members: 3, version: "3.9.4".into(), pods, settings: vec![setting], operation: None };
+    for (fields, expected) in [
+        ("members: 3, onCreate: {storage: 1Ti}", &[][..]),
+        ("pods: {cpu: 0.5, tolerations: [b, a], annotations: {}}, settings: {maxClientCnxns: 60}", &[]),
+        ("settings: {maxClientCnxns: null}", &[]),
+        ("members: 5, version: 3.9.5, pods: {labels: {}}, settings: {maxClientCnxns: 9}", &[Upgrade, PodTemplate, Configure, Scale]),
+    ] {
+        assert_eq!(actions(fields, Some(&current)), expected, "{fields}");
+    }
+    assert_eq!(actions("version: 3.9.4, pods: {cpu: 1}, settings: {syncLimit: 7}", None), [Create, Configure]);
+    assert_eq!(steps(&ensemble("version: 3.9.4, settings: {syncLimit: soon}"), None).err().unwrap().field, "settings.syncLimit");
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn written_file_reads_back(text in r##"[-*#&:,'" ~a0.\[{]{1,6}|null|\PC{1,8}|([a-z]{1,9} {1,2}){20}x"##) {
+        let policy = Policy { scope: "*".into(), contact: text.clone(), freezes: vec![text], ..Policy::default() };
+        let content = Declarations { policies: vec![policy], ..Declarations::default() };
+        prop_assert_eq!(parse(&to_yaml(&content)).unwrap().content, content);
+    }
+
+    #[test]
+    fn any_text_is_read_or_names_its_file(text in r"(policies|scope|: |- |\n|  |[\[\]{},?]|&a |\*a|---|\PC){0,20}") {
+        prop_assert!(parse(&text).err().is_none_or(|error| error.starts_with("team.yaml:")));
+    }
+}
