@@ -8,8 +8,10 @@ mod change;
 mod client;
 mod clusters;
 mod create;
+mod declared;
 mod exit;
 mod platform;
+mod policies;
 mod receiver;
 mod request;
 mod roles;
@@ -27,8 +29,10 @@ pub use change::{Change, Configure, Confirm, Delete, PodTemplate, Repair, Replac
 use clap::{Args, Subcommand, ValueEnum};
 pub use clusters::Clusters;
 pub use create::Create;
+pub use declared::{Apply, Diff, Get};
 pub use exit::Failure;
 pub use platform::{Operator, Package};
+pub use policies::{Onboard, Policies};
 pub use receiver::ReceiverCommand;
 pub use request::{Requests, Schedule};
 pub use roles::Roles;
@@ -62,6 +66,8 @@ pub enum Output {
     Table,
     /// JSON as returned by the REST API, for scripts.
     Json,
+    /// The same as YAML.
+    Yaml,
 }
 
 /// Commands that call a Menagerie server.
@@ -122,6 +128,19 @@ pub enum ClientCommand {
     /// Manage Kubernetes clusters.
     #[command(subcommand)]
     Clusters(Clusters),
+    /// List, show, change or delete policies.
+    #[command(subcommand)]
+    Policies(Policies),
+    /// Onboard a team: grant its roles and save its policy, all or nothing.
+    Onboard(Onboard),
+    /// Create or change the policies, bindings, receivers, ensembles and backup schedules in YAML files. Deletes none of them.
+    Apply(Apply),
+    /// Show what `apply` would change. Exits with code 9 if anything differs.
+    Diff(Diff),
+    /// Print what exists as a file for `apply`.
+    Get(Get),
+    /// Print the JSON Schema of the files for `apply`.
+    Schema,
     /// Read and change znodes.
     #[command(subcommand)]
     Znodes(ZnodeCommand),

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::{
     Change, ClientArgs, ClientCommand, Configure, Confirm, Ensembles, Failure, Operations, Output, PodTemplate, bulk,
     client::{ApiClient, Reply},
-    clusters, platform, receiver, request, table, teams,
+    clusters, declared, platform, receiver, request, table, teams,
     wait::wait,
     watch, znode,
 };
@@ -92,6 +92,12 @@ impl ClientCommand {
             Self::Requests(command) => request::run(&client, output, command).await,
             Self::Bulk(command) => bulk::run(&client, output, command).await,
             Self::Clusters(command) => clusters::run(&client, output, command).await,
+            Self::Policies(command) => command.run(&client, output).await,
+            Self::Onboard(command) => command.run(&client, output).await,
+            Self::Apply(command) => command.run(&client, output).await,
+            Self::Diff(command) => command.run(&client, output).await,
+            Self::Get(command) => command.run(&client, output).await,
+            Self::Schema => declared::print_schema(),
             Self::Znodes(command) => znode::run(&client, output, command).await,
         }
     }
@@ -173,6 +179,7 @@ async fn control_operation(client: &ApiClient, output: Output, id: &str, request
 pub(super) fn show<T>(output: Output, reply: &Reply<T>, table: impl FnOnce(&T) -> String) -> Result<(), Failure> {
     print(&match output {
         Output::Json => reply.json.to_string(),
+        Output::Yaml => declared::to_yaml(&reply.json),
         Output::Table => table(&reply.body),
     })
 }

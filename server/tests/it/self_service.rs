@@ -5,8 +5,10 @@ mod direct_changes;
 mod policy_rules;
 
 mod account_control;
+mod apply;
 mod bulk_requests;
 mod clusters;
+mod onboarding;
 mod receivers;
 mod request_clients;
 mod request_lifecycle;

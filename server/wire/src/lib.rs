@@ -22,6 +22,7 @@ mod client;
 mod cluster;
 mod cluster_connection;
 mod credential;
+pub mod declared;
 mod direct_change;
 mod ensemble;
 mod finding;
