@@ -80,18 +80,19 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
     }
 }
 
+/// Adds the problems of a change that a policy refuses or holds back.
+fn with_policy(mut kinds: Vec<AppError>) -> Vec<AppError> {
+    let forbidden = PolicyCheck::refusal(Scope::Everything, PolicyFact::Action { action: PolicyAction::ZnodeWrite }).into_error();
+    let too_many = AppError::TooManyRequests { max: MAX_OPEN_PER_ACCOUNT };
+    kinds.extend([forbidden, AppError::ApprovalRequired, AppError::OutsideWindow { until: None }, too_many]);
+    kinds
+}
+
 pub(super) fn all() -> Vec<ErrorResponse> {
     let ensemble = || EnsembleName::new("alpha", "orders", "zk-orders");
     let operation = || OperationId("0199c0de-0000-7000-8000-000000000001".into());
     let missing = |field| AppError::Invalid { field, error: FieldError::Missing };
     let response = |name, status, description, kinds| ErrorResponse { name, status, description, kinds };
-    // Changes that aren't operations meet the policies too.
-    let with_policy = |mut kinds: Vec<AppError>| {
-        let forbidden = PolicyCheck::refusal(Scope::Everything, PolicyFact::Action { action: PolicyAction::ZnodeWrite }).into_error();
-        let too_many = AppError::TooManyRequests { max: MAX_OPEN_PER_ACCOUNT };
-        kinds.extend([forbidden, AppError::ApprovalRequired, AppError::OutsideWindow { until: None }, too_many]);
-        kinds
-    };
     let mut responses = vec![
         response(
             "Meaningless",
