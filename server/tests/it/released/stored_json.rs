@@ -41,7 +41,7 @@ fn round_trip<T: Serialize + DeserializeOwned>(stored: &Value) -> serde_json::Re
 }
 
 /// Every type that is stored as JSON, with the name of its file.
-const FORMATS: [(&str, RoundTrip); 12] = [
+const FORMATS: [(&str, RoundTrip); 20] = [
     ("alert", round_trip::<Alert>),
     ("alert-delivery", round_trip::<Delivery>),
     ("alert-mute", round_trip::<Mute>),
