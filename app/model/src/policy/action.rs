@@ -12,7 +12,7 @@ use crate::action::ActionKind;
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PolicyAction {
     Create,
-    /// Creating an ensemble in a size that is no preset, or growing one beyond every allowed preset.
+    /// Creating an ensemble in a size that is no preset, growing one beyond every allowed preset, or scaling it below them.
     CustomSize,
     Scale,
     Restart,

@@ -30,6 +30,8 @@ pub(super) enum SizeChange {
     /// A new ensemble, with the preset whose size it has.
     New(Option<Preset>),
     GrowsTo(EnsembleSize),
+    /// Fewer members. Below every allowed preset, that gives up the redundancy that they promise.
+    ShrinksTo(u16),
 }
 
 impl<'a> ProposedChange<'a> {
@@ -62,6 +64,7 @@ impl<'a> ProposedChange<'a> {
             Intent::Create(spec) => {
                 Self { version: Some(&spec.version), size: Some(SizeChange::New(preset_of(spec))), pods: &spec.pods, ..change }
             }
+            Intent::Scale { to } if *to < current.members => Self { size: Some(SizeChange::ShrinksTo(*to)), ..change },
             Intent::Scale { to } => Self { size: growth(EnsembleSize { members: *to, ..current }), ..change },
             Intent::PodTemplate { changes } => Self { size: growth(current.with_changes(changes)), pods: changes, ..change },
             Intent::Upgrade { version, .. } => Self { version: Some(version), ..change },
@@ -90,7 +93,7 @@ impl<'a> ProposedChange<'a> {
 /// The dimensions in which an ensemble can grow. CPU and memory are per member, and `None` if not requested.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct EnsembleSize {
-    members: u16,
+    pub(super) members: u16,
     cpu: Option<Quantity>,
     memory: Option<Quantity>,
 }

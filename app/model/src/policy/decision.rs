@@ -124,7 +124,7 @@ pub enum PolicyFact {
     RestartsMembers,
     /// The new ensemble has the size of this preset.
     Preset { preset: Preset, allowed: Vec<Preset> },
-    /// The size is that of no preset, or grows beyond the allowed ones.
+    /// The size is that of no preset, or leaves the range of the allowed ones.
     CustomSize { allowed: Vec<Preset> },
     /// The version to install.
     Version { version: String, allowed: Vec<String> },

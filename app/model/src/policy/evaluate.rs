@@ -1,6 +1,6 @@
 //! Checks a change against the rules that depend neither on the time nor on the scope's use.
 
-use super::{CheckResult, Policy, PolicyAction, PolicyCheck, PolicyFact, ProposedChange, Rule, change::SizeChange};
+use super::{CheckResult, EnsembleSize, Policy, PolicyAction, PolicyCheck, PolicyFact, ProposedChange, Rule, change::SizeChange};
 use crate::action::pod_template::PodChange;
 
 impl Policy {
@@ -34,7 +34,10 @@ impl Policy {
         match size {
             SizeChange::New(Some(preset)) => Some(self.check(passes_if(allowed.contains(&preset)), PolicyFact::Preset { preset, allowed })),
             SizeChange::GrowsTo(size) if allowed.iter().any(|&preset| !size.exceeds(preset.into())) => None,
-            SizeChange::New(None) | SizeChange::GrowsTo(_) => Some(self.check(rule.into(), PolicyFact::CustomSize { allowed })),
+            SizeChange::ShrinksTo(members) if allowed.iter().any(|&preset| EnsembleSize::from(preset).members <= members) => None,
+            SizeChange::New(None) | SizeChange::GrowsTo(_) | SizeChange::ShrinksTo(_) => {
+                Some(self.check(rule.into(), PolicyFact::CustomSize { allowed }))
+            }
         }
     }
 

@@ -107,6 +107,7 @@ fn presets_bind_creation_and_growth() {
         (0, create(3, "2", "4Gi", "51Gi"), NeedsApproval),
         (1, Intent::Scale { to: 3 }, Passes),
         (3, Intent::Scale { to: 5 }, NeedsApproval),
+        (3, Intent::Scale { to: 1 }, NeedsApproval),
         (7, Intent::Scale { to: 5 }, Passes),
         (3, pods(PodKey::Memory, "2Gi", "4Gi"), Passes),
         (3, pods(PodKey::Memory, "2Gi", "5Gi"), NeedsApproval),
