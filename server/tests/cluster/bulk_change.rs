@@ -114,6 +114,8 @@ async fn approved_bulk_restart_survives_killed_replica() {
 
     let operations: i64 = sqlx::query_scalar("select count(*) from operation").fetch_one(&database.pool).await.unwrap();
     assert_eq!(operations, 3);
+    let audited = "select count(distinct namespace) from audit_event where after_state::jsonb ->> 'approved_by' = 'lin'";
+    assert_eq!(sqlx::query_scalar::<_, i64>(audited).fetch_one(&database.pool).await.unwrap(), 3);
     let canary_end = bulk.operation(0).await.row.ended_at.unwrap();
     for (index, ensemble) in ensembles.iter().enumerate() {
         assert!(index == 0 || bulk.operation(index).await.row.requested_at >= canary_end);

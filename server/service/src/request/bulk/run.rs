@@ -8,13 +8,16 @@
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     Timestamp, Verb,
+    access::Scope,
     bulk::{BulkChange, BulkItem, ItemPlan, ItemState},
-    notice::NoticeKind,
+    notice::{Notice, NoticeKind},
     plan::Plan,
+    policy::Timing,
     request::{Cause, ChangeRequest, RequestState, Subject},
     timestamp::{DAY, MINUTE},
 };
-use menagerie_store::{BeginOptions, RequestError, StoredRequest};
+use menagerie_store::{AuditIntent, AuditedNotice, BeginOptions, RequestError, StoredRequest};
+use serde_json::json;
 
 use super::not_bulk;
 use crate::{
@@ -106,6 +109,7 @@ impl Services {
             stored.end(RequestState::Started, None, now);
             events.push(event::by_server(&stored.request, NoticeKind::Started, now));
         }
+        events.push(item_event(&stored.request, &plan, now));
         stored.due_at = Some(now);
         stored.request.expires_at = now.plus_ms(MAX_IDLE_MS);
         let reason = stored.request.reason.clone();
@@ -148,6 +152,34 @@ fn ensure_startable(request: &ChangeRequest, item: &BulkItem, plan: &Plan, now: 
     }
     let new_warning = || item.new_warnings(plan).into_iter().next().map(|fact| Cause::NewWarning { fact: Box::new(fact) });
     Cause::from_guards(&plan.guards).or_else(new_warning).map_or(Ok(()), Err)
+}
+
+/// Records in an ensemble's own audit who approved its change, and tells its receivers if an emergency skipped its window.
+///
+/// It names no other ensemble, because its readers may not see those.
+fn item_event(request: &ChangeRequest, plan: &Plan, at: Timestamp) -> AuditedNotice {
+    let is_outside_window = plan.policy.as_ref().is_some_and(|decision| decision.timing() != Timing::Open);
+    let emergency = request.emergency.as_ref().filter(|_| is_outside_window);
+    let action = request.subject.audit_action();
+    let state = json!({
+        "request": request.id,
+        "action": action,
+        "requested_by": request.requested_by,
+        "approved_by": request.approval.as_ref().map(|approval| &approval.by),
+        "emergency": emergency,
+    });
+    let audit = AuditIntent { after: Some(state.to_string()), ..event::by_server(request, NoticeKind::Started, at).audit };
+    let notice = emergency.map(|emergency| Notice {
+        kind: NoticeKind::Overridden,
+        at,
+        scope: Scope::Ensemble(plan.ensemble.clone()),
+        request: None,
+        operation: None,
+        actor: emergency.by.clone(),
+        action,
+        reason: emergency.comment.clone(),
+    });
+    AuditedNotice { audit: audit.with_ensemble(&plan.ensemble), notices: notice.into_iter().collect() }
 }
 
 fn retry_time(cause: &Cause, now: Timestamp) -> Timestamp {
