@@ -156,6 +156,12 @@ impl BulkChange {
         self.ensembles().all(|name| rights.may(verb, name))
     }
 
+    /// Returns whether the rights suffice for a control. An approver can stop the change, but not resume it.
+    pub fn may_control(&self, rights: &Rights, control: ControlRequest) -> bool {
+        self.is_granted(rights, self.action.descriptor().verb)
+            || (control != ControlRequest::Continue && self.is_granted(rights, Verb::Approve))
+    }
+
     pub fn count(&self, state: ItemState) -> usize {
         self.items.iter().filter(|item| item.state == state).count()
     }

@@ -3,7 +3,8 @@ use super::{
     *,
 };
 use crate::{
-    QuorumBar,
+    QuorumBar, Role,
+    access::Binding,
     plan::{Guard, PlanVerdict, PlannedStep, Step},
 };
 
@@ -77,6 +78,19 @@ fn cancelling_leaves_running_items() {
     assert_eq!(change.items.iter().map(|item| item.state).collect::<Vec<_>>(), [Succeeded, Running, Cancelled]);
     assert!(!change.is_finished());
     assert_eq!(change.controls(), []);
+}
+
+#[test]
+fn approver_of_every_ensemble_can_stop_but_not_resume() {
+    for (role, scope, expected) in [
+        (Role::Operator, "alpha", [true; 3]),
+        (Role::Approver, "alpha", [true, false, true]),
+        (Role::Viewer, "alpha", [false; 3]),
+        (Role::Admin, "alpha/orders/zk0", [false; 3]),
+    ] {
+        let rights = Rights::new(vec![Binding { role, scope: scope.parse().unwrap() }]);
+        assert_eq!(ControlRequest::ALL.map(|control| change(&[Running, Waiting]).may_control(&rights, control)), expected, "{role:?}");
+    }
 }
 
 #[test]

@@ -49,8 +49,8 @@ impl Services {
         let mut request = self.visible_request(cx, id).await?.request;
         let bulk = request.subject.bulk_mut().ok_or_else(not_bulk)?;
         let operations = self.observe_bulk(bulk).await?;
-        let may_control = request.state == RequestState::Started && bulk.is_granted(&cx.rights(), bulk.action.descriptor().verb);
-        let controls = if may_control { bulk.controls() } else { Vec::new() };
+        let mut controls = bulk.controls();
+        controls.retain(|control| request.state == RequestState::Started && bulk.may_control(&cx.rights(), *control));
         Ok(BulkProgress { request, operations, controls, now: self.clock.now() })
     }
 
@@ -69,7 +69,9 @@ impl Services {
 
     fn apply_control(&self, cx: &RequestContext, stored: &mut StoredRequest, control: ControlRequest) -> Result<AuditIntent> {
         let request = &mut stored.request;
-        if let Some(verb) = request.subject.missing_verb(&cx.rights()) {
+        let rights = cx.rights();
+        let may_control = request.subject.bulk().is_some_and(|bulk| bulk.may_control(&rights, control));
+        if !may_control && let Some(verb) = request.subject.missing_verb(&rights) {
             // This fails too, and audits the denial.
             cx.authorize_within(verb, &request.scope)?;
         }
