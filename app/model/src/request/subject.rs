@@ -115,8 +115,12 @@ impl Subject {
 
     /// Returns why a fresh plan is not for the requested change, if it isn't.
     pub fn mismatch(&self, plan: &Plan) -> Option<Cause> {
+        let is_lost_adoption =
+            |fact: &GuardFact| matches!(fact, GuardFact::VolumesTakenOver { .. }) && plan.guards.iter().all(|guard| guard.fact != *fact);
         match self {
             Self::Operation { uid, .. } if *uid != plan.uid => Some(Cause::EnsembleGone),
+            // Without the volumes that it was to adopt, a new ensemble would start empty.
+            Self::Operation { warnings, .. } if warnings.iter().any(is_lost_adoption) => Some(Cause::ChangeDiffers),
             Self::Operation { intent, .. } if *intent == plan.intent => None,
             _ => Some(Cause::ChangeDiffers),
         }

@@ -10,8 +10,12 @@ use crate::{
 
 /// How far ahead a change can be scheduled.
 pub const MAX_DAYS_AHEAD: u16 = 90;
-/// How long a request waits for its approval, and then for a chance to start.
-const MAX_WAIT_MS: i64 = 7 * DAY;
+/// How long a request waits for its approval.
+const APPROVAL_WAIT_MS: i64 = 7 * DAY;
+/// How long an emergency waits for its approval. It must not outlive its incident.
+const EMERGENCY_WAIT_MS: i64 = 4 * HOUR;
+/// How long an approved request waits for a chance to start. One that misses a weekly window gets the next.
+const START_WAIT_MS: i64 = 8 * DAY;
 /// How late a change may start after its chosen time. One that was meant for the night must not run at noon.
 const MAX_DELAY_MS: i64 = HOUR;
 
@@ -28,6 +32,12 @@ pub struct SubmitOptions {
 impl SubmitOptions {
     pub fn accepts_request(&self) -> bool {
         self.allow_request || self.start != StartTime::Now
+    }
+
+    /// Returns when a request that was filed at `filed_at` expires without an approval.
+    pub fn approval_deadline(&self, filed_at: Timestamp) -> Timestamp {
+        let wait_ms = if self.emergency.is_some() { EMERGENCY_WAIT_MS } else { APPROVAL_WAIT_MS };
+        self.start.start_deadline(filed_at).min(filed_at.plus_ms(wait_ms))
     }
 }
 
@@ -49,16 +59,11 @@ impl StartTime {
         if let Self::At(at) = self { Some(at) } else { None }
     }
 
-    /// Returns when a request that was filed at `filed_at` expires without an approval.
-    pub fn approval_deadline(self, filed_at: Timestamp) -> Timestamp {
-        self.start_deadline(filed_at).min(filed_at.plus_ms(MAX_WAIT_MS))
-    }
-
     /// Returns when an approved request expires, if its first chance to start is at `opening`.
     pub const fn start_deadline(self, opening: Timestamp) -> Timestamp {
         match self {
             Self::At(at) => at.plus_ms(MAX_DELAY_MS),
-            Self::Now | Self::NextWindow => opening.plus_ms(MAX_WAIT_MS),
+            Self::Now | Self::NextWindow => opening.plus_ms(START_WAIT_MS),
         }
     }
 }
@@ -92,13 +97,19 @@ mod tests {
     fn deadlines_follow_start_time() {
         let at = Timestamp::from_ms;
         for (start, approval, latest_start) in [
-            (StartTime::Now, 7 * DAY, 27 * DAY),
-            (StartTime::NextWindow, 7 * DAY, 27 * DAY),
+            (StartTime::Now, 7 * DAY, 28 * DAY),
+            (StartTime::NextWindow, 7 * DAY, 28 * DAY),
             (StartTime::At(at(DAY)), DAY + HOUR, DAY + HOUR),
             (StartTime::At(at(30 * DAY)), 7 * DAY, 30 * DAY + HOUR),
         ] {
-            assert_eq!(start.approval_deadline(at(0)), at(approval), "{start:?}");
+            assert_eq!(SubmitOptions { start, ..SubmitOptions::default() }.approval_deadline(at(0)), at(approval), "{start:?}");
             assert_eq!(start.start_deadline(at(20 * DAY)), at(latest_start), "{start:?}");
         }
+    }
+
+    #[test]
+    fn pending_emergency_expires_within_hours() {
+        let options = SubmitOptions { emergency: Some("INC-1".into()), ..SubmitOptions::default() };
+        assert_eq!(options.approval_deadline(Timestamp::from_ms(0)), Timestamp::from_ms(4 * HOUR));
     }
 }

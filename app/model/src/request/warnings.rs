@@ -9,10 +9,18 @@ use crate::{
 
 /// Returns the warnings that a person must accept.
 ///
-/// Pauses for elections come and go with the leader, and an image that may have to be pulled only costs time.
+/// Pauses for elections come and go with the leader, and image pulls with the nodes.
 pub fn of(plan: &Plan) -> impl Iterator<Item = &GuardFact> {
     let warnings = plan.guards.iter().filter(|guard| guard.outcome == GuardOutcome::Warns).map(|guard| &guard.fact);
-    warnings.filter(|fact| !matches!(fact, GuardFact::WritesPause { .. } | GuardFact::LeaderNotLast { .. } | GuardFact::ImagePull { .. }))
+    warnings.filter(|fact| {
+        !matches!(
+            fact,
+            GuardFact::WritesPause { .. }
+                | GuardFact::LeaderNotLast { .. }
+                | GuardFact::ImagePull { .. }
+                | GuardFact::ImagePullRequired { always: false, .. }
+        )
+    })
 }
 
 /// Returns whether one of `accepted` is the same warning.

@@ -8,14 +8,15 @@ use menagerie_model::{
     audit::AuditAction,
     error::AppError,
     notice::NoticeKind,
-    request::{Cause, Decision, RequestAction, RequestId, RequestState, Subject},
+    policy::Timing,
+    request::{Cause, ChangeRequest, Decision, RequestAction, RequestId, RequestState, Subject},
 };
 use menagerie_store::{AuditIntent, RequestEffect, RequestError, StoredRequest};
 use tracing::error;
 
 use super::{
     event,
-    file::{principal, schedule},
+    file::{ensure_schedulable, principal, schedule},
     review::{self, Review},
 };
 use crate::{Services, operation::validate_reason};
@@ -109,6 +110,7 @@ impl Services {
             let audit = AuditIntent::new(cx, AuditAction::BindRole, now).with_reason(&stored.request.reason);
             return Ok(Some(RequestEffect::Grant(role, Box::new(audit))));
         }
+        self.ensure_opening(&stored.request, &review).await?;
         schedule(stored, review.decision.as_ref(), now);
         let Some(plan) = &review.plan else { return Ok(None) };
         let new_warnings = stored.request.subject.new_warnings(plan);
@@ -117,6 +119,18 @@ impl Services {
         }
         stored.request.subject.accept_warnings(new_warnings);
         self.reservation_for(plan).await
+    }
+
+    /// Fails if windows or freezes have changed so that the approved request could only expire.
+    async fn ensure_opening(&self, request: &ChangeRequest, review: &Review) -> Result<()> {
+        let Some(decision) = review.decision.as_ref().filter(|_| request.emergency.is_none()) else { return Ok(()) };
+        let start = request.start.time().map(|at| at.max(self.clock.now()));
+        ensure_schedulable(match (start, &review.plan, &request.subject) {
+            (Some(at), Some(plan), _) => self.policy_timing(&plan.ensemble, &[plan.intent.action().into()], plan.estimate_s(), at).await?,
+            (Some(at), _, Subject::Direct(change)) => self.direct_timing(change, at).await?,
+            _ if decision.timing() == Timing::NoOpening => Timing::NoOpening,
+            _ => Timing::Open,
+        })
     }
 
     /// Reviews a pending request, and ends it if it no longer describes a possible change.

@@ -66,7 +66,7 @@ impl Services {
     pub(super) async fn pending_request(&self, cx: &RequestContext, subject: Subject, reason: &str) -> Result<StoredRequest> {
         let id = Uuid::now_v7();
         let now = self.clock.now();
-        let expires_at = cx.submit.start.approval_deadline(now);
+        let expires_at = cx.submit.approval_deadline(now);
         let emergency =
             cx.submit.emergency.as_ref().map(|reason| Decision { by: cx.actor.clone(), at: now, comment: reason.trim().into() });
         let request = ChangeRequest {

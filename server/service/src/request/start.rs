@@ -4,10 +4,11 @@ use std::{convert::Infallible, sync::Arc, time::Duration};
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    Timestamp,
+    Health, Timestamp,
     direct_change::DirectChange,
     notice::NoticeKind,
-    request::{Cause, RequestState, Subject},
+    plan::{GuardFact, Intent, Plan},
+    request::{Cause, ChangeRequest, RequestState, Subject},
     timestamp::MINUTE,
 };
 use menagerie_store::{BeginOptions, RequestError, StoredRequest};
@@ -30,6 +31,8 @@ const RETRY_MS: i64 = 5_000;
 const WINDOW_RETRY_MS: i64 = MINUTE;
 /// How long after its last heartbeat a direct change counts as interrupted.
 const HEARTBEAT_TIMEOUT_MS: i64 = 2 * MINUTE;
+/// How long a decision counts as made on the current plan.
+const RECENT_DECISION_MS: i64 = MINUTE;
 const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(15);
 
 impl Services {
@@ -117,10 +120,28 @@ impl Services {
             }
         }
         self.ensure_unblocked(stored, &review).await?;
+        if review.plan.as_ref().is_some_and(|plan| self.risks_unseen_clients(request, plan)) {
+            return Err(Cause::Blocked { fact: Box::new(GuardFact::StateUnknown) });
+        }
         match review.plan.as_ref().and_then(|plan| request.subject.new_warnings(plan).into_iter().next()) {
             Some(fact) => Err(Cause::NewWarning { fact: Box::new(fact) }),
             None => Ok(review),
         }
+    }
+
+    /// Returns whether a deletion or stop lacks its warning about clients only because they haven't been counted, as on a new replica.
+    ///
+    /// A person may go ahead without the count, as they can without a request. An unattended start may not.
+    fn risks_unseen_clients(&self, request: &ChangeRequest, plan: &Plan) -> bool {
+        let Ok(status) = self.status_of(&plan.ensemble) else { return false };
+        // The plan's total leaves out members that haven't responded.
+        let is_idle = status.members.iter().all(|member| member.clients() == Some(0));
+        let is_counted =
+            plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::ClientsConnected { clients } if clients > 0 || is_idle));
+        let is_stopped = status.health == Health::Stopped;
+        let mut decisions = request.approval.iter().chain(&request.emergency);
+        let is_attended = decisions.any(|decision| plan.planned_at < decision.at.plus_ms(RECENT_DECISION_MS));
+        matches!(plan.intent, Intent::Delete { .. } | Intent::Stop) && !is_counted && !is_stopped && !is_attended
     }
 
     async fn start_request(self: &Arc<Self>, mut stored: StoredRequest, review: Review) -> Result<()> {

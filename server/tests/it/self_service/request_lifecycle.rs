@@ -198,6 +198,12 @@ async fn start_checks_warnings_policy_and_rights_again() {
     team.forget_warnings().await;
     assert_eq!(outdated_by(&mei, &id).await, "new_warning");
 
+    let id = approved("adopting").await;
+    let adopt = r#"update change_request set subject = jsonb_insert(subject, '{operation,warnings,0}',
+        '{"VolumesTakenOver": {"claims": ["data-adopting-0"], "known": true}}') where ended_at is null"#;
+    team.database.pool.execute(adopt).await.unwrap();
+    assert_eq!(outdated_by(&mei, &id).await, "change_differs", "the volumes are gone");
+
     let id = approved("banned").await;
     team.set_policy(Rule::Forbidden, &[]).await;
     assert_eq!(outdated_by(&mei, &id).await, "blocked");
@@ -221,7 +227,10 @@ async fn start_checks_warnings_policy_and_rights_again() {
 async fn freeze_holds_requests_but_not_an_emergency() {
     let team = Team::new().await;
     let mei = team.person("mei", "operator").await;
+    let lin = team.person("lin", "approver").await;
+    let before_freeze = team.file_for_tomorrow(&mei, "early").await;
     team.set_policy(Rule::Free, &[&format!("{}..{}", &team.in_days(-1)[..10], &team.in_days(20)[..10])]).await;
+    assert_eq!(lin.decide("approve", &before_freeze).await, "outside_window");
     for path in ["/ensembles".to_owned(), format!("/ensembles?startAt={}", team.in_days(1))] {
         assert_eq!(mei.api.post(&path, &team.creation("zk")).await.1["kind"], "outside_window", "{path}");
     }
