@@ -1,5 +1,7 @@
 //! The znode data and ACLs of requested changes. A trigger erases them when their request ends.
 
+use menagerie_model::{EnsembleName, Timestamp};
+use serde_json::json;
 use sqlx::PgConnection;
 use uuid::Uuid;
 
@@ -15,6 +17,16 @@ impl Store {
     pub async fn find_payload(&self, request: Uuid) -> Result<Option<String>> {
         let query = sqlx::query_scalar!("select payload from request_payload where request = $1", request);
         run_query("read the data of a request", query.fetch_optional(&self.pool)).await
+    }
+
+    /// Returns the times of an ensemble's backups that open requests want to restore.
+    pub async fn requested_backups(&self, source: &EnsembleName) -> Result<Vec<Timestamp>> {
+        let query = sqlx::query_scalar!(
+            r#"select (subject #>> '{direct,effect,restore,backup_at}')::bigint as "at!" from change_request
+               where due_at is not null and subject #> '{direct,effect,restore,source}' = $1::text::jsonb"#,
+            json!(source).to_string(),
+        );
+        Ok(run_query("read the requested restores", query.fetch_all(&self.pool)).await?.into_iter().map(Timestamp::from_ms).collect())
     }
 
     /// Erases a payload and returns it. Only one caller gets it.

@@ -106,7 +106,11 @@ impl Services {
         for at in retention::before_drops(&self.current_backups(name).await?, keep) {
             self.store.mark_backup_before_drop(name, at).await?;
         }
-        for at in retention::expired(&self.current_backups(name).await?, keep, &unchecked) {
+        let mut in_use = self.store.requested_backups(name).await?;
+        let restores = self.store.restores(name).await?;
+        in_use.extend(restores.iter().filter(|restore| restore.state == BackupState::Running).map(|restore| restore.backup_at));
+        let expired = retention::expired(&self.current_backups(name).await?, keep, &unchecked);
+        for at in expired.into_iter().filter(|at| !in_use.contains(at)) {
             self.archive()?
                 .remove(&archive_key(name, at))
                 .await

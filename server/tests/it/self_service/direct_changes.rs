@@ -315,6 +315,10 @@ async fn backups_follow_their_schedule_and_restore_after_approval() {
     assert!(team.server.get(&TestServer::location(&refused)).await.text().await.unwrap().contains("#platform"));
     team.set_rules(&[(PolicyAction::ZnodeWrite, Rule::Forbidden)]).await;
     let request = team.file(&format!("{url}/restores"), &json!({"into": name, "reason": "x"})).await;
+    // Retention keeps one backup by now, besides the one that the request needs.
+    create(&client, "/later").await;
+    back_up(2).await;
+    client.delete("/later", None).await.unwrap();
     assert_eq!(client.check_stat("/app").await.unwrap(), None);
     team.approve(&request).await;
     team.expect_end(&request, "done").await;
