@@ -188,7 +188,7 @@ pub enum DataPreview {
     Diff(Vec<DiffLine>),
     /// Binary or long data, which the approver can compare with a file by its hash.
     Hashed { bytes: u64, sha256: String },
-    /// An ACL keeps the data from this user.
+    /// The user is neither the requester nor an approver, or an ACL keeps the data from them.
     Hidden { bytes: u64 },
 }
 

@@ -109,7 +109,7 @@ pub struct RequestedWrite {
     pub diff: Vec<String>,
     /// The size of new data that has no diff.
     pub bytes: Option<u64>,
-    /// The hash of new data that has no diff, unless an ACL hides the data.
+    /// The hash of new data that has no diff, unless the data is hidden from the caller.
     pub sha256: Option<String>,
     /// The change of the ACL, in the format of `diff`. Digests are masked.
     pub acl: Vec<String>,
@@ -127,7 +127,7 @@ impl RequestedWrite {
         lines.extend(self.diff.iter().map(|line| format!("  {line}")));
         lines.extend(self.bytes.map(|bytes| match &self.sha256 {
             Some(hash) => format!("  {bytes} bytes, SHA-256 {hash}"),
-            None => format!("  {bytes} bytes, hidden by an ACL"),
+            None => format!("  {bytes} bytes, hidden from you"),
         }));
         lines.extend(self.acl.iter().map(|line| format!("  ACL {line}")));
         lines

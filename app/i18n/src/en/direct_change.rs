@@ -29,7 +29,7 @@ pub const DIRECT_CHANGE: DirectChangeMessages = DirectChangeMessages {
     data: "Data",
     no_data: "No data",
     hashed: |size| format!("{size} of data that can't be shown as a diff. SHA-256:"),
-    hidden: |size| format!("{size} of data that an ACL hides from you."),
+    hidden: |size| format!("{size} of data. Only the requester and approvers see it, if the ACL lets them."),
     counters: |parents| format!("Also advances the sequence counters of up to {}.", count(parents, "znode", "znodes")),
     backup_znodes: "Znodes in the backup",
 };

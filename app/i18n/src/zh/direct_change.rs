@@ -28,7 +28,7 @@ pub const DIRECT_CHANGE: DirectChangeMessages = DirectChangeMessages {
     data: "数据",
     no_data: "无数据",
     hashed: |size| format!("{size} 数据，无法显示差异。SHA-256："),
-    hidden: |size| format!("{size} 数据，ACL 不允许查看。"),
+    hidden: |size| format!("{size} 数据。仅申请人和审批人可在 ACL 允许时查看。"),
     counters: |parents| format!("同时推进最多 {} 个 znode 的序列计数器。", thousands(parents)),
     backup_znodes: "备份中的 znode",
 };

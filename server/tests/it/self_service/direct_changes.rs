@@ -177,6 +177,8 @@ async fn approved_znode_change_is_applied_and_its_data_erased() {
     let form = [("path", path.as_str()), ("data", "open-sesame"), ("version", "0"), ("reason", "CHG-7")];
     let request = TestServer::location(&team.server.post(&format!("{}/znodes/write", tree.url), &form).await);
     assert!(team.approver.get_text(&request).await.contains("open-sesame"));
+    let page = signed_in_user(&team.server, "ana", "viewer", "*").await.get_text(&request).await;
+    assert!(page.contains("Only the requester and approvers") && !page.contains("open-sesame"), "{page}");
     let neighbour = signed_in_user(&team.server, "li", "editor", &format!("*:{}", tree.path("other"))).await;
     assert_eq!(neighbour.get(&request).await.status(), 404);
     assert_eq!(tree.text("a").await.unwrap(), "old");

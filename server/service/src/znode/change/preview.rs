@@ -1,9 +1,11 @@
 //! Compares requested writes with the current znodes, for their approver.
 //!
-//! Znodes are read with the viewer's credentials, and new data is shown only if those could read it afterwards.
+//! New data is shown only to the requester and to approvers, so that declining a copy keeps its source private. Even they see it only if
+//! their credentials could read it afterwards.
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
+    Verb,
     direct_change::{DataPreview, DirectPreview, WriteKind, WritePreview, ZnodeEffect},
     plan::DiffLine,
     znode::{Acl, change::ZnodeMode},
@@ -40,10 +42,11 @@ impl Services {
     ) -> Result<DirectPreview> {
         let name = &preview.change.ensemble;
         let are_acls_skipped = self.are_acls_skipped(name);
+        let shows_data = cx.account() == requested.requester || cx.rights().may(Verb::Approve, name);
         let read = || async {
             let session = self.session(cx, name, &effect.path).await?;
             requested.check_versions(&session).await?;
-            Previewer { session: &session, are_acls_skipped, remaining_bytes: MAX_COMPARED_BYTES }.list(&requested.writes).await
+            Previewer { session: &session, are_acls_skipped, shows_data, remaining_bytes: MAX_COMPARED_BYTES }.list(&requested.writes).await
         };
         let writes = self.retry_if_lost(name, read).await.map_err(|error| error.into_error(name, &effect.path))?;
         let omitted = (requested.writes.len() - writes.len()) as u64;
@@ -54,6 +57,7 @@ impl Services {
 struct Previewer<'a> {
     session: &'a Session,
     are_acls_skipped: bool,
+    shows_data: bool,
     remaining_bytes: usize,
 }
 
@@ -107,7 +111,7 @@ impl Previewer<'_> {
     /// Describes new data. `current` is `None` if the viewer can't read the znode.
     fn compare(&mut self, current: Option<&[u8]>, new: &[u8]) -> DataPreview {
         let bytes = new.len() as u64;
-        let Some(current) = current else { return DataPreview::Hidden { bytes } };
+        let Some(current) = current.filter(|_| self.shows_data) else { return DataPreview::Hidden { bytes } };
         if let Some(remaining) = self.remaining_bytes.checked_sub(current.len() + new.len())
             && let Some((current, new)) = as_text(current).zip(as_text(new))
         {

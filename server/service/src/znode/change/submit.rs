@@ -21,6 +21,7 @@ use menagerie_zookeeper::{
 };
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use uuid::Uuid;
 
 use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked, undo::raise_counters};
 use crate::{Services, audited::Change, direct_change::Handling};
@@ -32,6 +33,7 @@ pub(crate) struct RequestedWrites {
     pub(super) counters: Vec<(ZnodePath, u32)>,
     /// If this is `None`, the approver was promised an undo.
     pub(super) no_undo: Option<NoUndo>,
+    pub(super) requester: Uuid,
     result_path: ZnodePath,
     details: Value,
     undoes: Option<i64>,
@@ -71,6 +73,7 @@ impl Services {
             writes,
             counters: record.counters.into_iter().map(|counter| (counter.parent, counter.next)).collect(),
             no_undo,
+            requester: cx.account(),
             result_path: record.path,
             details: record.details,
             undoes: record.undoes,
@@ -260,6 +263,7 @@ mod tests {
     fn stored_payload_keeps_its_format() {
         let stored = concat!(
             r#"{"writes":[{"set":{"path":"/a","data":"eA==","version":3}}],"counters":[["/a",7]],"no_undo":"secret","#,
+            r#""requester":"0199c0de-0000-7000-8000-000000000001","#,
             r#""result_path":"/a","details":{"znode":"/a"},"undoes":12,"cleared_children":null}"#
         );
         assert_eq!(serde_json::to_string(&serde_json::from_str::<RequestedWrites>(stored).unwrap()).unwrap(), stored);
