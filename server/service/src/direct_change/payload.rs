@@ -19,13 +19,13 @@ impl Services {
 
     pub(super) async fn load_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
         let stored = self.store.find_payload(request).await?;
-        stored.and_then(|stored| decode(self.credentials.cipher(), &stored)).ok_or_else(unreadable)
+        decode(self.credentials.cipher(), &stored.ok_or_else(erased)?).ok_or_else(unreadable)
     }
 
     /// Loads a payload and erases it, so that it can't be applied again.
     pub(super) async fn take_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
         let stored = self.store.take_payload(request).await?;
-        stored.and_then(|stored| decode(self.credentials.cipher(), &stored)).ok_or_else(unreadable)
+        decode(self.credentials.cipher(), &stored.ok_or_else(erased)?).ok_or_else(unreadable)
     }
 }
 
@@ -46,8 +46,13 @@ fn decode<T: DeserializeOwned>(cipher: Option<&Cipher>, stored: &str) -> Option<
     }
 }
 
+fn erased() -> Error {
+    Error::new(AppError::PlanOutdated, "could not read the data of a request: it has been erased")
+}
+
+/// An internal error leaves the request open for a replica that can read it.
 fn unreadable() -> Error {
-    Error::new(AppError::PlanOutdated, "could not read the data of a request: it was erased, or written with another key or release")
+    Error::internal("could not read the data of a request: it was written with another encryption key or release")
 }
 
 #[cfg(test)]
