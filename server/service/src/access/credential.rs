@@ -129,6 +129,7 @@ impl Services {
     /// Lets a credential be used for an ensemble that appeared after it was added.
     pub async fn confirm_credential(&self, cx: &RequestContext, id: &CredentialId, ensemble: &str) -> Result<()> {
         let credential = self.find_credential(cx, id)?;
+        cx.authorize_grant(&credential.scope)?;
         let found = self.ensembles_in(&credential.scope).into_iter().find(|(name, _)| name.to_string() == ensemble.trim());
         let (name, uid) = found.ok_or_else(|| validate::not_offered(Field::Scope, ensemble))?;
         let mut after = audit_json(&credential);
@@ -151,7 +152,7 @@ impl Services {
     pub async fn add_credential(&self, cx: &RequestContext, form: &CredentialForm, secrets: &Secrets) -> Result<CredentialId> {
         cx.authorize_somewhere(Verb::Admin)?;
         let credential = parse_form(form)?;
-        cx.authorize_within(Verb::Admin, &credential.scope)?;
+        cx.authorize_grant(&credential.scope)?;
         let password = if credential.scheme.needs_secret() { Some(self.encrypt_secret(&credential, secrets)?) } else { None };
         let id = Uuid::now_v7();
         let intent = AuditIntent::new(cx, AuditAction::AddCredential, self.clock.now()).with_change(None, Some(audit_json(&credential)));
