@@ -46,7 +46,12 @@ impl Services {
         actions: &[PolicyAction],
         version: Option<&str>,
     ) -> Result<Option<PolicyDecision>> {
-        or_unavailable(self.evaluate_policies(name, &ProposedChange::new(actions, version), None).await)
+        self.decide_change(name, &ProposedChange::new(actions, version)).await
+    }
+
+    /// Like [`Self::policy_decision`], for a change that takes time.
+    pub(crate) async fn decide_change(&self, name: &EnsembleName, change: &ProposedChange<'_>) -> Result<Option<PolicyDecision>> {
+        or_unavailable(self.evaluate_policies(name, change, None).await)
     }
 
     /// Returns when a change could start, from `at` on.
