@@ -16,16 +16,20 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, Timestamp, Verb,
+    EnsembleName, EnsembleStatus, Health, Timestamp, Verb,
     direct_change::{DirectChange, DirectPreview, Effect},
     error::AppError,
     fleet::object_action::ObjectAction,
-    policy::{PolicyAction, PolicyDecision, Timing},
+    plan::GuardFact,
+    policy::{PolicyAction, PolicyDecision, ProposedChange, Timing},
     request::Submitted,
 };
 use uuid::Uuid;
 
 use crate::{Services, audited::Change, request::Admission};
+
+/// The time that an operator is assumed to take for each member after a package update, which has no plan to estimate it.
+const MEMBER_RESTART_S: u32 = 60;
 
 /// What happens to a change that the policies don't refuse.
 #[must_use]
@@ -90,13 +94,9 @@ impl Services {
 
     /// Returns when a change could start, from `at` on.
     pub(crate) async fn direct_timing(&self, change: &DirectChange, at: Timestamp) -> Result<Timing> {
-        let action = match change.effect {
-            Effect::Znodes(_) => PolicyAction::ZnodeWrite,
-            Effect::Restore { .. } => PolicyAction::Restore,
-            Effect::RemoveVolumes { .. } | Effect::Hide { .. } => PolicyAction::Delete,
-            Effect::UpdatePackage { .. } => PolicyAction::Upgrade,
-        };
-        self.policy_timing(&change.ensemble, &[action], 0, at).await
+        let name = &change.ensemble;
+        let estimate_s = if matches!(change.effect, Effect::UpdatePackage { .. }) { self.package_estimate_s(name)? } else { 0 };
+        self.policy_timing(name, &ProposedChange::from_effect(&change.effect).actions, estimate_s, at).await
     }
 
     /// Decides on writes that need these verbs.
@@ -124,7 +124,13 @@ impl Services {
     /// Decides on a package update. The new package installs its image for the ensemble's current ZooKeeper version.
     pub(crate) async fn package_decision(&self, name: &EnsembleName) -> Result<Option<PolicyDecision>> {
         let version = self.status_of(name)?.version.clone().unwrap_or_default();
-        self.policy_decision(name, &[PolicyAction::Upgrade], Some(&version)).await
+        let mut change = ProposedChange::new(&[PolicyAction::Upgrade], Some(&version));
+        change.estimate_s = self.package_estimate_s(name)?;
+        self.decide_change(name, &change).await
+    }
+
+    fn package_estimate_s(&self, name: &EnsembleName) -> Result<u32> {
+        Ok(u32::from(self.status_of(name)?.replicas) * MEMBER_RESTART_S)
     }
 
     /// Describes what an open request would do now. Fails if its target has changed.
@@ -152,6 +158,7 @@ impl Services {
             Effect::Restore { source, backup_at } => self.check_requested_restore(cx, source, *backup_at, name).await.map(drop),
             Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => match self.running_operation(name) {
                 Some(operation) => Err(Error::new(AppError::Busy { operation }, format!("could not change `{name}`"))),
+                None if matches!(change.effect, Effect::UpdatePackage { .. }) => ensure_voters_serve(&*self.status_of(name)?),
                 None => Ok(()),
             },
         }
@@ -217,6 +224,19 @@ impl Services {
         };
         if is_unchanged { Ok(()) } else { Err(error(AppError::PlanOutdated)) }
     }
+}
+
+/// Holds back an unattended package update while a voter is down, because the operator restarts members without checking the quorum.
+fn ensure_voters_serve(status: &EnsembleStatus) -> Result<()> {
+    let down = status.members.iter().find(|member| member.votes() && !member.keeps_serving());
+    let fact = match (status.health, down) {
+        (Health::Stopped, _) => return Ok(()),
+        (Health::Unknown, _) => GuardFact::StateUnknown,
+        (_, Some(voter)) => GuardFact::VoterDown { myid: voter.myid, cause: None },
+        (Health::NoQuorum, None) => GuardFact::OneLeader { leader: None },
+        (_, None) => return Ok(()),
+    };
+    Err(Error::new(AppError::Blocked { fact: Box::new(fact) }, format!("could not update the package of `{}` now", status.name)))
 }
 
 /// Builds the error for a start time on a change that no policy restricts, and that therefore has no request.
