@@ -82,7 +82,7 @@ fn notices(request: &ChangeRequest, kind: NoticeKind, actor: &str, reason: &str,
     };
     // A receiver of a wider scope gets every copy, so a bulk change tells each namespace only what its people may have to act on.
     match (request.subject.bulk(), kind) {
-        (Some(bulk), NoticeKind::Requested | NoticeKind::Overridden | NoticeKind::Failed) => {
+        (Some(bulk), NoticeKind::Requested | NoticeKind::Overridden | NoticeKind::Failed | NoticeKind::Expired | NoticeKind::Outdated) => {
             let namespaces: BTreeSet<_> = bulk.ensembles().map(|name| (name.cluster.clone(), name.namespace.clone())).collect();
             namespaces.into_iter().map(|(cluster, namespace)| notice(Scope::Namespace(cluster, namespace))).collect()
         }
