@@ -39,6 +39,10 @@ const UNTRANSLATED_TERMS: &[&str] = &[
     "XML",
     "Protocol Buffers",
     "URL",
+    "CPU",
+    "Slack",
+    "Teams",
+    "Alertmanager",
 ];
 
 /// Returns the string literals in a language's sources, as `(file name, text)`.
