@@ -8,19 +8,19 @@ use crate::{
 };
 
 /// Returns the warnings that a person must accept.
-///
-/// Pauses for elections come and go with the leader, and image pulls with the nodes.
 pub fn of(plan: &Plan) -> impl Iterator<Item = &GuardFact> {
-    let warnings = plan.guards.iter().filter(|guard| guard.outcome == GuardOutcome::Warns).map(|guard| &guard.fact);
-    warnings.filter(|fact| {
-        !matches!(
-            fact,
-            GuardFact::WritesPause { .. }
-                | GuardFact::LeaderNotLast { .. }
-                | GuardFact::ImagePull { .. }
-                | GuardFact::ImagePullRequired { always: false, .. }
-        )
-    })
+    plan.guards.iter().filter(|guard| guard.outcome == GuardOutcome::Warns && !is_incidental(&guard.fact)).map(|guard| &guard.fact)
+}
+
+/// Pauses for elections come and go with the leader, and image pulls with the nodes.
+const fn is_incidental(warning: &GuardFact) -> bool {
+    matches!(
+        warning,
+        GuardFact::WritesPause { .. }
+            | GuardFact::LeaderNotLast { .. }
+            | GuardFact::ImagePull { .. }
+            | GuardFact::ImagePullRequired { always: false, .. }
+    )
 }
 
 /// Returns whether one of `accepted` is the same warning.
@@ -63,6 +63,19 @@ mod tests {
             (ClientsConnected { clients: 3 }, SingleMemberOutage, false),
         ] {
             assert_eq!(is_accepted(&fresh, &[accepted]), is_same, "{fresh:?}");
+        }
+    }
+
+    #[test]
+    fn new_leader_or_node_adds_no_warning() {
+        let pull = |always| GuardFact::ImagePullRequired { image: "zookeeper:3.9.4".into(), always };
+        for (warning, expected) in [
+            (GuardFact::WritesPause { seconds: 2 }, true),
+            (pull(false), true),
+            (pull(true), false),
+            (GuardFact::ClientsConnected { clients: 1 }, false),
+        ] {
+            assert_eq!(is_incidental(&warning), expected, "{warning:?}");
         }
     }
 }

@@ -6,8 +6,9 @@ use menagerie_model::{
     Role,
     access::{AccountForm, AccountId, Binding, TokenForm},
     action::ActionKind,
+    plan::GuardFact,
     policy::{Policy, Rule},
-    request::{RequestId, RequestState, page::RequestQuery},
+    request::{Cause, RequestId, RequestState, page::RequestQuery},
     timestamp::DAY,
 };
 use menagerie_store::{AuditIntent, BeginError, BeginOptions, NewOperation};
@@ -292,4 +293,35 @@ async fn retry_finds_request_whose_response_was_lost() {
         set status = null, content_type = null, location = null, body = null, taken_at = taken_at - interval '5 minutes'";
     team.database.pool.execute(lose_response).await.unwrap();
     assert_eq!(send().await["id"], first["id"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn scheduled_deletion_waits_while_clients_are_uncounted() {
+    let team = Team::new().await;
+    let services = &team.server.app.services;
+    let mei = team.person("mei", "operator").await;
+    // No node takes the pod, so no member ever reports its clients.
+    let labels = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk"});
+    let container = json!({"name": "zookeeper", "image": "zookeeper:3.9.4",
+        "ports": [{"containerPort": 2181}, {"containerPort": 2888}, {"containerPort": 3888}]});
+    let set = json!({"metadata": {"name": "zk", "labels": labels}, "spec": {
+        "replicas": 1, "serviceName": "zk", "selector": {"matchLabels": labels},
+        "template": {"metadata": {"labels": labels}, "spec": {"nodeSelector": {"pool": "none"}, "containers": [container]}},
+    }});
+    team.home.stateful_sets().create(&Default::default(), &serde_json::from_value(set).unwrap()).await.unwrap();
+    let name = team.home.name();
+    let has_pod = async || !team.home.pod_uids().await.is_empty() && services.state.statuses.find(&name).is_some();
+    team.server.wait_until("the ensemble is discovered", has_pod).await;
+
+    let path = format!("/ensembles/{name}/delete?startAt={}", team.in_days(1));
+    let (status, request) = mei.api.post(&path, &json!({"volumes": true, "reason": "unused"})).await;
+    assert_eq!(status, 202, "{request}");
+    let id = request["id"].as_str().unwrap();
+    team.database.pool.execute(r#"update change_request set start = '{"at": 0}'"#).await.unwrap();
+    services.advance_request(id.parse().unwrap()).await.unwrap();
+    let waiting = services.find_request(&mei.cx, &RequestId(id.into())).await.unwrap();
+    assert_eq!((waiting.state, waiting.cause), (RequestState::Approved, Some(Cause::Blocked { fact: Box::new(GuardFact::StateUnknown) })));
+
+    assert_eq!(mei.decide("override", id).await, "ok");
+    assert_eq!(team.outcome(id).await, (RequestState::Started, ""));
 }
