@@ -15,6 +15,12 @@ fn parse(text: &str) -> Result<File, String> {
 }
 
 #[test]
+fn published_schema_is_current() {
+    let published: serde_json::Value = serde_json::from_str(include_str!("../../../../docs/apply.schema.json")).unwrap();
+    assert_eq!(published, Declarations::json_schema(), "run: menagerie schema > docs/apply.schema.json");
+}
+
+#[test]
 fn unquoted_text_is_read_as_written() {
     let file = parse("policies:\n- {scope: alpha, team: no, versions: [3.10], ceilings: {cpu: 2}}").unwrap();
     assert_eq!(json!(file.content.policies), json!([{"scope": "alpha", "team": "no", "versions": ["3.10"], "ceilings": {"cpu": "2"}}]));
