@@ -26,7 +26,7 @@ const DAY_MS: i64 = 86_400_000;
 pub struct NewToken {
     /// Name of the service account and of the token.
     name: String,
-    /// `viewer`, `editor`, `operator`, `admin` or `auditor`.
+    /// `viewer`, `editor`, `operator`, `approver`, `admin` or `auditor`.
     #[arg(long, default_value = "viewer")]
     role: String,
     /// `*` for everything, `cluster`, `cluster/namespace`, or `cluster/namespace/ensemble`.
