@@ -116,7 +116,7 @@ async fn show_plan(client: &ApiClient, output: Output, body: &NewBulkChange) -> 
     if !plan.body.is_blocked {
         return show(output, &plan, |plan| format!("{}\n\nTo confirm exactly this: --plan {}", review(plan), plan.fingerprint));
     }
-    show(output, &plan, review)?;
+    show(output, &plan, review).or_else(Failure::ignore_closed_output)?;
     let blocked: Vec<&str> = plan.body.items.iter().filter(|item| item.blocker.is_some()).map(|item| item.ensemble.as_str()).collect();
     Err(Failure::Blocked(if blocked.is_empty() {
         "no ensemble would change".into()

@@ -54,6 +54,11 @@ impl Failure {
         }
     }
 
+    /// Carries on after a closed pipe, for output that precedes a failure.
+    pub(super) fn ignore_closed_output(self) -> Result<(), Self> {
+        if matches!(self, Self::OutputClosed) { Ok(()) } else { Err(self) }
+    }
+
     pub fn exit_code(&self) -> ExitCode {
         ExitCode::from(match self {
             Self::OutputClosed => 0,

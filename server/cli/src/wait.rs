@@ -59,11 +59,11 @@ pub(crate) async fn wait_since(client: &ApiClient, output: Output, id: &str, sta
         match wait_state(state, paused_for) {
             WaitState::Succeeded => return show(output, &response, table::operation),
             WaitState::Failed => {
-                show(output, &response, table::operation)?;
+                show(output, &response, table::operation).or_else(Failure::ignore_closed_output)?;
                 return Err(Failure::Failed(format!("operation {id} {state}{detail}")));
             }
             WaitState::Paused => {
-                show(output, &response, table::operation)?;
+                show(output, &response, table::operation).or_else(Failure::ignore_closed_output)?;
                 return Err(Failure::Unfinished(format!(
                     "operation {id} is paused{detail}. Continue with: menagerie operations continue {id}"
                 )));

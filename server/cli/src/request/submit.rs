@@ -64,7 +64,7 @@ pub(crate) async fn report(client: &ApiClient, output: Output, request: &Reply<C
     if should_wait {
         return follow(client, output, id).await;
     }
-    show(output, request, table::request)?;
+    show_request(output, request)?;
     Err(Failure::Requested(format!("{}. Follow it with: menagerie requests wait {id}", table::status(&request.body))))
 }
 
@@ -81,14 +81,14 @@ pub(super) async fn follow(client: &ApiClient, output: Output, id: &str) -> Resu
         }
         let status = table::status(&reply.body);
         if let Some(outcome) = outcome(reply.body.state, status.clone()) {
-            show(output, &reply, table::request)?;
+            show_request(output, &reply)?;
             return outcome;
         }
         let is_paused = reply.body.bulk.as_ref().and_then(table::pause).is_some();
         paused_since = is_paused.then(|| paused_since.unwrap_or_else(Instant::now));
         let stays_paused = paused_since.is_some_and(|since| since.elapsed() >= PAUSE_GRACE);
         if stays_paused || client.timeouts.completion.is_some_and(|completion| start.elapsed() >= completion) {
-            show(output, &reply, table::request)?;
+            show_request(output, &reply)?;
             let seconds = start.elapsed().as_secs();
             return Err(Failure::Unfinished(format!("{status}. Stopped waiting after {seconds} s; the request stays open")));
         }
@@ -109,6 +109,11 @@ fn outcome(state: RequestState, status: String) -> Option<Result<(), Failure>> {
         RequestState::Declined | RequestState::Withdrawn => Some(Err(Failure::Declined(status))),
         RequestState::Expired | RequestState::Outdated => Some(Err(Failure::Outdated(status))),
     }
+}
+
+/// Prints a request. A closed pipe is ignored, because it would end the command with success whatever became of the request.
+fn show_request(output: Output, request: &Reply<ChangeRequest>) -> Result<(), Failure> {
+    show(output, request, table::request).or_else(Failure::ignore_closed_output)
 }
 
 fn decode<T: DeserializeOwned>(response: Value) -> Result<Reply<T>, Failure> {

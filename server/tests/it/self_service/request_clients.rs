@@ -71,11 +71,12 @@ async fn command_follows_a_request_into_its_operation() {
     };
     let tomorrow = server.app.services.clock.now().plus_ms(86_400_000).rfc3339();
 
-    run(&["restart", &name, "--reason", "CHG-1", "--at", "tonight"], 3, "tonight").await;
+    run(&["restart", &name, "--reason", "CHG-1", "--at", "tonight"], 3, "Expected `window`, or a time like").await;
     run(&["bulk", "restart", &name, "--dry-run"], 0, "CANARY").await;
     let bulk = run(&["bulk", "restart", &name, "--reason", "CHG-1", "--at", &tomorrow], 8, "0 of 1 done").await;
     run(&["requests", "withdraw", request_id(&bulk)], 0, "withdrawn").await;
     run(&["requests", "wait", request_id(&bulk)], 3, "was withdrawn by").await;
+    assert_eq!(shell.run_piped(&["requests", "wait", request_id(&bulk)], "true").await.0, 3, "a closed pipe hides no failure");
 
     let filed = run(&["restart", &name, "--reason", "CHG-2", "--at", &tomorrow], 8, &format!("is scheduled for {tomorrow}")).await;
     let id = request_id(&filed);
