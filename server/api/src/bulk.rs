@@ -21,6 +21,7 @@ use menagerie_wire::{
 use super::{
     change_options::ChangeParams,
     extract::{ApiJson, ApiPath, ApiQuery},
+    policies::NoParams,
     requests::{RequestPath, respond_requested},
     settings::to_inputs,
 };
@@ -54,6 +55,7 @@ pub(super) async fn pause(
     services: State<Arc<Services>>,
     cx: Extension<RequestContext>,
     path: ApiPath<RequestPath>,
+    _: ApiQuery<NoParams>,
 ) -> Result<Json<ChangeRequest>, ApiError> {
     control(services, cx, path, ControlRequest::Pause).await
 }
@@ -65,6 +67,7 @@ pub(super) async fn resume(
     services: State<Arc<Services>>,
     cx: Extension<RequestContext>,
     path: ApiPath<RequestPath>,
+    _: ApiQuery<NoParams>,
 ) -> Result<Json<ChangeRequest>, ApiError> {
     control(services, cx, path, ControlRequest::Continue).await
 }
@@ -76,6 +79,7 @@ pub(super) async fn abort(
     services: State<Arc<Services>>,
     cx: Extension<RequestContext>,
     path: ApiPath<RequestPath>,
+    _: ApiQuery<NoParams>,
 ) -> Result<Json<ChangeRequest>, ApiError> {
     control(services, cx, path, ControlRequest::Abort).await
 }
