@@ -13,6 +13,7 @@ use utoipa::IntoParams;
 use super::{
     ensembles::single_page,
     extract::{ApiJson, ApiPath, ApiQuery},
+    policies::NoParams,
 };
 use crate::problem::ApiError;
 
@@ -44,6 +45,7 @@ pub(super) async fn save(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<ConnectionPath>,
+    _: ApiQuery<NoParams>,
     ApiJson(body): ApiJson<SaveClusterConnection>,
 ) -> Result<Json<ClusterConnection>, ApiError> {
     let SaveClusterConnection { server, certificate_authority, namespace, token, .. } = body;
@@ -60,6 +62,7 @@ pub(super) async fn remove(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(path): ApiPath<ConnectionPath>,
+    _: ApiQuery<NoParams>,
 ) -> Result<StatusCode, ApiError> {
     services.remove_cluster(&cx, &path.cluster).await?;
     Ok(StatusCode::NO_CONTENT)

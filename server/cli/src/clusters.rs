@@ -67,8 +67,8 @@ pub(super) async fn run(client: &ApiClient, output: Output, command: &Clusters) 
         Clusters::Set { name, address, ca_file, cluster_token_file, namespace } => {
             let body = json!({
                 "server": address,
-                "certificateAuthority": read_optional(ca_file.as_deref())?,
-                "token": read_optional(cluster_token_file.as_deref())?,
+                "certificateAuthority": read_optional("--ca-file", ca_file.as_deref())?,
+                "token": read_optional("--cluster-token-file", cluster_token_file.as_deref())?,
                 "namespace": namespace.as_deref().unwrap_or_default(),
             });
             let saved = client.put(&["cluster-connections", name], &[], &body).await?;
@@ -79,12 +79,14 @@ pub(super) async fn run(client: &ApiClient, output: Output, command: &Clusters) 
 }
 
 /// Refuses an empty file, which the server would take as an option that was left out.
-fn read_optional(path: Option<&Path>) -> Result<String, Failure> {
+///
+/// Errors name the flag instead of the path, which may be a token that was passed by mistake.
+fn read_optional(flag: &str, path: Option<&Path>) -> Result<String, Failure> {
     let Some(path) = path else { return Ok(String::new()) };
     match File::open(path).and_then(|file| read_to_string(file.take(MAX_FILE_BYTES))) {
-        Ok(text) if text.trim().is_empty() => Err(Failure::Usage(format!("{} is empty", path.display()))),
+        Ok(text) if text.trim().is_empty() => Err(Failure::Usage(format!("{flag}: the file is empty"))),
         Ok(text) => Ok(text),
-        Err(error) => Err(Failure::Usage(format!("could not read {}: {error}", path.display()))),
+        Err(error) => Err(Failure::Usage(format!("{flag}: could not read the file: {error}"))),
     }
 }
 

@@ -87,10 +87,12 @@ async fn list(db: impl PgExecutor<'_>) -> sqlx::Result<Vec<StoredConnection>> {
     Ok(stored.collect())
 }
 
+/// A started request is still due while a direct or bulk change runs. A bulk change may span clusters.
 async fn is_in_use(tx: &mut PgConnection, name: &str) -> sqlx::Result<bool> {
     let query = sqlx::query_scalar!(
         r#"select exists (select from operation where cluster = $1 and state in ('queued', 'running', 'paused'))
-               or exists (select from change_request where split_part(scope, '/', 1) = $1 and state = 'approved') as "is_in_use!""#,
+               or exists (select from change_request, unnest(array_append(bulk_ensembles, scope)) as target
+                          where due_at is not null and state in ('approved', 'started') and split_part(target, '/', 1) = $1) as "is_in_use!""#,
         name,
     );
     query.fetch_one(tx).await

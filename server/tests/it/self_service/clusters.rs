@@ -73,6 +73,7 @@ async fn every_replica_follows_an_added_and_removed_cluster() {
     assert!(shell.run(&["clusters", "remove", "test"]).await.1.contains("configuration file"));
 
     admin.post(&format!("/requests/{}/withdraw", request["id"].as_str().unwrap()), &json!({"reason": "not needed"})).await;
+    assert_eq!(admin.request("DELETE", &format!("{PATH}?dryRun=true")).send().await.unwrap().status(), 400);
     assert_eq!(shell.run(&["clusters", "remove", "gamma"]).await.0, 0);
     server.wait_until("both replicas have dropped its ensemble", async || !has_ensembles(&server) && !has_ensembles(&other)).await;
 }
