@@ -35,7 +35,7 @@ pub struct BackupScheduleStatus {
     pub default_every_hours: u32,
     /// The retention in the configuration file.
     pub default_keep: u32,
-    /// The times of the stored backups that this change removes after the next backup, newest first.
+    /// The times of the stored backups that this change removes as new ones are made, newest first.
     pub deletes: Vec<String>,
 }
 

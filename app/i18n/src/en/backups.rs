@@ -16,7 +16,7 @@ pub const BACKUPS: BackupMessages = BackupMessages {
     save_schedule: "Save schedule",
     use_default: "Use the default",
     file_schedule: |hours, retained| format!("Default from the configuration file (read-only): every {hours} h, keeping {retained}."),
-    confirm_deletion: |backups| format!("Remove {} after the next backup", count(backups, "stored backup", "stored backups")),
+    confirm_deletion: |backups| format!("Remove {} as new ones are made", count(backups, "stored backup", "stored backups")),
     back_up: "Back up now",
     snapshot: "Download a snapshot",
     refresh: "Refresh",

@@ -16,7 +16,7 @@ pub const BACKUPS: BackupMessages = BackupMessages {
     save_schedule: "保存计划",
     use_default: "使用默认值",
     file_schedule: |hours, retained| format!("配置文件中的默认值（只读）：每 {hours} 小时一次，保留 {retained} 个。"),
-    confirm_deletion: |backups| format!("下次备份后删除 {backups} 个已有备份"),
+    confirm_deletion: |backups| format!("随着新备份生成，删除 {backups} 个已有备份"),
     back_up: "立即备份",
     snapshot: "下载快照",
     refresh: "刷新",

@@ -35,7 +35,7 @@ impl ScheduleSettings {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SchedulePlan {
     pub settings: ScheduleSettings,
-    /// The backups that the next one removes only because of this change, newest first.
+    /// The backups that are removed early because of this change, newest first.
     pub deletes: Vec<Timestamp>,
 }
 

@@ -23,7 +23,7 @@ pub struct ScheduleArgs {
     /// Return to the schedule of the server's configuration file.
     #[arg(long, conflicts_with_all = ["every_hours", "keep", "dry_run"])]
     reset: bool,
-    /// Accept that a lower retention removes up to this many stored backups.
+    /// Accept that the new schedule removes up to this many stored backups.
     #[arg(long, value_name = "COUNT", default_value_t = 0)]
     delete_backups: u32,
     /// Show the result and the backups that would be removed, without changing anything.
@@ -59,7 +59,7 @@ fn describe(schedule: &BackupSchedule) -> String {
             "file" => "from the configuration file".to_owned(),
             _ => format!("set for this ensemble; the default is every {} h, keeping {}", status.default_every_hours, status.default_keep),
         });
-        lines.extend(status.deletes.iter().map(|at| format!("the next backup removes the one of {at}")));
+        lines.extend(status.deletes.iter().map(|at| format!("removes the backup of {at}")));
     }
     lines.join("\n")
 }

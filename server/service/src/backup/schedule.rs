@@ -9,10 +9,10 @@ use std::collections::HashMap;
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, Verb,
+    EnsembleName, Timestamp, Verb,
     audit::AuditAction,
     backup::{
-        BackupBlocker,
+        Backup, BackupBlocker, BackupState,
         schedule::{BackupSchedule, MAX_EVERY_HOURS, MAX_KEEP, ScheduleForm, SchedulePlan, ScheduleSettings},
     },
     form_field::Field,
@@ -20,7 +20,7 @@ use menagerie_model::{
 use menagerie_store::AuditIntent;
 use serde_json::{Value, json};
 
-use super::{blocked, retention};
+use super::{HOUR_MS, blocked, retention};
 use crate::{Services, access::validate, operation::validate_reason};
 
 /// The custom schedules, each with the UID of its ensemble.
@@ -73,7 +73,8 @@ impl Services {
     async fn plan_schedule(&self, name: &EnsembleName, current: ScheduleSettings, form: &ScheduleForm) -> Result<SchedulePlan> {
         let settings = ScheduleSettings { custom: parse(form, current.default)?, ..current };
         let backups = self.current_backups(name).await?;
-        let deletes = retention::lost_by_change(&backups, current.effective().keep.into(), settings.effective().keep.into());
+        let keep = equivalent_keep(&backups, current.effective(), settings.effective(), self.clock.now());
+        let deletes = retention::lost_by_change(&backups, current.effective().keep.into(), keep);
         Ok(SchedulePlan { settings, deletes })
     }
 
@@ -114,6 +115,17 @@ fn parse(form: &ScheduleForm, default: BackupSchedule) -> Result<Option<BackupSc
     }))
 }
 
+/// Returns the retention that costs as many stored backups as `new`. A shorter interval soon pushes out all that are older than its span.
+fn equivalent_keep(backups: &[Backup], old: BackupSchedule, new: BackupSchedule, now: Timestamp) -> usize {
+    let span_ms = |schedule: BackupSchedule| i64::from(schedule.every_hours) * i64::from(schedule.keep) * HOUR_MS;
+    if new.every_hours >= old.every_hours || span_ms(new) >= span_ms(old) {
+        return new.keep.into();
+    }
+    let recent = backups.iter().filter(|backup| backup.state == BackupState::Done && now.ms() - backup.at.ms() < span_ms(new));
+    // The next backup counts too.
+    (recent.count() + 1).min(new.keep.into())
+}
+
 fn audit_state(settings: ScheduleSettings) -> Value {
     let BackupSchedule { every_hours, keep } = settings.effective();
     json!({ "every_hours": every_hours, "keep": keep, "default": settings.custom.is_none() })
@@ -124,6 +136,16 @@ mod tests {
     use menagerie_model::error::AppError;
 
     use super::*;
+
+    #[test]
+    fn shorter_span_counts_as_lower_retention() {
+        let day = |day: i64| Timestamp::from_ms(day * 24 * HOUR_MS);
+        let daily: Vec<_> = (1..=14).rev().map(|n| Backup { state: BackupState::Done, ..Backup::started(day(n)) }).collect();
+        let old = BackupSchedule { every_hours: 24, keep: 14 };
+        for (every_hours, keep, expected) in [(1, 14, 2), (6, 28, 8), (6, 56, 56), (24, 7, 7), (48, 14, 14)] {
+            assert_eq!(equivalent_keep(&daily, old, BackupSchedule { every_hours, keep }, day(14)), expected, "{every_hours} h, {keep}");
+        }
+    }
 
     #[test]
     fn schedule_is_parsed_or_names_its_field() {
