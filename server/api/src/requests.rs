@@ -23,6 +23,7 @@ use super::{
     ensembles::page_size,
     extract::{ApiJson, ApiPath, ApiQuery},
     operations::respond_accepted,
+    policies::NoParams,
 };
 use crate::problem::ApiError;
 
@@ -107,6 +108,7 @@ pub(super) async fn approve(
     services: State<Arc<Services>>,
     cx: Extension<RequestContext>,
     path: ApiPath<RequestPath>,
+    _: ApiQuery<NoParams>,
     body: ApiJson<RequestDecision>,
 ) -> Result<Json<ChangeRequest>, ApiError> {
     decide(services, cx, path, body, RequestAction::Approve).await
@@ -119,6 +121,7 @@ pub(super) async fn decline(
     services: State<Arc<Services>>,
     cx: Extension<RequestContext>,
     path: ApiPath<RequestPath>,
+    _: ApiQuery<NoParams>,
     body: ApiJson<RequestDecision>,
 ) -> Result<Json<ChangeRequest>, ApiError> {
     decide(services, cx, path, body, RequestAction::Decline).await
@@ -131,6 +134,7 @@ pub(super) async fn withdraw(
     services: State<Arc<Services>>,
     cx: Extension<RequestContext>,
     path: ApiPath<RequestPath>,
+    _: ApiQuery<NoParams>,
     body: ApiJson<RequestDecision>,
 ) -> Result<Json<ChangeRequest>, ApiError> {
     decide(services, cx, path, body, RequestAction::Withdraw).await
@@ -143,6 +147,7 @@ pub(super) async fn override_schedule(
     services: State<Arc<Services>>,
     cx: Extension<RequestContext>,
     path: ApiPath<RequestPath>,
+    _: ApiQuery<NoParams>,
     body: ApiJson<RequestDecision>,
 ) -> Result<Json<ChangeRequest>, ApiError> {
     decide(services, cx, path, body, RequestAction::Override).await

@@ -14,6 +14,7 @@ use super::{
     access::IdPath,
     cursor,
     extract::{ApiJson, ApiPath, ApiQuery},
+    policies::NoParams,
     requests::respond_requested,
 };
 use crate::problem::ApiError;
@@ -137,6 +138,7 @@ pub(super) async fn bind(
 pub(super) async fn request_role(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
+    _: ApiQuery<NoParams>,
     ApiJson(body): ApiJson<NewRoleRequest>,
 ) -> Result<Response, ApiError> {
     let form = RoleForm { role: body.role, scope: body.scope, duration: body.duration };

@@ -168,6 +168,7 @@ async fn nobody_approves_through_an_account_that_they_control() {
     for member in [&mei, &puppet, &robot] {
         assert_eq!(member.decide("approve", &id).await, "approval_refused", "{}", member.cx.actor);
     }
+    assert_ne!(lin.decide("approve?dryRun=true", &id).await, "ok", "a decision has no dry run");
     assert_eq!(mei.decide("override", &id).await, "wrong_request_state");
     assert_eq!(lin.decide("approve", &id).await, "ok");
     assert_eq!(lin.decide("approve", &team.file_for_tomorrow(&robot, "b").await).await, "approval_refused");
