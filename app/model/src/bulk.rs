@@ -12,7 +12,7 @@ mod tests;
 
 pub use form::{BulkAction, BulkError, BulkField, BulkForm, BulkSpec, MAX_CONCURRENCY, MAX_ENSEMBLES};
 pub use plan::{BulkPlan, ItemPlan};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 use strum::IntoStaticStr;
 
 use crate::{
@@ -47,6 +47,7 @@ pub struct BulkItem {
     pub warnings: Vec<GuardFact>,
     pub state: ItemState,
     /// Why it still waits, or why it is outdated.
+    #[serde(deserialize_with = "lenient_cause")]
     pub cause: Option<Cause>,
     /// When to try again, after an attempt that had to wait.
     pub retry_at: Option<Timestamp>,
@@ -230,6 +231,12 @@ impl BulkChange {
             item.warnings.extend(new.iter().filter(|(name, _)| *name == item.ensemble).map(|(_, warning)| warning.clone()));
         }
     }
+}
+
+/// Drops a cause from a newer release. It only explains, so it must not make the bulk change unreadable.
+fn lenient_cause<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Cause>, D::Error> {
+    // Parsing text reuses the deserializer that the browser build has anyway.
+    Ok(serde_json::from_str(&serde_json::Value::deserialize(deserializer)?.to_string()).ok())
 }
 
 /// The progress of a bulk change.

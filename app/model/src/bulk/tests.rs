@@ -94,6 +94,13 @@ fn approver_of_every_ensemble_can_stop_but_not_resume() {
 }
 
 #[test]
+fn unknown_cause_leaves_change_readable() {
+    let mut stored = serde_json::json!(change(&[Outdated]));
+    stored["items"][0]["cause"] = "from_a_newer_release".into();
+    assert_eq!(serde_json::from_value::<BulkChange>(stored).unwrap(), change(&[Outdated]));
+}
+
+#[test]
 fn scope_is_narrowest_that_covers_all() {
     for (cluster, namespace, expected) in [("alpha", "orders", "alpha/orders"), ("alpha", "search", "alpha"), ("beta", "orders", "*")] {
         let mut change = change(&[Waiting, Waiting]);
