@@ -79,7 +79,7 @@ pub struct ReceiverSettings {
     /// A URL on an allowed host. Stored encrypted and never returned. If it is absent and the kind is unchanged, the stored one is kept.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,
-    /// The signing key or token. Stored encrypted and never returned. The stored one is kept only if `url` is absent too.
+    /// The signing key or token. Stored encrypted and never returned. The stored one is kept only if `url` is absent or unchanged.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub secret: Option<String>,
 }

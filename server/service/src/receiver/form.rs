@@ -39,7 +39,7 @@ impl ReceiverSecrets {
     /// Fills empty fields from the stored ones. A stored secret never goes with a new URL, whose owner could read it.
     pub(super) fn or_stored(&self, stored: Option<&Self>) -> Self {
         let (url, secret) = match (self.expose(), stored.map(Self::expose)) {
-            (("", ""), Some(stored)) => stored,
+            ((url, ""), Some(stored)) if url.is_empty() || url == stored.0 => stored,
             (("", secret), Some((url, _))) => (url, secret),
             (given, _) => given,
         };
@@ -137,7 +137,12 @@ mod tests {
     #[test]
     fn stored_secret_never_follows_a_new_url() {
         let stored = secrets(("old url", "old key"));
-        for (given, expected) in [(("", " "), ("old url", "old key")), (("", "key"), ("old url", "key")), (("url\n", ""), ("url", ""))] {
+        for (given, expected) in [
+            (("", " "), ("old url", "old key")),
+            (("old url", ""), ("old url", "old key")),
+            (("", "key"), ("old url", "key")),
+            (("url\n", ""), ("url", "")),
+        ] {
             assert_eq!(secrets(given).or_stored(Some(&stored)).expose(), expected);
         }
     }
