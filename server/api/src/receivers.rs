@@ -11,7 +11,8 @@ use menagerie_wire::{AllowedHost, Delivery, Page, Receiver, ReceiverPreview, Rec
 use super::{
     access::IdPath,
     ensembles::single_page,
-    extract::{ApiJson, ApiPath},
+    extract::{ApiJson, ApiPath, ApiQuery},
+    policies::NoParams,
 };
 use crate::problem::ApiError;
 
@@ -42,6 +43,7 @@ pub(super) async fn get(
 pub(super) async fn save(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
+    _: ApiQuery<NoParams>,
     ApiPath(path): ApiPath<IdPath>,
     ApiJson(body): ApiJson<ReceiverSettings>,
 ) -> Result<Json<Receiver>, ApiError> {
@@ -75,6 +77,7 @@ fn to_form(name: String, body: ReceiverSettings) -> (ReceiverForm, ReceiverSecre
 pub(super) async fn remove(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
+    _: ApiQuery<NoParams>,
     ApiPath(path): ApiPath<IdPath>,
 ) -> Result<StatusCode, ApiError> {
     services.remove_receiver(&cx, &path.id).await?;
@@ -118,6 +121,7 @@ pub(super) async fn list_hosts(
 pub(super) async fn allow_host(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
+    _: ApiQuery<NoParams>,
     ApiJson(body): ApiJson<AllowedHost>,
 ) -> Result<Json<AllowedHost>, ApiError> {
     Ok(Json(services.allow_host(&cx, &HostForm { host: body.host, internal: body.internal }).await?.into()))
@@ -129,6 +133,7 @@ pub(super) async fn allow_host(
 pub(super) async fn remove_host(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
+    _: ApiQuery<NoParams>,
     ApiPath(path): ApiPath<IdPath>,
 ) -> Result<StatusCode, ApiError> {
     services.remove_host(&cx, &path.id).await?;
