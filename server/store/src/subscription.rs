@@ -60,7 +60,8 @@ pub(crate) async fn subscribe(executor: impl PgExecutor<'_>, receiver: &str, top
         "insert into subscription (receiver, topic, delivered)
          select $1, topic,
                 coalesce(case topic when 'requests' then (select max(number) from notice) else (select max(number) from audit_event) end, 0)
-         from unnest($2::text[]) as t (topic) on conflict do nothing",
+         from unnest($2::text[]) as t (topic) group by topic
+         on conflict (receiver, topic) do update set due_at = greatest(subscription.due_at, now())",
         receiver,
         &topics,
     );
@@ -68,9 +69,18 @@ pub(crate) async fn subscribe(executor: impl PgExecutor<'_>, receiver: &str, top
 }
 
 impl Store {
-    /// Subscribes a receiver from the configuration. An existing subscription keeps its position.
+    /// Subscribes a receiver from the configuration. An existing subscription is renewed, and keeps its position.
     pub async fn subscribe(&self, receiver: &str, topics: &[Topic]) -> Result<()> {
         run_query("subscribe a receiver", subscribe(&self.pool, receiver, topics)).await
+    }
+
+    /// Deletes the subscriptions of configured receivers that haven't been renewed for a week, so that one that returns gets no backlog.
+    pub async fn sweep_subscriptions(&self) -> Result<()> {
+        let query = sqlx::query!(
+            "delete from subscription s
+             where s.due_at < now() - interval '7 days' and not exists (select from receiver r where r.name = s.receiver)"
+        );
+        run_query("delete abandoned subscriptions", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Leases up to `limit` of these subscriptions that are due and have new rows, the longest waiting first.

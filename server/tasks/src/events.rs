@@ -45,6 +45,8 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     };
     let prune_loop = async {
         loop {
+            renew_subscriptions(&services).await;
+            drop(services.store.sweep_subscriptions().await);
             sleep(PRUNE_INTERVAL).await;
             drop(services.store.sweep_notices(services.clock.now()).await);
             // Events leave deliveries behind even if the alert task, which prunes them, is off.
@@ -59,9 +61,6 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
 }
 
 async fn dispatch(services: &Arc<Services>, batches: &mut JoinSet<()>) {
-    for receiver in &services.config.alerts.receivers {
-        subscribe(services, &receiver.name, receiver.topics()).await;
-    }
     loop {
         while batches.try_join_next().is_some() {}
         log_failure(start_batches(services, batches).await);
@@ -69,6 +68,16 @@ async fn dispatch(services: &Arc<Services>, batches: &mut JoinSet<()>) {
             Some(_) = batches.join_next() => {}
             () = sleep(POLL_INTERVAL) => {}
         }
+    }
+}
+
+/// Adds or renews the subscriptions of the configuration file.
+async fn renew_subscriptions(services: &Services) {
+    for receiver in &services.config.alerts.receivers {
+        subscribe(services, &receiver.name, receiver.topics()).await;
+    }
+    if services.config.log.audit {
+        subscribe(services, stdout::SUBSCRIPTION.receiver, &[stdout::SUBSCRIPTION.topic]).await;
     }
 }
 

@@ -16,16 +16,15 @@ use menagerie_store::Subscription;
 use tokio::{sync::oneshot, time::sleep};
 use tracing::warn;
 
-use super::{MAX_BACKOFF, POLL_INTERVAL, log_failure, subscribe};
+use super::{MAX_BACKOFF, POLL_INTERVAL, log_failure};
 
 /// No receiver can have this name.
-const SUBSCRIPTION: Subscription<'static> = Subscription { receiver: "(stdout)", topic: Topic::Audit, revision: None };
+pub(super) const SUBSCRIPTION: Subscription<'static> = Subscription { receiver: "(stdout)", topic: Topic::Audit, revision: None };
 
 pub(super) async fn run(services: &Services) {
     if !services.config.log.audit {
         return;
     }
-    subscribe(services, SUBSCRIPTION.receiver, &[SUBSCRIPTION.topic]).await;
     loop {
         log_failure(print_new_rows(services).await);
         sleep(POLL_INTERVAL).await;

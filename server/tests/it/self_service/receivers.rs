@@ -105,7 +105,7 @@ async fn team_manages_only_its_own_receivers_and_never_sees_secrets() {
     assert_eq!(items(&admin, "/audit?action=save_receiver").await.len(), 1);
     assert_eq!(send_test(&team, "chat").await, Value::Null);
 
-    for (field, value) in [("scope", json!("test/orders/zk")), ("kind", json!("email")), ("topics", json!([])), ("secret", json!(""))] {
+    for (field, value) in [("scope", json!("test/orders/zk")), ("kind", json!("email")), ("topics", json!([])), ("secret", json!("x"))] {
         let mut body = body.clone();
         body[field] = value;
         assert_eq!(put(&team, "chat", &body).await.1["field"], field);
@@ -126,6 +126,7 @@ async fn team_manages_only_its_own_receivers_and_never_sees_secrets() {
         assert!(text.contains("chat") && !text.contains("hunter2") && !text.contains(SECRET), "{text}");
     }
 
+    assert_eq!(delete(&team, "/alert-receivers/chat?dryRun=true").await, 400);
     assert_eq!(delete(&team, "/alert-receivers/chat").await, 204);
     assert_eq!(put(&outsider, "chat", &webhook(&hook.url, "test/shop", &["alerts"])).await.0, 200);
     assert!(items(&outsider, "/alert-deliveries").await.is_empty(), "a namesake inherits no deliveries");
@@ -194,6 +195,24 @@ async fn expired_lease_passes_its_events_on() {
     assert_eq!(lease().await.unwrap().delivered, stalled.delivered);
     store.release_subscription(&stalled, Duration::ZERO).await.unwrap();
     assert!(lease().await.is_none(), "the former holder can't release it");
+}
+
+#[tokio::test]
+async fn receiver_that_returns_to_the_file_gets_no_old_events() {
+    let database = TestDatabase::new().await;
+    let store = &database.store;
+    let subscribe = async |name: &str| store.subscribe(name, &[Topic::Requests]).await.unwrap();
+    subscribe("kept").await;
+    subscribe("removed").await;
+    announce(&database, NoticeKind::Requested, "test").await;
+    sqlx::query("update subscription set due_at = now() - interval '8 days'").execute(&database.pool).await.unwrap();
+
+    subscribe("kept").await;
+    store.sweep_subscriptions().await.unwrap();
+    subscribe("removed").await;
+    let known = ["kept", "removed"].map(|receiver| Subscription { receiver, topic: Topic::Requests, revision: None });
+    let leases = store.lease_subscriptions(&known, 2).await.unwrap();
+    assert_eq!(leases.iter().map(|lease| lease.receiver.as_str()).collect::<Vec<_>>(), ["kept"]);
 }
 
 #[tokio::test]
