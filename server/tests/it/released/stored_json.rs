@@ -89,7 +89,21 @@ fn samples() -> Vec<Sample> {
             samples.push(Sample { origin: format!("{name}.jsonl:{}", index + 1), value, pointer: pointer.clone(), round_trip });
         }
     }
+    samples.extend(audit_action_samples());
     samples
+}
+
+/// A request for a znode change stores an audit action. Its samples come from `keys.txt`, so that a new action is listed only once.
+fn audit_action_samples() -> Vec<Sample> {
+    let (_, subject): (String, Value) = serde_json::from_str(read_golden("request-subject.jsonl").lines().next().unwrap()).unwrap();
+    let pointer = "/direct/effect/znodes/action";
+    let sample = |key: &str| Sample {
+        origin: format!("keys.txt: {key}"),
+        value: with_replacement(&subject, pointer, json!(key)),
+        pointer: pointer.into(),
+        round_trip: round_trip::<Subject>,
+    };
+    read_golden("keys.txt").lines().filter_map(|line| line.strip_prefix("audit_event.action ")).chain(["unreadable"]).map(sample).collect()
 }
 
 fn with_replacement(value: &Value, pointer: &str, part: Value) -> Value {
