@@ -133,8 +133,8 @@ fn report(output: Output, entry: &Entry<'_>, result: &str, differences: &[Differ
     ignore_closed_output(show(output, &Reply { body: (), json }, |()| format!("{entry}: {result}{}", String::from_iter(lines))))
 }
 
-/// A closed pipe counts as success, which must not end an apply halfway.
-fn ignore_closed_output(result: Result<(), Failure>) -> Result<(), Failure> {
+/// Carries on after a closed pipe. That counts as success, so it must neither end an apply halfway nor hide a failure.
+pub(crate) fn ignore_closed_output(result: Result<(), Failure>) -> Result<(), Failure> {
     if matches!(result, Err(Failure::OutputClosed)) { Ok(()) } else { result }
 }
 

@@ -63,7 +63,7 @@ pub struct Receiver {
     /// Required for a new receiver. If it is absent, the stored URL is kept.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub url_from: Option<SecretSource>,
-    /// The signing key or token. The stored one is kept only if `urlFrom` is absent too.
+    /// The signing key or token. If it is absent, the stored one is kept unless the URL changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub secret_from: Option<SecretSource>,
 }

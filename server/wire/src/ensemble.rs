@@ -183,6 +183,9 @@ impl From<menagerie_model::ensemble::driver::Layer> for Layer {
 #[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"fact": "Member 3 is 1,204 transactions behind the leader.", "advice": "Look at its disk and network.", "severity": "degraded"}))]
 pub struct Finding {
+    /// As in `listFindings`, such as `mixed_versions`.
+    #[serde(default)]
+    pub kind: String,
     /// The problem and its evidence.
     pub fact: String,
     /// The recommended action; empty if none is needed.
@@ -194,7 +197,12 @@ pub struct Finding {
 impl Finding {
     fn new(finding: &menagerie_model::ensemble::finding::Finding, now: Timestamp) -> Self {
         let text = &ENGLISH.finding;
-        Self { fact: (text.fact)(finding, now), advice: (text.advice)(finding).into(), severity: finding.severity().key().into() }
+        Self {
+            kind: finding.kind().into(),
+            fact: (text.fact)(finding, now),
+            advice: (text.advice)(finding).into(),
+            severity: finding.severity().key().into(),
+        }
     }
 }
 

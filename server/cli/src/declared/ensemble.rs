@@ -4,12 +4,12 @@ use std::time::{Duration, Instant};
 
 use menagerie_model::action::ActionKind;
 use menagerie_wire::{
-    self as wire, ChangeRequest, Operation, Plan, PodTemplate, RequestPreview, Settings,
+    self as wire, ChangeRequest, Operation, OperationRow, Plan, PodTemplate, RequestPreview, Settings,
     declared::{Ensemble, Pods},
 };
 
 use super::{
-    ensemble_steps::{Current, Step, steps, to_pods},
+    ensemble_steps::{Current, Step, matching_field, steps, to_pods},
     entry::{Context, Difference, EntryError, Outcome, Result},
     ignore_closed_output, none_if,
 };
@@ -35,7 +35,13 @@ pub async fn plan(cx: &Context<'_>, declared: &Ensemble) -> Result<Vec<Differenc
     let current = observe(cx.client, declared).await?;
     let operation = current.as_ref().and_then(|current| current.operation.as_ref());
     let mut differences = Vec::new();
-    for step in steps(declared, current.as_ref())? {
+    let steps = steps(declared, current.as_ref())?;
+    if let Some(current) = &current
+        && operation.is_none()
+    {
+        check_matching_fields(cx.client, declared, current, &steps).await?;
+    }
+    for step in steps {
         differences.extend(step.differences.iter().cloned());
         if let Some(id) = operation {
             // The checks say little in the middle of an operation, but the values are still validated.
@@ -46,6 +52,21 @@ pub async fn plan(cx: &Context<'_>, declared: &Ensemble) -> Result<Vec<Differenc
         }
     }
     Ok(differences)
+}
+
+/// Fails if fields match only on the surface: a change of theirs ended halfway, or a request is about to change them.
+async fn check_matching_fields(client: &ApiClient, declared: &Ensemble, current: &Current, steps: &[Step]) -> Result<()> {
+    if let Some(OperationRow { id, action, state, .. }) = &current.unfinished
+        && let Some(field) = matching_field(declared, steps, action)
+    {
+        return Err(EntryError::new(field, format!("operation {id} {state} partway: repair or restart the ensemble first")));
+    }
+    for (request, plan) in open_requests(client, declared).await? {
+        if let Some(field) = matching_field(declared, steps, &plan.action) {
+            return Err(conflict(field, &request.body));
+        }
+    }
+    Ok(())
 }
 
 /// Starts the next step or, with `--wait`, runs them all. No action runs twice, even if the ensemble never comes to match.
@@ -75,8 +96,6 @@ pub async fn apply(cx: &Context<'_>, declared: &Ensemble) -> Result<Outcome> {
         }
         match start(cx, declared, step, checked?).await {
             Err(Failure::Requested(_)) => return Ok(Outcome::Requested),
-            // Without `--wait`, only a request is printed.
-            Err(Failure::OutputClosed) if !cx.should_wait => return Ok(Outcome::Requested),
             result => ignore_closed_output(result)?,
         }
         if !cx.should_wait {
@@ -110,8 +129,13 @@ async fn start(cx: &Context<'_>, declared: &Ensemble, step: &Step, checked: Chec
 async fn observe(client: &ApiClient, declared: &Ensemble) -> Result<Option<Current>> {
     let path = |rest: &[&'static str]| ensemble_path(&declared.name, rest).map_err(|failure| EntryError { field: "name".into(), failure });
     let Some(ensemble) = none_if("no_ensemble", client.get::<wire::Ensemble>(&path(&[])?, &[]).await)? else { return Ok(None) };
-    let operation = ensemble.operations.into_iter().find(|operation| operation.ended_at.is_none()).map(|operation| operation.id);
-    let mut current = Current { members: ensemble.voters, version: ensemble.version.unwrap_or_default(), operation, ..Current::default() };
+    let operation = ensemble.operations.iter().find(|operation| operation.ended_at.is_none()).map(|operation| operation.id.clone());
+    let is_mixed = |finding: &wire::Finding| matches!(finding.kind.as_str(), "rollout" | "restart_needed" | "mixed_versions");
+    let is_settled = matches!(ensemble.health.as_str(), "serves" | "stopped") && !ensemble.findings.iter().any(is_mixed);
+    let unfinished =
+        ensemble.operations.into_iter().next().filter(|last| !is_settled && matches!(last.state.as_str(), "failed" | "aborted"));
+    let mut current =
+        Current { members: ensemble.voters, version: ensemble.version.unwrap_or_default(), operation, unfinished, ..Current::default() };
     if declared.pods != Pods::default() {
         current.pods = to_pods(&client.get::<PodTemplate>(&path(&["pod-template"])?, &[]).await?.items);
     }
@@ -127,20 +151,30 @@ async fn check(client: &ApiClient, declared: &Ensemble, step: &Step) -> Result<C
     if let Some(guard) = plan.guards.iter().find(|guard| guard.outcome == "blocks") {
         return Err(EntryError::new(step.field, format!("{} {}", guard.fact, guard.note).trim_end()));
     }
-    let mut conflict = None;
-    for request in fetch_all::<Reply<ChangeRequest>>(client, &["requests"], &[("view", "open"), ("scope", &declared.name)]).await? {
-        let preview: RequestPreview = client.get(&["requests", &request.body.id, "preview"], &[]).await?;
-        match preview.plan {
-            // Both plans are fresh, so the same change has the same fingerprint.
-            Some(requested) if requested.fingerprint == plan.fingerprint => return Ok(Checked { plan, request: Some(request) }),
-            Some(requested) if requested.action == plan.action => conflict = Some(request.body.id),
-            _ => {}
+    let mut same_change = None;
+    for (request, requested) in open_requests(client, declared).await? {
+        // Both plans are fresh, so the same change has the same fingerprint.
+        if requested.fingerprint == plan.fingerprint {
+            same_change = Some(request);
+        } else if requested.action == plan.action {
+            return Err(conflict(step.field, &request.body));
         }
     }
-    match conflict {
-        Some(id) => Err(EntryError::new(step.field, format!("the open request {id} asks for other values: withdraw or decline it first"))),
-        None => Ok(Checked { plan, request: None }),
+    Ok(Checked { plan, request: same_change })
+}
+
+/// Returns the open requests for operations on the ensemble, each with a fresh plan.
+async fn open_requests(client: &ApiClient, declared: &Ensemble) -> Result<Vec<(Reply<ChangeRequest>, Plan)>> {
+    let mut requests = Vec::new();
+    for request in fetch_all::<Reply<ChangeRequest>>(client, &["requests"], &[("view", "open"), ("scope", &declared.name)]).await? {
+        let preview: RequestPreview = client.get(&["requests", &request.body.id, "preview"], &[]).await?;
+        requests.extend(preview.plan.map(|plan| (request, plan)));
     }
+    Ok(requests)
+}
+
+fn conflict(field: &str, request: &ChangeRequest) -> EntryError {
+    EntryError::new(field, format!("the open request {} asks for other values: withdraw or decline it first", request.id))
 }
 
 async fn dry_run(client: &ApiClient, declared: &Ensemble, step: &Step) -> Result<Plan> {

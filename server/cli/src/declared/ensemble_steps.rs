@@ -12,7 +12,7 @@ use menagerie_model::{
     form_field::{Field, FieldError},
 };
 use menagerie_wire::{
-    NewEnsemble, PodField, Setting,
+    NewEnsemble, OperationRow, PodField, Setting,
     declared::{Ensemble, Pods},
 };
 use serde_json::{Value, json};
@@ -31,6 +31,8 @@ pub struct Current {
     pub settings: Vec<Setting>,
     /// The ID of its open operation.
     pub operation: Option<String>,
+    /// Its last operation, if that ended early and members are still down or differ from each other.
+    pub unfinished: Option<OperationRow>,
 }
 
 pub struct Step {
@@ -62,6 +64,19 @@ pub fn steps(declared: &Ensemble, current: Option<&Current>) -> Result<Vec<Step>
         .into_iter()
         .flatten()
         .collect())
+}
+
+/// Returns the field that an action changes, if the entry declares it and no step changes it.
+pub fn matching_field(declared: &Ensemble, steps: &[Step], action: &str) -> Option<&'static str> {
+    let fields = [
+        (ActionKind::Create, "name", true),
+        (ActionKind::Upgrade, "version", declared.version.is_some()),
+        (ActionKind::PodTemplate, "pods", declared.pods != Pods::default()),
+        (ActionKind::Configure, "settings", !declared.settings.is_empty()),
+        (ActionKind::Scale, "members", declared.members.is_some()),
+    ];
+    let (kind, field, is_declared) = fields.into_iter().find(|(kind, ..)| kind.key() == action)?;
+    (is_declared && steps.iter().all(|step| step.action != kind)).then_some(field)
 }
 
 /// Returns the creation, and then the steps for what it can't set. Those can't have a dry run yet, so their values are checked here.

@@ -8,6 +8,7 @@ use menagerie_wire::{
     self as wire, Account, BackupSchedule, EnsembleRow, GroupRule, PodTemplate, ReceiverSettings, Settings, StoredPolicy,
     declared::{Binding, Declarations, Ensemble, OnCreate, Receiver, Schedule},
 };
+use serde::Deserialize;
 use serde_json::json;
 
 use super::{binding::is_declarable, ensemble_steps::to_pods, none_if, to_yaml};
@@ -37,6 +38,13 @@ enum Kind {
     Schedules,
 }
 
+/// The part of `listClusters` that says whether the list of ensembles is complete.
+#[derive(Deserialize)]
+struct ClusterSync {
+    name: String,
+    ready: bool,
+}
+
 impl Get {
     pub(crate) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
         let mut file = Declarations::default();
@@ -54,6 +62,9 @@ impl Get {
             } else if none_if("forbidden", result)?.is_none() {
                 eprintln!("{kind:?} are left out: the token lacks permission to read them.");
             }
+        }
+        if file == Declarations::default() {
+            eprintln!("Nothing was found in the scope {}.", self.scope);
         }
         print(&if output == Output::Json { json!(file).to_string() } else { to_yaml(&file) })
     }
@@ -129,6 +140,11 @@ impl Get {
 
     /// Returns the scope's ensembles by name.
     async fn rows(&self, client: &ApiClient) -> Result<BTreeMap<String, EnsembleRow>, Failure> {
+        let clusters: Vec<ClusterSync> = fetch_all(client, &["clusters"], &[]).await?;
+        let is_in_scope = |name: &str| self.scope.parts()[0].is_none_or(|cluster| cluster == name);
+        if let Some(ClusterSync { name, .. }) = clusters.iter().find(|cluster| !cluster.ready && is_in_scope(&cluster.name)) {
+            return Err(Failure::Failed(format!("the ensembles of cluster {name} aren't known yet: try again, or choose another --scope")));
+        }
         let rows: Vec<EnsembleRow> = fetch_all(client, &["ensembles"], &[]).await?;
         let named = rows.into_iter().map(|row| (full_name(&row.cluster, &row.namespace, &row.name), row));
         Ok(named.filter(|(name, _)| self.includes(name)).collect())

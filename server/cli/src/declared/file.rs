@@ -45,11 +45,23 @@ impl File {
     fn describe(&self, error: &YamlError) -> String {
         let message = match error {
             YamlError::NullIntoString { .. } => "the value is missing. Put text that starts with `#` in quotes".into(),
+            YamlError::InvalidScalar { ty: "u16" | "u32" | "u64", .. } => "expected a whole number, from 0 to the field's limit".into(),
+            YamlError::Unexpected { expected: "sequence start", .. } => "expected a list, such as `[a, b]`".into(),
+            YamlError::Unexpected { expected: "mapping start", .. } => {
+                "expected `key: value` pairs, with a plain space after the colon".into()
+            }
             _ => UserMessageFormatter.format_message(error),
         };
         let path = self.path.display();
         let Some(location) = error.location() else { return format!("{path}: {message}") };
-        let field = self.outline.field_at((location.line(), location.column())).map(|field| format!("{field}: "));
+        let field = self.outline.field_at((location.line(), location.column()));
+        // Only entries have required fields, and the parser misses one at the entry's end.
+        if let YamlError::SerdeMissingField { field: missing, .. } = error
+            && let Some(entry) = field.and_then(|field| field.split('.').next())
+        {
+            return format!("{}: the field is required", self.locate(&format!("{entry}.{missing}")));
+        }
+        let field = field.map(|field| format!("{field}: "));
         format!("{path}:{}: {}{message}", location.line(), field.unwrap_or_default())
     }
 }

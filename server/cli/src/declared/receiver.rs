@@ -20,7 +20,7 @@ pub async fn plan(client: &ApiClient, file: &File, receiver: &Receiver) -> Resul
     let before = preview.before.map(fields).unwrap_or_default();
     let changed = before.into_iter().zip(fields(preview.after)).filter(|((_, before), (_, after))| before != after);
     let mut differences: Vec<_> = changed.map(|((_, before), (name, after))| Difference::field(name, before, after)).collect();
-    differences.extend(preview.new_secrets.then(|| Difference::note("The URL or the secret is new.")));
+    differences.extend(preview.new_secrets.then(|| Difference::note("The URL or the secret is new. A new URL drops any stored secret.")));
     Ok(differences)
 }
 

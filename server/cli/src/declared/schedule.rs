@@ -10,21 +10,25 @@ use super::{
 use crate::run::ensemble_path;
 
 pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Difference>> {
-    for (field, value, max) in [("everyHours", schedule.every_hours, MAX_EVERY_HOURS), ("keep", schedule.keep, MAX_KEEP)] {
-        if !(1..=u32::from(max)).contains(&value) {
-            return Err(EntryError::new(field, format!("{value} is not between 1 and {max}")));
-        }
-    }
     let path = path(schedule)?;
     let Some(current) = none_if("no_ensemble", cx.client.get::<BackupSchedule>(&path, &[]).await)? else {
         if !cx.files.iter().flat_map(|file| &file.content.ensembles).any(|ensemble| ensemble.name == schedule.ensemble) {
             return Err(EntryError::new("ensemble", format!("there is no ensemble {}", schedule.ensemble)));
+        }
+        for (field, value, max) in [("everyHours", schedule.every_hours, MAX_EVERY_HOURS), ("keep", schedule.keep, MAX_KEEP)] {
+            if !(1..=u32::from(max)).contains(&value) {
+                return Err(EntryError::new(field, format!("{value} is not between 1 and {max}")));
+            }
         }
         return Ok(vec![Difference::field("everyHours", "", schedule.every_hours), Difference::field("keep", "", schedule.keep)]);
     };
     let fields = [("everyHours", current.every_hours, schedule.every_hours), ("keep", current.keep, schedule.keep)];
     let changed = fields.into_iter().filter(|(_, before, after)| before != after);
     let mut differences: Vec<_> = changed.map(|(field, before, after)| Difference::field(field, before, after)).collect();
+    // Equal values are stored too, or a lower default would later delete backups that the entry says to keep.
+    if current.status.is_some_and(|status| status.source == "file") {
+        differences.push(Difference::note("This replaces the default of the configuration file."));
+    }
     if differences.is_empty() {
         return Ok(differences);
     }

@@ -5,7 +5,7 @@ use menagerie_wire::{Policy, Setting};
 use proptest::{prelude::*, test_runner::RngSeed};
 
 use super::{
-    ensemble_steps::{Current, steps},
+    ensemble_steps::{Current, matching_field, steps},
     file::read_text,
     *,
 };
@@ -30,10 +30,10 @@ fn unquoted_text_is_read_as_written() {
 fn error_names_file_line_and_field() {
     for (line, expected) in [
         ("celings: {}", "policies[0].celings: "),
-        ("ceilings: {members: many}", "policies[0].ceilings.members: "),
+        ("ceilings: {members: many}", "policies[0].ceilings.members: expected a whole number"),
         ("contact: #platform", "policies[0].contact: the value is missing"),
         ("scope: beta", "policies[0].scope: "),
-        ("windows: Sat 02:00-04:00", "policies[0].windows: "),
+        ("windows: Sat 02:00-04:00", "policies[0].windows: expected a list"),
     ] {
         let error = parse(&format!("policies:\n- scope: alpha\n  {line}\n  team: Checkout\n")).err().unwrap();
         assert!(error.starts_with(&format!("team.yaml:3: {expected}")), "{error}");
@@ -76,7 +76,7 @@ fn only_real_differences_become_actions() {
     let setting: Setting =
         serde_json::from_value(json!({"key": "maxClientCnxns", "default": "60", "unit": "", "changeable": true})).unwrap();
     let pods = ensemble("pods: {cpu: 500m, tolerations: [a, b], labels: {team: x}}").pods;
-    let current = Current { members: 3, version: "3.9.4".into(), pods, settings: vec![setting], operation: None };
+    let current = Current { members: 3, version: "3.9.4".into(), pods, settings: vec![setting], ..Current::default() };
     for (fields, expected) in [
         ("members: 3, onCreate: {storage: 1Ti}", &[][..]),
         ("pods: {cpu: 0.5, tolerations: [b, a], annotations: {}}, settings: {maxClientCnxns: 60}", &[]),
@@ -87,6 +87,19 @@ fn only_real_differences_become_actions() {
     }
     assert_eq!(actions("version: 3.9.4, pods: {cpu: 1}, settings: {syncLimit: 7}", None), [Create, Configure]);
     assert_eq!(steps(&ensemble("version: 3.9.4, settings: {syncLimit: soon}"), None).err().unwrap().field, "settings.syncLimit");
+}
+
+#[test]
+fn missing_field_names_its_entry() {
+    assert_eq!(parse("policies:\n- team: a\n  contact: b").err().unwrap(), "team.yaml:2: policies[0].scope: the field is required");
+}
+
+#[test]
+fn declared_field_without_a_step_must_not_change() {
+    let declared = parse("ensembles: [{name: a/b/c, members: 5, version: 3.9.5}]").unwrap().content.ensembles.remove(0);
+    let steps = steps(&declared, Some(&Current { members: 5, ..Current::default() })).unwrap();
+    let fields = ["scale", "upgrade", "configure", "restart"].map(|action| matching_field(&declared, &steps, action));
+    assert_eq!(fields, [Some("members"), None, None, None]);
 }
 
 proptest! {

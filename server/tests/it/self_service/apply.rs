@@ -49,6 +49,7 @@ async fn apply_writes_once_and_only_from_a_good_file() {
     assert_eq!((code, output.matches(": applied").count(), output.contains("hunter2")), (0, 4, false), "{output}");
 
     let applied = audit_rows().await;
+    server.wait_until("the cluster is listed", async || admin.get("/clusters").await.1["items"][0]["ready"] == true).await;
     let (_, exported) = shell.run(&["get", "--scope", "test/shop", "-o", "yaml"]).await;
     for (text, entries) in [("policies: []", 0), (TEAM, 4), (&exported, 4)] {
         let (code, output) = run(&shell, "apply", text).await;
