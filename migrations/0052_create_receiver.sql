@@ -26,6 +26,8 @@ create table notice (
     number bigint generated always as identity primary key,
     at timestamptz not null,
     scope text not null check (scope <> ''),
+    -- Those of a bulk change. A receiver that covers any of them gets the notice, once.
+    ensembles text[] not null default '{}',
     body text not null
 );
 create index notice_by_age on notice (at);

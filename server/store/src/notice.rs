@@ -2,7 +2,7 @@
 
 use menagerie_model::{Timestamp, access::Scope, notice::Notice};
 use serde_json::json;
-use sqlx::PgConnection;
+use sqlx::{PgConnection, types::Uuid};
 
 use crate::{Result, Store, audit, error::run_query};
 
@@ -13,10 +13,12 @@ pub(crate) async fn enqueue(tx: &mut PgConnection, notice: &Notice) -> sqlx::Res
     audit::lock(tx).await?;
     let notice = Notice { scope: notice.scope.ensembles().clone(), ..notice.clone() };
     let query = sqlx::query!(
-        "insert into notice (at, scope, body) values ($1, $2, $3)",
+        "insert into notice (at, scope, body, ensembles)
+         values ($1, $2, $3, coalesce((select bulk_ensembles from change_request where id = $4), '{}'))",
         notice.at.to_datetime(),
         notice.scope.to_string(),
         json!(notice).to_string(),
+        notice.request.as_deref().and_then(|id| Uuid::parse_str(id).ok()),
     );
     query.execute(tx).await.map(drop)
 }
@@ -38,7 +40,10 @@ impl Store {
         let rows = sqlx::query!(
             "select number, body from notice
              where number > $1 and number <= $2
-               and exists (select from unnest($3::text[]) as s (prefix) where prefix = '*' or starts_with(scope || '/', prefix || '/'))
+               and exists (
+                 select from unnest($3::text[]) as s (prefix), unnest(array_append(ensembles, scope)) as t (target)
+                 where prefix = '*' or starts_with(target || '/', prefix || '/')
+               )
              order by number limit $4",
             after,
             until,
