@@ -95,9 +95,12 @@ impl Services {
 
     async fn plan_creation_again(&self, name: &EnsembleName, spec: &CreateSpec) -> Result<Plan> {
         let refused = |kind| Error::new(kind, format!("could not plan the creation of ensemble `{name}` again"));
-        if !self.config.versions.iter().any(|offer| offer.version == spec.version && offer.image == spec.image) {
+        let Some(offer) = self.config.versions.iter().find(|offer| offer.version == spec.version && offer.driver == spec.driver) else {
             let fact = GuardFact::VersionOffered { version: spec.version.clone(), offered: false };
             return Err(refused(AppError::Blocked { fact: Box::new(fact) }));
+        };
+        if offer.image != spec.image {
+            return Err(refused(AppError::PlanOutdated));
         }
         if let Some(InvalidField { field, error }) = self.check_retained_volumes(name, spec).await {
             return Err(refused(AppError::Invalid { field, error }));
