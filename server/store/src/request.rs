@@ -63,7 +63,7 @@ pub struct Principal {
 #[derive(Clone, Debug)]
 pub struct AuditedNotice {
     pub audit: AuditIntent,
-    /// One for each scope whose receivers should hear of it.
+    /// Empty if receivers needn't hear of it.
     pub notices: Vec<Notice>,
 }
 

@@ -1,7 +1,5 @@
 //! The audit rows and notices of requests and emergencies.
 
-use std::collections::BTreeSet;
-
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Timestamp,
@@ -47,7 +45,7 @@ pub(super) fn by_user(cx: &RequestContext, request: &ChangeRequest, kind: Notice
         after: Some(audited_state(request)),
         ..AuditIntent::new(cx, audit_action(kind), at).with_reason(reason)
     };
-    AuditedNotice { audit, notices: notices(request, kind, &cx.actor, reason, at) }
+    AuditedNotice { audit, notices: vec![notice(request, kind, &cx.actor, reason, at)] }
 }
 
 /// Describes a step that Menagerie took. `request` is in its new state.
@@ -66,27 +64,19 @@ pub(super) fn by_server(request: &ChangeRequest, kind: NoticeKind, at: Timestamp
         after: Some(audited_state(request)),
         token: None,
     };
-    AuditedNotice { audit, notices: notices(request, kind, &request.requested_by, &request.reason, at) }
+    AuditedNotice { audit, notices: vec![notice(request, kind, &request.requested_by, &request.reason, at)] }
 }
 
-fn notices(request: &ChangeRequest, kind: NoticeKind, actor: &str, reason: &str, at: Timestamp) -> Vec<Notice> {
-    let notice = |scope| Notice {
+fn notice(request: &ChangeRequest, kind: NoticeKind, actor: &str, reason: &str, at: Timestamp) -> Notice {
+    Notice {
         kind,
         at,
-        scope,
+        scope: request.scope.clone(),
         request: Some(request.id.0.clone()),
         operation: None,
         actor: actor.to_owned(),
         action: request.subject.audit_action(),
         reason: reason.to_owned(),
-    };
-    // A receiver of a wider scope gets every copy, so a bulk change tells each namespace only what its people may have to act on.
-    match (request.subject.bulk(), kind) {
-        (Some(bulk), NoticeKind::Requested | NoticeKind::Overridden | NoticeKind::Failed | NoticeKind::Expired | NoticeKind::Outdated) => {
-            let namespaces: BTreeSet<_> = bulk.ensembles().map(|name| (name.cluster.clone(), name.namespace.clone())).collect();
-            namespaces.into_iter().map(|(cluster, namespace)| notice(Scope::Namespace(cluster, namespace))).collect()
-        }
-        _ => vec![notice(request.scope.clone())],
     }
 }
 
