@@ -2,7 +2,7 @@
 
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
-use futures::FutureExt;
+use futures::{FutureExt, future::join_all};
 use menagerie_core::{
     clock::Clock,
     config::ProbeConfig,
@@ -19,6 +19,7 @@ use menagerie_model::{
 };
 use menagerie_state::FleetState;
 use menagerie_tasks::probe::{Prober, open::Connector};
+use menagerie_zookeeper::admin_server;
 use tokio::{
     net::TcpStream,
     time::{sleep, timeout},
@@ -51,6 +52,9 @@ impl Fixture {
         let proxies = start_proxies(subnet, &servers).await;
         let admin_servers: Vec<SocketAddr> = servers.iter().map(|server| SocketAddr::new(server.ip(), 8080)).collect();
         let admin_proxies = if with_admin { start_proxies(subnet, &admin_servers).await } else { vec![] };
+        if with_admin {
+            join_all(admin_servers.iter().copied().map(warm_up_admin_server)).await;
+        }
         let state = Arc::new(FleetState::default());
         let observed =
             ObservedEnsemble { admin_port: admin_proxies.first().map(|proxy| proxy.address.port()), ..observed_ensemble(&proxies) };
@@ -99,6 +103,13 @@ impl Fixture {
     fn close(&mut self, index: usize) -> SocketAddr {
         self.proxies[index].take().unwrap().address
     }
+}
+
+/// Sends the probe's commands once. An AdminServer loads classes for its first responses, which can outlast the probe's timeout.
+async fn warm_up_admin_server(server: SocketAddr) {
+    let limit = Duration::from_secs(60);
+    admin_server::server_stats(TcpStream::connect(server).await.unwrap(), limit).await.unwrap();
+    admin_server::monitor(TcpStream::connect(server).await.unwrap(), limit).await.unwrap();
 }
 
 /// Starts one proxy for each server, all on the same port.
