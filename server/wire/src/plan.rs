@@ -143,8 +143,8 @@ pub struct PolicyCheck {
     pub scope: String,
     /// Whom to ask; may be empty.
     pub contact: String,
-    /// `action`, `restarts_members`, `preset`, `custom_size`, `version`, `pod_entries`, `ceiling`, `window` or `freeze`. It is `unreadable`
-    /// or `unavailable` if the policy couldn't be loaded.
+    /// `action`, `restarts_members`, `preset`, `custom_size`, `version`, `pod_entries`, `ceiling`, `hides_usage`, `window` or `freeze`.
+    /// It is `unreadable` or `unavailable` if the policy couldn't be loaded.
     pub rule: String,
     /// `refuses`, `needs_approval`, `waits` or `passes`.
     pub result: String,

@@ -95,6 +95,7 @@ fn check(check: &PolicyCheck) -> String {
         PolicyFact::Version { version, .. } => ruling(&format!("ZooKeeper {version}")),
         PolicyFact::PodEntries { key, refused, .. } if refused.is_empty() => ruling(&format!("the new {}", pod_field(*key))),
         PolicyFact::PodEntries { key, refused, .. } => ruling(&format!("these {}: {}", pod_field(*key), refused.join(", "))),
+        PolicyFact::HidesUsage => format!("The {policy} has ceilings, and a hidden ensemble wouldn't count against them."),
         PolicyFact::Ceiling(check) => ceiling(check, &policy),
         PolicyFact::Window { .. } if check.result == CheckResult::Passes => {
             format!("The change fits into the current maintenance window of the {policy}.")
@@ -135,6 +136,7 @@ fn check_note(check: &PolicyCheck) -> String {
         }
         PolicyFact::PodEntries { key, allowed, .. } if allowed.is_empty() => format!("It allows no {}. ", pod_field(*key)),
         PolicyFact::Version { allowed, .. } | PolicyFact::PodEntries { allowed, .. } => format!("Allowed: {}. ", allowed.join(", ")),
+        PolicyFact::HidesUsage => "Only an administrator who can change that policy can hide the ensemble. ".into(),
         PolicyFact::Ceiling(_) => "Stopped ensembles, kept volumes and approved requests count too. ".into(),
         PolicyFact::Window { estimate_s: seconds @ 1.., .. } => {
             format!("It takes {}, which must fit before the window closes. ", (TIME.about)(u64::from(*seconds) * 1000))

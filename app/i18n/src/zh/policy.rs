@@ -93,6 +93,7 @@ fn check(check: &PolicyCheck) -> String {
         PolicyFact::Version { version, .. } => ruling(&format!("使用 ZooKeeper {version}")),
         PolicyFact::PodEntries { key, refused, .. } if refused.is_empty() => ruling(&format!("设置这些{}", (POD_TEMPLATE.label)(*key))),
         PolicyFact::PodEntries { key, refused, .. } => ruling(&format!("设置以下{}：{}", (POD_TEMPLATE.label)(*key), refused.join("、"))),
+        PolicyFact::HidesUsage => format!("{policy}设有上限，而隐藏的集群不会计入上限。"),
         PolicyFact::Ceiling(check) => ceiling(check, &policy),
         PolicyFact::Window { .. } if check.result == CheckResult::Passes => {
             format!("{policy}的当前维护窗口足以完成此变更。")
@@ -133,6 +134,7 @@ fn check_note(check: &PolicyCheck) -> String {
             format!("该策略不允许设置任何{}。", (POD_TEMPLATE.label)(*key))
         }
         PolicyFact::Version { allowed, .. } | PolicyFact::PodEntries { allowed, .. } => format!("允许：{}。", allowed.join("、")),
+        PolicyFact::HidesUsage => "只有能修改该策略的管理员才能隐藏此集群。".into(),
         PolicyFact::Ceiling(_) => "已停止的集群、保留的卷和已批准的申请也计算在内。".into(),
         PolicyFact::Window { estimate_s: seconds @ 1.., .. } => {
             format!("变更耗时{}，须能在窗口关闭前完成。", (TIME.about)(u64::from(*seconds) * 1000))

@@ -132,6 +132,8 @@ pub enum PolicyFact {
     PodEntries { key: PodKey, refused: Vec<String>, allowed: Vec<String> },
     /// Whether the growth fits under a ceiling.
     Ceiling(CeilingCheck),
+    /// Hiding the ensemble would take it out of the count against the ceilings.
+    HidesUsage,
     /// Whether a change of this duration fits into a window that is open.
     Window { windows: Vec<Window>, time_zone: String, estimate_s: u32 },
     /// The change would run during a freeze.
