@@ -17,11 +17,12 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, Timestamp, Verb,
+    capacity::Ceilings,
     direct_change::{DirectChange, DirectPreview, Effect},
     error::AppError,
     fleet::object_action::ObjectAction,
     plan::GuardFact,
-    policy::{PolicyAction, PolicyDecision, ProposedChange, Timing},
+    policy::{CheckResult, PolicyAction, PolicyCheck, PolicyDecision, PolicyFact, ProposedChange, Timing},
     request::Submitted,
 };
 use uuid::Uuid;
@@ -114,11 +115,33 @@ impl Services {
     }
 
     /// Decides on an object. Hiding counts as deleting, because it ends the ensemble's alerts and backups, and frees its share of ceilings.
-    pub(crate) async fn object_decision(&self, name: &EnsembleName, action: ObjectAction) -> Result<Option<PolicyDecision>> {
+    async fn object_decision(&self, name: &EnsembleName, action: ObjectAction) -> Result<Option<PolicyDecision>> {
         match action {
             ObjectAction::Remove | ObjectAction::Hide => self.policy_decision(name, &[PolicyAction::Delete], None).await,
             ObjectAction::Show => Ok(None),
         }
+    }
+
+    /// Like [`Self::object_decision`], but also refuses to hide an ensemble from ceilings that the caller couldn't raise.
+    pub(crate) async fn object_decision_for(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        action: ObjectAction,
+    ) -> Result<Option<PolicyDecision>> {
+        match self.object_decision(name, action).await? {
+            Some(decision) if action == ObjectAction::Hide && decision.blocker().is_none() => {
+                let timing = decision.timing();
+                Ok(Some(PolicyDecision::new([decision.checks, self.hiding_refusals(cx, name).await?].concat(), timing)))
+            }
+            decision => Ok(decision),
+        }
+    }
+
+    async fn hiding_refusals(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<PolicyCheck>> {
+        let mut policies = self.covering_policies(name).await?;
+        policies.retain(|policy| policy.ceilings != Ceilings::default() && !self.may_change_policy(cx, &policy.scope));
+        Ok(policies.iter().map(|policy| policy.check(CheckResult::Refuses, PolicyFact::HidesUsage)).collect())
     }
 
     /// Decides on a package update. The new package installs its image for the ensemble's current ZooKeeper version.
@@ -195,6 +218,11 @@ impl Services {
     async fn check_rights_and_target(&self, cx: &RequestContext, change: &DirectChange) -> Result<()> {
         if !change.is_permitted(&cx.rights()) {
             return Err(Error::forbidden(change.verb()));
+        }
+        if matches!(change.effect, Effect::Hide { .. })
+            && let Some(refusal) = self.hiding_refusals(cx, &change.ensemble).await?.pop()
+        {
+            return Err(Error::new(refusal.into_error(), format!("could not hide `{}`", change.ensemble)));
         }
         self.check_target(change).await
     }

@@ -92,7 +92,7 @@ impl Services {
     /// Returns the plan of an action together with what the policies say about it.
     pub async fn review_object(&self, cx: &RequestContext, name: &EnsembleName, action: ObjectAction) -> Result<ObjectPlan> {
         let plan = self.plan_object(cx, name, action)?;
-        Ok(ObjectPlan { policy: self.object_decision(name, action).await?, ..plan })
+        Ok(ObjectPlan { policy: self.object_decision_for(cx, name, action).await?, ..plan })
     }
 
     pub(crate) fn affected_objects(&self, name: &EnsembleName, action: ObjectAction) -> Vec<String> {
@@ -118,7 +118,7 @@ impl Services {
     ) -> Result<Submitted<ChangeOutcome>> {
         let change = Change { action: audit_action(action), reason, ensemble: Some(name), details: json!({}) };
         let plan = self.audit_refused_change(cx, &change, self.validate_object_change(cx, name, action, confirmation)).await?;
-        let decision = self.object_decision(name, action).await?;
+        let decision = self.object_decision_for(cx, name, action).await?;
         let effect = match (action, self.admit_change(cx, &change, decision.as_ref()).await?) {
             (ObjectAction::Remove, handling) => {
                 let claims = self.audit_refused_change(cx, &change, self.identify_claims(name, plan.objects).await).await?;

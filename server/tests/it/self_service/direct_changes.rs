@@ -6,6 +6,7 @@ use kube::api::{DeleteParams, Patch, PatchParams, PostParams};
 use menagerie_core::config::{BackupConfig, Config};
 use menagerie_model::{
     access::Scope,
+    capacity::Ceilings,
     policy::{Policy, PolicyAction, Rule},
 };
 use serde_json::{Value, from_value, json};
@@ -271,6 +272,33 @@ async fn request_removes_only_the_volumes_that_it_was_filed_for() {
     assert!(!is_kept().await);
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn hiding_from_ceilings_takes_the_right_to_raise_them() {
+    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
+    let team = Team::start("operator", |url| config(url, vec![ensemble.cluster()])).await;
+    wait_until_healthy(&team.server.app.services, &ensemble.name()).await;
+    let url = format!("/objects/{}/hide", ensemble.name());
+    let body = json!({"reason": "x"});
+    team.freeze().await;
+    let earlier = team.file(&url, &body).await;
+    let scope = Scope::Namespace("test".into(), ensemble.namespace.clone());
+    let team_admin = api_client(&team.server, "admin", &scope.to_string()).await;
+    team.set_policy(Policy { ceilings: Ceilings { ensembles: Some(1), ..Ceilings::default() }, ..Policy::new(scope) }).await;
+    for client in [&team.requester, &team_admin] {
+        let (status, problem) = client.post(&format!("{url}?emergency=x"), &body).await;
+        assert!(status == 409 && problem.to_string().contains("hidden ensemble"), "{status} {problem}");
+    }
+    team.override_freeze(&earlier).await;
+    team.expect_end(&earlier, "outdated").await;
+
+    let team = Team { requester: api_client(&team.server, "admin", "*").await, ..team };
+    let request = team.file(&url, &body).await;
+    team.override_freeze(&request).await;
+    team.expect_end(&request, "done").await;
+    let labels = ensemble.stateful_sets().get("zk").await.unwrap().metadata.labels.unwrap();
+    assert_eq!(labels["menagerie.dev/zookeeper"], "false");
+}
+
 /// Covers two subjects, because both need an ensemble of their own.
 #[tokio::test(flavor = "multi_thread")]
 async fn backups_follow_their_schedule_and_restore_after_approval() {
@@ -308,8 +336,15 @@ async fn backups_follow_their_schedule_and_restore_after_approval() {
     assert!(page.contains("Remove 1 stored backup") && page.contains("value=\"720\""), "{page}");
     team.server.post(&format!("{url}/backups/schedule"), &form).await;
     back_up(2).await;
+    sqlx::query("update backup set began_at = began_at - interval '2 days'").execute(&team.database.pool).await.unwrap();
+    let (code, output) = schedule(&["--every-hours", "1"]).await;
+    assert!(code == 5 && output.contains("removes 1 stored backup"), "a shorter interval: {code} {output}");
+
+    // As after recreating the StatefulSet: the default retention of one applies, but not to the two earlier backups.
+    sqlx::query("update backup set ensemble_uid = 'an earlier ensemble'").execute(&team.database.pool).await.unwrap();
     sqlx::query("update backup_schedule set ensemble_uid = 'an earlier ensemble'").execute(&team.database.pool).await.unwrap();
     assert!(schedule(&[]).await.1.contains("from the configuration file"));
+    back_up(3).await;
 
     client.delete("/app", None).await.unwrap();
     team.set_rules(&[(PolicyAction::Restore, Rule::Forbidden)]).await;
@@ -319,7 +354,7 @@ async fn backups_follow_their_schedule_and_restore_after_approval() {
     let request = team.file(&format!("{url}/restores"), &json!({"into": name, "reason": "x"})).await;
     // Retention keeps one backup by now, besides the one that the request needs.
     create(&client, "/later").await;
-    back_up(2).await;
+    back_up(4).await;
     client.delete("/later", None).await.unwrap();
     assert_eq!(client.check_stat("/app").await.unwrap(), None);
     team.approve(&request).await;
