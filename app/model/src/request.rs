@@ -13,7 +13,7 @@ pub mod warnings;
 use std::fmt;
 
 pub use cause::Cause;
-pub use permissions::{ApprovalRefusal, Caller, RequestAbilities};
+pub use permissions::{ApprovalRefusal, Caller, RequestAbilities, may_request_role};
 use serde::{Deserialize, Serialize};
 pub use state::{RequestAction, RequestState};
 pub use subject::Subject;

@@ -142,7 +142,8 @@ fn view_filter(cx: &RequestContext, view: RequestView, within: &Scope) -> Reques
     let changes = granted(Verb::View).chain(granted(Verb::ZnodeRead));
     let roles = granted(Verb::Admin);
     let own_changes = rights.scopes(Verb::View).into_iter().map(|scope| (Audience::Requester(cx.account()), scope));
-    let own = own_changes.chain([(Audience::Grantee(cx.account()), Scope::Everything)]);
+    let token_scope = rights.limit().map_or(Scope::Everything, |limit| limit.scope.clone());
+    let own = own_changes.chain([(Audience::Grantee(cx.account()), token_scope)]);
     let audiences: Vec<_> = match view {
         RequestView::Inbox if !cx.access.is_person() => Vec::new(),
         RequestView::Inbox => {

@@ -2,8 +2,12 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{ChangeRequest, RequestAction};
-use crate::{Verb, access::Rights, error::AppError};
+use super::{ChangeRequest, RequestAction, Subject};
+use crate::{
+    Verb,
+    access::{Binding, Rights, Scope},
+    error::AppError,
+};
 
 /// Why an account with the right role still can't approve a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,10 +40,11 @@ pub struct RequestAbilities {
 impl Caller {
     /// Returns whether the caller may know of the request. A requester who has lost sight of an ensemble loses sight of its requests.
     pub fn may_view(&self, request: &ChangeRequest) -> bool {
-        if self.is_requester && request.subject.bulk().is_none() {
-            return request.subject.ensemble().is_none_or(|name| self.rights.may(Verb::View, name));
+        match (&request.subject, request.subject.ensemble()) {
+            (Subject::Role(role), _) if self.is_requester => is_within_limit(&self.rights, &role.scope),
+            (_, Some(name)) if self.is_requester => self.rights.may(Verb::View, name),
+            (subject, _) => subject.is_granted(&self.rights, subject.view_verb()),
         }
-        request.subject.is_granted(&self.rights, request.subject.view_verb())
     }
 
     /// Checks an action: first visibility, then the role, then the state, then the rule of two people.
@@ -51,7 +56,10 @@ impl Caller {
             return Err(AppError::NotRequester);
         }
         let missing = match action {
-            RequestAction::Withdraw | RequestAction::Override if self.is_requester => request.subject.missing_verb(&self.rights),
+            RequestAction::Withdraw | RequestAction::Override if self.is_requester => match &request.subject {
+                Subject::Role(role) => (!may_request_role(&self.rights, &role.scope)).then_some(Verb::Admin),
+                subject => subject.missing_verb(&self.rights),
+            },
             _ => Some(request.subject.approve_verb()).filter(|verb| !request.subject.is_granted(&self.rights, *verb)),
         };
         if let Some(verb) = missing {
@@ -87,6 +95,19 @@ impl Caller {
             None
         }
     }
+}
+
+/// Returns whether a caller may file or withdraw the account's requests for roles in a scope.
+///
+/// A session may. A token must reach the scope and have all of the account's permissions there, or it doesn't speak for the account.
+pub fn may_request_role(rights: &Rights, scope: &Scope) -> bool {
+    let mut held =
+        rights.bindings().iter().filter_map(|binding| Some(Binding { role: binding.role, scope: binding.scope.intersect(scope)? }));
+    is_within_limit(rights, scope) && held.all(|binding| rights.includes(&binding))
+}
+
+fn is_within_limit(rights: &Rights, scope: &Scope) -> bool {
+    rights.limit().is_none_or(|limit| limit.scope.contains(scope))
 }
 
 #[cfg(test)]

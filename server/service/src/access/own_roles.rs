@@ -4,7 +4,7 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     access::{RoleForm, RoleRequest, RolesPage, Verb},
     form_field::{Field, FieldError},
-    request::RequestId,
+    request::{RequestId, may_request_role},
 };
 
 use super::{Services, validate};
@@ -36,6 +36,9 @@ impl Services {
         }
         if reason.trim().is_empty() {
             return Err(invalid(Field::Reason, FieldError::Missing));
+        }
+        if !may_request_role(&cx.rights(), &binding.scope) {
+            return Err(invalid(Field::Scope, FieldError::NotGranted));
         }
         self.file_role_request(cx, RoleRequest { role: binding.role, scope: binding.scope, duration }, reason).await
     }

@@ -140,5 +140,9 @@ async fn command_binds_lists_removes_and_requests_roles() {
 
     let request = async |role: &str| shell.run(&["roles", "request", role, "test", "--duration", "2h", "--reason", "INC-7"]).await;
     assert!(request("viewer").await.1.contains("already have"));
+    assert_eq!(request("editor").await.0, 3, "the first administrator is also an editor, so the token is narrower than its account");
+    let editor: String =
+        sqlx::query_scalar("select id::text from access_binding where role = 'editor'").fetch_one(&database.pool).await.unwrap();
+    assert_eq!(shell.run(&["roles", "remove", &editor]).await.0, 0);
     assert_eq!(request("editor").await.0, 8);
 }

@@ -1,11 +1,10 @@
 use super::*;
 use crate::{
     EnsembleName, Role, Timestamp,
-    access::Binding,
     plan::Intent,
     request::{
         RequestAction::{Approve, Decline, Override, Withdraw},
-        RequestId, RequestState, StartTime, Subject,
+        RequestId, RequestState, StartTime,
     },
 };
 
