@@ -1,5 +1,7 @@
 //! Change requests from filing to their end, through REST. They ask for new ensembles, so most tests run no ZooKeeper.
 
+mod matrix;
+
 use futures::future::join_all;
 use menagerie_core::context::RequestContext;
 use menagerie_model::{
@@ -71,6 +73,13 @@ impl Team {
         Member { id, cx, api: ApiClient::new(&self.server.url, &token.secret) }
     }
 
+    async fn narrowed_token(&self, owner: &Member, role: Role, scope: &str) -> ApiClient {
+        let name = format!("t{:08x}", rand::random::<u32>());
+        let form = TokenForm { name, role: role.key().into(), scope: scope.into(), days: "1".into(), account: String::new() };
+        let (_, token) = self.server.app.services.create_token(&owner.cx, &form).await.unwrap();
+        ApiClient::new(&self.server.url, &token.secret)
+    }
+
     fn creation(&self, name: &str) -> Value {
         json!({"cluster": "test", "namespace": self.home.namespace, "name": name, "members": 1, "version": "3.9.4",
             "cpu": "20m", "memory": "256Mi", "heapMb": 96, "storage": "100Mi", "reason": "a new service"})
@@ -110,11 +119,14 @@ impl Team {
 }
 
 impl Member {
-    /// Returns `ok`, or the kind of the problem.
     async fn decide(&self, action: &str, id: &str) -> String {
-        let (status, body) = self.api.post(&format!("/requests/{id}/{action}"), &json!({"reason": "CHG-1"})).await;
-        if status == 200 { "ok".into() } else { body["kind"].as_str().unwrap().into() }
+        kind_of(self.api.post(&format!("/requests/{id}/{action}"), &json!({"reason": "CHG-1"})).await)
     }
+}
+
+/// Returns `ok`, or the kind of the problem.
+fn kind_of((status, body): (u16, Value)) -> String {
+    if status < 300 { "ok".into() } else { body["kind"].as_str().unwrap().into() }
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -325,4 +337,20 @@ async fn scheduled_deletion_waits_while_clients_are_uncounted() {
 
     assert_eq!(mei.decide("override", id).await, "ok");
     assert_eq!(team.outcome(id).await, (RequestState::Started, ""));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn narrowed_token_neither_files_nor_withdraws_role_requests() {
+    let team = Team::new().await;
+    let mei = team.person("mei", "operator").await;
+    let body = json!({"role": "admin", "scope": team.scope, "duration": "2h", "reason": "INC-7"});
+    let (_, request) = mei.api.post("/role-requests", &body).await;
+    let id = request["id"].as_str().unwrap();
+    for (role, scope, withdrawal, listed) in [(Role::Viewer, "*", "forbidden", 1), (Role::Operator, "test/elsewhere", "no_request", 0)] {
+        let token = team.narrowed_token(&mei, role, scope).await;
+        assert_eq!(token.post("/role-requests", &body).await.1["field"], "scope");
+        assert_eq!(kind_of(token.post(&format!("/requests/{id}/withdraw"), &json!({})).await), withdrawal);
+        assert_eq!(token.get("/requests").await.1["items"].as_array().unwrap().len(), listed);
+    }
+    assert_eq!(mei.decide("withdraw", id).await, "ok");
 }
