@@ -98,7 +98,8 @@ fn receiver_row(receiver: Receiver, latest: Option<Delivery>, now: Timestamp) ->
     };
     let change = receiver.can_change.then(|| {
         let href = routes::receiver_form(&receiver.to_form()).to_string();
-        view! { <a class="btn s" href=href aria-label=(own_text.edit)(&receiver.name)>{text.change}</a> }
+        // A full load, so that a URL typed for one receiver doesn't stay in the form of the next.
+        view! { <a class="btn s" rel="external" href=href aria-label=(own_text.edit)(&receiver.name)>{text.change}</a> }
     });
     let action = routes::test_receiver(&receiver.name).to_string();
     let label = format!("{}: {}", text.test, receiver.name);

@@ -36,7 +36,7 @@ pub(super) fn add(page: &ReceiversPage, mut form: ReceiverForm) -> AnyView {
 pub(super) fn edit(page: &ReceiversPage, form: ReceiverForm) -> AnyView {
     let text = &messages().receivers;
     let title = (text.edit)(&form.name);
-    let note = form.scope.clone();
+    let note = form.scope.parse().ok().as_ref().map(messages().access.scope).unwrap_or_default();
     let remove_label = (text.remove)(&form.name);
     let remove_action = routes::remove_receiver(&form.name).to_string();
     let fields = fields(page, form);

@@ -46,9 +46,9 @@ fn host_form(HostForm { host, internal }: HostForm) -> impl IntoView {
         <form method="post" action=routes::allow_host().to_string() class="body fields">
             <Field name="host" label=(messages().problem.field)(FieldName::Host) value=host hint=text.host_hint/>
             <div class="row">
-                <button class="btn">{text.allow_host}</button>
                 <label class="check"><input type="checkbox" name="internal" value="true" checked=internal/><span>{text.internal}</span></label>
             </div>
+            <div class="row"><button class="btn">{text.allow_host}</button></div>
         </form>
     }
 }
