@@ -88,6 +88,8 @@ fn Body(page: ZnodeChangePage, rejection: Option<AppError>) -> impl IntoView {
     let entered =
         routes::SubmitForm { start_at: form.start_at.clone(), start_zone: form.start_zone.clone(), emergency: form.emergency.clone() };
     let submit_fields = page.policy.clone().map(|decision| view! { <SubmitFields decision=Some(decision) entered/> });
+    // While Postgres is away the button stays, so that the input can be submitted again.
+    let is_forbidden = page.policy.as_ref().is_some_and(|decision| decision.blocker().is_some() && !decision.is_unavailable());
     let label = submit_label(page.policy.as_ref(), (text.submit)(page.action));
     view! {
         {error_note}
@@ -102,7 +104,7 @@ fn Body(page: ZnodeChangePage, rejection: Option<AppError>) -> impl IntoView {
                 <Fields page=page.clone() invalid/>
                 {submit_fields}
                 <div class="row">
-                    <button class="btn primary" class:danger=is_destructive>{label}</button>
+                    <button class="btn primary" class:danger=is_destructive disabled=is_forbidden>{label}</button>
                     <a class="btn plain" data-key="Escape" href=cancel_url>{text.cancel}</a>
                     {undoable}
                 </div>
