@@ -52,6 +52,8 @@ pub struct RequestMessages {
     pub count: fn(u64) -> String,
     /// The requested change, without its scope: `Scale to 5 voters`.
     pub subject: fn(&Subject) -> String,
+    /// Where the change applies. It spells out `*`, which an approver could overlook.
+    pub target: fn(&ChangeRequest) -> String,
     pub state: fn(RequestState) -> &'static str,
     /// Says what happens next, or what became of the change.
     pub outlook: fn(&ChangeRequest) -> String,

@@ -78,12 +78,13 @@ pub fn RequestTable(rows: Vec<ChangeRequest>, now: Timestamp) -> impl IntoView {
 fn row(request: ChangeRequest, now: Timestamp) -> impl IntoView {
     let text = &messages().request;
     let (shape, label) = request_state(&request);
-    let ChangeRequest { id, scope, subject, reason, requested_by, requested_at, .. } = request;
+    let target = (text.target)(&request);
+    let ChangeRequest { id, subject, reason, requested_by, requested_at, .. } = request;
     view! {
         <tr>
             <td><Badge shape label/></td>
             <th scope="row"><a class="go" href=routes::request(&id).to_string()>{(text.subject)(&subject)}</a></th>
-            <td>{scope.to_string()}</td>
+            <td>{target}</td>
             <td class="opt soft reason">{reason}</td>
             <td class="opt soft">{requested_by}</td>
             <td class="n opt soft"><Ago at=requested_at now/></td>

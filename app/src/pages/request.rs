@@ -117,7 +117,7 @@ fn body(page: RequestPage, progress: Option<BulkProgress>, form_error: FormError
 }
 
 fn header(request: &ChangeRequest) -> AnyView {
-    let scope = request.scope.to_string();
+    let scope = (messages().request.target)(request);
     let is_creation = matches!(request.subject, Subject::Operation { intent: Intent::Create(_), .. });
     let existing = request.subject.ensemble().filter(|_| !is_creation || request.operation.is_some());
     let target = match existing {

@@ -1,4 +1,5 @@
 use menagerie_model::{
+    access::Scope,
     error::AppError,
     plan::{GuardFact, Intent, RestartBy},
     request::{Cause, ChangeRequest, RequestAction, RequestState, StartTime, Subject, page::RequestView},
@@ -63,6 +64,11 @@ pub const REQUEST: RequestMessages = RequestMessages {
     },
     count: |n| count(n, "request", "requests"),
     subject,
+    target: |request| match (&request.scope, &request.subject) {
+        (Scope::Everything, Subject::Bulk(_)) => "in several clusters".into(),
+        (Scope::Everything, _) => "in all clusters".into(),
+        (scope, _) => scope.to_string(),
+    },
     state: |state| match state {
         RequestState::Pending => "Needs approval",
         RequestState::Approved => "Waiting to start",

@@ -1,4 +1,5 @@
 use menagerie_model::{
+    access::Scope,
     error::AppError,
     plan::{GuardFact, Intent, RestartBy},
     request::{Cause, ChangeRequest, RequestAction, RequestState, StartTime, Subject, page::RequestView},
@@ -63,6 +64,11 @@ pub const REQUEST: RequestMessages = RequestMessages {
     },
     count: |n| count(n, "个申请"),
     subject,
+    target: |request| match (&request.scope, &request.subject) {
+        (Scope::Everything, Subject::Bulk(_)) => "多个 Kubernetes 集群".into(),
+        (Scope::Everything, _) => "所有 Kubernetes 集群".into(),
+        (scope, _) => scope.to_string(),
+    },
     state: |state| match state {
         RequestState::Pending => "待审批",
         RequestState::Approved => "等待开始",
