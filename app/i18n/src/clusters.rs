@@ -13,6 +13,7 @@ pub struct ClusterMessages {
     pub settings: &'static str,
     pub from_file: &'static str,
     pub overridden: &'static str,
+    pub connected: &'static str,
     pub connecting: &'static str,
     pub add: &'static str,
     pub edit: &'static str,

@@ -92,10 +92,10 @@ fn Row(row: ConnectionRow, is_overridden: bool, now: Timestamp) -> impl IntoView
         let (shape, label) = match latest.or_else(|| row.state.clone()) {
             _ if is_overridden => (Shape::Stopped, text.overridden.to_owned()),
             None => (Shape::Wait, text.connecting.to_owned()),
-            Some(state) => {
-                let is_well = state.ready && state.unreachable_since.is_none() && state.forbidden.is_empty();
-                (if is_well { Shape::Ok } else { Shape::Warn }, (messages().shell.cluster)(&state, clock.now(now)))
+            Some(state) if state.ready && state.unreachable_since.is_none() && state.forbidden.is_empty() => {
+                (Shape::Ok, text.connected.to_owned())
             }
+            Some(state) => (Shape::Warn, (messages().shell.cluster)(&state, clock.now(now))),
         };
         view! { <Badge shape label/> }
     });

@@ -27,7 +27,7 @@ use crate::{Services, operation::invalid};
 
 const MAX_LABEL_LEN: u8 = 63;
 /// The most of an authority that goes into a URL. Proxies allow about 4 kB of response headers.
-const MAX_ECHOED_LEN: usize = 2_200;
+const MAX_ECHOED_LEN: usize = 2_500;
 
 impl Services {
     /// Lists the clusters of the configuration file, then the added ones.

@@ -13,6 +13,7 @@ pub const CLUSTERS: ClusterMessages = ClusterMessages {
     settings: "Settings",
     from_file: "Configuration file, read-only",
     overridden: "Unused: the configuration file has this name",
+    connected: "Connected",
     connecting: "Access checked; connecting",
     add: "Add a cluster",
     edit: "Edit",

@@ -13,6 +13,7 @@ pub const CLUSTERS: ClusterMessages = ClusterMessages {
     settings: "设置",
     from_file: "来自配置文件，只读",
     overridden: "未使用：配置文件中已有同名集群",
+    connected: "已连接",
     connecting: "访问检查已通过，正在连接",
     add: "添加 Kubernetes 集群",
     edit: "编辑",

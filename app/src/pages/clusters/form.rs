@@ -73,7 +73,7 @@ fn ConnectionForm(input: ClusterConnection, is_new: bool) -> impl IntoView {
     let token_invalid = error(FieldName::BearerToken).map(|_| "true");
     view! {
         <form class="stack" method="post" action=list_url()>
-            <div class="g4">
+            <div class="g3">
                 {name}
                 <Field name="server" label=text.server value=server hint="https://k8s.example:6443" error=error(FieldName::ApiServer)/>
                 <Field name="namespace" label=text.namespace value=namespace hint=text.namespace_hint error=error(FieldName::Namespace)/>
