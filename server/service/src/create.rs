@@ -63,6 +63,13 @@ impl Services {
         Ok(CreateForm::first_ensemble(&self.get_create_options(cx)?))
     }
 
+    /// Returns whether the caller should get the form instead of the one-click ensemble, whose namespace and size ignore roles and policies.
+    pub async fn needs_create_form(&self, cx: &RequestContext) -> bool {
+        let Ok(form) = self.first_ensemble_form(cx) else { return false };
+        let name = requested_name(&form);
+        !cx.rights().may(Verb::Create, &name) || self.covering_policies(&name).await.is_ok_and(|policies| !policies.is_empty())
+    }
+
     /// Plans the creation from a complete form. Fails with the first validation error.
     pub async fn plan_creation(&self, cx: &RequestContext, form: &CreateForm) -> Result<Plan> {
         cx.authorize(Verb::Create, &requested_name(form))?;

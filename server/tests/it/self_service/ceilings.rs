@@ -15,7 +15,7 @@ use crate::support::{
     actor,
     ensemble::TestEnsemble,
     operations::admin,
-    process::ServerProcess,
+    process::{ServerProcess, free_address},
     shell::Shell,
     test_server::{TestServer, empty_namespace, signed_in_to, test_cluster},
     users::{api_client, signed_in_user},
@@ -43,6 +43,21 @@ fn scheduled_in(server: &TestServer, ms: i64) -> String {
     format!("/ensembles?startAt={}", server.app.services.clock.now().plus_ms(ms).rfc3339())
 }
 
+/// Starts a process with the server's cluster and image. A replica starts a requested creation only if it offers the same image.
+fn start_replica(server: &TestServer, database_url: &str) -> ServerProcess {
+    let config = &server.app.services.config;
+    let kubeconfig = config.clusters[0].kubeconfig.as_ref().unwrap().display();
+    let namespace = config.clusters[0].namespace.as_ref().unwrap();
+    let image = &config.versions[0].image;
+    let listen = free_address();
+    let text = format!(
+        "listen = '{listen}'\ndatabase_url = '{database_url}'\n[operation]\nlease_s = 4\n[log]\nformat = 'text'\nfilter = 'warn'\n\
+         [[clusters]]\nname = 'test'\nkubeconfig = '{kubeconfig}'\nnamespace = '{namespace}'\n\
+         [[versions]]\nversion = '3.9.4'\nimage = '{image}'\n"
+    );
+    ServerProcess::start_binary(env!("CARGO_BIN_EXE_menagerie").as_ref(), listen, &text, &[])
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn parallel_requests_fill_ceiling_exactly_although_a_replica_is_killed() {
     const CEILING: usize = 8;
@@ -50,9 +65,7 @@ async fn parallel_requests_fill_ceiling_exactly_although_a_replica_is_killed() {
     let (server, database) = signed_in_to(team.cluster()).await;
     save(&server, policy(&team.namespace, Ceilings { ensembles: Some(CEILING as u64), ..Ceilings::default() })).await;
     let survivor = api_client(&server, "operator", "*").await;
-    // A replica starts a requested creation only if it offers the same image.
-    let versions = format!("[{{version = '3.9.4', image = '{}'}}]", server.app.services.config.versions[0].image);
-    let process = ServerProcess::start_with_env(&database.url(), &team.cluster(), &[("MENAGERIE_VERSIONS", versions)]);
+    let process = start_replica(&server, &database.url());
     let victim = survivor.with_url(&format!("http://{}", process.address().await));
     server.wait_until("the second replica is ready", async || victim.get("/teams").await.1["items"][0]["current"] == true).await;
 
@@ -179,6 +192,8 @@ async fn create_form_leaves_a_team_only_the_name_to_enter() {
     save(&server, policy).await;
     let services = &server.app.services;
 
+    let one_click = server.post("/create", &[("first", "yes"), ("reason", "First ensemble")]).await;
+    assert_eq!(TestServer::location(&one_click), "/create");
     let page = services.get_create(&member, CreateForm::default()).await.unwrap();
     assert_eq!((page.presets, page.form.selected_preset()), (vec![Preset::Development], Some(Preset::Development)));
     let review = services.get_create(&member, CreateForm { name: "zk".into(), review: "yes".into(), ..page.form }).await.unwrap();
