@@ -223,6 +223,9 @@ pub(crate) async fn create(
     Extension(cx): Extension<RequestContext>,
     WithSubmit(ConfirmCreate { form, confirm, first }, submit): WithSubmit<ConfirmCreate>,
 ) -> Response {
+    if first == "yes" && services.needs_create_form(&cx).await {
+        return Redirect::to(&routes::create(&CreateForm::default()).to_string()).into_response();
+    }
     let (form, fingerprint) = if first == "yes" {
         (services.first_ensemble_form(&cx).unwrap_or_default(), None)
     } else {

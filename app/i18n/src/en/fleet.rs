@@ -100,7 +100,7 @@ pub const FLEET: FleetMessages = FleetMessages {
         format!("No ZooKeeper found on {clusters}. To add one that is missing, label its StatefulSet menagerie.dev/zookeeper=true.")
     },
     create_first: "Create your first ensemble",
-    create_first_hint: "The first ensemble gets three small members with 1 GiB of storage each.",
+    create_first_hint: "Unless your role or a policy limits it, it gets three small members with 1 GiB of storage each.",
     create_first_reason: "First ensemble",
     create_custom: "Choose settings",
     no_role: "You have no role yet",

@@ -100,7 +100,7 @@ pub const FLEET: FleetMessages = FleetMessages {
         format!("Menagerie 读取了 {clusters}，没有找到 ZooKeeper。如有遗漏，请为其 StatefulSet 加上标签 menagerie.dev/zookeeper=true。")
     },
     create_first: "创建第一个集群",
-    create_first_hint: "第一个集群有三个小规格成员，各用 1 GiB 存储。",
+    create_first_hint: "如果角色或策略没有限制，第一个集群有三个小规格成员，各用 1 GiB 存储。",
     create_first_reason: "第一个集群",
     create_custom: "自定义设置",
     no_role: "你还没有角色",
