@@ -12,7 +12,7 @@ pub const ROLES: RoleMessages = RoleMessages {
     reason_hint: "Shown to the administrator and kept in the audit log.",
     submit: "Request role",
     controlled_by: |names| format!("Your password or one of your tokens may be known to {}", names.join(", ")),
-    controlled_detail: "Approvals count you as one person with them. To end this, change a password that was set for you, then revoke your older tokens and any that were issued for you.",
+    controlled_detail: "They can't approve your requests, and you can't approve theirs. Before you file one, change a password that was set for you, then revoke your older tokens and any that were issued for you.",
     change_password: "Change password",
     review_tokens: "Review tokens",
 };

@@ -12,7 +12,7 @@ pub const ROLES: RoleMessages = RoleMessages {
     reason_hint: "管理员可见，并记入审计日志。",
     submit: "提交角色申请",
     controlled_by: |names| format!("{} 可能知道你的密码或某个令牌", names.join("、")),
-    controlled_detail: "审批时你们被视为同一个人。要解除此限制，请修改他人为你设置的密码，再吊销此前创建的令牌和他人为你签发的令牌。",
+    controlled_detail: "你们不能互相批准申请。提交申请之前，请先修改他人为你设置的密码，再吊销此前创建的令牌和他人为你签发的令牌。",
     change_password: "修改密码",
     review_tokens: "查看令牌",
 };

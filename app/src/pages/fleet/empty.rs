@@ -18,7 +18,8 @@ pub fn EmptyFleet(page: FleetPage, query: FleetQuery) -> impl IntoView {
     let text = &messages().fleet;
     let clear_link = (routes::fleet(&FleetQuery::default()).to_string(), text.clear_filter.to_owned());
     if !page.has_role {
-        return empty(IconName::Lock, text.no_role, text.no_role_detail.into(), None);
+        let request_link = (routes::own_roles().to_string(), messages().shell.access.to_owned());
+        return empty(IconName::Lock, text.no_role, text.no_role_detail.into(), Some(links([request_link])));
     }
     if page.clusters.is_empty() {
         return empty(IconName::Fleet, text.no_clusters, text.no_clusters_detail.into(), None);
