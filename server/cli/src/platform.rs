@@ -8,6 +8,8 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 pub(crate) use run::{operator, package};
 
+use crate::request::Schedule;
+
 /// Manage OpenSaola packages.
 #[derive(Subcommand, Debug)]
 pub enum Package {
@@ -52,6 +54,11 @@ pub enum Package {
         take_back: bool,
         #[command(flatten)]
         confirm: Confirm,
+        #[command(flatten)]
+        schedule: Schedule,
+        /// If the update needs approval or starts later, wait until it has been made.
+        #[arg(long)]
+        wait: bool,
     },
 }
 

@@ -27,7 +27,7 @@ use menagerie_model::{
 };
 use uuid::Uuid;
 
-use crate::{Services, audited::Change, request::Admission};
+use crate::{Services, audited::Change, package::ChangeOutcome, request::Admission};
 
 /// The time that an operator is assumed to take for each member after a package update, which has no plan to estimate it.
 const MEMBER_RESTART_S: u32 = 60;
@@ -210,7 +210,13 @@ impl Services {
                 self.label_sets(cx, (name, ObjectAction::Hide), stateful_sets.clone(), reason).await.map(drop)
             }
             Effect::UpdatePackage { from, to } => {
-                self.apply_package_update(cx, self.requested_package_update(name, from, to)?, false, reason).await.map(drop)
+                match self.apply_package_update(cx, self.requested_package_update(name, from, to)?, false, reason).await? {
+                    ChangeOutcome::Done => Ok(()),
+                    ChangeOutcome::Pending => {
+                        let message = "timed out: the update was written, and may still be applied".into();
+                        Err(Error::new(AppError::PlatformRefused { message }, format!("could not confirm the update of `{name}`")))
+                    }
+                }
             }
         }
     }

@@ -11,6 +11,7 @@ use kube::{
 };
 use menagerie_model::{
     Health,
+    access::Scope,
     action::{
         create::CreateForm,
         pod_template::{PodFieldError, PodKey},
@@ -25,6 +26,7 @@ use menagerie_model::{
     form_field::{Field, FieldError, InvalidField},
     package::{PackageAction, PackageBlocker, PackageState},
     plan::{Intent, Step},
+    policy::{Policy, PolicyAction, Rule},
 };
 use menagerie_service::{
     Services,
@@ -45,7 +47,7 @@ use crate::{
         postgres::TestDatabase,
         shell::Shell,
         test_server::{TestServer, config, test_cluster},
-        users::api_client,
+        users::{api_client, signed_in_user},
         writer::Writer,
     },
 };
@@ -173,6 +175,7 @@ async fn opensaola_lifecycle_goes_through_middleware() {
     drop(writer);
     check_stuck_update(services, &ensemble).await;
     let (old, new) = check_package_update(&server, &ensemble).await;
+    let newest = check_requested_update(&server, &ensemble).await;
 
     let id = start_operation(services, &name, Intent::Delete { volumes: false }).await.expect("the request is accepted");
     assert_succeeded(&wait_for_end(services, &id, 120).await);
@@ -182,7 +185,7 @@ async fn opensaola_lifecycle_goes_through_middleware() {
         5,
         "all volumes are retained, including those of the two removed members"
     );
-    for (package, action) in [(&old, PackageAction::Enable), (&new, PackageAction::Remove)] {
+    for (package, action) in [(&old, PackageAction::Enable), (&new, PackageAction::Remove), (&newest, PackageAction::Remove)] {
         let confirmation = Confirmation { reason: "as it was", reviewed_version: None, typed_name: None };
         assert_eq!(
             services.change_package(&admin(), PackageRequest { cluster: "test", package, action }, confirmation).await.unwrap(),
@@ -216,6 +219,29 @@ async fn check_package_update(server: &TestServer, ensemble: &TestEnsemble) -> (
     assert_eq!(services.plan_package_update(&admin(), &name, None).unwrap().blocker, Some(PackageBlocker::SamePackage));
     assert_eq!(ensemble.pod_uids().await, before, "no member was restarted");
     (plan.from, check.name)
+}
+
+/// Updates the package again, under a policy that requires approval for upgrades. Returns the new package name.
+async fn check_requested_update(server: &TestServer, ensemble: &TestEnsemble) -> String {
+    let services = &server.app.services;
+    let name = ensemble.name();
+    let archive = tar_gz(&example("1.3.1-8.0.2"));
+    let (package, _) = services.publish_package(&admin(), "test", archive, ("the newest", None)).await.expect("the package is valid");
+    let policy = Policy { rules: [(PolicyAction::Upgrade, Rule::NeedsApproval)].into(), ..Policy::new(Scope::Ensemble(name.clone())) };
+    services.save_policy(&admin(), policy, None, "production").await.unwrap();
+    let client = api_client(server, "operator", "test").await;
+    let shell = Shell::new(&server.url, &client.secret);
+    let (code, output) = shell.run(&["package", "update", &name.to_string(), "--reason", "the newest"]).await;
+    assert_eq!(code, 8, "{output}");
+    let current = || services.plan_package_update(&admin(), &name, None).unwrap();
+    assert!(current().from != package.name && !current().is_pending(), "nothing is written before the approval");
+
+    let request = format!("/requests/{}", client.get("/requests?view=open").await.1["items"][0]["id"].as_str().unwrap());
+    let approver = signed_in_user(server, "mei", "approver", "test").await;
+    assert_eq!(TestServer::location(&approver.post(&format!("{request}/approve"), &[]).await), request);
+    wait_until("the request is done", 60, async || client.get(&request).await.1["state"] == "done").await;
+    assert_eq!(current().from, package.name);
+    package.name
 }
 
 /// Checks that pod template changes reach the pods, which the pravega operator replaces. Values that OpenSaola's templates could misread

@@ -16,6 +16,7 @@ use super::{Archive, Confirm, CreateOperator, Operator, OperatorArgs, Package, P
 use crate::{
     Failure, Output,
     client::{ApiClient, Reply},
+    request::submit,
     run::{ensemble_path, fetch_all, show, show_list, split_name},
 };
 
@@ -38,9 +39,15 @@ pub(crate) async fn package(client: &ApiClient, output: Output, command: &Packag
         Package::Disable(args) => change_package(client, output, args, "disable").await,
         Package::Remove(args) => change_package(client, output, args, "remove").await,
         Package::Heal(args) => change_package(client, output, args, "heal").await,
-        Package::Update { ensemble, take_back, confirm } => {
+        Package::Update { ensemble, take_back, confirm, schedule, wait } => {
             let body = ChangePackage { take_back: *take_back, reason: confirm.reason.clone(), plan: confirm.plan.clone() };
-            let update: Reply<PackageUpdate> = send(client, &ensemble_path(ensemble, &["package"])?, &body, confirm).await?;
+            let path = ensemble_path(ensemble, &["package"])?;
+            let update: Option<Reply<PackageUpdate>> = if confirm.dry_run {
+                Some(send(client, &path, &body, confirm).await?)
+            } else {
+                submit(client, output, &path, &[], &body, schedule, *wait).await?
+            };
+            let Some(update) = update else { return Ok(()) };
             show(output, &update, table::update)?;
             check_outcome(&update.body.state, update.body.blocked_by.as_deref())
         }
