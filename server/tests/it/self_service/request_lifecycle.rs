@@ -1,6 +1,7 @@
 //! Change requests from filing to their end, through REST. They ask for new ensembles, so most tests run no ZooKeeper.
 
 mod matrix;
+mod notices;
 
 use futures::future::join_all;
 use menagerie_core::context::RequestContext;
