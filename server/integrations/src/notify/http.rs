@@ -116,7 +116,26 @@ fn classify(error: &reqwest::Error) -> DeliveryError {
 
 #[cfg(test)]
 mod tests {
+    use tokio::{
+        io::{AsyncBufReadExt, AsyncWriteExt, BufReader},
+        net::TcpListener,
+    };
+
     use super::*;
+
+    /// No receiver's client admits loopback by name, so this builds one that does.
+    #[tokio::test]
+    async fn restricted_client_delivers_to_a_resolved_name() {
+        let listener = TcpListener::bind("localhost:0").await.unwrap();
+        let url = format!("http://localhost:{}/", listener.local_addr().unwrap().port());
+        tokio::spawn(async move {
+            let (reader, mut writer) = listener.accept().await.unwrap().0.into_split();
+            let mut lines = BufReader::new(reader).lines();
+            while lines.next_line().await.unwrap().is_some_and(|line| !line.is_empty()) {}
+            writer.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nok").await.unwrap();
+        });
+        assert_eq!(send(restricted_client(Network::Loopback).unwrap().post(url)).await, Ok(b"ok".to_vec()));
+    }
 
     #[test]
     fn url_is_judged_by_the_host_that_the_client_would_use() {
