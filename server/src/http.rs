@@ -105,6 +105,8 @@ pub fn router(state: AppState) -> Router {
         .route("/teams/new", post(policies::onboard))
         .route("/access", post(access::add_account))
         .route("/access/accounts/{id}/bind", post(access::bind))
+        // Pages post here, because an older replica would ignore the duration at `bind` and grant the role permanently.
+        .route("/access/accounts/{id}/grant", post(access::bind))
         .route("/access/accounts/{id}/disable", post(access::disable))
         .route("/access/accounts/{id}/enable", post(access::enable))
         .route("/access/accounts/{id}/sessions/{key}/end", post(access::end_session))

@@ -218,6 +218,7 @@ const ROUTES: &[(&str, &str, Requirement)] = &[
     ("POST", "/operations/{o}/pause", OnEnsemble(Verb::Restart)),
     ("POST", "/access", Global),
     ("POST", "/access/accounts/{admin}/bind", Anywhere(Verb::Admin)),
+    ("POST", "/access/accounts/{admin}/grant", Anywhere(Verb::Admin)),
     ("POST", "/access/accounts/{admin}/disable", Global),
     ("POST", "/access/accounts/{admin}/enable", Global),
     ("POST", "/access/accounts/{admin}/sessions/nothing/end", Global),

@@ -11,7 +11,7 @@ use crate::support::{
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 68] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 69] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
@@ -65,6 +65,7 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 68] = [
     ("POST", "/requests/nothing/nothing"),
     ("POST", "/access"),
     ("POST", "/access/accounts/nothing/bind"),
+    ("POST", "/access/accounts/nothing/grant"),
     ("POST", "/access/accounts/nothing/disable"),
     ("POST", "/access/accounts/nothing/enable"),
     ("POST", "/access/accounts/nothing/sessions/nothing/end"),

@@ -70,7 +70,7 @@ fn AddBinding(account: AccountId, scopes: Vec<String>) -> impl IntoView {
     let form = use_query::<RoleForm>().get_untracked();
     let duration_label = (messages().problem.field)(form_field::Field::Duration);
     view! {
-        <form method="post" action=routes::account_change(&account, "bind").to_string() class="row binder">
+        <form method="post" action=routes::account_change(&account, "grant").to_string() class="row binder">
             <Field name="role" label=text.users_page.role value=form.role choices=role_choices(None)/>
             <Field name="scope" label=text.users_page.scope value=form.scope hint=text.scope_hint list=scopes/>
             <Field name="duration" label=duration_label value=form.duration hint=messages().roles.optional_duration_hint/>
