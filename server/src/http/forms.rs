@@ -52,7 +52,8 @@ type EnsemblePath = Path<EnsembleName>;
 pub struct ConfirmForm {
     #[serde(default)]
     reason: String,
-    #[serde(default)]
+    /// A form with a start time uses the alias, so that an older replica refuses it instead of starting at once.
+    #[serde(default, alias = "scheduled_fingerprint")]
     fingerprint: String,
     #[serde(default)]
     to: String,
@@ -185,7 +186,7 @@ pub(crate) async fn configure(
     WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
 ) -> Response {
     let reason = form_field(&pairs, "reason");
-    let fingerprint = form_field(&pairs, "fingerprint");
+    let fingerprint = plan_fingerprint(&pairs);
     let form = ConfigureForm::from_pairs(pairs);
     let change = async |cx: RequestContext| services.request_configure(&cx, &name, &form, &reason, Some(&fingerprint)).await;
     submit_change(&cx, &submit, change, |kind| routes::configure_with(&name, &form).with_problem(kind, &reason)).await
@@ -199,7 +200,7 @@ pub(crate) async fn pod_template(
     WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
 ) -> Response {
     let reason = form_field(&pairs, "reason");
-    let fingerprint = form_field(&pairs, "fingerprint");
+    let fingerprint = plan_fingerprint(&pairs);
     let form = PodForm::from_pairs(pairs);
     let change = async |cx: RequestContext| services.request_pod_template(&cx, &name, &form, &reason, Some(&fingerprint)).await;
     submit_change(&cx, &submit, change, |kind| routes::pod_template_with(&name, &form).with_problem(kind, &reason)).await
@@ -242,7 +243,7 @@ pub(crate) async fn bulk_change(
     WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
 ) -> Response {
     let reason = form_field(&pairs, "reason");
-    let fingerprint = form_field(&pairs, "fingerprint");
+    let fingerprint = plan_fingerprint(&pairs);
     let query = BulkQuery::from_pairs(pairs);
     let change =
         async |cx: RequestContext| services.request_bulk(&cx, &query.form, &reason, Some(&fingerprint)).await.map(Submitted::Requested);
@@ -281,6 +282,12 @@ fn form_field(pairs: &[(String, String)], key: &str) -> String {
     pairs.iter().find(|(name, _)| name == key).map(|(_, value)| value.clone()).unwrap_or_default()
 }
 
+/// Returns the fingerprint under either of the names that [`ConfirmForm`] accepts.
+fn plan_fingerprint(pairs: &[(String, String)]) -> String {
+    let fingerprint = form_field(pairs, "fingerprint");
+    if fingerprint.is_empty() { form_field(pairs, "scheduled_fingerprint") } else { fingerprint }
+}
+
 /// Submits a change with the form's start time. Redirects to its operation, to its request, or back to the form.
 async fn submit_change<F: Future<Output = Result<Submitted<OperationId>>>>(
     cx: &RequestContext,
@@ -303,4 +310,19 @@ fn redirect_back(result: Result<()>, cx: &RequestContext, page: &Href, reason: &
         Err(error) => page.with_problem(&problem::log(error, &cx.request_id), reason),
     };
     Redirect::to(&url).into_response()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{from_value, json};
+
+    use super::*;
+
+    #[test]
+    fn fingerprint_is_read_under_both_names() {
+        for name in ["fingerprint", "scheduled_fingerprint"] {
+            assert_eq!(from_value::<ConfirmCreate>(json!({ name: "3f1c" })).unwrap().confirm.fingerprint, "3f1c");
+            assert_eq!(plan_fingerprint(&[(name.into(), "3f1c".into())]), "3f1c");
+        }
+    }
 }

@@ -6,7 +6,7 @@ use menagerie_model::plan::{Intent, Plan, PlanVerdict};
 
 use super::{PlanForm, command::CurlCommand};
 use crate::{
-    components::{SubmitFields, submit_label},
+    components::{SubmitFields, submit_label, use_submit_input},
     i18n::messages,
     ui::textarea_text,
 };
@@ -31,13 +31,18 @@ pub fn Confirm(plan: Plan, plan_form: PlanForm, reason: RwSignal<String>, is_out
     let hint =
         if matches!(plan.intent, Intent::Replace { .. }) { messages().replace.confirm_name_hint } else { messages().delete.name_hint };
     let command = view! { <CurlCommand plan=plan.clone() reason/> };
-    hidden.extend([("fingerprint", plan.fingerprint), ("seen", plan.observed_version)]);
+    // An older replica would ignore the start time and run the plan at once. Without a fingerprint that it knows, it refuses.
+    let input = use_submit_input();
+    let is_scheduled = move || input.try_with(|input| !input.start_at.is_empty()).unwrap_or_default();
+    let fingerprint_name = move || if is_scheduled() { "scheduled_fingerprint" } else { "fingerprint" };
+    hidden.push(("seen", plan.observed_version));
     let hidden = hidden.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
     Either::Right(view! {
         <form class="panel ask" method="post" action=action.to_string() aria-labelledby="ask">
             <header><h2 id="ask">{text.confirm}</h2></header>
             <div class="body stack">
                 {hidden}
+                <input type="hidden" name=fingerprint_name value=plan.fingerprint/>
                 <div class="field">
                     <label for="reason">{text.reason}</label>
                     <textarea class="in" id="reason" name="reason" rows="2" required="" maxlength=MAX_REASON_LEN aria-describedby="reason-note" on:input:target=move |ev| reason.set(ev.target().value())>
