@@ -14,8 +14,9 @@ use super::{
 };
 use crate::{BenchResult, fleet::Ensemble, size::size};
 
-const ROUNDS: usize = 5;
-const SAMPLES: usize = 40;
+/// Many short rounds, because the machine's load changes within seconds.
+const ROUNDS: usize = 40;
+const SAMPLES: usize = 5;
 const OPEN_REQUESTS: usize = 50;
 /// The one real ensemble.
 const RESTART: &str = "/ensembles/bench/legacy/zk-single/restart";
