@@ -11,6 +11,7 @@ mod bulk;
 mod decide;
 mod event;
 mod file;
+mod preconditions;
 mod review;
 mod start;
 

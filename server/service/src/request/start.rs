@@ -4,7 +4,7 @@ use std::{convert::Infallible, sync::Arc, time::Duration};
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    Health, Timestamp,
+    Health,
     direct_change::DirectChange,
     notice::NoticeKind,
     plan::{GuardFact, Intent, Plan},
@@ -17,18 +17,15 @@ use tracing::warn;
 use uuid::Uuid;
 
 use super::{
-    admission::ensure_open,
     event,
+    preconditions::{RetryDelays, ensure_no_new_warning, ensure_policies_allow},
     review::{Review, to_cause},
 };
 use crate::Services;
 
 /// How long other replicas leave a claimed request alone.
 const CLAIM_MS: i64 = 15_000;
-/// The time between two attempts while the ensemble is busy or unhealthy.
-const RETRY_MS: i64 = 5_000;
-/// The time between two attempts while a window is closed, since a policy may open it earlier.
-const WINDOW_RETRY_MS: i64 = MINUTE;
+const RETRY: RetryDelays = RetryDelays { blocked_ms: 5_000, window_ms: MINUTE };
 /// How long after its last heartbeat a direct change counts as interrupted.
 const HEARTBEAT_TIMEOUT_MS: i64 = 2 * MINUTE;
 /// How long a decision counts as made on the current plan.
@@ -93,40 +90,27 @@ impl Services {
         match started {
             Ok(()) => Ok(()),
             Err(cause) if cause.is_temporary() => {
-                let until = next_attempt(&cause, self.clock.now()).min(stored.request.expires_at);
+                let until = RETRY.next_attempt(&cause, self.clock.now()).min(stored.request.expires_at);
                 Ok(self.store.defer_request(&stored, until, Some(&cause)).await?)
             }
             Err(cause) => self.end_request(&mut stored, RequestState::Outdated, Some(cause)).await,
         }
     }
 
-    /// Checks all that must hold at the start. The time comes before the plan's guards, which may change many times until then.
+    /// Checks all that must hold at the start.
     async fn review_for_start(&self, stored: &StoredRequest) -> Result<Review, Cause> {
         let request = &stored.request;
-        if let Some(approver) = stored.approver {
-            let approver = self.context_for(approver.account, approver.token).await.map_err(to_cause)?;
-            if !approver.is_some_and(|cx| cx.rights().may_within(request.subject.approve_verb(), &request.scope)) {
-                return Err(Cause::ApproverLostRights);
-            }
-        }
+        self.ensure_approver_rights(stored, &request.scope).await?;
         let review = self.review_request(stored).await?;
-        if let Some(decision) = &review.decision {
-            decision.ensure_allowed()?;
-            if decision.needs_approval() && stored.approver.is_none() {
-                return Err(Cause::ApprovalRequired);
-            }
-            if request.emergency.is_none() {
-                ensure_open(decision.timing())?;
-            }
-        }
+        ensure_policies_allow(request, review.decision.as_ref(), self.clock.now())?;
         self.ensure_unblocked(stored, &review).await?;
-        if review.plan.as_ref().is_some_and(|plan| self.risks_unseen_clients(request, plan)) {
-            return Err(Cause::Blocked { fact: Box::new(GuardFact::StateUnknown) });
+        if let Some(plan) = &review.plan {
+            if self.risks_unseen_clients(request, plan) {
+                return Err(Cause::Blocked { fact: Box::new(GuardFact::StateUnknown) });
+            }
+            ensure_no_new_warning(request.subject.new_warnings(plan))?;
         }
-        match review.plan.as_ref().and_then(|plan| request.subject.new_warnings(plan).into_iter().next()) {
-            Some(fact) => Err(Cause::NewWarning { fact: Box::new(fact) }),
-            None => Ok(review),
-        }
+        Ok(review)
     }
 
     /// Returns whether a deletion or stop lacks its warning about clients only because they haven't been counted, as on a new replica.
@@ -181,13 +165,5 @@ impl Services {
                 warn!(request = %stored.id, error = %error, "could not record that a requested change still runs");
             }
         }
-    }
-}
-
-fn next_attempt(cause: &Cause, now: Timestamp) -> Timestamp {
-    match cause {
-        Cause::OutsideWindow { until: Some(opening) } => now.plus_ms(WINDOW_RETRY_MS).min(*opening),
-        Cause::OutsideWindow { until: None } => now.plus_ms(WINDOW_RETRY_MS),
-        _ => now.plus_ms(RETRY_MS),
     }
 }

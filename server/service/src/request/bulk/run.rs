@@ -7,9 +7,9 @@
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    Timestamp, Verb,
+    Timestamp,
     access::Scope,
-    bulk::{BulkChange, BulkItem, ItemPlan, ItemState},
+    bulk::{BulkChange, ItemPlan, ItemState},
     notice::{Notice, NoticeKind},
     plan::Plan,
     policy::Timing,
@@ -22,19 +22,19 @@ use serde_json::json;
 use super::not_bulk;
 use crate::{
     Services,
-    request::{admission::ensure_open, event, review::to_cause},
+    request::{
+        event,
+        preconditions::{RetryDelays, ensure_no_new_warning, ensure_policies_allow},
+        review::to_cause,
+    },
 };
 
 /// How often running operations are read.
 const POLL_MS: i64 = 1_000;
-/// The time between two attempts while an ensemble is busy or unhealthy.
-const RETRY_MS: i64 = 10_000;
-/// The time between two attempts while a window is closed, since a policy may open it earlier. A hundred ensembles may be waiting.
-const WINDOW_RETRY_MS: i64 = 5 * MINUTE;
+/// Longer than for a single request, because a hundred ensembles may be waiting.
+const RETRY: RetryDelays = RetryDelays { blocked_ms: 10_000, window_ms: 5 * MINUTE };
 /// How long after one start the next may follow. That allows for a missed weekly window.
 const MAX_IDLE_MS: i64 = 15 * DAY;
-/// How long an emergency skips windows and freezes. Without a limit, a paused bulk change could keep one for later.
-const EMERGENCY_MS: i64 = DAY;
 
 /// How an item's turn ended, unless something stood in its way.
 enum Turn {
@@ -63,11 +63,11 @@ impl Services {
                 Err(cause) if !cause.is_temporary() => item.settle(ItemState::Outdated, Some(cause)),
                 // Until its canary starts, the request waits as any other does, and an override ends the wait at once.
                 Err(cause) if stored.request.state == RequestState::Approved => {
-                    let until = retry_time(&cause, now).min(stored.request.expires_at);
+                    let until = RETRY.next_attempt(&cause, now).min(stored.request.expires_at);
                     return Ok(self.store.defer_request(&stored, until, Some(&cause)).await?);
                 }
                 Err(cause) => {
-                    item.retry_at = Some(retry_time(&cause, now));
+                    item.retry_at = Some(RETRY.next_attempt(&cause, now));
                     item.cause = Some(cause);
                 }
             }
@@ -81,18 +81,17 @@ impl Services {
     async fn take_turn(&self, stored: &StoredRequest, bulk: &mut BulkChange, index: usize, now: Timestamp) -> Result<Turn, Cause> {
         let item = &bulk.items[index];
         let requester = self.bulk_requester(stored).await?;
-        if let Some(approver) = stored.approver {
-            let approver = self.context_for(approver.account, approver.token).await.map_err(to_cause)?;
-            if !approver.is_some_and(|cx| cx.rights().may(Verb::Approve, &item.ensemble)) {
-                return Err(Cause::ApproverLostRights);
-            }
-        }
+        self.ensure_approver_rights(stored, &Scope::Ensemble(item.ensemble.clone())).await?;
         let plan = match self.review_item(&requester, item).await {
             ItemPlan::Planned(plan) => *plan,
             ItemPlan::Unchanged => return Ok(Turn::Unchanged),
             ItemPlan::Unavailable(cause) => return Err(cause),
         };
-        ensure_startable(&stored.request, item, &plan, now)?;
+        ensure_policies_allow(&stored.request, plan.policy.as_ref(), now)?;
+        if let Some(cause) = Cause::from_guards(&plan.guards) {
+            return Err(cause);
+        }
+        ensure_no_new_warning(item.new_warnings(&plan))?;
         self.observe_bulk(bulk).await.map_err(to_cause)?;
         if bulk.next_item(now).is_none() {
             return Ok(Turn::HeldBack);
@@ -137,23 +136,6 @@ impl Services {
     }
 }
 
-/// Checks a fresh plan. The time comes before the guards, which may change many times until a window opens.
-fn ensure_startable(request: &ChangeRequest, item: &BulkItem, plan: &Plan, now: Timestamp) -> Result<(), Cause> {
-    if let Some(decision) = &plan.policy {
-        decision.ensure_allowed()?;
-        if decision.needs_approval() && request.approval.is_none() {
-            return Err(Cause::ApprovalRequired);
-        }
-        // A request stops waiting, and so has `ended_at`, when its canary starts.
-        let is_emergency = request.emergency.is_some() && request.ended_at.is_none_or(|started| now < started.plus_ms(EMERGENCY_MS));
-        if !is_emergency {
-            ensure_open(decision.timing())?;
-        }
-    }
-    let new_warning = || item.new_warnings(plan).into_iter().next().map(|fact| Cause::NewWarning { fact: Box::new(fact) });
-    Cause::from_guards(&plan.guards).or_else(new_warning).map_or(Ok(()), Err)
-}
-
 /// Records in an ensemble's own audit who approved its change, and tells its receivers if an emergency skipped its window.
 ///
 /// It names no other ensemble, because its readers may not see those.
@@ -182,14 +164,6 @@ fn item_event(request: &ChangeRequest, plan: &Plan, at: Timestamp) -> AuditedNot
     AuditedNotice { audit: audit.with_ensemble(&plan.ensemble), notices: notice.into_iter().collect() }
 }
 
-fn retry_time(cause: &Cause, now: Timestamp) -> Timestamp {
-    match cause {
-        Cause::OutsideWindow { until: Some(opening) } => now.plus_ms(WINDOW_RETRY_MS).min(*opening),
-        Cause::OutsideWindow { until: None } => now.plus_ms(WINDOW_RETRY_MS),
-        _ => now.plus_ms(RETRY_MS),
-    }
-}
-
 fn next_visit(bulk: &BulkChange, now: Timestamp) -> Timestamp {
     if bulk.next_item(now).is_some() {
         now
@@ -197,7 +171,7 @@ fn next_visit(bulk: &BulkChange, now: Timestamp) -> Timestamp {
         now.plus_ms(POLL_MS)
     } else {
         let retries = bulk.items.iter().filter_map(|item| item.retry_at).filter(|at| *at > now);
-        retries.fold(now.plus_ms(RETRY_MS), Timestamp::min)
+        retries.fold(now.plus_ms(RETRY.blocked_ms), Timestamp::min)
     }
 }
 

@@ -1,0 +1,64 @@
+//! The checks before a start, and the wait after a failed one. Single requests and each ensemble of a bulk change share them.
+
+use menagerie_model::{
+    Timestamp,
+    access::Scope,
+    plan::GuardFact,
+    policy::PolicyDecision,
+    request::{Cause, ChangeRequest},
+    timestamp::DAY,
+};
+use menagerie_store::StoredRequest;
+
+use super::{admission::ensure_open, review::to_cause};
+use crate::Services;
+
+/// How long after the start an emergency skips windows and freezes. Without a limit, a paused bulk change could keep one for later.
+const EMERGENCY_MS: i64 = DAY;
+
+impl Services {
+    /// Checks that the approver, if there is one, could still approve a change to `scope`.
+    pub(super) async fn ensure_approver_rights(&self, stored: &StoredRequest, scope: &Scope) -> Result<(), Cause> {
+        let Some(approver) = stored.approver else { return Ok(()) };
+        let approver = self.context_for(approver.account, approver.token).await.map_err(to_cause)?;
+        let may_approve = approver.is_some_and(|cx| cx.rights().may_within(stored.request.subject.approve_verb(), scope));
+        if may_approve { Ok(()) } else { Err(Cause::ApproverLostRights) }
+    }
+}
+
+/// Checks a fresh decision. Call this before checking the plan's guards, which may change many times until a window opens.
+pub(super) fn ensure_policies_allow(request: &ChangeRequest, decision: Option<&PolicyDecision>, now: Timestamp) -> Result<(), Cause> {
+    let Some(decision) = decision else { return Ok(()) };
+    decision.ensure_allowed()?;
+    if decision.needs_approval() && request.approval.is_none() {
+        return Err(Cause::ApprovalRequired);
+    }
+    // A bulk change stops waiting, and so has `ended_at`, when its canary starts.
+    let is_emergency = request.emergency.is_some() && request.ended_at.is_none_or(|started| now < started.plus_ms(EMERGENCY_MS));
+    if !is_emergency {
+        ensure_open(decision.timing())?;
+    }
+    Ok(())
+}
+
+pub(super) fn ensure_no_new_warning(new_warnings: Vec<GuardFact>) -> Result<(), Cause> {
+    new_warnings.into_iter().next().map_or(Ok(()), |fact| Err(Cause::NewWarning { fact: Box::new(fact) }))
+}
+
+/// The times between two attempts to start.
+pub(super) struct RetryDelays {
+    /// While the ensemble is busy or unhealthy.
+    pub blocked_ms: i64,
+    /// While a window is closed, since a policy may open it earlier.
+    pub window_ms: i64,
+}
+
+impl RetryDelays {
+    pub fn next_attempt(&self, cause: &Cause, now: Timestamp) -> Timestamp {
+        match cause {
+            Cause::OutsideWindow { until: Some(opening) } => now.plus_ms(self.window_ms).min(*opening),
+            Cause::OutsideWindow { until: None } => now.plus_ms(self.window_ms),
+            _ => now.plus_ms(self.blocked_ms),
+        }
+    }
+}
