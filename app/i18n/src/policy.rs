@@ -1,4 +1,4 @@
-//! Messages of policies: their terms, their checks, and what saving one would change.
+//! Messages of policies: their terms, their checks, and the effects of saving one.
 
 use menagerie_model::policy::{CheckResult, PolicyAction, PolicyCheck, PolicyError, PolicyField, PolicyPreview, Rule, Timing};
 
@@ -7,14 +7,14 @@ pub struct PolicyMessages {
     pub rule: fn(Rule) -> &'static str,
     pub field: fn(PolicyField) -> &'static str,
     pub result: fn(CheckResult) -> &'static str,
-    /// What a check found. Names the policy.
+    /// A check's finding, which names the policy.
     pub check: fn(&PolicyCheck) -> String,
-    /// What is allowed instead, and whom to ask. Empty for a check that passes.
+    /// The allowed alternatives and the policy's contact. Empty for a check that passes.
     pub check_note: fn(&PolicyCheck) -> String,
     pub timing: fn(Timing) -> String,
     pub error: fn(&PolicyError) -> String,
     /// A field's entries on one line.
     pub entries: fn(PolicyField, Option<&[String]>) -> String,
-    /// What a save means for the scope's ensembles and requests, one effect each.
+    /// The effects of a save on the scope's ensembles and requests, one per entry.
     pub effects: fn(&PolicyPreview) -> Vec<String>,
 }

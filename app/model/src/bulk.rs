@@ -25,7 +25,7 @@ use crate::{
     request::{Cause, ChangeRequest, Decision, warnings},
 };
 
-/// What a bulk change does, and how far it has come.
+/// One action on many ensembles, with the progress of each.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct BulkChange {
     pub action: ActionKind,
@@ -33,7 +33,7 @@ pub struct BulkChange {
     pub concurrency: u16,
     /// The canary first. Never empty.
     pub items: Vec<BulkItem>,
-    /// Who paused it, while it is paused.
+    /// The pause that is in force, with its author.
     pub paused: Option<Decision>,
 }
 
@@ -46,10 +46,10 @@ pub struct BulkItem {
     /// The warnings that the requester or the approver has accepted for this ensemble.
     pub warnings: Vec<GuardFact>,
     pub state: ItemState,
-    /// Why it still waits, or why it is outdated.
+    /// The reason for waiting, or for being outdated.
     #[serde(deserialize_with = "lenient_cause")]
     pub cause: Option<Cause>,
-    /// When to try again, after an attempt that had to wait.
+    /// The time of the next attempt, after one that had to wait.
     pub retry_at: Option<Timestamp>,
     pub operation: Option<OperationId>,
 }
@@ -246,7 +246,7 @@ pub struct BulkProgress {
     pub request: ChangeRequest,
     /// The operations of the active items.
     pub operations: Vec<OperationRow>,
-    /// What the viewer can do now.
+    /// The controls that the viewer can use now.
     pub controls: Vec<ControlRequest>,
     pub now: Timestamp,
 }
