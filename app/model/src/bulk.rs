@@ -46,7 +46,7 @@ pub struct BulkItem {
     /// The warnings that the requester or the approver has accepted for this ensemble.
     pub warnings: Vec<GuardFact>,
     pub state: ItemState,
-    /// The reason for waiting, or for being outdated.
+    /// The reason for waiting, for being outdated, or for not starting before the request expired.
     #[serde(deserialize_with = "lenient_cause")]
     pub cause: Option<Cause>,
     /// The time of the next attempt, after one that had to wait.
@@ -206,7 +206,18 @@ impl BulkChange {
         }
     }
 
+    /// Cancels the waiting items, but keeps their causes, which explain the expiry.
+    pub fn expire(&mut self) {
+        self.paused = None;
+        for item in self.items.iter_mut().filter(|item| item.state == ItemState::Waiting) {
+            let cause = item.cause.take();
+            item.settle(ItemState::Cancelled, cause);
+        }
+    }
+
+    /// Cancels the waiting items, and ends a pause, which has nothing left to hold back.
     pub fn cancel_waiting(&mut self) {
+        self.paused = None;
         for item in self.items.iter_mut().filter(|item| item.state == ItemState::Waiting) {
             item.settle(ItemState::Cancelled, None);
         }

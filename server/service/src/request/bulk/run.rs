@@ -51,7 +51,7 @@ impl Services {
         self.observe_bulk(&mut bulk).await?;
         let now = self.clock.now();
         if now >= stored.request.expires_at {
-            bulk.cancel_waiting();
+            bulk.expire();
         }
         if let Some(index) = bulk.next_item(now) {
             let turn = self.take_turn(&stored, &mut bulk, index, now).await;
@@ -181,7 +181,10 @@ fn outcome(request: &ChangeRequest, bulk: &BulkChange) -> (RequestState, Option<
         Some(item) if request.state == RequestState::Approved => (RequestState::Outdated, item.cause.clone()),
         Some(item) => (RequestState::Failed, item.cause.clone()),
         None if request.closure.is_some() => (RequestState::Withdrawn, None),
-        None if bulk.count(ItemState::Cancelled) > 0 => (RequestState::Expired, Some(Cause::StartMissed)),
+        None if bulk.count(ItemState::Cancelled) > 0 => {
+            let cause = request.cause.clone().or_else(|| bulk.items.iter().find_map(|item| item.cause.clone()));
+            (RequestState::Expired, Some(cause.unwrap_or(Cause::StartMissed)))
+        }
         None => (RequestState::Done, None),
     }
 }
