@@ -6,6 +6,7 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     Health,
     direct_change::DirectChange,
+    error::AppError,
     notice::NoticeKind,
     plan::{GuardFact, Intent, Plan},
     request::{Cause, ChangeRequest, RequestState, Subject},
@@ -154,6 +155,10 @@ impl Services {
         };
         match result {
             Ok(()) => self.end_request(&mut stored, RequestState::Done, None).await,
+            // This error says that nothing was changed, but Postgres may have failed after the writes.
+            Err(error) if error.kind == AppError::CannotRecord => {
+                self.end_request(&mut stored, RequestState::Failed, Some(Cause::Interrupted)).await
+            }
             Err(error) => self.end_request(&mut stored, RequestState::Failed, Some(to_cause(error))).await,
         }
     }

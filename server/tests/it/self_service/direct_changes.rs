@@ -1,5 +1,7 @@
 //! Policies and requests for changes that aren't operations, and the backup schedules of teams.
 
+mod interrupted;
+
 use std::fs;
 
 use kube::api::{DeleteParams, Patch, PatchParams, PostParams};
