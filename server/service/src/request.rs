@@ -113,9 +113,11 @@ impl Services {
     async fn request_caller(&self, cx: &RequestContext, stored: &StoredRequest) -> Result<Caller> {
         let mut caller = unverified_caller(cx, stored);
         if stored.request.state == RequestState::Pending && !caller.is_requester {
-            let of_requester = self.controllers(stored.requester.account).await?;
+            let mut of_requester = self.controllers(stored.requester.account).await?;
+            of_requester.extend(&stored.controllers);
             let of_caller = self.controllers(cx.account()).await?;
-            caller.shares_control = of_requester.iter().chain(&stored.controllers).any(|account| of_caller.contains(account));
+            caller.shares_control = of_requester.iter().any(|account| of_caller.contains(account))
+                || self.store.may_have_kept_control(&of_requester, cx.account(), stored.request.requested_at).await?;
         }
         Ok(caller)
     }

@@ -195,8 +195,8 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::ApprovalRefused { refusal } => match refusal {
             ApprovalRefusal::OwnRequest => pair("You can't approve your own request.", "Send its link to another approver."),
             ApprovalRefusal::SharedControl => pair(
-                "One person controls both your account and the requester's, having set a password or issued a token.",
-                "Ask another approver. Or have both holders change their own passwords, and then file the request again.",
+                "One person may control both your account and the requester's, having set a password or issued a token.",
+                "Ask an approver whose password the requester never set. New users change their password before they file or approve.",
             ),
             ApprovalRefusal::ServiceAccount => pair("Service accounts can't approve requests.", "Sign in, or use a personal token."),
         },

@@ -181,8 +181,8 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::ApprovalRefused { refusal } => match refusal {
             ApprovalRefusal::OwnRequest => pair("不能批准自己的申请。", "请把链接发给另一位审批人。"),
             ApprovalRefusal::SharedControl => pair(
-                "同一个人通过设置密码或签发令牌，控制着你和申请人的账号。",
-                "请找另一位审批人；或由双方各自修改密码，再重新提交申请。",
+                "同一个人通过设置密码或签发令牌，可能控制着你和申请人的账号。",
+                "请找一位密码从未由申请人设置过的审批人。新用户须先修改密码，再提交或批准申请。",
             ),
             ApprovalRefusal::ServiceAccount => pair("服务账号不能批准申请。", "请登录，或使用个人令牌。"),
         },

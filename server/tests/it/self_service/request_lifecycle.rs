@@ -3,6 +3,7 @@
 mod bulk;
 mod matrix;
 mod notices;
+mod second_person;
 
 use futures::future::join_all;
 use menagerie_core::context::RequestContext;
