@@ -171,7 +171,7 @@ impl Services {
         if spec.package.is_some() {
             options.operators = cluster.active_operators().await;
         }
-        let retained = cluster.retained_volumes_for(&name).filter(|_| spec.reuses_volumes);
+        let retained = if spec.reuses_volumes { cluster.retained_volumes_for(&name) } else { None };
         // If the lookup fails, assume that the volumes belong to something else.
         let owns_volumes = match spec.driver {
             DriverKind::StatefulSet if retained.is_some() => cluster.owns_volumes(&name).await.unwrap_or(false),
@@ -197,11 +197,20 @@ impl Services {
         // The API server rejects every dry run in a namespace that doesn't exist yet.
         let can_dry_run = context.namespace_exists;
         let mut plan = plan::create::plan(name, spec.clone(), context);
-        if can_dry_run && plan.verdict != PlanVerdict::Blocked {
-            let dry_run = cluster.apply_bundle(&plan.ensemble, &spec, true).await;
-            plan.add_guard(dry_run_guard(dry_run.map(|_| ())));
+        let dry_run = async {
+            if !can_dry_run || plan.verdict == PlanVerdict::Blocked {
+                return None;
+            }
+            Some(dry_run_guard(cluster.apply_bundle(&plan.ensemble, &spec, true).await.map(|_| ())))
+        };
+        // Ceilings take a second query and a sum over their scope, which fit into the wait for Kubernetes.
+        let (guard, decision) = tokio::join!(Box::pin(dry_run), Box::pin(self.decide_plan(&plan)));
+        if let Some(guard) = guard {
+            plan.add_guard(guard);
         }
-        self.apply_policies(&mut plan).await?;
+        if let Some(decision) = decision? {
+            plan.set_policy(decision);
+        }
         Ok(with_fingerprint(plan))
     }
 

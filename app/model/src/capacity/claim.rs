@@ -95,6 +95,15 @@ impl Allocations {
     pub fn total(&self, scope: &Scope) -> Footprint {
         self.footprints().filter(|(name, _)| scope.covers(name)).map(|(_, footprint)| footprint).sum()
     }
+
+    /// Returns the total after [`Self::with`], without copying the sizes of a whole fleet.
+    fn total_with(&self, others: &Self, scope: &Scope) -> Footprint {
+        let added = others.0.iter().filter(|(name, _)| scope.covers(name)).map(|(name, other)| {
+            let current = self.get(name);
+            current.union(*other).footprint().saturating_sub(current.footprint())
+        });
+        self.total(scope) + added.sum::<Footprint>()
+    }
 }
 
 /// A change that grows an ensemble, with all that is needed to check it except the reservations.
@@ -117,10 +126,10 @@ impl CapacityClaim {
     pub fn check(&self, reservations: Vec<Reservation>) -> Vec<CeilingCheck> {
         let before = self.observed.get(&self.ensemble).footprint();
         let growth = self.target.footprint().saturating_sub(before);
-        let after = self.observed.clone().with(reservations).with([(self.ensemble.clone(), self.target)]);
+        let reserved = Allocations::default().with(reservations).with([(self.ensemble.clone(), self.target)]);
         let mut checks = Vec::new();
         for (scope, ceilings) in &self.ceilings {
-            let others = after.total(scope).saturating_sub(growth);
+            let others = self.observed.total_with(&reserved, scope).saturating_sub(growth);
             for (resource, limit) in ceilings.limits().filter(|(resource, _)| growth.get(*resource) > 0) {
                 let needed = growth.get(resource);
                 let available = limit.saturating_sub(others.get(resource));

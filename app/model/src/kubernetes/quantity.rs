@@ -50,7 +50,7 @@ impl Quantity {
         if integer.len() + fraction.len() == 0 || fraction.contains('.') || number.len() > 18 {
             return None;
         }
-        let digits: u128 = format!("{integer}{fraction}").parse().ok()?;
+        let digits = integer.bytes().chain(fraction.bytes()).fold(0_u128, |value, digit| value * 10 + u128::from(digit - b'0'));
         let scale = 10_u128.pow(fraction.len() as u32);
         // Like Kubernetes, round up anything finer than a thousandth.
         Some(Self((digits.checked_mul(factor(suffix)?)?).div_ceil(scale)))

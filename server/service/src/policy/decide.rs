@@ -31,12 +31,16 @@ impl Services {
 
     /// Adds the decision to a plan that has no fingerprint yet. Without a policy, the plan stays as it is.
     pub async fn apply_policies(&self, plan: &mut Plan) -> Result<()> {
-        let change = ProposedChange::from_plan(plan, self.ensemble_size(&plan.ensemble));
-        let decision = or_unavailable(self.evaluate_policies(&plan.ensemble, &change, Some(plan)).await)?;
-        if let Some(decision) = decision {
+        if let Some(decision) = self.decide_plan(plan).await? {
             plan.set_policy(decision);
         }
         Ok(())
+    }
+
+    /// Decides on a plan, whatever its guards say. Returns `None` if no policy covers the ensemble.
+    pub(crate) async fn decide_plan(&self, plan: &Plan) -> Result<Option<PolicyDecision>> {
+        let change = ProposedChange::from_plan(plan, self.ensemble_size(&plan.ensemble));
+        or_unavailable(self.evaluate_policies(&plan.ensemble, &change, Some(plan)).await)
     }
 
     /// Decides on a change that has no plan. Returns `None` if no policy covers the ensemble.
