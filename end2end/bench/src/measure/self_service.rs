@@ -17,6 +17,8 @@ use crate::{BenchResult, fleet::Ensemble, size::size};
 /// Many short rounds, because the machine's load changes within seconds.
 const ROUNDS: usize = 40;
 const SAMPLES: usize = 5;
+/// Untimed plans after each switch. Truncating or analyzing a table makes every pooled connection plan its statements again.
+const WARM_UP_PLANS: usize = 8;
 const OPEN_REQUESTS: usize = 50;
 /// The one real ensemble.
 const RESTART: &str = "/ensembles/bench/legacy/zk-single/restart";
@@ -61,28 +63,35 @@ async fn save_policies(api: &ApiClient) -> BenchResult {
     Ok(())
 }
 
-/// Alternates between no policies and all of them, so that noise on the machine affects both alike.
+/// Alternates between no policies and all of them, and compares within each round, so that a change of the machine's load cancels out.
 async fn measure_plan(database: &str, api: &ApiClient, report: &mut Report, action: &str, path: &str, body: &Value) -> BenchResult {
     let mut without = Vec::new();
     let mut with = Vec::new();
     for _ in 0..ROUNDS {
-        for (statements, has_policies, times) in [(PARK_POLICIES, false, &mut without), (RESTORE_POLICIES, true, &mut with)] {
-            psql(database, statements)?;
-            for _ in 0..SAMPLES {
-                let started = Instant::now();
-                let plan = api.send_json(Method::POST, &format!("{path}?dryRun=true"), body).await?;
-                times.push(started.elapsed().as_secs_f64() * 1e3);
-                if plan["policy"].is_object() != has_policies {
-                    return Err(format!("the plan doesn't reflect the policies: {plan}").into());
-                }
-            }
+        psql(database, PARK_POLICIES)?;
+        without.push(median_plan_ms(api, path, body, false).await?);
+        psql(database, RESTORE_POLICIES)?;
+        with.push(median_plan_ms(api, path, body, true).await?);
+    }
+    let mut added: Vec<f64> = with.iter().zip(&without).map(|(with, without)| with - without).collect();
+    let label = format!("plan of a {action} with {} policies, against none", size().ensembles);
+    report.add_times(&label, median(&mut with)?, median(&mut without)?);
+    report.add_limit("added by the policies", median(&mut added)?, 5.0, "ms");
+    report.add_value("the same, interquartile range of the rounds", percentile(&mut added, 75)? - percentile(&mut added, 25)?, "ms");
+    Ok(())
+}
+
+async fn median_plan_ms(api: &ApiClient, path: &str, body: &Value, has_policies: bool) -> BenchResult<f64> {
+    let mut times = Vec::new();
+    for _ in 0..WARM_UP_PLANS + SAMPLES {
+        let started = Instant::now();
+        let plan = api.send_json(Method::POST, &format!("{path}?dryRun=true"), body).await?;
+        times.push(started.elapsed().as_secs_f64() * 1e3);
+        if plan["policy"].is_object() != has_policies {
+            return Err(format!("the plan doesn't reflect the policies: {plan}").into());
         }
     }
-    let with = median(&mut with)?;
-    let without = median(&mut without)?;
-    report.add_times(&format!("plan of a {action} with {} policies, against none", size().ensembles), with, without);
-    report.add_limit("added by the policies", with - without, 5.0, "ms");
-    Ok(())
+    median(&mut times[WARM_UP_PLANS..])
 }
 
 async fn measure_inbox(database: &str, api: &ApiClient, report: &mut Report) -> BenchResult {
