@@ -147,7 +147,7 @@ async fn largest_bulk_change_tries_one_ensemble_per_write_until_it_expires() {
         })
         .await;
     let request = frozen.advance().await.request;
-    assert_eq!((request.state, request.cause.as_ref().map(Cause::key)), (RequestState::Expired, Some("cluster_unreachable")));
+    assert_eq!((request.state, request.cause.as_ref().map(Cause::key)), (RequestState::Expired, Some("cluster_silent")));
     let bulk = request.subject.bulk().unwrap();
     assert_eq!((bulk.count(ItemState::Succeeded), bulk.count(ItemState::Cancelled)), (1, waiting));
     assert_eq!(bulk.paused, None);
