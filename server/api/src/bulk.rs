@@ -20,8 +20,7 @@ use menagerie_wire::{
 
 use super::{
     change_options::ChangeParams,
-    extract::{ApiJson, ApiPath, ApiQuery},
-    policies::NoParams,
+    extract::{ApiJson, ApiPath, ApiQuery, NoParams},
     requests::{RequestPath, respond_requested},
     settings::to_inputs,
 };

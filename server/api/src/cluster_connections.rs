@@ -12,8 +12,7 @@ use utoipa::IntoParams;
 
 use super::{
     ensembles::single_page,
-    extract::{ApiJson, ApiPath, ApiQuery},
-    policies::NoParams,
+    extract::{ApiJson, ApiPath, ApiQuery, NoParams},
 };
 use crate::problem::ApiError;
 

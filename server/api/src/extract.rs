@@ -12,7 +12,7 @@ use axum::{
 };
 use menagerie_core::error::Error;
 use menagerie_model::error::AppError;
-use serde::de::DeserializeOwned;
+use serde::{Deserialize, de::DeserializeOwned};
 
 use crate::problem::problem;
 
@@ -30,6 +30,11 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequestParts<S> for ApiQuery<T> {
         }
     }
 }
+
+/// Rejects every query parameter, so that `dryRun=true` never makes a change on an endpoint that has no dry run.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct NoParams {}
 
 /// Path parameters.
 pub(super) struct ApiPath<T>(pub T);

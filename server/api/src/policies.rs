@@ -17,7 +17,7 @@ use utoipa::IntoParams;
 
 use super::{
     cursor,
-    extract::{ApiJson, ApiQuery},
+    extract::{ApiJson, ApiQuery, NoParams},
 };
 use crate::problem::ApiError;
 
@@ -57,11 +57,6 @@ pub struct DeleteParams {
     #[param(nullable = false)]
     reason: String,
 }
-
-/// Rejects every parameter, so that `dryRun=true` never onboards a team.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct NoParams {}
 
 /// Lists the policies that apply in the scopes that the caller can view, by scope, 100 per page.
 #[utoipa::path(get, path = "/policies", tag = "policies", operation_id = "listPolicies", params(ListParams), responses((status = 200, body = Page<StoredPolicy>)))]

@@ -11,8 +11,7 @@ use menagerie_wire::{AllowedHost, Delivery, Page, Receiver, ReceiverPreview, Rec
 use super::{
     access::IdPath,
     ensembles::single_page,
-    extract::{ApiJson, ApiPath, ApiQuery},
-    policies::NoParams,
+    extract::{ApiJson, ApiPath, ApiQuery, NoParams},
 };
 use crate::problem::ApiError;
 

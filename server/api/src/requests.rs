@@ -21,9 +21,8 @@ use utoipa::IntoParams;
 use super::{
     cursor,
     ensembles::page_size,
-    extract::{ApiJson, ApiPath, ApiQuery},
+    extract::{ApiJson, ApiPath, ApiQuery, NoParams},
     operations::respond_accepted,
-    policies::NoParams,
 };
 use crate::problem::ApiError;
 

@@ -13,8 +13,7 @@ use utoipa::IntoParams;
 use super::{
     access::IdPath,
     cursor,
-    extract::{ApiJson, ApiPath, ApiQuery},
-    policies::NoParams,
+    extract::{ApiJson, ApiPath, ApiQuery, NoParams},
     requests::respond_requested,
 };
 use crate::problem::ApiError;
