@@ -91,7 +91,7 @@ pub(super) async fn restore(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<SubmitParams>,
+    params: SubmitParams,
     ApiJson(body): ApiJson<NewRestore>,
 ) -> Result<Response, ApiError> {
     let cx = params.apply(cx)?;

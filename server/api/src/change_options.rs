@@ -1,6 +1,10 @@
 //! The options that changes share: `dryRun`, `request`, `startAt`, `emergency` and `If-Match`.
 
-use axum::http::{HeaderMap, header};
+use axum::{
+    extract::FromRequestParts,
+    http::{HeaderMap, header, request::Parts},
+    response::Response,
+};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -10,7 +14,8 @@ use menagerie_service::{Services, request::parse_start};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
-use super::ensembles::etag;
+use super::{ensembles::etag, extract::ApiQuery};
+use crate::problem::problem;
 
 /// The dry run option.
 #[derive(Deserialize, IntoParams)]
@@ -23,9 +28,12 @@ pub struct DryRunParams {
     pub(super) dry_run: bool,
 }
 
-/// The options of a change that policies apply to.
+/// The options of a change that policies apply to, and that has no dry run.
+///
+/// Its endpoints ignore unknown parameters, which released clients may rely on. As an extractor, it rejects only those that ask to hold
+/// the change back.
 #[derive(Deserialize, IntoParams)]
-#[serde(deny_unknown_fields, rename_all = "camelCase")]
+#[serde(rename_all = "camelCase")]
 #[into_params(parameter_in = Query)]
 pub struct SubmitParams {
     /// If a policy makes the change wait, file a request instead of failing with 409. The response is then 202 with a `ChangeRequest`.
@@ -45,6 +53,31 @@ impl SubmitParams {
     pub(super) fn apply(&self, cx: RequestContext) -> Result<RequestContext> {
         let start = self.start_at.as_deref().map(parse_start).transpose()?.unwrap_or_default();
         Ok(RequestContext { submit: SubmitOptions { allow_request: self.request, start, emergency: self.emergency.clone() }, ..cx })
+    }
+}
+
+impl<S: Send + Sync> FromRequestParts<S> for SubmitParams {
+    type Rejection = Response;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> std::result::Result<Self, Response> {
+        let ApiQuery(pairs) = ApiQuery::<Vec<(String, String)>>::from_request_parts(parts, state).await?;
+        for (name, value) in pairs {
+            if let Some(reason) = reason_to_reject(&name, &value) {
+                return Err(problem(&AppError::BadParameter { name: name.chars().take(100).collect(), reason: reason.into() }));
+            }
+        }
+        let ApiQuery(params) = ApiQuery::<Self>::from_request_parts(parts, state).await?;
+        Ok(params)
+    }
+}
+
+/// Returns why a parameter can't be ignored: the change would run now, which its caller doesn't want.
+fn reason_to_reject(name: &str, value: &str) -> Option<&'static str> {
+    let letters = name.chars().filter(char::is_ascii_alphabetic).collect::<String>().to_ascii_lowercase();
+    match letters.as_str() {
+        "dryrun" if value != "false" => Some("This endpoint has no dry run."),
+        "startat" | "startsat" | "starttime" | "start" | "at" if name != "startAt" => Some("To schedule the change, use `startAt`."),
+        _ => None,
     }
 }
 
@@ -86,4 +119,19 @@ pub(super) async fn check_if_match(services: &Services, cx: &RequestContext, nam
         return Ok(());
     }
     Err(Error::new(AppError::Changed, format!("could not change ensemble `{name}`: If-Match does not match")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_parameters_that_hold_a_change_back_are_rejected() {
+        for name in ["dryRun", "dry_run", "dry-run", "DRYRUN", "start_at", "startat", "StartAt", "start-at", "startTime", "start", "at"] {
+            assert!(reason_to_reject(name, "true").is_some() && reason_to_reject(name, "").is_some(), "{name}");
+        }
+        for (name, value) in [("startAt", "window"), ("dryRun", "false"), ("request", "true"), ("startedBy", "ci"), ("_", "1")] {
+            assert_eq!(reason_to_reject(name, value), None, "{name}");
+        }
+    }
 }

@@ -90,7 +90,7 @@ pub(super) async fn create(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<SubmitParams>,
+    params: SubmitParams,
     ApiJson(body): ApiJson<CreateZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
@@ -105,7 +105,7 @@ pub(super) async fn write(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<SubmitParams>,
+    params: SubmitParams,
     ApiJson(body): ApiJson<WriteZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
@@ -146,7 +146,7 @@ pub(super) async fn set_quota(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<SubmitParams>,
+    params: SubmitParams,
     ApiJson(body): ApiJson<SetZnodeQuota>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
@@ -235,7 +235,7 @@ pub(super) async fn undo(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
-    ApiQuery(params): ApiQuery<SubmitParams>,
+    params: SubmitParams,
     ApiJson(body): ApiJson<UndoZnodeChange>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;

@@ -1,4 +1,4 @@
-//! Requests as people meet them: through forms and through the command.
+//! Requests as people meet them: through forms, REST and the command.
 
 use menagerie_model::{
     plan::Intent,
@@ -9,7 +9,7 @@ use crate::support::{
     ensemble::TestEnsemble,
     operations::{admin, wait_for_plan},
     shell::Shell,
-    test_server::{TestServer, shared_ensemble_path, shared_namespace, signed_in_to, test_cluster},
+    test_server::{TestServer, empty_namespace, shared_ensemble_path, shared_namespace, signed_in_to, test_cluster},
     users::{api_client, signed_in_user},
 };
 
@@ -84,4 +84,17 @@ async fn command_follows_a_request_into_its_operation() {
     run(&["requests", "get", id], 0, "QUORUM DURING").await;
     run(&["requests", "wait", id, "--timeout", "0"], 7, "stays open").await;
     run(&["requests", "override", id, "--reason", "INC-7", "--wait", "--timeout", "120"], 0, ": succeeded").await;
+}
+
+#[tokio::test]
+async fn endpoints_without_dry_run_ignore_only_harmless_parameters() {
+    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let client = api_client(&server, "admin", "*").await;
+    for endpoint in ["znode/create", "znode/write", "znode/quota", "znode/undo", "restores"] {
+        // The query is read first, so a complaint about the missing body means that it has passed.
+        for (query, status) in [("trace=1&trace=2", 415), ("startAt=window", 415), ("dryRun=true", 400), ("start_at=window", 400)] {
+            let response = client.request("POST", &format!("/ensembles/test/shop/zk/{endpoint}?{query}")).send().await.unwrap();
+            assert_eq!(response.status(), status, "{endpoint}?{query}");
+        }
+    }
 }
