@@ -17,7 +17,7 @@ use axum::{
     routing::get,
 };
 use menagerie_routes as routes;
-use menagerie_wire::Problem;
+use menagerie_wire::{ChangeRequest, Problem};
 use tower_http::set_header::SetResponseHeaderLayer;
 use utoipa::{
     PartialSchema, ToSchema,
@@ -75,6 +75,11 @@ fn complete_operation(errors: &[ErrorResponse], method: &HttpMethod, path: &str,
     }
     let parameters = operation.parameters.get_or_insert_default();
     let has_if_match = parameters.iter().any(|parameter| parameter.name == "If-Match");
+    if parameters.iter().any(|parameter| parameter.name == "startAt")
+        && let Some(RefOr::T(accepted)) = operation.responses.responses.get_mut("202")
+    {
+        describe_change_request(accepted);
+    }
     if *method == HttpMethod::Post {
         parameters.push(idempotency_key());
     }
@@ -82,6 +87,23 @@ fn complete_operation(errors: &[ErrorResponse], method: &HttpMethod, path: &str,
         let response = RefOr::Ref(Ref::from_response_name(error.name));
         operation.responses.responses.entry(error.status.to_string()).or_insert(response);
     }
+}
+
+/// Documents that a 202 response can be a change request.
+///
+/// A status and media type have one schema. A `oneOf` would change the return type in every generated client, also for the callers that
+/// never ask for a request, so a released schema stays and the description names the other.
+fn describe_change_request(accepted: &mut openapi::Response) {
+    accepted.headers.insert("Location".into(), header(Type::String, "The URL of the operation or change request, if there is one."));
+    let request = Ref::from_schema_name(ChangeRequest::name()).ref_location;
+    if accepted.content.values().any(|content| matches!(&content.schema, Some(RefOr::Ref(schema)) if schema.ref_location == request)) {
+        return;
+    }
+    let usual = if accepted.description.is_empty() { "The operation that was started." } else { accepted.description.as_str() };
+    accepted.description = format!(
+        "{usual}\n\nOnly with `request=true` or `startAt`, the body can instead be a `ChangeRequest`, whose `kind` is `request`. \
+         A generated client that sends either must read this response raw, and can pass the request's `id` to `getRequest`."
+    );
 }
 
 fn idempotency_key() -> Parameter {
