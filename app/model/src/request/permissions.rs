@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{ChangeRequest, RequestAction, Subject};
 use crate::{
-    Verb,
+    Role, Verb,
     access::{Binding, Rights, Scope},
     error::AppError,
 };
@@ -99,11 +99,22 @@ impl Caller {
 
 /// Returns whether a caller may file or withdraw the account's requests for roles in a scope.
 ///
-/// A session may. A token must reach the scope and have all of the account's permissions there, or it doesn't speak for the account.
+/// A session may. A token must reach the scope, and doesn't speak for the account if it was narrowed there. It has only one role, so of
+/// unrelated roles, such as operator and editor, either is enough.
 pub fn may_request_role(rights: &Rights, scope: &Scope) -> bool {
-    let mut held =
-        rights.bindings().iter().filter_map(|binding| Some(Binding { role: binding.role, scope: binding.scope.intersect(scope)? }));
-    is_within_limit(rights, scope) && held.all(|binding| rights.includes(&binding))
+    let Some(limit) = rights.limit() else { return true };
+    let in_scope = |binding: &Binding| Some(Binding { role: binding.role, scope: binding.scope.intersect(scope)? });
+    let held: Vec<Binding> = rights.bindings().iter().filter_map(in_scope).collect();
+    let has_highest_role =
+        held.iter().any(|binding| binding.role == limit.role) && !held.iter().any(|binding| outranks(binding.role, limit.role));
+    is_within_limit(rights, scope) && (has_highest_role || held.iter().all(|binding| rights.includes(binding)))
+}
+
+/// Returns whether `role` grants all that `other` does and more, or makes changes while `other` only reads.
+fn outranks(role: Role, other: Role) -> bool {
+    let is_read_only = |role: Role| matches!(role, Role::Viewer | Role::Auditor);
+    let grants_more = role != other && Verb::ALL.into_iter().all(|verb| role.may(verb) || !other.may(verb));
+    grants_more || (is_read_only(other) && !is_read_only(role))
 }
 
 fn is_within_limit(rights: &Rights, scope: &Scope) -> bool {

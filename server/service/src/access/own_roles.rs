@@ -31,7 +31,7 @@ impl Services {
     pub async fn request_role(&self, cx: &RequestContext, form: &RoleForm, reason: &str) -> Result<RequestId> {
         let binding = validate::binding(&form.role, &form.scope)?;
         let duration = validate::duration(&form.duration)?;
-        if cx.access.permanent_rights().includes(&binding) {
+        if cx.access.permanent_rights().with_limit(None).includes(&binding) {
             return Err(invalid(Field::Role, FieldError::AlreadyGranted));
         }
         if reason.trim().is_empty() {

@@ -140,9 +140,11 @@ async fn command_binds_lists_removes_and_requests_roles() {
 
     let request = async |role: &str| shell.run(&["roles", "request", role, "test", "--duration", "2h", "--reason", "INC-7"]).await;
     assert!(request("viewer").await.1.contains("already have"));
-    assert_eq!(request("editor").await.0, 3, "the first administrator is also an editor, so the token is narrower than its account");
+    let (code, message) = request("editor").await;
+    assert!(code == 3 && message.contains("already have"), "the account is an editor, although its token isn't: {message}");
     let editor: String =
         sqlx::query_scalar("select id::text from access_binding where role = 'editor'").fetch_one(&database.pool).await.unwrap();
     assert_eq!(shell.run(&["roles", "remove", &editor]).await.0, 0);
-    assert_eq!(request("editor").await.0, 8);
+    assert_eq!(shell.run(&["roles", "bind", "admin", "editor", "test/shop"]).await.0, 0);
+    assert_eq!(request("editor").await.0, 8, "no token can have both of the account's roles");
 }

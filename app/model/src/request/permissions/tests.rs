@@ -1,6 +1,6 @@
 use super::*;
 use crate::{
-    EnsembleName, Role, Timestamp,
+    EnsembleName, Timestamp,
     plan::Intent,
     request::{
         RequestAction::{Approve, Decline, Override, Withdraw},
@@ -80,5 +80,25 @@ fn approval_needs_second_person() {
     ] {
         let abilities = caller.abilities(&restart(RequestState::Pending));
         assert_eq!((abilities.refusal, abilities.actions.contains(&Approve)), (refusal, refusal.is_none()));
+    }
+}
+
+#[test]
+fn token_requests_roles_only_with_a_highest_role_of_its_account() {
+    use Role::{Admin, Auditor, Editor, Operator, Viewer};
+    let binding = |role| Binding { role, scope: "alpha".parse().unwrap() };
+    for (held, token, scope, expected) in [
+        ([Operator, Editor], Operator, "alpha/orders", true),
+        ([Operator, Editor], Editor, "alpha/orders", true),
+        ([Admin, Editor], Admin, "alpha/orders:/config", true),
+        ([Viewer, Auditor], Viewer, "alpha/orders", true),
+        ([Operator, Editor], Operator, "*", false),
+        ([Operator, Editor], Viewer, "alpha/orders:/config", false),
+        ([Operator, Viewer], Viewer, "alpha/orders", false),
+        ([Operator, Auditor], Auditor, "alpha/orders", false),
+        ([Admin, Operator], Operator, "alpha/orders", false),
+    ] {
+        let rights = Rights::new(held.map(binding).to_vec()).with_limit(Some(binding(token)));
+        assert_eq!(may_request_role(&rights, &scope.parse().unwrap()), expected, "{token:?} of {held:?} in {scope}");
     }
 }
