@@ -24,7 +24,7 @@ use menagerie_model::{
     plan::Plan,
     policy::{Policy, PolicyDecision},
     receiver::ReceiverSettings,
-    request::{Decision, RequestState, StartTime, Subject},
+    request::{Cause, Decision, RequestState, StartTime, Subject},
     znode::usage::Usage,
 };
 use menagerie_zookeeper::znodes::Write;
@@ -41,7 +41,7 @@ fn round_trip<T: Serialize + DeserializeOwned>(stored: &Value) -> serde_json::Re
 }
 
 /// Every type that is stored as JSON, with the name of its file.
-const FORMATS: [(&str, RoundTrip); 20] = [
+const FORMATS: [(&str, RoundTrip); 21] = [
     ("alert", round_trip::<Alert>),
     ("alert-delivery", round_trip::<Delivery>),
     ("alert-mute", round_trip::<Mute>),
@@ -55,6 +55,7 @@ const FORMATS: [(&str, RoundTrip); 20] = [
     ("policy", round_trip::<Policy>),
     ("policy-decision", round_trip::<PolicyDecision>),
     ("receiver", round_trip::<ReceiverSettings>),
+    ("request-cause", round_trip::<Cause>),
     ("request-decision", round_trip::<Decision>),
     ("request-start", round_trip::<StartTime>),
     ("request-subject", round_trip::<Subject>),
