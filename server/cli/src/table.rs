@@ -3,8 +3,8 @@
 use comfy_table::{Table, presets::NOTHING};
 use menagerie_model::znode::escape_invisible;
 use menagerie_wire::{
-    Backup, Child, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan, Znode, ZnodeChangeResult, ZnodeChangeRow, ZnodeHit,
-    ZnodeQuota, ZnodeUsage, ZnodesImported,
+    Backup, Child, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan, PolicyDecision, Znode, ZnodeChangeResult, ZnodeChangeRow,
+    ZnodeHit, ZnodeQuota, ZnodeUsage, ZnodesImported,
 };
 
 pub(super) fn table(header: &[&str]) -> Table {
@@ -86,6 +86,13 @@ pub fn plan_review(plan: &Plan) -> String {
     format!("{head}\n\n{}\n\n{}", guards.join("\n"), steps.trim_fmt())
 }
 
+/// Formats what the policies say about a change that isn't an operation. Each check starts a new line.
+pub(super) fn policy_checks(policy: Option<&PolicyDecision>) -> String {
+    let Some(policy) = policy else { return String::new() };
+    let checks = policy.checks.iter().map(|check| format!("\n{:7} {} {}", check.result, check.fact, check.note));
+    checks.chain(policy.opens_at.as_ref().map(|at| format!("\n{:7} The earliest start is {at}.", policy.timing))).collect()
+}
+
 pub fn operations(items: &[OperationRow]) -> String {
     let mut table = table(&["ID", "WHAT", "ENSEMBLE", "STATE", "STEPS", "BY", "ASKED"]);
     for item in items {
@@ -158,7 +165,7 @@ pub fn change_result(change: &ZnodeChangeResult) -> String {
 
 pub fn deletion_plan(plan: &ZnodeChangeResult) -> String {
     let undo = plan.no_undo.as_ref().map_or("can be undone".into(), |reason| format!("can't be undone: {}", reason.replace('_', " ")));
-    let head = format!("{}  {undo}", escape_invisible(&plan.path));
+    let head = format!("{}  {undo}{}", escape_invisible(&plan.path), policy_checks(plan.policy.as_ref()));
     let Some(subtree) = &plan.below else { return head };
     let paths: String = subtree.first.iter().map(|path| format!("\n  {}", escape_invisible(path))).collect();
     format!("{head}{paths}\n\nTo delete exactly these: --all {} --newest {}", subtree.count, or_dash(subtree.newest.as_ref()))

@@ -81,7 +81,7 @@ pub use package::{
     PackageUpdate, PackageUser, PackageWrite, PlatformAction, PlatformOperator, ReplacedPackage,
 };
 pub use page::Page;
-pub use plan::{GuardResult, LastRun, ObjectDiff, Plan, PlanStep};
+pub use plan::{GuardResult, LastRun, ObjectDiff, Plan, PlanStep, PolicyDecision};
 pub use pod_template::{PodField, PodTemplate};
 pub use policy::{Policy, PolicyCeilings, PolicyDifference, PolicyPods, PolicyPreview, SavePolicy, StoredPolicy};
 pub use problem::Problem;

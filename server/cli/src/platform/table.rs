@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use menagerie_wire::{OperatorChange, Package, PackageChange, PackageCheck, PackageUpdate, PackageUser, PackageWrite, PlatformOperator};
 
-use crate::table::{full_name, table, yes_no};
+use crate::table::{full_name, policy_checks, table, yes_no};
 
 pub fn packages(items: &[Package]) -> String {
     let mut table = table(&["PACKAGE", "VERSION", "STATE", "ENSEMBLES", "OPERATORS", "CAN"]);
@@ -88,7 +88,7 @@ pub fn operator_change(change: &OperatorChange) -> String {
 }
 
 pub fn update(update: &PackageUpdate) -> String {
-    let head = format!("{} to {}: {}", update.from, update.to, update.state);
+    let head = format!("{} to {}: {}{}", update.from, update.to, update.state, policy_checks(update.policy.as_ref()));
     match &update.blocked_by {
         Some(reason) => format!("{head}\nblocked {reason}"),
         None if update.state == "planned" => format!("{head}{}", confirm_hint(&update.plan)),
