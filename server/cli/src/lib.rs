@@ -10,6 +10,7 @@ mod clusters;
 mod create;
 mod declared;
 mod exit;
+mod objects;
 mod platform;
 mod policies;
 mod receiver;
@@ -31,6 +32,7 @@ pub use clusters::Clusters;
 pub use create::Create;
 pub use declared::{Apply, Diff, Get};
 pub use exit::Failure;
+pub use objects::Objects;
 pub use platform::{Operator, Package};
 pub use policies::{Onboard, Policies};
 pub use receiver::ReceiverCommand;
@@ -116,6 +118,9 @@ pub enum ClientCommand {
     /// Inspect and decide changes that wait for approval or for their start time.
     #[command(subcommand)]
     Requests(Requests),
+    /// Manage kept volumes and hidden StatefulSets.
+    #[command(subcommand)]
+    Objects(Objects),
     /// Show what teams use.
     #[command(subcommand)]
     Teams(Teams),

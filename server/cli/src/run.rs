@@ -86,6 +86,7 @@ impl ClientCommand {
             Self::Operations(Operations::Pause { id }) => control_operation(&client, output, id, "pause").await,
             Self::Operations(Operations::Continue { id }) => control_operation(&client, output, id, "continue").await,
             Self::Operations(Operations::Abort { id }) => control_operation(&client, output, id, "abort").await,
+            Self::Objects(command) => command.run(&client, output).await,
             Self::Teams(command) => teams::run(&client, output, command).await,
             Self::Roles(command) => command.run(&client, output).await,
             Self::Receivers(command) => receiver::run(&client, output, command).await,

@@ -1,13 +1,13 @@
 //! Kubernetes objects that are not listed as ensembles, and changes to them.
 
 use menagerie_model::fleet::objects::{HiddenRow, ObjectPlan, RetainedRow};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::plan::PolicyDecision;
 
 /// A ZooKeeper object that belongs to no listed ensemble.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "orders", "name": "zk-old", "kind": "volumes",
     "volumes": ["data-zk-old-0", "data-zk-old-1", "data-zk-old-2"], "members": 3}))]
@@ -20,7 +20,7 @@ pub struct OtherObject {
     /// - `volumes`: volumes left by a deleted ensemble of this name.
     /// - `hidden`: a StatefulSet labelled as not being an ensemble.
     /// - `unanswered`: a StatefulSet that might run ZooKeeper, but did not respond as a ZooKeeper server.
-    pub kind: &'static str,
+    pub kind: String,
     pub volumes: Vec<String>,
     /// The number of members that a new ensemble needs to reuse the volumes (`takeOver`); null if they cannot be reused.
     pub members: Option<u16>,
@@ -31,26 +31,26 @@ impl From<RetainedRow> for OtherObject {
         let members = retained.members();
         let volumes = retained.volumes.into_iter().map(|volume| volume.claim).collect();
         let name = retained.ensemble;
-        Self { cluster: name.cluster, namespace: name.namespace, name: name.name, kind: "volumes", volumes, members }
+        Self { cluster: name.cluster, namespace: name.namespace, name: name.name, kind: "volumes".into(), volumes, members }
     }
 }
 
 impl From<HiddenRow> for OtherObject {
     fn from(HiddenRow { name, is_labelled, .. }: HiddenRow) -> Self {
-        let kind = if is_labelled { "hidden" } else { "unanswered" };
+        let kind = if is_labelled { "hidden" } else { "unanswered" }.to_owned();
         Self { cluster: name.cluster, namespace: name.namespace, name: name.name, kind, volumes: Vec::new(), members: None }
     }
 }
 
 /// A planned or completed change to an object.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"deed": "remove", "state": "done", "objects": ["data-zk-old-0", "data-zk-old-1", "data-zk-old-2"]}))]
 pub struct ObjectChange {
     /// `remove`, `show` or `hide`.
-    pub deed: &'static str,
+    pub deed: String,
     /// `planned` (nothing was written) or `done`.
-    pub state: &'static str,
+    pub state: String,
     /// The volumes or StatefulSets.
     pub objects: Vec<String>,
     /// What the policies say, in a dry run. Absent without a policy.
@@ -62,8 +62,8 @@ pub struct ObjectChange {
 impl ObjectChange {
     pub fn from_plan(plan: ObjectPlan, is_done: bool) -> Self {
         Self {
-            deed: plan.action.key(),
-            state: if is_done { "done" } else { "planned" },
+            deed: plan.action.key().into(),
+            state: if is_done { "done" } else { "planned" }.into(),
             objects: plan.objects,
             policy: plan.policy.map(PolicyDecision::from),
         }
