@@ -40,6 +40,7 @@ use crate::{
             admin, assert_succeeded, describe_operation, scale_and_wait, start_operation, wait_for_end, wait_until, wait_until_healthy,
         },
         postgres::TestDatabase,
+        shell::Shell,
         test_server::{TestServer, config, test_cluster},
         users::api_client,
         writer::Writer,
@@ -387,4 +388,53 @@ async fn check_deletion_with_stale_finalizer(services: &Services, ensemble: &Tes
     let id = start_operation(services, &name, delete.clone()).await.expect("the request is accepted");
     assert_succeeded(&wait_for_end(services, &id, 120).await);
     assert_eq!(ensemble.claims().list(&ListParams::default()).await.unwrap().items.len(), 3, "the volumes are retained");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn apply_creates_exports_and_changes_zookeeper_cluster() {
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
+    server.sign_in().await;
+    let shell = Shell::new(&server.url, &api_client(&server, "admin", "*").await.secret);
+    let name = ensemble.name().to_string();
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let run = async |arguments: &[&str], text: &str| {
+        std::fs::write(file.path(), text).unwrap();
+        shell.run(&[arguments, &["-f", file.path().to_str().unwrap()]].concat()).await
+    };
+    let apply = async |text: &str, result: &str| {
+        let (code, output) = run(&["apply", "--wait", "--timeout", "300"], text).await;
+        assert!(code == 0 && output.contains(&format!("ensemble {name}: {result}")), "{code} {output}");
+        clusters(&ensemble).get("zk").await.unwrap().data["spec"].clone()
+    };
+    let declared = format!(
+        "ensembles:
+  - name: {name}
+    version: 3.8.6
+    pods: {{cpu: 20m, memory: 384Mi, heapMb: 96, labels: {{team: orders}}}}
+    settings: {{maxClientCnxns: 77}}
+    onCreate: {{driver: pravega, storage: 100Mi}}
+"
+    );
+    wait_until("the creation can be planned", 30, async || run(&["diff"], &declared).await.0 == 9).await;
+    let created = apply(&declared, "applied").await;
+    assert_eq!((&created["replicas"], &created["config"]["maxClientCnxns"]), (&json!(3), &json!(77)));
+
+    // The operator has written its defaults and its own labels into the object by now.
+    let (_, exported) = shell.run(&["get", "ensembles", "-o", "yaml"]).await;
+    assert!(exported.contains("driver: pravega"), "{exported}");
+    for text in [&declared, &exported] {
+        assert_eq!(run(&["diff"], text).await, (0, String::new()), "{text}");
+        assert_eq!(apply(text, "unchanged").await, created);
+    }
+
+    let edited = exported.replace("team: orders", "team: shop").replace("members: 3", "members: 5");
+    wait_until("the changes can be planned", 60, async || run(&["diff"], &edited).await.0 == 9).await;
+    let changed = apply(&edited, "applied").await;
+    assert_eq!((&changed["replicas"], &changed["pod"]["labels"]["team"]), (&json!(5), &json!("shop")));
+    assert_eq!(run(&["diff"], &edited).await, (0, String::new()));
+
+    let (code, output) = shell.run(&["delete", &name, "--volumes", "--reason", "done", "--wait", "--timeout", "120"]).await;
+    assert_eq!(code, 0, "{output}");
 }

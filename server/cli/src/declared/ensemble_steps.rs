@@ -6,9 +6,10 @@ use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     action::{
         ActionKind,
-        pod_template::{LOG_LEVELS, PodKey, Toleration, pairs},
-        setting::SettingKey,
+        pod_template::{LOG_LEVELS, PodFieldError, PodKey, PodTemplateSource, Toleration, pairs},
+        setting::{SettingError, SettingKey, SettingsSource},
     },
+    ensemble::driver::{DriverKind, ScalingMethod},
     form_field::{Field, FieldError},
 };
 use menagerie_wire::{
@@ -85,16 +86,10 @@ fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
     let [cluster, namespace, name] = split_name(&declared.name, "cluster/namespace/name")?;
     let version =
         declared.version.clone().ok_or_else(|| EntryError::new("version", "the ensemble doesn't exist, and a new one needs a version"))?;
-    if pods.log_level.as_deref().is_some_and(|level| !LOG_LEVELS.contains(&level)) {
-        return Err(EntryError::new("pods.logLevel", format!("expected one of {}", LOG_LEVELS.join(", "))));
-    }
-    for (name, value) in &declared.settings {
-        let key = setting_key(name)?;
-        if let Some(Err(error)) = value.as_ref().map(|value| key.check(value, key.setting().bounds)) {
-            let message = (ENGLISH.problem.field_error)(Field::Setting(key), &FieldError::Setting(error));
-            return Err(EntryError::new(format!("settings.{name}"), message));
-        }
-    }
+    // The dry run of the creation rejects an unknown driver.
+    let driver = on_create.driver.as_deref().and_then(|key| DriverKind::from_key(key.trim())).unwrap_or_default();
+    check_new_pods(pods, driver)?;
+    check_new_settings(declared, driver)?;
     let members = declared.members.or_else(|| on_create.preset?.sizes()[0].parse().ok()).unwrap_or(DEFAULT_MEMBERS);
     let mut differences = vec![Difference::field("members", "", members), Difference::field("version", "", &version)];
     let initial = PodKey::ALL.into_iter().filter(|key| *key != PodKey::LogLevel);
@@ -124,6 +119,41 @@ fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
     let create = Step { action: ActionKind::Create, field: "", body, differences };
     let log_level = change_pods(&Pods { log_level: pods.log_level.clone(), ..Pods::default() }, &Pods::default());
     Ok([Some(create), log_level, configure(declared, &[])?].into_iter().flatten().collect())
+}
+
+fn check_new_pods(pods: &Pods, driver: DriverKind) -> Result<()> {
+    let Some(source) = PodTemplateSource::for_driver(driver, ScalingMethod::Menagerie) else { return Ok(()) };
+    for key in PodKey::ALL.into_iter().filter(|key| pod_text(pods, *key).is_some()) {
+        if let Err(reason) = source.path(key) {
+            let message = (ENGLISH.problem.field_error)(Field::Pod(key), &FieldError::Pod(PodFieldError::Refused { reason }));
+            return Err(EntryError::new(format!("pods.{}", key.key()), message));
+        }
+    }
+    if pods.log_level.as_deref().is_some_and(|level| !LOG_LEVELS.contains(&level)) {
+        return Err(EntryError::new("pods.logLevel", format!("expected one of {}", LOG_LEVELS.join(", "))));
+    }
+    Ok(())
+}
+
+fn check_new_settings(declared: &Ensemble, driver: DriverKind) -> Result<()> {
+    let source = SettingsSource::for_driver(driver, ScalingMethod::Menagerie);
+    for (name, value) in &declared.settings {
+        let key = setting_key(name)?;
+        let error = match (source.filter(|source| source.field(key).is_some()), value) {
+            (Some(source), Some(value)) => key.check(value, source.bounds(key).unwrap_or_default()).err(),
+            (Some(source), None) => source.default(key).is_none().then_some(SettingError::Required),
+            (None, Some(value)) => {
+                let fixed = source.filter(|source| source.supports(key)).and_then(|source| source.default(key));
+                (fixed != Some(value.as_str())).then_some(SettingError::Ignored)
+            }
+            (None, None) => None,
+        };
+        if let Some(error) = error {
+            let message = (ENGLISH.problem.field_error)(Field::Setting(key), &FieldError::Setting(error));
+            return Err(EntryError::new(format!("settings.{name}"), message));
+        }
+    }
+    Ok(())
 }
 
 /// Rejects the pairs that would mean something else as `key=value` lines.

@@ -90,6 +90,25 @@ fn only_real_differences_become_actions() {
 }
 
 #[test]
+fn new_ensemble_is_checked_against_its_driver() {
+    for (driver, fields, rejected) in [
+        ("stateful_set", "pods: {logLevel: WARN}, settings: {autopurge.purgeInterval: 0}", None),
+        ("stateful_set", "settings: {syncLimit: null}", Some("settings.syncLimit")),
+        ("pravega", "pods: {heapMb: 96}, settings: {maxClientCnxns: 77, syncLimit: null, skipACL: yes}", None),
+        ("pravega", "pods: {logLevel: WARN}", Some("pods.logLevel")),
+        ("pravega", "settings: {autopurge.purgeInterval: 0}", Some("settings.autopurge.purgeInterval")),
+        ("pravega", "settings: {skipACL: no}", Some("settings.skipACL")),
+        ("open_saola", "settings: {maxClientCnxns: 77}", Some("settings.maxClientCnxns")),
+        ("stackable", "pods: {heapMb: 96}", Some("pods.heapMb")),
+        ("stackable", "settings: {syncLimit: 7}", Some("settings.syncLimit")),
+    ] {
+        let file = parse(&format!("ensembles: [{{name: a/b/c, version: 3.9.4, onCreate: {{driver: {driver}}}, {fields}}}]")).unwrap();
+        let field = steps(&file.content.ensembles[0], None).err().map(|error| error.field);
+        assert_eq!(field.as_deref(), rejected, "{driver}: {fields}");
+    }
+}
+
+#[test]
 fn missing_field_names_its_entry() {
     assert_eq!(parse("policies:\n- team: a\n  contact: b").err().unwrap(), "team.yaml:2: policies[0].scope: the field is required");
 }
