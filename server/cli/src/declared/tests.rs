@@ -69,6 +69,29 @@ fn byte_order_mark_selects_encoding() {
 }
 
 #[test]
+fn file_reads_the_same_however_it_was_saved() {
+    let plain = "policies:\n- scope: alpha\n  team: 结算\n  contact: mei\n";
+    let expected = parse(plain).unwrap().content;
+    for (text, contact_line) in [
+        (format!("\u{feff}{}", plain.replace('\n', "\r\n")), 4),
+        (plain.replace('\n', "\r"), 4),
+        (plain.trim_end().to_owned(), 4),
+        (plain.replace('\n', "  \n\n"), 7),
+        (format!("# 团队\n{}", plain.replace('\n', " # note: x\n")), 5),
+        (format!("%YAML 1.2\n---\n{plain}...\n"), 6),
+        (format!("bindings: []\n---\n{plain}---\n").replace('\n', "\r\n"), 6),
+        (plain.replace('\n', "\n    "), 4),
+        (plain.replace("mei", ">-\n    mei").replace('\n', "\r\n"), 4),
+        (plain.replace("contact: mei", "\"contact\": 'mei'"), 4),
+        (r#"{"policies":[{"scope":"alpha","team":"\u7ed3\u7b97","contact":"mei"}]}"#.to_owned(), 1),
+    ] {
+        let file = parse(&read_text(text.as_bytes()).unwrap()).unwrap_or_else(|error| panic!("{text:?}: {error}"));
+        assert_eq!(file.content, expected, "{text:?}");
+        assert_eq!(file.locate("policies[0].contact"), format!("team.yaml:{contact_line}: policies[0].contact"), "{text:?}");
+    }
+}
+
+#[test]
 fn only_real_differences_become_actions() {
     use ActionKind::{Configure, Create, PodTemplate, Scale, Upgrade};
     let ensemble = |fields: &str| parse(&format!("ensembles: [{{name: a/b/c, {fields}}}]")).unwrap().content.ensembles.remove(0);
