@@ -30,8 +30,7 @@ use crate::problem::ApiError;
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/package", tag = "ensembles", operation_id = "updatePackage",
     params(EnsemblePath, ChangeParams), request_body = ChangePackage,
     responses((status = 200, body = PackageUpdate, description = "The result, or the plan with `dryRun=true`."),
-        (status = 202, body = PackageUpdate, description = "The change was written, but OpenSaola has not responded yet. \
-            With `request=true` or `startAt`, the body may be a `ChangeRequest` instead, whose `kind` is `request`.")))]
+        (status = 202, body = PackageUpdate, description = "The change was written, but OpenSaola has not responded yet.")))]
 pub(super) async fn update(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
