@@ -59,7 +59,7 @@ impl SubmitParams {
 impl<S: Send + Sync> FromRequestParts<S> for SubmitParams {
     type Rejection = Response;
 
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> std::result::Result<Self, Response> {
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Response> {
         let ApiQuery(pairs) = ApiQuery::<Vec<(String, String)>>::from_request_parts(parts, state).await?;
         for (name, value) in pairs {
             if let Some(reason) = reason_to_reject(&name, &value) {
