@@ -12,6 +12,11 @@ pub struct BackupMessages {
     pub schedule_title: &'static str,
     pub custom_schedule: &'static str,
     pub default_schedule: &'static str,
+    pub interim_schedule: &'static str,
+    pub choose_schedule: &'static str,
+    /// Takes the interval in hours and the number of backups retained.
+    pub earlier_schedule: fn(u16, u16) -> String,
+    pub use_earlier: &'static str,
     pub interval_hint: &'static str,
     pub keep_hint: &'static str,
     pub save_schedule: &'static str,

@@ -101,6 +101,9 @@ pub struct BackupSummary {
     pub failed: Option<Backup>,
     /// Whether the viewer can download the file.
     pub can_download: bool,
+    /// Whether an earlier ensemble of this name had its own schedule, and none has been chosen for this one.
+    #[serde(default)]
+    pub needs_schedule: bool,
 }
 
 /// A restore of a backup into an empty ensemble, which is then verified against the backup.

@@ -21,7 +21,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_form_error},
-    ui::{Choice, Field, FormErrorNote, Loaded, Panel, reactive},
+    ui::{Choice, Field, FormErrorNote, Loaded, Note, Panel, Shape, reactive},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -65,11 +65,16 @@ fn Body(page: BackupsPage, refetch: Callback<()>) -> impl IntoView {
         .schedule
         .map(ScheduleSettings::effective)
         .map(|schedule| view! { <span class="soft">{(text.schedule)(schedule.every_hours, schedule.keep)}</span> });
+    let recreated = page.schedule.and_then(|settings| settings.earlier).map(|earlier| {
+        let detail = (text.earlier_schedule)(earlier.every_hours, earlier.keep);
+        view! { <Note shape=Shape::Warn title=text.choose_schedule detail/> }
+    });
     let forms = page.can_manage.then(|| {
         let schedule = page.schedule.map(|settings| view! { <SchedulePanel name=page.ensemble.clone() settings/> });
         view! { <div class="stack"><RestorePanel page=page.clone()/>{schedule}</div> }
     });
     view! {
+        {recreated}
         <div class="row">{back_up}{refresh}{snapshot}{schedule}</div>
         <div class="both">
             <div class="stack"><Restores page=page.clone()/><BackupList page/></div>

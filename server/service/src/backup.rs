@@ -102,7 +102,7 @@ impl Services {
     ///
     /// An ensemble's first period begins with its creation, so that it doesn't share one with an earlier ensemble of its name.
     fn period_start(&self, name: &EnsembleName, at: Timestamp) -> i64 {
-        let start = at.ms() - at.ms() % (i64::from(self.cached_schedule(name).every_hours) * HOUR_MS);
+        let start = at.ms() - at.ms() % (i64::from(self.cached_schedule(name).effective().every_hours) * HOUR_MS);
         start.max(self.lifetime_start(name).ms())
     }
 
@@ -125,7 +125,8 @@ impl Services {
         let is_later = |failed: &Backup| last.as_ref().is_none_or(|last| last.at < failed.at);
         let failed = failed.filter(is_later);
         let can_download = rights.may(Verb::Admin, name);
-        (self.is_backed_up(name) || last.is_some()).then_some(BackupSummary { last, failed, can_download })
+        let needs_schedule = self.is_backed_up(name) && self.cached_schedule(name).earlier.is_some();
+        (self.is_backed_up(name) || last.is_some()).then_some(BackupSummary { last, failed, can_download, needs_schedule })
     }
 
     /// Lists an ensemble's backups, newest first. Cluster administrators also get those of deleted ensembles with the same name.

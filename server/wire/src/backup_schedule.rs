@@ -35,6 +35,14 @@ pub struct BackupScheduleStatus {
     pub default_every_hours: u32,
     /// The retention in the configuration file.
     pub default_keep: u32,
+    /// The interval of an earlier ensemble of this name. Until the schedule is set or reset, that one is combined with the default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, example = 6)]
+    pub earlier_every_hours: Option<u32>,
+    /// The retention of that earlier ensemble.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, example = 28)]
+    pub earlier_keep: Option<u32>,
     /// The times of the stored backups that this change removes as new ones are made, newest first.
     pub deletes: Vec<String>,
 }
@@ -45,6 +53,8 @@ impl From<SchedulePlan> for BackupSchedule {
             source: if settings.custom.is_some() { "console" } else { "file" }.into(),
             default_every_hours: settings.default.every_hours.into(),
             default_keep: settings.default.keep.into(),
+            earlier_every_hours: settings.earlier.map(|earlier| earlier.every_hours.into()),
+            earlier_keep: settings.earlier.map(|earlier| earlier.keep.into()),
             deletes: deletes.into_iter().map(Timestamp::rfc3339).collect(),
         };
         let schedule = settings.effective();

@@ -11,6 +11,14 @@ pub const BACKUPS: BackupMessages = BackupMessages {
     schedule_title: "Schedule",
     custom_schedule: "Set for this ensemble",
     default_schedule: "From the configuration file",
+    interim_schedule: "Until a schedule is chosen",
+    choose_schedule: "Choose a backup schedule.",
+    earlier_schedule: |hours, retained| {
+        format!(
+            "An earlier ensemble of this name was backed up every {hours} h, keeping {retained}. Until an administrator chooses, Menagerie combines that schedule with the default. Administrators of the cluster can restore the earlier backups."
+        )
+    },
+    use_earlier: "Use the earlier schedule",
     interval_hint: "An interval that divides 24 counts from 00:00 UTC.",
     keep_hint: "Older ones are removed after the next successful backup.",
     save_schedule: "Save schedule",

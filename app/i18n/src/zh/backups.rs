@@ -11,6 +11,14 @@ pub const BACKUPS: BackupMessages = BackupMessages {
     schedule_title: "备份计划",
     custom_schedule: "为此集群单独设置",
     default_schedule: "来自配置文件",
+    interim_schedule: "选定计划前临时使用",
+    choose_schedule: "请选择备份计划。",
+    earlier_schedule: |hours, retained| {
+        format!(
+            "此前的同名集群每 {hours} 小时备份一次，保留 {retained} 个。管理员做出选择之前，Menagerie 会合并该计划与默认计划。Kubernetes 集群的管理员可以恢复此前的备份。"
+        )
+    },
+    use_earlier: "使用此前的计划",
     interval_hint: "能整除 24 的间隔从 00:00 UTC 起算。",
     keep_hint: "更早的备份会在下次备份成功后删除。",
     save_schedule: "保存计划",

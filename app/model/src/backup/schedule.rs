@@ -16,6 +16,17 @@ pub struct BackupSchedule {
     pub keep: u16,
 }
 
+impl BackupSchedule {
+    /// Returns a schedule that backs up as often as either, and reaches as far back as either within the limit on retention.
+    fn covering(self, other: Self) -> Self {
+        let span_hours = |schedule: Self| u32::from(schedule.every_hours) * u32::from(schedule.keep);
+        let every_hours = self.every_hours.min(other.every_hours);
+        let needed = span_hours(self).max(span_hours(other)).div_ceil(every_hours.into());
+        let limit = MAX_KEEP.max(self.keep).max(other.keep);
+        Self { every_hours, keep: u16::try_from(needed).unwrap_or(limit).min(limit) }
+    }
+}
+
 /// The schedules that apply to an ensemble.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScheduleSettings {
@@ -23,11 +34,14 @@ pub struct ScheduleSettings {
     pub default: BackupSchedule,
     /// Set for this ensemble. A later ensemble of the same name doesn't inherit it.
     pub custom: Option<BackupSchedule>,
+    /// Set for an earlier ensemble of this name. Present until a schedule, or the default, is chosen for this one.
+    pub earlier: Option<BackupSchedule>,
 }
 
 impl ScheduleSettings {
+    /// Returns the schedule in force. An earlier ensemble may have been this team's or another's, so its schedule and the default both count.
     pub fn effective(self) -> BackupSchedule {
-        self.custom.unwrap_or(self.default)
+        self.custom.unwrap_or_else(|| self.earlier.map_or(self.default, |earlier| earlier.covering(self.default)))
     }
 }
 
@@ -56,5 +70,20 @@ impl ScheduleForm {
 
     pub fn is_reset(&self) -> bool {
         self.reset == "yes"
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn recreated_ensemble_meets_earlier_and_default_schedule() {
+        let schedule = |(every_hours, keep)| BackupSchedule { every_hours, keep };
+        for (earlier, expected) in [((24, 90), (24, 90)), ((48, 1), (24, 14)), ((6, 4), (6, 56)), ((36, 11), (24, 17)), ((1, 24), (1, 200))]
+        {
+            let settings = ScheduleSettings { default: schedule((24, 14)), custom: None, earlier: Some(schedule(earlier)) };
+            assert_eq!(settings.effective(), schedule(expected), "{earlier:?}");
+        }
     }
 }

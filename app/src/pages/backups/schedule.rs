@@ -38,7 +38,16 @@ pub fn SchedulePanel(name: EnsembleName, settings: ScheduleSettings) -> impl Int
         _ => None,
     };
     let action = routes::backup_schedule(&name).to_string();
-    let reset = settings.custom.is_some().then(|| {
+    let use_earlier = settings.earlier.map(|earlier| {
+        view! {
+            <form class="row" method="post" action=action.clone()>
+                <input type="hidden" name="every_hours" value=earlier.every_hours.to_string()/>
+                <input type="hidden" name="keep" value=earlier.keep.to_string()/>
+                <button class="btn primary">{text.use_earlier}</button>
+            </form>
+        }
+    });
+    let reset = settings.custom.or(settings.earlier).is_some().then(|| {
         view! {
             <form class="stack tight" method="post" action=action.clone()>
                 <input type="hidden" name="reset" value="yes"/>
@@ -47,10 +56,15 @@ pub fn SchedulePanel(name: EnsembleName, settings: ScheduleSettings) -> impl Int
             </form>
         }
     });
-    let origin = if settings.custom.is_some() { text.custom_schedule } else { text.default_schedule };
+    let origin = match (settings.custom, settings.earlier) {
+        (Some(_), _) => text.custom_schedule,
+        (None, Some(_)) => text.interim_schedule,
+        (None, None) => text.default_schedule,
+    };
     view! {
         <Panel id="schedule" title=text.schedule_title note=origin>
             <div class="body stack tight">
+                {use_earlier}
                 <form class="stack tight" method="post" action=action>
                     <Field name="every_hours" label=(messages().problem.field)(FormField::EveryHours) value=every_hours hint=text.interval_hint error=interval_error/>
                     <Field name="keep" label=(messages().problem.field)(FormField::Keep) value=keep hint=text.keep_hint error=keep_error/>

@@ -23,6 +23,9 @@ pub struct ScheduleArgs {
     /// Return to the schedule of the server's configuration file.
     #[arg(long, conflicts_with_all = ["every_hours", "keep", "dry_run"])]
     reset: bool,
+    /// Take the schedule of an earlier ensemble of this name, if there is one, as after recreating a StatefulSet.
+    #[arg(long, conflicts_with_all = ["every_hours", "keep", "reset"])]
+    use_earlier: bool,
     /// Accept that the new schedule removes up to this many stored backups.
     #[arg(long, value_name = "COUNT", default_value_t = 0)]
     delete_backups: u32,
@@ -43,11 +46,14 @@ pub(super) async fn run(client: &ApiClient, output: Output, args: &ScheduleArgs)
         client.delete(&endpoint, &query).await?;
     }
     let current: Reply<BackupSchedule> = client.get(&endpoint, &[]).await?;
-    if args.every_hours.is_none() && args.keep.is_none() {
+    let status = current.body.status.as_ref().filter(|_| args.use_earlier);
+    let every_hours = status.map_or(args.every_hours, |status| status.earlier_every_hours);
+    let keep = status.map_or(args.keep, |status| status.earlier_keep);
+    if every_hours.is_none() && keep.is_none() {
         return show(output, &current, describe);
     }
-    let every_hours = args.every_hours.unwrap_or(current.body.every_hours);
-    let schedule = BackupSchedule { every_hours, keep: args.keep.unwrap_or(current.body.keep), status: None };
+    let every_hours = every_hours.unwrap_or(current.body.every_hours);
+    let schedule = BackupSchedule { every_hours, keep: keep.unwrap_or(current.body.keep), status: None };
     let note = if args.dry_run { "\ndry run: nothing was changed" } else { "" };
     show(output, &client.put(&endpoint, &query, &schedule).await?, |schedule| describe(schedule) + note)
 }
@@ -55,8 +61,12 @@ pub(super) async fn run(client: &ApiClient, output: Output, args: &ScheduleArgs)
 fn describe(schedule: &BackupSchedule) -> String {
     let mut lines = vec![format!("every {} h, keeping {}", schedule.every_hours, schedule.keep)];
     if let Some(status) = &schedule.status {
-        lines.push(match status.source.as_str() {
-            "file" => "from the configuration file".to_owned(),
+        lines.push(match status.earlier_every_hours.zip(status.earlier_keep) {
+            Some((hours, keep)) => format!(
+                "combines the default with the schedule of an earlier ensemble of this name: every {hours} h, keeping {keep}\n\
+                 choose one with --use-earlier or --reset"
+            ),
+            None if status.source == "file" => "from the configuration file".to_owned(),
             _ => format!("set for this ensemble; the default is every {} h, keeping {}", status.default_every_hours, status.default_keep),
         });
         lines.extend(status.deletes.iter().map(|at| format!("removes the backup of {at}")));

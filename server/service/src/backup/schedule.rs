@@ -71,7 +71,7 @@ impl Services {
     }
 
     async fn plan_schedule(&self, name: &EnsembleName, current: ScheduleSettings, form: &ScheduleForm) -> Result<SchedulePlan> {
-        let settings = ScheduleSettings { custom: parse(form, current.default)?, ..current };
+        let settings = ScheduleSettings { custom: parse(form, current.default)?, earlier: None, ..current };
         let backups = self.current_backups(name).await?;
         let keep = equivalent_keep(&backups, current.effective(), settings.effective(), self.clock.now());
         let deletes = retention::lost_by_change(&backups, current.effective().keep.into(), keep);
@@ -83,7 +83,7 @@ impl Services {
         if !self.is_backed_up(name) {
             return Err(blocked(BackupBlocker::Off));
         }
-        Ok(ScheduleSettings { default: self.default_schedule(), custom: self.store.find_backup_schedule(name, &uid).await? })
+        Ok(self.schedule_settings(&uid, self.store.find_backup_schedule(name).await?.as_ref()))
     }
 
     pub(super) async fn refresh_schedules(&self) -> Result<()> {
@@ -92,15 +92,18 @@ impl Services {
         Ok(())
     }
 
-    /// Returns the schedule as of the last refresh.
-    pub(super) fn cached_schedule(&self, name: &EnsembleName) -> BackupSchedule {
-        let custom = self.backups.schedules.borrow().get(name).cloned();
-        let current = custom.filter(|(uid, _)| self.state.observed(name).is_some_and(|observed| observed.uid == *uid));
-        current.map_or_else(|| self.default_schedule(), |(_, schedule)| schedule)
+    /// Returns the schedules as of the last refresh.
+    pub(super) fn cached_schedule(&self, name: &EnsembleName) -> ScheduleSettings {
+        let uid = self.state.observed(name).map(|observed| observed.uid.clone()).unwrap_or_default();
+        self.schedule_settings(&uid, self.backups.schedules.borrow().get(name))
     }
 
-    fn default_schedule(&self) -> BackupSchedule {
-        BackupSchedule { every_hours: self.config.backup.every_hours, keep: self.config.backup.keep }
+    fn schedule_settings(&self, uid: &str, stored: Option<&(String, BackupSchedule)>) -> ScheduleSettings {
+        ScheduleSettings {
+            default: BackupSchedule { every_hours: self.config.backup.every_hours, keep: self.config.backup.keep },
+            custom: stored.filter(|(owner, _)| owner == uid).map(|(_, schedule)| *schedule),
+            earlier: stored.filter(|(owner, _)| owner != uid).map(|(_, schedule)| *schedule),
+        }
     }
 }
 
@@ -128,7 +131,7 @@ fn equivalent_keep(backups: &[Backup], old: BackupSchedule, new: BackupSchedule,
 
 fn audit_state(settings: ScheduleSettings) -> Value {
     let BackupSchedule { every_hours, keep } = settings.effective();
-    json!({ "every_hours": every_hours, "keep": keep, "default": settings.custom.is_none() })
+    json!({ "every_hours": every_hours, "keep": keep, "default": settings.custom.or(settings.earlier).is_none() })
 }
 
 #[cfg(test)]

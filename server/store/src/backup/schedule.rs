@@ -16,16 +16,16 @@ impl Store {
             .collect())
     }
 
-    pub async fn find_backup_schedule(&self, name: &EnsembleName, uid: &str) -> Result<Option<BackupSchedule>> {
+    /// Returns the schedule stored under a name, with the UID of the ensemble that it was set for.
+    pub async fn find_backup_schedule(&self, name: &EnsembleName) -> Result<Option<(String, BackupSchedule)>> {
         let query = sqlx::query!(
-            "select every_hours, keep from backup_schedule where cluster = $1 and namespace = $2 and ensemble = $3 and ensemble_uid = $4",
+            "select ensemble_uid, every_hours, keep from backup_schedule where cluster = $1 and namespace = $2 and ensemble = $3",
             name.cluster,
             name.namespace,
             name.name,
-            uid,
         );
         let row = run_query("read a backup schedule", query.fetch_optional(&self.pool)).await?;
-        Ok(row.map(|row| to_schedule(row.every_hours, row.keep)))
+        Ok(row.map(|row| (row.ensemble_uid, to_schedule(row.every_hours, row.keep))))
     }
 
     /// Sets or removes a schedule, and writes its audit rows in the same transaction.
@@ -50,11 +50,10 @@ impl Store {
                     i32::from(schedule.keep),
                 ),
                 None => sqlx::query!(
-                    "delete from backup_schedule where cluster = $1 and namespace = $2 and ensemble = $3 and ensemble_uid = $4",
+                    "delete from backup_schedule where cluster = $1 and namespace = $2 and ensemble = $3",
                     name.cluster,
                     name.namespace,
                     name.name,
-                    uid,
                 ),
             };
             query.execute(&mut *tx).await?;
