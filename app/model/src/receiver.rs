@@ -137,6 +137,8 @@ pub enum ReceiverError {
     ReadOnly,
     /// The scope differs from the stored one.
     ScopeChanged,
+    /// The change would stop or redirect reports of emergency overrides, which takes a permanent administrator of the scope.
+    ReportsOverrides,
     NoTopic,
     UnsupportedTopic {
         kind: ReceiverKind,

@@ -3,6 +3,7 @@
 //! # Invariants
 //!
 //! - Of a receiver's URL and secret, only the host is ever shown, logged or audited.
+//! - Under a policy, only a permanent administrator of its scope can stop or redirect a receiver's reports of emergency overrides.
 
 mod cache;
 mod change;
@@ -47,6 +48,7 @@ impl Services {
             receivers,
             more,
             hosts: self.receivers.current().hosts.to_vec(),
+            is_admin: rights.may_somewhere(Verb::Admin),
             can_change_hosts: rights.may_everywhere(Verb::Admin),
             can_store_secrets: self.receivers.cipher.is_some(),
             topics: Topic::ALL.into_iter().filter(|topic| *topic != Topic::Audit || rights.may_somewhere(Verb::AuditRead)).collect(),

@@ -37,7 +37,7 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
     url_hint: "On an allowed host. Stored encrypted and never shown again, even after an error.",
     keep_url_hint: "Leave empty to keep the URL and the secret. A new URL or kind needs both again.",
     secret_hint: "A webhook needs a signing key of at least 16 characters. Optional for DingTalk, Feishu and Alertmanager.",
-    topics_hint: "Severity and labels filter only alerts. Audit rows need a webhook and permission to read the audit.",
+    topics_hint: "Severity and labels filter only alerts. Audit rows need a webhook and permission to read the audit. Under a policy, only an administrator can remove or redirect a receiver of overrides, so test it before you add that topic.",
     no_key: "Adding a receiver needs an encryption key. An administrator can set encryption_key_file in the configuration.",
     hosts: "Allowed hosts",
     hosts_note: "Receivers added in the console can reach only these.",
@@ -49,6 +49,11 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
         ReceiverError::NameTaken => "Another receiver has this name. Choose another.".into(),
         ReceiverError::ReadOnly => "This receiver comes from the configuration file. Change it there.".into(),
         ReceiverError::ScopeChanged => "A receiver keeps its scope. Add another receiver for the new scope.".into(),
+        ReceiverError::ReportsOverrides => {
+            "This receiver reports emergency overrides. Ask a permanent administrator of its scope to stop or redirect those. \
+             You can still change its alerts, or move them to another receiver."
+                .into()
+        }
         ReceiverError::NoTopic => "Choose at least one.".into(),
         ReceiverError::UnsupportedTopic { kind, topic } => {
             format!("A receiver of kind `{}` can't take `{}`. Use a webhook.", kind.as_str(), topic.key())

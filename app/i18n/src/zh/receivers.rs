@@ -37,7 +37,7 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
     url_hint: "须使用已允许的主机。加密存储，不会再次显示，出错后也需重新输入。",
     keep_url_hint: "留空则保留 URL 和密钥。更换 URL 或类型时，两者都需重新输入。",
     secret_hint: "Webhook 需要至少 16 个字符的签名密钥。钉钉、飞书和 Alertmanager 可不填。",
-    topics_hint: "严重程度和标签只筛选告警。审计记录只能发往 Webhook，且需要查看审计的权限。",
+    topics_hint: "严重程度和标签只筛选告警。审计记录只能发往 Webhook，且需要查看审计的权限。有策略时，只有管理员才能移除紧急放行的接收方或更改其地址，因此请先测试再勾选该项。",
     no_key: "添加接收方需要加密密钥。管理员可以在配置中设置 encryption_key_file。",
     hosts: "允许的主机",
     hosts_note: "在控制台中添加的接收方只能访问这些主机。",
@@ -49,6 +49,9 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
         ReceiverError::NameTaken => "已有接收方使用该名称。请另选一个。".into(),
         ReceiverError::ReadOnly => "该接收方来自配置文件。请在配置文件中修改。".into(),
         ReceiverError::ScopeChanged => "接收方的范围不能更改。请为新范围另外添加一个接收方。".into(),
+        ReceiverError::ReportsOverrides => {
+            "该接收方用于通报紧急放行。如需停止或改发，请联系其范围的永久管理员。告警仍可修改，或改由其他接收方接收。".into()
+        }
         ReceiverError::NoTopic => "请至少选择一项。".into(),
         ReceiverError::UnsupportedTopic { kind, topic } => {
             format!("`{}` 类型的接收方不支持 `{}`。请使用 Webhook。", kind.as_str(), topic.key())

@@ -80,6 +80,9 @@ pub struct ReceiversPage {
     /// Number of receivers that aren't listed.
     pub more: u32,
     pub hosts: Vec<AllowedHost>,
+    /// Whether the viewer administers any scope.
+    #[serde(default)]
+    pub is_admin: bool,
     pub can_change_hosts: bool,
     /// Whether an encryption key is configured.
     pub can_store_secrets: bool,

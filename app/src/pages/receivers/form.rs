@@ -23,7 +23,8 @@ pub(super) fn add(page: &ReceiversPage, mut form: ReceiverForm) -> AnyView {
     }
     let is_prefilled = !form.kind.is_empty();
     if !is_prefilled {
-        form.topics = [Topic::Alerts, Topic::Requests].map(Topic::key).join(",");
+        // Other users couldn't correct the URL of a receiver that reports overrides.
+        form.topics = if page.is_admin { [Topic::Alerts, Topic::Requests].map(Topic::key).join(",") } else { Topic::Alerts.key().into() };
         form.language = language().tag().into();
     }
     if form.scope.is_empty() {

@@ -80,6 +80,9 @@ impl Services {
         let secrets = secrets.or_stored(old_secrets.as_ref());
         settings.host = secrets.validate(settings.kind, &receivers.hosts)?;
         let has_new_secrets = old_secrets.is_none_or(|old| old.expose() != secrets.expose());
+        if let Some(old) = old.filter(|_| has_new_secrets || !settings.topics.contains(&Topic::Requests)) {
+            self.authorize_diverting_overrides(cx, &old.settings).await?;
+        }
         let new = StoredReceiver { encrypted: secrets.encrypt(cipher, &settings), settings, revision: Uuid::now_v7() };
         Ok(PreparedSave { old: old.cloned(), new, has_new_secrets })
     }
@@ -88,8 +91,20 @@ impl Services {
     pub async fn remove_receiver(&self, cx: &RequestContext, name: &str) -> Result<()> {
         let entry = self.find_receiver(cx, name).await?;
         let old = authorize_change(cx, &entry)?;
+        self.authorize_diverting_overrides(cx, &old.settings).await?;
         let intent = self.alert_intent(cx, AuditAction::RemoveReceiver, &old.settings.scope).with_change(Some(audit_json(old)), None);
         self.change_receivers(ReceiverChange::Remove(old), &intent).await
+    }
+
+    /// Checks that the caller may stop or redirect a receiver's reports of emergency overrides.
+    ///
+    /// Any policy counts, even one without windows or freezes, or the receiver could be removed just before an announced freeze.
+    async fn authorize_diverting_overrides(&self, cx: &RequestContext, receiver: &ReceiverSettings) -> Result<()> {
+        if !receiver.topics.contains(&Topic::Requests) || cx.may_grant(&receiver.scope) {
+            return Ok(());
+        }
+        let policies = self.store.policies_overlapping(std::slice::from_ref(&receiver.scope), None, 1).await?;
+        if policies.is_empty() { Ok(()) } else { Err(rejected(Field::Topics, ReceiverError::ReportsOverrides)) }
     }
 
     pub(super) async fn change_receivers(&self, change: ReceiverChange<'_>, intent: &AuditIntent) -> Result<()> {

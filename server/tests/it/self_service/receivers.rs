@@ -10,6 +10,7 @@ use menagerie_model::{
     audit::AuditAction,
     notice::{Notice, NoticeKind},
     plan::Intent,
+    policy::Policy,
     receiver::Topic,
 };
 use menagerie_store::{AuditIntent, AuditOutcome, Subscription};
@@ -130,6 +131,41 @@ async fn team_manages_only_its_own_receivers_and_never_sees_secrets() {
     assert_eq!(delete(&team, "/alert-receivers/chat").await, 204);
     assert_eq!(put(&outsider, "chat", &webhook(&hook.url, "test/shop", &["alerts"])).await.0, 200);
     assert!(items(&outsider, "/alert-deliveries").await.is_empty(), "a namesake inherits no deliveries");
+}
+
+#[tokio::test]
+async fn operator_manages_alerts_but_cannot_divert_overrides() {
+    let hook = Webhook::start(200).await;
+    let (server, _database) = signed_in_to(empty_namespace()).await;
+    allow(&api_client(&server, "admin", "*").await, &hook.url).await;
+    let owner = api_client(&server, "admin", "test/orders").await;
+    let operator = api_client(&server, "operator", "test/orders").await;
+    let policy = Policy { contact: "#platform".into(), ..Policy::new("test/orders/zk".parse().unwrap()) };
+    server.app.services.save_policy(&operations::admin(), policy, None, "onboarding").await.unwrap();
+    let body = webhook(&hook.url, "test/orders", &["alerts", "requests"]);
+    assert_eq!(put(&operator, "chat", &body).await.0, 200);
+
+    let elsewhere = format!("{}/elsewhere", hook.url);
+    for (field, value, is_allowed) in [
+        ("url", json!(elsewhere), false),
+        ("secret", json!("a key that the receiver rejects"), false),
+        ("kind", json!("feishu"), false),
+        ("topics", json!(["alerts"]), false),
+        ("topics", json!(["requests"]), true),
+        ("severity", json!("critical"), true),
+    ] {
+        let mut body = body.clone();
+        body[field] = value;
+        let (status, response) = put(&operator, "chat", &body).await;
+        assert_eq!((status == 200, response.to_string().contains("reports emergency overrides")), (is_allowed, !is_allowed), "{body}");
+    }
+    assert_ne!(delete(&operator, "/alert-receivers/chat").await, 204);
+    assert_eq!(delete(&owner, "/alert-receivers/chat").await, 204);
+
+    for url in [&hook.url, &elsewhere] {
+        assert_eq!(put(&operator, "pager", &webhook(url, "test/orders", &["alerts"])).await.0, 200);
+    }
+    assert_eq!(delete(&operator, "/alert-receivers/pager").await, 204);
 }
 
 #[tokio::test]
