@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::{Router, http::Uri};
 use menagerie_core::config::{ReceiverConfig, ReceiverKind};
 use menagerie_integrations::notify::{Content, Message};
-use menagerie_model::{Timestamp, alert::DeliveryError};
+use menagerie_model::{Timestamp, alert::DeliveryError, notice::NoticeKind, receiver::Event};
 use parking_lot::Mutex;
 use serde_json::Value;
 use tokio::{
@@ -13,7 +13,7 @@ use tokio::{
     net::TcpListener,
 };
 
-use crate::support::receivers::receiver;
+use crate::support::receivers::{notice, receiver};
 
 async fn send(to: &ReceiverConfig) -> Option<DeliveryError> {
     Message { receiver: to, content: Content::Test, origin: "https://menagerie.example".into(), now: Timestamp::from_ms(1_700_000_000_000) }
@@ -73,8 +73,8 @@ async fn chat_messages_match_service_format_and_signature() {
     assert!(body["attachments"][0]["content"]["body"][0]["inlines"][0]["text"].is_string(), "{body}");
 }
 
-#[tokio::test]
-async fn refused_recipient_does_not_stop_mail_for_the_others() {
+/// Starts a mail server that refuses `gone@` and defers `full@`. Returns its URL and the lines that it receives.
+async fn start_mail_server() -> (String, Arc<Mutex<Vec<String>>>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("smtp://{}", listener.local_addr().unwrap());
     let received = Arc::new(Mutex::new(Vec::new()));
@@ -90,6 +90,7 @@ async fn refused_recipient_does_not_stop_mail_for_the_others() {
                 let response = match line.as_str() {
                     text if is_in_data && text != "." => continue,
                     "RCPT TO:<gone@example.com>" => "550 no such user\r\n",
+                    "RCPT TO:<full@example.com>" => "452 mailbox full\r\n",
                     "DATA" => "354 go on\r\n",
                     _ => "250 ok\r\n",
                 };
@@ -98,6 +99,25 @@ async fn refused_recipient_does_not_stop_mail_for_the_others() {
             }
         }
     });
+    (url, received)
+}
+
+#[tokio::test]
+async fn full_mailbox_holds_up_notices_for_ten_minutes_at_most() {
+    let (url, _) = start_mail_server().await;
+    let event = Event::Notice(1, notice(NoticeKind::Requested, "test/orders/zk"));
+    for (other, minutes, expected) in [("ops", 9, Some(452)), ("ops", 11, None), ("gone", 11, Some(452))] {
+        let to = vec![format!("{other}@example.com"), "full@example.com".into()];
+        let receiver = ReceiverConfig { from: "menagerie@example.com".into(), to, ..receiver("mail", ReceiverKind::Email, &url) };
+        let now = event.at().plus_ms(minutes * 60_000);
+        let message = Message { receiver: &receiver, content: Content::Event(&event), origin: "https://menagerie.example".into(), now };
+        assert_eq!(message.send().await.error, expected.map(DeliveryError::Refused), "{other} after {minutes} min");
+    }
+}
+
+#[tokio::test]
+async fn refused_recipient_does_not_stop_mail_for_the_others() {
+    let (url, received) = start_mail_server().await;
     let mail_to = |recipients: &[&str]| ReceiverConfig {
         from: "menagerie@example.com".into(),
         to: recipients.iter().map(ToString::to_string).collect(),

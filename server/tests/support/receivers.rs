@@ -14,7 +14,14 @@ use axum::{
     http::{HeaderMap, StatusCode},
     routing::post,
 };
-use menagerie_core::config::{ReceiverConfig, ReceiverKind};
+use menagerie_core::{
+    clock::Clock,
+    config::{ReceiverConfig, ReceiverKind},
+};
+use menagerie_model::{
+    audit::AuditAction,
+    notice::{Notice, NoticeKind},
+};
 use parking_lot::Mutex;
 use serde_json::Value;
 use tempfile::TempDir;
@@ -26,6 +33,20 @@ pub const SECRET: &str = "what only the receiver knows";
 
 pub fn receiver(name: &str, kind: ReceiverKind, url: &str) -> ReceiverConfig {
     ReceiverConfig { name: name.into(), kind, url: Some(url.into()), secret: Some(SECRET.into()), ..ReceiverConfig::default() }
+}
+
+/// Returns a notice about mei's request `r1`, a restart.
+pub fn notice(kind: NoticeKind, scope: &str) -> Notice {
+    Notice {
+        kind,
+        at: Clock.now(),
+        scope: scope.parse().unwrap(),
+        request: Some("r1".into()),
+        operation: None,
+        actor: "mei".into(),
+        action: AuditAction::Restart,
+        reason: "CHG-1".into(),
+    }
 }
 
 /// A webhook that records its requests.

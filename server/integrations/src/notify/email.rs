@@ -13,8 +13,14 @@ use secrecy::{ExposeSecret, SecretString};
 
 use super::{Message, Summary};
 
+/// The age up to which an event is repeated for a deferred recipient although others have it. It outlasts the usual greylisting.
+///
+/// Events go out in order, so without a limit one full mailbox would hold up all later ones for every recipient.
+const MAX_DEFERRAL_MS: i64 = 600_000;
+
 pub(super) async fn send(message: &Message<'_>, mut url: Url, password: Option<SecretString>) -> Result<(), DeliveryError> {
     let mail = build_mail(message).ok_or(DeliveryError::Misconfigured)?;
+    let is_overdue = message.event().is_some_and(|event| message.now.ms() - event.at().ms() > MAX_DEFERRAL_MS);
     let plaintext_url = url.clone();
     let is_auto_tls = url.scheme() == "smtp" && url.query().is_none();
     // A password is only sent without TLS if the URL explicitly allows it.
@@ -22,10 +28,10 @@ pub(super) async fn send(message: &Message<'_>, mut url: Url, password: Option<S
     if is_auto_tls {
         url.set_query(Some(if has_user { "tls=required" } else { "tls=opportunistic" }));
     }
-    match deliver(&transport(message, &url, password)?, &mail).await {
+    match deliver(&transport(message, &url, password)?, &mail, is_overdue).await {
         // In-cluster relays often offer STARTTLS with a self-signed certificate.
         Err(DeliveryError::Certificate | DeliveryError::Unreachable) if is_auto_tls && !has_user => {
-            deliver(&transport(message, &plaintext_url, None)?, &mail).await
+            deliver(&transport(message, &plaintext_url, None)?, &mail, is_overdue).await
         }
         delivered => delivered,
     }
@@ -49,8 +55,8 @@ fn transport(message: &Message<'_>, url: &Url, password: Option<SecretString>) -
 
 /// Sends the mail, retrying each recipient separately after a rejection, because the library stops at the first one.
 ///
-/// Succeeds if any recipient is accepted and none failed temporarily.
-async fn deliver(transport: &Transport, mail: &lettre::Message) -> Result<(), DeliveryError> {
+/// Succeeds if any recipient is accepted and, unless the mail is overdue, none failed temporarily.
+async fn deliver(transport: &Transport, mail: &lettre::Message, is_overdue: bool) -> Result<(), DeliveryError> {
     let envelope = mail.envelope();
     let text = mail.formatted();
     let Err(error) = transport.send_raw(envelope, &text).await else { return Ok(()) };
@@ -61,6 +67,10 @@ async fn deliver(transport: &Transport, mail: &lettre::Message) -> Result<(), De
             let single = Envelope::new(envelope.from().cloned(), vec![recipient.clone()]).map_err(|_| DeliveryError::Misconfigured)?;
             match transport.send_raw(&single, &text).await {
                 Ok(_) => delivered = Ok(()),
+                Err(error) if is_overdue && error.is_transient() => {
+                    tracing::warn!(%recipient, "could not send an overdue e-mail: {error}");
+                    delivered = delivered.map_err(|_| classify(&error));
+                }
                 Err(error) if !error.is_permanent() => deferred = Some(classify(&error)),
                 Err(error) => tracing::warn!(%recipient, "could not send an e-mail: {error}"),
             }

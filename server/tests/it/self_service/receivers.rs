@@ -5,14 +5,7 @@ use std::{process::Stdio, sync::atomic::Ordering, time::Duration};
 use axum::{Router, response::Redirect};
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_core::{clock::Clock, config::ReceiverKind};
-use menagerie_model::{
-    EnsembleName,
-    audit::AuditAction,
-    notice::{Notice, NoticeKind},
-    plan::Intent,
-    policy::Policy,
-    receiver::Topic,
-};
+use menagerie_model::{EnsembleName, audit::AuditAction, notice::NoticeKind, plan::Intent, policy::Policy, receiver::Topic};
 use menagerie_store::{AuditIntent, AuditOutcome, Subscription};
 use serde_json::{Value, json};
 use tokio::{
@@ -28,7 +21,7 @@ use crate::{
         alerts::{items, set_file_threshold, start_with_rules_off},
         operations::{self, wait_until},
         postgres::TestDatabase,
-        receivers::{SECRET, Webhook, receiver},
+        receivers::{SECRET, Webhook, notice, receiver},
         test_server::{TestServer, config, empty_namespace, signed_in_to},
         users::{ApiClient, api_client, status_and_json},
     },
@@ -66,17 +59,7 @@ fn bodies(hook: &Webhook) -> Vec<Value> {
 }
 
 async fn announce(database: &TestDatabase, kind: NoticeKind, scope: &str) {
-    let notice = Notice {
-        kind,
-        at: Clock.now(),
-        scope: scope.parse().unwrap(),
-        request: Some("r1".into()),
-        operation: None,
-        actor: "mei".into(),
-        action: AuditAction::Restart,
-        reason: "CHG-1".into(),
-    };
-    database.store.enqueue_notice(&notice).await.unwrap();
+    database.store.enqueue_notice(&notice(kind, scope)).await.unwrap();
 }
 
 #[tokio::test]
