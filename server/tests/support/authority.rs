@@ -34,6 +34,12 @@ impl Authority {
         self.read_file(&key) + &self.read_file(&certificate)
     }
 
+    /// Like [`Self::issue`], for a server at 127.0.0.1. Later certificates name that address too.
+    pub fn issue_for_loopback(&self) -> String {
+        fs::write(self.dir.path().join("leaf"), "basicConstraints=CA:FALSE\nsubjectAltName=IP:127.0.0.1\n").expect("a file");
+        self.issue("loopback")
+    }
+
     fn openssl(&self, args: &[&str], extra_args: &[&str]) {
         let output = program("openssl").args(args).args(extra_args).current_dir(self.dir.path()).output().expect("openssl");
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));

@@ -19,15 +19,20 @@ use menagerie_core::{
     config::{ReceiverConfig, ReceiverKind},
 };
 use menagerie_model::{
+    alert::DeliveryError,
     audit::AuditAction,
     notice::{Notice, NoticeKind},
+    receiver::Topic,
 };
 use parking_lot::Mutex;
 use serde_json::Value;
 use tempfile::TempDir;
-use tokio::{net::TcpListener, task::JoinHandle};
+use tokio::{net::TcpListener, process::Command, task::JoinHandle};
 
-use super::{environment::program, operations::wait_until, process::free_address};
+use super::{
+    authority::Authority, environment::program, operations::wait_until, postgres::TestDatabase, process::free_address,
+    test_server::empty_namespace,
+};
 
 pub const SECRET: &str = "what only the receiver knows";
 
@@ -47,6 +52,41 @@ pub fn notice(kind: NoticeKind, scope: &str) -> Notice {
         action: AuditAction::Restart,
         reason: "CHG-1".into(),
     }
+}
+
+/// Has a server send one notice of an override to these receivers of its file, each a name and TOML keys. Returns their errors.
+///
+/// The server is a process of its own, because the authority to trust comes from the environment.
+pub async fn deliver_override(authority: &Authority, receivers: &[(&str, String)]) -> Vec<Option<DeliveryError>> {
+    let database = TestDatabase::new().await;
+    let cluster = empty_namespace();
+    let mut config = format!(
+        "listen = '127.0.0.1:0'\ndatabase_url = '{}'\nlog = {{ filter = 'error' }}\n\
+         clusters = [{{ name = 'test', kubeconfig = '{}', namespace = '{}' }}]\n[alerts]\nenabled = false\n",
+        database.url(),
+        cluster.kubeconfig.unwrap().display(),
+        cluster.namespace.unwrap(),
+    );
+    for (name, keys) in receivers {
+        config += &format!("[[alerts.receivers]]\nname = '{name}'\n{keys}\n");
+        database.store.subscribe(name, &[Topic::Requests]).await.unwrap();
+    }
+    database.store.enqueue_notice(&notice(NoticeKind::Overridden, "test/orders/zk")).await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let [config_file, ca_file] = ["menagerie.toml", "ca.pem"].map(|name| folder.path().join(name));
+    std::fs::write(&config_file, config).unwrap();
+    std::fs::write(&ca_file, &authority.certificate).unwrap();
+    let mut command = Command::new(env!("CARGO_BIN_EXE_menagerie"));
+    command.args(["serve", "--config"]).arg(config_file).env("SSL_CERT_FILE", ca_file).env("NO_PROXY", "127.0.0.1");
+    let _server = command.kill_on_drop(true).spawn().unwrap();
+
+    let mut errors = Vec::new();
+    for (name, _) in receivers {
+        let delivery = async || database.store.deliveries(None).await.unwrap().into_iter().find(|delivery| delivery.receiver == *name);
+        wait_until("a delivery is attempted", 60, async || delivery().await.is_some()).await;
+        errors.push(delivery().await.unwrap().error);
+    }
+    errors
 }
 
 /// A webhook that records its requests.
@@ -122,14 +162,23 @@ impl Tool {
 
     /// Starts Mailpit on this SMTP address. It accepts the user `menagerie`, whose password is `SECRET` with hyphens for spaces.
     pub async fn mailpit(smtp: SocketAddr) -> Self {
+        Self::start_mailpit(smtp, tempfile::tempdir().unwrap(), &["--smtp-auth-allow-insecure"]).await
+    }
+
+    /// Like [`Self::mailpit`], but requires encryption. `mode` is `starttls` or `tls`.
+    pub async fn mailpit_with_tls(smtp: SocketAddr, authority: &Authority, mode: &str) -> Self {
         let folder = tempfile::tempdir().unwrap();
+        std::fs::write(folder.path().join("tls.pem"), authority.issue_for_loopback()).unwrap();
+        Self::start_mailpit(smtp, folder, &["--smtp-tls-cert=tls.pem", "--smtp-tls-key=tls.pem", &format!("--smtp-require-{mode}")]).await
+    }
+
+    async fn start_mailpit(smtp: SocketAddr, folder: TempDir, tls_flags: &[&str]) -> Self {
         let address = free_address();
         std::fs::write(folder.path().join("users"), format!("menagerie:{}\n", SECRET.replace(' ', "-"))).unwrap();
         let http = format!("--listen={address}");
         let smtp = format!("--smtp={smtp}");
-        let flags =
-            [&http, &smtp, "--smtp-auth-file=users", "--smtp-auth-allow-insecure", "--smtp-disable-rdns", "--disable-version-check"];
-        Self::start("mailpit", &flags, folder, address, "/readyz").await
+        let flags = [&http, &smtp, "--smtp-auth-file=users", "--smtp-disable-rdns", "--disable-version-check"];
+        Self::start("mailpit", &[&flags[..], tls_flags].concat(), folder, address, "/readyz").await
     }
 
     /// Starts Prometheus with the chart's rules, backfilled with these OpenMetrics samples.

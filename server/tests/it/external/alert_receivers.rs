@@ -1,4 +1,4 @@
-//! Alert delivery to a real Alertmanager and a real mail server.
+//! Delivery of alerts and notices to a real Alertmanager and a real mail server.
 
 use std::time::Duration;
 
@@ -9,10 +9,11 @@ use tokio::{process::Command, time::sleep};
 
 use crate::support::{
     alerts::{items, set_file_threshold, start_replica, start_with_rules_off},
+    authority::Authority,
     operations::wait_until,
     postgres::TestDatabase,
     process::free_address,
-    receivers::{SECRET, Tool, Webhook, receiver},
+    receivers::{SECRET, Tool, Webhook, deliver_override, receiver},
     test_server::shared_ensemble_path,
     users::api_client,
 };
@@ -109,4 +110,26 @@ async fn mute_resolves_alert_in_all_alertmanagers_until_lifted() {
     wait_until("the alert is resolved in both", 60, async || firing().await == [0, 0]).await;
     assert_eq!(admin.request("DELETE", &format!("/alert-mutes/{}", mute["id"].as_str().unwrap())).send().await.unwrap().status(), 204);
     wait_until("the alert fires in both again", 60, async || firing().await == [1, 1]).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs Mailpit: `make test-external`"]
+async fn notice_arrives_by_encrypted_mail_in_the_receivers_language() {
+    let authority = Authority::new();
+    for (scheme, mode, language, label) in [("smtp", "starttls", "en", "[Emergency override]"), ("smtps", "tls", "zh-Hans", "[紧急放行]")]
+    {
+        let smtp = free_address();
+        let mailpit = Tool::mailpit_with_tls(smtp, &authority, mode).await;
+        let keys = format!(
+            "kind = 'email'\nurl = '{scheme}://menagerie@{smtp}'\nsecret = '{}'\nlanguage = '{language}'\n\
+             from = 'menagerie@example.com'\nto = ['owners@example.com']",
+            SECRET.replace(' ', "-"),
+        );
+
+        assert_eq!(deliver_override(&authority, &[("mail", keys)]).await, [None], "{mode}");
+
+        let mail = mailpit.get("/api/v1/message/latest").await;
+        let [subject, text] = ["Subject", "Text"].map(|key| mail[key].as_str().unwrap());
+        assert!(subject.starts_with(label) && ["mei", "CHG-1", "/requests/r1"].iter().all(|part| text.contains(part)), "{mail}");
+    }
 }

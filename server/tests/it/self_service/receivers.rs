@@ -1,5 +1,7 @@
 //! Console receivers and the delivery of events, against mocks on loopback.
 
+mod https;
+
 use std::{process::Stdio, sync::atomic::Ordering, time::Duration};
 
 use axum::{Router, response::Redirect};
