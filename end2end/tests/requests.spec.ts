@@ -95,3 +95,26 @@ test('a restart waits for a second person, who declines one request and approves
     await expect(requester.locator('#state')).toHaveText('Withdrawn');
   }
 });
+
+test('a role is requested for two hours, and applies once an administrator approves it', async ({ page, requester }) => {
+  const reason = `INC-${randomUUID().slice(0, 8)}`;
+  const ensemble = '/ensembles/alpha/orders/zk-orders';
+  expect((await requester.request.get(ensemble)).status()).toBe(404);
+  await requester.goto('/access/roles');
+  await requester.selectOption('#role', 'editor');
+  await requester.fill('#scope', 'alpha/orders/zk-orders:/config');
+  await requester.fill('#duration', '2h');
+  await requester.fill('#reason', reason);
+  await requester.getByRole('button', { name: 'Request role' }).click();
+  await expect(requester.locator('#state')).toHaveText('Needs approval');
+  await expect(requester.getByRole('button', { name: 'Approve' })).toHaveCount(0);
+
+  await page.goto('/requests');
+  await page.getByRole('row', { name: reason }).getByRole('link').click();
+  await page.getByRole('button', { name: 'Approve' }).click();
+  await expect(page.getByRole('main')).toContainText('The role was granted.');
+
+  await expect.poll(async () => (await requester.request.get(ensemble)).status()).toBe(200);
+  await requester.goto('/access/roles');
+  await expect(requester.getByRole('listitem').filter({ hasText: '/config' })).toContainText('until');
+});
