@@ -6,8 +6,14 @@ test('a team is onboarded, and its policy is reviewed, changed and deleted', asy
   const name = `shop-${randomUUID().slice(0, 8)}`;
   const scope = `alpha/${name}`;
   const press = (label: string) => page.getByRole('button', { name: label, exact: true }).click();
+  const openForm = async (link: string) => {
+    await page.getByRole('link', { name: link }).first().click();
+    await page.locator('#team').waitFor();
+    // A new page takes the focus in its next frame. If that comes in the middle of `fill`, the text is lost.
+    if (javaScriptEnabled) await page.evaluate(() => new Promise<number>((drawn) => requestAnimationFrame(drawn)));
+  };
   await page.goto('/teams');
-  await page.getByRole('link', { name: 'Onboard a team' }).first().click();
+  await openForm('Onboard a team');
   await page.fill('#team', name);
   await page.fill('#scope', scope);
   await page.fill('#operator', name);
@@ -23,7 +29,7 @@ test('a team is onboarded, and its policy is reviewed, changed and deleted', asy
 
   await page.goto('/policies');
   await page.getByRole('link', { name: scope }).click();
-  await page.getByRole('link', { name: 'Edit policy' }).click();
+  await openForm('Edit policy');
   const windows = 'Sat 02:00-06:00\nTue 22:00-02:00';
   await page.fill('#windows', windows);
   await press('Review');
