@@ -10,7 +10,7 @@ use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
     plan::{Intent, Plan},
-    policy::PolicyDecision,
+    policy::{PolicyDecision, PolicyFact},
     request::Submitted,
 };
 use menagerie_store::{BeginError, BeginOptions, NewOperation};
@@ -48,6 +48,12 @@ impl Services {
         let name = plan.ensemble.clone();
         if let Some(operation) = self.running_operation(&name) {
             return Err(busy(&name, operation));
+        }
+        // A ban outlasts the other blockers, so fixing one of those wouldn't help.
+        if let Some(check) = plan.policy.as_ref().and_then(PolicyDecision::blocker)
+            && matches!(check.fact, PolicyFact::Action { .. })
+        {
+            return Err(Error::new(check.clone().into_error(), format!("could not change ensemble `{name}`: a policy forbids it")));
         }
         if let Some(fact) = plan.blocker() {
             return Err(Error::new(
