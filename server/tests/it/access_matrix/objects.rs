@@ -45,7 +45,7 @@ const ZNODE_OPERATIONS: &[(&str, &str)] = &[
 async fn path_scoped_role_applies_only_to_its_subtree() {
     let mut expected: BTreeSet<&str> = REST_OPERATIONS
         .iter()
-        .filter(|(_, requirement, _)| {
+        .filter(|(_, requirement, ..)| {
             matches!(requirement, Requirement::OnEnsemble(Verb::ZnodeRead | Verb::ZnodeWrite | Verb::ZnodeDelete))
         })
         .map(|row| row.0)

@@ -4,101 +4,75 @@ use std::collections::BTreeSet;
 
 use leptos::server_fn::axum::server_fn_paths;
 use menagerie_model::{
-    EnsembleName, OperationId,
-    access::{Role, Verb},
+    OperationId,
+    access::{Role, Scope, Verb},
     plan::Intent,
-    timestamp::DAY,
+    policy::{PolicyAction, Rule},
 };
-use reqwest::Response;
 use server::http::{simple_action_routes, ui::page_routes};
 
 use super::{
-    REST_OPERATIONS, ROUTES,
+    Dependency, REST_OPERATIONS, ROUTES,
     Requirement::{self, Anywhere, Global, OnCluster, OnEnsemble, SignedIn},
+    fixture::{Answer, Caller, Fixture},
 };
 use crate::{
     rest_document::{Operation, operations as documented_operations},
-    support::{
-        members::Members,
-        operations::{self, wait_until_healthy},
-        postgres::TestDatabase,
-        test_server::{TestServer, config, test_cluster},
-        users::{ApiClient, TestUser, api_client, signed_in_user},
-    },
+    support::{members::Members, operations},
 };
 
 /// The operations that also authorize a scope in the request body.
 const SCOPE_IN_BODY: &[&str] =
     &["bindRole", "addGroupRule", "addCredential", "muteAlerts", "setThreshold", "saveReceiver", "previewReceiver"];
 
-/// An access decision as the client sees it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Outcome {
-    Allowed,
-    Forbidden,
-    Hidden,
-}
+/// The placeholders that refer to the ensemble or its namespace. A call without one is the same inside and outside the scope.
+const TARGETS: [&str; 5] = ["{e}", "{n}", "{ns}", "{o}", "{r}"];
 
 impl Requirement {
-    /// Returns the expected outcome for a role bound to one namespace. `role` is `None` for a user without any role.
-    fn expected(self, role: Option<Role>, is_inside: bool) -> Outcome {
+    /// Returns `allowed`, `forbidden` or `hidden` for a role bound to one namespace. `role` is `None` for a user without any role.
+    pub(super) fn expected(self, role: Option<Role>, is_inside: bool) -> &'static str {
         let grants = |verb| role.is_some_and(|role| role.may(verb));
-        let allowed_if = |allowed| if allowed { Outcome::Allowed } else { Outcome::Forbidden };
+        let allowed_if = |allowed| if allowed { "allowed" } else { "forbidden" };
         match self {
-            SignedIn => Outcome::Allowed,
+            SignedIn => "allowed",
             Anywhere(verb) => allowed_if(grants(verb)),
-            Global | OnCluster(_) => Outcome::Forbidden,
+            Global | OnCluster(_) => "forbidden",
             OnEnsemble(Verb::Create) => allowed_if(is_inside && grants(Verb::Create)),
-            OnEnsemble(_) if !is_inside || role.is_none() => Outcome::Hidden,
+            OnEnsemble(_) if !is_inside || role.is_none() => "hidden",
             OnEnsemble(verb) => allowed_if(grants(verb)),
         }
     }
 }
 
-/// Classifies a response by its status or, for a form, by the problem in its redirect URL.
-fn classify(response: &Response) -> Outcome {
-    let redirect = TestServer::location(response);
-    match response.status().as_u16() {
-        403 => Outcome::Forbidden,
-        404 => Outcome::Hidden,
-        303 if redirect.contains("problem=forbidden") => Outcome::Forbidden,
-        303 if redirect.contains("problem=no_ensemble") || redirect.contains("problem=no_operation") => Outcome::Hidden,
-        303 if redirect.contains("problem=no_request") => Outcome::Hidden,
-        _ => Outcome::Allowed,
-    }
+/// A row of the matrix, ready to be sent.
+struct Route {
+    /// The ID of a REST operation. Empty for other routes.
+    id: &'static str,
+    method: String,
+    url: String,
+    body: &'static str,
+    requirement: Requirement,
+    dependency: Dependency,
 }
 
-/// Values for the placeholders in a URL.
-struct Placeholders<'a> {
-    namespace: &'a str,
-    operation: &'a OperationId,
-    request: &'a str,
-    admin: &'a str,
+fn all_routes() -> Vec<Route> {
+    let pages = ROUTES.iter().map(|&(method, url, requirement, dependency)| {
+        let body = match (method, url) {
+            ("GET", _) => "",
+            (_, "/policies/delete") => "scope=test/{ns}",
+            _ => "cluster=test&namespace={ns}&name=zk-new&to=3",
+        };
+        Route { id: "", method: method.into(), url: url.into(), body, requirement, dependency }
+    });
+    let documented = documented_operations();
+    let rest = REST_OPERATIONS.iter().map(|&(id, requirement, dependency, body)| {
+        let operation = documented.iter().find(|operation| operation.id == id).unwrap();
+        Route { id, method: operation.method.clone(), url: rest_url(operation), body, requirement, dependency }
+    });
+    pages.chain(rest).collect()
 }
 
-impl Placeholders<'_> {
-    fn fill(&self, path: &str) -> String {
-        let namespace = self.namespace;
-        let name = format!("name%5Bcluster%5D=test&name%5Bnamespace%5D={namespace}&name%5Bname%5D=zk");
-        let path = path
-            .replace("{ns}", namespace)
-            .replace("{e}", &format!("test/{namespace}/zk"))
-            .replace("{n}", &name)
-            .replace("{r}", self.request)
-            .replace("{o}", &self.operation.0);
-        path.replace("{admin}", self.admin)
-    }
-}
-
-async fn request_route(user: &TestUser, method: &str, path: &str, target: &Placeholders<'_>) -> Response {
-    match method {
-        "GET" => user.get(&target.fill(path)).await,
-        _ if path == "/policies/delete" => user.post(path, &[("scope", &target.fill("test/{ns}"))]).await,
-        _ => user.post(&target.fill(path), &[("cluster", "test"), ("namespace", target.namespace), ("name", "zk-new"), ("to", "3")]).await,
-    }
-}
-
-async fn request_rest(client: &ApiClient, operation: &Operation, body: &str, target: &Placeholders<'_>) -> Response {
+fn rest_url(operation: &Operation) -> String {
     let replacements = [
         ("/ensembles/nothing/nothing/nothing", "/ensembles/{e}"),
         ("/clusters/nothing/packages/nothing/nothing", "/clusters/test/packages/nothing/remove"),
@@ -117,15 +91,11 @@ async fn request_rest(client: &ApiClient, operation: &Operation, body: &str, tar
     } else {
         ""
     };
-    let request = client.request(&operation.method, &format!("{}{dry_run}", target.fill(&path)));
-    match body {
-        "" => request.send().await.unwrap(),
-        body => request.header("content-type", "application/json").body(body.replace("{ns}", target.namespace)).send().await.unwrap(),
-    }
+    format!("/api/v1{path}{dry_run}")
 }
 
 /// Returns the method and path with every parameter replaced by `x`, so that routes can be compared.
-fn normalize_route(method: &str, path: &str) -> String {
+pub(super) fn normalize_route(method: &str, path: &str) -> String {
     let path = path.split('?').next().unwrap_or_default().replace("{e}", "x/x/x");
     let parts = path.split('/').map(|part| {
         if part.starts_with(['{', ':']) || ["nothing", "pause", "decline", "test", "remove", "hide", "write", "1"].contains(&part) {
@@ -170,7 +140,7 @@ fn matrix_lists_every_route() {
         .filter(|(_, path)| !public.contains(&path.as_str()))
         .map(|(method, path)| normalize_route(&method, &path))
         .collect();
-    let listed: BTreeSet<String> = ROUTES.iter().map(|(method, path, _)| normalize_route(method, path)).collect();
+    let listed: BTreeSet<String> = ROUTES.iter().map(|(method, path, ..)| normalize_route(method, path)).collect();
     assert_eq!(listed, actual, "add the new route and its requirement to access_matrix.rs");
     let actual: BTreeSet<String> = documented_operations().into_iter().map(|operation| operation.id).collect();
     let listed: BTreeSet<String> = REST_OPERATIONS.iter().map(|(id, ..)| id.to_string()).collect();
@@ -182,120 +152,105 @@ fn matrix_lists_every_route() {
 fn matrix_plans_every_simple_action() {
     for (_, action) in simple_action_routes() {
         let url = format!("/ui/plan_simple_action?{{n}}&action={}", action.kind().key());
-        assert!(ROUTES.iter().any(|(_, path, _)| *path == url), "add {url} and its requirement to access_matrix.rs");
+        assert!(ROUTES.iter().any(|(_, path, ..)| *path == url), "add {url} and its requirement to access_matrix.rs");
+    }
+}
+
+#[test]
+fn dependent_routes_are_those_called_under_policies_and_states() {
+    let called = [super::policies::called_routes(), super::requests::called_routes()].concat();
+    for Route { method, url, dependency, .. } in all_routes() {
+        let route = normalize_route(&method, &url);
+        if dependency == Dependency::Independent {
+            assert!(called.iter().all(|(called, _)| *called != route), "{method} {url} isn't independent");
+        } else {
+            assert!(called.contains(&(route, dependency)), "add {method} {url} to policies.rs or requests.rs");
+        }
+    }
+}
+
+#[test]
+fn dependencies_match_rest_document() {
+    let document = serde_json::to_value(menagerie_api::document()).unwrap();
+    for (path, item) in document["paths"].as_object().unwrap() {
+        for operation in item.as_object().unwrap().values() {
+            let Some((id, _, dependency, _)) = REST_OPERATIONS.iter().find(|row| operation["operationId"] == row.0) else { continue };
+            let can_wait = operation["parameters"].as_array().into_iter().flatten().any(|parameter| parameter["name"] == "emergency");
+            assert_eq!(matches!(dependency, Dependency::Policy(_)), can_wait, "{id}");
+            assert_eq!(*dependency == Dependency::RequestState, path.starts_with("/api/v1/requests"), "{id}");
+        }
     }
 }
 
 /// Runs a restart of the single-member ensemble to its end, and returns the operation's ID.
-async fn run_restart(server: &TestServer, namespace: &str) -> OperationId {
-    let services = &server.app.services;
-    let name = EnsembleName::new("test", namespace, "zk");
-    wait_until_healthy(services, &name).await;
-    let id = operations::start_operation(services, &name, Intent::RESTART).await.unwrap();
+async fn run_restart(fixture: &Fixture) -> OperationId {
+    let services = &fixture.server.app.services;
+    let id = operations::start_operation(services, &fixture.name, Intent::RESTART).await.unwrap();
     operations::wait_for_end(services, &id, 120).await;
-    wait_until_healthy(services, &name).await;
+    operations::wait_until_healthy(services, &fixture.name).await;
     id
 }
 
-/// Schedules a restart for tomorrow, and returns the request's ID.
-async fn schedule_restart(server: &TestServer, namespace: &str) -> String {
-    let services = &server.app.services;
-    let name = EnsembleName::new("test", namespace, "zk");
-    operations::wait_for_plan(services, &name, &Intent::RESTART).await;
-    let path = format!("/ensembles/{name}/restart?startAt={}", services.clock.now().plus_ms(DAY).rfc3339());
-    let (status, request) = api_client(server, "operator", "*").await.post(&path, &serde_json::json!({"reason": "x"})).await;
-    assert_eq!(status, 202, "{request}");
-    request["id"].as_str().unwrap().to_owned()
+/// Reduces a response to its access decision. Most calls then fail for their input, which counts as allowed.
+fn classify(route: &Route, answer: &Answer, expected: &str) -> &'static str {
+    // The ID `nothing` doesn't exist, so even an authorized caller gets a 404.
+    let is_missing = route.id == "revokeStatusLink" && expected == "allowed";
+    match (answer.status, answer.outcome.as_str()) {
+        (500.., _) => "a server error",
+        (403, _) | (_, "forbidden") => "forbidden",
+        (404, _) | (_, "hidden") if matches!(route.requirement, OnEnsemble(_)) && !is_missing => "hidden",
+        (_, "banned" | "approval_required" | "outside_window") => "refused by a policy",
+        _ => "allowed",
+    }
+}
+
+async fn check_route(fixture: &Fixture, caller: &Caller, route: &Route, expected: &str) {
+    let answer = fixture.send(caller, &route.method, &route.url, route.body).await;
+    fixture.check(route.id, &answer, classify(route, &answer, expected), expected);
+}
+
+async fn check_every_caller(fixture: &Fixture, without_role: &Caller, route: &Route) {
+    let has_target = TARGETS.iter().any(|target| route.url.contains(target) || route.body.contains(target));
+    for caller in fixture.callers.iter().filter(|caller| caller.is_inside || has_target) {
+        let expected = match route.requirement.expected(caller.role, caller.is_inside) {
+            "allowed" if SCOPE_IN_BODY.contains(&route.id) && !caller.is_inside => "forbidden",
+            expected => expected,
+        };
+        check_route(fixture, caller, route, expected).await;
+    }
+    // A token always has a role, so a user without one has no use for it.
+    if route.id.is_empty() {
+        check_route(fixture, without_role, route, route.requirement.expected(None, false)).await;
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn every_role_gets_expected_outcome_on_every_route() {
-    let (inside, outside) = tokio::join!(Members::start("inside", 1, "3.9.4"), Members::start("outside", 1, "3.9.4"));
-    let database = TestDatabase::new().await;
-    let server = TestServer::start(config(&database.url(), vec![test_cluster()])).await;
-    server.sign_in().await;
-    server
-        .wait_until("both ensembles are known", async || {
-            server
-                .app
-                .services
-                .state
-                .names()
-                .iter()
-                .filter(|name| [&inside.namespace, &outside.namespace].contains(&&name.namespace))
-                .count()
-                == 2
-        })
-        .await;
-    let scope = format!("test/{}", inside.namespace);
-    let (inside_operation, outside_operation) =
-        tokio::join!(run_restart(&server, &inside.namespace), run_restart(&server, &outside.namespace));
-    let users = server.app.services.list_users(&operations::admin(), &Default::default()).await.unwrap();
-    let admin = users.rows[0].id.0.as_str();
-    let inside_request = schedule_restart(&server, &inside.namespace).await;
-    let outside_request = schedule_restart(&server, &outside.namespace).await;
-    let targets = [
-        (Placeholders { namespace: &inside.namespace, operation: &inside_operation, request: &inside_request, admin }, true),
-        (Placeholders { namespace: &outside.namespace, operation: &outside_operation, request: &outside_request, admin }, false),
-    ];
-    let rest_operations = documented_operations();
-    let mut cells = 0;
-    let mut mismatches = Vec::new();
-    for role in [None].into_iter().chain(Role::ALL.map(Some)) {
-        let role_key = role.map_or("", Role::key);
-        let mut check = |label: String, response: &Response, requirement: Requirement, expected: Outcome| {
-            cells += 1;
-            // The ID `nothing` doesn't exist, so even an authorized caller gets a 404.
-            let is_missing = label.contains("revokeStatusLink") && expected == Outcome::Allowed;
-            let actual = if (matches!(requirement, OnEnsemble(_)) && !is_missing) || classify(response) == Outcome::Forbidden {
-                classify(response)
-            } else {
-                Outcome::Allowed
-            };
-            if actual != expected || response.status().is_server_error() {
-                mismatches.push(format!("{role_key:?} {label}: {}, {actual:?} instead of {expected:?}", response.status()));
-            }
-        };
-        let user = signed_in_user(&server, &format!("some {role_key}"), role_key, &scope).await;
-        for (method, path, requirement) in ROUTES {
-            for (target, is_inside) in &targets {
-                let response = request_route(&user, method, path, target).await;
-                check(format!("{method} {path} inside={is_inside}"), &response, *requirement, requirement.expected(role, *is_inside));
-            }
-        }
-        let cluster_user = signed_in_user(&server, &format!("{role_key} of the cluster"), role_key, "test").await;
-        for (method, path, requirement) in ROUTES {
-            let OnCluster(verb) = requirement else { continue };
-            let grants = role.is_some_and(|role| role.may(*verb));
-            let response = request_route(&cluster_user, method, path, &targets[0].0).await;
-            check(
-                format!("{method} {path} on the cluster"),
-                &response,
-                *requirement,
-                if grants { Outcome::Allowed } else { Outcome::Forbidden },
-            );
-        }
-        if role.is_none() {
-            continue; // A token always has a role, so a user without one has no use for it.
-        }
-        let client = api_client(&server, role_key, &scope).await;
-        for (id, requirement, body) in REST_OPERATIONS {
-            let operation = rest_operations.iter().find(|operation| operation.id == *id).unwrap();
-            for (target, is_inside) in &targets {
-                let response = request_rest(&client, operation, body, target).await;
-                let expected = match requirement.expected(role, *is_inside) {
-                    Outcome::Allowed if SCOPE_IN_BODY.contains(id) && !is_inside => Outcome::Forbidden,
-                    expected => expected,
-                };
-                check(format!("REST {id} inside={is_inside}"), &response, *requirement, expected);
+    let members = Members::start("walk", 1, "3.9.4").await;
+    let mut fixture = Fixture::start(members.cluster(), |config| config).await;
+    let operation = run_restart(&fixture).await;
+    let request = fixture.schedule(fixture.inside(Role::Operator), "/ensembles/{e}/restart", r#"{"reason":"x"}"#).await;
+    fixture.placeholders.extend([("{o}", operation.0), ("{r}", request)]);
+    let without_role = fixture.add_caller("no role", None, false).await;
+    let routes = all_routes();
+
+    for route in routes.iter().filter(|route| route.dependency != Dependency::Independent) {
+        check_every_caller(&fixture, &without_role, route).await;
+    }
+    // The strictest policy must not affect the other routes.
+    fixture.set_policy(Scope::Everything, &PolicyAction::ALL, Rule::Forbidden, true).await;
+    for route in routes.iter().filter(|route| route.dependency == Dependency::Independent) {
+        check_every_caller(&fixture, &without_role, route).await;
+    }
+    for role in Role::ALL {
+        let caller = fixture.inside(role);
+        fixture.server.app.services.bind_role(&operations::admin(), &caller.account, role.key(), "test").await.unwrap();
+        for route in routes.iter().filter(|route| route.id.is_empty()) {
+            if let OnCluster(verb) = route.requirement {
+                check_route(&fixture, caller, route, if role.may(verb) { "allowed" } else { "forbidden" }).await;
             }
         }
     }
-    assert!(mismatches.is_empty(), "{} of {cells} cells:\n{}", mismatches.len(), mismatches.join("\n"));
-    let cluster_routes = ROUTES.iter().filter(|(.., requirement)| matches!(requirement, OnCluster(_))).count();
-    let roles = Role::ALL.len();
-    assert_eq!(cells, (roles + 1) * (2 * ROUTES.len() + cluster_routes) + roles * 2 * REST_OPERATIONS.len());
-    println!("{cells} cells");
-    inside.remove().await;
-    outside.remove().await;
+    fixture.finish();
+    members.remove().await;
 }
