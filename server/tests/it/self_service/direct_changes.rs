@@ -267,7 +267,14 @@ async fn request_removes_only_the_volumes_that_it_was_filed_for() {
 
     team.set_rules(&[(PolicyAction::Delete, Rule::NeedsApproval)]).await;
     assert_eq!(team.requester.post(&url, &body).await.1["kind"], "approval_required");
-    let request = team.file(&url, &body).await;
+    let shell = Shell::new(&team.server.url, &team.requester.secret);
+    let name = namespace.name().to_string();
+    assert!(shell.run(&["objects", "list"]).await.1.contains("data-zk-0"));
+    let (code, plan) = shell.run(&["objects", "remove", &name, "--dry-run"]).await;
+    assert!(code == 0 && plan.starts_with("remove data-zk-0: planned\nneeds_approval"), "{code} {plan}");
+    let (code, hint) = shell.run(&["objects", "remove", &name, "--reason", "the shop has moved"]).await;
+    assert_eq!(code, 8, "{hint}");
+    let request = format!("/requests/{}", hint.split_whitespace().last().unwrap());
     assert!(is_kept().await);
     team.approve(&request).await;
     team.expect_end(&request, "done").await;
@@ -290,6 +297,10 @@ async fn hiding_from_ceilings_takes_the_right_to_raise_them() {
         let (status, problem) = client.post(&format!("{url}?emergency=x"), &body).await;
         assert!(status == 409 && problem.to_string().contains("hidden ensemble"), "{status} {problem}");
     }
+    let name = ensemble.name().to_string();
+    let shell = Shell::new(&team.server.url, &team.requester.secret);
+    let (code, refusal) = shell.run(&["objects", "hide", &name, "--dry-run"]).await;
+    assert!(code == 3 && refusal.contains("hidden ensemble"), "{code} {refusal}");
     team.override_freeze(&earlier).await;
     team.expect_end(&earlier, "outdated").await;
 
@@ -299,6 +310,9 @@ async fn hiding_from_ceilings_takes_the_right_to_raise_them() {
     team.expect_end(&request, "done").await;
     let labels = ensemble.stateful_sets().get("zk").await.unwrap().metadata.labels.unwrap();
     assert_eq!(labels["menagerie.dev/zookeeper"], "false");
+
+    team.server.wait_until("it is listed as hidden", async || team.requester.get("/objects").await.1.to_string().contains("hidden")).await;
+    assert_eq!(shell.run(&["objects", "unhide", &name, "--reason", "x"]).await, (0, "show zk: done\n".to_owned()));
 }
 
 /// Covers two subjects, because both need an ensemble of their own.
@@ -341,6 +355,19 @@ async fn backups_follow_their_schedule_and_restore_after_approval() {
     sqlx::query("update backup set began_at = began_at - interval '2 days'").execute(&team.database.pool).await.unwrap();
     let (code, output) = schedule(&["--every-hours", "1"]).await;
     assert!(code == 5 && output.contains("removes 1 stored backup"), "a shorter interval: {code} {output}");
+
+    let file = tempfile::NamedTempFile::new().unwrap();
+    fs::write(&file, format!("schedules: [{{ensemble: {name}, everyHours: 720, keep: 1}}]")).unwrap();
+    for (arguments, expected_code, text, keep) in [
+        (&["diff"][..], 9, "1 entry differs", 2),
+        (&["apply"], 3, "schedules[0].keep: this deletes 1 of the stored backups", 2),
+        (&["apply", "--delete-backups"], 0, "This deletes 1 of the stored backups", 1),
+        (&["apply"], 0, ": unchanged", 1),
+    ] {
+        let (code, output) = shell.run(&[arguments, &["-f", file.path().to_str().unwrap()]].concat()).await;
+        assert!(code == expected_code && output.contains(text), "{arguments:?}: {code} {output}");
+        assert_eq!(team.requester.get(&format!("{url}/backup-schedule")).await.1["keep"], keep, "{arguments:?}");
+    }
 
     // As after recreating the StatefulSet: the default retention of one applies, but not to the two earlier backups.
     sqlx::query("update backup set ensemble_uid = 'an earlier ensemble'").execute(&team.database.pool).await.unwrap();
