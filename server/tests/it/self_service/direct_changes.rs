@@ -369,10 +369,23 @@ async fn backups_follow_their_schedule_and_restore_after_approval() {
         assert_eq!(team.requester.get(&format!("{url}/backup-schedule")).await.1["keep"], keep, "{arguments:?}");
     }
 
-    // As after recreating the StatefulSet: the default retention of one applies, but not to the two earlier backups.
+    // A recreated StatefulSet that has made two backups keeps both, although the default keeps one.
+    sqlx::query("update backup_schedule set ensemble_uid = 'an earlier ensemble'").execute(&team.database.pool).await.unwrap();
+    let (_, interim) = team.requester.get(&format!("{url}/backup-schedule")).await;
+    assert_eq!([&interim["everyHours"], &interim["keep"], &interim["status"]["earlierKeep"]], [720, 92, 2]);
+    assert!(schedule(&[]).await.1.contains("--use-earlier"));
+    services.refresh_backups().await.unwrap();
+    for (page, text) in [("", "Choose a backup schedule"), ("/backups", "Use the earlier schedule")] {
+        assert!(team.server.get(&format!("{url}{page}")).await.text().await.unwrap().contains(text), "{text}");
+    }
+    assert!(schedule(&["--reset"]).await.1.contains("removes 2 stored backups"));
+    let (_, output) = schedule(&["--use-earlier", "--delete-backups", "1"]).await;
+    assert!(output.contains("every 720 h, keeping 2\nset for this ensemble"), "{output}");
+
+    // Once the team chooses the default, its retention of one applies, but not to the two backups of the earlier ensemble.
     sqlx::query("update backup set ensemble_uid = 'an earlier ensemble'").execute(&team.database.pool).await.unwrap();
     sqlx::query("update backup_schedule set ensemble_uid = 'an earlier ensemble'").execute(&team.database.pool).await.unwrap();
-    assert!(schedule(&[]).await.1.contains("from the configuration file"));
+    assert!(schedule(&["--reset"]).await.1.contains("from the configuration file"));
     back_up(3).await;
 
     client.delete("/app", None).await.unwrap();
