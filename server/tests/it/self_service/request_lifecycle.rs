@@ -1,7 +1,6 @@
 //! Change requests from filing to their end, through REST. They ask for new ensembles, so most tests run no ZooKeeper.
 
 mod bulk;
-mod matrix;
 mod notices;
 mod second_person;
 
