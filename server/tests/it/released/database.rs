@@ -80,7 +80,8 @@ fn recording() -> Recording {
     serde_json::from_reader(GzDecoder::new(File::open(repository("end2end/released").join(RESPONSES)).unwrap())).unwrap()
 }
 
-async fn restore_and_migrate() -> (TestDatabase, Recording) {
+/// Restores the released database, in which every table has rows, and checks that the migrations keep them all.
+pub async fn restore_and_migrate() -> (TestDatabase, Recording) {
     let database = TestDatabase::without_schema().await;
     restore_dump(&database, DUMP);
     let before = row_counts(&database).await;

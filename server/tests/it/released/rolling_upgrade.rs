@@ -203,6 +203,13 @@ async fn empty_tables(database: &TestDatabase) -> Vec<String> {
     database::row_counts(database).await.into_iter().filter(|(_, rows)| *rows == 0).map(|(table, _)| table).collect()
 }
 
+/// Lists the empty tables that have rows in the released database. The released build can't fill those of later migrations.
+async fn unfilled_released_tables(database: &TestDatabase) -> Vec<String> {
+    let (released, _) = database::restore_and_migrate().await;
+    let may_be_empty = empty_tables(&released).await;
+    empty_tables(database).await.into_iter().filter(|table| !may_be_empty.contains(table)).collect()
+}
+
 /// Lists the REST paths that return stored rows.
 async fn rest_paths(admin: &ApiClient, ensemble: &str) -> Vec<String> {
     let lists = ["/people", "/tokens", "/group-rules", "/credentials", "/audit/chain", "/operations?limit=200", "/platform/actions"];
@@ -282,8 +289,7 @@ async fn released_and_current_builds_agree_on_shared_database() {
     let released = env.serve_released(false).await;
     wait_until("the copies are downsampled", 120, async || !empty_tables(&env.database).await.contains(&"series_3".into())).await;
     drop(released);
-    // The link for creating the first account is deleted once that account exists.
-    assert_eq!(empty_tables(&env.database).await, ["first_link"]);
+    assert_eq!(unfilled_released_tables(&env.database).await, [""; 0]);
 
     let _released = env.serve_released(true).await;
     wait_until_serving(&admin, &ensemble).await;
