@@ -39,7 +39,7 @@ pub struct Server {
 /// Builds the server and starts its background tasks. Doesn't wait for Postgres or any cluster.
 pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> Result<Server> {
     let clock = Clock;
-    let store = Store::connect_lazy(&config.database_url)
+    let store = Store::with_pool_size(&config.database_url, config.database_connections)
         .map_err(|error| Error::internal("could not parse configuration key `database_url`").with_source(error))?;
     let clusters = Clusters::connect(&config.clusters);
     let (denial_sender, denials) = Denials::channel();

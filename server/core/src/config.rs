@@ -29,6 +29,11 @@ use serde::{Deserialize, Serialize};
 pub use user_env::{kubeconfigs, path_dirs};
 pub use validate::ConfigError;
 
+/// The default of [`Config::database_connections`].
+pub const DEFAULT_DATABASE_CONNECTIONS: u32 = 16;
+/// With fewer connections, a few slow queries could keep the engine from renewing its leases.
+pub const MIN_DATABASE_CONNECTIONS: u32 = 4;
+
 /// The server's configuration.
 ///
 /// Environment variables are upper case, with the prefix `MENAGERIE_` and `__` between levels (`MENAGERIE_PROBE__SRVR_INTERVAL_MS`,
@@ -47,6 +52,9 @@ pub struct Config {
     pub metrics_listen: Option<SocketAddr>,
     /// The Postgres URL. For a Unix socket, use `postgres:///NAME?host=/DIRECTORY`.
     pub database_url: SecretString,
+    /// The size of each replica's connection pool.
+    #[serde(default = "defaults::database_connections")]
+    pub database_connections: u32,
     /// Directory of static assets (`pkg/menagerie.js` etc.) to serve instead of the embedded ones.
     #[serde(default)]
     pub site_root: Option<PathBuf>,

@@ -53,6 +53,7 @@ use error::run_query;
 pub use error::{Error, Result};
 pub use history::{PackedSeries, StoredState, TimelineRow};
 pub use idempotency::{KeyState, StoredResponse};
+use menagerie_core::config::DEFAULT_DATABASE_CONNECTIONS;
 pub use note::StoredView;
 pub use oidc::{Identity, LinkedAccount, OidcSession};
 pub use onboarding::NamedAccount;
@@ -89,11 +90,16 @@ impl Store {
     /// Creates a store that connects on first use, so that Menagerie can start and serve reads without Postgres. Fails only if the URL is
     /// invalid.
     pub fn connect_lazy(url: &SecretString) -> Result<Self> {
+        Self::with_pool_size(url, DEFAULT_DATABASE_CONNECTIONS)
+    }
+
+    /// Works like [`Self::connect_lazy`], with at most this many pooled connections.
+    pub fn with_pool_size(url: &SecretString, connections: u32) -> Result<Self> {
         let options = PgConnectOptions::from_str(url.expose_secret())
             .map_err(|source| Error::failed("read the database URL", source))?
             .application_name("menagerie")
             .options([("statement_timeout", "4s"), ("lock_timeout", "3s")]);
-        let pool = PgPoolOptions::new().max_connections(16).acquire_timeout(ACQUIRE_TIMEOUT).connect_lazy_with(options);
+        let pool = PgPoolOptions::new().max_connections(connections).acquire_timeout(ACQUIRE_TIMEOUT).connect_lazy_with(options);
         Ok(Self { pool, unreadable: UnreadableRows::default() })
     }
 

@@ -5,7 +5,7 @@ use std::{net::SocketAddr, sync::Arc, time::Duration};
 use argon2::{Argon2, Params, PasswordHasher, password_hash::SaltString};
 use menagerie_core::{
     clock::Clock,
-    config::{ClusterConfig, Config, FirstAdminConfig, Route},
+    config::{ClusterConfig, Config, DEFAULT_DATABASE_CONNECTIONS, FirstAdminConfig, Route},
 };
 use menagerie_model::EnsembleStatus;
 use reqwest::{Client, ClientBuilder, Response, StatusCode, cookie::Jar, redirect::Policy};
@@ -71,6 +71,7 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         metrics_listen: None,
         public_url: None,
         database_url: database_url.into(),
+        database_connections: DEFAULT_DATABASE_CONNECTIONS,
         site_root: None,
         clusters,
         first_admin: Some(FirstAdminConfig { name: "admin".into(), password_file: None, password: Some(PASSWORD.into()) }),

@@ -60,6 +60,10 @@ pub(super) fn listen() -> SocketAddr {
     SocketAddr::from(([127, 0, 0, 1], 8080))
 }
 
+pub(super) fn database_connections() -> u32 {
+    super::DEFAULT_DATABASE_CONNECTIONS
+}
+
 /// Returns OpenSaola's default namespace.
 pub(super) fn opensaola_namespace() -> String {
     "middleware-operator".into()

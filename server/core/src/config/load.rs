@@ -31,11 +31,12 @@ impl ClusterConfig {
 }
 
 /// The top-level keys.
-const KEYS: [&str; 21] = [
+const KEYS: [&str; 22] = [
     "listen",
     "metrics_listen",
     "public_url",
     "database_url",
+    "database_connections",
     "site_root",
     "clusters",
     "first_admin",
@@ -78,6 +79,7 @@ impl Config {
             public_url: None,
             metrics_listen: None,
             database_url,
+            database_connections: super::DEFAULT_DATABASE_CONNECTIONS,
             site_root: None,
             clusters,
             first_admin: Some(FirstAdminConfig { name: "me".into(), password_file: None, password: Some(password.into()) }),

@@ -49,6 +49,9 @@ const MIN_KEY_LENGTH: usize = 32;
 
 impl Config {
     pub(super) fn validate_database(&self) -> Result<(), ConfigError> {
+        if self.database_connections < super::MIN_DATABASE_CONNECTIONS {
+            return Err(invalid("database_connections", format!("must be at least {}", super::MIN_DATABASE_CONNECTIONS)));
+        }
         match self.database_url.expose_secret().starts_with("postgres") {
             true => Ok(()),
             false => Err(invalid("database_url", "must start with postgres://")),
@@ -211,6 +214,7 @@ mod tests {
         assert!(load_error("database_url = 'postgres:///m'\n[[clusters]]\nname = 'A_b'\n").contains("`clusters[0].name`"));
         assert!(load_error("database_url = 'postgres:///m'\nlisen = 1\n[[clusters]]\nname = 'a'\n").contains("lisen"));
         let valid = "database_url = 'postgres:///m'\n[[clusters]]\nname = 'a'\n";
+        assert!(load_error(&format!("database_connections = 3\n{valid}")).contains("`database_connections`: must be at least 4"));
         assert!(load_error(&format!("metrics_listen = '127.0.0.1:8080'\n{valid}")).contains("`metrics_listen`"));
         for url in ["tools.example/x", "ftp://tools.example", "https://tools.example/?a", "https://tools.example/a b"] {
             assert!(load_error(&format!("public_url = '{url}'\n{valid}")).contains("`public_url`"), "{url}");
