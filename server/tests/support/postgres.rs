@@ -29,18 +29,19 @@ pub struct TestDatabase {
 impl TestDatabase {
     /// Creates an empty database with all migrations applied.
     pub async fn new() -> Self {
-        Self::from_template(&migrated_template().await).await
+        let mut admin = connect().await;
+        let template = migrated_template(&mut admin).await;
+        Self::from_template(&mut admin, &template).await
     }
 
     /// Creates a database with no migrations applied.
     pub async fn without_schema() -> Self {
-        Self::from_template("template1").await
+        Self::from_template(&mut connect().await, "template1").await
     }
 
-    async fn from_template(template: &str) -> Self {
+    async fn from_template(admin: &mut PgConnection, template: &str) -> Self {
         let server = environment::database_url().to_owned();
         let name = format!("menagerie_test_{}", uuid::Uuid::now_v7().simple());
-        let mut admin = PgConnection::connect(&server).await.expect("Postgres is reachable");
         admin
             .execute(sqlx::AssertSqlSafe(format!("create database {name} template {template} strategy file_copy")))
             .await
@@ -79,14 +80,17 @@ impl Drop for TestDatabase {
     }
 }
 
+async fn connect() -> PgConnection {
+    PgConnection::connect(environment::database_url()).await.expect("Postgres is reachable")
+}
+
 /// Returns the name of a database that has all migrations and no connections. The first caller creates it.
-async fn migrated_template() -> String {
+async fn migrated_template(admin: &mut PgConnection) -> String {
     let migrations = sqlx::migrate!("../migrations");
     let digest = migrations.iter().fold(Sha256::new(), |digest, migration| digest.chain_update(&migration.checksum)).finalize();
     let template = format!("menagerie_template_{}", hex::encode(&digest[..8]));
     let _lock = environment::lock("database-template").await;
-    let mut admin = PgConnection::connect(environment::database_url()).await.expect("Postgres is reachable");
-    let existing = sqlx::query("select from pg_database where datname = $1").bind(&template).fetch_optional(&mut admin).await.unwrap();
+    let existing = sqlx::query("select from pg_database where datname = $1").bind(&template).fetch_optional(&mut *admin).await.unwrap();
     if existing.is_none() {
         // Migrate under another name, so that the template never exists half-migrated.
         let draft = TestDatabase::without_schema().await;
@@ -95,7 +99,7 @@ async fn migrated_template() -> String {
         draft.pool.execute("vacuum freeze").await.unwrap();
         draft.pool.close().await;
         let disconnect = "select pg_terminate_backend(pid, 60000) from pg_stat_activity where datname = $1 and usename = current_user";
-        sqlx::query(disconnect).bind(&draft.name).execute(&mut admin).await.unwrap();
+        sqlx::query(disconnect).bind(&draft.name).execute(&mut *admin).await.unwrap();
         admin.execute(sqlx::AssertSqlSafe(format!("create database {template} template {} strategy file_copy", draft.name))).await.unwrap();
     }
     template
