@@ -68,7 +68,21 @@ mod tests;
 
 /// Returns the bytes as text if they are UTF-8 without control characters that a page can't show.
 pub fn as_text(bytes: &[u8]) -> Option<&str> {
-    str::from_utf8(bytes).ok().filter(|text| !text.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\r' | '\t')))
+    str::from_utf8(bytes).ok().filter(|text| !has_control_character(text))
+}
+
+/// Ignores line breaks and tabs. Matches bytes instead of decoding characters, because an export checks all of its data.
+const fn has_control_character(text: &str) -> bool {
+    let mut rest = text.as_bytes();
+    loop {
+        match rest {
+            [] => return false,
+            [b' '..=b'~' | b'\n' | b'\r' | b'\t', tail @ ..] => rest = tail,
+            // The rest of ASCII, and U+0080 to U+009F.
+            [0..=0x7f, ..] | [0xc2, 0x80..=0x9f, ..] => return true,
+            [_, tail @ ..] => rest = tail,
+        }
+    }
 }
 
 /// Returns whether the text is a JSON object or array. Scalars count as plain text.

@@ -154,3 +154,11 @@ fn long_output_is_truncated_with_marker() {
         assert!(text.len() < MAX_OUTPUT_BYTES && text.ends_with("\n…\n"), "{}", text.len());
     }
 }
+
+#[test]
+fn text_has_no_control_characters_except_line_breaks_and_tabs() {
+    for c in ('\0'..='\u{900}').chain(['词', '\u{1f600}']) {
+        let is_text = !c.is_control() || matches!(c, '\n' | '\r' | '\t');
+        assert_eq!(as_text(format!("aü{c}").as_bytes()).is_some(), is_text, "{c:?}");
+    }
+}
