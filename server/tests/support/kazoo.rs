@@ -5,10 +5,12 @@ use tokio::process::Command;
 
 use super::environment::program_path;
 
-const PRELUDE: &str = "import json, sys
+const PRELUDE: &str = "import json, select, sys
 from kazoo.client import KazooClient
 from kazoo.security import make_acl, make_digest_acl
 zk, root, result = KazooClient(hosts=sys.argv[1], timeout=40), sys.argv[2], None
+# The default builds a new selector for every read and write.
+zk.handler.select = select.select
 zk.start(timeout=60)
 zk.sync('/')
 ";

@@ -25,9 +25,10 @@ const ACLS: [&[&str]; 3] = [&["world:anyone:cdrwa"], &["world:anyone:cdrwa", "ip
 const READ_TREE: &str = "import base64
 def letters(a): return ''.join(l for l, bit in zip('cdrwa', [4, 8, 1, 2, 16]) if a.perms & bit)
 def walk(p):
-    data = zk.get(p)[0]
+    data, stat = zk.get(p)
     acl = [f'{a.id.scheme}:{a.id.id}:{letters(a)}' for a in zk.get_acls(p)[0]]
     result[p[len(root):]] = [None if data is None else base64.b64encode(data).decode(), acl]
+    if not stat.numChildren: return
     for child in zk.get_children(p): walk(f'{p}/{child}')
 result = {}
 walk(root)";
