@@ -12,8 +12,9 @@ use tokio::time::{Duration, timeout};
 
 use crate::support::{
     actor,
+    kube::offline_cluster,
     members::Members,
-    test_server::{TestServer, empty_namespace, shared_ensemble_path, signed_in, signed_in_to},
+    test_server::{TestServer, shared_ensemble_path, signed_in, signed_in_to},
     users::signed_in_user,
 };
 
@@ -71,7 +72,7 @@ async fn removing_binding_updates_open_stream() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn disabling_account_ends_session_and_stream() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let admin = actor::admin("admin");
     let mei = signed_in_user(&server, "mei", "viewer", "*").await;
     let mut stream = mei.get("/events/panel").await.bytes_stream();
@@ -85,7 +86,7 @@ async fn disabling_account_ends_session_and_stream() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn session_ended_by_admin_is_rejected_immediately() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let mei = signed_in_user(&server, "mei", "viewer", "*").await;
     assert_eq!(mei.get("/").await.status(), StatusCode::OK);
     let query = menagerie_model::access::UsersQuery { open: mei.id.0.clone(), ..Default::default() };
@@ -96,7 +97,7 @@ async fn session_ended_by_admin_is_rejected_immediately() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn last_admin_cannot_be_unbound_or_disabled() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let admin = actor::admin("admin");
     let users = server.app.services.list_users(&admin, &Default::default()).await.unwrap();
     let last_admin = &users.rows[0];
@@ -113,7 +114,7 @@ async fn last_admin_cannot_be_unbound_or_disabled() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn scoped_admin_binds_roles_only_within_scope() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let jonas = signed_in_user(&server, "jonas", "admin", "test/orders").await;
     let mei = signed_in_user(&server, "mei", "viewer", "*").await;
     let bind_url = format!("/access/accounts/{}/bind", mei.id.0);
@@ -129,7 +130,7 @@ async fn scoped_admin_binds_roles_only_within_scope() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn repeated_refusals_are_audited_once() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let mei = signed_in_user(&server, "mei", "viewer", "*").await;
     for _ in 0..5 {
         assert_eq!(mei.get("/audit").await.status(), StatusCode::FORBIDDEN);
@@ -144,7 +145,7 @@ async fn repeated_refusals_are_audited_once() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn token_secret_is_shown_once_and_not_stored() {
-    let (server, database) = signed_in_to(empty_namespace()).await;
+    let (server, database) = signed_in_to(offline_cluster()).await;
     let response = server.post("/access/tokens", &[("name", "ci"), ("role", "viewer"), ("scope", "*"), ("days", "30")]).await;
     let page = response.text().await.unwrap();
     let secret: String =
@@ -165,7 +166,7 @@ async fn token_secret_is_shown_once_and_not_stored() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn invalid_access_form_names_field_and_keeps_input() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     for (form, field) in [
         ([("name", ""), ("kind", "person"), ("role", "viewer"), ("scope", "*")], "Name"),
         ([("name", "mei"), ("kind", "robot"), ("role", "viewer"), ("scope", "*")], "Kind"),

@@ -5,11 +5,12 @@ use serde_json::Value;
 
 use crate::support::{
     ensemble::TestEnsemble,
+    kube::offline_cluster,
     members::Members,
     operations::{wait_for_plan, wait_until_healthy},
     postgres::TestDatabase,
     shell::Shell,
-    test_server::{TestServer, config, empty_namespace, signed_in, signed_in_to, test_cluster},
+    test_server::{TestServer, config, signed_in, signed_in_to, test_cluster},
     users::api_client,
 };
 
@@ -111,7 +112,7 @@ async fn watch_prints_changes_until_server_stops() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn cli_generates_completions_and_verifies_audit() {
-    let (server, database) = signed_in_to(empty_namespace()).await;
+    let (server, database) = signed_in_to(offline_cluster()).await;
     let shell = Shell::new(&server.url, "");
     for name in ["bash", "zsh", "fish"] {
         let (code, script) = shell.run(&["completion", name]).await;

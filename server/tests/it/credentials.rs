@@ -11,10 +11,11 @@ use crate::support::{
     actor,
     credentials::{add, create_protected, read},
     ensemble::{EnsembleOptions, TestEnsemble},
+    kube::offline_cluster,
     members::Members,
     operations::wait_until_healthy,
     postgres::TestDatabase,
-    test_server::{TestServer, config, empty_namespace, shared_ensemble_path, signed_in_to, test_cluster},
+    test_server::{TestServer, config, shared_ensemble_path, signed_in_to, test_cluster},
     users::{api_client, signed_in_user},
 };
 
@@ -54,7 +55,7 @@ async fn credential_is_used_only_for_permitted_roles() {
 
 #[tokio::test]
 async fn credential_form_error_keeps_input_except_password() {
-    let (server, database) = signed_in_to(empty_namespace()).await;
+    let (server, database) = signed_in_to(offline_cluster()).await;
     let form = |name: &'static str, scope: &'static str| {
         [("kind", "digest"), ("name", name), ("password", "open sesame"), ("scope", scope), ("used_for", "znode_read")]
     };

@@ -7,10 +7,11 @@ use sqlx::Executor;
 
 use crate::support::{
     actor,
+    kube::offline_cluster,
     postgres::TestDatabase,
     process::free_address,
     provider::SECRET,
-    test_server::{TestServer, config, empty_namespace},
+    test_server::{TestServer, config},
     users::{ApiClient, signed_in_user},
 };
 
@@ -20,7 +21,7 @@ async fn token_loses_group_roles_a_day_after_the_last_sign_in() {
     // There is no session to renew, so the provider is never contacted.
     let oidc = json!({ "issuer": format!("http://{}", free_address()), "client_id": "menagerie", "client_secret": SECRET });
     let oidc = Some(serde_json::from_value(oidc).unwrap());
-    let server = TestServer::start(Config { oidc, ..config(&database.url(), vec![empty_namespace()]) }).await;
+    let server = TestServer::start(Config { oidc, ..config(&database.url(), vec![offline_cluster()]) }).await;
     server.sign_in().await;
     let services = &server.app.services;
     let admin = actor::admin("admin");

@@ -6,9 +6,10 @@ use aho_corasick::AhoCorasick;
 use server::http::ui::page_routes;
 
 use crate::support::{
+    kube::offline_cluster,
     members::Members,
     postgres::TestDatabase,
-    test_server::{TestServer, config, empty_namespace, shared_ensemble_path, test_cluster},
+    test_server::{TestServer, config, shared_ensemble_path, test_cluster},
 };
 
 /// Returns the multi-word strings of the English catalogue that have no placeholders.
@@ -60,7 +61,7 @@ async fn every_page_is_fully_translated_to_chinese() {
 #[tokio::test(flavor = "multi_thread")]
 async fn language_choice_persists_and_redirects_back() {
     let database = TestDatabase::new().await;
-    let server = TestServer::start(config(&database.url(), vec![empty_namespace()])).await;
+    let server = TestServer::start(config(&database.url(), vec![offline_cluster()])).await;
     server.sign_in().await;
     assert!(get_page(&server, "/audit", "en", "").await.contains("<html lang=\"en\""));
     let request = server.client.post(format!("{}/language", server.url)).header("sec-fetch-site", "same-origin");

@@ -4,10 +4,11 @@ use menagerie_model::audit::{AuditAction, AuditQuery, AuditResult};
 use serde_json::json;
 
 use crate::support::{
+    kube::offline_cluster,
     members::Members,
     operations::{admin, wait_until, wait_until_healthy},
     postgres::TestDatabase,
-    test_server::{TestServer, config, empty_namespace, signed_in_to},
+    test_server::{TestServer, config, signed_in_to},
     users::{api_client, signed_in_user},
 };
 
@@ -57,7 +58,7 @@ async fn accepted_finding_is_hidden_until_reopened() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn global_auditor_exports_and_verifies_audit_log() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let auditor = api_client(&server, "auditor", "*").await;
     let get_text = async |path: &str| auditor.request("GET", path).send().await.unwrap().text().await.unwrap();
     let csv = get_text("/audit/export.csv").await;
@@ -79,7 +80,7 @@ async fn global_auditor_exports_and_verifies_audit_log() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn saved_view_is_private_until_shared() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let mei = signed_in_user(&server, "mei", "viewer", "*").await;
     let jonas = signed_in_user(&server, "jonas", "viewer", "*").await;
     let save = async |name: &str, shared: &str| {
@@ -99,7 +100,7 @@ async fn saved_view_is_private_until_shared() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn denial_page_explains_roles_and_who_assigns_them() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let mei = signed_in_user(&server, "mei", "viewer", "test/orders").await;
     let page = mei.get_text("/access/why?verb=scale&on=test/orders/zk").await.replace("&#x27;", "'");
     for expected in [
@@ -116,7 +117,7 @@ async fn denial_page_explains_roles_and_who_assigns_them() {
 
 #[tokio::test]
 async fn saved_views_are_limited_and_shared_only_among_colleagues() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let mei = signed_in_user(&server, "mei", "viewer", "test/orders").await;
     let jonas = signed_in_user(&server, "jonas", "viewer", "test/search").await;
     for number in 0..=30 {

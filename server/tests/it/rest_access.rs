@@ -12,8 +12,9 @@ use tokio::time::{Duration, timeout};
 
 use crate::support::{
     actor,
+    kube::offline_cluster,
     members::Members,
-    test_server::{TestServer, empty_namespace, shared_ensemble_path, signed_in_to},
+    test_server::{TestServer, shared_ensemble_path, signed_in_to},
     users::{ApiClient, api_client, signed_in_user, status_and_json},
 };
 
@@ -23,7 +24,7 @@ async fn send(client: &ApiClient, method: &str, path: &str) -> (u16, Value) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn users_are_managed_over_rest() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let admin = api_client(&server, "admin", "*").await;
     let (status, added) = admin.post("/people", &json!({ "name": "mei", "kind": "person", "role": "viewer", "scope": "test" })).await;
     assert_eq!(status, 201);
@@ -67,7 +68,7 @@ async fn users_are_managed_over_rest() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn service_account_token_records_last_use() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let admin = api_client(&server, "admin", "*").await;
     let (_, added) = admin.post("/people", &json!({ "name": "ci", "kind": "service", "role": "viewer", "scope": "*" })).await;
     assert_eq!(added["secret"], Value::Null, "a service account has no password");
@@ -124,7 +125,7 @@ async fn forged_revoked_or_out_of_scope_tokens_are_rejected() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn expired_token_is_rejected_and_its_stream_closes() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let services = &server.app.services;
     let admin = actor::admin("admin");
     let account = services.list_users(&admin, &Default::default()).await.unwrap().rows.remove(0).id;

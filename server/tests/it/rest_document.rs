@@ -6,8 +6,9 @@ use menagerie_model::error::AppError;
 use serde_json::{Value, json};
 
 use crate::support::{
+    kube::offline_cluster,
     postgres::TestDatabase,
-    test_server::{TestServer, config, empty_namespace, test_cluster},
+    test_server::{TestServer, config, test_cluster},
     users::api_client,
 };
 
@@ -186,7 +187,7 @@ async fn operations_require_auth_and_return_documented_statuses() {
 #[tokio::test(flavor = "multi_thread")]
 async fn api_docs_need_no_internet() {
     let database = TestDatabase::without_schema().await;
-    let server = TestServer::start(config(&database.url(), vec![empty_namespace()])).await;
+    let server = TestServer::start(config(&database.url(), vec![offline_cluster()])).await;
     let document: Value = server.get("/api/v1/openapi.json").await.json().await.unwrap();
     assert_eq!(document["info"]["title"], "Menagerie");
     let page = server.get("/api/docs/").await;

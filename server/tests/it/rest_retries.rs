@@ -4,14 +4,15 @@ use futures::future::join_all;
 use serde_json::{Value, json};
 
 use crate::support::{
+    kube::offline_cluster,
     members::Members,
-    test_server::{empty_namespace, signed_in_to},
+    test_server::signed_in_to,
     users::{api_client, status_and_json},
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn idempotency_key_is_bound_to_one_request() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let admin = api_client(&server, "admin", "*").await;
     let add = |name: &str, key: &str| {
         admin.request("POST", "/people").header("idempotency-key", key).json(&json!({ "name": name, "kind": "service" })).send()
@@ -51,7 +52,7 @@ async fn conflict_response_is_not_replayed() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn replayed_response_omits_secret() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let admin = api_client(&server, "admin", "*").await;
     let add = || admin.request("POST", "/people").header("idempotency-key", "k-1").json(&json!({ "name": "mei", "kind": "person" })).send();
     let (_, first) = status_and_json(add().await.unwrap()).await;
@@ -62,7 +63,7 @@ async fn replayed_response_omits_secret() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn retry_after_disconnect_gets_original_response() {
-    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let admin = api_client(&server, "admin", "*").await;
     for number in 0..10 {
         let name = format!("worker-{number}");

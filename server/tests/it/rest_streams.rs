@@ -4,7 +4,7 @@
 use std::net::SocketAddr;
 
 use futures::StreamExt;
-use menagerie_core::config::{Config, LimitsConfig, ProbeConfig};
+use menagerie_core::config::{ClusterConfig, Config, LimitsConfig, ProbeConfig};
 use menagerie_model::access::BindingId;
 use reqwest::cookie::CookieStore;
 use tokio::time::Duration;
@@ -13,6 +13,7 @@ use crate::support::{
     actor,
     ensemble::TestEnsemble,
     events::{Events, SseEvent},
+    kube::offline_cluster,
     members::Members,
     operations::{start_operation, wait_for_end, wait_until, wait_until_healthy},
     postgres::TestDatabase,
@@ -127,17 +128,17 @@ async fn operation_stream_resumes_and_ends_with_204() {
     wait_for_end(services, &id, 10).await;
 }
 
-async fn start_with_limits(limits: LimitsConfig) -> (TestServer, TestDatabase) {
+async fn start_with_limits(cluster: ClusterConfig, limits: LimitsConfig) -> (TestServer, TestDatabase) {
     let database = TestDatabase::new().await;
     let probe = ProbeConfig { srvr_interval_ms: 50, mntr_interval_ms: 50, ..ProbeConfig::default() };
-    let server = TestServer::start(Config { limits, probe, ..config(&database.url(), vec![Members::shared().await.cluster()]) }).await;
+    let server = TestServer::start(Config { limits, probe, ..config(&database.url(), vec![cluster]) }).await;
     server.sign_in().await;
     (server, database)
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn streams_are_limited_per_account() {
-    let (server, _database) = start_with_limits(LimitsConfig { streams: 3, ..LimitsConfig::default() }).await;
+    let (server, _database) = start_with_limits(offline_cluster(), LimitsConfig { streams: 3, ..LimitsConfig::default() }).await;
     let ci = api_client(&server, "viewer", "*").await;
     let open = async || ci.request("GET", "/events/ensembles").send().await.unwrap();
     let mut streams = vec![open().await, open().await, open().await];
@@ -154,7 +155,8 @@ async fn streams_are_limited_per_account() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn stalled_stream_is_closed_and_frees_slot() {
-    let (server, _database) = start_with_limits(LimitsConfig { stalled_s: 2, ..LimitsConfig::default() }).await;
+    let (server, _database) =
+        start_with_limits(Members::shared().await.cluster(), LimitsConfig { stalled_s: 2, ..LimitsConfig::default() }).await;
     let page = format!("/events{}", shared_ensemble_path(&server).await);
     let active = server.get(&page).await;
     tokio::spawn(async move { active.bytes_stream().for_each(|_| async {}).await });

@@ -11,9 +11,10 @@ use sqlx::Executor;
 
 use crate::support::{
     actor, credentials,
+    kube::offline_cluster,
     members::Members,
     postgres::TestDatabase,
-    test_server::{TestServer, empty_namespace, shared_ensemble_path, signed_in_to},
+    test_server::{TestServer, shared_ensemble_path, signed_in_to},
     users::{api_client, signed_in_user},
 };
 
@@ -134,7 +135,7 @@ async fn downsampling_keeps_unreadable_rows() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn revocations_apply_despite_unreadable_access_rows() {
-    let (server, database) = signed_in_to(empty_namespace()).await;
+    let (server, database) = signed_in_to(offline_cluster()).await;
     let admin = api_client(&server, "admin", "*").await;
     let revoked = api_client(&server, "viewer", "*").await;
     let unreadable = api_client(&server, "auditor", "*").await;
@@ -165,7 +166,7 @@ async fn revocations_apply_despite_unreadable_access_rows() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn group_rule_is_removed_despite_unreadable_rule() {
-    let (server, database) = signed_in_to(empty_namespace()).await;
+    let (server, database) = signed_in_to(offline_cluster()).await;
     let id = uuid::Uuid::now_v7();
     let newer_schema = format!(
         "alter table group_rule drop constraint group_rule_role_check;
@@ -181,7 +182,7 @@ async fn group_rule_is_removed_despite_unreadable_rule() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn unreadable_account_does_not_count_as_the_last_administrator() {
-    let (server, database) = signed_in_to(empty_namespace()).await;
+    let (server, database) = signed_in_to(offline_cluster()).await;
     let admin = api_client(&server, "admin", "*").await;
     signed_in_user(&server, "li", "admin", "*").await;
     let newer_schema = "alter table account drop constraint account_kind_check, drop constraint account_password_is_a_persons;
@@ -195,7 +196,7 @@ async fn unreadable_account_does_not_count_as_the_last_administrator() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn credential_is_removed_despite_unreadable_credential() {
-    let (server, database) = signed_in_to(empty_namespace()).await;
+    let (server, database) = signed_in_to(offline_cluster()).await;
     let admin = api_client(&server, "admin", "*").await;
     let id = credentials::add(&admin, json!({ "kind": "super", "scope": "*", "usedFor": "admin" })).await;
     let newer_schema = "alter table zookeeper_credential drop constraint zookeeper_credential_scheme_check;

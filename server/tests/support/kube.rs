@@ -33,6 +33,13 @@ pub fn server_kubeconfig() -> PathBuf {
     kubeconfig().with_file_name("panel.kubeconfig")
 }
 
+/// Returns a cluster called `test` whose kubeconfig doesn't exist, for tests that need only its name.
+///
+/// Connecting to a cluster takes over 60 requests, even if the namespace is empty.
+pub fn offline_cluster() -> ClusterConfig {
+    ClusterConfig { kubeconfig: Some(kubeconfig().with_file_name("missing.kubeconfig")), ..test_cluster() }
+}
+
 /// A namespace for one test, and a `Cluster` that watches it.
 pub struct TestNamespace {
     pub cluster: Arc<Cluster>,

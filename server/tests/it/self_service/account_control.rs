@@ -12,8 +12,9 @@ use sqlx::{Executor, PgPool, migrate::Migrator};
 use crate::support::{
     actor,
     environment::repository,
+    kube::offline_cluster,
     postgres::TestDatabase,
-    test_server::{PASSWORD, empty_namespace, signed_in_to},
+    test_server::{PASSWORD, signed_in_to},
 };
 
 async fn controllers(database: &TestDatabase, name: &str) -> Vec<String> {
@@ -23,7 +24,7 @@ async fn controllers(database: &TestDatabase, name: &str) -> Vec<String> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn control_lasts_until_password_and_tokens_are_replaced() {
-    let (server, database) = signed_in_to(empty_namespace()).await;
+    let (server, database) = signed_in_to(offline_cluster()).await;
     let services = &server.app.services;
     let account = |name: &str, kind: &str| AccountForm { name: name.into(), kind: kind.into(), role: "admin".into(), scope: "*".into() };
     let token =

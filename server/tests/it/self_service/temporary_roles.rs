@@ -13,6 +13,7 @@ use sqlx::AssertSqlSafe;
 use crate::support::{
     actor,
     events::Events,
+    kube::offline_cluster,
     postgres::TestDatabase,
     shell::Shell,
     test_server::{TestServer, empty_namespace, shared_ensemble_path, shared_namespace, signed_in_to},
@@ -53,7 +54,7 @@ async fn role_expires_on_open_stream_without_postgres() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn temporary_admin_cannot_outlast_the_role() {
-    let (server, database) = signed_in_to(empty_namespace()).await;
+    let (server, database) = signed_in_to(offline_cluster()).await;
     let services = &server.app.services;
     let admin = actor::admin("admin");
     let mei = signed_in_user(&server, "mei", "", "").await.id;
@@ -87,7 +88,7 @@ async fn temporary_admin_cannot_outlast_the_role() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn older_builds_see_neither_temporary_roles_nor_approvers() {
-    let (server, database) = signed_in_to(empty_namespace()).await;
+    let (server, database) = signed_in_to(offline_cluster()).await;
     let mei = signed_in_user(&server, "mei", "approver", "*").await.id;
     server.app.services.add_binding(&actor::admin("admin"), &mei, &for_an_hour("operator")).await.unwrap();
     for view in ["role_binding", "account_binding", "account_role"] {
