@@ -6,12 +6,15 @@ use kube::api::ListParams;
 use menagerie_core::config::Config;
 use menagerie_model::{
     EnsembleName,
+    access::Scope,
     action::{
         ActionKind,
         setting::{ConfigureForm, SettingInput, SettingKey},
     },
     operation::{Operation, OperationState},
     plan::{GuardFact, Intent, Unverified},
+    policy::{Policy, Timing},
+    timestamp::DAY,
     znode::ZnodeQuery,
 };
 use menagerie_service::Services;
@@ -31,6 +34,15 @@ use crate::{
 
 async fn plan_blocker(services: &Services, name: &EnsembleName, intent: &Intent) -> Option<GuardFact> {
     services.plan(&admin(), name, intent).await.expect("a plan").blocker().cloned()
+}
+
+/// Freezes the ensemble until tomorrow, and asserts that an ordinary change would have to wait.
+pub async fn freeze(services: &Services, name: &EnsembleName) {
+    let period = format!("2000-01-01..{}", services.clock.now().plus_ms(DAY).to_datetime().date());
+    let policy = Policy { freezes: vec![period.parse().unwrap()], ..Policy::new(Scope::Ensemble(name.clone())) };
+    services.save_policy(&admin(), policy, None, "").await.unwrap();
+    let restart = services.plan(&admin(), name, &Intent::RESTART).await.unwrap();
+    assert_ne!(restart.policy.unwrap().timing(), Timing::Open);
 }
 
 /// Runs the repair that the failed operation's page offers, and asserts that it replaces only the failed member's pod.
@@ -144,6 +156,8 @@ async fn repair_restores_settings_after_failed_change() {
         panic!("the operation still locks the ensemble: {}", describe_operation(&failed));
     }
 
+    // A repair never waits for the end of a freeze.
+    freeze(services, &name).await;
     repair_and_verify(services, &ensemble, &failed, failed_ordinal.expect("a member")).await;
     drop(partitions);
     let page = services.get_settings(&admin(), &name).await.expect("the settings");

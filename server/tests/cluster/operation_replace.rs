@@ -13,6 +13,7 @@ use serde_json::json;
 
 use crate::{
     driver_pravega,
+    operation_repair::freeze,
     support::{
         creation::create,
         ensemble::{EnsembleOptions, TestEnsemble},
@@ -136,6 +137,8 @@ async fn replace_renews_both_volumes_of_a_member() {
     let before = log_claims().await;
     corrupt_member(&ensemble, "zk-1");
     wait_until_lost(services, &name, 2).await;
+    // A replacement never waits for the end of a freeze.
+    freeze(services, &name).await;
     replace_and_verify(services, &ensemble, 2, "data-zk-1, log-zk-1", Quorum { voters: 3, serving: 3 }).await;
     let after = log_claims().await;
     assert!(after[0] == before[0] && after[1] != before[1], "{before:?} became {after:?}");
