@@ -1,9 +1,10 @@
-//! Bulk changes on three standalone servers, each in a namespace of its own.
+//! Bulk changes on ensembles of one member.
 
 use futures::future::join_all;
 use menagerie_model::{
-    Operation,
+    EnsembleName, Operation,
     access::Scope,
+    action::create::CreateForm,
     bulk::{
         BulkChange,
         ItemState::{self, Cancelled, Failed, Outdated, Running, Succeeded, Waiting},
@@ -12,18 +13,25 @@ use menagerie_model::{
     plan::Intent,
     policy::{Policy, PolicyAction, Rule},
     request::{Cause, ChangeRequest, RequestAction, RequestState},
-    timestamp::DAY,
 };
 use menagerie_store::Store;
 use serde_json::json;
 use uuid::Uuid;
 
-use crate::support::{
-    ensemble::TestEnsemble,
-    operations::{admin, wait_for_plan, wait_until, wait_until_healthy},
-    process::ServerProcess,
-    test_server::{TestServer, signed_in, test_cluster},
-    users::{ApiClient, api_client, signed_in_user},
+use crate::{
+    operation_configure::reported_values,
+    operation_repair::freeze,
+    operation_upgrade::{server_config, versions},
+    support::{
+        creation::{create_from_form, form},
+        ensemble::TestEnsemble,
+        operations::{admin, assert_succeeded, wait_for_plan, wait_until, wait_until_healthy},
+        postgres::TestDatabase,
+        process::ServerProcess,
+        shell::Shell,
+        test_server::{TestServer, signed_in, test_cluster},
+        users::{ApiClient, api_client, signed_in_user},
+    },
 };
 
 async fn three_ensembles(server: &TestServer) -> Vec<TestEnsemble> {
@@ -64,8 +72,19 @@ impl Bulk {
         self.store.find_operation(self.change().await.items[index].operation.as_ref().unwrap()).await.unwrap().unwrap()
     }
 
-    async fn control(&self, client: &ApiClient, control: &str) -> u16 {
-        client.post(&format!("/requests/{}/{control}", self.id), &json!({})).await.0
+    async fn control(&self, shell: &Shell, control: &str) {
+        let (code, output) = shell.run(&["bulk", control, &self.id.to_string()]).await;
+        assert_eq!(code, 0, "{control}: {output}");
+    }
+
+    /// Asserts that the progress page has this text, and exactly these buttons.
+    async fn assert_page(&self, server: &TestServer, text: &str, buttons: [&str; 2]) {
+        let path = format!("/requests/{}", self.id);
+        let page = server.get(&path).await.text().await.unwrap();
+        assert!(page.contains(text), "{text}: {page}");
+        for control in ["pause", "continue", "abort"] {
+            assert_eq!(page.contains(&format!("action=\"{path}/{control}\"")), buttons.contains(&control), "{control}: {page}");
+        }
     }
 
     async fn wait_for(&self, states: [ItemState; 3]) -> RequestState {
@@ -124,12 +143,45 @@ async fn approved_bulk_restart_survives_killed_replica() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn command_upgrades_and_configures_ensembles_together() {
+    let database = TestDatabase::new().await;
+    let home = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(server_config(&database.url(), &home)).await;
+    server.sign_in().await;
+    let services = &server.app.services;
+    let names = ["current", "old"].map(|name| EnsembleName::new("test", home.namespace.clone(), name));
+    let forms = [form(&names[0], 1), CreateForm { version: "3.8.6".into(), ..form(&names[1], 1) }];
+    for operation in join_all(forms.iter().map(|form| create_from_form(services, form, "StatefulSet"))).await {
+        assert_succeeded(&operation);
+    }
+    let shell = Shell::new(&server.url, &api_client(&server, "admin", "*").await.secret);
+    let change_both = async |change: &str| {
+        for name in &names {
+            wait_until_healthy(services, name).await;
+            wait_for_plan(services, name, &Intent::RESTART).await;
+        }
+        let line = format!("bulk {change} {} {} --reason CHG-1 --wait --timeout 360", names[0], names[1]);
+        let (code, output) = shell.run(&line.split(' ').collect::<Vec<_>>()).await;
+        assert_eq!(code, 0, "{change}: {output}");
+    };
+
+    let before = home.pod_uids().await;
+    change_both("upgrade --to 3.9.4").await;
+    assert_eq!(versions(services, &names[1]), ["3.9.4"]);
+    assert_eq!(home.pod_uids().await[0], before[0], "an ensemble that has the version is left out");
+
+    change_both("configure --set maxClientCnxns=77").await;
+    assert_eq!(reported_values(&home, "max_client_cnxns").await, [json!(77), json!(77)]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn pause_freeze_failure_and_new_rule_hold_ensembles_back() {
     let (server, database) = signed_in().await;
     let services = &server.app.services;
     let ensembles = three_ensembles(&server).await;
     let untouched = ensembles[1].pod_uids().await;
     let client = api_client(&server, "operator", "*").await;
+    let shell = Shell::new(&server.url, &client.secret);
     let start = async || {
         let bulk = Bulk::restart(&server, &client, &database.store, &ensembles).await;
         bulk.wait_for([Running, Waiting, Waiting]).await;
@@ -139,16 +191,19 @@ async fn pause_freeze_failure_and_new_rule_hold_ensembles_back() {
 
     // A pause holds back both, and a freeze only its own ensemble.
     let bulk = start().await;
-    assert_eq!([bulk.control(&client, "pause").await, bulk.control(&client, "pause").await], [200, 409]);
+    bulk.control(&shell, "pause").await;
+    assert_eq!(client.post(&format!("/requests/{}/pause", bulk.id), &json!({})).await.0, 409);
     bulk.wait_for([Succeeded, Waiting, Waiting]).await;
     services.advance_request(bulk.id).await.unwrap();
     assert_eq!(bulk.change().await.count(Waiting), 2);
-    let freeze = format!("2000-01-01..{}", services.clock.now().plus_ms(DAY).to_datetime().date());
-    services.save_policy(&admin(), Policy { freezes: vec![freeze.parse().unwrap()], ..second.clone() }, None, "").await.unwrap();
-    assert_eq!(bulk.control(&client, "continue").await, 200);
+    bulk.assert_page(&server, "1 of 3 done", ["continue", "abort"]).await;
+    freeze(services, &ensembles[1].name()).await;
+    bulk.control(&shell, "continue").await;
     bulk.wait_for([Succeeded, Waiting, Running]).await;
     assert!(matches!(bulk.change().await.items[1].cause, Some(Cause::OutsideWindow { until: Some(_) })));
-    assert_eq!(bulk.control(&client, "abort").await, 200);
+    let running = format!("/operations/{}", bulk.operation(2).await.row.id.0);
+    bulk.assert_page(&server, &running, ["pause", "abort"]).await;
+    bulk.control(&shell, "abort").await;
     assert_eq!(bulk.wait_for([Succeeded, Cancelled, Succeeded]).await, RequestState::Withdrawn);
 
     // A canary that doesn't succeed ends the change.

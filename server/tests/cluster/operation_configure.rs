@@ -63,7 +63,7 @@ async fn zoo_cfg(ensemble: &TestEnsemble) -> String {
 }
 
 /// Returns the value that each member reports for a setting.
-async fn reported_values(ensemble: &TestEnsemble, key: &str) -> Vec<Value> {
+pub async fn reported_values(ensemble: &TestEnsemble, key: &str) -> Vec<Value> {
     let mut values = Vec::new();
     for pod in ensemble.pods().list(&ListParams::default()).await.expect("the pods") {
         let ip = pod.status.and_then(|status| status.pod_ip).expect("a pod IP");
