@@ -50,9 +50,12 @@ async fn every_replica_follows_an_added_and_removed_cluster() {
     let body = connection(&server_kubeconfig(), &namespace);
     let has_ensembles = |replica: &TestServer| replica.app.services.state.names().iter().any(|name: &EnsembleName| name.cluster == "gamma");
 
+    let field = |key: &'static str| (key, body[key].as_str().unwrap());
+    let form = [("name", "gamma"), field("server"), field("certificateAuthority"), field("token"), field("namespace")];
+    assert_eq!(TestServer::location(&server.post("/clusters", &form).await), "/clusters");
+    server.wait_until("both replicas show its ensemble", async || has_ensembles(&server) && has_ensembles(&other)).await;
     let (status, saved) = save(&admin, &body).await;
     assert_eq!(status, 200, "{saved}");
-    server.wait_until("both replicas show its ensemble", async || has_ensembles(&server) && has_ensembles(&other)).await;
     assert_eq!(save(&admin, &saved).await, (200, saved.clone()));
     let audit = admin.get("/audit?action=set_cluster").await.1;
     assert_eq!(audit["items"].as_array().unwrap().len(), 1, "saving it unchanged records nothing");
@@ -76,6 +79,28 @@ async fn every_replica_follows_an_added_and_removed_cluster() {
     assert_eq!(admin.request("DELETE", &format!("{PATH}?dryRun=true")).send().await.unwrap().status(), 400);
     assert_eq!(shell.run(&["clusters", "remove", "gamma"]).await.0, 0);
     server.wait_until("both replicas have dropped its ensemble", async || !has_ensembles(&server) && !has_ensembles(&other)).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn command_prints_manifest_and_adds_cluster() {
+    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let shell = Shell::new(&server.url, &api_client(&server, "admin", "*").await.secret);
+    let manifest = menagerie_kubernetes::added::access_manifest(true);
+    assert_eq!(shell.run(&["clusters", "manifest", "--read-only"]).await, (0, manifest));
+
+    let body = connection(&server_kubeconfig(), "default");
+    let address = body["server"].as_str().unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let [authority, token] = ["certificateAuthority", "token"].map(|key| {
+        let path = folder.path().join(key);
+        std::fs::write(&path, format!("{}\n", body[key].as_str().unwrap())).unwrap();
+        path.display().to_string()
+    });
+    let set = ["clusters", "set", "gamma", address, "--ca-file", &authority, "--cluster-token-file", &token, "--namespace", "default"];
+    let (code, output) = shell.run(&set).await;
+    assert_eq!(code, 0, "{output}");
+    let (_, list) = shell.run(&["clusters", "list"]).await;
+    assert!(list.lines().any(|line| line.split_whitespace().eq(["gamma", "console", address, "default"])), "{list}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

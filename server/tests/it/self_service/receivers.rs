@@ -24,6 +24,7 @@ use crate::{
         operations::{self, wait_until},
         postgres::TestDatabase,
         receivers::{SECRET, Webhook, notice, receiver},
+        shell::Shell,
         test_server::{TestServer, config, empty_namespace, signed_in_to},
         users::{ApiClient, api_client, status_and_json},
     },
@@ -151,6 +152,40 @@ async fn operator_manages_alerts_but_cannot_divert_overrides() {
         assert_eq!(put(&operator, "pager", &webhook(url, "test/orders", &["alerts"])).await.0, 200);
     }
     assert_eq!(delete(&operator, "/alert-receivers/pager").await, 204);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn command_manages_hosts_and_receivers() {
+    let hook = Webhook::start(200).await;
+    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let admin = api_client(&server, "admin", "*").await;
+    let shell = Shell::new(&server.url, &admin.secret);
+    let folder = tempfile::tempdir().unwrap();
+    let [url, secret] = [("url", hook.url.as_str()), ("secret", SECRET)].map(|(name, text)| {
+        let path = folder.path().join(name);
+        std::fs::write(&path, format!("{text}\n")).unwrap();
+        path.display().to_string()
+    });
+    let host = host(&hook.url);
+    let set = ["set", "chat", "--scope=test/orders", "--kind=webhook", "--topics=requests", "--url-file", &url, "--secret-file", &secret];
+    let steps: [(&[&str], i32, &str); 10] = [
+        (&["allow-host", host, "--internal"], 0, host),
+        (&["hosts"], 0, host),
+        (&set, 0, "chat"),
+        (&["get", "chat"], 0, "test/orders"),
+        (&["list"], 0, "chat"),
+        (&["test", "chat"], 0, "delivered"),
+        (&["deliveries"], 0, "delivered"),
+        (&["remove-host", host], 0, ""),
+        (&["test", "chat"], 1, "no longer allowed"),
+        (&["remove", "chat"], 0, ""),
+    ];
+    for (arguments, expected_code, expected_text) in steps {
+        let (code, output) = shell.run(&[&["receivers"], arguments].concat()).await;
+        assert!(code == expected_code && output.contains(expected_text), "{arguments:?} exited with {code}: {output}");
+    }
+    assert_eq!(hook.requests().len(), 1);
+    assert!(items(&admin, "/alert-receivers").await.is_empty());
 }
 
 #[tokio::test]
