@@ -7,7 +7,7 @@ mod second_person;
 use futures::future::join_all;
 use menagerie_core::context::RequestContext;
 use menagerie_model::{
-    Role,
+    EnsembleName, Role,
     access::{AccountForm, AccountId, Binding, TokenForm},
     action::ActionKind,
     plan::GuardFact,
@@ -24,6 +24,7 @@ use crate::support::{
     ensemble::TestEnsemble,
     operations::{admin, get_operation},
     postgres::TestDatabase,
+    shell::Shell,
     test_server::{TestServer, config, signed_in_to, test_cluster},
     users::{ApiClient, status_and_json},
 };
@@ -85,6 +86,22 @@ impl Team {
     fn creation(&self, name: &str) -> Value {
         json!({"cluster": "test", "namespace": self.home.namespace, "name": name, "members": 1, "version": "3.9.4",
             "cpu": "20m", "memory": "256Mi", "heapMb": 96, "storage": "100Mi", "reason": "a new service"})
+    }
+
+    /// Adds an ensemble whose pod no node takes, so no member ever reports its clients.
+    async fn unschedulable_ensemble(&self) -> EnsembleName {
+        let labels = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk"});
+        let container = json!({"name": "zookeeper", "image": "zookeeper:3.9.4",
+            "ports": [{"containerPort": 2181}, {"containerPort": 2888}, {"containerPort": 3888}]});
+        let set = json!({"metadata": {"name": "zk", "labels": labels}, "spec": {
+            "replicas": 1, "serviceName": "zk", "selector": {"matchLabels": labels},
+            "template": {"metadata": {"labels": labels}, "spec": {"nodeSelector": {"pool": "none"}, "containers": [container]}},
+        }});
+        self.home.stateful_sets().create(&Default::default(), &serde_json::from_value(set).unwrap()).await.unwrap();
+        let name = self.home.name();
+        let has_pod = async || !self.home.pod_uids().await.is_empty() && self.server.app.services.state.statuses.find(&name).is_some();
+        self.server.wait_until("the ensemble is discovered", has_pod).await;
+        name
     }
 
     fn in_days(&self, days: i64) -> String {
@@ -315,18 +332,7 @@ async fn scheduled_deletion_waits_while_clients_are_uncounted() {
     let team = Team::new().await;
     let services = &team.server.app.services;
     let mei = team.person("mei", "operator").await;
-    // No node takes the pod, so no member ever reports its clients.
-    let labels = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk"});
-    let container = json!({"name": "zookeeper", "image": "zookeeper:3.9.4",
-        "ports": [{"containerPort": 2181}, {"containerPort": 2888}, {"containerPort": 3888}]});
-    let set = json!({"metadata": {"name": "zk", "labels": labels}, "spec": {
-        "replicas": 1, "serviceName": "zk", "selector": {"matchLabels": labels},
-        "template": {"metadata": {"labels": labels}, "spec": {"nodeSelector": {"pool": "none"}, "containers": [container]}},
-    }});
-    team.home.stateful_sets().create(&Default::default(), &serde_json::from_value(set).unwrap()).await.unwrap();
-    let name = team.home.name();
-    let has_pod = async || !team.home.pod_uids().await.is_empty() && services.state.statuses.find(&name).is_some();
-    team.server.wait_until("the ensemble is discovered", has_pod).await;
+    let name = team.unschedulable_ensemble().await;
 
     let path = format!("/ensembles/{name}/delete?startAt={}", team.in_days(1));
     let (status, request) = mei.api.post(&path, &json!({"volumes": true, "reason": "unused"})).await;
@@ -339,6 +345,47 @@ async fn scheduled_deletion_waits_while_clients_are_uncounted() {
 
     assert_eq!(mei.decide("override", id).await, "ok");
     assert_eq!(team.outcome(id).await, (RequestState::Started, ""));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn request_approved_by_command_starts_once_its_window_is_open() {
+    let team = Team::new().await;
+    let services = &team.server.app.services;
+    let (mei, lin) = tokio::join!(team.person("mei", "operator"), team.person("lin", "approver"));
+    let name = team.unschedulable_ensemble().await;
+    let set_window = async |days: &str| {
+        let policy = Policy {
+            rules: [(ActionKind::Delete.into(), Rule::NeedsApproval)].into(),
+            windows: vec![format!("{days} 00:00-24:00").parse().unwrap()],
+            ..Policy::new(team.scope.parse().unwrap())
+        };
+        services.save_policy(&admin(), policy, None, "a test wants it").await.unwrap();
+    };
+    let shell = Shell::new(&team.server.url, &lin.api.secret);
+    let file_and_decide = async |decision: &str| {
+        let path = format!("/ensembles/{name}/delete?startAt=window");
+        let (status, request) = mei.api.post(&path, &json!({"volumes": true, "reason": "unused"})).await;
+        assert_eq!(status, 202, "{request}");
+        let id = request["id"].as_str().unwrap();
+        let (code, output) = shell.run(&["requests", decision, id, "--reason", "CHG-1"]).await;
+        assert_eq!(code, 0, "{output}");
+        RequestId(id.into())
+    };
+    let opening = services.clock.now().plus_ms(2 * DAY).to_datetime().date().midnight().assume_utc();
+    set_window(&opening.weekday().to_string()).await;
+    let declined = file_and_decide("decline").await;
+    assert_eq!(team.outcome(&declined.0).await.0, RequestState::Declined);
+
+    let id = file_and_decide("approve").await;
+    services.advance_request(id.0.parse().unwrap()).await.unwrap();
+    let waiting = services.find_request(&mei.cx, &id).await.unwrap();
+    assert_eq!((waiting.state, waiting.cause), (RequestState::Approved, Some(Cause::OutsideWindow { until: Some(opening.into()) })));
+
+    set_window("Mon-Sun").await;
+    // The next attempt would be in a minute.
+    services.advance_request(id.0.parse().unwrap()).await.unwrap();
+    assert_eq!(team.outcome(&id.0).await, (RequestState::Started, ""));
+    assert_eq!(team.count("select count(*) from operation").await, 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
