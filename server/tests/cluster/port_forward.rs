@@ -92,7 +92,7 @@ async fn import_usage_and_restore_can_be_retried_after_disconnect() {
 #[tokio::test(flavor = "multi_thread")]
 async fn members_are_polled_through_port_forward() {
     let name = ensemble_name(Members::shared().await);
-    let reader = Reader::start(Route::PortForward).await;
+    let reader = Reader::start(Members::shared().await, Route::PortForward).await;
     let (status, _) =
         reader.wait_for_status(&name, "all serve", |status| status.health == Health::Healthy && status.data_size.is_some()).await;
     assert_eq!(status.members.iter().filter(|member| member.state == MemberState::Leader).count(), 1);

@@ -45,7 +45,7 @@ async fn hidden_ensembles_are_not_listed_or_counted() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn removing_binding_updates_open_stream() {
-    let (server, _database) = signed_in().await;
+    let (server, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let shared = Members::shared().await;
     let scope = format!("test/{}", shared.namespace);
     shared_ensemble_path(&server).await;

@@ -5,7 +5,7 @@ use reqwest::{Client, redirect::Policy};
 use crate::support::{
     postgres::TestDatabase,
     process::ServerProcess,
-    test_server::{TestServer, client_builder, test_cluster},
+    test_server::{TestServer, client_builder, empty_namespace},
 };
 
 const PASSWORD: &str = "0123456789012";
@@ -23,7 +23,8 @@ async fn all_urls_start_with_base_path() {
         ("MENAGERIE_FIRST_ADMIN__NAME", "mei"),
         ("MENAGERIE_FIRST_ADMIN__PASSWORD", PASSWORD),
     ];
-    let server = ServerProcess::start_with_env(&database.url(), &test_cluster(), &variables.map(|(name, value)| (name, value.to_owned())));
+    let server =
+        ServerProcess::start_with_env(&database.url(), &empty_namespace(), &variables.map(|(name, value)| (name, value.to_owned())));
     let address = server.address().await;
     let client = client_builder().cookie_store(true).redirect(Policy::none()).build().unwrap();
     for proxy in [format!("http://{address}/a/menagerie"), format!("http://{address}")] {

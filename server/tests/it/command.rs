@@ -10,14 +10,14 @@ use crate::support::{
     operations::{wait_for_plan, wait_until_healthy},
     postgres::TestDatabase,
     shell::Shell,
-    test_server::{TestServer, config, signed_in, signed_in_to, test_cluster},
+    test_server::{TestServer, config, signed_in_to, test_cluster},
     users::api_client,
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn cli_prints_tables_or_json_and_sets_exit_code() {
     let shared = Members::shared().await;
-    let (server, _database) = signed_in().await;
+    let (server, _database) = signed_in_to(shared.cluster()).await;
     let name = format!("test/{}/zk", shared.namespace);
     let shell = Shell::new(&server.url, &api_client(&server, "viewer", &format!("test/{}", shared.namespace)).await.secret);
     server
@@ -98,7 +98,7 @@ async fn cli_plans_confirms_and_waits_for_operation() {
 async fn watch_prints_changes_until_server_stops() {
     let shared = Members::shared().await;
     let database = TestDatabase::new().await;
-    let server = TestServer::start(config(&database.url(), vec![test_cluster()])).await;
+    let server = TestServer::start(config(&database.url(), vec![shared.cluster()])).await;
     server.sign_in().await;
     let token = api_client(&server, "viewer", &format!("test/{}", shared.namespace)).await.secret;
     let mut table = Shell::new(&server.url, &token).spawn(&["ensembles", "watch"]);

@@ -9,7 +9,7 @@ use crate::support::{
     kube::offline_cluster,
     members::Members,
     postgres::TestDatabase,
-    test_server::{TestServer, config, shared_ensemble_path, test_cluster},
+    test_server::{TestServer, config, shared_ensemble_path},
 };
 
 /// Returns the multi-word strings of the English catalogue that have no placeholders.
@@ -37,7 +37,7 @@ async fn get_page(server: &TestServer, path: &str, accept_language: &str, cookie
 async fn every_page_is_fully_translated_to_chinese() {
     let shared = Members::shared().await;
     let database = TestDatabase::new().await;
-    let server = TestServer::start(config(&database.url(), vec![test_cluster()])).await;
+    let server = TestServer::start(config(&database.url(), vec![shared.cluster()])).await;
     server.sign_in().await;
     shared_ensemble_path(&server).await;
     let sentences = english_sentences();

@@ -28,7 +28,7 @@ fn pod_in_state(status: &EnsembleStatus, state: MemberState) -> String {
 async fn status_tracks_pod_loss_and_recovery() {
     let members = Members::start("kill", 3, "3.9.4").await;
     let name = ensemble_name(&members);
-    let reader = Reader::start(Route::Auto).await;
+    let reader = Reader::start(&members, Route::Auto).await;
     // A member may briefly count a connection that has just closed. If probes counted as clients, the count would never reach zero.
     let is_polled_and_idle = |status: &EnsembleStatus| status.data_size.is_some() && status.clients == Some(0);
     let (healthy, _) = reader
@@ -86,7 +86,7 @@ async fn znode_children_are_paginated() {
     client.create("/blob", &vec![0xfe; 1_000_000], &options).await.unwrap();
 
     let name = ensemble_name(&members);
-    let reader = Reader::start(Route::Auto).await;
+    let reader = Reader::start(&members, Route::Auto).await;
     reader.wait_for_status(&name, "the ensemble is serving", |status| status.health == Health::Healthy).await;
     let first = reader.znode(&name, |query| query.path = "/solr/docs".into()).await.unwrap();
     let last = &first.levels[2];

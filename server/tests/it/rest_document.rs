@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::support::{
     kube::offline_cluster,
     postgres::TestDatabase,
-    test_server::{TestServer, config, test_cluster},
+    test_server::{TestServer, config, empty_namespace},
     users::api_client,
 };
 
@@ -162,7 +162,7 @@ fn assert_matches_schema(document: &Value, schema: &Value, value: &Value, locati
 #[tokio::test(flavor = "multi_thread")]
 async fn operations_require_auth_and_return_documented_statuses() {
     let database = TestDatabase::new().await;
-    let server = TestServer::start(config(&database.url(), vec![test_cluster()])).await;
+    let server = TestServer::start(config(&database.url(), vec![empty_namespace()])).await;
     server.sign_in().await;
     let admin = api_client(&server, "admin", "*").await;
     let anonymous = reqwest::Client::new();

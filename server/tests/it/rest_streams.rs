@@ -66,7 +66,7 @@ async fn stream_sends_snapshot_then_resumes_with_changes() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn stream_follows_permission_changes() {
-    let (server, _database) = signed_in().await;
+    let (server, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let url = shared_ensemble_path(&server).await;
     let scope = url.trim_start_matches("/ensembles/").trim_end_matches("/zk").to_owned();
     let services = &server.app.services;

@@ -9,7 +9,7 @@ use sqlx::Executor;
 use crate::support::{
     members::Members,
     operations::wait_until,
-    test_server::{client_builder, shared_ensemble_path, signed_in, signed_in_to},
+    test_server::{client_builder, shared_ensemble_path, signed_in_to},
     users::api_client,
 };
 
@@ -52,7 +52,7 @@ async fn status_link_is_public_until_revoked_or_expired() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn what_if_uses_real_pods_and_respects_scope() {
-    let (server, _database) = signed_in().await;
+    let (server, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let ensemble = shared_ensemble_path(&server).await;
     let namespace = &Members::shared().await.namespace;
     let viewer = api_client(&server, "viewer", &format!("test/{namespace}")).await;

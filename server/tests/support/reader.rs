@@ -15,11 +15,7 @@ use tokio_util::{
     task::TaskTracker,
 };
 
-use super::{
-    actor,
-    members::Members,
-    test_server::{config, test_cluster},
-};
+use super::{actor, members::Members, test_server::config};
 
 pub struct Reader {
     pub app: Server,
@@ -27,8 +23,8 @@ pub struct Reader {
 }
 
 impl Reader {
-    pub async fn start(route: Route) -> Self {
-        let mut cluster = test_cluster();
+    pub async fn start(members: &Members, route: Route) -> Self {
+        let mut cluster = members.cluster();
         cluster.route = route;
         let stop = CancellationToken::new();
         let app = server::build(config("postgres:///nowhere?host=/nonexistent", vec![cluster]), &TaskTracker::new(), &stop).unwrap();
