@@ -7,9 +7,10 @@ use zookeeper_client::{Acls, CreateMode};
 
 use crate::support::{
     ensemble::TestEnsemble,
-    members::connector,
+    members::{Members, connector},
     operations::{wait_for_plan, wait_until_healthy},
     postgres::TestDatabase,
+    reader::ensemble_name,
     test_server::{TestServer, config, test_cluster},
 };
 
@@ -160,9 +161,9 @@ async fn unreachable_cluster_does_not_affect_others() {
          clusters: [{name: c, cluster: {server: 'https://127.0.0.1:1'}}], users: [{name: u, user: {token: none}}]}";
     std::fs::write(kubeconfig_file.path(), kubeconfig).unwrap();
     let unreachable = ClusterConfig { name: "silent".into(), kubeconfig: Some(kubeconfig_file.path().into()), ..test_cluster() };
-    let (server, _database) = start_server(vec![test_cluster(), unreachable]).await;
-    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    wait_until_healthy(&server.app.services, &ensemble.name()).await;
+    let ensemble = Members::shared().await;
+    let (server, _database) = start_server(vec![ensemble.cluster(), unreachable]).await;
+    wait_until_healthy(&server.app.services, &ensemble_name(ensemble)).await;
 
     let fleet = body_text(server.get("/").await).await;
     assert!(fleet.contains(&ensemble.namespace), "the other cluster's ensembles are listed");

@@ -15,9 +15,11 @@ use crate::support::{
     identity::{Identity, changed_kubeconfig, direct_cluster},
     kube::{TestNamespace, server_kubeconfig, watch_cluster},
     kube_audit::AuditedRequest,
+    members::Members,
     operations::{admin, wait_until, wait_until_healthy},
     postgres::TestDatabase,
     process::{OlderApiServer, older_api_kubeconfig},
+    reader::ensemble_name,
     test_server::{TestServer, config, test_cluster},
 };
 
@@ -87,12 +89,13 @@ async fn read_only_server_reports_missing_permissions() {
 #[tokio::test(flavor = "multi_thread")]
 async fn forbidden_kinds_are_reported_on_pages() {
     let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let reader = Identity::new(&ensemble.client, &ensemble.namespace).await.with_partial_read().await;
+    let name = ensemble_name(Members::shared().await);
+    let home = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let reader = Identity::new(&home.client, &home.namespace).await.with_partial_read().await;
     let server = TestServer::start(config(&database.url(), vec![direct_cluster(&reader)])).await;
-    wait_until_healthy(&server.app.services, &ensemble.name()).await;
+    wait_until_healthy(&server.app.services, &name).await;
     server.sign_in().await;
-    let url = format!("/ensembles/test/{}/zk", ensemble.namespace);
+    let url = format!("/ensembles/test/{}/zk", name.namespace);
     let english = "Menagerie lacks permission to watch poddisruptionbudgets.policy, watch nodes and watch events on test.";
     let chinese = "Menagerie 在 test 上没有权限：watch poddisruptionbudgets.policy、watch nodes 和 watch events。";
     for path in ["/", &url] {
@@ -103,7 +106,7 @@ async fn forbidden_kinds_are_reported_on_pages() {
     let cluster_note = "missing permissions: watch poddisruptionbudgets.policy, watch nodes and watch events";
     assert!(get_page(&server, "/operations", "en").await.contains(cluster_note), "the note appears next to the cluster on every page");
     // If nodes can't be read, the plan warns instead of rejecting the selector.
-    let form = CreateForm { node_selector: "disk=none-has-it".into(), name: "zk-new".into(), ..form(&ensemble.name(), 1) };
+    let form = CreateForm { node_selector: "disk=none-has-it".into(), name: "zk-new".into(), ..form(&home.name(), 1) };
     let plan = server.app.services.plan_creation(&admin(), &form).await.unwrap();
     assert!(plan.guards.contains(&Guard::warns(GuardFact::NodesNotSeen)), "{:?}", plan.guards);
     reader.remove().await;

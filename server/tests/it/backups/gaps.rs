@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use menagerie_core::config::ClusterConfig;
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -23,10 +24,19 @@ struct Source {
 
 impl Source {
     async fn start(tree: &[&str], options: &EnsembleOptions) -> Self {
+        Self::start_watching(tree, options, |_| test_cluster()).await
+    }
+
+    /// Starts a source whose server sees no other ensemble.
+    async fn start_alone(tree: &[&str]) -> Self {
+        Self::start_watching(tree, &EnsembleOptions::default(), TestEnsemble::cluster).await
+    }
+
+    async fn start_watching(tree: &[&str], options: &EnsembleOptions, cluster: fn(&TestEnsemble) -> ClusterConfig) -> Self {
         let database = TestDatabase::new().await;
         let folder = tempfile::tempdir().unwrap();
         let ensemble = TestEnsemble::with_options(&test_cluster(), 1, options).await;
-        let mut config = config(&database.url(), vec![test_cluster()]);
+        let mut config = config(&database.url(), vec![cluster(&ensemble)]);
         let ensembles = vec![ensemble.name().to_string().parse().unwrap()];
         config.backup =
             BackupConfig { folder: Some(folder.path().into()), keep: 1, every_hours: u16::MAX, ensembles, ..BackupConfig::default() };
@@ -72,7 +82,7 @@ impl Source {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn empty_backups_do_not_evict_last_with_data() {
-    let source = Source::start(&["for n in range(9): zk.create(f'/app/{n}', makepath=True)"], &EnsembleOptions::default()).await;
+    let source = Source::start_alone(&["for n in range(9): zk.create(f'/app/{n}', makepath=True)"]).await;
     let good = source.back_up().await;
     kazoo(&source.ensemble.client_address().await, "/", &["zk.delete('/app', recursive=True)"]).await;
     for _ in 0..3 {
@@ -223,11 +233,11 @@ async fn restore_excludes_target_that_requires_sign_in() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn refused_restore_does_not_resume_into_live_data() {
-    let source = Source::start(&["zk.create('/a')"], &EnsembleOptions::default()).await;
+    let source = Source::start_alone(&["zk.create('/a')"]).await;
     source.back_up().await;
-    let (target, into) = source.start_target().await;
-    let address = target.client_address().await;
-    kazoo(&address, "/", &["zk.set_acls('/', [make_acl('world', 'anyone', read=True, admin=True)])"]).await;
+    let into = source.ensemble.name().to_string();
+    let address = source.ensemble.client_address().await;
+    kazoo(&address, "/", &["zk.delete('/a')", "zk.set_acls('/', [make_acl('world', 'anyone', read=True, admin=True)])"]).await;
     assert_eq!(source.run_cli("restore", &[&into, "--reason", "x"]).await.0, 1);
     kazoo(&address, "/", &["zk.set_acls('/', [make_acl('world', 'anyone', all=True)])", "zk.create('/in-use')"]).await;
     let (code, output) = source.run_cli("restore", &[&into, "--reason", "x"]).await;
@@ -236,10 +246,11 @@ async fn refused_restore_does_not_resume_into_live_data() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn refused_restore_does_not_resume_after_concurrent_write() {
-    let source = Source::start(&["zk.create('/a')"], &EnsembleOptions::default()).await;
+    let source = Source::start_alone(&["zk.create('/a')"]).await;
     source.back_up().await;
-    let (target, into) = source.start_target().await;
-    let client = connector().connect(&target.client_address().await).await.unwrap();
+    let into = source.ensemble.name().to_string();
+    let client = connector().connect(&source.ensemble.client_address().await).await.unwrap();
+    client.delete("/a", None).await.unwrap();
     let open = Acls::anyone_all();
     let pool = source.database.pool.clone();
 

@@ -7,6 +7,7 @@ use serde_json::json;
 
 use crate::support::{
     ensemble::TestEnsemble,
+    members::{Members, connector},
     operations::{wait_for_plan, wait_until_healthy},
     postgres::TestDatabase,
     test_server::{TestServer, config, test_cluster},
@@ -31,16 +32,15 @@ async fn restart_warns_of_pod_resized_in_place() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn operator_record_is_created_and_then_corrected() {
-    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let database = TestDatabase::new().await;
-    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    wait_until_healthy(&server.app.services, &ensemble.name()).await;
-    let hosts = server.app.services.hosts_of(&ensemble.name()).await;
-    let address = hosts.hosts[0].address;
+    let address = Members::shared().await.addresses[0];
     let session = SuperUser::connect_anonymously(&[address]).await.unwrap();
-    let reader = zookeeper_client::Client::connect(&address.to_string()).await.unwrap();
+    let reader = connector().connect(&address.to_string()).await.unwrap();
     for (members, record) in [(3, b"CLUSTER_SIZE=3"), (5, b"CLUSTER_SIZE=5")] {
         session.record_size("zk", members).await.unwrap();
         assert_eq!(reader.get_data("/zookeeper-operator/zk").await.unwrap().0, record);
+    }
+    // The shared ensemble can outlive this run.
+    for path in ["/zookeeper-operator/zk", "/zookeeper-operator"] {
+        reader.delete(path, None).await.unwrap();
     }
 }

@@ -16,9 +16,10 @@ use zookeeper_client::{Acl, AuthId, Permission};
 use crate::support::{
     ensemble::TestEnsemble,
     environment::repository,
-    members::connector,
+    members::{Members, connector},
     operations::wait_until_healthy,
     postgres::TestDatabase,
+    reader::ensemble_name,
     shell::Shell,
     test_server::{TestServer, config, test_cluster},
     users::api_client,
@@ -50,21 +51,21 @@ async fn assert_matches_backup(ensemble: &TestEnsemble) {
 async fn released_backup_is_restored_from_the_archive() {
     let database = TestDatabase::new().await;
     let folder = tempfile::tempdir().unwrap();
-    let old = TestEnsemble::plain(&test_cluster(), 1).await;
+    let old = ensemble_name(Members::shared().await);
     let new = TestEnsemble::plain(&test_cluster(), 1).await;
-    place_backup(&database, folder.path(), &old.name()).await;
+    place_backup(&database, folder.path(), &old).await;
     let mut config = config(&database.url(), vec![test_cluster()]);
     // Match no ensemble, so that no new backup replaces the old one.
     let ensembles = vec!["test/none".parse().unwrap()];
     config.backup = BackupConfig { folder: Some(folder.path().into()), ensembles, ..BackupConfig::default() };
     let server = TestServer::start(config).await;
     server.sign_in().await;
-    for name in [old.name(), new.name()] {
+    for name in [old.clone(), new.name()] {
         wait_until_healthy(&server.app.services, &name).await;
     }
 
     let shell = Shell::new(&server.url, &api_client(&server, "admin", "*").await.secret);
-    let (code, output) = shell.run(&["znodes", "restore", &old.name().to_string(), &new.name().to_string(), "--reason", "test"]).await;
+    let (code, output) = shell.run(&["znodes", "restore", &old.to_string(), &new.name().to_string(), "--reason", "test"]).await;
     assert!(code == 0 && output.contains("has no sequence counters"), "{code} {output}");
     assert_matches_backup(&new).await;
 }
