@@ -53,6 +53,8 @@ serving_certificate() (
 )
 
 start_control_plane() {
+  # None of these needs a whole core. With more, Go wakes idle threads to look for work on every request.
+  local -x GOMAXPROCS=1
   mkdir -p "$RUN"/{etc,log,pki}
   apiserver_files
   serving_certificate 2>"$RUN/openssl.log"
