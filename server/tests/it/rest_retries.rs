@@ -6,13 +6,13 @@ use serde_json::{Value, json};
 use crate::support::{
     kube::offline_cluster,
     members::Members,
-    test_server::signed_in_to,
+    test_server::{signed_in_to, signed_in_with_full_pool},
     users::{api_client, status_and_json},
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn idempotency_key_is_bound_to_one_request() {
-    let (server, _database) = signed_in_to(offline_cluster()).await;
+    let (server, _database) = signed_in_with_full_pool(offline_cluster()).await;
     let admin = api_client(&server, "admin", "*").await;
     let add = |name: &str, key: &str| {
         admin.request("POST", "/people").header("idempotency-key", key).json(&json!({ "name": name, "kind": "service" })).send()

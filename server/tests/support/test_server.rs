@@ -5,7 +5,7 @@ use std::{net::SocketAddr, sync::Arc, time::Duration};
 use argon2::{Argon2, Params, PasswordHasher, password_hash::SaltString};
 use menagerie_core::{
     clock::Clock,
-    config::{ClusterConfig, Config, DEFAULT_DATABASE_CONNECTIONS, FirstAdminConfig, Route},
+    config::{ClusterConfig, Config, DEFAULT_DATABASE_CONNECTIONS, FirstAdminConfig, MIN_DATABASE_CONNECTIONS, Route},
 };
 use menagerie_model::EnsembleStatus;
 use reqwest::{Client, ClientBuilder, Response, StatusCode, cookie::Jar, redirect::Policy};
@@ -71,7 +71,8 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         metrics_listen: None,
         public_url: None,
         database_url: database_url.into(),
-        database_connections: DEFAULT_DATABASE_CONNECTIONS,
+        // Each connection starts a Postgres process with cold caches, which costs more than the queries of most tests.
+        database_connections: MIN_DATABASE_CONNECTIONS,
         site_root: None,
         clusters,
         first_admin: Some(FirstAdminConfig { name: "admin".into(), password_file: None, password: Some(PASSWORD.into()) }),
@@ -108,9 +109,18 @@ pub async fn signed_in() -> (TestServer, TestDatabase) {
 ///
 /// Prefer this, with a namespace, to [`signed_in`]: a server that watches all namespaces also polls the ensembles of every other test.
 pub async fn signed_in_to(cluster: ClusterConfig) -> (TestServer, TestDatabase) {
+    signed_in_with(vec![cluster], MIN_DATABASE_CONNECTIONS).await
+}
+
+/// Works like [`signed_in_to`], with the production pool. Tests of races need it, because a small pool would queue their transactions.
+pub async fn signed_in_with_full_pool(cluster: ClusterConfig) -> (TestServer, TestDatabase) {
+    signed_in_with(vec![cluster], DEFAULT_DATABASE_CONNECTIONS).await
+}
+
+async fn signed_in_with(clusters: Vec<ClusterConfig>, database_connections: u32) -> (TestServer, TestDatabase) {
     let database = TestDatabase::new().await;
     database.store.ensure_first_admin("admin", &cheap_password_hash(), Clock.now()).await.expect("an administrator");
-    let server = TestServer::start(config(&database.url(), vec![cluster])).await;
+    let server = TestServer::start(Config { database_connections, ..config(&database.url(), clusters) }).await;
     server.sign_in().await;
     (server, database)
 }

@@ -17,7 +17,7 @@ use crate::support::{
     operations::admin,
     process::{ServerProcess, free_address},
     shell::Shell,
-    test_server::{TestServer, empty_namespace, signed_in_to, test_cluster},
+    test_server::{TestServer, empty_namespace, signed_in_to, signed_in_with_full_pool, test_cluster},
     users::{api_client, signed_in_user},
 };
 
@@ -62,7 +62,7 @@ fn start_replica(server: &TestServer, database_url: &str) -> ServerProcess {
 async fn parallel_requests_fill_ceiling_exactly_although_a_replica_is_killed() {
     const CEILING: usize = 8;
     let team = TestEnsemble::empty_namespace(&test_cluster()).await;
-    let (server, database) = signed_in_to(team.cluster()).await;
+    let (server, database) = signed_in_with_full_pool(team.cluster()).await;
     save(&server, policy(&team.namespace, Ceilings { ensembles: Some(CEILING as u64), ..Ceilings::default() })).await;
     let survivor = api_client(&server, "operator", "*").await;
     let process = start_replica(&server, &database.url());

@@ -151,7 +151,9 @@ fn kind_of((status, body): (u16, Value)) -> String {
 #[tokio::test(flavor = "multi_thread")]
 async fn request_is_filed_on_opt_in_and_started_once_by_two_replicas() {
     let team = Team::new().await;
-    let replica = TestServer::start(config(&team.database.url(), vec![team.home.cluster()])).await;
+    let mut config = config(&team.database.url(), vec![team.home.cluster()]);
+    config.database_connections = menagerie_core::config::DEFAULT_DATABASE_CONNECTIONS;
+    let replica = TestServer::start(config).await;
     let (mei, lin) = tokio::join!(team.person("mei", "operator"), team.person("lin", "approver"));
     let (status, problem) = mei.api.post("/ensembles", &team.creation("zk")).await;
     assert_eq!((status, problem["kind"].as_str()), (409, Some("approval_required")));
