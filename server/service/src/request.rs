@@ -117,7 +117,10 @@ impl Services {
             of_requester.extend(&stored.controllers);
             let of_caller = self.controllers(cx.account()).await?;
             caller.shares_control = of_requester.iter().any(|account| of_caller.contains(account))
-                || self.store.may_have_kept_control(&of_requester, cx.account(), stored.request.requested_at).await?;
+                || self
+                    .store
+                    .may_have_kept_control(stored.requester.account, &of_requester, cx.account(), stored.request.requested_at)
+                    .await?;
         }
         Ok(caller)
     }

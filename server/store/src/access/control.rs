@@ -29,32 +29,37 @@ impl Store {
         Ok(rows.into_iter().map(|row| (row.id, row.name)).collect())
     }
 
-    /// Returns whether `approver` is disqualified because one of `requesters` once issued its password or a token, directly or through
+    /// Returns whether `approver` is disqualified because `requester` once issued its password or a token, directly or through
     /// further accounts. A later change of the password proves nothing, because the issuer may have made it.
     ///
     /// Secrets from before `filed_at` count only while an independent global administrator could approve instead. Otherwise no local
     /// account could approve a request of the first administrator, from whom they all descend.
-    pub async fn may_have_kept_control(&self, requesters: &[Uuid], approver: Uuid, filed_at: Timestamp) -> Result<bool> {
+    ///
+    /// Of the requester's `controllers`, only later secrets count: one administrator usually sets up both a team's CI and its approvers.
+    pub async fn may_have_kept_control(&self, requester: Uuid, controllers: &[Uuid], approver: Uuid, filed_at: Timestamp) -> Result<bool> {
         let query = sqlx::query_scalar!(
             r#"with recursive secret as (
                    select issuer, account, issued_at from issued_password
                    union all
                    select known_to, account, created_at from access_token where known_to is not null
-               ), reached (id, is_after_filing) as (
-                   select id, false from unnest($1::uuid[]) as id
+               ), reached (id, is_from_requester, is_after_filing) as (
+                   select id, id = $4::uuid, false from unnest(array_append($1::uuid[], $4::uuid)) as id
                    union
-                   select s.account, r.is_after_filing or s.issued_at > $3 from reached r join secret s on s.issuer = r.id
+                   select s.account, r.is_from_requester, r.is_after_filing or s.issued_at > $3
+                   from reached r join secret s on s.issuer = r.id
                ), independent_admin as (
                    select a.id from account a join account_grant g on g.account = a.id
-                   where a.kind = 'person' and a.disabled_at is null and a.id not in (select id from reached)
+                   where a.kind = 'person' and a.disabled_at is null and a.id <> all($1)
+                     and a.id not in (select id from reached where is_from_requester or is_after_filing)
                      and g.role = 'admin' and g.cluster is null and g.path is null and g.expires_at is null
                )
                select exists (
-                   select from reached where id = $2 and (is_after_filing or exists (select from independent_admin))
+                   select from reached where id = $2 and (is_after_filing or (is_from_requester and exists (select from independent_admin)))
                ) as "is_disqualified!""#,
-            requesters,
+            controllers,
             approver,
             filed_at.to_datetime(),
+            requester,
         );
         run_query("read who issued an account's secrets", query.fetch_one(&self.pool)).await
     }

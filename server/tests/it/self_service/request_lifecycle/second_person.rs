@@ -37,3 +37,20 @@ async fn account_approves_for_its_creator_only_as_last_resort() {
     assert_eq!(approve(&later).await, Err("approval_refused"), "its password was issued after the filing");
     assert_eq!(approve(&earlier).await, Ok(()));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn account_approves_for_ci_of_its_creator_unless_created_after_the_filing() {
+    let team = Team::new().await;
+    let services = &team.server.app.services;
+    let mei = team.person("mei", "admin").await;
+    let ci = team.member(&mei.cx, "ci", "service", "operator").await;
+    let earlier = create_and_take_over(&team, &mei.cx, "earlier").await;
+    let id = RequestId(team.file_for_tomorrow(&ci, "zk").await);
+    let later = create_and_take_over(&team, &mei.cx, "later").await;
+    for (name, cx, expected) in
+        [("mei", &mei.cx, Err("approval_refused")), ("later", &later, Err("approval_refused")), ("earlier", &earlier, Ok(()))]
+    {
+        let approved = services.decide_request(cx, &id, RequestAction::Approve, "", None).await;
+        assert_eq!(approved.map_err(|error| error.kind.key()), expected, "{name}");
+    }
+}
