@@ -370,7 +370,7 @@ async fn backups_follow_their_schedule_and_restore_after_approval() {
     }
 
     // A recreated StatefulSet that has made two backups keeps both, although the default keeps one.
-    sqlx::query("update backup_schedule set ensemble_uid = 'an earlier ensemble'").execute(&team.database.pool).await.unwrap();
+    sqlx::query("update backup_schedule set ensemble_uid = 'an earlier ensemble', keep = 2").execute(&team.database.pool).await.unwrap();
     let (_, interim) = team.requester.get(&format!("{url}/backup-schedule")).await;
     assert_eq!([&interim["everyHours"], &interim["keep"], &interim["status"]["earlierKeep"]], [720, 92, 2]);
     assert!(schedule(&[]).await.1.contains("--use-earlier"));
