@@ -6,7 +6,7 @@ use crate::Timestamp;
 
 /// The longest interval that can be set for one ensemble: 30 days.
 pub const MAX_EVERY_HOURS: u16 = 720;
-/// The most backups that can be kept for one ensemble, unless the configuration file keeps more. A week of hourly ones fits.
+/// The highest retention that can be set for one ensemble, unless the configuration file keeps more. A week of hourly backups fits.
 pub const MAX_KEEP: u16 = 200;
 
 /// An interval and a retention. Neither is zero.
@@ -17,13 +17,14 @@ pub struct BackupSchedule {
 }
 
 impl BackupSchedule {
-    /// Returns a schedule that backs up as often as either, and reaches as far back as either within the limit on retention.
+    /// Returns a schedule that backs up as often as either, and reaches as far back as either.
+    ///
+    /// It may exceed [`MAX_KEEP`], because a cap would delete backups that one of the two keeps.
     fn covering(self, other: Self) -> Self {
         let span_hours = |schedule: Self| u32::from(schedule.every_hours) * u32::from(schedule.keep);
         let every_hours = self.every_hours.min(other.every_hours);
         let needed = span_hours(self).max(span_hours(other)).div_ceil(every_hours.into());
-        let limit = MAX_KEEP.max(self.keep).max(other.keep);
-        Self { every_hours, keep: u16::try_from(needed).unwrap_or(limit).min(limit) }
+        Self { every_hours, keep: u16::try_from(needed).unwrap_or(u16::MAX) }
     }
 }
 
@@ -80,7 +81,7 @@ mod tests {
     #[test]
     fn recreated_ensemble_meets_earlier_and_default_schedule() {
         let schedule = |(every_hours, keep)| BackupSchedule { every_hours, keep };
-        for (earlier, expected) in [((24, 90), (24, 90)), ((48, 1), (24, 14)), ((6, 4), (6, 56)), ((36, 11), (24, 17)), ((1, 24), (1, 200))]
+        for (earlier, expected) in [((24, 90), (24, 90)), ((48, 1), (24, 14)), ((6, 4), (6, 56)), ((36, 11), (24, 17)), ((1, 24), (1, 336))]
         {
             let settings = ScheduleSettings { default: schedule((24, 14)), custom: None, earlier: Some(schedule(earlier)) };
             assert_eq!(settings.effective(), schedule(expected), "{earlier:?}");
