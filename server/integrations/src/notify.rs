@@ -26,7 +26,7 @@ use menagerie_routes as routes;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
-pub use self::{http::check_url, webhook::signing_key};
+pub use self::{email::Deferrals, http::check_url, webhook::signing_key};
 
 const SEND_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum alerts listed in a human-readable message. The rest are only counted.
@@ -82,7 +82,12 @@ impl Message<'_> {
 
     /// Makes one delivery attempt and returns its outcome.
     pub async fn send(&self) -> Delivery {
-        let error = tokio::time::timeout(SEND_TIMEOUT, self.dispatch()).await.unwrap_or(Err(DeliveryError::Timeout)).err();
+        self.send_with(&Deferrals::default()).await
+    }
+
+    /// Like [`Self::send`], but skips the e-mail recipients that have held up events for too long.
+    pub async fn send_with(&self, deferrals: &Deferrals) -> Delivery {
+        let error = tokio::time::timeout(SEND_TIMEOUT, self.dispatch(deferrals)).await.unwrap_or(Err(DeliveryError::Timeout)).err();
         let first = self.alerts().first().map(|alert| (alert.scope.clone(), alert.rule, alert.resolved_at.is_some()));
         Delivery {
             id: self.id(),
@@ -96,7 +101,7 @@ impl Message<'_> {
         }
     }
 
-    async fn dispatch(&self) -> Result<(), DeliveryError> {
+    async fn dispatch(&self, deferrals: &Deferrals) -> Result<(), DeliveryError> {
         let url = self.receiver.read_url("url").map_err(|_| DeliveryError::Misconfigured)?;
         let secret = self.receiver.read_secret("secret").map_err(|_| DeliveryError::Misconfigured)?;
         match self.receiver.kind {
@@ -107,7 +112,7 @@ impl Message<'_> {
             ReceiverKind::Feishu => chat::feishu(self, url, secret).await,
             ReceiverKind::Wecom => chat::wecom(self, url).await,
             ReceiverKind::Teams => chat::teams(self, url).await,
-            ReceiverKind::Email => email::send(self, url, secret).await,
+            ReceiverKind::Email => email::send(self, url, secret, deferrals).await,
         }
     }
 

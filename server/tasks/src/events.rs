@@ -11,7 +11,7 @@ use std::{
 
 use futures::future::join4;
 use menagerie_core::{config::ReceiverConfig, error::Result};
-use menagerie_integrations::notify::{Content, Message};
+use menagerie_integrations::notify::{Content, Deferrals, Message};
 use menagerie_model::{
     alert::{Delivery, DeliveryError},
     receiver::Topic,
@@ -61,9 +61,10 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
 }
 
 async fn dispatch(services: &Arc<Services>, batches: &mut JoinSet<()>) {
+    let deferrals = Arc::new(Deferrals::default());
     loop {
         while batches.try_join_next().is_some() {}
-        log_failure(start_batches(services, batches).await);
+        log_failure(start_batches(services, &deferrals, batches).await);
         tokio::select! {
             Some(_) = batches.join_next() => {}
             () = sleep(POLL_INTERVAL) => {}
@@ -89,7 +90,7 @@ async fn subscribe(services: &Services, receiver: &str, topics: &[Topic]) {
     }
 }
 
-async fn start_batches(services: &Arc<Services>, batches: &mut JoinSet<()>) -> Result<()> {
+async fn start_batches(services: &Arc<Services>, deferrals: &Arc<Deferrals>, batches: &mut JoinSet<()>) -> Result<()> {
     let receivers = services.receivers.current();
     let known = subscriptions(&receivers);
     if known.is_empty() {
@@ -99,7 +100,8 @@ async fn start_batches(services: &Arc<Services>, batches: &mut JoinSet<()>) -> R
         let Some(entry) = receivers.get(&lease.receiver) else { continue };
         let receiver = entry.config.clone();
         let services = services.clone();
-        batches.spawn(async move { log_failure(send_batch(&services, &receiver, lease).await) });
+        let deferrals = deferrals.clone();
+        batches.spawn(async move { log_failure(send_batch(&services, &receiver, &deferrals, lease).await) });
     }
     Ok(())
 }
@@ -116,7 +118,7 @@ fn subscriptions(receivers: &Receivers) -> Vec<Subscription<'_>> {
 }
 
 /// Sends the next events, up to the first failure.
-async fn send_batch(services: &Services, receiver: &ReceiverConfig, mut lease: SubscriptionLease) -> Result<()> {
+async fn send_batch(services: &Services, receiver: &ReceiverConfig, deferrals: &Deferrals, mut lease: SubscriptionLease) -> Result<()> {
     // The rest of the lease is for a message that times out, and for storing the result.
     let deadline = Instant::now() + SubscriptionLease::DURATION / 3;
     let batch = services.store.next_events(&lease, receiver.scopes()).await?;
@@ -125,7 +127,7 @@ async fn send_batch(services: &Services, receiver: &ReceiverConfig, mut lease: S
             return Ok(services.store.release_subscription(&lease, Duration::ZERO).await?);
         }
         let message = Message { receiver, content: Content::Event(event), origin: services.config.origin(), now: services.clock.now() };
-        let delivery = Delivery { tries: lease.failures + 1, ..message.send().await };
+        let delivery = Delivery { tries: lease.failures + 1, ..message.send_with(deferrals).await };
         // Audit rows that arrive at once would crowd everything else out of the list.
         if lease.topic != Topic::Audit || delivery.error.is_some() || delivery.tries > 1 {
             services.store.save_delivery(&delivery).await?;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::{Router, http::Uri};
 use menagerie_core::config::{ReceiverConfig, ReceiverKind};
-use menagerie_integrations::notify::{Content, Message};
+use menagerie_integrations::notify::{Content, Deferrals, Message};
 use menagerie_model::{Timestamp, alert::DeliveryError, notice::NoticeKind, receiver::Event};
 use parking_lot::Mutex;
 use serde_json::Value;
@@ -106,12 +106,21 @@ async fn start_mail_server() -> (String, Arc<Mutex<Vec<String>>>) {
 async fn full_mailbox_holds_up_notices_for_ten_minutes_at_most() {
     let (url, _) = start_mail_server().await;
     let event = Event::Notice(1, notice(NoticeKind::Requested, "test/orders/zk"));
-    for (other, minutes, expected) in [("ops", 9, Some(452)), ("ops", 11, None), ("gone", 11, Some(452))] {
+    let deferrals = Deferrals::default();
+    for (other, minutes, expected) in [
+        // The first attempt follows an outage.
+        ("ops", 20, Some(452)),
+        ("ops", 29, Some(452)),
+        ("ops", 31, None),
+        ("gone", 31, Some(452)),
+        // Another outage starts the wait again.
+        ("ops", 50, Some(452)),
+    ] {
         let to = vec![format!("{other}@example.com"), "full@example.com".into()];
         let receiver = ReceiverConfig { from: "menagerie@example.com".into(), to, ..receiver("mail", ReceiverKind::Email, &url) };
         let now = event.at().plus_ms(minutes * 60_000);
         let message = Message { receiver: &receiver, content: Content::Event(&event), origin: "https://menagerie.example".into(), now };
-        assert_eq!(message.send().await.error, expected.map(DeliveryError::Refused), "{other} after {minutes} min");
+        assert_eq!(message.send_with(&deferrals).await.error, expected.map(DeliveryError::Refused), "{other} after {minutes} min");
     }
 }
 
