@@ -28,6 +28,8 @@ pub struct TeamMessages {
     pub over_ceiling: &'static str,
     pub stale: &'static str,
     pub stale_detail: &'static str,
+    pub no_receiver: &'static str,
+    pub no_receiver_detail: &'static str,
     pub reserved: &'static str,
     pub kept_volumes: &'static str,
     pub no_ensembles: &'static str,

@@ -99,6 +99,9 @@ pub struct TeamPage {
     /// The newest open requests.
     pub requests: RequestsPage,
     pub can_create: bool,
+    /// Whether a receiver gets the requests and overrides of the whole scope.
+    pub has_request_receiver: bool,
+    pub can_add_receiver: bool,
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ use menagerie_model::{
     access::Scope,
     capacity::{Footprint, ScopeUsage},
     policy::Policy,
+    receiver::Topic,
     request::page::{RequestQuery, RequestView},
     team::{EnsembleUsage, Paged, Team, TeamPage, TeamQuery, TeamsPage, TeamsQuery, UsageState},
 };
@@ -53,11 +54,16 @@ impl Services {
         let Some(scope) = query.scope.parse().ok().filter(is_visible) else { return Ok(None) };
         let Some(stored) = self.get_policy(cx, &scope).await? else { return Ok(None) };
         let open = RequestQuery { view: RequestView::Open.key().into(), scope: scope.to_string(), ..RequestQuery::default() };
+        let receivers = self.receivers.current();
+        let has_request_receiver =
+            receivers.subscribed_to(Topic::Requests).flat_map(|entry| entry.config.scopes()).any(|own| own.contains(&scope));
         Ok(Some(TeamPage {
             team: to_team(self.scope_usage(&scope).await?, stored.policy),
             ensembles: Paged::new(self.list_ensemble_usage(cx, &scope).await?, &query.page),
             requests: self.list_requests(cx, &open).await?,
             can_create: rights.may_within(Verb::Create, &scope),
+            has_request_receiver,
+            can_add_receiver: rights.may_within(Verb::Configure, &scope),
         }))
     }
 

@@ -6,6 +6,7 @@ use menagerie_model::{
     access::Scope,
     action::create::CreateForm,
     capacity::Resource,
+    receiver::{ReceiverForm, ReceiverKind, Topic},
     request::page::{RequestQuery, RequestView, RequestsPage},
     team::{EnsembleUsage, Paged, Team, TeamPage, TeamQuery, UsageState},
 };
@@ -14,7 +15,7 @@ use menagerie_routes as routes;
 use super::{gauge::gauge, pager};
 use crate::{
     components::{PageTitle, RequestTable},
-    i18n::messages,
+    i18n::{language, messages},
     server_fns,
     state::{subscribe_layout, use_query},
     ui::{Badge, Empty, IconName, Loaded, Note, Panel, Shape},
@@ -54,11 +55,12 @@ fn NoTeam() -> impl IntoView {
 #[component]
 fn Body(page: TeamPage) -> impl IntoView {
     let text = &messages().team;
-    let TeamPage { team, ensembles, requests, can_create } = page;
+    let TeamPage { team, ensembles, requests, can_create, has_request_receiver, can_add_receiver } = page;
     let scope = team.scope.clone();
     let create_url = routes::create(&CreateForm::default().located_in(&scope)).to_string();
     let create = can_create.then(|| view! { <a class="btn primary" href=create_url>{messages().create.title}</a> });
     let stale = (!team.usage.is_current).then(|| view! { <Note shape=Shape::Unknown title=text.stale detail=text.stale_detail/> });
+    let no_receiver = (!has_request_receiver).then(|| receiver_warning(&scope, can_add_receiver));
     view! {
         <div class="view teams-page">
             <header class="row">
@@ -67,11 +69,27 @@ fn Body(page: TeamPage) -> impl IntoView {
                 <span class="row end"><a class="btn" href=routes::policy(&scope).to_string()>{text.policy}</a>{create}</span>
             </header>
             {stale}
+            {no_receiver}
             <Usage team/>
             <Ensembles ensembles scope=scope.clone()/>
             <OpenRequests requests scope/>
         </div>
     }
+}
+
+fn receiver_warning(scope: &Scope, can_add: bool) -> AnyView {
+    let text = &messages().team;
+    let form = ReceiverForm {
+        scope: scope.to_string(),
+        kind: ReceiverKind::Slack.as_str().into(),
+        topics: Topic::Requests.key().into(),
+        language: language().tag().into(),
+        ..ReceiverForm::default()
+    };
+    let url = can_add.then(|| routes::receiver_form(&form).to_string());
+    let label = messages().receivers.add;
+    let action = move || url.clone().map(|url| view! { <a class="btn s" href=url>{label}</a> });
+    view! { <Note shape=Shape::Warn title=text.no_receiver detail=text.no_receiver_detail action/> }.into_any()
 }
 
 #[component]
