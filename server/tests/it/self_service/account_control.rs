@@ -86,4 +86,8 @@ async fn migration_reads_controllers_from_the_audit() {
     for (account, expected) in [("admin", ""), ("mei", "admin"), ("li", ""), ("ana", "admin"), ("ci", "li")] {
         assert_eq!(controllers(&database, account).await.join(" "), expected, "{account}");
     }
+    let query = "select issuer.name || ' for ' || a.name from issued_password p
+        join account issuer on issuer.id = p.issuer join account a on a.id = p.account order by 1";
+    let issued: Vec<String> = sqlx::query_scalar(query).fetch_all(&database.pool).await.unwrap();
+    assert_eq!(issued, ["admin for ana", "admin for li", "admin for mei"]);
 }

@@ -329,3 +329,21 @@ async fn standard_output_catches_up_on_the_audit_after_a_restart() {
         previous_hash = row["hash"].clone();
     }
 }
+
+#[tokio::test]
+async fn team_page_warns_until_a_receiver_gets_all_its_requests() {
+    let hook = Webhook::start(200).await;
+    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let services = &server.app.services;
+    services.save_policy(&operations::admin(), Policy::new("test/orders".parse().unwrap()), None, "a new team").await.unwrap();
+    let admin = api_client(&server, "admin", "*").await;
+    allow(&admin, &hook.url).await;
+    for (name, scope, topic, warns) in
+        [("alerts", "test/orders", "alerts", true), ("narrow", "test/orders/zk", "requests", true), ("wide", "test", "requests", false)]
+    {
+        assert_eq!(put(&admin, name, &webhook(&hook.url, scope, &[topic])).await.0, 200);
+        services.refresh_receivers().await.unwrap();
+        let page = server.get("/teams/home?scope=test/orders").await.text().await.unwrap();
+        assert_eq!([page.contains("No receiver for requests"), page.contains("topics=requests")], [warns; 2], "{name}");
+    }
+}
