@@ -81,7 +81,7 @@ impl Case<'_> {
             ("approve", Pending) => self.under_policy,
             ("decline" | "withdraw", Pending | Approved) | ("override", Approved) | ("pause" | "abort", Started) => "ok",
             // The bulk change isn't paused.
-            ("continue", Started) => "invalid_state",
+            ("continue", Started) => "not_now",
             _ => "wrong_request_state",
         }
     }
