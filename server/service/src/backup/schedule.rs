@@ -34,13 +34,8 @@ impl Services {
     }
 
     /// Validates a change, and lists the backups that it would remove.
-    ///
-    /// Reports missing storage before a missing ensemble, so that a schedule can be checked before its ensemble is created.
     pub async fn plan_backup_schedule(&self, cx: &RequestContext, name: &EnsembleName, form: &ScheduleForm) -> Result<SchedulePlan> {
         cx.authorize(Verb::Admin, name)?;
-        if !self.is_backed_up(name) {
-            return Err(blocked(BackupBlocker::Off));
-        }
         self.plan_schedule(name, self.load_schedule(name).await?, form).await
     }
 
