@@ -12,6 +12,7 @@ mod ensemble_steps;
 mod entry;
 mod export;
 mod file;
+mod forecast;
 mod outline;
 mod receiver;
 mod schedule;
@@ -123,6 +124,9 @@ async fn plan<'a>(cx: &Context<'a>) -> Result<Vec<(Entry<'a>, Vec<Difference>)>,
             Err(error) if error.concerns_entry() => errors.push(format!("{}: {}", entry.locate(&error.field), error.message())),
             Err(error) => return Err(error.failure),
         }
+    }
+    if errors.is_empty() {
+        errors = forecast::check(cx, &planned).await?;
     }
     if errors.is_empty() { Ok(planned) } else { Err(Failure::Blocked(format!("nothing was changed\n{}", errors.join("\n")))) }
 }

@@ -108,7 +108,9 @@ impl EnsembleSize {
         self.members > other.members || self.cpu > other.cpu || self.memory > other.memory
     }
 
-    fn with_changes(mut self, changes: &[PodChange]) -> Self {
+    /// Returns the size after a change of the pod template.
+    #[must_use]
+    pub fn with_changes(mut self, changes: &[PodChange]) -> Self {
         for change in changes {
             // Without a value, a member may take whatever its node has.
             let after = change.after.as_deref().and_then(Quantity::parse).unwrap_or(Quantity::from_units(u64::MAX));

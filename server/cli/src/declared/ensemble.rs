@@ -126,7 +126,7 @@ async fn start(cx: &Context<'_>, declared: &Ensemble, step: &Step, checked: Chec
 }
 
 /// Reads what the entry declares. Returns `None` if the ensemble doesn't exist.
-async fn observe(client: &ApiClient, declared: &Ensemble) -> Result<Option<Current>> {
+pub async fn observe(client: &ApiClient, declared: &Ensemble) -> Result<Option<Current>> {
     let path = |rest: &[&'static str]| ensemble_path(&declared.name, rest).map_err(|failure| EntryError { field: "name".into(), failure });
     let Some(ensemble) = none_if("no_ensemble", client.get::<wire::Ensemble>(&path(&[])?, &[]).await)? else { return Ok(None) };
     let operation = ensemble.operations.iter().find(|operation| operation.ended_at.is_none()).map(|operation| operation.id.clone());

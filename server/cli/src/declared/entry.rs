@@ -64,6 +64,10 @@ impl<'a> Entry<'a> {
         self.file.locate(format!("{}.{field}", self.path).trim_end_matches('.'))
     }
 
+    pub const fn as_ensemble(&self) -> Option<&'a Ensemble> {
+        if let Item::Ensemble(ensemble) = self.item { Some(ensemble) } else { None }
+    }
+
     /// Returns what applying it would change, or fails as that would.
     pub async fn plan(&self, cx: &Context<'_>) -> Result<Vec<Difference>> {
         match self.item {

@@ -20,6 +20,8 @@ pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Differenc
                 return Err(EntryError::new(field, format!("{value} is not between 1 and {max}")));
             }
         }
+        // The server checks the permission and the backup storage before it looks for the ensemble.
+        none_if("no_ensemble", cx.client.put::<BackupSchedule>(&path, &[("dryRun", "true")], &to_body(schedule)).await)?;
         return Ok(vec![Difference::field("everyHours", "", schedule.every_hours), Difference::field("keep", "", schedule.keep)]);
     };
     let fields = [("everyHours", current.every_hours, schedule.every_hours), ("keep", current.keep, schedule.keep)];

@@ -75,3 +75,25 @@ async fn second_apply_files_no_second_request() {
         assert_eq!(admin.get("/requests").await.1["items"].as_array().unwrap().len(), 1);
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn entries_that_fail_only_together_change_nothing() {
+    let (server, _database) = signed_in_to(empty_namespace()).await;
+    server.wait_until("the cluster is listed", async || server.app.services.state.is_listed("test")).await;
+    let admin = api_client(&server, "admin", "*").await;
+    let shell = Shell::new(&server.url, &admin.secret);
+    // The approval keeps a faulty apply from creating ensembles in this shared namespace.
+    assert_eq!(shell.run(&["policies", "set", "test", "rules.create=needs_approval", "ceilings.members=1"]).await.0, 0);
+    let audit_rows = async || admin.get("/audit").await.1["total"].as_u64().unwrap();
+    let before = audit_rows().await;
+    let ensemble = |name: &str| format!("- {{name: test/default/{name}, version: 3.9.4, members: 1, pods: {{cpu: 50m}}}}\n");
+    for (rest, entry, cause) in [
+        (ensemble("second").as_str(), "ensembles[1]", "needs 1 more, with 0 left"),
+        ("policies: [{scope: test/default, versions: [3.8]}]", "ensembles[0]", "Allowed: 3.8."),
+        ("schedules: [{ensemble: test/default/first, everyHours: 6, keep: 4}]", "schedules[0]", "backup.folder"),
+    ] {
+        let (code, errors) = run(&shell, "apply", &format!("ensembles:\n{}{rest}", ensemble("first"))).await;
+        assert_eq!((code, audit_rows().await), (3, before), "{errors}");
+        assert!(errors.contains(entry) && errors.contains(cause), "{errors}");
+    }
+}
