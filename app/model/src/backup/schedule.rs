@@ -6,7 +6,7 @@ use crate::Timestamp;
 
 /// The longest interval that can be set for one ensemble: 30 days.
 pub const MAX_EVERY_HOURS: u16 = 720;
-/// The highest retention that can be set for one ensemble, unless the configuration file keeps more. A week of hourly backups fits.
+/// The highest retention that can be set for one ensemble, unless it or the default keeps more. A week of hourly backups fits.
 pub const MAX_KEEP: u16 = 200;
 
 /// An interval and a retention. Neither is zero.

@@ -71,7 +71,7 @@ impl Services {
     }
 
     async fn plan_schedule(&self, name: &EnsembleName, current: ScheduleSettings, form: &ScheduleForm) -> Result<SchedulePlan> {
-        let settings = ScheduleSettings { custom: parse(form, current.default)?, earlier: None, ..current };
+        let settings = ScheduleSettings { custom: parse(form, current)?, earlier: None, ..current };
         let backups = self.current_backups(name).await?;
         let keep = equivalent_keep(&backups, current.effective(), settings.effective(), self.clock.now());
         let deletes = retention::lost_by_change(&backups, current.effective().keep.into(), keep);
@@ -107,14 +107,15 @@ impl Services {
     }
 }
 
-/// Returns `None` for a reset. The default's own values are always valid.
-fn parse(form: &ScheduleForm, default: BackupSchedule) -> Result<Option<BackupSchedule>> {
+/// Returns `None` for a reset. The default's own values and the retention in force are always valid.
+fn parse(form: &ScheduleForm, current: ScheduleSettings) -> Result<Option<BackupSchedule>> {
     if form.is_reset() {
         return Ok(None);
     }
+    let default = current.default;
     Ok(Some(BackupSchedule {
         every_hours: validate::number(Field::EveryHours, (1, MAX_EVERY_HOURS.max(default.every_hours)), &form.every_hours)?,
-        keep: validate::number(Field::Keep, (1, MAX_KEEP.max(default.keep)), &form.keep)?,
+        keep: validate::number(Field::Keep, (1, MAX_KEEP.max(default.keep).max(current.effective().keep)), &form.keep)?,
     }))
 }
 
@@ -151,6 +152,16 @@ mod tests {
     }
 
     #[test]
+    fn interim_retention_can_be_saved_but_not_raised() {
+        let earlier = Some(BackupSchedule { every_hours: 1, keep: 24 });
+        let current = ScheduleSettings { default: BackupSchedule { every_hours: 24, keep: 14 }, custom: None, earlier };
+        for (keep, is_valid) in [("336", true), ("337", false)] {
+            let form = ScheduleForm { every_hours: "1".into(), keep: keep.into(), reset: String::new() };
+            assert_eq!(parse(&form, current).is_ok(), is_valid, "{keep}");
+        }
+    }
+
+    #[test]
     fn schedule_is_parsed_or_names_its_field() {
         let default = BackupSchedule { every_hours: 24, keep: 365 };
         for (every_hours, keep, expected) in [
@@ -164,7 +175,7 @@ mod tests {
             ("1", "65537", Err(Field::Keep)),
         ] {
             let form = ScheduleForm { every_hours: every_hours.into(), keep: keep.into(), reset: String::new() };
-            let parsed = match parse(&form, default).map_err(|error| error.kind) {
+            let parsed = match parse(&form, ScheduleSettings { default, custom: None, earlier: None }).map_err(|error| error.kind) {
                 Ok(Some(schedule)) => Ok((schedule.every_hours, schedule.keep)),
                 Err(AppError::Invalid { field, .. }) => Err(field),
                 other => panic!("{other:?}"),
