@@ -6,6 +6,7 @@ mod findings;
 mod header;
 mod members;
 mod spare_volumes;
+mod verdict;
 
 use leptos::{either::Either, prelude::*, task::spawn_local};
 use menagerie_i18n::number::thousands;
@@ -14,21 +15,19 @@ use menagerie_model::{
     audit::AuditQuery,
     ensemble::{
         log_page::{LogPage, LogQuery},
-        page::Blocker,
         status::KubeEvent,
         timeline::TimelineQuery,
     },
     live::LiveUpdate,
     operation::{OperationRow, page::OperationQuery},
     package::ActionRow,
-    plan::GuardFact,
     znode::ZnodeQuery,
 };
 use menagerie_routes as routes;
 
-use self::{about::About, chain::OwnerChain, findings::Findings, header::Header, members::Members, spare_volumes::SpareVolumes};
+use self::{about::About, chain::OwnerChain, findings::Findings, header::Header, members::Members, spare_volumes::SpareVolumes, verdict::Verdict};
 use crate::{
-    components::{Forbidden, LogLine, MemberCards, OperationBadge, PageTitle, VerdictPanel},
+    components::{Forbidden, LogLine, OperationBadge, PageTitle},
     i18n::messages,
     server_fns,
     state::{Announcer, remember, subscribe, use_announcer, use_ensemble_name, use_live},
@@ -112,54 +111,6 @@ fn announce(before: &EnsemblePage, after: &EnsemblePage, announcer: Announcer) {
     match status.health {
         Health::NoQuorum if status.maintenance.is_none() => announcer.alert((text.health.announce_lost)(&name)),
         _ => announcer.announce((text.health.announce)(&name, &(text.verdict)(status, after.now).headline)),
-    }
-}
-
-/// The verdict: the ensemble's state, what it means for the quorum, what is safe to do next, and every member.
-#[component]
-fn Verdict(state: PageState) -> impl IntoView {
-    reactive(move || {
-        state.with(|page| {
-            let verdict = (messages().verdict)(&page.status, page.now);
-            let headline = verdict.headline.clone();
-            let shape = Shape::for_health(page.status.health, page.status.maintenance);
-            let bar = Some(page.status.quorum_bar.clone());
-            let members = page.status.members.clone();
-            let now = page.now;
-            let snapshot = page.clone();
-            let explanation = move || view! { <Explanation page=snapshot.clone()/> };
-            let footer = move || view! { <MemberCards members=members.clone() now/> };
-            view! { <VerdictPanel shape headline bar explanation footer/> }
-        })
-    })
-}
-
-#[component]
-fn Explanation(page: EnsemblePage) -> impl IntoView {
-    let text = &messages().health;
-    let verdict = (messages().verdict)(&page.status, page.now);
-    let advice = (!verdict.advice.is_empty()).then(|| view! { <strong>{text.advice}</strong> " " {verdict.advice} " " });
-    let avoid = (!verdict.avoid.is_empty()).then(|| view! { <strong>{text.avoid}</strong> " " {verdict.avoid} });
-    let blocked = page.blockers().into_iter().map(|(blocker, actions)| match blocker {
-        Blocker::Unsupported => (messages().ensemble.unsupported)(&actions),
-        Blocker::NotGranted => (messages().ensemble.not_granted)(&actions),
-        Blocker::Blocked(fact) => (messages().ensemble.blocked)(&actions, &(messages().plan.guard)(&fact)),
-    });
-    let blocked: Vec<String> = blocked.collect();
-    let not_granted = page.abilities.iter().find_map(|ability| match ability.blocked_by {
-        Some(GuardFact::NotGranted { verb }) => Some(verb),
-        _ => None,
-    });
-    let explain_link = not_granted.map(|verb| {
-        let href = routes::explain_access(verb, &page.status.name.to_string()).to_string();
-        view! { " " <a href=href>{messages().access.permissions.open}</a> }
-    });
-    let blocked = (!blocked.is_empty())
-        .then(|| view! { <p class="blk" id="blocked"><Icon name=IconName::Lock/><span>{blocked.join(" ")}{explain_link}</span></p> });
-    view! {
-        <p>{verdict.detail}</p>
-        <p class="next">{advice} {avoid}</p>
-        {blocked}
     }
 }
 
