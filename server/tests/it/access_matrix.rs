@@ -27,7 +27,7 @@ enum Requirement {
 }
 use Requirement::{Anywhere, Global, OnCluster, OnEnsemble, SignedIn};
 
-/// What decides a route's response, besides the caller's role and scope.
+/// The state that a route's response depends on, besides the caller's role and scope.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Dependency {
     Independent,
