@@ -14,7 +14,7 @@ use menagerie_model::{
     access::Role,
     action::create::VersionOffer,
     backup::BackupState,
-    plan::Intent,
+    plan::{Intent, Step},
     policy::{PolicyAction, Rule},
 };
 use serde_json::{Value, json};
@@ -71,8 +71,9 @@ struct Attempt<'a> {
 }
 
 impl Attempt<'_> {
-    async fn run(&self) {
-        let Self { fixture, caller, change, restriction } = *self;
+    /// Opens the change's plans, and returns the fingerprint.
+    async fn review(&self) -> String {
+        let Self { fixture, caller, change, .. } = *self;
         let mut fingerprint = String::new();
         for url in change.plans {
             let answer = fixture.send(caller, "GET", url, "").await;
@@ -83,6 +84,12 @@ impl Attempt<'_> {
                 fingerprint = rest.chars().take_while(char::is_ascii_hexdigit).collect();
             }
         }
+        fingerprint
+    }
+
+    /// Submits the change by form and by REST.
+    async fn confirm(&self, fingerprint: &str) {
+        let Self { fixture, caller, change, restriction } = *self;
         let is_bulk = change.form.0 == "/bulk";
         let filing = if is_bulk && restriction.rule == Rule::Forbidden { "invalid" } else { restriction.filing };
         // A recovery would start despite the freeze. Only a recovery can be scheduled into it, so that proves the same.
@@ -170,19 +177,26 @@ async fn observe(fixture: &Fixture, ensemble: &TestEnsemble, client: Option<&Cli
     lines.join("\n")
 }
 
-/// Tries each selected change with a role that may make it, with that role outside the scope, and with a role that may not.
+/// Submits each selected change with every role inside the scope, and outside it with every role that may make the change.
 ///
-/// The roles take turns, because the walk already calls each route with all of them.
+/// Denied callers take turns at opening the plans, because pages are slow and the walk already opens them with every role.
 async fn try_changes(fixture: &Fixture, ensemble: &TestEnsemble, client: Option<&Client>, is_selected: fn(Stage) -> bool) {
     let mut before = observe(fixture, ensemble, client).await;
     for (index, change) in CHANGES.iter().enumerate().filter(|(_, change)| is_selected(change.stage)) {
         let (allowed, denied): (Vec<Role>, Vec<Role>) = Role::ALL.into_iter().partition(|role| role.may(change.verb));
         for (turn, restriction) in (index..).zip(&RESTRICTIONS) {
             fixture.set_policy(fixture.scope(true), &[change.action], restriction.rule, restriction.is_frozen).await;
-            let role = allowed[turn % allowed.len()];
-            for caller in [fixture.inside(role), fixture.outside(role), fixture.inside(denied[turn % denied.len()])] {
-                Attempt { fixture, caller, change, restriction }.run().await;
+            let attempt = |caller| Attempt { fixture, caller, change, restriction };
+            for role in &allowed {
+                let permitted = attempt(fixture.inside(*role));
+                permitted.confirm(&permitted.review().await).await;
+                attempt(fixture.outside(*role)).confirm("").await;
             }
+            for role in &denied {
+                attempt(fixture.inside(*role)).confirm("").await;
+            }
+            attempt(fixture.outside(allowed[turn % allowed.len()])).review().await;
+            attempt(fixture.inside(denied[turn % denied.len()])).review().await;
         }
         let after = observe(fixture, ensemble, client).await;
         if after != before {
@@ -223,6 +237,15 @@ async fn mark_as_managed(ensemble: &TestEnsemble) {
     patch_stateful_set(ensemble, json!({"metadata": metadata})).await;
 }
 
+/// Starts the stopped member from a template that mounts a missing ConfigMap. Its pod stays pending, so no server runs.
+async fn break_template(ensemble: &TestEnsemble) {
+    let set = json!(ensemble.stateful_sets().get("zk").await.unwrap());
+    let mut spec = json!({"replicas": 1, "template": set["spec"]["template"]});
+    spec["template"]["spec"]["volumes"].as_array_mut().unwrap().push(json!({"name": "missing", "configMap": {"name": "missing"}}));
+    let annotations = json!({"menagerie.dev/served-revision": set["status"]["updateRevision"]});
+    patch_stateful_set(ensemble, json!({"metadata": {"annotations": annotations}, "spec": spec})).await;
+}
+
 async fn patch_stateful_set(ensemble: &TestEnsemble, patch: Value) {
     ensemble.stateful_sets().patch("zk", &PatchParams::default(), &Patch::Merge(patch)).await.unwrap();
 }
@@ -257,5 +280,13 @@ async fn every_governed_route_meets_its_rule_and_changes_nothing() {
     fixture.server.wait_until("the pod is gone", async || ensemble.pod_uids().await.is_empty()).await;
     wait_for_plan(&services, &fixture.name, &Intent::Start).await;
     try_changes(&fixture, &ensemble, None, |stage| stage == Stage::Stopped).await;
+
+    break_template(&ensemble).await;
+    let restores_template = async || {
+        let plan = wait_for_plan(&services, &fixture.name, &Intent::Repair).await;
+        plan.steps.iter().any(|planned| matches!(planned.step, Step::RestoreTemplate { .. }))
+    };
+    fixture.server.wait_until("a repair restores the template", restores_template).await;
+    try_changes(&fixture, &ensemble, None, |stage| stage == Stage::Broken).await;
     fixture.finish();
 }

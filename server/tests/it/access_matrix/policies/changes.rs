@@ -13,10 +13,12 @@ pub enum Stage {
     /// It is marked as created by Menagerie.
     Managed,
     Stopped,
-    /// The change needs a broken member or OpenSaola. Its plan shows the policy, but submitting it ends with this problem.
+    /// Its member can't start from a new template.
+    Broken,
+    /// The change needs three members or OpenSaola. Its plan shows the policy, but submitting it ends with this problem.
     Blocked(&'static str),
 }
-use Stage::{Blocked, Empty, Managed, Running, Stopped, WithZnodes};
+use Stage::{Blocked, Broken, Empty, Managed, Running, Stopped, WithZnodes};
 
 pub struct Change {
     pub action: Action,
@@ -176,7 +178,7 @@ pub const CHANGES: &[Change] = &[
     Change {
         action: Action::Repair,
         verb: Verb::Upgrade,
-        stage: Blocked("blocked"),
+        stage: Broken,
         plans: &["/ensembles/{e}/repair", "/ui/plan_simple_action?{n}&action=repair"],
         form: ("/ensembles/{e}/repair", "typed=zk"),
         rest: Some(("/api/v1/ensembles/{e}/repair", r#"{"reason":"x"}"#)),
