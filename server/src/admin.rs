@@ -77,7 +77,7 @@ impl AdminCommand {
 
     /// Runs the command and prints its result.
     pub async fn run(&self, config: &Config) -> ExitCode {
-        let report = match (Store::connect_lazy(&config.database_url), self) {
+        let report = match (Store::with_pool_size(&config.database_url, config.database_connections), self) {
             (Err(error), _) => Report::failed(error),
             (Ok(store), Self::Check) => check::run(config, &store).await,
             (Ok(store), Self::Migrate) => migrate(&store).await.map_or_else(Report::failed, Report::success),
