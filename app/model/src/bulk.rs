@@ -208,18 +208,20 @@ impl BulkChange {
 
     /// Cancels the waiting items, but keeps their causes, which explain the expiry.
     pub fn expire(&mut self) {
-        self.paused = None;
-        for item in self.items.iter_mut().filter(|item| item.state == ItemState::Waiting) {
-            let cause = item.cause.take();
-            item.settle(ItemState::Cancelled, cause);
-        }
+        self.cancel(true);
+    }
+
+    /// Cancels the waiting items, and clears their causes.
+    pub fn cancel_waiting(&mut self) {
+        self.cancel(false);
     }
 
     /// Cancels the waiting items, and ends a pause, which has nothing left to hold back.
-    pub fn cancel_waiting(&mut self) {
+    fn cancel(&mut self, keeps_causes: bool) {
         self.paused = None;
         for item in self.items.iter_mut().filter(|item| item.state == ItemState::Waiting) {
-            item.settle(ItemState::Cancelled, None);
+            let cause = item.cause.take().filter(|_| keeps_causes);
+            item.settle(ItemState::Cancelled, cause);
         }
     }
 
