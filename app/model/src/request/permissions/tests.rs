@@ -84,6 +84,13 @@ fn approval_needs_second_person() {
 }
 
 #[test]
+fn token_requests_first_role_only_within_its_scope() {
+    let rights = Rights::default().with_limit(Some(Binding { role: Role::Editor, scope: "alpha".parse().unwrap() }));
+    assert!(may_request_role(&rights, &"alpha/orders".parse().unwrap()));
+    assert!(!may_request_role(&rights, &"beta/orders".parse().unwrap()));
+}
+
+#[test]
 fn token_requests_roles_only_with_a_highest_role_of_its_account() {
     use Role::{Admin, Auditor, Editor, Operator, Viewer};
     let binding = |role| Binding { role, scope: "alpha".parse().unwrap() };
