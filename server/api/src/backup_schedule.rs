@@ -30,6 +30,10 @@ pub struct ScheduleParams {
     #[serde(default)]
     #[param(nullable = false)]
     dry_run: bool,
+    /// With `dryRun`, check the schedule even if the ensemble doesn't exist yet.
+    #[serde(default)]
+    #[param(nullable = false)]
+    allow_missing: bool,
     /// The number of stored backups that a lower retention may remove. A dry run lists them.
     #[serde(default)]
     #[param(nullable = false)]
@@ -84,7 +88,9 @@ async fn change(
     form: &ScheduleForm,
     params: &ScheduleParams,
 ) -> ScheduleResponse {
-    let plan = if params.dry_run {
+    let plan = if params.dry_run && params.allow_missing {
+        services.plan_future_backup_schedule(cx, name, form).await?
+    } else if params.dry_run {
         services.plan_backup_schedule(cx, name, form).await?
     } else {
         services.save_backup_schedule(cx, name, form, params.delete_backups, &params.reason).await?

@@ -1,6 +1,5 @@
 //! Declared backup schedules.
 
-use menagerie_model::backup::schedule::{MAX_EVERY_HOURS, MAX_KEEP};
 use menagerie_wire::{BackupSchedule, declared::Schedule};
 
 use super::{
@@ -15,13 +14,7 @@ pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Differenc
         if !cx.files.iter().flat_map(|file| &file.content.ensembles).any(|ensemble| ensemble.name == schedule.ensemble) {
             return Err(EntryError::new("ensemble", format!("there is no ensemble {}", schedule.ensemble)));
         }
-        for (field, value, max) in [("everyHours", schedule.every_hours, MAX_EVERY_HOURS), ("keep", schedule.keep, MAX_KEEP)] {
-            if !(1..=u32::from(max)).contains(&value) {
-                return Err(EntryError::new(field, format!("{value} is not between 1 and {max}")));
-            }
-        }
-        // The server checks the permission and the backup storage before it looks for the ensemble.
-        none_if("no_ensemble", cx.client.put::<BackupSchedule>(&path, &[("dryRun", "true")], &to_body(schedule)).await)?;
+        cx.client.put::<BackupSchedule>(&path, &[("dryRun", "true"), ("allowMissing", "true")], &to_body(schedule)).await?;
         return Ok(vec![Difference::field("everyHours", "", schedule.every_hours), Difference::field("keep", "", schedule.keep)]);
     };
     let fields = [("everyHours", current.every_hours, schedule.every_hours), ("keep", current.keep, schedule.keep)];

@@ -39,6 +39,20 @@ impl Services {
         self.plan_schedule(name, self.load_schedule(name).await?, form).await
     }
 
+    /// Works like [`Self::plan_backup_schedule`], but also for an ensemble that is yet to be created.
+    pub async fn plan_future_backup_schedule(&self, cx: &RequestContext, name: &EnsembleName, form: &ScheduleForm) -> Result<SchedulePlan> {
+        cx.authorize(Verb::Admin, name)?;
+        if self.status_of(name).is_ok() {
+            return self.plan_backup_schedule(cx, name, form).await;
+        }
+        if !self.is_backed_up(name) {
+            return Err(blocked(BackupBlocker::Off));
+        }
+        // A stored schedule is that of a deleted ensemble, whose retention stays valid.
+        let current = self.schedule_settings("", self.store.find_backup_schedule(name).await?.as_ref());
+        Ok(SchedulePlan { settings: ScheduleSettings { custom: parse(form, current)?, earlier: None, ..current }, deletes: Vec::new() })
+    }
+
     /// Saves a schedule, unless it would remove more than `max_deleted` backups. The reason may be empty.
     pub async fn save_backup_schedule(
         &self,

@@ -96,4 +96,8 @@ async fn entries_that_fail_only_together_change_nothing() {
         assert_eq!((code, audit_rows().await), (3, before), "{errors}");
         assert!(errors.contains(entry) && errors.contains(cause), "{errors}");
     }
+    for query in ["dryRun=true", "allowMissing=true"] {
+        let request = admin.request("PUT", &format!("/ensembles/test/default/first/backup-schedule?{query}"));
+        assert_eq!(request.json(&json!({"everyHours": 6, "keep": 4})).send().await.unwrap().status(), 404, "{query}");
+    }
 }
