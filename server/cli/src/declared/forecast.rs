@@ -159,12 +159,12 @@ fn resize(mut used: Footprint, intent: &Intent) -> Footprint {
     }
 }
 
-/// Returns a step's intent, with only the values that policies read.
+/// Returns a step's intent, with only the values that policies read, trimmed as the server trims them.
 fn to_intent(declared: &Ensemble, step: &Step) -> Option<Intent> {
     let changes = step.differences.iter().filter_map(to_pod_change).collect();
     Some(match step.action {
         ActionKind::Create => Intent::Create(Box::new(to_spec(&serde_json::from_value(step.body.clone()).ok()?, changes))),
-        ActionKind::Upgrade => Intent::Upgrade { version: declared.version.clone()?, image: String::new() },
+        ActionKind::Upgrade => Intent::Upgrade { version: declared.version.as_deref()?.trim().into(), image: String::new() },
         ActionKind::PodTemplate => Intent::PodTemplate { changes },
         ActionKind::Configure => Intent::Configure { changes: Vec::new(), later: false },
         ActionKind::Scale => Intent::Scale { to: declared.members? },
@@ -174,7 +174,7 @@ fn to_intent(declared: &Ensemble, step: &Step) -> Option<Intent> {
 
 fn to_pod_change(difference: &Difference) -> Option<PodChange> {
     let Difference::Field { field, before, after } = difference else { return None };
-    let value = |text: &str| (!text.is_empty()).then(|| text.to_owned());
+    let value = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
     Some(PodChange { key: PodKey::from_key(field.strip_prefix("pods.")?)?, before: value(before), after: value(after) })
 }
 
@@ -182,10 +182,10 @@ fn to_spec(new: &NewEnsemble, pods: Vec<PodChange>) -> CreateSpec {
     let form = new.to_form();
     CreateSpec {
         members: new.members,
-        version: form.version,
-        cpu: form.cpu,
-        memory: form.memory,
-        storage: form.storage,
+        version: form.version.trim().into(),
+        cpu: form.cpu.trim().into(),
+        memory: form.memory.trim().into(),
+        storage: form.storage.trim().into(),
         volumes: if form.volumes.trim() == VolumePolicy::Ephemeral.key() { VolumePolicy::Ephemeral } else { VolumePolicy::default() },
         pods,
         driver: DriverKind::default(),
@@ -232,6 +232,8 @@ mod tests {
             ("versions: [3.8]", "a/other/new, version: 3.9.4", None),
             ("presets: [production]", "a/b/new, version: 3.9.4, onCreate: {preset: development}", Some("")),
             ("presets: [production]", "a/b/new, version: 3.9.4, onCreate: {preset: production}", None),
+            ("versions: [3.9]", "a/b/new, version: ' 3.9.4'", None),
+            ("rules: {custom_size: forbidden}", "a/b/old, pods: {cpu: '100m '}", None),
             ("pods: {labels: []}", "a/b/old, pods: {labels: {team: shop}}", Some("pods")),
             ("rules: {configure: forbidden}", "a/b/new, version: 3.9.4, settings: {maxClientCnxns: 200}", None),
             ("rules: {configure: forbidden}", "a/b/old, settings: {maxClientCnxns: 77}", Some("settings")),
