@@ -249,7 +249,7 @@ pub fn router(state: &Arc<Services>) -> Router<Arc<Services>> {
     let (router, _) = api_routes().split_for_parts();
     router.method_not_allowed_fallback(async || problem::problem(&menagerie_model::error::AppError::NoMethod)).layer((
         from_fn_with_state(state.clone(), idempotency::deduplicate),
-        from_fn(problem::map_errors),
+        from_fn(problem::localize),
         Extension(ensembles::PageCache::default()),
     ))
 }

@@ -12,8 +12,8 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, panic_message},
 };
-use menagerie_model::{error::AppError, form_field::InvalidField};
-use menagerie_wire::Problem;
+use menagerie_model::{Language, error::AppError, form_field::InvalidField};
+use menagerie_wire::{Problem, language};
 use parking_lot::Mutex;
 use tracing::{error, warn};
 
@@ -95,8 +95,14 @@ impl IntoResponse for ApiError {
     }
 }
 
+/// Runs the handler and [`map_errors`] in the language that the request selects.
+pub(crate) async fn localize(request: Request, next: Next) -> Response {
+    let selected = request.headers().get(language::HEADER).and_then(|value| value.to_str().ok()).map(Language::from_accept_language);
+    language::scope(selected.unwrap_or_default(), map_errors(request, next)).await
+}
+
 /// Converts an [`ApiError`] to a problem response and logs it with the request ID.
-pub(crate) async fn map_errors(request: Request, next: Next) -> Response {
+async fn map_errors(request: Request, next: Next) -> Response {
     let request_id = request.extensions().get::<RequestContext>().map(|cx| cx.request_id.clone()).unwrap_or_default();
     let mut response = next.run(request).await;
     let slot = response.extensions_mut().remove::<Arc<Mutex<Option<Error>>>>();

@@ -6,7 +6,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use menagerie_wire::Problem;
+use menagerie_wire::{Problem, language};
 use reqwest::{Client, Method, RequestBuilder, Response, StatusCode, Url};
 use serde::{
     Deserialize, Deserializer, Serialize,
@@ -30,6 +30,7 @@ pub struct ApiClient {
     client: Client,
     server: Url,
     token: Option<String>,
+    language: Option<String>,
     pub timeouts: Timeouts,
 }
 
@@ -44,7 +45,7 @@ impl ApiClient {
             .build()
             .map_err(|error| Failure::Failed(format!("could not prepare HTTPS: {error}")))?;
         let timeouts = Timeouts { server: Duration::from_secs(args.reconnect), completion: args.timeout.map(Duration::from_secs) };
-        Ok(Self { client, server, token, timeouts })
+        Ok(Self { client, server, token, language: args.language.clone(), timeouts })
     }
 
     pub async fn get<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)]) -> Result<T, Failure> {
@@ -102,7 +103,10 @@ impl ApiClient {
         let mut url = self.server.clone();
         let not_a_base = |()| Failure::Usage(format!("--server `{}` is not a valid base URL", self.server));
         url.path_segments_mut().map_err(not_a_base)?.pop_if_empty().extend(["api", "v1"]).extend(path);
-        let request = self.client.request(method, url);
+        let mut request = self.client.request(method, url);
+        if let Some(tag) = &self.language {
+            request = request.header(language::HEADER, tag.as_str());
+        }
         Ok(match &self.token {
             Some(token) => request.bearer_auth(token),
             None => request,

@@ -53,6 +53,9 @@ pub struct ClientArgs {
     /// The output format.
     #[arg(short, long, value_enum, default_value = "table", global = true)]
     pub output: Output,
+    /// The language of checks, steps, states and the server's errors. Also keeps words and relative times in piped tables.
+    #[arg(long, env = "MENAGERIE_LANGUAGE", value_parser = ["en", "zh"], global = true)]
+    pub language: Option<String>,
     /// Exit with code 7 if `--wait`, `operations wait` or `requests wait` takes longer than this.
     #[arg(long, value_name = "SECONDS", global = true)]
     pub timeout: Option<u64>,

@@ -3,14 +3,13 @@
 use std::collections::BTreeMap;
 
 use clap::{Args, Subcommand};
-use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     action::create::Preset,
     form_field::{FieldError, InvalidField},
     policy::{self, PolicyField},
     policy_form::{PolicyForm, parse_rule},
 };
-use menagerie_wire::{NewTeam, OnboardedTeam, Policy, PolicyPreview, SavePolicy, StoredPolicy, TeamPreview};
+use menagerie_wire::{NewTeam, OnboardedTeam, Policy, PolicyPreview, SavePolicy, StoredPolicy, TeamPreview, language::messages};
 
 use crate::{
     Failure, Output,
@@ -164,7 +163,7 @@ fn plain_fields() -> impl Iterator<Item = PolicyField> {
 }
 
 fn usage_error(InvalidField { field, error }: InvalidField) -> Failure {
-    Failure::Usage(format!("{}: {}", (ENGLISH.problem.field)(field), (ENGLISH.problem.field_error)(field, &error)))
+    Failure::Usage(format!("{}: {}", (messages().problem.field)(field), (messages().problem.field_error)(field, &error)))
 }
 
 fn list_table(items: &[StoredPolicy]) -> String {
@@ -183,7 +182,7 @@ fn policy_table(StoredPolicy { policy, revision, updated_by, updated_at }: &Stor
 
 fn preview_table(preview: &PolicyPreview) -> String {
     if preview.unchanged {
-        return ENGLISH.policy_editor.unchanged.to_owned();
+        return messages().policy_editor.unchanged.to_owned();
     }
     let mut table = table(&["FIELD", "BEFORE", "AFTER"]);
     for difference in &preview.differences {
@@ -200,7 +199,7 @@ fn team_preview(team: &TeamPreview) -> String {
 }
 
 fn onboarded(team: &OnboardedTeam) -> String {
-    let mut lines = vec![(ENGLISH.onboarding.done)(&team.stored.policy.team)];
+    let mut lines = vec![(messages().onboarding.done)(&team.stored.policy.team)];
     lines.extend(team.passwords.iter().flatten().map(|(name, password)| format!("password of {name}, shown only once: {password}")));
     lines.join("\n")
 }

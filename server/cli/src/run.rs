@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeMap, io::Write};
 
+use menagerie_model::Language;
 use menagerie_wire::{self as wire, FieldValue, Member, Operation, Page, Plan, SettingValue};
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
@@ -17,6 +18,11 @@ use super::{
 impl ClientCommand {
     /// Sends the command's requests to the server and prints the result.
     pub async fn run(&self, args: &ClientArgs) -> Result<(), Failure> {
+        let language = args.language.as_deref().map(Language::from_accept_language);
+        wire::language::scope(language.unwrap_or_default(), Box::pin(self.dispatch(args))).await
+    }
+
+    async fn dispatch(&self, args: &ClientArgs) -> Result<(), Failure> {
         let client = ApiClient::new(args)?;
         let output = args.output;
         let is_dry_run = matches!(self, Self::Plan(_));

@@ -8,6 +8,7 @@ mod account_control;
 mod apply;
 mod bulk_requests;
 mod clusters;
+mod command_output;
 mod onboarding;
 mod receivers;
 mod request_clients;

@@ -28,7 +28,7 @@ impl Shell {
 
     fn command(&self, program: &str) -> Command {
         let mut command = Command::new(program);
-        command.env("MENAGERIE_SERVER", &self.server).env("MENAGERIE_TOKEN", &self.token);
+        command.env("MENAGERIE_SERVER", &self.server).env("MENAGERIE_TOKEN", &self.token).env_remove("MENAGERIE_LANGUAGE");
         command
     }
 

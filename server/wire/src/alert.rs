@@ -1,6 +1,5 @@
 //! Alerts, their rules, mutes and thresholds.
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     Timestamp, alert,
     alert::{MuteForm, ThresholdForm, page::RuleRow},
@@ -8,6 +7,8 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use crate::language::messages;
 
 /// One firing of an alert rule.
 #[derive(Serialize, ToSchema)]
@@ -39,7 +40,7 @@ pub struct Alert {
 
 impl Alert {
     pub fn new(alert: alert::Alert, muted_until: Option<Timestamp>, now: Timestamp) -> Self {
-        let (fact, advice) = ENGLISH.explain_alert(&alert, now);
+        let (fact, advice) = messages().explain_alert(&alert, now);
         Self {
             id: alert.id,
             scope: alert.scope.to_string(),

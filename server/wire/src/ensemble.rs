@@ -1,9 +1,10 @@
 //! Ensembles, with their owners, findings and Kubernetes events.
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::{EnsembleName, Maintenance, Timestamp, ensemble::page::EnsemblePage, fleet::FleetRow};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use crate::language::messages;
 
 /// A summary of an ensemble.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -196,7 +197,7 @@ pub struct Finding {
 
 impl Finding {
     fn new(finding: &menagerie_model::ensemble::finding::Finding, now: Timestamp) -> Self {
-        let text = &ENGLISH.finding;
+        let text = &messages().finding;
         Self {
             kind: finding.kind().into(),
             fact: (text.fact)(finding, now),
@@ -219,7 +220,7 @@ pub struct Ability {
 
 impl From<menagerie_model::ensemble::page::ActionAvailability> for Ability {
     fn from(availability: menagerie_model::ensemble::page::ActionAvailability) -> Self {
-        Self { action: availability.action.key().into(), blocked_by: availability.blocked_by.map(|fact| (ENGLISH.plan.guard)(&fact)) }
+        Self { action: availability.action.key().into(), blocked_by: availability.blocked_by.map(|fact| (messages().plan.guard)(&fact)) }
     }
 }
 
@@ -293,7 +294,7 @@ impl SpareVolume {
             members: spare.members,
             made: spare.created_at.map(Timestamp::rfc3339),
             of_earlier: spare.is_inherited,
-            used_again: (ENGLISH.ensemble.spare_volumes.reuse_text)(spare, scaling_method),
+            used_again: (messages().ensemble.spare_volumes.reuse_text)(spare, scaling_method),
         }
     }
 }

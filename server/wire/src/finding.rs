@@ -1,9 +1,10 @@
 //! Findings, grouped by kind.
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::{Timestamp, fleet::findings::FindingGroup};
 use serde::Serialize;
 use utoipa::ToSchema;
+
+use crate::language::messages;
 
 /// A kind of finding, and the ensembles that have it.
 #[derive(Serialize, ToSchema)]
@@ -36,7 +37,7 @@ pub struct FoundIn {
 impl FindingKind {
     /// Returns `None` if the group is empty.
     pub fn from_group(group: FindingGroup, now: Timestamp) -> Option<Self> {
-        let text = &ENGLISH.finding;
+        let text = &messages().finding;
         let first = &group.rows.first()?.finding;
         let kind = first.kind();
         let advice = (text.advice)(first);

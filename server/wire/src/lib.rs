@@ -27,6 +27,7 @@ mod direct_change;
 mod ensemble;
 mod finding;
 mod group_rule;
+pub mod language;
 mod log;
 mod manifest;
 mod member;

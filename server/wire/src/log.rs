@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::ensemble::{log, log_page::LogPage};
 use serde::Serialize;
 use utoipa::ToSchema;
+
+use crate::language::messages;
 
 /// A page of log entries.
 #[derive(Serialize, ToSchema)]
@@ -47,7 +48,7 @@ impl From<LogPage> for Logs {
 
 impl From<log::LogEntry> for LogEntry {
     fn from(entry: log::LogEntry) -> Self {
-        let explanation = entry.known.as_ref().map(|known_line| (ENGLISH.logs.explain)(entry.myid, known_line));
+        let explanation = entry.known.as_ref().map(|known_line| (messages().logs.explain)(entry.myid, known_line));
         Self {
             at: entry.at().rfc3339(),
             pod: entry.pod,

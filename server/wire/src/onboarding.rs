@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     access::Role,
     form_field::{Field, FieldError, InvalidField},
@@ -11,7 +10,7 @@ use menagerie_model::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{Policy, PolicyPreview, StoredPolicy};
+use crate::{Policy, PolicyPreview, StoredPolicy, language::messages};
 
 /// A request to onboard a team. Its name and scope are those of the policy.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -57,7 +56,7 @@ pub struct TeamPreview {
 
 impl From<onboarding::TeamPreview> for TeamPreview {
     fn from(team: onboarding::TeamPreview) -> Self {
-        let warnings = team.warnings.into_iter().map(ENGLISH.onboarding.warning).map(str::to_owned).collect();
+        let warnings = team.warnings.into_iter().map(messages().onboarding.warning).map(str::to_owned).collect();
         Self { preview: team.policy.into(), new_accounts: team.new_accounts, warnings }
     }
 }

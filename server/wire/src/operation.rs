@@ -1,11 +1,11 @@
 //! Operations and the progress of their steps.
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::operation::{Check, FailureReason, StepRecord, page::OperationPage};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{member::variant_name, plan::Plan};
+use crate::language::messages;
 
 /// A summary of an operation.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -91,7 +91,7 @@ impl From<OperationPage> for Operation {
     fn from(page: OperationPage) -> Self {
         let operation = page.operation;
         Self {
-            headline: (ENGLISH.operation.headline)(&operation),
+            headline: (messages().operation.headline)(&operation),
             progress: operation.steps.into_iter().map(Step::from).collect(),
             row: operation.row.into(),
             reason: operation.reason,
@@ -99,7 +99,7 @@ impl From<OperationPage> for Operation {
             plan: operation.plan.into(),
             wish: operation.control_request.map(|request| request.key().into()),
             trouble: operation.failure.as_ref().map(FailureReason::key).map(String::from),
-            why: operation.failure.as_ref().map(ENGLISH.operation.failure),
+            why: operation.failure.as_ref().map(messages().operation.failure),
             started_at: operation.started_at.map(|at| at.rfc3339()),
             longest_leaderless_ms: operation.longest_leaderless_ms,
             elections: operation.elections,
@@ -126,7 +126,7 @@ pub struct Step {
 impl From<StepRecord> for Step {
     fn from(record: StepRecord) -> Self {
         Self {
-            says: (ENGLISH.plan.step)(&record.step),
+            says: (messages().plan.step)(&record.step),
             state: variant_name(&record.state),
             started_at: record.started_at.map(|at| at.rfc3339()),
             ended_at: record.ended_at.map(|at| at.rfc3339()),

@@ -1,6 +1,5 @@
 //! Plans, with their guards, steps and diffs.
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     plan,
     plan::{DiffLine, Guard, PlannedStep, Write},
@@ -10,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::member::variant_name;
+use crate::language::messages;
 
 /// A preview of a change.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -96,8 +96,8 @@ impl From<Guard> for GuardResult {
     fn from(guard: Guard) -> Self {
         Self {
             outcome: variant_name(&guard.outcome),
-            fact: (ENGLISH.plan.guard)(&guard.fact),
-            note: (ENGLISH.plan.guard_note)(&guard.fact),
+            fact: (messages().plan.guard)(&guard.fact),
+            note: (messages().plan.guard_note)(&guard.fact),
         }
     }
 }
@@ -159,8 +159,8 @@ impl From<policy::PolicyCheck> for PolicyCheck {
             scope: check.scope.to_string(),
             rule: check.fact.key().into(),
             result: variant_name(&check.result),
-            fact: (ENGLISH.policy.check)(&check),
-            note: (ENGLISH.policy.check_note)(&check),
+            fact: (messages().policy.check)(&check),
+            note: (messages().policy.check_note)(&check),
             contact: check.contact,
         }
     }
@@ -181,8 +181,8 @@ pub struct PlanStep {
 
 impl From<PlannedStep> for PlanStep {
     fn from(step: PlannedStep) -> Self {
-        let quorum = (ENGLISH.quorum_bar.describe)(&step.during);
-        Self { says: (ENGLISH.plan.step)(&step.step), quorum, about_s: step.estimate_s }
+        let quorum = (messages().quorum_bar.describe)(&step.during);
+        Self { says: (messages().plan.step)(&step.step), quorum, about_s: step.estimate_s }
     }
 }
 

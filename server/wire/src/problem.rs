@@ -1,9 +1,10 @@
 //! The body of every error response. Every field has a default, because a proxy may send a JSON error of its own.
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::{error::AppError, form_field::Field, znode::change::ZnodeBlocker};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use crate::language::messages;
 
 /// An error response (RFC 9457).
 #[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
@@ -50,9 +51,9 @@ pub struct Problem {
 }
 
 impl Problem {
-    /// Describes an error kind in English.
+    /// Describes an error kind in the caller's language.
     pub fn new(kind: &AppError) -> Self {
-        let message = (ENGLISH.problem.describe)(kind);
+        let message = (messages().problem.describe)(kind);
         let (field, operation, request_id) = match kind {
             AppError::Invalid { field: Field::Policy(field), .. } => (Some(crate::Policy::path_of(*field).to_owned()), None, None),
             AppError::Invalid { field: Field::Grantees(role), .. } => (Some(format!("roles.{}", role.key())), None, None),

@@ -1,6 +1,5 @@
 //! Receivers, their allowed hosts, and deliveries to them.
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     alert,
     alert::page,
@@ -8,6 +7,8 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use crate::language::messages;
 
 /// A receiver of alerts and events. Its URL and secret are never returned.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -50,7 +51,7 @@ impl From<page::Receiver> for Receiver {
             quiet: receiver.quiet,
             topics,
             host: receiver.host,
-            failure: receiver.error.map(ENGLISH.alerts.delivery_error),
+            failure: receiver.error.map(messages().alerts.delivery_error),
             settings,
         }
     }
@@ -157,6 +158,6 @@ pub struct Delivery {
 
 impl From<alert::Delivery> for Delivery {
     fn from(alert::Delivery { id, receiver, at, tries: attempts, error, alerts, event, .. }: alert::Delivery) -> Self {
-        Self { id, receiver, at: at.rfc3339(), attempts, alerts, event, failure: error.map(ENGLISH.alerts.delivery_error) }
+        Self { id, receiver, at: at.rfc3339(), attempts, alerts, event, failure: error.map(messages().alerts.delivery_error) }
     }
 }

@@ -1,6 +1,5 @@
 //! Change requests and the decisions about them.
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     Timestamp,
     plan::Guard,
@@ -16,6 +15,7 @@ use super::{
     DirectPreview, GuardResult, Plan,
     bulk::{BulkChange, BulkPlan},
 };
+use crate::language::messages;
 
 /// A change that waits for an approval or for its time, or did so.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -70,7 +70,7 @@ impl From<model::ChangeRequest> for ChangeRequest {
             state: request.state.into(),
             scope: request.scope.to_string(),
             action: request.subject.audit_action().key().into(),
-            title: (ENGLISH.request.subject)(&request.subject),
+            title: (messages().request.subject)(&request.subject),
             reason: request.reason,
             requested_by: request.requested_by,
             requested_at: request.requested_at.rfc3339(),
@@ -147,7 +147,7 @@ pub struct RequestCause {
 
 impl From<model::Cause> for RequestCause {
     fn from(cause: model::Cause) -> Self {
-        Self { kind: cause.key().into(), message: (ENGLISH.request.cause)(&cause) }
+        Self { kind: cause.key().into(), message: (messages().request.cause)(&cause) }
     }
 }
 

@@ -1,6 +1,5 @@
 //! An ensemble's timeline and metric series.
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::ensemble::{
     series,
     series::Metric,
@@ -10,6 +9,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::member::variant_name;
+use crate::language::messages;
 
 /// A page of an ensemble's timeline.
 #[derive(Serialize, ToSchema)]
@@ -66,7 +66,7 @@ impl From<Entries> for Timeline {
 
 impl From<Entry> for TimelineEntry {
     fn from((at, event): Entry) -> Self {
-        let text = (ENGLISH.timeline.event)(&ENGLISH, &event, at);
+        let text = (messages().timeline.event)(messages(), &event, at);
         let (kind, subject) = match event {
             Event::Recording { .. } => ("recording", None),
             Event::Health { health, .. } => ("health", Some(health.key().into())),

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     action::{
         ActionKind,
@@ -15,6 +14,7 @@ use menagerie_model::{
 use menagerie_wire::{
     NewEnsemble, OperationRow, PodField, Setting,
     declared::{Ensemble, Pods},
+    language::messages,
 };
 use serde_json::{Value, json};
 
@@ -125,7 +125,7 @@ fn check_new_pods(pods: &Pods, driver: DriverKind) -> Result<()> {
     let Some(source) = PodTemplateSource::for_driver(driver, ScalingMethod::Menagerie) else { return Ok(()) };
     for key in PodKey::ALL.into_iter().filter(|key| pod_text(pods, *key).is_some()) {
         if let Err(reason) = source.path(key) {
-            let message = (ENGLISH.problem.field_error)(Field::Pod(key), &FieldError::Pod(PodFieldError::Refused { reason }));
+            let message = (messages().problem.field_error)(Field::Pod(key), &FieldError::Pod(PodFieldError::Refused { reason }));
             return Err(EntryError::new(format!("pods.{}", key.key()), message));
         }
     }
@@ -149,7 +149,7 @@ fn check_new_settings(declared: &Ensemble, driver: DriverKind) -> Result<()> {
             (None, None) => None,
         };
         if let Some(error) = error {
-            let message = (ENGLISH.problem.field_error)(Field::Setting(key), &FieldError::Setting(error));
+            let message = (messages().problem.field_error)(Field::Setting(key), &FieldError::Setting(error));
             return Err(EntryError::new(format!("settings.{name}"), message));
         }
     }

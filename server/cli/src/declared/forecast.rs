@@ -4,7 +4,6 @@
 
 use std::collections::BTreeMap;
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     EnsembleName,
     action::{
@@ -17,7 +16,7 @@ use menagerie_model::{
     plan::Intent,
     policy::{CheckResult, EnsembleSize, Policy, PolicyCheck, PolicyFact, ProposedChange},
 };
-use menagerie_wire::{EnsembleUsage, NewEnsemble, StoredPolicy, declared::Ensemble};
+use menagerie_wire::{EnsembleUsage, NewEnsemble, StoredPolicy, declared::Ensemble, language::messages};
 
 use super::{
     ensemble::observe,
@@ -131,7 +130,7 @@ fn to_size(current: &Current) -> EnsembleSize {
 }
 
 fn refusal(field: &str, check: &PolicyCheck) -> EntryError {
-    let text = &ENGLISH.policy;
+    let text = &messages().policy;
     EntryError::new(field, format!("with the entries before it applied: {} {}", (text.check)(check), (text.check_note)(check)).trim_end())
 }
 

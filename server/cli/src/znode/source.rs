@@ -7,13 +7,11 @@ use std::{
 };
 
 use menagerie_core::{import_file, import_file::Limits};
-use menagerie_i18n::Messages;
 use menagerie_model::{
-    Language,
     form_field::{Field, FieldError},
     znode::change::ZnodeInputError,
 };
-use menagerie_wire::ZnodeRecord;
+use menagerie_wire::{ZnodeRecord, language::messages};
 use serde_json::Value;
 
 use super::{super::Failure, folder};
@@ -51,5 +49,5 @@ fn parse_record(znode: Value) -> Result<ZnodeRecord, Failure> {
 }
 
 fn to_failure(error: ZnodeInputError) -> Failure {
-    Failure::Usage((Messages::for_language(Language::English).problem.field_error)(Field::Data, &FieldError::Znode(error)))
+    Failure::Usage((messages().problem.field_error)(Field::Data, &FieldError::Znode(error)))
 }

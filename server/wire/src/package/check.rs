@@ -1,11 +1,11 @@
 //! The validation of package archives.
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::package;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::PackageUser;
+use crate::language::messages;
 
 /// The result of validating a package archive.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -68,7 +68,7 @@ pub struct PackageError {
 impl From<package::PackageCheck> for PackageCheck {
     fn from(check: package::PackageCheck) -> Self {
         let error = |error: package::PackageError| PackageError {
-            detail: (ENGLISH.publish.describe_error)(&error.kind),
+            detail: (messages().publish.describe_error)(&error.kind),
             kind: error.kind.key().into(),
             file: error.file,
         };

@@ -1,6 +1,5 @@
 //! Changes to MiddlewareOperators.
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::{
     error::AppError,
     package::{
@@ -11,7 +10,7 @@ use menagerie_model::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::Problem;
+use crate::{Problem, language::messages};
 
 /// A request to create a MiddlewareOperator.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -136,12 +135,12 @@ impl From<operator::OperatorPlan> for OperatorChange {
             baseline: non_empty(plan.baseline),
             from: non_empty(plan.from),
             to: non_empty(plan.to),
-            writes: plan.writes.iter().map(ENGLISH.operator.write).collect(),
+            writes: plan.writes.iter().map(messages().operator.write).collect(),
             own: plan.overrides.into_iter().map(to_override).collect(),
             warnings: plan
                 .overlaps
                 .iter()
-                .map(|other| format!("{} {}", (ENGLISH.operator.overlap)(other), (ENGLISH.operator.overlap_advice)(other)))
+                .map(|other| format!("{} {}", (messages().operator.overlap)(other), (messages().operator.overlap_advice)(other)))
                 .collect(),
             blocked_by: plan.blocker.map(|blocker| Problem::new(&AppError::OperatorBlocked { blocker }).detail),
             plan: Some(plan.observed_version),

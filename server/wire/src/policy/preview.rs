@@ -1,11 +1,11 @@
 //! What saving a policy would change.
 
-use menagerie_i18n::ENGLISH;
 use menagerie_model::policy;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::Policy;
+use crate::language::messages;
 
 /// What saving a policy would change.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -36,7 +36,7 @@ pub struct PolicyDifference {
 
 impl From<policy::PolicyPreview> for PolicyPreview {
     fn from(preview: policy::PolicyPreview) -> Self {
-        let text = &ENGLISH.policy;
+        let text = &messages().policy;
         let fields = preview.fields.iter().map(|change| PolicyDifference {
             field: Policy::path_of(change.field).to_owned(),
             before: (text.entries)(change.field, change.before.as_deref()),
