@@ -21,6 +21,7 @@ mod table;
 mod teams;
 mod wait;
 mod watch;
+mod words;
 mod znode;
 
 use std::path::PathBuf;

@@ -17,6 +17,7 @@ use crate::{
     declared::{none_if, to_yaml},
     run::{fetch_all, show, show_list},
     table::{or_dash, table},
+    words,
 };
 
 /// List, show, change or delete policies.
@@ -170,7 +171,7 @@ fn list_table(items: &[StoredPolicy]) -> String {
     let mut table = table(&["SCOPE", "TEAM", "CONTACT", "CHANGED", "BY"]);
     let optional = |text: &str| or_dash((!text.is_empty()).then_some(text));
     for StoredPolicy { policy, updated_at, updated_by, .. } in items {
-        table.add_row([&policy.scope, &optional(&policy.team), &optional(&policy.contact), updated_at, updated_by]);
+        table.add_row([&policy.scope, &optional(&policy.team), &optional(&policy.contact), &words::ago(updated_at), updated_by]);
     }
     table.trim_fmt()
 }

@@ -16,6 +16,7 @@ use super::{
     client::{ApiClient, Reply},
     run::{fetch_all, show, show_list},
     table::{or_dash, table, yes_no},
+    words,
 };
 
 const RECEIVERS: &str = "alert-receivers";
@@ -160,7 +161,7 @@ fn deliveries(items: &[Delivery]) -> String {
     for item in items {
         let kind = item.event.as_deref().unwrap_or(if item.alerts == 0 { "test" } else { "alerts" });
         let result = item.failure.as_deref().unwrap_or("delivered");
-        table.add_row([item.at.as_str(), item.receiver.as_str(), kind, item.attempts.to_string().as_str(), result]);
+        table.add_row([words::ago(&item.at).as_str(), item.receiver.as_str(), kind, item.attempts.to_string().as_str(), result]);
     }
     table.trim_fmt()
 }

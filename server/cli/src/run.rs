@@ -1,6 +1,9 @@
 //! Runs each subcommand: sends its requests and prints the result in the chosen format.
 
-use std::{collections::BTreeMap, io::Write};
+use std::{
+    collections::BTreeMap,
+    io::{IsTerminal, Write},
+};
 
 use menagerie_model::Language;
 use menagerie_wire::{self as wire, FieldValue, Member, Operation, Page, Plan, SettingValue};
@@ -12,13 +15,16 @@ use super::{
     client::{ApiClient, Reply},
     clusters, declared, platform, receiver, request, table, teams,
     wait::wait,
-    watch, znode,
+    watch, words, znode,
 };
 
 impl ClientCommand {
     /// Sends the command's requests to the server and prints the result.
     pub async fn run(&self, args: &ClientArgs) -> Result<(), Failure> {
         let language = args.language.as_deref().map(Language::from_accept_language);
+        if language.is_some() || std::io::stdout().is_terminal() {
+            words::enable();
+        }
         wire::language::scope(language.unwrap_or_default(), Box::pin(self.dispatch(args))).await
     }
 

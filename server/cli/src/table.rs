@@ -4,8 +4,10 @@ use comfy_table::{Table, presets::NOTHING};
 use menagerie_model::znode::escape_invisible;
 use menagerie_wire::{
     Backup, Child, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan, PolicyDecision, Znode, ZnodeChangeResult, ZnodeChangeRow,
-    ZnodeHit, ZnodeQuota, ZnodeUsage, ZnodesImported,
+    ZnodeHit, ZnodeQuota, ZnodeUsage, ZnodesImported, language::messages,
 };
+
+use crate::words::{self, ago, label};
 
 pub(super) fn table(header: &[&str]) -> Table {
     let mut table = Table::new();
@@ -28,20 +30,20 @@ pub(super) fn full_name(cluster: &str, namespace: &str, name: &str) -> String {
 pub fn ensembles(items: &[EnsembleRow]) -> String {
     let mut table = table(&["ENSEMBLE", "HEALTH", "VOTERS", "SURVIVES", "VERSION", "ZNODES", "SINCE"]);
     for item in items {
-        table.add_row(ensemble_cells(item));
+        table.add_row(ensemble_cells(item, ago));
     }
     table.trim_fmt()
 }
 
-pub fn ensemble_cells(row: &EnsembleRow) -> [String; 7] {
+pub fn ensemble_cells(row: &EnsembleRow, format_time: fn(&str) -> String) -> [String; 7] {
     [
         full_name(&row.cluster, &row.namespace, &row.name),
-        row.health.clone(),
+        label(&row.health, messages().health.label),
         row.voters.to_string(),
         or_dash(row.survives),
         or_dash(row.version.as_ref()),
         or_dash(row.znodes),
-        row.since.clone(),
+        format_time(&row.since),
     ]
 }
 
@@ -51,7 +53,7 @@ pub fn ensemble(ensemble: &Ensemble, members: &[Member]) -> String {
         table.add_row([
             member.myid.to_string(),
             member.pod.clone(),
-            member.state.clone(),
+            label(&member.state, messages().health.member),
             yes_no(member.votes),
             or_dash(member.zxid.as_ref()),
             or_dash(member.behind),
@@ -60,6 +62,8 @@ pub fn ensemble(ensemble: &Ensemble, members: &[Member]) -> String {
         ]);
     }
     let Ensemble { cluster, namespace, name, health, serving, voters, needed, since, .. } = ensemble;
+    let health = label(health, messages().health.label);
+    let since = ago(since);
     let head = format!("{cluster}/{namespace}/{name}: {health}, {serving} of {voters} voters serving, {needed} needed, since {since}");
     let findings = ensemble.findings.iter().map(|finding| format!("\n{} {}", finding.fact, finding.advice));
     format!("{head}\n\n{}\n{}", table.trim_fmt(), findings.collect::<String>())
@@ -79,7 +83,7 @@ pub fn plan_review(plan: &Plan) -> String {
     if let Some(policy) = &plan.policy {
         // Refusals are among the guards, unless the policies couldn't be loaded.
         let checks = policy.checks.iter().filter(|check| plan.guards.iter().all(|guard| guard.fact != check.fact));
-        guards.extend(checks.map(|check| format!("{:7} {} {}", check.result, check.fact, check.note)));
+        guards.extend(checks.map(|check| format!("{:7} {} {}", label(&check.result, messages().policy.result), check.fact, check.note)));
         guards.extend(policy.opens_at.as_ref().map(|at| format!("{:7} The earliest start is {at}.", policy.timing)));
     }
     let head = format!("{} {}: {}", plan.action, full_name(&plan.cluster, &plan.namespace, &plan.ensemble), plan.verdict);
@@ -89,7 +93,8 @@ pub fn plan_review(plan: &Plan) -> String {
 /// Formats what the policies say about a change that isn't an operation. Each check starts a new line.
 pub(super) fn policy_checks(policy: Option<&PolicyDecision>) -> String {
     let Some(policy) = policy else { return String::new() };
-    let checks = policy.checks.iter().map(|check| format!("\n{:7} {} {}", check.result, check.fact, check.note));
+    let checks =
+        policy.checks.iter().map(|check| format!("\n{:7} {} {}", label(&check.result, messages().policy.result), check.fact, check.note));
     checks.chain(policy.opens_at.as_ref().map(|at| format!("\n{:7} The earliest start is {at}.", policy.timing))).collect()
 }
 
@@ -98,7 +103,9 @@ pub fn operations(items: &[OperationRow]) -> String {
     for item in items {
         let name = full_name(&item.cluster, &item.namespace, &item.ensemble);
         let steps = format!("{}/{}", item.steps_done, item.steps);
-        table.add_row([&item.id, &item.action, &name, &item.state, &steps, &item.asked_by, &item.asked_at]);
+        let action = label(&item.action, messages().plan.action_title);
+        let state = label(&item.state, messages().operation.state);
+        table.add_row([&item.id, &action, &name, &state, &steps, &item.asked_by, &ago(&item.asked_at)]);
     }
     table.trim_fmt()
 }
@@ -106,10 +113,12 @@ pub fn operations(items: &[OperationRow]) -> String {
 pub fn operation(operation: &Operation) -> String {
     let mut steps = table(&["STEP", "WHAT", "STATE", "ENDED"]);
     for (number, step) in operation.progress.iter().enumerate() {
-        steps.add_row([(number + 1).to_string(), step.says.clone(), step.state.clone(), or_dash(step.ended_at.as_ref())]);
+        steps.add_row([(number + 1).to_string(), step.says.clone(), words::state(&step.state), or_dash(step.ended_at.as_deref().map(ago))]);
     }
     let row = &operation.row;
-    let head = format!("{} {} {}: {}", row.id, row.action, full_name(&row.cluster, &row.namespace, &row.ensemble), row.state);
+    let action = label(&row.action, messages().plan.action_title);
+    let state = label(&row.state, messages().operation.state);
+    let head = format!("{} {action} {}: {state}", row.id, full_name(&row.cluster, &row.namespace, &row.ensemble));
     let reason = operation.why.as_ref().map(|reason| format!("\n{reason}")).unwrap_or_default();
     format!("{head}\n{}{reason}\n\n{}", operation.headline, steps.trim_fmt())
 }
@@ -117,8 +126,13 @@ pub fn operation(operation: &Operation) -> String {
 pub fn znode(znode: &Znode) -> String {
     let stat = &znode.stat;
     let path = escape_invisible(&znode.path);
-    let head =
-        format!("{path}  version {}  {} bytes  {} children  changed {}", stat.version, stat.data_length, stat.num_children, stat.mtime);
+    let head = format!(
+        "{path}  version {}  {} bytes  {} children  changed {}",
+        stat.version,
+        stat.data_length,
+        stat.num_children,
+        ago(&stat.mtime)
+    );
     let quota = znode.quota.as_ref().map(quota).unwrap_or_default();
     match &znode.data {
         Some(data) if data.null => format!("{head}  null data{quota}\n"),
@@ -180,7 +194,9 @@ pub(super) fn counter_warning(parents: &[String]) -> String {
 pub fn changes(items: &[ZnodeChangeRow]) -> String {
     let mut table = table(&["NUMBER", "AT", "ACTOR", "ACTION", "PATH", "RESULT", "UNDONE"]);
     for item in items {
-        table.add_row([&item.number.to_string(), &item.at, &item.actor, &item.action, &item.path, &item.result, &yes_no(item.undone)]);
+        let action = label(&item.action, messages().audit.action);
+        let result = label(&item.result, messages().audit.result);
+        table.add_row([&item.number.to_string(), &ago(&item.at), &item.actor, &action, &item.path, &result, &yes_no(item.undone)]);
     }
     table.trim_fmt()
 }
@@ -188,10 +204,11 @@ pub fn changes(items: &[ZnodeChangeRow]) -> String {
 pub fn backups(items: &[Backup]) -> String {
     let mut table = table(&["AT", "STATE", "ZNODES", "BYTES", "ERROR", "DENIED BRANCHES", "HIDDEN DIGESTS", "BEFORE A DROP"]);
     for item in items {
-        let state = if item.state == "done" && item.complete == Some(false) { "incomplete".into() } else { item.state.clone() };
+        let state = if item.state == "done" && item.complete == Some(false) { "incomplete" } else { item.state.as_str() };
         table.add_row([
+            // `restore --at` takes this value.
             item.at.clone(),
-            state,
+            words::state(state),
             item.znodes.to_string(),
             item.bytes.to_string(),
             or_dash(item.error.as_ref()),

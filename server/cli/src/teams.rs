@@ -9,6 +9,7 @@ use super::{
     client::ApiClient,
     run::{fetch_all, print, show_list},
     table::{or_dash, table, yes_no},
+    words,
 };
 
 /// Show what teams use.
@@ -75,7 +76,7 @@ fn ensembles_table(rows: &[EnsembleUsage]) -> String {
     for row in rows {
         table.add_row([
             row.ensemble.clone(),
-            row.state.clone(),
+            words::state(&row.state),
             row.members.to_string(),
             Resource::Cpu.format(row.cpu_millicores),
             Resource::Memory.format(row.memory_bytes),

@@ -61,7 +61,8 @@ fn format_event(output: Output, event: &Event) -> serde_json::Result<Option<Stri
             row.insert("event".into(), kind.into());
             Some(if output == Output::Yaml { crate::declared::to_yaml(&row) } else { Value::Object(row).to_string() })
         }
-        (Output::Table, "ensemble") => Some(table::ensemble_cells(&serde_json::from_str(&event.data)?).join(" ")),
+        // The line stays on the screen, so a relative time would become wrong.
+        (Output::Table, "ensemble") => Some(table::ensemble_cells(&serde_json::from_str(&event.data)?, str::to_owned).join(" ")),
         (Output::Table, "gone") => Some(format!("{} gone", serde_json::from_str::<EnsembleName>(&event.data)?)),
         // Table output has no state to reset, and all rows follow a `reset`.
         (Output::Table, _) => None,

@@ -2,9 +2,14 @@
 
 use std::fmt::Display;
 
-use menagerie_wire::{OperatorChange, Package, PackageChange, PackageCheck, PackageUpdate, PackageUser, PackageWrite, PlatformOperator};
+use menagerie_wire::{
+    OperatorChange, Package, PackageChange, PackageCheck, PackageUpdate, PackageUser, PackageWrite, PlatformOperator, language::messages,
+};
 
-use crate::table::{full_name, policy_checks, table, yes_no};
+use crate::{
+    table::{full_name, policy_checks, table, yes_no},
+    words,
+};
 
 pub fn packages(items: &[Package]) -> String {
     let mut table = table(&["PACKAGE", "VERSION", "STATE", "ENSEMBLES", "OPERATORS", "CAN"]);
@@ -12,7 +17,7 @@ pub fn packages(items: &[Package]) -> String {
         table.add_row([
             format!("{}/{}", item.cluster, item.name),
             item.version.clone(),
-            item.state.clone(),
+            words::label(&item.state, messages().package.state_label),
             item.users.len().to_string(),
             item.operators.len().to_string(),
             join_list(&item.deeds),

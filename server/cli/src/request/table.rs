@@ -1,16 +1,19 @@
 //! Formats requests for the terminal. Their text comes from other users, so control characters are escaped.
 
-use menagerie_wire::{ChangeRequest, RequestPreview, RequestState, bulk::BulkChange};
+use menagerie_wire::{ChangeRequest, RequestPreview, RequestState, bulk::BulkChange, language::messages};
 use serde_json::json;
 
-use crate::table::{or_dash, plan_review, table};
+use crate::{
+    table::{or_dash, plan_review, table},
+    words,
+};
 
 pub fn requests(items: &[ChangeRequest]) -> String {
     let mut table = table(&["ID", "WHAT", "SCOPE", "STATE", "BY", "ASKED", "START"]);
     for item in items {
-        let state = state_key(item.state);
+        let state = words::label(&state_key(item.state), messages().request.state);
         let start = or_dash(item.start_at.as_ref());
-        let cells = [&item.id, &item.title, &item.scope, &state, &item.requested_by, &item.requested_at, &start];
+        let cells = [&item.id, &item.title, &item.scope, &state, &item.requested_by, &words::ago(&item.requested_at), &start];
         table.add_row(cells.map(|cell| escape_controls(cell)));
     }
     table.trim_fmt()
@@ -18,7 +21,7 @@ pub fn requests(items: &[ChangeRequest]) -> String {
 
 pub fn request(request: &ChangeRequest) -> String {
     let ChangeRequest { id, action, scope, title, reason, requested_by, requested_at, .. } = request;
-    let state = state_key(request.state);
+    let state = words::label(&state_key(request.state), messages().request.state);
     let mut lines = vec![format!("{id} {action} {scope}: {state}"), title.clone()];
     lines.extend(request.cause.as_ref().map(|cause| cause.message.clone()));
     lines.push(format!("requested by {requested_by} at {requested_at}: {reason}"));
@@ -42,7 +45,7 @@ fn bulk_items(bulk: &BulkChange) -> String {
     let mut table = table(&["ENSEMBLE", "STATE", "OPERATION", "CAUSE"]);
     for item in &bulk.items {
         let cause = item.cause.as_ref().map(|cause| escape_controls(&cause.message));
-        table.add_row([item.ensemble.clone(), item.state.clone(), or_dash(item.operation.as_ref()), or_dash(cause)]);
+        table.add_row([item.ensemble.clone(), words::state(&item.state), or_dash(item.operation.as_ref()), or_dash(cause)]);
     }
     table.trim_fmt()
 }

@@ -11,3 +11,17 @@ async fn problems_are_chinese_only_on_request() {
     let response = viewer.request("GET", "/ensembles/test/lab/zk").header("accept-language", "zh").send().await.unwrap();
     assert!(response.text().await.unwrap().contains("lab/zk not found"));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn piped_table_keeps_timestamps_unless_a_language_is_given() {
+    let (server, _database) = signed_in_to(offline_cluster()).await;
+    let admin = api_client(&server, "admin", "*").await;
+    let shell = Shell::new(&server.url, &admin.secret);
+    assert_eq!(shell.run(&["policies", "set", "test", "rules.create=needs_approval"]).await.0, 0);
+    let (_, policy) = admin.get("/policy?scope=test").await;
+    let at = policy["updatedAt"].as_str().unwrap();
+    assert!(shell.run(&["policies", "list"]).await.1.contains(at));
+    assert!(shell.run(&["policies", "list", "--language", "en", "-o", "json"]).await.1.contains(at));
+    let (_, table) = shell.run(&["policies", "list", "--language", "en"]).await;
+    assert!(table.contains(" now ") || table.contains(" ago "), "{table}");
+}
