@@ -14,7 +14,7 @@ use serde::{
 };
 use serde_json::Value;
 
-use super::{ClientArgs, Failure, wait::Timeouts};
+use super::{ClientArgs, Failure, progress, wait::Timeouts};
 
 /// Timeouts for connecting and for each chunk of a response. Event streams send keep-alives more often than the read timeout.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -57,7 +57,10 @@ impl ApiClient {
         let start = Instant::now();
         loop {
             match attempt().await {
-                Err(failure) if failure.is_transient() && start.elapsed() < self.timeouts.server => tokio::time::sleep(RETRY_DELAY).await,
+                Err(failure) if failure.is_transient() && start.elapsed() < self.timeouts.server => {
+                    progress::set("Reconnecting to the server");
+                    tokio::time::sleep(RETRY_DELAY).await;
+                }
                 result => return result,
             }
         }

@@ -34,6 +34,7 @@ use self::{
 use crate::{
     Failure, Output,
     client::{ApiClient, Reply},
+    progress,
     run::{print, show},
 };
 
@@ -94,8 +95,9 @@ impl Apply {
         };
         let mut outcomes = Vec::new();
         for (entry, differences) in plan(&cx).await? {
+            progress::set(format!("Applying {entry}"));
             let outcome = entry.apply(&cx, !differences.is_empty()).await.map_err(|error| {
-                eprintln!("{}: stopped at {entry}. The entries before it were applied.", entry.locate(&error.field));
+                progress::note(&format!("{}: stopped at {entry}. The entries before it were applied.", entry.locate(&error.field)));
                 error.failure
             })?;
             report(output, &entry, outcome.key(), &differences)?;
@@ -119,6 +121,7 @@ async fn plan<'a>(cx: &Context<'a>) -> Result<Vec<(Entry<'a>, Vec<Difference>)>,
             errors.push(format!("{}: {entry} is already declared at {first}", entry.locate("")));
             continue;
         }
+        progress::set(format!("Checking {entry}"));
         match entry.plan(cx).await {
             Ok(differences) => planned.push((entry, differences)),
             Err(error) if error.concerns_entry() => errors.push(format!("{}: {}", entry.locate(&error.field), error.message())),

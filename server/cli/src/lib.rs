@@ -13,6 +13,7 @@ mod exit;
 mod objects;
 mod platform;
 mod policies;
+mod progress;
 mod receiver;
 mod request;
 mod roles;

@@ -14,6 +14,7 @@ use serde_json::json;
 use super::{
     Failure, Output,
     client::{ApiClient, Reply},
+    progress,
     run::{fetch_all, show, show_list},
     table::{or_dash, table, yes_no},
     words,
@@ -135,7 +136,7 @@ pub(super) async fn run(client: &ApiClient, output: Output, command: &ReceiverCo
 /// Reads a file or standard input. Errors leave out the path, in case the secret itself was given.
 fn read_secret(flag: &str, path: &Path) -> Result<String, Failure> {
     let text = if path == Path::new("-") {
-        io::read_to_string(io::stdin().take(MAX_FILE_BYTES))
+        io::read_to_string(progress::stdin().take(MAX_FILE_BYTES))
     } else {
         File::open(path).and_then(|file| io::read_to_string(file.take(MAX_FILE_BYTES)))
     };

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use super::{
     Change, ClientArgs, ClientCommand, Configure, Confirm, Ensembles, Failure, Operations, Output, PodTemplate, bulk,
     client::{ApiClient, Reply},
-    clusters, declared, platform, receiver, request, table, teams,
+    clusters, declared, platform, progress, receiver, request, table, teams,
     wait::wait,
     watch, words, znode,
 };
@@ -25,7 +25,12 @@ impl ClientCommand {
         if language.is_some() || std::io::stdout().is_terminal() {
             words::enable();
         }
-        wire::language::scope(language.unwrap_or_default(), Box::pin(self.dispatch(args))).await
+        if !matches!(self, Self::Ensembles(Ensembles::Watch)) {
+            progress::start();
+        }
+        let result = wire::language::scope(language.unwrap_or_default(), Box::pin(self.dispatch(args))).await;
+        progress::stop();
+        result
     }
 
     async fn dispatch(&self, args: &ClientArgs) -> Result<(), Failure> {
@@ -129,6 +134,7 @@ pub(super) async fn fetch_all<T: DeserializeOwned>(client: &ApiClient, path: &[&
         if cursor.is_none() {
             return Ok(items);
         }
+        progress::set(format!("Listing: {} so far", items.len()));
     }
 }
 
@@ -204,6 +210,11 @@ pub(super) fn show_list<T>(output: Output, items: Vec<Reply<T>>, table: impl FnO
 
 /// Prints a line to stdout.
 pub(super) fn print(text: &str) -> Result<(), Failure> {
+    progress::suspend(|| write_line(text))
+}
+
+/// Prints a line to stdout without erasing the progress line.
+pub(super) fn write_line(text: &str) -> Result<(), Failure> {
     writeln!(std::io::stdout(), "{text}").map_err(|error| match error.kind() {
         std::io::ErrorKind::BrokenPipe => Failure::OutputClosed,
         _ => Failure::Failed(format!("could not print: {error}")),

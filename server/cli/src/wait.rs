@@ -7,6 +7,7 @@ use menagerie_wire::Operation;
 use super::{
     Failure, Output,
     client::{ApiClient, Reply},
+    progress,
     run::show,
     table,
 };
@@ -52,6 +53,7 @@ pub(crate) async fn wait_since(client: &ApiClient, output: Output, id: &str, sta
     loop {
         let response: Reply<Operation> = client.with_retries(async || client.get(&["operations", id], &[]).await).await?;
         let operation = &response.body;
+        progress::set(format!("{} of {} steps done: {}", operation.row.steps_done, operation.row.steps, operation.headline));
         let state = operation.row.state.as_str();
         paused_since = (state == "paused").then(|| paused_since.unwrap_or_else(Instant::now));
         let paused_for = paused_since.map_or(Duration::ZERO, |since| since.elapsed());

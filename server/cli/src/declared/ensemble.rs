@@ -16,6 +16,7 @@ use super::{
 use crate::{
     Failure,
     client::{ApiClient, Reply},
+    progress,
     request::{Schedule, report, submit},
     run::{ensemble_path, fetch_all},
     wait::{POLL_INTERVAL, wait},
@@ -118,7 +119,7 @@ async fn start(cx: &Context<'_>, declared: &Ensemble, step: &Step, checked: Chec
     match submit::<Operation>(cx.client, cx.output, &action_path(declared, step)?, &[], &body, &schedule, cx.should_wait).await? {
         Some(operation) if cx.should_wait => wait(cx.client, cx.output, &operation.body.row.id).await,
         Some(operation) => {
-            eprintln!("started operation {}", operation.body.row.id);
+            progress::note(&format!("started operation {}", operation.body.row.id));
             Ok(())
         }
         None => Ok(()),

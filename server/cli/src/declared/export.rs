@@ -15,6 +15,7 @@ use super::{binding::is_declarable, ensemble_steps::to_pods, none_if, to_yaml};
 use crate::{
     Failure, Output,
     client::ApiClient,
+    progress,
     run::{ensemble_path, fetch_all, print},
     table::full_name,
 };
@@ -60,11 +61,11 @@ impl Get {
             if !self.kinds.is_empty() {
                 result?;
             } else if none_if("forbidden", result)?.is_none() {
-                eprintln!("{kind:?} are left out: the token lacks permission to read them.");
+                progress::note(&format!("{kind:?} are left out: the token lacks permission to read them."));
             }
         }
         if file == Declarations::default() {
-            eprintln!("Nothing was found in the scope {}.", self.scope);
+            progress::note(&format!("Nothing was found in the scope {}.", self.scope));
         }
         print(&if output == Output::Json { json!(file).to_string() } else { to_yaml(&file) })
     }

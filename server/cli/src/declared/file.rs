@@ -10,7 +10,7 @@ use menagerie_wire::declared::Declarations;
 use serde_saphyr::{Error as YamlError, MessageFormatter, UserMessageFormatter};
 
 use super::outline::Outline;
-use crate::Failure;
+use crate::{Failure, progress};
 
 const MAX_FILE_MIB: u64 = 4;
 
@@ -73,7 +73,7 @@ pub fn read_all(paths: &[PathBuf]) -> Result<Vec<File>, Failure> {
     let mut is_blank = true;
     for path in paths {
         for path in expand(path).map_err(|error| Failure::Usage(format!("{}: {error}", path.display())))? {
-            let text = if path == Path::new("-") { read_text(io::stdin()) } else { fs::File::open(&path).and_then(read_text) };
+            let text = if path == Path::new("-") { read_text(progress::stdin()) } else { fs::File::open(&path).and_then(read_text) };
             is_blank &= text.as_ref().is_ok_and(|text| text.trim().is_empty());
             match text.map_err(|error| format!("{}: {error}", path.display())).and_then(|text| File::parse(&path, &text)) {
                 Ok(file) => files.push(file),

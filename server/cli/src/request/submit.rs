@@ -11,6 +11,7 @@ use super::table;
 use crate::{
     Failure, Output,
     client::{ApiClient, Reply},
+    progress,
     run::show,
     wait::{PAUSE_GRACE, POLL_INTERVAL, wait_since},
 };
@@ -76,7 +77,7 @@ pub(super) async fn follow(client: &ApiClient, output: Output, id: &str) -> Resu
     loop {
         let reply: Reply<ChangeRequest> = client.with_retries(async || client.get(&["requests", id], &[]).await).await?;
         if let Some(operation) = &reply.body.operation {
-            eprintln!("request {id} started operation {operation}");
+            progress::note(&format!("request {id} started operation {operation}"));
             return wait_since(client, output, operation, start).await;
         }
         let status = table::status(&reply.body);
@@ -92,8 +93,9 @@ pub(super) async fn follow(client: &ApiClient, output: Output, id: &str) -> Resu
             let seconds = start.elapsed().as_secs();
             return Err(Failure::Unfinished(format!("{status}. Stopped waiting after {seconds} s; the request stays open")));
         }
+        progress::set("Waiting. Ctrl C leaves the request open");
         if status != last_status {
-            eprintln!("{status}");
+            progress::note(&status);
             last_status = status;
         }
         tokio::time::sleep((start.elapsed() / 60).clamp(POLL_INTERVAL, MAX_POLL_INTERVAL)).await;

@@ -8,6 +8,7 @@ use super::{
     super::{
         Failure, Output,
         client::{ApiClient, Reply},
+        progress,
         run::{ensemble_path, show},
         table::or_dash,
     },
@@ -65,7 +66,7 @@ pub(crate) async fn clear(client: &ApiClient, output: Output, target: &TargetArg
         deleted += cleared.deleted;
         skipped = cleared.skipped;
         remaining = cleared.remaining;
-        eprintln!("deleted {deleted}, {remaining} left  change {}", or_dash(response.number));
+        progress::note(&format!("deleted {deleted}, {remaining} left  change {}", or_dash(response.number)));
         // A faster consumer also causes empty batches, but those skip nothing.
         idle_batches = if cleared.deleted == 0 && skipped > 0 { idle_batches + 1 } else { 0 };
         if idle_batches == MAX_IDLE_BATCHES {

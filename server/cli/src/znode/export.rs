@@ -1,12 +1,15 @@
 //! Streams an export from the server. If it is interrupted, resumes after the last znode received.
 
+use std::io::{self, IsTerminal};
+
 use menagerie_wire::ZnodeRecord;
 use serde::{Deserialize, de::DeserializeOwned};
 
 use super::super::{
     Failure,
     client::{ApiClient, Lines},
-    run::{ensemble_path, print},
+    progress,
+    run::{ensemble_path, print, write_line},
 };
 
 pub struct Export<'a> {
@@ -17,13 +20,16 @@ pub struct Export<'a> {
     lines: Lines,
     /// The last path in the current response. A response that fails before its first znode isn't retried.
     last_path: Option<String>,
+    count: u64,
+    /// Off in a transfer, where the import shows the progress.
+    pub shows_progress: bool,
 }
 
 impl<'a> Export<'a> {
     pub async fn start(client: &'a ApiClient, ensemble: &'a str, root: &'a str) -> Result<Self, Failure> {
         let endpoint = ensemble_path(ensemble, &["znode", "export"])?;
         let lines = client.get_lines(&endpoint, &[("path", root)]).await?;
-        Ok(Self { client, endpoint, root, lines, last_path: None })
+        Ok(Self { client, endpoint, root, lines, last_path: None, count: 0, shows_progress: true })
     }
 
     /// Returns the next znode, or `None` at the end. Fails on an unknown field, which would otherwise be lost.
@@ -37,6 +43,10 @@ impl<'a> Export<'a> {
                 Ok(None) => return Ok(None),
                 Ok(Some(line)) => {
                     self.last_path = Some(parse_line::<Position>(&line)?.path);
+                    self.count += 1;
+                    if self.shows_progress {
+                        progress::set(format!("Exported {} znodes", self.count));
+                    }
                     return Ok(Some(line));
                 }
                 Err(failure) => {
@@ -50,8 +60,9 @@ impl<'a> Export<'a> {
 
     /// Prints each line as it arrives.
     pub async fn print(mut self) -> Result<(), Failure> {
+        let write = if io::stdout().is_terminal() { print } else { write_line };
         while let Some(line) = self.next_line().await? {
-            print(&line)?;
+            write(&line)?;
         }
         Ok(())
     }

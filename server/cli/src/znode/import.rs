@@ -9,6 +9,7 @@ use super::{
     super::{
         Failure, Output,
         client::{ApiClient, Reply},
+        progress,
         run::{ensemble_path, show},
         table,
     },
@@ -34,6 +35,8 @@ pub struct Import<'a> {
     counters: Vec<ZnodeCounter>,
     has_sent: bool,
     totals: ZnodesImported,
+    /// The number of znodes in the source, if it is known.
+    pub expected: Option<u64>,
 }
 
 impl<'a> Import<'a> {
@@ -51,6 +54,7 @@ impl<'a> Import<'a> {
             counters: Vec::new(),
             has_sent: false,
             totals: ZnodesImported::default(),
+            expected: None,
         })
     }
 
@@ -122,10 +126,18 @@ impl<'a> Import<'a> {
 
     /// Returns `None` if the batch would have to wait as a request.
     async fn post(&self, body: &ImportZnodes) -> Result<Option<ZnodesImported>, Failure> {
+        self.show_progress();
         if self.options.dry_run {
             return self.client.post(&self.endpoint, &[("dryRun", "true")], body).await.map(Some);
         }
         self.options.submit.post_batch(self.client, &self.endpoint, body).await
+    }
+
+    fn show_progress(&self) {
+        let done = self.totals.created + self.totals.replaced + self.totals.same + self.totals.conflicts;
+        let verb = if self.options.dry_run { "Compared" } else { "Imported" };
+        let of_total = self.expected.map(|total| format!(" of {total}")).unwrap_or_default();
+        progress::set(format!("{verb} {done}{of_total} znodes"));
     }
 
     fn too_large(&self) -> Failure {
@@ -152,6 +164,7 @@ impl<'a> Import<'a> {
         self.totals.first.extend(imported.first);
         self.totals.first.truncate(MAX_LISTED_CONFLICTS);
         self.totals.counters_behind.extend(imported.counters_behind);
+        self.show_progress();
     }
 }
 

@@ -29,7 +29,7 @@ use super::{
     import::Import,
     source,
 };
-use crate::request::Schedule;
+use crate::{progress, request::Schedule};
 
 /// Runs a subcommand and prints its result.
 pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeCommand) -> Result<(), Failure> {
@@ -135,7 +135,9 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             if from.is_dir() && options.under.is_none() {
                 return Err(Failure::Usage("a folder has no path of its own: give one with --under".into()));
             }
-            for znode in source::read(from)? {
+            let (znodes, total) = source::read(from)?;
+            import.expected = total;
+            for znode in znodes {
                 import.add(znode?).await?;
             }
             import.finish(output).await
@@ -146,6 +148,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
         ZnodeCommand::Transfer { ensemble, path, to, options } => {
             let mut import = Import::new(client, to, options)?;
             let mut export = Export::start(client, ensemble, path).await?;
+            export.shows_progress = false;
             while let Some(znode) = export.next().await? {
                 import.add(znode).await?;
             }
@@ -210,13 +213,16 @@ async fn warn_of_lockout(client: &ApiClient, target: &TargetArgs, entries: &[Str
 
 /// Prints a warning and prompts for confirmation. Skips the prompt without a terminal, so that scripts continue.
 fn warn_and_confirm(warning: &str, if_declined: &str) -> Result<(), Failure> {
-    eprintln!("warning: {warning}");
+    progress::note(&format!("warning: {warning}"));
     if !std::io::stdin().is_terminal() || !std::io::stderr().is_terminal() {
         return Ok(());
     }
-    eprint!("Continue? [y/N] ");
     let mut answer = String::new();
-    std::io::stdin().read_line(&mut answer).map_err(|error| Failure::Usage(format!("could not read the answer: {error}")))?;
+    let prompt = || {
+        eprint!("Continue? [y/N] ");
+        std::io::stdin().read_line(&mut answer)
+    };
+    progress::suspend(prompt).map_err(|error| Failure::Usage(format!("could not read the answer: {error}")))?;
     if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(Failure::Blocked(if_declined.into())) }
 }
 
@@ -267,7 +273,7 @@ fn read_base64(data: &DataArgs) -> Result<String, Failure> {
         (Some(text), _) => text.clone().into_bytes(),
         (None, Some(file)) if file == Path::new("-") => {
             let mut bytes = Vec::new();
-            std::io::stdin().read_to_end(&mut bytes).map_err(read_error)?;
+            progress::stdin().read_to_end(&mut bytes).map_err(read_error)?;
             bytes
         }
         (None, Some(file)) => fs::read(file).map_err(read_error)?,
@@ -287,6 +293,8 @@ async fn restore(client: &ApiClient, output: Output, ensemble: &str, request: &N
         None => find_restore(client, &endpoint, |restore| restore.into == request.into.trim()).await?,
     };
     while reply.body.state == "running" {
+        let Restore { written, same, different, .. } = &reply.body;
+        progress::set(format!("Restoring: {written} znodes written, {} compared", same + different));
         tokio::time::sleep(RESTORE_POLL_INTERVAL).await;
         let number = reply.body.number;
         reply = find_restore(client, &endpoint, |restore| restore.number == number).await?;

@@ -1,10 +1,6 @@
 //! The file, folder or standard input that `menagerie znodes import` reads.
 
-use std::{
-    fs::File,
-    io::{self, Read},
-    path::Path,
-};
+use std::{fs::File, io::Read, path::Path};
 
 use menagerie_core::{import_file, import_file::Limits};
 use menagerie_model::{
@@ -14,20 +10,27 @@ use menagerie_model::{
 use menagerie_wire::{ZnodeRecord, language::messages};
 use serde_json::Value;
 
-use super::{super::Failure, folder};
+use super::folder;
+use crate::{Failure, progress};
 
 const LIMITS: Limits = Limits { in_memory: 256 << 20, total: u64::MAX };
 
 type Znodes = Box<dyn Iterator<Item = Result<ZnodeRecord, Failure>>>;
 
-/// Returns the znodes, parents first, and warns about what is left out.
+/// Returns the znodes, parents first, and their number if it is known. Warns about what is left out.
 ///
 /// A file or folder is read twice, so that a mistake near its end is found before anything is written. A pipe can't be.
-pub fn read(from: &Path) -> Result<Znodes, Failure> {
+pub fn read(from: &Path) -> Result<(Znodes, Option<u64>), Failure> {
+    progress::set("Reading the znodes");
+    let mut total = None;
     if from.is_dir() || from.is_file() {
-        open(from, |_| {})?.try_for_each(|znode| znode.map(drop))?;
+        for (count, znode) in (1_u64..).zip(open(from, |_| {})?) {
+            znode?;
+            progress::set(format!("Checked {count} znodes"));
+            total = Some(count);
+        }
     }
-    open(from, |skipped| eprintln!("warning: skipped {skipped}"))
+    Ok((open(from, |skipped| progress::note(&format!("warning: skipped {skipped}")))?, total))
 }
 
 fn open(from: &Path, on_skip: fn(String)) -> Result<Znodes, Failure> {
@@ -36,7 +39,7 @@ fn open(from: &Path, on_skip: fn(String)) -> Result<Znodes, Failure> {
     }
     let read_error = |error| Failure::Usage(format!("could not read {}: {error}", from.display()));
     let source: Box<dyn Read> =
-        if from == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(from).map_err(read_error)?) };
+        if from == Path::new("-") { Box::new(progress::stdin()) } else { Box::new(File::open(from).map_err(read_error)?) };
     let file = import_file::read(source, LIMITS).map_err(to_failure)?;
     file.skipped.iter().for_each(|path| on_skip(format!("{path}: reserved by ZooKeeper")));
     Ok(Box::new(file.znodes.map(|znode| parse_record(znode.map_err(to_failure)?))))
