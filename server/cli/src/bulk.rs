@@ -5,7 +5,6 @@ use menagerie_model::action::ActionKind;
 use menagerie_wire::{
     SettingValue,
     bulk::{BulkPlan, NewBulkChange},
-    language::messages,
 };
 use serde::de::IgnoredAny;
 
@@ -15,7 +14,7 @@ use super::{
     client::{ApiClient, Reply},
     request,
     run::show,
-    table, words,
+    table,
 };
 
 const PATH: &[&str] = &["bulk-changes"];
@@ -145,10 +144,7 @@ pub(crate) fn review(plan: &BulkPlan) -> String {
         lines.extend(warnings.map(|guard| format!("warns   {name}: {} {}", guard.fact, guard.note)));
     }
     lines.extend(
-        plan.policy
-            .iter()
-            .flat_map(|policy| &policy.checks)
-            .map(|check| format!("{:7} {} {}", words::label(&check.result, messages().policy.result), check.fact, check.note)),
+        plan.policy.iter().flat_map(|policy| &policy.checks).map(|check| format!("{:7} {} {}", check.result, check.fact, check.note)),
     );
     let head = format!("{}: the canary first, then {} at a time, about {} s", plan.action, plan.concurrency, plan.about_s);
     format!("{head}\n\n{}\n\n{}", rows.trim_fmt(), lines.join("\n")).trim_end().to_owned()

@@ -83,7 +83,7 @@ pub fn plan_review(plan: &Plan) -> String {
     if let Some(policy) = &plan.policy {
         // Refusals are among the guards, unless the policies couldn't be loaded.
         let checks = policy.checks.iter().filter(|check| plan.guards.iter().all(|guard| guard.fact != check.fact));
-        guards.extend(checks.map(|check| format!("{:7} {} {}", label(&check.result, messages().policy.result), check.fact, check.note)));
+        guards.extend(checks.map(|check| format!("{:7} {} {}", check.result, check.fact, check.note)));
         guards.extend(policy.opens_at.as_ref().map(|at| format!("{:7} The earliest start is {at}.", policy.timing)));
     }
     let head = format!("{} {}: {}", plan.action, full_name(&plan.cluster, &plan.namespace, &plan.ensemble), plan.verdict);
@@ -93,8 +93,7 @@ pub fn plan_review(plan: &Plan) -> String {
 /// Formats what the policies say about a change that isn't an operation. Each check starts a new line.
 pub(super) fn policy_checks(policy: Option<&PolicyDecision>) -> String {
     let Some(policy) = policy else { return String::new() };
-    let checks =
-        policy.checks.iter().map(|check| format!("\n{:7} {} {}", label(&check.result, messages().policy.result), check.fact, check.note));
+    let checks = policy.checks.iter().map(|check| format!("\n{:7} {} {}", check.result, check.fact, check.note));
     checks.chain(policy.opens_at.as_ref().map(|at| format!("\n{:7} The earliest start is {at}.", policy.timing))).collect()
 }
 
