@@ -1,5 +1,6 @@
 //! Domain components shared by several pages. They render the model's types and don't depend on any page.
 
+pub mod chart_geometry;
 mod counters_behind;
 mod differences;
 mod direct_change;

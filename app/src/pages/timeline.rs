@@ -2,7 +2,6 @@
 
 mod chart;
 mod entries;
-mod geometry;
 mod plot;
 mod roles;
 mod snapshot;

@@ -9,11 +9,10 @@ use menagerie_model::ensemble::{
 
 use super::{
     PageState,
-    geometry::{axis_max, step_path},
     plot::{Axis, Plot},
     roles::legend_item,
 };
-use crate::i18n::messages;
+use crate::{components::chart_geometry::{axis_max, step_path}, i18n::messages};
 
 #[component]
 pub(super) fn Charts(timeline: PageState) -> impl IntoView {

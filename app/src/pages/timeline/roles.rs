@@ -5,10 +5,9 @@ use menagerie_model::ensemble::series::{Line, Metric, ROLES};
 
 use super::{
     PageState,
-    geometry::bar_path,
     plot::{Axis, Plot},
 };
-use crate::i18n::messages;
+use crate::{components::chart_geometry::bar_path, i18n::messages};
 
 const CLASSES: [&str; ROLES.len()] = ["r-stopped", "r-follows", "r-leads", "r-unknown", "r-lags", "r-syncs", "r-elects", "r-down"];
 
