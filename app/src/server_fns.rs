@@ -146,7 +146,7 @@ reads! {
     /// Plans a change to an operator.
     "plan_operator" => fn plan_operator(query: OperatorQuery) -> Result<OperatorPlan, AppError>;
     /// Plans a restart with the given method and lists the other methods.
-    "get_restart" => fn get_restart(name: EnsembleName, #[server(default)] by: RestartBy) -> Result<RestartPage, AppError>;
+    "get_restart" => fn get_restart(name: EnsembleName, #[server(default)] by: RestartBy, #[server(default)] member: Option<MyId>) -> Result<RestartPage, AppError>;
     /// Plans deleting an ensemble, with or without its volumes.
     "plan_delete" => fn plan_delete(name: EnsembleName, volumes: bool) -> Result<Plan, AppError>;
     /// Plans an action without parameters. Fails with `NoPage` for any other action.

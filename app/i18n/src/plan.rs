@@ -221,7 +221,7 @@ impl Impact {
     fn from_outage(guard: &Guard) -> Option<Self> {
         match guard.fact {
             GuardFact::WritesPause { seconds } => Some(Self::BriefOutage { seconds }),
-            GuardFact::SingleMemberOutage => Some(Self::SingleMemberOutage),
+            GuardFact::SingleMemberOutage | GuardFact::QuorumStops { .. } => Some(Self::SingleMemberOutage),
             _ => None,
         }
     }

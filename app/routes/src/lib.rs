@@ -145,6 +145,11 @@ pub fn restart_by(name: &EnsembleName, by: RestartBy) -> Href {
     Href(format!("{}{by}", action_path(name, ActionKind::Restart)))
 }
 
+/// Links to the plan that restarts one member.
+pub fn restart_member(name: &EnsembleName, myid: MyId) -> Href {
+    Href(format!("{}?member={myid}", action_path(name, ActionKind::Restart)))
+}
+
 /// Links to the scaling plan, or to the choice of size if `to` is empty.
 pub fn scale(name: &EnsembleName, to: &str) -> Href {
     let to = if to.is_empty() { String::new() } else { format!("?{}", query::encode_pairs(&[("to", to.to_owned())])) };

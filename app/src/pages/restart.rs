@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, MyId,
     action::forms::RestartPage,
     ensemble::driver::DriverKind,
     plan::{RestartBy, restart::RestartMethod},
@@ -23,13 +23,20 @@ use crate::{
 struct RestartQuery {
     /// The restart method. If it is empty, Menagerie restarts the members itself.
     by: String,
+    /// The ID of the only member to restart.
+    member: String,
 }
 
 #[component]
 pub fn Restart() -> impl IntoView {
     let name = use_ensemble_name();
     let query = use_query::<RestartQuery>();
-    let body = move || view! { <RestartPlan by=RestartBy::from_key(&query.get().by).unwrap_or_default()/> };
+    let body = move || {
+        let query = query.get();
+        // An unparsable ID becomes 0, an unknown member. It must not widen the plan to all members.
+        let member = (!query.member.is_empty()).then(|| query.member.trim().parse::<MyId>().unwrap_or_default());
+        view! { <RestartPlan by=RestartBy::from_key(&query.by).unwrap_or_default() member/> }
+    };
     view! {
         <PageTitle text=move || format!("{} {}", messages().shell.restart, name.get().name)/>
         {reactive(body)}
@@ -37,20 +44,20 @@ pub fn Restart() -> impl IntoView {
 }
 
 #[component]
-fn RestartPlan(by: RestartBy) -> impl IntoView {
+fn RestartPlan(by: RestartBy, member: Option<MyId>) -> impl IntoView {
     let name = use_ensemble_name();
     let form_error = use_form_error();
     let reason = RwSignal::new(form_error.read_untracked().reason.clone());
     provide_submit_input();
-    let page = server_fns::page_resource(move || name.get(), move |name| server_fns::get_restart(name, by));
+    let page = server_fns::page_resource(move || name.get(), move |name| server_fns::get_restart(name, by, member));
     let replan = Callback::new(move |()| page.refetch());
     let body = move |RestartPage { driver, plan, methods }: RestartPage| {
         let plan_form = PlanForm {
             action: routes::restart(&plan.ensemble),
-            replan: routes::restart_by(&plan.ensemble, by),
+            replan: member.map_or_else(|| routes::restart_by(&plan.ensemble, by), |myid| routes::restart_member(&plan.ensemble, myid)),
             cancel: routes::ensemble(&plan.ensemble),
             confirm_name: None,
-            hidden: vec![("by", by.key().to_owned())],
+            hidden: vec![member.map_or_else(|| ("by", by.key().to_owned()), |myid| ("member", myid.to_string()))],
         };
         let choice = view! { <MethodChoice name=plan.ensemble.clone() driver by methods/> };
         view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan>{choice}</PlanView> }

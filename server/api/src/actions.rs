@@ -10,8 +10,12 @@ use axum::{
     http::HeaderMap,
     response::{IntoResponse, Response},
 };
-use menagerie_core::context::RequestContext;
-use menagerie_model::{EnsembleName, plan::Intent};
+use menagerie_core::{context::RequestContext, error::Error};
+use menagerie_model::{
+    EnsembleName,
+    error::AppError,
+    plan::{Intent, RestartBy},
+};
 use menagerie_service::Services;
 use menagerie_wire::{Confirm, Delete, NewEnsemble, Operation, Plan, ReplaceMember, Restart, ScaleTo, UpgradeTo};
 
@@ -57,7 +61,7 @@ pub(super) async fn scale(
     plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
 }
 
-/// Restarts every member, either through Menagerie, with the leader last, or through the ensemble's operator or controller.
+/// Restarts one member or all: through Menagerie, with the leader last, or through the ensemble's operator or controller.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/restart", tag = "ensembles", operation_id = "restartEnsemble",
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Restart,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
@@ -69,7 +73,12 @@ pub(super) async fn restart(
     headers: HeaderMap,
     ApiJson(restart): ApiJson<Restart>,
 ) -> Result<Response, ApiError> {
-    let intent = Intent::Restart { by: restart.by.into() };
+    let by = RestartBy::from(restart.by);
+    if restart.member.is_some() && by != RestartBy::Menagerie {
+        let reason = "Only the method `panel` can restart a single member.".into();
+        return Err(Error::new(AppError::BadParameter { name: "member".into(), reason }, "could not accept a restart").into());
+    }
+    let intent = Intent::restart(by, restart.member);
     plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: restart.reason, plan: restart.plan }).await
 }
 

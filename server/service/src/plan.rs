@@ -16,7 +16,7 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::{Cluster, restart_permissions};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, OperationId, Permission,
+    EnsembleName, EnsembleStatus, MyId, OperationId, Permission,
     action::{ActionKind, forms::RestartPage},
     ensemble::driver::DriverKind,
     error::AppError,
@@ -46,17 +46,17 @@ impl Services {
             self.dry_run(&mut plan).await?;
         }
         // Only informative, so the plan neither fails without Postgres nor waits for it twice.
-        if !plan.policy.as_ref().is_some_and(PolicyDecision::is_unavailable) {
+        if !plan.policy.as_ref().is_some_and(PolicyDecision::is_unavailable) && !matches!(intent, Intent::RestartMember { .. }) {
             plan.last = self.store.last_successful_run(name, intent.action()).await.ok().flatten();
         }
         Ok(with_fingerprint(plan))
     }
 
-    /// Plans a restart with the given method, and lists the other methods.
-    pub async fn get_restart(&self, cx: &RequestContext, name: &EnsembleName, by: RestartBy) -> Result<RestartPage> {
-        let plan = self.plan(cx, name, &Intent::Restart { by }).await?;
+    /// Plans a restart of one member, or of all with the given method. Only the latter has other methods to list.
+    pub async fn get_restart(&self, cx: &RequestContext, name: &EnsembleName, by: RestartBy, member: Option<MyId>) -> Result<RestartPage> {
+        let plan = self.plan(cx, name, &Intent::restart(by, member)).await?;
         let (status, observed) = self.ensemble_state(name)?;
-        let methods = RestartMethod::all(&self.plan_context(&status, &observed, None, &[]));
+        let methods = if member.is_some() { Vec::new() } else { RestartMethod::all(&self.plan_context(&status, &observed, None, &[])) };
         Ok(RestartPage { driver: status.driver, plan, methods })
     }
 
@@ -68,6 +68,7 @@ impl Services {
         let context = self.plan_context(&status, &observed, running.as_ref(), &missing);
         match intent {
             Intent::Restart { by } => Ok(plan::restart::plan(&context, *by)),
+            Intent::RestartMember { myid } => Ok(plan::restart::member::plan(&context, *myid)),
             Intent::Upgrade { version, .. } => Ok(plan::upgrade::plan(&context, &self.upgrade_target(&status, version))),
             Intent::Scale { to } => Ok(plan::scale::plan(&context, *to)),
             Intent::Stop => Ok(plan::stop::plan(&context)),
@@ -90,6 +91,7 @@ impl Services {
     fn intent_blocker(&self, context: &PlanContext<'_>, intent: &Intent) -> Option<GuardFact> {
         match intent {
             Intent::Restart { by } => plan::restart::plan(context, *by).blocker().cloned(),
+            Intent::RestartMember { myid } => plan::restart::member::plan(context, *myid).blocker().cloned(),
             Intent::Upgrade { .. } => plan::upgrade::blocker(context),
             Intent::Scale { to } => plan::scale::blocker_for_size(context, *to),
             Intent::Stop => plan::stop::blocker(context),

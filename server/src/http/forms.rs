@@ -64,7 +64,7 @@ pub struct ConfirmForm {
     /// The restart method.
     #[serde(default)]
     by: String,
-    /// The ID of the member to replace.
+    /// The ID of the member to replace or restart.
     #[serde(default)]
     member: String,
 }
@@ -78,9 +78,12 @@ pub(crate) async fn restart(
 ) -> Response {
     // An unknown value falls back to a restart by Menagerie, which the fingerprint of another method's plan won't match.
     let by = RestartBy::from_key(&form.by).unwrap_or_default();
-    let change =
-        async |cx: RequestContext| services.request(&cx, &name, Intent::Restart { by }, &form.reason, Some(&form.fingerprint)).await;
-    submit_change(&cx, &submit, change, |kind| routes::restart_by(&name, by).with_problem(kind, &form.reason)).await
+    // An unparsable ID becomes 0, and is refused as an unknown member.
+    let member = (!form.member.is_empty()).then(|| form.member.trim().parse().unwrap_or_default());
+    let intent = Intent::restart(by, member);
+    let change = async |cx: RequestContext| services.request(&cx, &name, intent, &form.reason, Some(&form.fingerprint)).await;
+    let plan_url = || member.map_or_else(|| routes::restart_by(&name, by), |myid| routes::restart_member(&name, myid));
+    submit_change(&cx, &submit, change, |kind| plan_url().with_problem(kind, &form.reason)).await
 }
 
 /// Confirms the action without parameters that the route provides as an extension.

@@ -50,7 +50,7 @@ pub struct ReplaceMember {
     pub plan: Option<String>,
 }
 
-/// A request to restart all members.
+/// A request to restart all members, or one.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"by": "panel", "reason": "CHG-1042: new certificates", "plan": "3f1c9a"}))]
@@ -59,6 +59,10 @@ pub struct Restart {
     #[serde(default)]
     #[schema(inline, example = "panel", nullable = false)]
     pub by: RestartStrategy,
+    /// The `myid` of the only member to restart. Requires the method `panel`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 2)]
+    pub member: Option<u8>,
     #[serde(default)]
     #[schema(example = "CHG-1042: new certificates", nullable = false)]
     pub reason: String,

@@ -10,6 +10,7 @@ use crate::plan::{Impact, PlanMessages, can_pause, count_guards, estimate_ms, ha
 pub const PLAN: PlanMessages = PlanMessages {
     title: |plan| match &plan.intent {
         Intent::Restart { .. } => ("Restart".into(), String::new()),
+        Intent::RestartMember { myid } => (format!("Restart member {myid} of"), String::new()),
         Intent::Upgrade { version, .. } => ("Upgrade".into(), format!("to {version}")),
         Intent::Scale { to } => ("Scale".into(), format!("from {} to {}", plan.now.voters.len(), count(*to, "voter", "voters"))),
         Intent::Delete { volumes: false } => ("Delete".into(), String::new()),
@@ -66,6 +67,7 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Scale { to } => format!("Scale to {}", count(*to, "voter", "voters")),
         Intent::Restart { by: RestartBy::Menagerie } => "Restart every member".into(),
         Intent::Restart { .. } => "Start the restart".into(),
+        Intent::RestartMember { myid } => format!("Restart member {myid}"),
         Intent::Delete { volumes: false } => "Delete the ensemble".into(),
         Intent::Delete { volumes: true } => "Delete the ensemble and its data".into(),
         Intent::Upgrade { version, .. } => format!("Upgrade to {version}"),

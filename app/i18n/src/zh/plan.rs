@@ -10,6 +10,7 @@ use crate::plan::{Impact, PlanMessages, can_pause, count_guards, estimate_ms, ha
 pub const PLAN: PlanMessages = PlanMessages {
     title: |plan| match &plan.intent {
         Intent::Restart { .. } => ("重启".into(), String::new()),
+        Intent::RestartMember { myid } => ("重启".into(), format!("的成员 {myid}")),
         Intent::Upgrade { version, .. } => ("升级".into(), format!("到 {version}")),
         Intent::Scale { to } => ("扩缩容".into(), format!("从 {} 到 {}", plan.now.voters.len(), count(*to, "个投票成员"))),
         Intent::Delete { volumes: false } => ("删除".into(), String::new()),
@@ -54,6 +55,7 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Scale { to } => format!("调整到 {}", count(*to, "个投票成员")),
         Intent::Restart { by: RestartBy::Menagerie } => "重启所有成员".into(),
         Intent::Restart { .. } => "让其重启所有成员".into(),
+        Intent::RestartMember { myid } => format!("重启成员 {myid}"),
         Intent::Delete { volumes: false } => "删除集群".into(),
         Intent::Delete { volumes: true } => "删除集群及其数据".into(),
         Intent::Upgrade { version, .. } => format!("升级到 {version}"),

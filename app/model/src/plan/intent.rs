@@ -22,6 +22,10 @@ pub enum Intent {
         #[serde(default)]
         by: RestartBy,
     },
+    /// Restart one member. It is a variant of its own, so that an older replica can't mistake it for a restart of all.
+    RestartMember {
+        myid: MyId,
+    },
     /// Delete the ensemble, optionally with its volumes.
     Delete {
         volumes: bool,
@@ -56,11 +60,19 @@ impl Intent {
     /// A restart performed by Menagerie.
     pub const RESTART: Intent = Intent::Restart { by: RestartBy::Menagerie };
 
+    /// Returns a restart of `member`, which Menagerie always performs itself, or else of all members.
+    pub const fn restart(by: RestartBy, member: Option<MyId>) -> Self {
+        match member {
+            Some(myid) => Intent::RestartMember { myid },
+            None => Intent::Restart { by },
+        }
+    }
+
     pub const fn action(&self) -> ActionKind {
         match self {
             Intent::Create(_) => ActionKind::Create,
             Intent::Scale { .. } => ActionKind::Scale,
-            Intent::Restart { .. } => ActionKind::Restart,
+            Intent::Restart { .. } | Intent::RestartMember { .. } => ActionKind::Restart,
             Intent::Delete { .. } => ActionKind::Delete,
             Intent::Upgrade { .. } => ActionKind::Upgrade,
             Intent::Configure { .. } => ActionKind::Configure,

@@ -4,6 +4,7 @@
 //! the owner performs the restart (`by_owner`).
 
 mod by_owner;
+pub mod member;
 
 use serde::{Deserialize, Serialize};
 
@@ -53,14 +54,19 @@ pub fn plan(cx: &PlanContext<'_>, by: RestartBy) -> Plan {
     }
 }
 
-fn plan_direct(cx: &PlanContext<'_>) -> Plan {
-    let tolerated = tolerated_voters(cx);
+/// Returns the guards of every restart that Menagerie performs. The voters in `tolerated` needn't serve.
+fn preconditions(cx: &PlanContext<'_>, tolerated: &[MyId]) -> Vec<Guard> {
     let mut guards = guards::common(cx);
     // A restart is how members pick up a corrected server list, so differing lists only warn.
     guards.iter_mut().filter(|guard| guard.fact == GuardFact::ListsDiffer).for_each(|guard| guard.outcome = GuardOutcome::Warns);
     guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_restart));
-    guards.extend(guards::voters_serve(cx, &tolerated));
+    guards.extend(guards::voters_serve(cx, tolerated));
     guards.extend(data_loss::guards(cx, Termination::Rolling));
+    guards
+}
+
+fn plan_direct(cx: &PlanContext<'_>) -> Plan {
+    let mut guards = preconditions(cx, &tolerated_voters(cx));
     guards.extend(writes_pause(cx));
     guards.extend(update_strategy(cx));
     let faults = check_persistent_faults(cx);

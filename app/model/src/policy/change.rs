@@ -69,9 +69,13 @@ impl<'a> ProposedChange<'a> {
             Intent::PodTemplate { changes } => Self { size: growth(current.with_changes(changes)), pods: changes, ..change },
             Intent::Upgrade { version, .. } => Self { version: Some(version), ..change },
             Intent::Configure { later, .. } => Self { restarts_members: !later, ..change },
-            Intent::Restart { .. } | Intent::Delete { .. } | Intent::Stop | Intent::Start | Intent::Repair | Intent::Replace { .. } => {
-                change
-            }
+            Intent::Restart { .. }
+            | Intent::RestartMember { .. }
+            | Intent::Delete { .. }
+            | Intent::Stop
+            | Intent::Start
+            | Intent::Repair
+            | Intent::Replace { .. } => change,
         }
     }
 

@@ -41,7 +41,7 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
     let query = if must_wait { "?request=true" } else { "" };
     let mut body = match &plan.intent {
         Intent::Restart { by } if *by != RestartBy::Menagerie => into_object(json!({ "by": by.key() })),
-        Intent::Replace { myid } => into_object(json!({ "member": myid })),
+        Intent::Replace { myid } | Intent::RestartMember { myid } => into_object(json!({ "member": myid })),
         Intent::Upgrade { version, .. } => into_object(json!({ "version": version })),
         Intent::Scale { to } => into_object(json!({ "members": to })),
         Intent::Delete { volumes } => into_object(json!({ "volumes": volumes })),

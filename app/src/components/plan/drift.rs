@@ -93,7 +93,8 @@ fn recheck(plan: StoredValue<Plan>, is_outdated: RwSignal<bool>) {
             Intent::Delete { volumes } => server_fns::plan_delete(name, volumes).await,
             Intent::Replace { myid } => server_fns::plan_replace(name, myid).await,
             Intent::Upgrade { version, .. } => server_fns::plan_upgrade(name, version).await,
-            Intent::Restart { by } => server_fns::get_restart(name, by).await.map(|page| page.plan),
+            Intent::Restart { by } => server_fns::get_restart(name, by, None).await.map(|page| page.plan),
+            Intent::RestartMember { myid } => server_fns::get_restart(name, Default::default(), Some(myid)).await.map(|page| page.plan),
             Intent::Create(_) => return,
             simple => server_fns::plan_simple_action(name, simple.action()).await,
         };

@@ -39,7 +39,12 @@ impl Services {
             Intent::PodTemplate { changes } => (None, changes.as_slice()),
             // A stopped ensemble counts in full, and no ceiling may stand in the way of a recovery.
             Intent::Start | Intent::Repair | Intent::Replace { .. } => return None,
-            Intent::Restart { .. } | Intent::Delete { .. } | Intent::Upgrade { .. } | Intent::Configure { .. } | Intent::Stop => {
+            Intent::Restart { .. }
+            | Intent::RestartMember { .. }
+            | Intent::Delete { .. }
+            | Intent::Upgrade { .. }
+            | Intent::Configure { .. }
+            | Intent::Stop => {
                 return None;
             }
         };

@@ -269,8 +269,8 @@ impl Backend for UserBackend {
     async fn plan_upgrade(&self, name: EnsembleName, version: String) -> Result<Plan, AppError> {
         self.map_error(self.services.plan(&self.cx, &name, &Intent::Upgrade { version, image: String::new() }).await)
     }
-    async fn get_restart(&self, name: EnsembleName, by: RestartBy) -> Result<RestartPage, AppError> {
-        self.map_error(self.services.get_restart(&self.cx, &name, by).await)
+    async fn get_restart(&self, name: EnsembleName, by: RestartBy, member: Option<MyId>) -> Result<RestartPage, AppError> {
+        self.map_error(self.services.get_restart(&self.cx, &name, by, member).await)
     }
     async fn get_upgrade(&self, name: EnsembleName) -> Result<UpgradePage, AppError> {
         self.map_error(self.services.get_upgrade(&self.cx, &name))
