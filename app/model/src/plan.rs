@@ -145,9 +145,13 @@ impl Plan {
         self.steps.iter().map(|planned| u32::from(planned.estimate_s)).sum()
     }
 
-    /// Returns the first blocking guard's fact.
+    /// Returns the first permanent blocker, or else the first of any kind.
     pub fn blocker(&self) -> Option<&GuardFact> {
-        self.guards.iter().find(|guard| guard.outcome == GuardOutcome::Blocks).map(|guard| &guard.fact)
+        self.guards
+            .iter()
+            .filter(|guard| guard.outcome == GuardOutcome::Blocks)
+            .map(|guard| &guard.fact)
+            .min_by_key(|fact| !fact.is_permanent())
     }
 
     /// Returns whether the plan warned that the quorum is lost while `member` restarts, so that the user has accepted it.

@@ -5,7 +5,7 @@ use menagerie_model::{
     EnsembleName, MyId,
     action::forms::RestartPage,
     ensemble::driver::DriverKind,
-    plan::{RestartBy, restart::RestartMethod},
+    plan::{GuardFact, RestartBy, restart::RestartMethod},
 };
 use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
@@ -59,6 +59,7 @@ fn RestartPlan(by: RestartBy, member: Option<MyId>) -> impl IntoView {
             confirm_name: None,
             hidden: vec![member.map_or_else(|| ("by", by.key().to_owned()), |myid| ("member", myid.to_string()))],
         };
+        let methods = if plan.blocker().is_some_and(GuardFact::is_permanent) { Vec::new() } else { methods };
         let choice = view! { <MethodChoice name=plan.ensemble.clone() driver by methods/> };
         view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan>{choice}</PlanView> }
     };

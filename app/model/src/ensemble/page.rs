@@ -37,14 +37,7 @@ impl From<&GuardFact> for Blocker {
     fn from(fact: &GuardFact) -> Self {
         match fact {
             GuardFact::NotGranted { .. } => Self::NotGranted,
-            GuardFact::ManagedByOther { .. }
-            | GuardFact::ServerListFormat { .. }
-            | GuardFact::UpgradeUnsupported { .. }
-            | GuardFact::SettingsSource { .. }
-            | GuardFact::PodTemplateSource { .. }
-            | GuardFact::StopUnsupported { .. }
-            | GuardFact::SeveralObjects { .. }
-            | GuardFact::ListsStatic { .. } => Self::Unsupported,
+            fact if fact.is_permanent() => Self::Unsupported,
             fact => Self::Blocked(fact.clone()),
         }
     }
@@ -81,7 +74,7 @@ pub struct EnsemblePage {
 }
 
 impl EnsemblePage {
-    /// Groups the unavailable actions by reason.
+    /// Groups the unavailable actions by reason, lasting reasons first.
     pub fn blockers(&self) -> Vec<(Blocker, Vec<ActionKind>)> {
         let mut groups: Vec<(Blocker, Vec<ActionKind>)> = Vec::new();
         for availability in self.abilities.iter().filter(|availability| availability.is_offered()) {
@@ -91,6 +84,7 @@ impl EnsemblePage {
                 None => groups.push((blocker, vec![availability.action])),
             }
         }
+        groups.sort_by_key(|(blocker, _)| matches!(blocker, Blocker::Blocked(_)));
         groups
     }
 

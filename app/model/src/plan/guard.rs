@@ -518,6 +518,23 @@ pub enum GuardFact {
     Policy(Box<PolicyCheck>),
 }
 
+impl GuardFact {
+    /// Returns whether this blocker follows from how the ensemble is managed, so that waiting doesn't lift it.
+    pub const fn is_permanent(&self) -> bool {
+        matches!(
+            self,
+            Self::ManagedByOther { .. }
+                | Self::ServerListFormat { understood: false }
+                | Self::UpgradeUnsupported { .. }
+                | Self::SettingsSource { object: None, .. }
+                | Self::PodTemplateSource { object: None, .. }
+                | Self::StopUnsupported { .. }
+                | Self::SeveralObjects { .. }
+                | Self::ListsStatic { .. }
+        )
+    }
+}
+
 impl Guard {
     pub const fn blocks(fact: GuardFact) -> Self {
         Self { outcome: GuardOutcome::Blocks, fact }
@@ -531,8 +548,12 @@ impl Guard {
         Self { outcome: GuardOutcome::Passes, fact }
     }
 
-    /// Returns the first blocking guard's fact.
+    /// Returns the first permanent blocker, or else the first of any kind.
     pub fn first_blocker(guards: impl IntoIterator<Item = Self>) -> Option<GuardFact> {
-        guards.into_iter().find(|guard| guard.outcome == GuardOutcome::Blocks).map(|guard| guard.fact)
+        guards
+            .into_iter()
+            .filter(|guard| guard.outcome == GuardOutcome::Blocks)
+            .map(|guard| guard.fact)
+            .min_by_key(|fact| !fact.is_permanent())
     }
 }

@@ -83,3 +83,11 @@ fn several_stateful_sets_only_restart_directly() {
     assert_eq!(several().delete(false).blocker(), Some(&GuardFact::SeveralObjects { objects }));
     assert_ne!(ensemble(3).in_stateful_sets(1).delete(false).verdict, PlanVerdict::Blocked);
 }
+
+#[test]
+fn permanent_blocker_precedes_temporary_one() {
+    let example = ensemble(3).third_party().down(3);
+    let permanent = GuardFact::ServerListFormat { understood: false };
+    assert_eq!(example.scale(5).blocker(), Some(&permanent));
+    assert_eq!(crate::plan::scale::blocker(&example.context()), Some(permanent));
+}
