@@ -16,6 +16,7 @@ pub mod last_good;
 mod model_check;
 pub mod pod_template;
 pub mod preflight;
+pub mod remedy;
 pub mod repair;
 pub mod replace;
 pub mod restart;

@@ -43,6 +43,7 @@ impl Services {
         let now = self.clock.now();
         Ok(EnsemblePage {
             abilities,
+            remedies: status.findings.iter().map(|finding| self.remedies(&rights, name, finding)).collect(),
             can_read_znodes,
             can_read_logs: rights.may(Verb::LogRead, name),
             can_read_audit,

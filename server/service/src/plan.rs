@@ -4,6 +4,7 @@ mod abilities;
 mod dry_run;
 mod inputs;
 mod preflight;
+mod remedies;
 mod upgrade;
 
 use std::{sync::Arc, time::Duration};

@@ -29,7 +29,7 @@ pub fn group_by_kind(
             group.ensembles += u32::from(counted_kinds.insert(finding.kind()));
             if group.rows.len() < MAX_ROWS_PER_KIND {
                 let can_accept = finding.can_be_accepted() && can_accept(&status.name);
-                group.rows.push(FindingRow { ensemble: status.name.clone(), finding: finding.clone(), can_accept });
+                group.rows.push(FindingRow { ensemble: status.name.clone(), finding: finding.clone(), can_accept, remedies: Vec::new() });
             }
         }
     }

@@ -13,7 +13,7 @@ use crate::{
     },
     ensemble::driver::DriverKind,
     form_field::InvalidField,
-    plan::{GuardFact, Plan, restart::RestartMethod, upgrade::UpgradeChoice},
+    plan::{GuardFact, Plan, remedy::Remedy, restart::RestartMethod, upgrade::UpgradeChoice},
     policy::Rule,
 };
 
@@ -92,6 +92,9 @@ pub struct UpgradePage {
     pub choices: Vec<UpgradeChoice>,
     /// The guard that blocks every upgrade, if any.
     pub blocked_by: Option<GuardFact>,
+    /// The command to use if Menagerie can't upgrade such an ensemble.
+    #[serde(default)]
+    pub command: Option<Remedy>,
     /// Server time when the page was built.
     pub now: Timestamp,
 }

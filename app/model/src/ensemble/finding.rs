@@ -6,11 +6,16 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     Health, MyId, ServerFault, Timestamp,
-    ensemble::{heap, operator_problem::OperatorProblem},
+    ensemble::{
+        heap,
+        operator_problem::OperatorProblem,
+        release::{KnownIssue, vulnerabilities},
+    },
 };
 
 /// A problem detected in an ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(strum::EnumCount))]
 pub enum Finding {
     /// A member is down.
     MemberDown {
@@ -354,6 +359,16 @@ impl Finding {
             }
             (Finding::DigestDiffers { .. }, Finding::DigestDiffers { .. }) => true,
             _ => false,
+        }
+    }
+
+    /// Returns the nearest release without this finding, if an upgrade can fix it.
+    pub fn fixed_release(&self) -> Option<&'static str> {
+        match self {
+            Finding::ReleaseFlawed { version, is_packaged: false } => KnownIssue::for_version(version).map(|issue| issue.fixed_in),
+            Finding::ReleaseUnsupported { version, is_packaged: false } => KnownIssue::end_of_life(version).map(|issue| issue.fixed_in),
+            Finding::ReleaseVulnerable { version, is_packaged: false } => vulnerabilities(version).map(|(_, fixed)| fixed),
+            _ => None,
         }
     }
 

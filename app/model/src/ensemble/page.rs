@@ -3,8 +3,14 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    EnsembleStatus, Permission, Timestamp, action::ActionKind, backup::BackupSummary, ensemble::polling::Polling,
-    fleet::findings::Acceptance, operation::OperationRow, package::ActionRow, plan::GuardFact,
+    EnsembleStatus, Permission, Timestamp,
+    action::ActionKind,
+    backup::BackupSummary,
+    ensemble::{finding::Finding, polling::Polling},
+    fleet::findings::Acceptance,
+    operation::OperationRow,
+    package::ActionRow,
+    plan::{GuardFact, remedy::Remedy},
 };
 
 /// Whether an action is currently possible on an ensemble, and why not.
@@ -48,6 +54,9 @@ impl From<&GuardFact> for Blocker {
 pub struct EnsemblePage {
     pub status: EnsembleStatus,
     pub abilities: Vec<ActionAvailability>,
+    /// The remedies for each of the status's findings, in the same order.
+    #[serde(default)]
+    pub remedies: Vec<Vec<Remedy>>,
     pub can_read_znodes: bool,
     pub can_read_logs: bool,
     pub can_read_audit: bool,
@@ -74,6 +83,25 @@ pub struct EnsemblePage {
 }
 
 impl EnsemblePage {
+    pub fn is_accepted(&self, finding: &Finding) -> bool {
+        self.accepted.iter().any(|accepted| accepted.covers(&self.status.name, finding, self.now))
+    }
+
+    /// Returns the findings that are neither expected nor accepted, worst first, with their remedies.
+    pub fn open_findings(&self) -> impl Iterator<Item = (&Finding, &[Remedy])> {
+        let remedies = self.remedies.iter().map(Vec::as_slice).chain(std::iter::repeat(<&[Remedy]>::default()));
+        self.status
+            .findings
+            .iter()
+            .zip(remedies)
+            .filter(move |(finding, _)| !self.status.is_expected(finding) && !self.is_accepted(finding))
+    }
+
+    /// Returns the open finding to fix first. A cause goes before its symptoms.
+    pub fn leading_finding(&self) -> Option<(&Finding, &[Remedy])> {
+        self.open_findings().min_by_key(|(finding, _)| (!matches!(finding, Finding::VotersScaledAway { .. }), !finding.is_root_cause()))
+    }
+
     /// Groups the unavailable actions by reason, lasting reasons first.
     pub fn blockers(&self) -> Vec<(Blocker, Vec<ActionKind>)> {
         let mut groups: Vec<(Blocker, Vec<ActionKind>)> = Vec::new();

@@ -7,6 +7,7 @@ use crate::MyId;
 /// An error that a server logs before it exits, or repeatedly while it fails to join.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(test, derive(strum::EnumCount))]
 pub enum ServerFault {
     /// The disk is full. `volumes` lists the volumes with their sizes, if known.
     DiskFull { volumes: Vec<String> },

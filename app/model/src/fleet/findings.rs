@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{EnsembleName, Timestamp, ensemble::finding::Finding};
+use crate::{EnsembleName, Timestamp, ensemble::finding::Finding, plan::remedy::Remedy};
 
 /// A user's decision to ignore a finding until a given time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,6 +40,9 @@ pub struct FindingRow {
     pub finding: Finding,
     /// Whether the viewer can accept the finding.
     pub can_accept: bool,
+    /// Set by the service.
+    #[serde(default)]
+    pub remedies: Vec<Remedy>,
 }
 
 pub const MAX_ROWS_PER_KIND: usize = 100;

@@ -25,7 +25,10 @@ impl Services {
         let accepted = self.notes.accepted.borrow().clone();
         let is_open = |name: &EnsembleName, finding: &_| !accepted.iter().any(|accepted| accepted.covers(name, finding, now));
         let may_accept = |name: &EnsembleName| rights.may(Verb::Configure, name);
-        let groups = menagerie_state::finding_groups::group_by_kind(&statuses, is_open, may_accept);
+        let mut groups = menagerie_state::finding_groups::group_by_kind(&statuses, is_open, may_accept);
+        for row in groups.iter_mut().flat_map(|group| &mut group.rows) {
+            row.remedies = self.remedies(&rights, &row.ensemble, &row.finding);
+        }
         let visible = accepted.iter().filter(|accepted| accepted.until > now && rights.may(Verb::View, &accepted.ensemble));
         let accepted = visible.map(|accepted| (accepted.clone(), may_accept(&accepted.ensemble))).collect();
         FindingsPage { groups, accepted, ensembles: statuses.len() as u32, now }

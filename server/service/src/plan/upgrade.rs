@@ -6,7 +6,7 @@ use menagerie_model::{
     access::Rights,
     action::{ActionKind, create::VersionOffer, forms::UpgradePage},
     plan::{
-        GuardFact, upgrade,
+        GuardFact, remedy, upgrade,
         upgrade::{Target, UpgradeChoice},
     },
 };
@@ -19,11 +19,13 @@ impl Services {
         cx.authorize(Verb::View, name)?;
         let (status, observed) = self.ensemble_state(name)?;
         let from = upgrade::current_version(&status, &observed.last_known_good);
+        let running = self.running_operation(name);
         Ok(UpgradePage {
             name: name.clone(),
             version: status.version.clone(),
             choices: self.offered_versions(&status).map(|offer| UpgradeChoice::new(&status, from.as_deref(), offer)).collect(),
             blocked_by: self.upgrade_blocker(&status, &cx.rights(), name),
+            command: remedy::manual_upgrade(&self.plan_context(&status, &observed, running.as_ref(), &[]), &self.config.versions),
             now: self.clock.now(),
         })
     }
@@ -40,7 +42,7 @@ impl Services {
         self.config.versions.iter().filter(|offer| offer.driver == status.driver)
     }
 
-    fn upgrade_blocker(&self, status: &EnsembleStatus, rights: &Rights, name: &EnsembleName) -> Option<GuardFact> {
+    pub(super) fn upgrade_blocker(&self, status: &EnsembleStatus, rights: &Rights, name: &EnsembleName) -> Option<GuardFact> {
         if !rights.may(Verb::Upgrade, name) {
             return Some(GuardFact::NotGranted { verb: Verb::Upgrade });
         }

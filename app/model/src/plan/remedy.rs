@@ -1,0 +1,286 @@
+//! What to do about a finding: the action that fixes it, or else a command to copy.
+//!
+//! # Invariants
+//!
+//! - Every finding gets an action or a command, whatever the viewer may do.
+//! - No command deletes anything. Only plans remove pods and volumes, because they check the quorum first.
+
+mod kubectl;
+mod version;
+
+use serde::{Deserialize, Serialize};
+
+use self::kubectl::Kubectl;
+pub use self::version::manual_upgrade;
+use super::{GuardFact, PlanContext, configure, pod_template};
+use crate::{
+    MyId, ServerFault,
+    action::{ActionKind, create::VersionOffer},
+    ensemble::{
+        finding::{DownCause, Finding, SkippedBy},
+        operator_problem::OperatorProblem,
+    },
+};
+
+/// A button or a command at the end of a diagnosis.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Remedy {
+    /// An action that has no parameters, or asks for them.
+    Action(ActionKind),
+    RestartMember(MyId),
+    ReplaceMember(MyId),
+    ScaleTo(u16),
+    UpgradeTo(String),
+    /// The log of this pod, or of all members if it is empty.
+    Logs(String),
+    Clients,
+    Backups,
+    Credentials,
+    /// Lines for a POSIX shell.
+    Command(Purpose, String),
+}
+
+/// What a command does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Purpose {
+    ExpandVolume,
+    RestoreReplicas,
+    SetImage,
+    Resume,
+    ClearRestartTrigger,
+    Edit,
+    ReadLogs,
+    DescribePods,
+    DescribeOwner,
+    ListPods,
+    /// Lists the running images, because no configured version would be a fix.
+    ListImages,
+    CheckDisk,
+    CheckNetwork,
+    CheckClock,
+    CheckApiServer,
+    CheckRoles,
+}
+
+impl Purpose {
+    pub const fn is_write(self) -> bool {
+        matches!(self, Self::ExpandVolume | Self::RestoreReplicas | Self::SetImage | Self::Resume | Self::ClearRestartTrigger | Self::Edit)
+    }
+}
+
+/// Returns a finding's remedies, best first. `is_available` says whether the viewer can use an action or a page now.
+pub fn for_finding(
+    cx: &PlanContext<'_>,
+    finding: &Finding,
+    versions: &[VersionOffer],
+    is_available: &dyn Fn(&Remedy) -> bool,
+) -> Vec<Remedy> {
+    let repair = can_follow_failed_change(finding).then_some(Remedy::Action(ActionKind::Repair));
+    let action = repair.into_iter().chain(actions(cx, finding, versions)).find(is_available);
+    // A replacement deletes data, so it never stands without the alternative.
+    let needs_command = matches!(action, None | Some(Remedy::ReplaceMember(_)));
+    let command = needs_command.then(|| command(cx, finding, versions));
+    action.into_iter().chain(page(cx, finding).filter(is_available)).chain(command).collect()
+}
+
+/// Returns whether a change that stopped at its first member can cause this finding.
+const fn can_follow_failed_change(finding: &Finding) -> bool {
+    matches!(
+        finding,
+        Finding::MemberDown { .. }
+            | Finding::ImagePullFailed { .. }
+            | Finding::ObjectMissing { .. }
+            | Finding::MemberCannotJoin { .. }
+            | Finding::Faulty { .. }
+            | Finding::RestartNeeded { .. }
+            | Finding::SettingsPending { .. }
+            | Finding::Owner { problem: OperatorProblem::UpgradeFailed { .. }, .. }
+    )
+}
+
+/// Returns the actions that would fix the finding, best first.
+fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -> Vec<Remedy> {
+    let action = |kind| vec![Remedy::Action(kind)];
+    match finding {
+        Finding::MemberDown { myid, .. } | Finding::ZnodeCountDiffers { myid, .. } | Finding::DigestDiffers { myid, .. } => {
+            vec![Remedy::ReplaceMember(*myid)]
+        }
+        Finding::Faulty { members, fault } if fault.is_fixed_by_replacing() => members.iter().copied().map(Remedy::ReplaceMember).collect(),
+        Finding::MemberCannotJoin { myid, .. } | Finding::VolumeDeleted { myid, last: false, .. } => vec![Remedy::RestartMember(*myid)],
+        Finding::ZxidRollover { .. } => cx.leader().map(Remedy::RestartMember).into_iter().collect(),
+        Finding::SingleMember | Finding::VolumeDeleted { last: true, .. } | Finding::DataInPods { last: true, .. } => {
+            vec![Remedy::ScaleTo(3)]
+        }
+        Finding::EvenVoters { voters } => vec![Remedy::ScaleTo(voters.saturating_add(1))],
+        Finding::VotersScaledAway { voters, .. } => vec![Remedy::ScaleTo(*voters)],
+        Finding::NotInVotingView { .. } => vec![Remedy::ScaleTo(cx.status.replicas), Remedy::Action(ActionKind::Scale)],
+        Finding::HeapPressure { .. }
+        | Finding::HeapAboveLimit { .. }
+        | Finding::OomKilled { .. }
+        | Finding::Faulty { fault: ServerFault::HeapExhausted, .. } => action(ActionKind::PodTemplate),
+        Finding::ConnectionsNearLimit { .. } => action(ActionKind::Configure),
+        Finding::RestartNeeded { .. }
+        | Finding::SettingsPending { .. }
+        | Finding::Owner { problem: OperatorProblem::RestartIgnored { .. }, .. } => action(ActionKind::Restart),
+        // One template gives all members one version. Several StatefulSets may each have their own.
+        Finding::MixedVersions { .. } if cx.status.findings.iter().any(|other| matches!(other, Finding::RestartNeeded { .. })) => {
+            action(ActionKind::Restart)
+        }
+        Finding::Stopped { .. } | Finding::Owner { problem: OperatorProblem::Stopped { .. }, .. } => action(ActionKind::Start),
+        Finding::Owner { problem: OperatorProblem::DeletionHangs { .. }, .. } => action(ActionKind::Delete),
+        _ => version::fixes(cx, finding, versions).into_iter().map(|offer| Remedy::UpgradeTo(offer.version)).collect(),
+    }
+}
+
+/// Returns the page that has the evidence, or limits the harm.
+fn page(cx: &PlanContext<'_>, finding: &Finding) -> Option<Remedy> {
+    let log = |myid: &MyId| {
+        let member = cx.status.members.iter().find(|member| member.myid == *myid && member.facts.is_some())?;
+        Some(Remedy::Logs(member.pod.clone()))
+    };
+    match finding {
+        Finding::MemberDown { myid, .. }
+        | Finding::MemberNotServing { myid, .. }
+        | Finding::MemberCannotJoin { myid, .. }
+        | Finding::MemberUnreachable { myid, .. }
+        | Finding::MemberLags { myid, .. } => log(myid),
+        Finding::Faulty { members, .. } | Finding::MembersIsolated { members, .. } => log(members.first()?),
+        Finding::NoLeader | Finding::TwoLeaders { .. } => Some(Remedy::Logs(String::new())),
+        Finding::ConnectionsNearLimit { .. } => Some(Remedy::Clients),
+        Finding::TlsOnly { .. } => Some(Remedy::Credentials),
+        Finding::VolumeDeleted { .. }
+        | Finding::DataInPods { .. }
+        | Finding::Owner { problem: OperatorProblem::EphemeralData { .. }, .. } => Some(Remedy::Backups),
+        _ => None,
+    }
+}
+
+/// Returns the command that fixes the finding. Where none is both known and safe, the command shows what a person needs to decide.
+fn command(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -> Remedy {
+    let kubectl = Kubectl(cx);
+    match finding {
+        Finding::Faulty { members, fault } => fault_command(cx, members, fault),
+        Finding::Owner { problem, .. } => operator_command(cx, problem),
+        Finding::MemberDown { cause: DownCause::PodMissing, .. } => kubectl.describe_owners(),
+        Finding::MemberDown { myid, cause: DownCause::Crashing { .. } | DownCause::ConnectionRefused, .. }
+        | Finding::MemberNotServing { myid, .. }
+        | Finding::MemberCannotJoin { myid, .. }
+        | Finding::MemberLags { myid, .. }
+        | Finding::NotInVotingView { myid, .. }
+        | Finding::ServerListTooLong { myid, .. }
+        | Finding::ZnodeCountDiffers { myid, .. }
+        | Finding::DigestDiffers { myid, .. } => kubectl.read_logs(&[*myid]),
+        Finding::TwoLeaders { members } => kubectl.read_logs(members),
+        Finding::NoLeader | Finding::LeaderUnreachable | Finding::ExternalMembers { .. } => kubectl.read_logs(&kubectl.all_members()),
+        Finding::MemberDown { myid, .. } | Finding::MemberUnreachable { myid, .. } | Finding::VolumeDeleted { myid, .. } => {
+            kubectl.describe_pods(&[*myid])
+        }
+        Finding::ImagePullFailed { members, .. }
+        | Finding::ObjectMissing { members, .. }
+        | Finding::TlsOnly { members }
+        | Finding::DataInPods { members, .. } => kubectl.describe_pods(members),
+        Finding::CertificateExpiry { pod, .. } => kubectl.describe_pods(&kubectl.members_in(pod)),
+        Finding::VolumeFills { pod, .. } => kubectl.expand_volumes(&kubectl.members_in(pod)),
+        Finding::ClockDiffers { pod, .. } => kubectl.check_clock(pod),
+        Finding::MembersIsolated { .. } | Finding::ServiceShared { .. } | Finding::AclsSkipped { by: SkippedBy::Operator } => {
+            kubectl.check_network()
+        }
+        Finding::VotersScaledAway { voters, desired, .. } => kubectl.restore_replicas(*desired, *voters),
+        Finding::HeapPressure { .. } | Finding::HeapAboveLimit { .. } | Finding::OomKilled { .. } => {
+            edit_if_unsupported(cx, pod_template::blocker(cx))
+        }
+        Finding::ConnectionsNearLimit { .. } | Finding::SnapshotsOpen { .. } | Finding::AclsSkipped { by: SkippedBy::Settings } => {
+            edit_if_unsupported(cx, configure::blocker(cx))
+        }
+        Finding::ReleaseFlawed { .. } | Finding::ReleaseUnsupported { .. } | Finding::ReleaseVulnerable { .. } => {
+            version::command(cx, finding, versions)
+        }
+        Finding::MixedVersions { .. }
+        | Finding::RolloutRunning { .. }
+        | Finding::RestartNeeded { .. }
+        | Finding::SettingsPending { .. }
+        | Finding::ZxidRollover { .. } => kubectl.list_pods(Purpose::ListPods),
+        // Changing the replicas without the server list has lost data, so these get no patch.
+        Finding::SingleMember
+        | Finding::EvenVoters { .. }
+        | Finding::ListsDiffer { .. }
+        | Finding::ForeignServerList { .. }
+        | Finding::Stopped { .. } => kubectl.describe_owners(),
+        Finding::Unprotected => kubectl.command(Purpose::CheckRoles, &["get", "rolebindings,clusterrolebindings", "--output=wide"]),
+        Finding::KubernetesUnreachable { .. } => kubectl.command(Purpose::CheckApiServer, &["get", "--raw", "/readyz?verbose"]),
+    }
+}
+
+fn fault_command(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) -> Remedy {
+    let kubectl = Kubectl(cx);
+    match fault {
+        ServerFault::DiskFull { .. } => kubectl.expand_volumes(members),
+        ServerFault::HeapExhausted | ServerFault::DataForbidden | ServerFault::TransactionTooLarge { .. } | ServerFault::AdminPortTaken => {
+            kubectl.edit()
+        }
+        ServerFault::HostsUnknown { .. } | ServerFault::AddressOutdated { .. } | ServerFault::CannotListen { .. } => {
+            kubectl.check_network()
+        }
+        ServerFault::CertificateExpired => kubectl.describe_pods(members),
+        ServerFault::DataBroken
+        | ServerFault::EpochOutdated
+        | ServerFault::EpochAhead
+        | ServerFault::IdMissing
+        | ServerFault::IdUnlisted { .. }
+        | ServerFault::IdTaken
+        | ServerFault::IdAddressMismatch { .. }
+        | ServerFault::ConfigInvalid => kubectl.read_logs(members),
+    }
+}
+
+fn operator_command(cx: &PlanContext<'_>, problem: &OperatorProblem) -> Remedy {
+    let kubectl = Kubectl(cx);
+    match problem {
+        OperatorProblem::Paused { .. } => {
+            kubectl.set_field(Purpose::Resume, &["spec", "clusterOperation", "reconciliationPaused"], false.into())
+        }
+        OperatorProblem::RestartsAtEveryChange { .. } => {
+            kubectl.set_field(Purpose::ClearRestartTrigger, &["spec", "parameters", "triggerRollingRestart"], false.into())
+        }
+        OperatorProblem::Refused { .. }
+        | OperatorProblem::VolumeSizeIgnored { .. }
+        | OperatorProblem::DefaultPassword { grants_access: None | Some(true), .. }
+        | OperatorProblem::Drifted { .. }
+        | OperatorProblem::SettingsOverridden { .. } => kubectl.edit(),
+        OperatorProblem::DefaultPassword { .. } => kubectl.check_network(),
+        OperatorProblem::Upgrading { .. } => kubectl.list_pods(Purpose::ListPods),
+        OperatorProblem::NotObserved { .. }
+        | OperatorProblem::NoStatefulSet { .. }
+        | OperatorProblem::SizeNotApplied { .. }
+        | OperatorProblem::NotReconciled { .. }
+        | OperatorProblem::RecordMissing { .. }
+        | OperatorProblem::RecordConflict { .. }
+        | OperatorProblem::RecordLost { .. }
+        | OperatorProblem::UpgradeFailed { .. }
+        | OperatorProblem::Failing { .. }
+        | OperatorProblem::DeletionHangs { .. }
+        | OperatorProblem::RestartIgnored { .. }
+        | OperatorProblem::UpdateStuck { .. }
+        | OperatorProblem::PackageGone { .. }
+        | OperatorProblem::BudgetIgnored { .. }
+        | OperatorProblem::EphemeralData { .. }
+        | OperatorProblem::Stopped { .. } => kubectl.describe_owners(),
+    }
+}
+
+/// Returns whether Menagerie can never perform the action that has this blocker.
+fn is_unsupported(cx: &PlanContext<'_>, blocker: Option<GuardFact>) -> bool {
+    cx.status.unwatched_owner().is_some() || blocker.is_some_and(|fact| fact.is_permanent())
+}
+
+/// Offers an edit only in place of an unsupported action. In place of a blocked one, it would lead around the guard.
+fn edit_if_unsupported(cx: &PlanContext<'_>, blocker: Option<GuardFact>) -> Remedy {
+    if is_unsupported(cx, blocker) && cx.voters().all(|voter| voter.keeps_serving()) {
+        Kubectl(cx).edit()
+    } else {
+        Kubectl(cx).describe_owners()
+    }
+}
+
+#[cfg(test)]
+mod tests;

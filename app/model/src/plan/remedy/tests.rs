@@ -1,0 +1,128 @@
+mod samples;
+
+use super::*;
+use crate::{
+    ensemble::{
+        driver::{DriverKind, RolloutBlocker},
+        storage::StorageLocation,
+    },
+    plan::example::{Example, ensemble},
+};
+
+const PREFIX: &str = "kubectl --context=alpha --namespace=prod ";
+
+fn versions() -> [VersionOffer; 2] {
+    ["3.9.4", "3.8.6"].map(|version| VersionOffer {
+        version: version.into(),
+        image: format!("docker.io/library/zookeeper:{version}"),
+        driver: DriverKind::StatefulSet,
+    })
+}
+
+/// Returns the remedies for an administrator while there is nothing to repair.
+fn offered(example: &Example, finding: &Finding) -> Vec<Remedy> {
+    for_finding(&example.context(), finding, &versions(), &|remedy| *remedy != Remedy::Action(ActionKind::Repair))
+}
+
+/// Returns the command that remains when no action is available, without its prefix.
+fn fallback(example: &Example, finding: &Finding) -> (Purpose, String) {
+    match for_finding(&example.context(), finding, &versions(), &|_| false).as_slice() {
+        [Remedy::Command(purpose, line)] if line.lines().all(|line| line.starts_with(PREFIX)) => (*purpose, line.replace(PREFIX, "")),
+        other => panic!("{finding:?} offers {other:?}"),
+    }
+}
+
+fn running(mut example: Example, repository: &str, version: &str) -> Example {
+    example.status.version = Some(version.into());
+    example.status.image = Some(format!("{repository}:{version}"));
+    example
+}
+
+#[test]
+fn every_finding_offers_an_action_or_a_command() {
+    let examples = [
+        ensemble(3),
+        ensemble(3).stopped(true),
+        ensemble(3).third_party().down(3),
+        ensemble(3).in_stateful_sets(3),
+        ensemble(3).run_by_opensaola(),
+        ensemble(3).run_by_stackable(),
+        ensemble(3).owned_by("Kafka"),
+    ];
+    let is_page = |remedy: &Remedy| matches!(remedy, Remedy::Logs(_) | Remedy::Clients | Remedy::Backups | Remedy::Credentials);
+    for finding in samples::findings() {
+        for example in &examples {
+            assert!(!offered(example, &finding).iter().all(is_page), "{finding:?}");
+            let (purpose, line) = fallback(example, &finding);
+            let verbs: &[&str] = if purpose.is_write() { &["patch ", "scale ", "edit "] } else { &["get ", "describe ", "logs ", "exec "] };
+            assert!(verbs.iter().any(|verb| line.starts_with(*verb)), "{finding:?}: {line}");
+        }
+    }
+}
+
+#[test]
+fn writes_go_to_the_declared_object_and_wait_for_operations() {
+    for finding in samples::findings() {
+        let (purpose, line) = fallback(&ensemble(3).run_by_pravega().with_parent("SolrCloud"), &finding);
+        assert!(!purpose.is_write() || line == "edit solrcloud/umber", "{line}");
+        let (purpose, line) = fallback(&ensemble(3).third_party().busy(), &finding);
+        assert!(!purpose.is_write(), "{line}");
+    }
+}
+
+#[test]
+fn full_disk_offers_replacement_and_expansion() {
+    let finding = Finding::Faulty { members: vec![3], fault: ServerFault::DiskFull { volumes: vec![] } };
+    for (size, doubled) in [("10Gi", "20Gi"), ("100Mi", "1Gi"), ("5G", "10Gi")] {
+        let example = ensemble(3).update_members(|_| true, |member| member.volume.as_mut().unwrap().size = Some(size.into()));
+        let patch = r#"'{"spec":{"resources":{"requests":{"storage":"SIZE"}}}}'"#.replace("SIZE", doubled);
+        let line = format!("{PREFIX}patch persistentvolumeclaim/data-orders-2 --type=merge --patch {patch}");
+        let expected = [Remedy::ReplaceMember(3), Remedy::Logs("orders-2".into()), Remedy::Command(Purpose::ExpandVolume, line)];
+        assert_eq!(offered(&example, &finding), expected);
+    }
+    assert_eq!(fallback(&ensemble(3), &finding).0, Purpose::CheckDisk, "the size is unknown");
+}
+
+#[test]
+fn repair_replaces_the_restart_that_would_spread_a_failed_change() {
+    let remedies = for_finding(&ensemble(3).context(), &Finding::RestartNeeded { waiting: 2 }, &[], &|_| true);
+    assert_eq!(remedies, [Remedy::Action(ActionKind::Repair)]);
+}
+
+#[test]
+fn replicas_are_restored_where_they_are_declared() {
+    let finding = Finding::VotersScaledAway { voters: 3, desired: 1, object: String::new() };
+    assert_eq!(fallback(&ensemble(3), &finding).1, "scale statefulset.apps/orders --current-replicas=1 --replicas=3");
+    let patch = r#"patch zookeepercluster.zookeeper.pravega.io/orders --type=merge --patch '{"spec":{"replicas":3}}'"#;
+    assert_eq!(fallback(&ensemble(3).run_by_pravega(), &finding).1, patch);
+}
+
+#[test]
+fn upgrade_is_offered_only_to_a_version_without_the_finding() {
+    let ended = Finding::ReleaseUnsupported { version: "3.7.2".into(), is_packaged: false };
+    assert_eq!(offered(&running(ensemble(3), "zookeeper", "3.7.2"), &ended), [Remedy::UpgradeTo("3.8.6".into())]);
+    let vulnerable = Finding::ReleaseVulnerable { version: "3.8.6".into(), is_packaged: false };
+    let remedies = offered(&running(ensemble(3), "zookeeper", "3.8.6"), &vulnerable);
+    assert!(matches!(remedies.as_slice(), [Remedy::Command(Purpose::ListImages, _)]), "{remedies:?}");
+}
+
+#[test]
+fn image_is_patched_only_if_the_rollout_is_safe() {
+    let finding = Finding::ReleaseUnsupported { version: "3.7.2".into(), is_packaged: false };
+    let purpose = |example: Example, repository: &str| fallback(&running(example, repository, "3.7.2"), &finding).0;
+    let plain = || ensemble(3).third_party();
+    assert_eq!(purpose(plain(), "zookeeper"), Purpose::SetImage);
+    assert_eq!(purpose(plain(), "bitnami/zookeeper"), Purpose::Edit);
+    assert_eq!(purpose(ensemble(1).third_party(), "zookeeper"), Purpose::Edit);
+    assert_eq!(purpose(plain().with_rollout_blocker(RolloutBlocker::NoReadinessProbe), "zookeeper"), Purpose::Edit);
+    assert_eq!(purpose(plain().down(2), "zookeeper"), Purpose::DescribeOwner);
+    assert_eq!(purpose(plain().with_storage(2, &StorageLocation::Pod), "zookeeper"), Purpose::DescribeOwner);
+    assert_eq!(purpose(ensemble(3), "zookeeper"), Purpose::ListPods, "Menagerie can upgrade its own");
+}
+
+#[test]
+fn awkward_owner_stays_one_argument() {
+    let mut example = ensemble(3).owned_by("--Kind");
+    example.status.chain[0].name = "it's $HOME\n".into();
+    assert_eq!(fallback(&example, &Finding::SingleMember).1, r"describe 'kind/it'\''s $HOME?'");
+}
