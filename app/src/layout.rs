@@ -3,6 +3,7 @@
 mod breadcrumbs;
 mod language_switch;
 mod nav;
+mod progress;
 mod shortcuts;
 mod theme_switch;
 
@@ -19,6 +20,7 @@ pub use self::language_switch::LanguageSwitch;
 use self::{
     breadcrumbs::Breadcrumbs,
     nav::Nav,
+    progress::Progress,
     shortcuts::{ShortcutDialog, ShortcutHints},
 };
 use crate::{
@@ -114,6 +116,7 @@ pub fn Layout() -> impl IntoView {
             </div>
         </div>
         <ShortcutDialog/>
+        <Progress/>
         <LiveRegions/>
     }
 }

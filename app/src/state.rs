@@ -2,6 +2,7 @@
 //! a `use_*` function. Nothing here depends on a page.
 
 mod announce;
+mod busy;
 mod clock;
 mod debounce;
 #[cfg(feature = "hydrate")]
@@ -15,6 +16,7 @@ mod theme;
 mod url;
 
 pub use announce::{Announcer, provide_announcer, use_announcer};
+pub use busy::Busy;
 pub use clock::{provide_clock, use_clock};
 pub use debounce::debounce;
 #[cfg(feature = "hydrate")]

@@ -81,6 +81,7 @@ pub struct ShellMessages {
     pub unknown: &'static str,
     pub not_found: &'static str,
     pub not_found_detail: &'static str,
+    pub working: &'static str,
     pub not_loaded: &'static str,
     pub not_loaded_detail: &'static str,
     pub retry: &'static str,

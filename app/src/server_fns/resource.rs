@@ -3,7 +3,11 @@
 //! Leptos compiles a resource's memo, task and storage again for each type of source, value and future. Here all three are erased, so all
 //! pages share one copy, and [`PageResource`] restores the value's type.
 
-use std::{any::Any, convert::Infallible, sync::Arc};
+use std::{
+    any::Any,
+    convert::Infallible,
+    sync::{Arc, Mutex},
+};
 
 use futures::future::BoxFuture;
 use leptos::{
@@ -14,6 +18,7 @@ use menagerie_model::error::AppError;
 use serde::{Serialize, de::DeserializeOwned};
 
 use super::{codec::JsonText, error::CallError, json};
+use crate::state::Busy;
 
 /// A resource that holds a page's data. Await it to read the data.
 pub struct PageResource<T, E = AppError> {
@@ -43,7 +48,18 @@ where
 }
 
 fn erased_resource(request: Box<dyn Fn() -> Arc<dyn Request> + Send + Sync>) -> Resource<Payload, JsonText> {
-    Resource::new_with_options(request, |request| request.fetch(), true)
+    let previous = Mutex::new(None::<Arc<dyn Request>>);
+    let fetch = move |request: Arc<dyn Request>| {
+        // The same request again is a poll, which the user isn't waiting for.
+        let last = previous.lock().ok().and_then(|mut previous| previous.replace(request.clone()));
+        let is_new = last.is_none_or(|last| last.ne(&request));
+        let data = request.fetch();
+        async move {
+            let _busy = is_new.then(Busy::begin);
+            data.await
+        }
+    };
+    Resource::new_with_options(request, fetch, true)
 }
 
 impl<T, E> PageResource<T, E> {

@@ -127,6 +127,7 @@ pub const SHELL: ShellMessages = ShellMessages {
     unknown: "unknown",
     not_found: "Page not found",
     not_found_detail: "Check the address; the item may have been deleted.",
+    working: "Working…",
     not_loaded: "This page couldn't be loaded.",
     not_loaded_detail: "Menagerie does not respond, or it was upgraded after you opened this page.",
     retry: "Try again",

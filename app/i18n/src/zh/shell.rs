@@ -123,6 +123,7 @@ pub const SHELL: ShellMessages = ShellMessages {
     unknown: "未知",
     not_found: "没有这个页面",
     not_found_detail: "地址可能输入有误，或所指的内容已消失。",
+    working: "处理中…",
     not_loaded: "无法加载此页面。",
     not_loaded_detail: "Menagerie 没有应答，或者在你打开页面之后已经升级。",
     retry: "重试",
