@@ -35,7 +35,7 @@ use menagerie_model::{
         FleetPage, FleetQuery,
         findings::FindingsPage,
         objects::{ObjectPlan, ObjectQuery, ObjectsPage},
-        search::SearchHit,
+        search::{SearchHit, SearchOrigin},
         what_if::{WhatIfPage, WhatIfQuery},
     },
     kubernetes::manifest::{Manifest, ManifestQuery},
@@ -170,7 +170,7 @@ reads! {
     /// Returns the form that onboards a team or, after a submission, its next stage.
     "get_onboarding" => fn get_onboarding(#[server(default)] scope: String) -> Result<OnboardingPage, AppError>;
     /// Runs the global search.
-    "search" => fn search(#[server(default)] q: String) -> Result<Vec<SearchHit>, AppError>;
+    "search" => fn search(#[server(default)] q: String, #[server(default)] origin: SearchOrigin) -> Result<Vec<SearchHit>, AppError>;
     /// Returns an ensemble's past events and metrics.
     "get_timeline" => fn get_timeline(name: EnsembleName, #[server(default)] query: TimelineQuery) -> Result<TimelinePage, AppError>;
     /// Returns a znode, and the tree expanded along its path.

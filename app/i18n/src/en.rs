@@ -11,6 +11,7 @@ mod configure;
 mod create;
 mod data_at_risk;
 mod delete;
+mod destinations;
 mod direct_change;
 mod ensemble;
 mod finding;
@@ -84,6 +85,7 @@ pub static ENGLISH: Messages = Messages {
 
 pub static PAGES: PageMessages = PageMessages {
     access: access::ACCESS,
+    destinations: destinations::DESTINATIONS,
     roles: roles::ROLES,
     receivers: receivers::RECEIVERS,
     alerts: alerts::ALERTS,

@@ -22,6 +22,7 @@ pub mod clusters;
 pub mod configure;
 pub mod create;
 pub mod delete;
+pub mod destinations;
 pub mod direct_change;
 mod en;
 pub mod ensemble;
@@ -96,6 +97,7 @@ pub struct Messages {
 /// The messages of all pages other than the fleet. [`Messages`] dereferences to them.
 pub struct PageMessages {
     pub access: access::AccessMessages,
+    pub destinations: destinations::DestinationMessages,
     pub roles: roles::RoleMessages,
     pub receivers: receivers::ReceiverMessages,
     pub alerts: alerts::AlertMessages,

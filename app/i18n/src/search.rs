@@ -11,5 +11,4 @@ pub struct SearchMessages {
     pub no_match_detail: &'static str,
     /// A search result's kind and main facts.
     pub describe: fn(&SearchHit) -> String,
-    pub page: &'static str,
 }

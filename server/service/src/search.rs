@@ -2,7 +2,13 @@
 //! from Postgres.
 
 use menagerie_core::context::RequestContext;
-use menagerie_model::{Verb, access::UsersQuery, fleet::search::SearchHit};
+use menagerie_model::{
+    Verb,
+    access::UsersQuery,
+    fleet::search::{GlobalPage, SearchHit, SearchOrigin},
+    znode::ZnodePath,
+};
+use menagerie_state::SearchContext;
 
 use super::Services;
 
@@ -11,16 +17,23 @@ const MAX_USER_RESULTS: usize = 5;
 const MAX_QUERY_LEN: usize = 200;
 
 impl Services {
-    /// Returns the matches, best first.
-    pub async fn search(&self, cx: &RequestContext, query: &str) -> Vec<SearchHit> {
+    /// Returns the matches, best first. An empty query gives the pages that the caller may open.
+    pub async fn search(&self, cx: &RequestContext, query: &str, origin: &SearchOrigin) -> Vec<SearchHit> {
         let query: String = query.trim().chars().take(MAX_QUERY_LEN).collect();
-        if query.is_empty() {
-            return Vec::new();
-        }
         let rights = cx.rights();
         let statuses = self.visible_statuses(&rights.scopes(Verb::View));
-        let mut hits = menagerie_state::search(&statuses, &query);
-        hits.retain(|hit| !matches!(hit, SearchHit::Action { ensemble, action } if !rights.may(action.descriptor().verb, ensemble)));
+        let context = SearchContext {
+            statuses: &statuses,
+            clusters: self.clusters.iter().map(|cluster| cluster.name().to_owned()).collect(),
+            ensemble: statuses.iter().map(|status| &status.name).find(|name| name.to_string() == origin.ensemble),
+            path: ZnodePath::parse(&origin.path).ok(),
+        };
+        let mut hits = menagerie_state::search(&context, &query, |hit| hit.is_permitted(&rights));
+        if query.is_empty() {
+            let pages = GlobalPage::ALL.iter().filter(|page| !page.is_per_cluster());
+            hits.extend(pages.map(|&page| SearchHit::Page { page, cluster: String::new() }).filter(|hit| hit.is_permitted(&rights)));
+            return hits;
+        }
         let open = self.open_operations.borrow().clone();
         let ensembles: Vec<_> =
             hits.iter().filter_map(|hit| if let SearchHit::Ensemble { name, .. } = hit { Some(name) } else { None }).collect();

@@ -33,5 +33,5 @@ pub use poll_requests::PollRequests;
 #[cfg(any(test, feature = "fixtures"))]
 pub use projection::fixtures;
 pub use projection::project;
-pub use search::search;
+pub use search::{SearchContext, search};
 pub use status_table::{Revision, Row, StatusTable};

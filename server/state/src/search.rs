@@ -1,38 +1,57 @@
-//! Searches ensembles, members, nodes and actions by substring. If nothing matches, it assumes a typo and falls back to fuzzy matching.
+//! Searches ensembles, members and nodes by substring, and pages and actions by title. If nothing matches, it assumes a typo and falls back
+//! to fuzzy matching.
+
+mod destinations;
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use menagerie_i18n::Messages;
-use menagerie_model::{EnsembleStatus, Language, action::ActionKind, fleet::search::SearchHit};
+use menagerie_model::{EnsembleName, EnsembleStatus, fleet::search::SearchHit, znode::ZnodePath};
 
 const MAX_RESULTS: usize = 20;
 const MAX_MEMBER_RESULTS: usize = 8;
 /// The minimum Jaro-Winkler similarity (0 to 1) of a fuzzy match.
 const MIN_SIMILARITY: f64 = 0.85;
 const MIN_FUZZY_CHARS: usize = 4;
-/// The minimum length of a term that selects an action.
-const MIN_ACTION_CHARS: usize = 3;
 
-/// Returns the results that match every term of `query`, best first.
-pub fn search(statuses: &[Arc<EnsembleStatus>], query: &str) -> Vec<SearchHit> {
-    let terms: Vec<String> = query.to_lowercase().split_whitespace().map(str::to_owned).collect();
-    if terms.is_empty() {
-        return Vec::new();
+/// What a user can find, and where they are.
+pub struct SearchContext<'a> {
+    /// The ensembles that the user can see.
+    pub statuses: &'a [Arc<EnsembleStatus>],
+    pub clusters: Vec<String>,
+    /// The open ensemble, which must be among `statuses`.
+    pub ensemble: Option<&'a EnsembleName>,
+    /// The selected znode.
+    pub path: Option<ZnodePath>,
+}
+
+/// Returns the permitted results that match every term of `query`, best first. An empty query gives the open ensemble's pages.
+pub fn search(context: &SearchContext, query: &str, is_permitted: impl Fn(&SearchHit) -> bool) -> Vec<SearchHit> {
+    if let Some(znode) = destinations::znode_at(context, query) {
+        return [znode].into_iter().filter(is_permitted).collect();
     }
-    let mut hits = find_matches(statuses, &terms, substring_score);
+    // A slash separates terms too, so that a name can be pasted as it is shown.
+    let terms: Vec<String> = query.to_lowercase().replace('/', " ").split_whitespace().map(str::to_owned).collect();
+    if terms.is_empty() {
+        return destinations::suggestions(context).filter(is_permitted).collect();
+    }
+    let find = |scorer: Scorer| {
+        let mut hits = destinations::find(context, &terms, scorer);
+        hits.extend(find_matches(context.statuses, &terms, scorer));
+        hits
+    };
+    let mut hits = find(substring_score);
     if hits.is_empty() {
-        hits = find_matches(statuses, &terms, fuzzy_score);
+        hits = find(fuzzy_score);
     }
     hits.sort_by(|(a, _), (b, _)| b.cmp(a));
-    hits.truncate(MAX_RESULTS);
-    hits.into_iter().map(|(_, hit)| hit).collect()
+    hits.into_iter().map(|(_, hit)| hit).filter(is_permitted).take(MAX_RESULTS).collect()
 }
 
 /// A function that scores a term against a name. Zero means no match.
 type Scorer = fn(&str, &str) -> u16;
 
 fn find_matches(statuses: &[Arc<EnsembleStatus>], terms: &[String], scorer: Scorer) -> Vec<(u16, SearchHit)> {
-    let mut results = find_actions(statuses, terms, scorer);
+    let mut results = Vec::new();
     let mut nodes: BTreeMap<(&str, &str), u16> = BTreeMap::new();
     let mut members = Vec::new();
     for status in statuses {
@@ -73,28 +92,6 @@ fn ensemble_score(status: &EnsembleStatus, terms: &[String], score: Scorer) -> O
     Some(sum / u16::try_from(terms.len()).unwrap_or(u16::MAX))
 }
 
-/// Matches queries such as `restart orders`: one term selects an action, and the others select ensembles.
-fn find_actions(statuses: &[Arc<EnsembleStatus>], terms: &[String], scorer: Scorer) -> Vec<(u16, SearchHit)> {
-    let action_term = terms.iter().enumerate().find_map(|(index, term)| Some((index, parse_action(term)?)));
-    let Some((index, action)) = action_term.filter(|_| terms.len() > 1) else { return Vec::new() };
-    let others: Vec<String> = terms.iter().enumerate().filter(|(other, _)| *other != index).map(|(_, term)| term.clone()).collect();
-    let to_result = |status: &Arc<EnsembleStatus>| {
-        Some((100 + ensemble_score(status, &others, scorer)?, SearchHit::Action { ensemble: status.name.clone(), action }))
-    };
-    statuses.iter().filter_map(to_result).collect()
-}
-
-/// Returns the action whose title starts with `term` in any language.
-fn parse_action(term: &str) -> Option<ActionKind> {
-    let matches_title = |action: &ActionKind| {
-        Language::ALL
-            .into_iter()
-            .any(|language| (Messages::for_language(language).plan.action_title)(*action).to_lowercase().starts_with(term))
-    };
-    let is_long = term.chars().count() >= MIN_ACTION_CHARS || !term.is_ascii();
-    ActionKind::ALL.into_iter().filter(|action| *action != ActionKind::Create && is_long).find(matches_title)
-}
-
 fn substring_score(term: &str, name: &str) -> u16 {
     match name.find(term) {
         None => 0,
@@ -113,19 +110,38 @@ fn fuzzy_score(term: &str, name: &str) -> u16 {
 
 #[cfg(test)]
 mod tests {
+    use menagerie_i18n::Messages;
+    use menagerie_model::{
+        Language,
+        action::ActionKind,
+        fleet::search::{GlobalPage, Subpage},
+        znode::change::ZnodeAction,
+    };
+
     use super::*;
     use crate::example::status;
 
     fn search_labels(query: &str) -> Vec<String> {
+        labels_from(None, query)
+    }
+
+    /// With `path`, searches from that znode of `zk-payments`.
+    fn labels_from(path: Option<&str>, query: &str) -> Vec<String> {
         let label = |result| match result {
             SearchHit::Action { ensemble, action } => format!("{} {}", action.key(), ensemble.name),
             SearchHit::Ensemble { name, .. } => name.name,
             SearchHit::Member { pod, .. } => format!("pod {pod}"),
             SearchHit::Node { node, .. } => format!("node {node}"),
+            SearchHit::Page { page, .. } => format!("{page:?}"),
+            SearchHit::Subpage { ensemble, page } => format!("{page:?} {}", ensemble.name),
+            SearchHit::Znode { path, action, .. } => format!("{} {path}", action.map_or("open", ZnodeAction::key)),
             SearchHit::Operation { .. } | SearchHit::User { .. } => "not found here".into(),
         };
         let all = ["zk-orders", "zk-payments", "orders-archive"].map(|name| Arc::new(status(name).namespace("shop").status()));
-        search(&all, query).into_iter().map(label).collect()
+        let path = path.map(|path| ZnodePath::parse(path).unwrap());
+        let context =
+            SearchContext { statuses: &all, clusters: vec!["alpha".into()], ensemble: path.is_some().then_some(&all[1].name), path };
+        search(&context, query, |_| true).into_iter().map(label).collect()
     }
 
     #[test]
@@ -140,6 +156,43 @@ mod tests {
     fn action_and_ensemble_terms_find_the_action() {
         assert_eq!(search_labels("restart payments"), ["restart zk-payments"]);
         assert_eq!(search_labels("zk-payments 重启"), ["restart zk-payments"]);
+    }
+
+    #[test]
+    fn every_page_and_action_is_found_by_its_title() {
+        for text in Language::ALL.map(Messages::for_language) {
+            let pages = GlobalPage::ALL.iter().map(|page| ((text.destinations.global)(*page)[0], format!("{page:?}")));
+            let subpages = Subpage::ALL.iter().map(|page| ((text.destinations.subpage)(*page)[0], format!("{page:?} zk-payments")));
+            let actions = ActionKind::MENU.map(|action| ((text.plan.action_title)(action), format!("{} zk-payments", action.key())));
+            let changes = ZnodeAction::ALL.map(|action| ((text.znode_change.open)(action), format!("{} /app", action.key())));
+            for (title, expected) in pages.chain(subpages).chain(actions).chain(changes) {
+                assert!(labels_from(Some("/app"), title).contains(&expected), "{title}");
+            }
+        }
+    }
+
+    #[test]
+    fn open_ensemble_and_znode_rank_first_unless_another_is_named() {
+        for (query, first) in [
+            ("backup", "Backups zk-payments"),
+            ("replace", "replace zk-payments"),
+            ("delete", "delete /app"),
+            ("restore shop/zk-orders", "Backups zk-orders"),
+            ("/App/a b", "open /App/a b"),
+            ("", "Connect zk-payments"),
+        ] {
+            assert_eq!(labels_from(Some("/app"), query)[0], first, "{query}");
+        }
+        assert_eq!(search_labels("timeline"), ["Timeline zk-orders", "Timeline zk-payments", "Timeline orders-archive"]);
+    }
+
+    #[test]
+    fn forbidden_results_leave_room_for_permitted_ones() {
+        let all: Vec<_> = (0..=MAX_RESULTS).map(|number| Arc::new(status(&format!("zk-{number}")).status())).collect();
+        let context = SearchContext { statuses: &all, clusters: Vec::new(), ensemble: None, path: None };
+        let last = SearchHit::Action { ensemble: all[MAX_RESULTS].name.clone(), action: ActionKind::Restart };
+        let hits = search(&context, "restart", |hit| *hit == last);
+        assert_eq!(hits, [last]);
     }
 
     #[test]

@@ -47,6 +47,7 @@ mod rest_document;
 mod rest_limits;
 mod rest_retries;
 mod rest_streams;
+mod search;
 mod self_service;
 mod sign_in;
 mod static_assets;

@@ -4,9 +4,9 @@ use super::{super::search::SearchMessages, count, health::HEALTH, operation::OPE
 
 pub const SEARCH: SearchMessages = SearchMessages {
     title: "Search",
-    hint: "Ensemble, pod, node, person or action",
+    hint: "Page, action, ensemble, pod, node or person",
     recent: "Recent",
-    examples: "For example: orders, zk-orders-2, restart orders.",
+    examples: "For example: orders, zk-orders-2, restart orders, logs orders.",
     no_match: "No matches",
     no_match_detail: "Try part of a name.",
     describe: |hit| match hit {
@@ -16,7 +16,8 @@ pub const SEARCH: SearchMessages = SearchMessages {
         SearchHit::Member { myid, node: None, .. } => format!("Member {myid}"),
         SearchHit::Node { cluster, members, .. } => format!("Node on {cluster}, {}", count(*members, "member", "members")),
         SearchHit::Operation { row } => format!("Operation, {}", (OPERATION.state)(row.state)),
+        SearchHit::Page { .. } | SearchHit::Subpage { .. } => "Page".into(),
+        SearchHit::Znode { .. } => "Znode".into(),
         SearchHit::User { .. } => "Account".into(),
     },
-    page: "Page",
 };
