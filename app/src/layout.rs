@@ -3,11 +3,12 @@
 mod breadcrumbs;
 mod language_switch;
 mod nav;
+mod palette;
 mod progress;
 mod shortcuts;
 mod theme_switch;
 
-use leptos::{either::EitherOf3, prelude::*};
+use leptos::{either::EitherOf3, ev::MouseEvent, prelude::*};
 use leptos_router::components::Outlet;
 use menagerie_i18n::time::Span;
 use menagerie_model::{
@@ -20,6 +21,7 @@ pub use self::language_switch::LanguageSwitch;
 use self::{
     breadcrumbs::Breadcrumbs,
     nav::Nav,
+    palette::Palette,
     progress::Progress,
     shortcuts::{ShortcutDialog, ShortcutHints},
 };
@@ -89,6 +91,14 @@ pub fn Layout() -> impl IntoView {
         }
         path
     });
+    let openings = RwSignal::new(0_u32);
+    // Ctrl K clicks the link too. A user's click with a modifier still opens the search page in a new tab.
+    let open_palette = move |event: MouseEvent| {
+        if !(event.is_trusted() && (event.ctrl_key() || event.meta_key() || event.shift_key())) {
+            event.prevent_default();
+            openings.update(|count| *count += 1);
+        }
+    };
     view! {
         <a class="skip" href="#main" rel="external">{text.skip}</a>
         <div class="app">
@@ -105,7 +115,7 @@ pub fn Layout() -> impl IntoView {
                         </div>
                     </details>
                     <Breadcrumbs/>
-                    {search_link()}
+                    <span class="opens-palette" on:click=open_palette>{search_link()}</span>
                     <LiveIndicator/>
                 </header>
                 <main class="page" id="main" tabindex="-1">
@@ -116,6 +126,7 @@ pub fn Layout() -> impl IntoView {
             </div>
         </div>
         <ShortcutDialog/>
+        <Palette openings/>
         <Progress/>
         <LiveRegions/>
     }

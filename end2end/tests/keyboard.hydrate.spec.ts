@@ -34,12 +34,12 @@ test('Ctrl K searches everything while someone types, and finds a name that was 
   await page.goto('/');
   await hydrated(page);
   await page.keyboard.press('Control+k');
-  await expect(page.locator('#everything')).toBeFocused();
+  await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
   await page.keyboard.type('restart paymnets');
-  await expect(page.getByRole('main')).toContainText('Restart payments/zk-payments');
-  await page.locator('#everything').fill('');
+  await expect(page.getByRole('listbox')).toContainText('Restart payments/zk-payments');
+  await page.getByRole('dialog').getByRole('combobox').fill('');
   await page.keyboard.type('zk-orders-2');
-  await page.getByRole('link', { name: 'orders/zk-orders-2' }).click();
+  await page.getByRole('option', { name: 'orders/zk-orders-2' }).click();
   await expect(page).toHaveURL(/\/ensembles\/alpha\/orders\/zk-orders$/);
 });
 

@@ -78,6 +78,7 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
                 <NavLink href=fleet icon=IconName::Fleet name=text.fleet key="f" prefix="/ensembles" count=ensembles/>
                 <NavLink href=routes::findings().to_string() icon=IconName::Info name=text.findings key="i" prefix="/findings"/>
                 <NavLink href=routes::alerts("").to_string() icon=IconName::Bell name=text.alerts key="l" prefix="/alerts" count=alerts/>
+                <NavLink href=routes::what_if(&Default::default()).to_string() icon=IconName::Bolt name=messages().what_if.title prefix="/what-if"/>
                 <NavLink href=routes::requests(&RequestQuery::default()).to_string() icon=IconName::Check name=text.requests key="r" prefix="/requests"/>
                 <NavLink href=operations icon=IconName::Ops name=text.operations key="o" prefix="/operations" count=open/>
                 <NavLink href=routes::teams().to_string() icon=IconName::User name=text.teams key="t" prefix="/teams"/>
@@ -136,7 +137,8 @@ fn NavLink(
     icon: IconName,
     name: &'static str,
     /// The shortcut key, pressed after `g`.
-    key: &'static str,
+    #[prop(optional)]
+    key: Option<&'static str>,
     /// The path prefix under which this link is marked as current.
     prefix: &'static str,
     #[prop(optional)] count: Option<Count>,
