@@ -35,7 +35,7 @@ use menagerie_model::{
         FleetPage, FleetQuery,
         findings::FindingsPage,
         objects::{ObjectPlan, ObjectQuery, ObjectsPage},
-        search::{SearchHit, SearchOrigin},
+        search::{NameKind, SearchHit, SearchOrigin},
         what_if::{WhatIfPage, WhatIfQuery},
     },
     kubernetes::manifest::{Manifest, ManifestQuery},
@@ -169,6 +169,8 @@ reads! {
     "get_policy_editor" => fn get_policy_editor(#[server(default)] scope: String) -> Result<PolicyEditorPage, AppError>;
     /// Returns the form that onboards a team or, after a submission, its next stage.
     "get_onboarding" => fn get_onboarding(#[server(default)] scope: String) -> Result<OnboardingPage, AppError>;
+    /// Lists the names that a form offers.
+    "list_names" => fn list_names(kind: NameKind) -> Result<Vec<String>, AppError>;
     /// Runs the global search.
     "search" => fn search(#[server(default)] q: String, #[server(default)] origin: SearchOrigin) -> Result<Vec<SearchHit>, AppError>;
     /// Returns an ensemble's past events and metrics.

@@ -18,6 +18,7 @@ mod finding;
 mod fleet;
 mod guard;
 mod health;
+mod lists;
 mod login;
 mod logs;
 mod manifest;
@@ -86,6 +87,7 @@ pub static ENGLISH: Messages = Messages {
 pub static PAGES: PageMessages = PageMessages {
     access: access::ACCESS,
     destinations: destinations::DESTINATIONS,
+    lists: lists::LISTS,
     roles: roles::ROLES,
     receivers: receivers::RECEIVERS,
     alerts: alerts::ALERTS,

@@ -29,6 +29,7 @@ pub mod ensemble;
 pub mod finding;
 pub mod fleet;
 pub mod health;
+pub mod lists;
 pub mod login;
 pub mod logs;
 pub mod manifest;
@@ -98,6 +99,7 @@ pub struct Messages {
 pub struct PageMessages {
     pub access: access::AccessMessages,
     pub destinations: destinations::DestinationMessages,
+    pub lists: lists::ListMessages,
     pub roles: roles::RoleMessages,
     pub receivers: receivers::ReceiverMessages,
     pub alerts: alerts::AlertMessages,

@@ -26,6 +26,7 @@ mod finding;
 mod fleet;
 mod guard;
 mod health;
+mod lists;
 mod login;
 mod logs;
 mod manifest;
@@ -94,6 +95,7 @@ pub static CHINESE: Messages = Messages {
 pub static PAGES: PageMessages = PageMessages {
     access: access::ACCESS,
     destinations: destinations::DESTINATIONS,
+    lists: lists::LISTS,
     roles: roles::ROLES,
     receivers: receivers::RECEIVERS,
     alerts: alerts::ALERTS,

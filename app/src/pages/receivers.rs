@@ -4,6 +4,7 @@ mod form;
 mod hosts;
 
 use leptos::prelude::*;
+use menagerie_model::fleet::search::NameKind;
 use menagerie_model::{
     Timestamp,
     alert::{
@@ -16,7 +17,7 @@ use menagerie_routes as routes;
 
 use super::alerts::AlertsHeader;
 use crate::{
-    components::PageTitle,
+    components::{KnownNames, PageTitle},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
@@ -71,7 +72,8 @@ fn scope_filter(more: u32, scope: String) -> impl IntoView {
     view! {
         <form method="get" action=routes::receivers().to_string() class="body row">
             <label for="filter">{(text.more)(more)}</label>
-            <input class="in" id="filter" name="scope" value=scope/>
+            <input class="in" id="filter" name="scope" value=scope list="known-scopes" autocomplete="off"/>
+            <KnownNames id="known-scopes" kind=NameKind::Scope/>
             <button class="btn">{text.filter}</button>
         </form>
     }

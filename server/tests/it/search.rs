@@ -55,3 +55,13 @@ async fn search_offers_only_pages_that_open() {
     assert!(server.get("/search?q=credentials").await.text().await.unwrap().contains("/access/credentials"));
     assert!(!mei.get_text("/search?q=credentials").await.contains("/access/credentials"));
 }
+
+#[tokio::test]
+async fn pickers_list_only_visible_names() {
+    let (server, _database) = signed_in_to(offline_cluster()).await;
+    let mei = signed_in_user(&server, "mei", "viewer", "test/orders").await;
+    for (url, name) in [("/ui/list_names?kind=User", "mei"), ("/ui/list_names?kind=Scope", "test")] {
+        assert!(server.get(url).await.text().await.unwrap().contains(name), "{url}");
+        assert_eq!(mei.get_text(url).await, "[]", "{url}");
+    }
+}

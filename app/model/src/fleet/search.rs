@@ -28,6 +28,14 @@ pub struct SearchOrigin {
     pub path: String,
 }
 
+/// The names that a form can offer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum NameKind {
+    Scope,
+    Ensemble,
+    User,
+}
+
 /// One search result.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum SearchHit {

@@ -6,12 +6,13 @@ use menagerie_model::{
     bulk::{BulkAction, BulkField},
     bulk_page::{BulkQuery, ENSEMBLES_PARAM},
     error::AppError,
-    fleet::FleetQuery,
+    fleet::{FleetQuery, search::NameKind},
     form_field::Field as FieldName,
 };
 use menagerie_routes as routes;
 
 use crate::{
+    components::{NamePicker, use_names},
     i18n::messages,
     ui::{Choice, Field, Note, Shape, erased},
 };
@@ -34,6 +35,7 @@ pub fn ChangeForm(query: BulkQuery, versions: Vec<String>, error: Option<AppErro
     });
     let ensembles = FieldName::Bulk(BulkField::Ensembles);
     let concurrency = FieldName::Bulk(BulkField::Concurrency);
+    let names = use_names(NameKind::Ensemble);
     let rows = form.ensembles.len().clamp(3, 12) as u8;
     erased(view! {
         <div class="view create-page">
@@ -42,6 +44,7 @@ pub fn ChangeForm(query: BulkQuery, versions: Vec<String>, error: Option<AppErro
             <form class="panel bulk-form" method="get" action=routes::bulk_of(&[]).to_string() aria-label=text.title>
                 <div class="body stack">
                     <Field name=ENSEMBLES_PARAM label=text.ensembles value=form.ensembles.join("\n") hint=text.ensembles_hint rows error=error_of(ensembles)/>
+                    <NamePicker target=ENSEMBLES_PARAM names/>
                     <fieldset class="field">
                         <legend>{(problem.field)(FieldName::Bulk(BulkField::Action))}</legend>
                         <div class="pick">{actions}</div>

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 use menagerie_model::{
     access::{OneTimeSecret, Role},
+    fleet::search::NameKind,
     form_field::Field,
     onboarding::{COMMON_ROLES, CREATE_ACCOUNTS, Grantee, OTHER_ROLES, OnboardedTeam, OnboardingPage, OnboardingStage, TeamPreview},
     policy_form::{FormState, PolicyQuery},
@@ -14,7 +15,7 @@ use super::{
     review::review,
 };
 use crate::{
-    components::PageTitle,
+    components::{NamePicker, PageTitle, use_names},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_query},
@@ -50,8 +51,14 @@ fn body(OnboardingPage { state, can_create_accounts, stage }: OnboardingPage) ->
 
 fn people_fields(state: &FormState, can_create_accounts: bool) -> AnyView {
     let text = &messages().onboarding;
+    let names = use_names(NameKind::User);
+    let grantees = |role: Role| {
+        let field = Field::Grantees(role);
+        let input = text_field(state, field, (text.role_hint)(role), LIST_ROWS);
+        erased(view! { <div class="stack tight">{input}<NamePicker target=field.key() names/></div> })
+    };
     let fields = |roles: &[Role]| {
-        let fields = roles.iter().map(|&role| text_field(state, Field::Grantees(role), (text.role_hint)(role), LIST_ROWS)).collect_view();
+        let fields = roles.iter().map(|&role| grantees(role)).collect_view();
         erased(view! { <div class="fields">{fields}</div> })
     };
     let has_others = OTHER_ROLES.iter().any(|role| !state.form.get(role.key()).is_empty());

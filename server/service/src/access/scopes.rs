@@ -1,19 +1,36 @@
-//! Suggests scopes for forms, and corrections for mistyped ones.
+//! Suggests names for forms, and corrections for mistyped scopes.
 
 use std::collections::BTreeSet;
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     access::{Scope, Verb},
+    fleet::search::NameKind,
     form_field::{Field, FieldError},
 };
 
 use super::{super::operation::invalid, Services};
 
 /// The length of the browser's autocomplete list. Scopes that are not in it can still be entered.
-const MAX_SUGGESTIONS: usize = 500;
+const MAX_SUGGESTIONS: usize = 5_000;
 
 impl Services {
+    /// Lists the names that the caller may see. Accounts are listed only for administrators, and only while Postgres responds.
+    pub async fn list_names(&self, cx: &RequestContext, kind: NameKind) -> Vec<String> {
+        let rights = cx.rights();
+        match kind {
+            NameKind::Scope => self.scopes_for(cx, Verb::View),
+            NameKind::Ensemble => {
+                let visible: BTreeSet<_> = self.state.names().into_iter().filter(|name| rights.may(Verb::View, name)).collect();
+                visible.iter().take(MAX_SUGGESTIONS).map(ToString::to_string).collect()
+            }
+            NameKind::User if rights.may_somewhere(Verb::Admin) => {
+                self.store.account_names(MAX_SUGGESTIONS as i64).await.unwrap_or_default()
+            }
+            NameKind::User => Vec::new(),
+        }
+    }
+
     /// Returns the scopes throughout which the caller has `verb`, widest first.
     pub(crate) fn scopes_for(&self, cx: &RequestContext, verb: Verb) -> Vec<String> {
         let rights = cx.rights();

@@ -37,7 +37,7 @@ use menagerie_model::{
         findings::FindingsPage,
         object_action::ObjectAction,
         objects::{ObjectPlan, ObjectQuery, ObjectsPage},
-        search::{SearchHit, SearchOrigin},
+        search::{NameKind, SearchHit, SearchOrigin},
         what_if::{WhatIfPage, WhatIfQuery},
     },
     kubernetes::manifest::{Manifest, ManifestQuery},
@@ -205,6 +205,9 @@ impl Backend for UserBackend {
     }
     async fn get_manifest(&self, name: EnsembleName, query: ManifestQuery) -> Result<Manifest, AppError> {
         self.map_error(self.services.get_manifest(&self.cx, &name, &query).await)
+    }
+    async fn list_names(&self, kind: NameKind) -> Result<Vec<String>, AppError> {
+        Ok(self.services.list_names(&self.cx, kind).await)
     }
     async fn search(&self, query: String, origin: SearchOrigin) -> Result<Vec<SearchHit>, AppError> {
         Ok(self.services.search(&self.cx, &query, &origin).await)

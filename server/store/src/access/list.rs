@@ -46,6 +46,12 @@ impl Store {
         Ok((self.with_bindings(rows, now).await?, matched as u32, page as u32))
     }
 
+    /// Returns the first account names in alphabetical order.
+    pub async fn account_names(&self, limit: i64) -> Result<Vec<String>> {
+        let query = sqlx::query_scalar!("select name from account order by lower(name) limit $1", limit);
+        run_query("list the account names", query.fetch_all(&self.pool)).await
+    }
+
     /// Returns an account with its bindings.
     pub async fn account_row(&self, id: Uuid, now: Timestamp) -> Result<Option<AccountRow>> {
         let row = sqlx::query_as!(

@@ -1,0 +1,8 @@
+//! Messages of filtered lists and name pickers.
+
+pub struct ListMessages {
+    pub choose: &'static str,
+    pub insert: &'static str,
+    pub filter: &'static str,
+    pub no_match: &'static str,
+}
