@@ -175,7 +175,7 @@ fn note(fact: &GuardFact) -> String {
             format!("{}. Losing another voter could cost the quorum.", capitalise(&down_cause(cause, "its pod")))
         }
         GuardFact::VoterDown { cause: None, .. } => "Losing another voter could cost the quorum.".into(),
-        GuardFact::VoterRestartsFirst { .. } => "It restarts first; the others follow once it is healthy.".into(),
+        GuardFact::VoterRestartsFirst { .. } => "No other member restarts until it is healthy.".into(),
         GuardFact::VoterFixedByScaling { .. } | GuardFact::ListsStatic { .. } | GuardFact::GracePeriodTooShort { .. } => scale::note(fact),
         GuardFact::StateUnknown => "Menagerie does not change what it can't check.".into(),
         GuardFact::VolumesTakenOver { known: true, .. } => "Sessions and ephemeral znodes of the old ensemble expire; all other data is restored.".into(),

@@ -155,7 +155,7 @@ fn note(fact: &GuardFact) -> String {
             format!("{}。再停止一个投票成员可能失去法定人数。", down_cause(cause, "它的 Pod"))
         }
         GuardFact::VoterDown { cause: None, .. } => "再停止一个投票成员可能失去法定人数。".into(),
-        GuardFact::VoterRestartsFirst { .. } => "先重启它；它恢复服务后才轮到其他成员。".into(),
+        GuardFact::VoterRestartsFirst { .. } => "在它恢复正常之前，不会重启其他成员。".into(),
         GuardFact::VoterFixedByScaling { .. } | GuardFact::ListsStatic { .. } | GuardFact::GracePeriodTooShort { .. } => scale::note(fact),
         GuardFact::StateUnknown => "状态未知时不执行变更。".into(),
         GuardFact::VolumesTakenOver { known: true, .. } => "旧集群的会话和临时 znode 会过期；其余数据都会恢复。".into(),

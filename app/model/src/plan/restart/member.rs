@@ -15,9 +15,6 @@ pub fn plan(cx: &PlanContext<'_>, myid: MyId) -> Plan {
     };
     let has_pod = member.facts.as_ref().is_some_and(|facts| !facts.terminating);
     let mut guards = preconditions(cx, has_pod.then_some(myid).as_slice());
-    if cx.status.is_scaled_away(member) {
-        guards.push(Guard::blocks(GuardFact::MemberScaledAway { myid, replicas: cx.status.replicas }));
-    }
     guards.extend(outage(cx, member));
     sim.push(Step::Recheck, 1);
     simulate_matching(&mut sim, cx, |member| member.myid == myid);
