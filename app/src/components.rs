@@ -1,6 +1,7 @@
 //! Domain components shared by several pages. They render the model's types and don't depend on any page.
 
 pub mod chart_geometry;
+mod blocked_action;
 mod counters_behind;
 mod differences;
 mod direct_change;
@@ -20,12 +21,14 @@ mod plan;
 mod policy_checks;
 mod quorum_bar;
 mod reason_field;
+mod remedies;
 mod request_table;
 mod search_row;
 mod submit_fields;
 mod verdict;
 mod zxid;
 
+pub use blocked_action::blocked_action;
 pub use counters_behind::counters_behind;
 pub use differences::Differences;
 pub use direct_change::DirectChangePreview;
@@ -45,6 +48,7 @@ pub use plan::{BulkPlanView, PlanForm, PlanPreview, PlanView, diff_line};
 pub use policy_checks::PolicyChecks;
 pub use quorum_bar::{LargeQuorumBar, MemberCell, QuorumBarView};
 pub use reason_field::ReasonField;
+pub use remedies::remedy_buttons;
 pub use request_table::{RequestTable, request_state};
 pub use search_row::SearchRow;
 pub use submit_fields::{SubmitFields, provide_submit_input, submit_label, use_submit_input};

@@ -42,6 +42,7 @@ mod publish;
 mod quorum_bar;
 mod receivers;
 mod release;
+mod remedy;
 mod repair;
 mod replace;
 mod request;

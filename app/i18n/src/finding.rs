@@ -1,6 +1,12 @@
 //! Messages about findings: the problem with its evidence, and advice.
 
-use menagerie_model::{Timestamp, ensemble::finding::Finding, fleet::findings::Acceptance};
+use menagerie_model::{
+    Timestamp,
+    action::ActionKind,
+    ensemble::finding::Finding,
+    fleet::findings::Acceptance,
+    plan::remedy::{Purpose, Remedy},
+};
 
 pub struct FindingMessages {
     pub title: &'static str,
@@ -16,6 +22,14 @@ pub struct FindingMessages {
     pub advice_label: &'static str,
     /// Replaces `advice` when a repair is offered.
     pub repair_advice: &'static str,
+    /// Replaces `advice` when the release to upgrade to is known.
+    pub upgrade_advice: fn(&str) -> String,
+    /// The label of a remedy's button.
+    pub remedy: fn(&Remedy) -> String,
+    /// What to know before running a command.
+    pub command_note: fn(Purpose) -> String,
+    /// The link from the verdict to the ensemble's firing alerts.
+    pub firing_alerts: fn(u32) -> String,
     /// Takes the number of accepted findings.
     pub accepted: fn(u64) -> String,
     pub fleet: FleetFindingMessages,
@@ -43,6 +57,17 @@ pub struct FleetFindingMessages {
 }
 
 impl FindingMessages {
+    /// Returns the labelled advice that agrees with the first remedy. Empty if none is needed.
+    pub fn advice_for(&self, finding: &Finding, remedies: &[Remedy]) -> String {
+        let advice = match (remedies.first(), finding.fixed_release()) {
+            (Some(Remedy::Action(ActionKind::Repair)), _) => self.repair_advice.to_owned(),
+            (Some(Remedy::UpgradeTo(version)), _) => (self.upgrade_advice)(version),
+            (_, Some(version)) => (self.upgrade_advice)(version),
+            _ => (self.advice)(finding).to_owned(),
+        };
+        if advice.is_empty() { advice } else { format!("{}{}{advice}", self.advice_label, self.fact_separator) }
+    }
+
     /// Joins the sentences of several findings.
     pub fn join_facts(&self, findings: &[&Finding], now: Timestamp) -> String {
         findings.iter().map(|finding| (self.fact)(finding, now)).collect::<Vec<_>>().join(self.fact_separator)

@@ -50,6 +50,7 @@ mod publish;
 mod quorum_bar;
 mod receivers;
 mod release;
+mod remedy;
 mod repair;
 mod replace;
 mod request;

@@ -9,7 +9,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    components::{PageTitle, finding_shape},
+    components::{PageTitle, finding_shape, remedy_buttons},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error},
@@ -52,11 +52,12 @@ fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
     let text = &messages().finding;
     let first = group.rows.first()?.finding.clone();
     let kind = first.kind();
-    let advice = (text.advice)(&first);
+    let advice = text.advice_for(&first, &group.rows.first()?.remedies);
     let listed = group.rows.iter().map(|item| &item.ensemble).collect::<std::collections::BTreeSet<_>>().len() as u64;
     let unlisted = u64::from(group.ensembles).saturating_sub(listed);
     let acceptable: Vec<_> = group.rows.iter().filter(|item| item.can_accept).map(|item| item.ensemble.clone()).collect();
-    let rows = group.rows.into_iter().map(|item| finding_row(item, advice, now)).collect_view();
+    let rows = group.rows.into_iter().map(|item| finding_row(item, &advice, now)).collect_view();
+    let advice = (!advice.is_empty()).then(|| view! { <p class="body soft">{advice}</p> });
     let shape = finding_shape(&first);
     Some(view! {
         <section class="panel" aria-labelledby=kind>
@@ -65,7 +66,7 @@ fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
                 <h2 id=kind>{(text.fleet.kind)(kind)}</h2>
                 <span class="dim">{(text.fleet.count)(group.ensembles.into())}</span>
             </header>
-            <p class="body soft">{text.advice_label} " " {advice}</p>
+            {advice}
             <ul class="others">{rows}</ul>
             {(unlisted > 0).then(|| view! { <p class="more">{(text.fleet.and_more)(unlisted)}</p> })}
             {(!acceptable.is_empty()).then(|| view! { <Accept kind ensembles=acceptable/> })}
@@ -73,15 +74,16 @@ fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
     })
 }
 
-fn finding_row(item: FindingRow, group_advice: &'static str, now: Timestamp) -> impl IntoView {
+fn finding_row(item: FindingRow, group_advice: &str, now: Timestamp) -> impl IntoView + use<> {
     let text = &messages().finding;
-    let advice = (text.advice)(&item.finding);
-    let specific_advice = (advice != group_advice).then(|| view! { " " {text.advice_label} " " {advice} });
+    let advice = text.advice_for(&item.finding, &item.remedies);
+    let specific_advice = (advice != group_advice).then(|| format!("{}{advice}", text.fact_separator));
     view! {
         <li>
             <div>
                 <a href=routes::ensemble(&item.ensemble).to_string()><strong>{item.ensemble.to_string()}</strong></a>
                 <p class="soft">{(text.fact)(&item.finding, now)}{specific_advice}</p>
+                {remedy_buttons(&item.ensemble, &item.remedies)}
             </div>
         </li>
     }

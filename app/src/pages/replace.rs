@@ -5,13 +5,13 @@ use leptos::{either::Either, prelude::*};
 use menagerie_model::{
     EnsemblePage, Member, MyId,
     action::ActionKind,
-    plan::{Plan, Step},
+    plan::{GuardFact, Plan, Step},
 };
 use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    components::{EnsembleTitle, LiveHealth, PageTitle, PlanForm, PlanView, provide_submit_input},
+    components::{EnsembleTitle, LiveHealth, PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
@@ -80,7 +80,16 @@ fn Members(page: EnsemblePage) -> impl IntoView {
     let plan_text = &messages().plan;
     let status = page.status;
     let name = status.name.clone();
+    // Other blockers depend on the member, so its plan reports them.
+    let blocker = page.abilities.into_iter().find(|ability| ability.action == ActionKind::Replace).and_then(|ability| ability.blocked_by);
+    if let Some(fact) = blocker.filter(|fact| fact.is_permanent() || matches!(fact, GuardFact::NotGranted { .. })) {
+        return blocked_action(&name, ActionKind::Replace, &fact, None);
+    }
     let data_differs = status.findings.iter().any(|finding| finding.diverged_member().is_some());
+    if !data_differs && status.members.iter().all(|member| member.state.is_serving()) {
+        let fact = GuardFact::AllVotersServe { serving: status.quorum.serving, voters: status.quorum.voters };
+        return blocked_action(&name, ActionKind::Replace, &fact, None);
+    }
     let is_lost = |member: &&Member| !member.state.is_serving() && !status.is_scaled_away(member);
     let suggested = status.members.iter().find(is_lost).map(|member| member.myid).or(status.sole_diverged_voter());
     let card = |member: Member| view! { <MemberOption is_selectable=data_differs || !member.state.is_serving() is_selected=suggested == Some(member.myid) member/> };
@@ -104,6 +113,7 @@ fn Members(page: EnsemblePage) -> impl IntoView {
             </form>
         </Panel>
     }
+    .into_any()
 }
 
 #[component]

@@ -7,7 +7,7 @@ use super::{
     super::finding::{FindingMessages, FleetFindingMessages, end_date, quotable},
     count, list,
     owner::OWNER,
-    release, risk, server_fault, stop,
+    release, remedy, risk, server_fault, stop,
     time::TIME,
 };
 use crate::number::thousands;
@@ -26,6 +26,10 @@ pub const FINDINGS: FindingMessages = FindingMessages {
     advice,
     advice_label: "Do:",
     repair_advice: "restore what the healthy members run; restarting them would spread the failed change.",
+    upgrade_advice: |version| format!("upgrade to {version}."),
+    remedy: remedy::label,
+    command_note: remedy::command_note,
+    firing_alerts: |n| format!("See {}", count(n, "firing alert", "firing alerts")),
     accepted: |n| format!("{n} accepted"),
     fleet: FleetFindingMessages {
         note: |n| format!("in {}", count(n, "ensemble", "ensembles")),

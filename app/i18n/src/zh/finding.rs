@@ -7,7 +7,7 @@ use super::{
     super::finding::{FindingMessages, FleetFindingMessages, end_date, quotable},
     count, list,
     owner::OWNER,
-    release, risk, server_fault, stop,
+    release, remedy, risk, server_fault, stop,
     time::TIME,
 };
 use crate::number::thousands;
@@ -26,6 +26,10 @@ pub const FINDINGS: FindingMessages = FindingMessages {
     advice,
     advice_label: "处理：",
     repair_advice: "恢复正常成员所运行的内容；重启它们会让失败的变更扩散。",
+    upgrade_advice: |version| format!("升级到 {version}。"),
+    remedy: remedy::label,
+    command_note: remedy::command_note,
+    firing_alerts: |n| format!("查看 {n} 条正在触发的告警"),
     accepted: |n| format!("已接受 {n} 个"),
     fleet: FleetFindingMessages {
         note: |n| format!("共 {}", count(n, "个集群")),

@@ -1,47 +1,82 @@
 //! The verdict at the top of the overview.
 
 use leptos::prelude::*;
-use menagerie_model::{EnsemblePage, ensemble::page::Blocker, plan::GuardFact};
+use menagerie_model::{EnsemblePage, Health, ensemble::page::Blocker, plan::GuardFact};
 use menagerie_routes as routes;
 
 use super::PageState;
 use crate::{
-    components::{MemberCards, VerdictPanel},
+    components::{VerdictPanel, remedy_buttons},
     i18n::messages,
     ui::{Icon, IconName, Shape, reactive},
 };
 
-/// The verdict: the ensemble's state, what it means for the quorum, what is safe to do next, and every member.
+/// The verdict: the ensemble's state, what it means for the quorum, and what is safe to do next.
 #[component]
 pub fn Verdict(state: PageState) -> impl IntoView {
-    reactive(move || {
+    // Counters change with every update. The buttons must not, or they would lose the focus.
+    let summary = Memo::new(move |_| {
         state.with(|page| {
-            let verdict = (messages().verdict)(&page.status, page.now);
-            let headline = verdict.headline.clone();
-            let shape = Shape::for_health(page.status.health, page.status.maintenance);
-            let bar = Some(page.status.quorum_bar.clone());
-            let members = page.status.members.clone();
-            let now = page.now;
-            let snapshot = page.clone();
-            let explanation = move || view! { <Explanation page=snapshot.clone()/> };
-            let footer = move || view! { <MemberCards members=members.clone() now/> };
-            view! { <VerdictPanel shape headline bar explanation footer/> }
+            let status = &page.status;
+            (
+                Shape::for_health(status.health, status.maintenance),
+                (messages().verdict)(status, page.now).headline,
+                status.quorum_bar.clone(),
+            )
         })
+    });
+    let buttons = Memo::new(move |_| {
+        state.with(|page| {
+            let (_, remedies) = page.leading_finding().filter(|_| page.status.maintenance.is_none())?;
+            Some((page.status.name.clone(), remedies.to_vec()))
+        })
+    });
+    reactive(move || {
+        let (shape, headline, bar) = summary.get();
+        let explanation = move || {
+            view! {
+                {reactive(move || state.with(next_step))}
+                {reactive(move || buttons.get().map(|(name, remedies)| remedy_buttons(&name, &remedies)))}
+                {reactive(move || state.with(blocked_actions))}
+            }
+        };
+        view! { <VerdictPanel shape headline bar=Some(bar) explanation/> }
     })
 }
 
-#[component]
-fn Explanation(page: EnsemblePage) -> impl IntoView {
+fn next_step(page: &EnsemblePage) -> impl IntoView + use<> {
     let text = &messages().health;
-    let verdict = (messages().verdict)(&page.status, page.now);
-    let advice = (!verdict.advice.is_empty()).then(|| view! { <strong>{text.advice}</strong> " " {verdict.advice} " " });
-    let avoid = (!verdict.avoid.is_empty()).then(|| view! { <strong>{text.avoid}</strong> " " {verdict.avoid} });
+    let finding_text = &messages().finding;
+    let separator = finding_text.fact_separator;
+    let status = &page.status;
+    let verdict = (messages().verdict)(status, page.now);
+    let leading = page.leading_finding().filter(|_| status.maintenance.is_none());
+    let fact = leading.map(|(finding, _)| (finding_text.fact)(finding, page.now)).unwrap_or_default();
+    let detail = [verdict.detail, fact].join(separator);
+    // The status knows no alerts, so its advice would be that no action is needed.
+    let has_only_alerts = page.alerts > 0 && status.health == Health::Healthy && leading.is_none();
+    let sentence = |label: &'static str, content: String| {
+        (!content.is_empty()).then(|| view! { <strong>{label}</strong>{format!("{separator}{content}{separator}")} })
+    };
+    let advice = sentence(text.advice, verdict.advice).filter(|_| !has_only_alerts);
+    let avoid = sentence(text.avoid, verdict.avoid);
+    let alerts = has_only_alerts.then(|| {
+        let href = routes::ensemble_alerts(&status.name, &Default::default()).to_string();
+        view! { <a href=href>{(finding_text.firing_alerts)(page.alerts)}</a> }
+    });
+    view! {
+        <p>{detail}</p>
+        <p class="next">{advice}{alerts}{avoid}</p>
+    }
+}
+
+fn blocked_actions(page: &EnsemblePage) -> impl IntoView + use<> {
     let blocked = page.blockers().into_iter().map(|(blocker, actions)| match blocker {
         Blocker::Unsupported => (messages().ensemble.unsupported)(&actions),
         Blocker::NotGranted => (messages().ensemble.not_granted)(&actions),
         Blocker::Blocked(fact) => (messages().ensemble.blocked)(&actions, &(messages().plan.guard)(&fact)),
     });
-    let blocked: Vec<String> = blocked.collect();
+    let blocked = blocked.collect::<Vec<String>>().join(messages().finding.fact_separator);
     let not_granted = page.abilities.iter().find_map(|ability| match ability.blocked_by {
         Some(GuardFact::NotGranted { verb }) => Some(verb),
         _ => None,
@@ -50,11 +85,5 @@ fn Explanation(page: EnsemblePage) -> impl IntoView {
         let href = routes::explain_access(verb, &page.status.name.to_string()).to_string();
         view! { " " <a href=href>{messages().access.permissions.open}</a> }
     });
-    let blocked = (!blocked.is_empty())
-        .then(|| view! { <p class="blk" id="blocked"><Icon name=IconName::Lock/><span>{blocked.join(" ")}{explain_link}</span></p> });
-    view! {
-        <p>{verdict.detail}</p>
-        <p class="next">{advice} {avoid}</p>
-        {blocked}
-    }
+    (!blocked.is_empty()).then(|| view! { <p class="blk" id="blocked"><Icon name=IconName::Lock/><span>{blocked}{explain_link}</span></p> })
 }

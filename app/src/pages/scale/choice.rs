@@ -13,7 +13,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    components::{EnsembleTitle, LiveHealth, QuorumBarView},
+    components::{EnsembleTitle, LiveHealth, QuorumBarView, blocked_action},
     i18n::messages,
     server_fns,
     state::use_ensemble_name,
@@ -35,10 +35,9 @@ fn Sizes(page: EnsemblePage, input: String) -> impl IntoView {
     let name = page.status.name;
     let current = page.status.quorum.voters;
     let blocker = page.abilities.iter().find(|ability| ability.action == ActionKind::Scale).and_then(|ability| ability.blocked_by.as_ref());
-    let blocker = blocker.map(|fact| {
-        let title = (messages().ensemble.blocked)(&[ActionKind::Scale], &(text.guard)(fact));
-        view! { <Note shape=Shape::Warn title detail=(text.guard_note)(fact)/> }
-    });
+    if let Some(fact) = blocker {
+        return blocked_action(&name, ActionKind::Scale, fact, None);
+    }
     let error_note = SizeError::check(&input).err().filter(|_| !input.is_empty()).map(|size_error| {
         let error = AppError::Invalid { field: Field::Members, error: FieldError::Members(size_error) };
         let message = (messages().problem.describe)(&error);
@@ -51,7 +50,6 @@ fn Sizes(page: EnsemblePage, input: String) -> impl IntoView {
             <LiveHealth name=name.clone()/>
             <span class="tag">{name.cluster.clone()}</span>
         </header>
-        {blocker}
         {error_note}
         <Panel id="sizes" title=text.choose_size note=text.choose_size_note>
             <form class="body stack" method="get" action=routes::scale(&name, "").to_string()>
@@ -66,6 +64,7 @@ fn Sizes(page: EnsemblePage, input: String) -> impl IntoView {
             </form>
         </Panel>
     }
+    .into_any()
 }
 
 /// A size's radio button and quorum bar.

@@ -11,7 +11,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    components::{EnsembleTitle, LiveHealth},
+    components::{EnsembleTitle, LiveHealth, blocked_action},
     i18n::messages,
     server_fns,
     state::use_ensemble_name,
@@ -30,11 +30,10 @@ pub fn VersionChoice() -> impl IntoView {
 fn Versions(page: UpgradePage) -> impl IntoView {
     let text = &messages().upgrade;
     let plan_text = &messages().plan;
-    let UpgradePage { name, version, choices, blocked_by, .. } = page;
-    let blocker = blocked_by.map(|fact| {
-        let title = (messages().ensemble.blocked)(&[ActionKind::Upgrade], &(plan_text.guard)(&fact));
-        view! { <Note shape=Shape::Warn title detail=(plan_text.guard_note)(&fact)/> }
-    });
+    let UpgradePage { name, version, choices, blocked_by, command, .. } = page;
+    if let Some(fact) = blocked_by {
+        return blocked_action(&name, ActionKind::Upgrade, &fact, command);
+    }
     let is_empty = choices.is_empty();
     let proposed = propose_version(&choices);
     let options = choices.into_iter().map(|choice| version_option(choice, proposed.as_deref())).collect_view();
@@ -44,7 +43,6 @@ fn Versions(page: UpgradePage) -> impl IntoView {
             <LiveHealth name=name.clone()/>
             <span class="tag">{name.cluster.clone()}</span>
         </header>
-        {blocker}
         {is_empty.then(|| view! { <Note shape=Shape::Warn title=text.none detail=text.none_detail/> })}
         <Panel id="versions" title=text.choose note=text.choose_note>
             <form class="body stack" method="get" action=routes::upgrade(&name, "").to_string()>
@@ -60,6 +58,7 @@ fn Versions(page: UpgradePage) -> impl IntoView {
             </form>
         </Panel>
     }
+    .into_any()
 }
 
 /// Returns the newest version that is a plain patch or minor upgrade.
