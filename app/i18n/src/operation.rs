@@ -28,8 +28,12 @@ pub struct OperationMessages {
     pub steps: &'static str,
     pub steps_done: fn(u16, u16) -> String,
     pub condition: fn(Condition) -> &'static str,
-    /// The heading above the conditions of a completed step.
-    pub conditions_met: fn(u64) -> String,
+    /// What a completed step achieved. Takes its duration as text.
+    pub step_result: fn(&Step, &str) -> String,
+    /// The action and who requested it: `Created by admin`.
+    pub summary: fn(&OperationRow) -> String,
+    /// The link from a fault that holds up the operation to its remedies.
+    pub to_remedies: &'static str,
     pub request_title: &'static str,
     pub requested_by: &'static str,
     pub reason: &'static str,

@@ -82,6 +82,7 @@ fn Verdict(state: PageState) -> impl IntoView {
             let detail = (text.detail)(operation, page.now);
             let quorum = page.status.as_ref().map(|status| (text.quorum_text)(status, operation.row.state.is_open()));
             let stall_note = operator_problem(page).map(text.operator_idle);
+            let faults = faults(page).map(|faults| (faults, routes::ensemble(&operation.row.ensemble).to_string()));
             let bar = page.status.as_ref().map(|status| status.quorum_bar.clone());
             let members = page.status.as_ref().map(|status| status.members.clone());
             let now = page.now;
@@ -91,8 +92,9 @@ fn Verdict(state: PageState) -> impl IntoView {
             let explanation = move || {
                 let quorum = quorum.clone().map(|quorum| view! { <p class="next"><strong>{text.quorum}</strong> " " {quorum}</p> });
                 let stall_note = stall_note.clone().map(|stall_note| view! { <p class="next">{stall_note}</p> });
+                let faults = faults.clone().map(|(faults, href)| view! { <p class="next">{faults}<a href=href>{text.to_remedies}</a></p> });
                 let remedy = remedy.clone().map(|(href, label)| view! { <p class="next"><a class="btn primary" href=href>{label}</a></p> });
-                view! { <p>{detail.clone()}</p>{stall_note}{quorum}{remedy} }
+                view! { <p>{detail.clone()}</p>{faults}{stall_note}{quorum}{remedy} }
             };
             let footer = move || {
                 let member_list = members.clone().map(|members| view! { <MemberCards members now/> });
@@ -102,6 +104,14 @@ fn Verdict(state: PageState) -> impl IntoView {
             view! { <VerdictPanel shape=Shape::from(operation.row.state) spin headline=(text.headline)(operation) bar explanation footer/> }
         })
     })
+}
+
+/// Describes the known reasons why members don't serve, while the operation may be waiting for them.
+fn faults(page: &OperationPage) -> Option<String> {
+    let text = &messages().finding;
+    let status = page.status.as_ref().filter(|_| page.operation.row.state.is_open())?;
+    let causes: Vec<&Finding> = status.findings.iter().filter(|finding| finding.is_root_cause()).collect();
+    (!causes.is_empty()).then(|| text.join_facts(&causes, page.now) + text.fact_separator)
 }
 
 /// Returns the operator problem that keeps a running operation waiting, if there is one.

@@ -1,6 +1,8 @@
 use menagerie_model::{
     EnsembleStatus, Timestamp,
-    operation::{Condition, ControlRequest, FailureReason, Operation, OperationState, StepState},
+    action::ActionKind,
+    operation::{Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, StepState},
+    plan::Step,
 };
 
 use super::{
@@ -32,7 +34,9 @@ pub const OPERATION: OperationMessages = OperationMessages {
     steps: "Steps",
     steps_done: |done, total| format!("{done} of {total} done"),
     condition,
-    conditions_met: |n| format!("All {} met", count(n, "condition", "conditions")),
+    step_result,
+    summary,
+    to_remedies: "See what fixes it",
     request_title: "Who and why",
     requested_by: "Asked by",
     reason: "Reason",
@@ -90,6 +94,58 @@ pub const OPERATION: OperationMessages = OperationMessages {
         StepState::Skipped => "skipped",
     },
 };
+
+fn summary(row: &OperationRow) -> String {
+    let by = &row.requested_by;
+    if row.state != OperationState::Succeeded {
+        return format!("{}, requested by {by}", (FLEET.running)(row));
+    }
+    let done = match row.action {
+        ActionKind::Create => "Created",
+        ActionKind::Scale => "Scaled",
+        ActionKind::Restart => "Restarted",
+        ActionKind::Delete => "Deleted",
+        ActionKind::Upgrade => "Upgraded",
+        ActionKind::Configure => "Configured",
+        ActionKind::PodTemplate => "Pod template changed",
+        ActionKind::Stop => "Stopped",
+        ActionKind::Start => "Started",
+        ActionKind::Repair => "Repaired",
+        ActionKind::Replace => "Member replaced",
+    };
+    match (row.action, row.sizes) {
+        (ActionKind::Scale, Some((from, to))) => format!("{done} from {from} to {to} by {by}"),
+        _ => format!("{done} by {by}"),
+    }
+}
+
+fn step_result(step: &Step, took: &str) -> String {
+    match step {
+        Step::Recheck => "All checks passed".into(),
+        Step::RestartMember { .. } => format!("Back and in sync after {took}"),
+        Step::ReplaceMember { .. } => format!("Replaced and in sync after {took}"),
+        Step::StartMember { .. } => format!("Started and in sync after {took}"),
+        Step::GiveVote { .. } | Step::GrowByOwner { .. } => format!("Voting after {took}"),
+        Step::TakeVote { .. } => format!("No longer voting after {took}"),
+        Step::StopMember { .. } | Step::ShrinkByOwner { .. } => format!("Stopped after {took}"),
+        Step::StopAll { .. } => format!("Stopped after {took}, with all volumes kept"),
+        Step::StartAll { .. } => format!("Started after {took}"),
+        Step::DeleteVolume { .. } | Step::DeleteObject { .. } | Step::DeleteAuxiliary { .. } | Step::RemoveFinalizer { .. } => {
+            format!("Removed after {took}")
+        }
+        Step::WriteObjects { .. } | Step::WriteSettings { .. } | Step::WritePodTemplate { .. } | Step::WriteImage { .. } => {
+            format!("Written after {took}")
+        }
+        Step::RestoreImage { .. } | Step::RestoreTemplate { .. } | Step::RestoreSettings { .. } => format!("Restored after {took}"),
+        Step::ClearUpgrade { .. } => format!("Failed upgrade cleared after {took}"),
+        Step::AwaitServing { .. } => format!("Serving after {took}"),
+        Step::AwaitPods { .. } | Step::AwaitRestart { .. } => format!("Every member was back after {took}"),
+        Step::AwaitRollout { version, .. } => format!("Every member ran {version} after {took}"),
+        Step::ReplacePods { .. } => format!("Replaced after {took}"),
+        Step::TriggerRestart { .. } => format!("The restart began after {took}"),
+        Step::Watch { seconds } => format!("Stayed steady for {seconds} s"),
+    }
+}
 
 fn quorum_text(status: &EnsembleStatus, is_open: bool) -> String {
     let quorum = status.quorum;

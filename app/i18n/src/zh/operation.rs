@@ -1,6 +1,7 @@
 use menagerie_model::{
     EnsembleStatus, Timestamp,
     operation::{Condition, ControlRequest, FailureReason, Operation, OperationState, StepState},
+    plan::Step,
 };
 
 use super::{
@@ -32,7 +33,9 @@ pub const OPERATION: OperationMessages = OperationMessages {
     steps: "步骤",
     steps_done: |done, total| format!("已完成 {done}/{total}"),
     condition,
-    conditions_met: |n| format!("{n} 个条件全部满足"),
+    step_result,
+    summary: |row| format!("{}，由 {} 发起", (FLEET.running)(row), row.requested_by),
+    to_remedies: "查看处理方法",
     request_title: "请求人与原因",
     requested_by: "请求人",
     reason: "原因",
@@ -90,6 +93,34 @@ pub const OPERATION: OperationMessages = OperationMessages {
         StepState::Skipped => "跳过",
     },
 };
+
+fn step_result(step: &Step, took: &str) -> String {
+    match step {
+        Step::Recheck => "所有检查均已通过".into(),
+        Step::RestartMember { .. } => format!("{took}后恢复服务并完成同步"),
+        Step::ReplaceMember { .. } => format!("{took}后完成替换和同步"),
+        Step::StartMember { .. } => format!("{took}后启动并完成同步"),
+        Step::GiveVote { .. } | Step::GrowByOwner { .. } => format!("{took}后参与投票"),
+        Step::TakeVote { .. } => format!("{took}后不再参与投票"),
+        Step::StopMember { .. } | Step::ShrinkByOwner { .. } => format!("{took}后停止"),
+        Step::StopAll { .. } => format!("{took}后停止，所有卷均已保留"),
+        Step::StartAll { .. } => format!("{took}后启动"),
+        Step::DeleteVolume { .. } | Step::DeleteObject { .. } | Step::DeleteAuxiliary { .. } | Step::RemoveFinalizer { .. } => {
+            format!("{took}后移除")
+        }
+        Step::WriteObjects { .. } | Step::WriteSettings { .. } | Step::WritePodTemplate { .. } | Step::WriteImage { .. } => {
+            format!("{took}后写入完成")
+        }
+        Step::RestoreImage { .. } | Step::RestoreTemplate { .. } | Step::RestoreSettings { .. } => format!("{took}后还原完成"),
+        Step::ClearUpgrade { .. } => format!("{took}后清除了失败的升级"),
+        Step::AwaitServing { .. } => format!("{took}后开始服务"),
+        Step::AwaitPods { .. } | Step::AwaitRestart { .. } => format!("{took}后所有成员均已恢复"),
+        Step::AwaitRollout { version, .. } => format!("{took}后所有成员均运行 {version}"),
+        Step::ReplacePods { .. } => format!("{took}后完成替换"),
+        Step::TriggerRestart { .. } => format!("{took}后开始重启"),
+        Step::Watch { seconds } => format!("持续 {seconds} 秒保持稳定"),
+    }
+}
 
 fn quorum_text(status: &EnsembleStatus, is_open: bool) -> String {
     let quorum = status.quorum;

@@ -25,10 +25,11 @@ pub fn Header(state: PageState) -> impl IntoView {
                 .iter()
                 .map(|request| control_button(row.id.clone(), *request, row.state))
                 .collect::<Vec<_>>();
+            let (prefix, suffix) = (messages().plan.title)(&operation.plan);
             let pending = operation.control_request.map(|request| view! { <span class="dim">{(text.control_pending)(request)}</span> });
             view! {
                 <header class="row">
-                    <h1>{(text.action)(row)} " " <EnsembleTitle name=row.ensemble.clone() link=true/></h1>
+                    <h1>{prefix} " " <EnsembleTitle name=row.ensemble.clone() link=true/> " " {suffix}</h1>
                     <span class="tag">{row.ensemble.cluster.clone()}</span>
                     <OperationBadge state=row.state/>
                     <span class="row end">

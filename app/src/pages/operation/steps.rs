@@ -42,9 +42,7 @@ fn row(record: &StepRecord, estimate_s: u16, now: Timestamp) -> impl IntoView + 
     };
     let detail = match record.state {
         StepState::Waiting => EitherOf3::A((messages().plan.step_note)(&record.step)),
-        StepState::Done if record.checks.len() > 1 && record.checks.iter().all(|check| check.met) => {
-            EitherOf3::B(collapsed_evidence(record))
-        }
+        StepState::Done if record.checks.iter().all(|check| check.met) => EitherOf3::B(collapsed_evidence(record)),
         _ => EitherOf3::C(evidence(record)),
     };
     view! {
@@ -76,15 +74,15 @@ fn duration(record: &StepRecord, estimate_s: u16, now: Timestamp) -> impl IntoVi
     }
 }
 
-/// Renders a finished step's values on one line, which expands to the conditions.
+/// Renders a finished step's result as a sentence, which expands to the conditions.
 fn collapsed_evidence(record: &StepRecord) -> impl IntoView + use<> {
-    let values = record.checks.iter().map(|check| check.evidence.as_str()).filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" · ");
+    let took_ms = record.started_at.zip(record.ended_at).map_or(0, |(from, to)| (to.ms() - from.ms()).max(0) as u64);
+    let result = (messages().operation.step_result)(&record.step, &(messages().time.duration)(took_ms));
     view! {
         <details class="held">
             <summary>
                 <Icon name=IconName::Right/>
-                <span class="short">{values}</span>
-                <span class="long">{(messages().operation.conditions_met)(record.checks.len() as u64)}</span>
+                <span>{result}</span>
             </summary>
             {evidence(record)}
         </details>
