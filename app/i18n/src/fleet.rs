@@ -124,7 +124,7 @@ impl Headline {
         let stopped = tally.count(Health::Stopped);
         match (tally.count(Health::NoQuorum), tally.count(Health::AtRisk)) {
             (0, 0) if degraded > 0 => Self::Degraded(degraded),
-            (0, 0) if unknown > 1 && unknown == tally.all => Self::AllUnknown(unknown),
+            (0, 0) if unknown > 0 && unknown == tally.all => Self::AllUnknown(unknown),
             (0, 0) if unknown > 0 => Self::Unknown(unknown),
             (0, 0) if tally.all == 0 => Self::Empty,
             (0, 0) if maintenance == tally.all => Self::AllInMaintenance(maintenance),

@@ -47,6 +47,7 @@ fn fleet_headline_names_worst_health_first() {
     assert_eq!(headline([0, 0, 0, 0, 4, 2]), "2 ensembles are stopped; the others are healthy");
     assert_eq!(headline([0, 0, 0, 0, 0, 1]), "1 ensemble is stopped");
     assert_eq!(headline([0, 0, 0, 1, 3, 1]), "1 ensemble is unknown; the others are healthy or stopped");
+    assert_eq!(headline([0, 0, 0, 1, 0, 0]), "Your ensemble is unreachable");
     assert_eq!(headline([0; 6]), "No ensembles known");
 }
 

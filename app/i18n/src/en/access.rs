@@ -94,7 +94,7 @@ const USERS: UserMessages = UserMessages {
     scope: "On",
     submit: "Add",
     cancel: "Cancel",
-    bind: "Bind",
+    bind: "Grant role",
     unbind: "Remove",
     unbind_label: |binding| format!("Remove {binding}"),
     by_group: |group| format!("by the group {group}"),

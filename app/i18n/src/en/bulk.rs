@@ -15,7 +15,7 @@ pub const BULK: BulkMessages = BulkMessages {
     ensembles_hint: "One cluster/namespace/name per line, at most 100. The first is the canary: the others start once it has succeeded.",
     settings_hint: "An empty field keeps each ensemble's value. Enter “default” to restore the default. The members are restarted.",
     concurrency_hint: "How many ensembles change at once after the canary, from 1 to 10.",
-    change_form: "Change the form",
+    change_form: "Back",
     leave_out_blocked: "Leave out the blocked ensembles",
     canary: "canary",
     left_out: "Left out",

@@ -28,7 +28,7 @@ pub const FLEET: FleetMessages = FleetMessages {
     headline,
     reading: |clusters| match count_reachable(clusters) {
         0 => String::new(),
-        n => format!("Reading {}.", count(n, "cluster", "clusters")),
+        n => format!("{} connected.", count(n, "cluster", "clusters")),
     },
     unreachable,
     all: "All",
@@ -126,6 +126,7 @@ fn headline(tally: &Tally) -> String {
     let ensembles = |n: u32| count(n, "ensemble", "ensembles");
     match Headline::choose(tally) {
         Headline::Degraded(n) => format!("{} {} degraded; none is at risk", ensembles(n), is_or_are(n)),
+        Headline::AllUnknown(1) => "Your ensemble is unreachable".into(),
         Headline::AllUnknown(n) => format!("All {} are unknown", ensembles(n)),
         Headline::Unknown(n) => format!("{} {} unknown; {others}", ensembles(n), is_or_are(n)),
         Headline::Empty => "No ensembles known".into(),
@@ -165,7 +166,7 @@ fn unreachable(cluster: &ClusterState, now: Timestamp) -> Option<String> {
 
 fn running(operation: &OperationRow) -> String {
     match (operation.action, operation.sizes) {
-        (ActionKind::Scale, Some((from, to))) => format!("Scale {from} → {to}"),
+        (ActionKind::Scale, Some((from, to))) => format!("Scale from {from} to {to}"),
         (ActionKind::Scale, None) => "Scale".into(),
         (ActionKind::Stop, _) => "Stop".into(),
         (ActionKind::Repair, _) => "Repair".into(),

@@ -153,7 +153,9 @@ fn quorum_text(status: &EnsembleStatus, is_open: bool) -> String {
     match Margin::choose(status) {
         Margin::SingleVoter => format!("single voter, no redundancy.{pause_note}"),
         Margin::NoSpareVoter => format!("{} of {} voters up; can't lose another.{pause_note}", quorum.serving, quorum.voters),
-        Margin::SpareVoters(n) => format!("{} of {} voters up; survives the loss of {n} more.{pause_note}", quorum.serving, quorum.voters),
+        Margin::SpareVoters(n) => {
+            format!("{} of {} voters up; tolerates {}.{pause_note}", quorum.serving, quorum.voters, count(n, "failure", "failures"))
+        }
         Margin::NoQuorum => format!("{} of {} voters up; {} needed.", quorum.serving, quorum.voters, quorum.needed()),
     }
 }

@@ -25,7 +25,7 @@ pub const OPERATOR: OperatorMessages = OperatorMessages {
     watch_all: "all namespaces",
     review: "Review",
     review_next: "Next: every object that will be written. Nothing is written until you confirm.",
-    edit: "Change the form",
+    edit: "Back",
     action_label,
     action_title: |action, name| format!("{} operator {name}", action_label(action)),
     action_detail: |action| match action {

@@ -141,7 +141,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::SignInThrottled { wait_s } => {
             ("Too many attempts.".into(), format!("Wait {}, then try again.", (super::time::TIME.span)(Span::from_secs(i64::from(*wait_s)))))
         }
-        AppError::Forbidden { verb } => {
+        AppError::Forbidden { verb: Verb::Admin } => pair("This is for administrators.", "Ask an administrator to do it, or for the role."), AppError::Forbidden { verb } => {
             (format!("You don't have permission to {}.", verb_label(*verb)), "Ask an administrator for a role that allows it.".into())
         }
         AppError::SignInInsecure => pair(
@@ -252,7 +252,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
             (format!("{cluster} does not respond."), "Its API server can't be reached. Other clusters are not affected.".into())
         }
         AppError::EnsembleUnreachable { name } => {
-            (format!("No member of {}/{} responds.", name.namespace, name.name), "Its znodes can't be read until one does.".into())
+            (format!("Menagerie could not read from {}/{}.", name.namespace, name.name), "Its members are down, or too busy to respond in time. Try again.".into())
         }
         AppError::EnsembleRefuses { name } => (
             format!("{}/{} requires sign-in, and Menagerie has no credential that it accepts.", name.namespace, name.name),

@@ -33,7 +33,7 @@ fn headline(status: &EnsembleStatus, now: Timestamp) -> String {
             format!("{health}; can't lose {}", one_of(&voters))
         }
         Headline::NoSpareVoter => format!("{health}; can't lose another voter"),
-        Headline::SpareVoters(n) => format!("{health}; survives the loss of {}", count(n, "more voter", "more voters")),
+        Headline::SpareVoters(n) => format!("{health}; tolerates {}", count(n, "failure", "failures")),
     }
 }
 

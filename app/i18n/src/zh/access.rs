@@ -94,7 +94,7 @@ const USERS: UserMessages = UserMessages {
     scope: "范围",
     submit: "添加",
     cancel: "取消",
-    bind: "绑定",
+    bind: "授予角色",
     unbind: "移除",
     unbind_label: |binding| format!("移除 {binding}"),
     by_group: |group| format!("来自组 {group}"),

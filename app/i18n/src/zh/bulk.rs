@@ -15,7 +15,7 @@ pub const BULK: BulkMessages = BulkMessages {
     ensembles_hint: "每行一个 cluster/namespace/name，最多 100 个。第一个是金丝雀，它成功之后其余集群才会开始。",
     settings_hint: "留空则保留各集群的现有值，填写“default”可恢复默认值。成员会被重启。",
     concurrency_hint: "金丝雀之后同时变更的集群数，1 到 10。",
-    change_form: "修改表单",
+    change_form: "返回",
     leave_out_blocked: "排除被阻止的集群",
     canary: "金丝雀",
     left_out: "已跳过",

@@ -28,7 +28,7 @@ pub const FLEET: FleetMessages = FleetMessages {
     headline,
     reading: |clusters| match count_reachable(clusters) {
         0 => String::new(),
-        n => format!("正在读取 {}。", count(n, "个 Kubernetes 集群")),
+        n => format!("已连接 {}。", count(n, "个 Kubernetes 集群")),
     },
     unreachable,
     all: "全部",
@@ -126,6 +126,7 @@ fn headline(tally: &Tally) -> String {
     let ensembles = |n: u32| count(n, "个集群");
     match Headline::choose(tally) {
         Headline::Degraded(n) => format!("{}降级；再有一次故障也不会停止服务", ensembles(n)),
+        Headline::AllUnknown(1) => "唯一的集群无法连接".into(),
         Headline::AllUnknown(n) => format!("全部 {}状态未知", ensembles(n)),
         Headline::Unknown(n) => format!("{}状态未知；{others}", ensembles(n)),
         Headline::Empty => "没有已知的集群".into(),

@@ -127,7 +127,7 @@ fn quorum_text(status: &EnsembleStatus, is_open: bool) -> String {
     let pause_note = if is_open { "如果剩余太少，会自动暂停。" } else { "" };
     match Margin::choose(status) {
         Margin::SingleVoter => format!("唯一的投票成员在服务；按设计没有余量。{pause_note}"),
-        Margin::NoSpareVoter => format!("{} 个中有 {} 个在服务；再失去一个就停止写入。{pause_note}", quorum.voters, quorum.serving),
+        Margin::NoSpareVoter => format!("{} 个中有 {} 个在服务；再失去一个投票成员将停止服务。{pause_note}", quorum.voters, quorum.serving),
         Margin::SpareVoters(n) => format!("{} 个中有 {} 个在服务；还能再失去 {n} 个。{pause_note}", quorum.voters, quorum.serving),
         Margin::NoQuorum => format!("{} 个中有 {} 个在服务；需要 {} 个。", quorum.voters, quorum.serving, quorum.needed()),
     }

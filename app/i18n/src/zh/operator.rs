@@ -25,15 +25,15 @@ pub const OPERATOR: OperatorMessages = OperatorMessages {
     watch_all: "所有命名空间",
     review: "预览",
     review_next: "还没有写入：下一页显示将写入的内容。",
-    edit: "修改表单",
+    edit: "返回",
     action_label,
     action_title: |action, name| format!("{}名为 {name} 的 Operator", action_label(action)),
     action_detail: |action| match action {
         OperatorAction::Create => {
-            "OpenSaola 会创建它的 Deployment、ClusterRole 及其绑定，并用软件包的 ZookeeperCluster 定义（CRD）覆盖集群中已有的定义。移除 Operator 后定义仍会保留。"
+            "OpenSaola 会创建它的 Deployment、ClusterRole 及其绑定，并用软件包的 ZookeeperCluster 定义（CRD）覆盖 Kubernetes 集群中已有的定义。移除 Operator 后定义仍会保留。"
         }
         OperatorAction::Upgrade => {
-            "OpenSaola 会按已启用的软件包重新生成它，并用该软件包的定义（CRD）覆盖集群中已有的定义。过程中会丢掉下列字段；OpenSaola 应答后立即写回。其间的几秒内，Operator 按基线运行：在所有命名空间中生效。"
+            "OpenSaola 会按已启用的软件包重新生成它，并用该软件包的定义（CRD）覆盖 Kubernetes 集群中已有的定义。过程中会丢掉下列字段；OpenSaola 应答后立即写回。其间的几秒内，Operator 按基线运行：在所有命名空间中生效。"
         }
         OperatorAction::Restore => "有一次升级没有完成。仍未被接受的请求会被撤回，Operator 自己的字段会重新写入。",
         OperatorAction::Remove => {
@@ -116,8 +116,8 @@ pub fn blocker(blocker: &OperatorBlocker) -> String {
 /// Explains who wrote the cluster's CRD, and what would break if it were replaced.
 fn crd_conflict(writers: &[String], dependents: &[String]) -> String {
     let origin = match writers {
-        [] => "集群中的 ZookeeperCluster 定义（CRD）不是此软件包的".to_owned(),
-        writers => format!("集群中的 ZookeeperCluster 定义（CRD）由 {} 写入", super::list(writers)),
+        [] => "Kubernetes 集群中的 ZookeeperCluster 定义（CRD）不是此软件包的".to_owned(),
+        writers => format!("Kubernetes 集群中的 ZookeeperCluster 定义（CRD）由 {} 写入", super::list(writers)),
     };
     let usage = match dependents {
         [] => "可能有其他 Operator 需要它".to_owned(),

@@ -139,7 +139,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::SignInThrottled { wait_s } => {
             ("尝试次数过多。".into(), format!("请等待 {}再试。", (super::time::TIME.span)(Span::from_secs(i64::from(*wait_s)))))
         }
-        AppError::Forbidden { verb } => (format!("你的角色没有“{}”权限。", verb_label(*verb)), "管理员可以绑定允许的角色。".into()),
+        AppError::Forbidden { verb: Verb::Admin } => pair("仅限管理员使用。", "请让管理员代为操作，或授予你该角色。"), AppError::Forbidden { verb } => (format!("你的角色没有“{}”权限。", verb_label(*verb)), "管理员可以绑定允许的角色。".into()),
         AppError::SignInInsecure => pair(
             "登录需要 HTTPS。",
             "浏览器不会通过明文 HTTP 保存会话。请用 https:// 打开 Menagerie，或通过 `kubectl port-forward` 在 localhost 上打开。若只是试用且没有 TLS，请设置 session.secure_cookie = false。",
@@ -227,7 +227,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
             (format!("{cluster} 没有应答。"), "无法连接其 API server。其他 Kubernetes 集群不受影响。".into())
         }
         AppError::EnsembleUnreachable { name } => {
-            (format!("{}/{} 没有成员应答。", name.namespace, name.name), "在有成员应答之前无法读取它的 znode。".into())
+            (format!("Menagerie 未能读取 {}/{}。", name.namespace, name.name), "其成员已宕机，或因繁忙而未能及时应答。请重试。".into())
         }
         AppError::EnsembleRefuses { name } => (
             format!("{}/{} 要求登录，而 Menagerie 没有它接受的凭据。", name.namespace, name.name),

@@ -29,7 +29,7 @@ pub const PUBLISH: PublishMessages = PublishMessages {
     size_text: |files, packed| format!("{} 个文件，Secret 中 {}", thousands(files as u64), bytes(packed as u64)),
     contents: "包含",
     definitions: "定义（CRD）",
-    definitions_detail: "它的 MiddlewareOperator 会用这些定义覆盖集群中已有的定义，即使另一个 Operator 需要自己的定义。",
+    definitions_detail: "它的 MiddlewareOperator 会用这些定义覆盖 Kubernetes 集群中已有的定义，即使另一个 Operator 需要自己的定义。",
     replaces: "替换",
     replaces_nothing: "无：没有启用的软件包",
     replaces_detail: |ensembles| match ensembles {

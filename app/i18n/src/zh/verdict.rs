@@ -31,7 +31,7 @@ fn headline(status: &EnsembleStatus, now: Timestamp) -> String {
         Headline::CriticalVoters(voters) => {
             format!("仍在服务；失去{}就停止写入", one_of(&voters))
         }
-        Headline::NoSpareVoter => "仍在服务；再失去一个就停止写入".into(),
+        Headline::NoSpareVoter => "仍在服务；再失去一个投票成员将停止服务".into(),
         Headline::SpareVoters(n) => format!("{}；还能再失去 {}", (HEALTH.label)(status.health), count(n, "个投票成员")),
     }
 }
