@@ -308,7 +308,7 @@ pub struct AuditEvent {
 pub struct AuditQuery {
     /// Part of a user's name; empty for all.
     pub actor: String,
-    /// `cluster/namespace/name` or a part of it; empty for all.
+    /// `cluster/namespace/name` or a part of it; empty for all. In double quotes, it must match exactly.
     pub ensemble: String,
     /// The key of an action; empty for all.
     pub action: String,

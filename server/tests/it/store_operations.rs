@@ -298,5 +298,7 @@ async fn operation_list_paginates_and_filters() {
     assert_eq!(list("", "", "").await, (50, 53, 1));
     assert_eq!(list("queued", "", "2").await, (3, 53, 2));
     assert_eq!(list("", "alpha/many/zk-7", "9").await, (1, 1, 1));
+    assert_eq!(list("", "alpha/many/zk-1", "").await, (11, 11, 1));
+    assert_eq!(list("", "\"alpha/many/zk-1\"", "").await, (1, 1, 1));
     assert_eq!(list("succeeded", "", "-3").await, (0, 0, 1));
 }

@@ -68,7 +68,7 @@ impl Store {
                from audit_event i left join audit_event o on o.intent = i.number and o.kind = 'outcome'
                where i.kind = 'intent'
                  and ($1::text is null or position($1 in lower(i.actor)) > 0)
-                 and ($2::text is null or position($2 in lower(i.cluster || '/' || i.namespace || '/' || i.ensemble)) > 0)
+                 and ($2::text is null or position($2 in lower(chr(34) || i.cluster || '/' || i.namespace || '/' || i.ensemble || chr(34))) > 0)
                  and ($3::text is null or i.action = $3)
                  and ($4::text is null or coalesce(o.result, 'started') = $4)
                  and ($5::timestamptz is null or i.at >= $5)
@@ -101,7 +101,7 @@ impl Store {
                select 1 from audit_event i left join audit_event o on o.intent = i.number and o.kind = 'outcome'
                where i.kind = 'intent'
                  and ($1::text is null or position($1 in lower(i.actor)) > 0)
-                 and ($2::text is null or position($2 in lower(i.cluster || '/' || i.namespace || '/' || i.ensemble)) > 0)
+                 and ($2::text is null or position($2 in lower(chr(34) || i.cluster || '/' || i.namespace || '/' || i.ensemble || chr(34))) > 0)
                  and ($3::text is null or i.action = $3)
                  and ($4::text is null or coalesce(o.result, 'started') = $4)
                  and ($5::timestamptz is null or i.at >= $5)

@@ -79,7 +79,7 @@ impl Store {
             "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
              from operation o
              where ($1::text is null or state = $1)
-               and ($2::text is null or position($2 in cluster || '/' || namespace || '/' || ensemble) > 0)
+               and ($2::text is null or position($2 in chr(34) || cluster || '/' || namespace || '/' || ensemble || chr(34)) > 0)
                and exists (
                    select 1 from unnest($5::text[], $6::text[], $7::text[]) as s (cluster, namespace, ensemble)
                    where (s.cluster is null or s.cluster = o.cluster) and (s.namespace is null or s.namespace = o.namespace)
@@ -137,7 +137,7 @@ impl Store {
             "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
              from operation o
              where ($1::text is null or state = $1)
-               and ($2::text is null or position($2 in cluster || '/' || namespace || '/' || ensemble) > 0)
+               and ($2::text is null or position($2 in chr(34) || cluster || '/' || namespace || '/' || ensemble || chr(34)) > 0)
                and exists (
                  select 1 from unnest($3::text[], $4::text[], $5::text[]) as s (cluster, namespace, ensemble)
                  where (s.cluster is null or s.cluster = o.cluster) and (s.namespace is null or s.namespace = o.namespace)
@@ -160,7 +160,7 @@ impl Store {
         let count = sqlx::query_scalar!(
             r#"select count(*) as "count!" from operation o
                where ($1::text is null or state = $1)
-                 and ($2::text is null or position($2 in cluster || '/' || namespace || '/' || ensemble) > 0)
+                 and ($2::text is null or position($2 in chr(34) || cluster || '/' || namespace || '/' || ensemble || chr(34)) > 0)
                  and exists (
                    select 1 from unnest($3::text[], $4::text[], $5::text[]) as s (cluster, namespace, ensemble)
                    where (s.cluster is null or s.cluster = o.cluster) and (s.namespace is null or s.namespace = o.namespace)
