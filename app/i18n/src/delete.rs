@@ -7,6 +7,7 @@ pub struct DeleteMessages {
     pub data_note: &'static str,
     pub keep_volumes: &'static str,
     pub keep_volumes_hint: &'static str,
+    pub cannot_keep_hint: &'static str,
     pub delete_volumes: &'static str,
     pub delete_volumes_hint: &'static str,
     /// The label of the field in which the user types the ensemble's name to confirm.

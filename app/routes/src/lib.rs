@@ -167,6 +167,11 @@ pub fn delete(name: &EnsembleName, volumes: bool) -> Href {
     Href(format!("{}{suffix}", action_path(name, ActionKind::Delete)))
 }
 
+/// Links to the deletion plan that the user chose. Without a choice, the page follows the ensemble's volume policy.
+pub fn delete_choice(name: &EnsembleName, volumes: bool) -> Href {
+    Href(format!("{}?volumes={}", action_path(name, ActionKind::Delete), if volumes { DELETE_VOLUMES } else { "keep" }))
+}
+
 /// Links to the plan for replacing a lost member, or to the choice of member.
 pub fn replace(name: &EnsembleName, member: Option<MyId>) -> Href {
     let member = member.map_or(String::new(), |member| format!("?member={member}"));

@@ -2,7 +2,11 @@
 //! form.
 
 use leptos::prelude::*;
-use menagerie_model::plan::{Intent, Plan};
+use menagerie_model::{
+    EnsembleName,
+    error::AppError,
+    plan::{GuardFact, Intent, Plan},
+};
 use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
@@ -19,19 +23,31 @@ use crate::{
 struct DeleteQuery {
     /// `delete` also deletes the volumes. Any other value keeps them.
     volumes: String,
+    /// Set after a rejected confirmation, whose choice must stay.
+    problem: String,
 }
 
 impl DeleteQuery {
-    fn deletes_volumes(&self) -> bool {
-        self.volumes == routes::DELETE_VOLUMES
+    /// Returns whether to delete the volumes, or `None` if the user hasn't chosen yet.
+    fn choice(&self) -> Option<bool> {
+        (!self.volumes.is_empty() || !self.problem.is_empty()).then(|| self.volumes == routes::DELETE_VOLUMES)
     }
+}
+
+/// Plans the user's choice. Without one, the volumes are kept unless they are set to go with the ensemble.
+async fn plan_choice(name: EnsembleName, choice: Option<bool>) -> Result<Plan, AppError> {
+    let plan = server_fns::plan_delete(name.clone(), choice.unwrap_or_default()).await?;
+    if choice.is_none() && plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::VolumesNotRetained { .. })) {
+        return server_fns::plan_delete(name, true).await;
+    }
+    Ok(plan)
 }
 
 #[component]
 pub fn Delete() -> impl IntoView {
     let name = use_ensemble_name();
     let query = use_query::<DeleteQuery>();
-    let body = move || view! { <DeletePlan volumes=query.get().deletes_volumes()/> };
+    let body = move || view! { <DeletePlan choice=query.get().choice()/> };
     view! {
         <PageTitle text=move || format!("{} {}", messages().shell.delete, name.get().name)/>
         {reactive(body)}
@@ -39,23 +55,25 @@ pub fn Delete() -> impl IntoView {
 }
 
 #[component]
-fn DeletePlan(volumes: bool) -> impl IntoView {
+fn DeletePlan(choice: Option<bool>) -> impl IntoView {
     let name = use_ensemble_name();
     let form_error = use_form_error();
     let reason = RwSignal::new(form_error.read_untracked().reason.clone());
     provide_submit_input();
-    let plan = server_fns::page_resource(move || name.get(), move |name| server_fns::plan_delete(name, volumes));
+    let plan = server_fns::page_resource(move || name.get(), move |name| plan_choice(name, choice));
     let replan = Callback::new(move |()| plan.refetch());
     let body = move |plan: Plan| {
+        let volumes = matches!(plan.intent, Intent::Delete { volumes: true });
+        let is_forced = volumes && choice.is_none();
         let volumes_param = if volumes { routes::DELETE_VOLUMES } else { "" };
         let plan_form = PlanForm {
             action: routes::delete(&plan.ensemble, false),
-            replan: routes::delete(&plan.ensemble, volumes),
+            replan: routes::delete_choice(&plan.ensemble, volumes),
             cancel: routes::ensemble(&plan.ensemble),
             hidden: vec![("volumes", volumes_param.to_owned())],
             confirm_name: Some(plan.ensemble.name.clone()),
         };
-        let choice = view! { <VolumeChoice plan=plan.clone()/> };
+        let choice = view! { <VolumeChoice plan=plan.clone() is_forced/> };
         view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan>{choice}</PlanView> }
     };
     view! { <Loaded resource=plan now=|plan: &Plan| Some(plan.planned_at) view=body/> }
@@ -63,12 +81,12 @@ fn DeletePlan(volumes: bool) -> impl IntoView {
 
 /// Links to the two plans: one keeps the volumes, the other deletes them.
 #[component]
-fn VolumeChoice(plan: Plan) -> impl IntoView {
+fn VolumeChoice(plan: Plan, is_forced: bool) -> impl IntoView {
     let text = &messages().delete;
     let volumes = matches!(plan.intent, Intent::Delete { volumes: true });
     let name = plan.ensemble;
     let choice = move |deletes: bool, title: &'static str, detail: &'static str| {
-        let href = routes::delete(&name, deletes).to_string();
+        let href = routes::delete_choice(&name, deletes).to_string();
         view! {
             <a href=href aria-current=(deletes == volumes).then_some("true")>
                 <b>{title}</b>
@@ -79,7 +97,7 @@ fn VolumeChoice(plan: Plan) -> impl IntoView {
     view! {
         <Panel id="data" title=text.data note=text.data_note>
             <nav class="body pick" aria-label=text.data>
-                {choice(false, text.keep_volumes, text.keep_volumes_hint)}
+                {choice(false, text.keep_volumes, if is_forced { text.cannot_keep_hint } else { text.keep_volumes_hint })}
                 {choice(true, text.delete_volumes, text.delete_volumes_hint)}
             </nav>
         </Panel>
