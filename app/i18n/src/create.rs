@@ -24,6 +24,7 @@ pub struct CreateMessages {
     pub topology_note: &'static str,
     pub size: &'static str,
     pub custom: &'static str,
+    pub minimal: &'static str,
     pub custom_hint: &'static str,
     /// Describes the sizes in the form, and where to change them.
     pub custom_sizes: fn(&CreateForm) -> String,
@@ -37,6 +38,7 @@ pub struct CreateMessages {
     pub choose: &'static str,
     pub members: &'static str,
     pub namespace_hint: &'static str,
+    pub own_namespaces_hint: &'static str,
     pub name_hint: &'static str,
     pub per_member: &'static str,
     pub heap_hint: &'static str,

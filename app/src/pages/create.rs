@@ -22,7 +22,7 @@ use menagerie_routes as routes;
 use menagerie_routes::FormError;
 
 pub(super) use self::{errors::ErrorSummary, form::field_error};
-use self::{form::FormFields, presets::Presets, sizes::healthy_bar};
+use self::{form::FormFields, sizes::healthy_bar};
 use crate::{
     components::{LargeQuorumBar, PageTitle, PlanForm, PlanView, provide_submit_input},
     i18n::messages,
@@ -88,7 +88,6 @@ fn EditForm(page: CreatePage, form_error: FormError) -> impl IntoView {
                 <input type="hidden" name="review" value="yes"/>
                 <input type="hidden" name="kept" value=page.form.reuse_volumes.clone()/>
                 <div class="stack gap">
-                    <Presets page=page.clone()/>
                     <FormFields page=page.clone()/>
                 </div>
                 <aside class="stack gap review">

@@ -50,7 +50,7 @@ impl Services {
             Some(_) => Vec::new(),
             None => self.enclosing_policies(&known_location(&form, &scopes)).await.unwrap_or_default(),
         };
-        Ok(CreatePage { errors, plan, ..form_page(form, options, &policies) })
+        Ok(CreatePage { errors, plan, permitted_namespaces: permitted_namespaces(&scopes), ..form_page(form, options, &policies) })
     }
 
     /// Returns the form's options within the scopes where the caller may create ensembles.
@@ -220,6 +220,14 @@ impl Services {
     }
 }
 
+/// Returns the namespaces of the scopes, or `None` if one of them covers a whole cluster.
+fn permitted_namespaces(scopes: &[Scope]) -> Option<Vec<String>> {
+    let mut namespaces: Vec<String> = scopes.iter().map(|scope| scope.parts()[1].map(str::to_owned)).collect::<Option<_>>()?;
+    namespaces.sort();
+    namespaces.dedup();
+    Some(namespaces)
+}
+
 /// Returns the narrowest scope that the form names, as far as it overlaps `permitted`.
 fn known_location(form: &CreateForm, permitted: &[Scope]) -> Scope {
     let parts = [form.cluster.trim(), form.namespace.trim(), form.name.trim()];
@@ -244,7 +252,7 @@ fn form_page(mut form: CreateForm, mut offer: CreateOffer, policies: &[Policy]) 
         let newest = offer.versions.iter().find(|offered| offered.driver.key() == form.driver);
         form.version = newest.map(|offered| offered.version.clone()).unwrap_or_default();
     }
-    CreatePage { offer, presets, custom_size, form, errors: Vec::new(), plan: None }
+    CreatePage { offer, permitted_namespaces: None, presets, custom_size, form, errors: Vec::new(), plan: None }
 }
 
 pub(super) fn requested_name(form: &CreateForm) -> EnsembleName {

@@ -50,6 +50,7 @@ pub const CREATE: CreateMessages = CreateMessages {
     topology_note: "more voters, more failures tolerated",
     size: "Size",
     custom: "Custom",
+    minimal: "Minimal or custom",
     custom_hint: "Set members, CPU, memory and volume under Advanced",
     custom_sizes: |form| {
         format!("{} × {} CPU, {} memory, {} volume; change it under Advanced", form.members, form.cpu, form.memory, form.storage)
@@ -69,6 +70,7 @@ pub const CREATE: CreateMessages = CreateMessages {
     choose: "Choose one",
     members: "Members",
     namespace_hint: "Created if missing",
+    own_namespaces_hint: "Where you can create ensembles",
     name_hint: "a–z, 0–9 and “-”",
     per_member: "per member",
     heap_hint: "MiB per member",

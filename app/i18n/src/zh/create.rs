@@ -43,6 +43,7 @@ pub const CREATE: CreateMessages = CreateMessages {
     topology_note: "按可承受的故障数选择",
     size: "规格",
     custom: "自定义",
+    minimal: "最小规格或自定义",
     custom_hint: "在“高级”中设置成员数、CPU、内存和卷",
     custom_sizes: |form| {
         format!("{} 个成员，每个 {} CPU、{} 内存、{} 卷；可在“高级”中修改", form.members, form.cpu, form.memory, form.storage)
@@ -62,6 +63,7 @@ pub const CREATE: CreateMessages = CreateMessages {
     choose: "请选择",
     members: "成员数",
     namespace_hint: "不存在时会创建",
+    own_namespaces_hint: "你有权创建集群的命名空间",
     name_hint: "a–z、0–9 和“-”（字母数字开头）",
     per_member: "每个成员",
     heap_hint: "每个成员，MiB",

@@ -10,13 +10,13 @@ use menagerie_model::{
     form_field::{Field as FieldName, InvalidField},
 };
 
-use super::{drivers::Drivers, sizes::Sizes};
+use super::{drivers::Drivers, presets::Presets, sizes::Sizes};
 use crate::{
     i18n::messages,
     ui::{Choice, Field, Icon, IconName, Panel},
 };
 
-/// The location and name, then all other fields. Those are collapsed unless one has an error or a value of its own.
+/// The location and name, the size, then all other fields. Those are collapsed unless one has an error or a value of its own.
 #[component]
 pub fn FormFields(page: CreatePage) -> impl IntoView {
     let text = &messages().create;
@@ -24,6 +24,7 @@ pub fn FormFields(page: CreatePage) -> impl IntoView {
     let is_open = page.form.has_advanced_input() || !page.errors.iter().all(is_basic);
     let drivers = view! { <Drivers page=page.clone()/> };
     let names = view! { <NameFields page=page.clone()/> };
+    let presets = view! { <Presets page=page.clone()/> };
     let sizes = view! { <Sizes page=page.clone()/> };
     let pods = view! { <PodFields page=page.clone()/> };
     let resources = view! { <Resources page/> };
@@ -31,6 +32,7 @@ pub fn FormFields(page: CreatePage) -> impl IntoView {
         <Panel id="place" title=text.location>
             <div class="body stack">{names}</div>
         </Panel>
+        {presets}
         <details class="command" id="advanced" open=is_open>
             <summary><Icon name=IconName::Right/><strong>{text.advanced}</strong><span class="dim">{text.advanced_note}</span></summary>
             <div class="stack gap">
@@ -66,10 +68,21 @@ fn NameFields(page: CreatePage) -> impl IntoView {
     let mut namespaces: Vec<String> = page.offer.clusters.iter().flat_map(|cluster| cluster.namespaces.clone()).collect();
     namespaces.sort();
     namespaces.dedup();
+    let error = field_error(&errors, FieldName::Namespace);
+    let namespace = if let Some(mut permitted) = page.permitted_namespaces {
+        // A namespace from the URL stays, so that it isn't silently exchanged for another.
+        if !form.namespace.is_empty() && !permitted.contains(&form.namespace) {
+            permitted.push(form.namespace.clone());
+        }
+        let choices: Vec<Choice> = permitted.iter().map(|namespace| plain_choice(namespace)).collect();
+        view! { <Field name="namespace" label=label(FieldName::Namespace) value=form.namespace choices hint=text.create.own_namespaces_hint error/> }.into_any()
+    } else {
+        view! { <Field name="namespace" label=label(FieldName::Namespace) value=form.namespace list=namespaces hint=text.create.namespace_hint error/> }.into_any()
+    };
     view! {
         <div class="g3">
             <Field name="cluster" label=label(FieldName::Cluster) value=form.cluster choices=clusters error=field_error(&errors, FieldName::Cluster)/>
-            <Field name="namespace" label=label(FieldName::Namespace) value=form.namespace list=namespaces hint=text.create.namespace_hint error=field_error(&errors, FieldName::Namespace)/>
+            {namespace}
             <Field name="name" label=label(FieldName::Name) value=form.name hint=text.create.name_hint error=field_error(&errors, FieldName::Name)/>
         </div>
     }

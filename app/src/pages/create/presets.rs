@@ -1,9 +1,9 @@
-//! The choice of size, which comes first: the presets that the policies allow, or a custom size.
+//! The choice of size: the presets that the policies allow, or a custom size.
 
 use leptos::prelude::*;
 use menagerie_model::{
     action::{
-        create::{CUSTOM_SIZE, Preset},
+        create::{CUSTOM_SIZE, CreateForm, Preset},
         forms::CreatePage,
     },
     policy::Rule,
@@ -21,7 +21,11 @@ pub fn Presets(page: CreatePage) -> impl IntoView {
         size_choice(preset.key(), (text.preset)(preset), (text.preset_hint)(preset).to_owned(), rule, selected == Some(preset))
     });
     let hint = if selected.is_none() { (text.custom_sizes)(&page.form) } else { text.custom_hint.to_owned() };
-    let choices = presets.chain(size_choice(CUSTOM_SIZE, text.custom, hint, page.custom_size, selected.is_none())).collect_view();
+    // The defaults are smaller than any preset, so they come first and say so.
+    let defaults = CreateForm::default();
+    let is_minimal = page.form.cpu == defaults.cpu && page.form.memory == defaults.memory && page.form.storage == defaults.storage;
+    let label = if is_minimal { text.minimal } else { text.custom };
+    let choices = size_choice(CUSTOM_SIZE, label, hint, page.custom_size, selected.is_none()).into_iter().chain(presets).collect_view();
     view! {
         <Panel id="size" title=text.size>
             <fieldset class="field body">

@@ -195,6 +195,7 @@ async fn create_form_leaves_a_team_only_the_name_to_enter() {
     let one_click = server.post("/create", &[("first", "yes"), ("reason", "First ensemble")]).await;
     assert_eq!(TestServer::location(&one_click), "/create");
     let page = services.get_create(&member, CreateForm::default()).await.unwrap();
+    assert_eq!(page.permitted_namespaces, Some(vec![page.form.namespace.clone()]));
     assert_eq!((page.presets, page.form.selected_preset()), (vec![Preset::Development], Some(Preset::Development)));
     let review = services.get_create(&member, CreateForm { name: "zk".into(), review: "yes".into(), ..page.form }).await.unwrap();
     assert_eq!(review.errors, []);
