@@ -1,6 +1,7 @@
 //! An ensemble as it was last observed: its members, quorum, health and findings.
 
 pub mod client;
+pub mod connect;
 pub mod diagnostics;
 pub mod driver;
 pub mod finding;

@@ -11,6 +11,7 @@ pub mod audit;
 mod audited;
 pub mod backup;
 mod capacity;
+mod client_access;
 mod clients;
 pub mod cluster_connection;
 pub mod create;

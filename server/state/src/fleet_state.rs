@@ -155,6 +155,14 @@ impl FleetState {
         self.refresh_or_remove(changed, now);
     }
 
+    /// Returns the hosts in the committed configuration. Empty if it hasn't been read.
+    pub fn server_hosts(&self, name: &EnsembleName) -> Vec<String> {
+        self.read(|ensembles| {
+            let config = ensembles.get(name).and_then(|entry| entry.reported.config.as_ref());
+            config.map(|config| config.servers().map(|(_, host, _)| host.to_owned()).collect()).unwrap_or_default()
+        })
+    }
+
     /// Returns whether each of these pods was polled after `since` and reported that it is serving.
     pub fn all_serving_since(&self, name: &EnsembleName, mut pods: impl Iterator<Item = String>, since: Instant) -> bool {
         self.read(|ensembles| {
