@@ -8,6 +8,7 @@ mod bulk;
 mod clients;
 mod clusters;
 mod configure;
+mod connect;
 mod create;
 mod data_at_risk;
 mod delete;
@@ -22,6 +23,7 @@ mod lists;
 mod login;
 mod logs;
 mod manifest;
+mod member_menu;
 mod no_access;
 mod node;
 mod objects;
@@ -97,6 +99,7 @@ pub static PAGES: PageMessages = PageMessages {
     bulk: bulk::BULK,
     clients: clients::CLIENTS,
     configure: configure::CONFIGURE,
+    connect: connect::CONNECT,
     create: create::CREATE,
     direct_change: direct_change::DIRECT_CHANGE,
     delete: delete::DELETE,
@@ -104,6 +107,7 @@ pub static PAGES: PageMessages = PageMessages {
     finding: finding::FINDINGS,
     login: login::LOGIN,
     manifest: manifest::MANIFEST,
+    member_menu: member_menu::MEMBER_MENU,
     objects: objects::OBJECTS,
     operation: operation::OPERATION,
     operator: operator::OPERATOR,

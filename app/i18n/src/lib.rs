@@ -20,6 +20,7 @@ pub mod bulk;
 pub mod clients;
 pub mod clusters;
 pub mod configure;
+pub mod connect;
 pub mod create;
 pub mod delete;
 pub mod destinations;
@@ -33,6 +34,7 @@ pub mod lists;
 pub mod login;
 pub mod logs;
 pub mod manifest;
+pub mod member_menu;
 pub mod number;
 pub mod objects;
 pub mod onboarding;
@@ -109,6 +111,7 @@ pub struct PageMessages {
     pub clients: clients::ClientMessages,
     pub configure: configure::ConfigureMessages,
     pub pod_template: pod_template::PodTemplateMessages,
+    pub connect: connect::ConnectMessages,
     pub create: create::CreateMessages,
     pub direct_change: direct_change::DirectChangeMessages,
     pub delete: delete::DeleteMessages,
@@ -116,6 +119,7 @@ pub struct PageMessages {
     pub finding: finding::FindingMessages,
     pub login: login::LoginMessages,
     pub manifest: manifest::ManifestMessages,
+    pub member_menu: member_menu::MemberMenuMessages,
     pub objects: objects::ObjectMessages,
     pub operation: operation::OperationMessages,
     pub operator: operator::OperatorMessages,

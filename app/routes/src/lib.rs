@@ -10,6 +10,7 @@ mod alerts;
 mod backups;
 mod base;
 mod clusters;
+mod ensemble_tabs;
 mod form_error;
 mod history;
 mod packages;
@@ -34,6 +35,7 @@ pub use alerts::{
 pub use backups::{backup, backup_schedule, backups, backups_with, restore_backup, take_snapshot};
 pub use base::{base, set_base, split_base, strip_base};
 pub use clusters::{cluster_manifest, clusters, remove_cluster};
+pub use ensemble_tabs::{connect, ensemble_audit, ensemble_operations};
 pub use form_error::FormError;
 pub use history::{logs, logs_file, timeline};
 use menagerie_model::{
