@@ -29,8 +29,12 @@ pub fn App() -> impl IntoView {
     state::provide_theme();
     state::provide_announcer();
     let all_routes = || {
-        let with_layout = NestedRoute::new(Pattern(""), || erased(Layout())).ssr_mode(SsrMode::Async).child(routes(&table::with_layout()));
-        NestedRoute::new(Base, || erased(Outlet())).ssr_mode(SsrMode::Async).child((routes(table::PUBLIC), with_layout))
+        let frame = NestedRoute::new(Pattern(table::ENSEMBLE), Page::EnsembleFrame)
+            .ssr_mode(SsrMode::Async)
+            .child(routes(table::ENSEMBLE, &table::in_frame()));
+        let with_layout =
+            NestedRoute::new(Pattern(""), || erased(Layout())).ssr_mode(SsrMode::Async).child((routes("", table::WITH_LAYOUT), frame));
+        NestedRoute::new(Base, || erased(Outlet())).ssr_mode(SsrMode::Async).child((routes("", table::PUBLIC), with_layout))
     };
     view! {
         <Router>
@@ -39,10 +43,13 @@ pub fn App() -> impl IntoView {
     }
 }
 
-fn routes(table: &[(&'static str, Page)]) -> impl MatchNestedRoutes + Clone + Send + use<> {
+fn routes(parent: &'static str, table: &[(&'static str, Page)]) -> impl MatchNestedRoutes + Clone + Send + use<> {
     let route = |(path, page): &(&'static str, Page)| NestedRoute::new(Pattern(path), *page).ssr_mode(SsrMode::Async);
     // The server builds and clones the routes for each request, so it leaves out those that can't match.
     let requested = (cfg!(feature = "ssr") && !RouteList::is_generating()).then(|| use_location().pathname.get_untracked());
-    let may_match = |pattern| requested.as_deref().is_none_or(|path| Pattern(pattern).test(menagerie_routes::split_base(path).1).is_some());
+    let parent = requested.as_deref().map(|path| Pattern(parent).test(menagerie_routes::split_base(path).1));
+    let may_match = |pattern| {
+        parent.as_ref().is_none_or(|matched| matched.as_ref().is_some_and(|matched| Pattern(pattern).test(matched.remaining()).is_some()))
+    };
     StaticVec::from(table.iter().filter(|(pattern, _)| may_match(pattern)).map(route).collect::<Vec<_>>())
 }

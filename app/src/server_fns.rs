@@ -72,6 +72,18 @@ pub(crate) use self::resource::{PageResource, page_resource};
 #[derive(Clone)]
 pub struct BackendHandle(pub Option<std::sync::Arc<dyn Backend>>);
 
+/// Reads an ensemble for its frame. Unless `sets_status`, a failure leaves the HTTP status to the page inside.
+pub(crate) async fn get_framed_ensemble(name: EnsembleName, sets_status: bool) -> Result<EnsemblePage, AppError> {
+    if sets_status {
+        return get_ensemble(name).await;
+    }
+    #[cfg(feature = "ssr")]
+    if let Some(BackendHandle(Some(backend))) = leptos::context::use_context::<BackendHandle>() {
+        return backend.get_ensemble(name).await;
+    }
+    get_ensemble(name).await
+}
+
 reads! {
     /// Lists one page of accounts.
     "list_people" => fn list_users(query: UsersQuery) -> Result<UsersPage, AppError>;

@@ -18,10 +18,10 @@ pub enum PageKind {
 /// Returns the kind of page at a path, given without the base path.
 pub fn page_kind(path: &str) -> PageKind {
     match path.trim_matches('/').split('/').collect::<Vec<_>>()[..] {
-        ["" | "operations" | "audit" | "access"] => PageKind::List,
+        ["" | "operations" | "audit" | "access"] | ["ensembles", _, _, _, "operations" | "audit"] => PageKind::List,
         ["ensembles", _, _, _] => PageKind::Ensemble,
         ["ensembles", _, _, _, "znodes"] => PageKind::Znodes,
-        ["ensembles", _, _, _, "manifest" | "clients" | "backups" | "timeline" | "logs" | "status-links"]
+        ["ensembles", _, _, _, "manifest" | "clients" | "backups" | "timeline" | "logs" | "alerts" | "status-links"]
         | ["ensembles", _, _, _, "znodes", "find" | "compare" | "usage"] => PageKind::Other,
         ["ensembles", ..] => PageKind::Plan,
         ["operations", _] => PageKind::Operation,

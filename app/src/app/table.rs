@@ -9,38 +9,47 @@ use crate::pages::Page;
 /// Pages that need no sign-in and have no layout.
 pub const PUBLIC: &[(&str, Page)] = &[("/login", Page::Login), ("/status", Page::Status)];
 
-/// Returns the pages inside the layout, including one for each action without parameters. The first match wins.
-pub fn with_layout() -> Vec<(&'static str, Page)> {
-    static ACTION_PATHS: LazyLock<Vec<String>> = LazyLock::new(|| {
-        SimpleAction::all().map(|action| format!("/ensembles/:cluster/:namespace/:name/{}", action.kind().descriptor().segment)).collect()
-    });
+/// The path of an ensemble. Those of the pages in its frame are relative to it.
+pub const ENSEMBLE: &str = "/ensembles/:cluster/:namespace/:name";
+
+/// Returns the pages inside the frame, including one for each action without parameters. The first match wins.
+pub fn in_frame() -> Vec<(&'static str, Page)> {
+    static ACTION_PATHS: LazyLock<Vec<String>> =
+        LazyLock::new(|| SimpleAction::all().map(|action| format!("/{}", action.kind().descriptor().segment)).collect());
     let actions = ACTION_PATHS.iter().map(|path| (path.as_str(), Page::SimpleActionPlan));
-    WITH_LAYOUT.iter().copied().chain(actions).collect()
+    IN_FRAME.iter().copied().chain(actions).collect()
 }
 
-const WITH_LAYOUT: &[(&str, Page)] = &[
+const IN_FRAME: &[(&str, Page)] = &[
+    ("", Page::Ensemble),
+    ("/restart", Page::Restart),
+    ("/scale", Page::Scale),
+    ("/delete", Page::Delete),
+    ("/replace", Page::Replace),
+    ("/upgrade", Page::Upgrade),
+    ("/configure", Page::Configure),
+    ("/pod-template", Page::PodTemplate),
+    ("/package", Page::PackageUpdate),
+    ("/manifest", Page::Manifest),
+    ("/clients", Page::Clients),
+    ("/logs", Page::Logs),
+    ("/timeline", Page::Timeline),
+    ("/backups", Page::Backups),
+    ("/status-links", Page::StatusLinks),
+    ("/znodes", Page::Znodes),
+    ("/znodes/compare", Page::ZnodeCompare),
+    ("/znodes/import", Page::ZnodeImport),
+    ("/znodes/find", Page::ZnodeSearch),
+    ("/znodes/usage", Page::ZnodeUsage),
+    ("/znodes/:deed", Page::ZnodeChange),
+    ("/alerts", Page::EnsembleAlerts),
+    ("/operations", Page::EnsembleOperations),
+    ("/audit", Page::EnsembleAudit),
+];
+
+/// The other pages inside the layout.
+pub const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/", Page::Fleet),
-    ("/ensembles/:cluster/:namespace/:name", Page::Ensemble),
-    ("/ensembles/:cluster/:namespace/:name/restart", Page::Restart),
-    ("/ensembles/:cluster/:namespace/:name/scale", Page::Scale),
-    ("/ensembles/:cluster/:namespace/:name/delete", Page::Delete),
-    ("/ensembles/:cluster/:namespace/:name/replace", Page::Replace),
-    ("/ensembles/:cluster/:namespace/:name/upgrade", Page::Upgrade),
-    ("/ensembles/:cluster/:namespace/:name/configure", Page::Configure),
-    ("/ensembles/:cluster/:namespace/:name/pod-template", Page::PodTemplate),
-    ("/ensembles/:cluster/:namespace/:name/package", Page::PackageUpdate),
-    ("/ensembles/:cluster/:namespace/:name/manifest", Page::Manifest),
-    ("/ensembles/:cluster/:namespace/:name/clients", Page::Clients),
-    ("/ensembles/:cluster/:namespace/:name/logs", Page::Logs),
-    ("/ensembles/:cluster/:namespace/:name/timeline", Page::Timeline),
-    ("/ensembles/:cluster/:namespace/:name/backups", Page::Backups),
-    ("/ensembles/:cluster/:namespace/:name/status-links", Page::StatusLinks),
-    ("/ensembles/:cluster/:namespace/:name/znodes", Page::Znodes),
-    ("/ensembles/:cluster/:namespace/:name/znodes/compare", Page::ZnodeCompare),
-    ("/ensembles/:cluster/:namespace/:name/znodes/import", Page::ZnodeImport),
-    ("/ensembles/:cluster/:namespace/:name/znodes/find", Page::ZnodeSearch),
-    ("/ensembles/:cluster/:namespace/:name/znodes/usage", Page::ZnodeUsage),
-    ("/ensembles/:cluster/:namespace/:name/znodes/:deed", Page::ZnodeChange),
     ("/bulk", Page::Bulk),
     ("/create", Page::Create),
     ("/access", Page::Access),

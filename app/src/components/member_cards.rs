@@ -4,7 +4,7 @@ use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::latency;
 use menagerie_model::{Member, MemberState, Timestamp, VoterState};
 
-use super::MemberCell;
+use super::{MemberCell, MemberName};
 use crate::{
     i18n::messages,
     ui::{Dash, Number, TimeOfDay},
@@ -51,8 +51,8 @@ fn MemberCard(member: Member, now: Timestamp) -> impl IntoView {
             <header>
                 <MemberCell cell=member.voter_state votes=member.votes()/>
                 {role_label(&member)}
-                <span class="id"><span class="vh">{text.myid} " "</span>{member.myid.to_string()}</span>
             </header>
+            <MemberName myid=member.myid/>
             <span class="name cut" title=member.pod.clone()>{member.pod.clone()}</span>
             <dl>
                 {details}

@@ -137,6 +137,9 @@ fn page_name(page: &str) -> &'static str {
     let text = &messages().shell;
     match page {
         "znodes" => text.znodes,
+        "alerts" => messages().alerts.title,
+        "operations" => text.operations,
+        "audit" => text.audit,
         "clients" => messages().clients.title,
         "logs" => messages().logs.title,
         "timeline" => messages().timeline.title,

@@ -16,20 +16,43 @@ use crate::{
     components::PageTitle,
     i18n::messages,
     server_fns,
-    state::{subscribe_layout, use_query},
+    state::{subscribe_layout, use_frame, use_query},
     ui::{Empty, IconName, Loaded, Note, Shape},
 };
 
 #[component]
 pub fn Audit() -> impl IntoView {
+    view! {
+        <header class="row"><h1>{messages().audit.title}</h1></header>
+        <AuditLog/>
+    }
+}
+
+#[component]
+pub fn EnsembleAudit() -> impl IntoView {
+    view! {
+        <h2 class="page-title">{messages().audit.title}</h2>
+        <AuditLog/>
+    }
+}
+
+/// Links to this list, without leaving an ensemble's frame.
+fn list_url(query: &AuditQuery) -> routes::Href {
+    let name = use_frame().and_then(|frame| frame.name.try_get_untracked());
+    name.map_or_else(|| routes::audit(query), |name| routes::ensemble_audit(&name, query))
+}
+
+#[component]
+fn AuditLog() -> impl IntoView {
     let text = &messages().audit;
     let query = use_query::<AuditQuery>();
-    let page = server_fns::page_resource(move || query.get(), server_fns::list_audit);
+    let frame = use_frame();
+    let scoped = move || frame.map_or_else(|| query.get(), |frame| AuditQuery { ensemble: frame.filter(), ..query.get() });
+    let page = server_fns::page_resource(scoped, server_fns::list_audit);
     subscribe_layout();
     view! {
         <PageTitle text=text.title/>
         <div class="view audit-page">
-            <header class="row"><h1>{text.title}</h1></header>
             <Loaded resource=page now=|page: &AuditPage| Some(page.now) view=move |page| view! { <Body page query=query.get_untracked()/> }/>
         </div>
     }
@@ -82,10 +105,10 @@ fn Table(page: AuditPage, query: AuditQuery) -> impl IntoView {
     let matched = page.matched;
     let now = page.now;
     let older = page.next_before.map(|before| AuditQuery { before: before.to_string(), open: String::new(), ..query.clone() });
-    let older = older.map(|older| view! { <a href=routes::audit(&older).to_string() rel="next">{text.older}</a> });
+    let older = older.map(|older| view! { <a href=list_url(&older).to_string() rel="next">{text.older}</a> });
     let newest = (!query.before.is_empty()).then(|| {
         let first = AuditQuery { before: String::new(), open: String::new(), ..query.clone() };
-        view! { <a href=routes::audit(&first).to_string()>{text.newest}</a> }
+        view! { <a href=list_url(&first).to_string()>{text.newest}</a> }
     });
     let rows = page.events.into_iter().map(|event| view! { <Row event query=query.clone() now/> }).collect_view();
     view! {
@@ -130,10 +153,12 @@ fn Toolbar(query: AuditQuery, can_check: bool, now: Timestamp) -> impl IntoView 
     let links = [(filter_text.today, 0, 0), (filter_text.yesterday, 1, 1), (filter_text.week, 6, 0)].map(|(label, first, last)| {
         let days = AuditQuery { since: utc_date(now, first), until: utc_date(now, last), ..query.clone() };
         let is_selected = days == query;
-        view! { <a class="chip" href=routes::audit(&days).to_string() aria-current=is_selected.then_some("true")>{label}</a> }
+        view! { <a class="chip" href=list_url(&days).to_string() aria-current=is_selected.then_some("true")>{label}</a> }
     });
     let check = AuditQuery { check: VERIFY_CHAIN.into(), ..query.clone() };
-    let check = can_check.then(|| view! { <a class="btn plain s" href=routes::audit(&check).to_string()>{text.verify}</a> });
+    let check = can_check.then(|| view! { <a class="btn plain s" href=list_url(&check).to_string()>{text.verify}</a> });
+    let ensemble = use_frame().map_or_else(|| query.ensemble.clone(), |frame| untrack(|| frame.filter()));
+    let query = AuditQuery { ensemble, ..query };
     let export_link = |kind, label| view! { <a class="btn plain s" rel="external" download="" href=routes::audit_export(&query, kind).to_string()>{label}</a> };
     view! {
         <div class="filters">

@@ -1,37 +1,39 @@
-//! The ensemble page: the verdict first, then its evidence. It updates live.
+//! An ensemble's overview: the verdict first, then its evidence. It updates live.
 
 mod about;
 mod chain;
+mod connect;
 mod findings;
+mod frame;
 mod header;
+mod member_menu;
 mod members;
 mod spare_volumes;
+mod tabs;
 mod verdict;
 
 use leptos::{either::Either, prelude::*, task::spawn_local};
-use menagerie_i18n::number::thousands;
 use menagerie_model::{
-    EnsembleName, EnsemblePage, Health, Member, Timestamp,
-    audit::AuditQuery,
+    EnsembleName, EnsemblePage, EnsembleStatus, Member, Timestamp,
     ensemble::{
         log_page::{LogPage, LogQuery},
         status::KubeEvent,
-        timeline::TimelineQuery,
     },
-    live::LiveUpdate,
     operation::{OperationRow, page::OperationQuery},
     package::ActionRow,
-    znode::ZnodeQuery,
 };
 use menagerie_routes as routes;
 
-use self::{about::About, chain::OwnerChain, findings::Findings, header::Header, members::Members, spare_volumes::SpareVolumes, verdict::Verdict};
+use self::{
+    about::About, chain::OwnerChain, connect::Connect, findings::Findings, members::Members, spare_volumes::SpareVolumes, verdict::Verdict,
+};
+pub use self::{connect::ConnectToCreated, frame::EnsembleFrame};
 use crate::{
-    components::{Forbidden, LogLine, OperationBadge, PageTitle},
+    components::{Forbidden, LogLine, OperationBadge, OverviewCharts, PageTitle},
     i18n::messages,
     server_fns,
-    state::{Announcer, remember, subscribe, use_announcer, use_ensemble_name, use_live},
-    ui::{Ago, Icon, IconName, Loaded, Mark, Note, Panel, Shape, reactive},
+    state::{Frame, use_ensemble_name, use_frame},
+    ui::{Ago, Icon, IconName, Loaded, Mark, Panel, Shape, reactive},
 };
 
 /// The state that this page's components show: the latest update, marked as unknown while the stream is lost.
@@ -40,52 +42,31 @@ type PageState = Signal<EnsemblePage>;
 #[component]
 pub fn Ensemble() -> impl IntoView {
     let name = use_ensemble_name();
-    let page = server_fns::page_resource(move || name.get(), server_fns::get_ensemble);
+    // The frame sets the clock, because its data may be old by now.
+    let body = use_frame()
+        .map(|frame| view! { <Loaded resource=frame.page now=|_: &EnsemblePage| None view=move |page| view! { <Body frame page/> }/> });
     view! {
         <PageTitle text=move || name.with(|n| format!("{}/{}", n.namespace, n.name))/>
-        <Loaded resource=page now=|page: &EnsemblePage| Some(page.now) view=|page| view! { <Body page/> }/>
+        {body}
     }
 }
 
 #[component]
-fn Body(page: EnsemblePage) -> impl IntoView {
-    let live = use_live();
-    let announcer = use_announcer();
-    let stream = routes::ensemble_events(&page.status.name);
+fn Body(frame: Frame, page: EnsemblePage) -> impl IntoView {
     let name = page.status.name.clone();
-    Effect::new(move |_| remember(&name));
-    let latest = RwSignal::new(page);
-    let is_gone = RwSignal::new(false);
-    subscribe(stream, move |update: LiveUpdate<EnsemblePage>| match update {
-        LiveUpdate::Page(page) => {
-            announce(&latest.read_untracked(), &page, announcer);
-            is_gone.set(false);
-            latest.set(*page);
-        }
-        LiveUpdate::Gone => is_gone.set(true),
-        _ => {}
-    });
-    let state = Memo::new(move |_| live.lost_since().map_or_else(|| latest.get(), |since| latest.get().unknown_since(since)));
-    let state = Signal::from(state);
-    let name = latest.with_untracked(|page| page.status.name.to_string());
-    let operations = routes::operations(&OperationQuery { ensemble: name, ..OperationQuery::default() }).to_string();
-    let cluster = latest.with_untracked(|page| page.status.name.cluster.clone());
-    let forbidden = Memo::new(move |_| latest.with(|page| page.forbidden.clone()));
+    let cluster = name.cluster.clone();
+    let state = frame.follow(page);
+    let forbidden = Memo::new(move |_| state.with(|page| page.forbidden.clone()));
     view! {
-        <div class="view ensemble-page" class:over=move || is_gone.get()>
-            {move || {
-                let operations = operations.clone();
-                let action = ViewFn::from(move || view! { <a class="btn s" href=operations.clone()>{messages().ensemble.operations}</a> });
-                is_gone.get().then(|| view! { <Note shape=Shape::Unknown title=messages().shell.gone detail="" action/> })
-            }}
-            {move || view! { <Forbidden cluster=cluster.clone() missing=forbidden.get()/> }}
-            <Header state/>
+        <div class="view ensemble-page" class:over=move || frame.is_gone.try_get().unwrap_or_default()>
+            {reactive(move || view! { <Forbidden cluster=cluster.clone() missing=forbidden.get()/> })}
             <Verdict state/>
-            <Tabs state/>
             <Findings state/>
             <CrashLog state/>
             <Members state/>
             <SpareVolumes state/>
+            <OverviewCharts name/>
+            <Connect state/>
             <div class="two">
                 <div class="stack gap">
                     <Events state/>
@@ -101,51 +82,25 @@ fn Body(page: EnsemblePage) -> impl IntoView {
     }
 }
 
-fn announce(before: &EnsemblePage, after: &EnsemblePage, announcer: Announcer) {
-    let text = messages();
-    let status = &after.status;
-    if (before.status.health, before.status.maintenance) == (status.health, status.maintenance) {
-        return;
-    }
-    let name = format!("{}/{}", status.name.namespace, status.name.name);
-    match status.health {
-        Health::NoQuorum if status.maintenance.is_none() => announcer.alert((text.health.announce_lost)(&name)),
-        _ => announcer.announce((text.health.announce)(&name, &(text.verdict)(status, after.now).headline)),
-    }
-}
-
-/// Tabs that link to this page's sections and to the ensemble's other pages.
-#[component]
-fn Tabs(state: PageState) -> impl IntoView {
-    let text = &messages().ensemble;
-    let name = state.with_untracked(|page| page.status.name.clone());
-    let znodes = routes::znodes(&name, &ZnodeQuery::default()).to_string();
-    let clients = routes::clients(&name).to_string();
-    let logs = routes::logs(&name, &LogQuery::default()).to_string();
-    let audit = routes::audit(&AuditQuery { ensemble: name.to_string(), ..AuditQuery::default() }).to_string();
-    let members = reactive(move || state.with(|page| page.status.members.len().to_string()));
-    let events = reactive(move || state.with(|page| page.status.events.len().to_string()));
-    let alerts = reactive(move || state.with(|page| (page.alerts > 0).then(|| page.alerts.to_string())));
-    let count = move || reactive(move || state.with(|page| page.status.znodes.map(thousands)));
-    view! {
-        <nav class="tabs" aria-label=text.sections>
-            <a href="#main" rel="external" aria-current="page">{text.overview}</a>
-            <a href="#members" rel="external">{text.members} " " <span class="count">{members}</span></a>
-            <a href="#events" rel="external">{text.events} " " <span class="count">{events}</span></a>
-            {reactive(move || state.with(|page| page.can_read_znodes).then(|| view! { <a href=znodes.clone()>{messages().shell.znodes} " " <span class="count">{count()}</span></a> }))}
-            {reactive(move || state.with(|page| page.can_read_znodes).then(|| view! { <a href=clients.clone()>{messages().clients.title}</a> }))}
-            <a href=routes::timeline(&name, &TimelineQuery::default()).to_string()>{messages().timeline.title}</a>
-            <a href=routes::alerts(&name.to_string()).to_string()>{messages().alerts.title} " " <span class="count">{alerts}</span></a>
-            {reactive(move || state.with(|page| page.can_read_logs).then(|| view! { <a href=logs.clone()>{messages().logs.title}</a> }))}
-            <a href=routes::backups(&name).to_string()>{messages().backups.title}</a>
-            <a href="#operations" rel="external">{text.operations}</a>
-            {reactive(move || state.with(|page| page.can_read_audit).then(|| view! { <a href=audit.clone()>{messages().shell.audit}</a> }))}
-        </nav>
-    }
-}
-
 /// Events beyond this number are collapsed.
 const MAX_VISIBLE_EVENTS: usize = 8;
+
+/// How long probes may still fail after the members have begun to serve.
+const PROBE_DELAY_MS: i64 = 30_000;
+
+/// Splits the events into visible and collapsed ones. Probes fail during every start, so those are collapsed once all members serve.
+fn split_events(status: &EnsembleStatus) -> (Vec<&KubeEvent>, Vec<&KubeEvent>) {
+    let has_started = status.members.iter().all(|member| member.state.is_serving());
+    let mut visible = 0;
+    status.events.iter().partition(|event| {
+        let is_probe = event.reason == "Unhealthy" && !event.message.starts_with("Liveness");
+        if has_started && is_probe && event.at <= status.since.plus_ms(PROBE_DELAY_MS) {
+            return false;
+        }
+        visible += 1;
+        visible <= MAX_VISIBLE_EVENTS
+    })
+}
 
 /// Recent Kubernetes events about the ensemble's objects, with their original messages.
 #[component]
@@ -154,12 +109,12 @@ fn Events(state: PageState) -> impl IntoView {
     let rows = reactive(move || {
         state.with(|page| match page.status.events.as_slice() {
             [] => Either::Left(view! { <li><Icon name=IconName::Info/><p class="soft">{text.no_events}</p></li> }),
-            events => Either::Right(events.iter().take(MAX_VISIBLE_EVENTS).map(|event| event_row(event, page.now)).collect::<Vec<_>>()),
+            _ => Either::Right(split_events(&page.status).0.into_iter().map(|event| event_row(event, page.now)).collect::<Vec<_>>()),
         })
     });
     let older = reactive(move || {
         state.with(|page| {
-            let rows: Vec<_> = page.status.events.iter().skip(MAX_VISIBLE_EVENTS).map(|event| event_row(event, page.now)).collect();
+            let rows: Vec<_> = split_events(&page.status).1.into_iter().map(|event| event_row(event, page.now)).collect();
             let title = (text.more)(rows.len() as u64);
             (!rows.is_empty()).then(|| view! { <details><summary class="more"><Icon name=IconName::Right/>{title}</summary><ol class="line">{rows}</ol></details> })
         })
@@ -195,8 +150,7 @@ fn event_row(event: &KubeEvent, now: Timestamp) -> impl IntoView + use<> {
 #[component]
 fn Operations(state: PageState) -> impl IntoView {
     let text = &messages().ensemble;
-    let name = state.with_untracked(|page| page.status.name.to_string());
-    let list_url = routes::operations(&OperationQuery { ensemble: name, ..OperationQuery::default() }).to_string();
+    let list_url = state.with_untracked(|page| routes::ensemble_operations(&page.status.name, &OperationQuery::default()).to_string());
     let rows = reactive(move || {
         state.with(|page| match page.operations.as_slice() {
             [] => Either::Left(view! { <li><Icon name=IconName::Info/><p class="soft">{text.no_operations}</p></li> }),
@@ -216,9 +170,7 @@ fn operation_row(row: &OperationRow, now: Timestamp) -> impl IntoView + use<> {
         <li>
             <Icon name=IconName::Ops/>
             <p>
-                <a href=routes::operation(&row.id).to_string()>{(messages().operation.action)(row)}</a>
-                " "
-                <span class="soft">{row.requested_by.clone()}</span>
+                <a href=routes::operation(&row.id).to_string()>{(messages().operation.summary)(row)}</a>
                 " "
                 <OperationBadge state=row.state/>
             </p>

@@ -10,7 +10,7 @@ use super::{Status, fleet::Fleet};
 use crate::{
     i18n::load_page_catalogue,
     on_demand::on_demand,
-    state::focus_lazy_page,
+    state::{Busy, focus_lazy_page},
     ui::{NotLoaded, erased},
 };
 
@@ -51,9 +51,9 @@ macro_rules! lazy_pages {
 lazy_pages! {
     login { login::Login }
     usage { teams::TeamHome teams::Teams }
-    ensemble { clients::Clients ensemble::Ensemble manifest::Manifest operation::Operation operations::Operations znode_change::ZnodeChange znode_compare::ZnodeCompare znode_import::ZnodeImport znode_search::ZnodeSearch znodes::Znodes }
+    ensemble { clients::Clients ensemble::Ensemble ensemble::EnsembleFrame manifest::Manifest operation::Operation operations::EnsembleOperations operations::Operations znode_change::ZnodeChange znode_compare::ZnodeCompare znode_import::ZnodeImport znode_search::ZnodeSearch znodes::Znodes }
     data { backups::Backups logs::Logs timeline::Timeline znode_usage::ZnodeUsage }
-    alerts { alert_rules::AlertRules alerts::Alerts receivers::Receivers status_links::StatusLinks what_if::WhatIf }
+    alerts { alert_rules::AlertRules alerts::Alerts alerts::EnsembleAlerts receivers::Receivers status_links::StatusLinks what_if::WhatIf }
     change {
         configure::Configure create::Create delete::Delete package_update::PackageUpdate pod_template::PodTemplate replace::Replace
         bulk::Bulk request::Request requests::Requests restart::Restart scale::Scale simple_action::SimpleActionPlan upgrade::Upgrade
@@ -63,13 +63,14 @@ lazy_pages! {
         new_operator::NewOperator object::Object objects::Objects operator::Operator package::Package packages::Packages publish::Publish
     }
     admin {
-        access::Access audit::Audit clusters::Clusters oidc::Oidc own_roles::OwnRoles credentials::Credentials findings::Findings search::Search sessions::Sessions tokens::Tokens views::Views why::Why
+        access::Access audit::Audit audit::EnsembleAudit clusters::Clusters oidc::Oidc own_roles::OwnRoles credentials::Credentials findings::Findings search::Search sessions::Sessions tokens::Tokens views::Views why::Why
     }
 }
 
 impl Page {
     /// Loads the page's code and messages.
     async fn load(self) -> Option<RenderFn> {
+        let _busy = Busy::begin();
         let (code, has_messages) = join(self.load_code(), async { self == Self::Fleet || load_page_catalogue().await }).await;
         code.ok().filter(|_| has_messages)
     }

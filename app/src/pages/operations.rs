@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use leptos::{either::Either, prelude::*};
+use leptos::{either::Either, prelude::*, task::spawn_local};
 use menagerie_model::{
     Timestamp,
     live::LiveUpdate,
@@ -17,7 +17,7 @@ use crate::{
     components::{OperationBadge, PageTitle},
     i18n::messages,
     server_fns,
-    state::{subscribe, use_query},
+    state::{Frame, subscribe, use_frame, use_query},
     ui::{Ago, Elapsed, Empty, IconName, Loaded, Pager},
 };
 
@@ -55,12 +55,54 @@ impl PageState {
 #[component]
 pub fn Operations() -> impl IntoView {
     let text = &messages().operation;
+    view! {
+        <header class="row"><h1>{text.title}</h1><span class="dim">{text.note}</span></header>
+        <OperationList/>
+    }
+}
+
+#[component]
+pub fn EnsembleOperations() -> impl IntoView {
+    view! {
+        <h2 class="page-title">{messages().operation.title}</h2>
+        <OperationList/>
+    }
+}
+
+/// Links to this list, without leaving an ensemble's frame.
+fn list_url(query: &OperationQuery) -> String {
+    let name = use_frame().and_then(|frame| frame.name.try_get_untracked());
+    name.map_or_else(|| routes::operations(query), |name| routes::ensemble_operations(&name, query)).to_string()
+}
+
+/// Reads the list again whenever the frame's stream reports a change of the ensemble's operations.
+fn follow_frame(frame: Frame, query: OperationQuery, state: PageState) {
+    let recent = Memo::new(move |_| frame.latest.with(|page| page.as_ref().map(|page| page.operations.clone())));
+    Effect::new(move |_| {
+        let Some(seen) = recent.get() else { return };
+        let page = server_fns::list_operations(OperationQuery { ensemble: untrack(|| frame.filter()), ..query.clone() });
+        let state = state.clone();
+        spawn_local(async move {
+            // The list may be gone by now, or a newer read under way.
+            if let Ok(page) = page.await
+                && recent.try_get_untracked().flatten() == Some(seen)
+            {
+                state.apply(LiveUpdate::Page(Box::new(page)));
+            }
+        });
+    });
+}
+
+#[component]
+fn OperationList() -> impl IntoView {
+    let text = &messages().operation;
     let query = use_query::<OperationQuery>();
-    let page = server_fns::page_resource(move || query.get(), server_fns::list_operations);
+    let frame = use_frame();
+    let scoped = move || frame.map_or_else(|| query.get(), |frame| OperationQuery { ensemble: frame.filter(), ..query.get() });
+    let page = server_fns::page_resource(scoped, server_fns::list_operations);
     let refetch = Callback::new(move |()| page.refetch());
     view! {
         <PageTitle text=text.title/>
-        <header class="row"><h1>{text.title}</h1><span class="dim">{text.note}</span></header>
         <Loaded resource=page now=|page: &OperationsPage| Some(page.now) view=move |page| view! { <Body page query=query.get_untracked() refetch/> }/>
     }
 }
@@ -70,7 +112,10 @@ fn Body(page: OperationsPage, query: OperationQuery, refetch: Callback<()>) -> i
     let text = &messages().operation;
     let state = PageState::new(&page);
     let subscriber = state.clone();
-    subscribe(routes::operations_events(&query), move |event| subscriber.apply(event));
+    match use_frame() {
+        Some(frame) => follow_frame(frame, query.clone(), subscriber),
+        None => subscribe(routes::operations_events(&query), move |event| subscriber.apply(event)),
+    }
     let table = if page.rows.is_empty() {
         let is_filtered = query != OperationQuery::default();
         let (title, detail) = if is_filtered { (text.no_match, text.no_match_detail) } else { (text.empty, text.empty_detail) };
@@ -91,7 +136,7 @@ fn Body(page: OperationsPage, query: OperationQuery, refetch: Callback<()>) -> i
 fn StateFilter(query: OperationQuery) -> impl IntoView {
     let text = &messages().operation;
     let chip = |label: &'static str, state: &str| {
-        let href = routes::operations(&OperationQuery { state: state.into(), page: String::new(), ..query.clone() }).to_string();
+        let href = list_url(&OperationQuery { state: state.into(), page: String::new(), ..query.clone() });
         view! { <a class="chip" href=href aria-current=(query.state == state).then_some("true")>{label}</a> }
     };
     let states = OperationState::ALL.map(|state| chip((text.state)(state), state.key()));
@@ -112,7 +157,7 @@ fn Table(page: OperationsPage, state: PageState, query: OperationQuery, refetch:
     let rows = page.rows.len() as u32;
     let now = page.now;
     let offset = page.page.saturating_sub(1) * PAGE_SIZE;
-    let page_url = |page: u32| routes::operations(&OperationQuery { page: page.to_string(), ..query.clone() }).to_string();
+    let page_url = |page: u32| list_url(&OperationQuery { page: page.to_string(), ..query.clone() });
     let previous = (page.page > 1).then(|| page_url(page.page - 1));
     let next = (offset + rows < page.matched).then(|| page_url(page.page + 1));
     let lines = state.rows.iter().map(|row| view! { <Row row=*row now/> }).collect_view();
@@ -132,7 +177,7 @@ fn Table(page: OperationsPage, state: PageState, query: OperationQuery, refetch:
 /// A link that refreshes the list, with the number of operations added or removed since it loaded.
 #[component]
 fn RefreshLink(state: PageState, query: OperationQuery, refetch: Callback<()>) -> impl IntoView {
-    let href = routes::operations(&query).to_string();
+    let href = list_url(&query);
     let refresh = move |ev: leptos::ev::MouseEvent| {
         ev.prevent_default();
         refetch.run(());

@@ -69,6 +69,11 @@ impl Live {
         self.is_page_live.try_get().unwrap_or_default()
     }
 
+    /// Sets that for a stream that outlasts its pages.
+    pub fn set_page_live(self, is_live: bool) {
+        self.is_page_live.set(is_live);
+    }
+
     /// Returns the time of the last event if the stream is lost.
     pub fn lost_since(self) -> Option<Timestamp> {
         match self.connection() {
@@ -92,8 +97,16 @@ pub fn subscribe<P: DeserializeOwned + 'static>(url: Href, on_update: impl Fn(Li
     open(url, true, on_update);
 }
 
-/// Subscribes to layout updates only, for pages such as forms and logs whose content isn't streamed.
+/// Subscribes to layout updates only, for pages such as forms and logs whose content isn't streamed. Does nothing inside an ensemble's
+/// frame, whose stream carries them.
 pub fn subscribe_layout() {
+    if super::use_frame().is_none() {
+        subscribe_viewer();
+    }
+}
+
+/// Opens the stream of layout updates.
+pub fn subscribe_viewer() {
     open(routes::server_events(), false, |_: LiveUpdate<()>| {});
 }
 

@@ -3,10 +3,11 @@
 use leptos::prelude::*;
 use leptos_router::components::Form;
 use menagerie_model::audit::{AuditAction, AuditQuery, AuditResult};
-use menagerie_routes as routes;
 
+use super::list_url;
 use crate::{
     i18n::messages,
+    state::use_frame,
     ui::{Icon, IconName},
 };
 
@@ -15,15 +16,16 @@ pub fn Filters(query: AuditQuery) -> impl IntoView {
     let text = &messages().audit.filter;
     let actions = AuditAction::ALL.map(|action| (action.key(), (messages().audit.action)(action)));
     let results = AuditResult::ALL.map(|result| (result.key(), (messages().audit.result)(result)));
-    let clear_url = routes::audit(&AuditQuery::default()).to_string();
+    let is_framed = use_frame().is_some();
+    let clear_url = list_url(&AuditQuery::default()).to_string();
     view! {
-        <Form method="GET" action=routes::audit(&AuditQuery::default()).to_string() attr:class="filters" attr:role="search">
+        <Form method="GET" action=list_url(&AuditQuery::default()).to_string() attr:class="filters" attr:role="search">
             <label class="find">
                 <Icon name=IconName::Search/>
                 <span class="vh">{text.user}</span>
                 <input class="in" type="search" name="actor" placeholder=text.user value=query.actor/>
             </label>
-            <label><span class="vh">{text.ensemble}</span><input class="in s" name="ensemble" placeholder=text.ensemble value=query.ensemble/></label>
+            <label hidden=is_framed><span class="vh">{text.ensemble}</span><input class="in s" name="ensemble" placeholder=text.ensemble value=query.ensemble/></label>
             <FilterSelect name="action" label=text.action selected=query.action options=actions.to_vec()/>
             <FilterSelect name="result" label=text.result selected=query.result options=results.to_vec()/>
             <TimeInput name="since" label=text.since value=to_datetime_local(&query.since, "00:00")/>

@@ -8,6 +8,7 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
+use super::list_url;
 use crate::{
     i18n::messages,
     ui::{Badge, Dash, Shape},
@@ -30,7 +31,7 @@ pub fn Row(event: AuditEvent, query: AuditQuery, now: Timestamp) -> impl IntoVie
     let text = &messages().audit;
     let is_open = query.open == event.number.to_string();
     let toggled = AuditQuery { open: if is_open { String::new() } else { event.number.to_string() }, ..query };
-    let href = format!("{}#event-{}", routes::audit(&toggled), event.number);
+    let href = format!("{}#event-{}", list_url(&toggled), event.number);
     let target = describe_target(&event);
     let tooltip = target.clone();
     let token = event.token.clone().map(|label| view! { <span class="why mono" title=text.token>{label}</span> });
@@ -74,9 +75,9 @@ fn actor_name(name: &str) -> String {
 #[component]
 fn EventDetails(event: AuditEvent) -> impl IntoView {
     let text = &messages().audit;
-    let actor_url = routes::audit(&AuditQuery { actor: event.actor.clone(), ..AuditQuery::default() }).to_string();
+    let actor_url = list_url(&AuditQuery { actor: event.actor.clone(), ..AuditQuery::default() }).to_string();
     let ensemble_url =
-        event.ensemble.as_ref().map(|name| routes::audit(&AuditQuery { ensemble: name.to_string(), ..AuditQuery::default() }).to_string());
+        event.ensemble.as_ref().map(|name| list_url(&AuditQuery { ensemble: name.to_string(), ..AuditQuery::default() }).to_string());
     // A creation has no previous state.
     let before = event.before.clone().filter(|_| event.action != AuditAction::Create);
     let states = [(text.before, before), (text.after, event.after.clone())];

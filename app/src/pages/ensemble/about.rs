@@ -1,4 +1,4 @@
-//! Details that rarely change: the ensemble's owner, its client endpoint, and why it was recognised as ZooKeeper.
+//! Details that rarely change: the ensemble's owner, its last backup, and why it was recognised as ZooKeeper.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -21,8 +21,6 @@ pub fn About(state: PageState) -> impl IntoView {
     let facts = reactive(move || {
         state.with(|page| {
             let status = &page.status;
-            let endpoint =
-                status.client_endpoint.clone().map(|endpoint| view! { <dt>{text.endpoint}</dt><dd class="mono">{endpoint}</dd> });
             let hide = routes::object(&status.name, ObjectAction::Hide).to_string();
             let hide = page.can_hide.then(|| view! { <br/> <a href=hide>{messages().objects.hide_link}</a> });
             let replaced = status.members.iter().filter_map(|member| member.facts.as_ref()?.replaced_at).min();
@@ -41,7 +39,6 @@ pub fn About(state: PageState) -> impl IntoView {
                 <dl class="kv">
                     <dt>{text.managed_by}</dt>
                     <dd>{(text.managed_by_text)(status)}</dd>
-                    {endpoint}
                     <dt>{text.data}</dt>
                     <dd>{(text.data_text)(status.znodes, status.data_size)}</dd>
                     {backups}

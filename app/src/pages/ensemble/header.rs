@@ -1,23 +1,28 @@
-//! The page header: the ensemble's name, tags and actions.
+//! The frame's header: the ensemble's name, health, tags and actions.
 
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
     action::ActionKind,
-    ensemble::{driver::DriverKind, page::ActionAvailability},
+    ensemble::{connect::ConnectQuery, driver::DriverKind, page::ActionAvailability},
 };
 use menagerie_routes as routes;
 
-use super::PageState;
+use super::{PageState, tabs::section};
 use crate::{
-    components::{EnsembleTitle, OperationChip},
+    components::{EnsembleTitle, OperationChip, QuorumBarView},
     i18n::messages,
-    ui::{Icon, IconName, reactive},
+    state::use_path,
+    ui::{Badge, Icon, IconName, Shape, reactive},
 };
 
 #[component]
-pub fn Header(state: PageState) -> impl IntoView {
+pub fn Header(state: PageState, is_gone: RwSignal<bool>) -> impl IntoView {
+    let path = use_path();
     reactive(move || {
+        // Elsewhere a stray key would leave a form, or clash with the keys of the page.
+        let has_shortcuts = path.with(|path| section(path).is_empty());
+        let class = if is_gone.get() { "ehead over" } else { "ehead" };
         state.with(|page| {
             let status = &page.status;
             let name = status.name.clone();
@@ -29,7 +34,7 @@ pub fn Header(state: PageState) -> impl IntoView {
             let (frequent, others): (Vec<_>, Vec<_>) =
                 page.abilities.iter().filter(|ability| ability.is_offered()).partition(|ability| ability.action.descriptor().has_button);
             let links = |abilities: Vec<&ActionAvailability>, class| {
-                abilities.into_iter().map(|ability| action_link(&status.name, ability, class)).collect_view()
+                abilities.into_iter().map(|ability| action_link(&status.name, ability, class, has_shortcuts)).collect_view()
             };
             let menu = (!others.is_empty()).then(|| {
                 view! {
@@ -40,15 +45,19 @@ pub fn Header(state: PageState) -> impl IntoView {
                 }
             });
             view! {
-                <header class="ehead">
+                <header class=class>
                     <div class="row">
                         <h1><EnsembleTitle name=name.clone()/></h1>
+                        <span class="row pulse">
+                            <Badge shape=Shape::for_health(status.health, status.maintenance) label=messages().health.status_label(status.health, status.maintenance)/>
+                            <QuorumBarView bar=status.quorum_bar.clone()/>
+                        </span>
                         <span class="tag">{name.cluster.clone()}</span>
                         <span class="tag">{driver}</span>
                         {status.version.clone().map(|version| view! { <span class="tag mono">{version}</span> })}
                         {running.map(|operation| view! { <OperationChip operation/> })}
                         <span class="row end">
-                            {page.can_read_znodes.then(|| znodes_link(&name))}
+                            <a class="btn" href=routes::connect(&name, &ConnectQuery::default()).to_string()>{messages().connect.title}</a>
                             {links(frequent, "btn")}
                             {menu}
                         </span>
@@ -59,17 +68,8 @@ pub fn Header(state: PageState) -> impl IntoView {
     })
 }
 
-fn znodes_link(name: &EnsembleName) -> impl IntoView + use<> {
-    view! {
-        <a class="btn" data-key="b" href=routes::znodes(name, &Default::default()).to_string()>
-            <Icon name=IconName::Tree/>
-            {messages().shell.znodes}
-        </a>
-    }
-}
-
 /// Renders an action's link. A blocked action still links to its plan, which gives the reason and how to unblock it.
-fn action_link(name: &EnsembleName, ability: &ActionAvailability, class: &'static str) -> impl IntoView + use<> {
+fn action_link(name: &EnsembleName, ability: &ActionAvailability, class: &'static str, has_shortcut: bool) -> impl IntoView + use<> {
     let (icon, key) = match ability.action {
         ActionKind::Restart => (IconName::Restart, Some("r")),
         ActionKind::Upgrade => (IconName::Up, Some("u")),
@@ -83,10 +83,12 @@ fn action_link(name: &EnsembleName, ability: &ActionAvailability, class: &'stati
     };
     let href = routes::action(name, ability.action);
     let blocked = ability.blocked_by.is_some();
+    let reason = ability.blocked_by.as_ref().map(messages().plan.guard);
+    let key = key.filter(|_| has_shortcut);
     // The lock replaces the icon, so that no button moves when a guard starts to block.
     let icon = if blocked { IconName::Lock } else { icon };
     view! {
-        <a class=class class:blocked=blocked data-key=key href=href.to_string() aria-describedby=blocked.then_some("blocked")>
+        <a class=class class:blocked=blocked data-key=key href=href.to_string() title=reason>
             <Icon name=icon/>
             {(messages().plan.action_title)(ability.action)}
         </a>

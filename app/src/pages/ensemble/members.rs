@@ -2,13 +2,13 @@
 
 use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::latency;
-use menagerie_model::{Member, MemberState, Timestamp, VoterState};
+use menagerie_model::{EnsemblePage, Member, MemberState, VoterState};
 
-use super::PageState;
+use super::{PageState, member_menu::member_menu};
 use crate::{
-    components::{MemberCell, ZxidText, shared_digits},
+    components::{MemberCell, MemberName, ZxidText, shared_digits},
     i18n::messages,
-    ui::{Age, Dash, Number, Panel, reactive},
+    ui::{Age, Dash, Number, Panel, TimeOfDay, reactive},
 };
 
 #[component]
@@ -19,7 +19,7 @@ pub fn Members(state: PageState) -> impl IntoView {
         state.with(|page| {
             let zxids: Vec<_> = page.status.members.iter().filter_map(|m| m.srvr.as_ref()).map(|sample| sample.value.zxid).collect();
             let shared = shared_digits(&zxids);
-            page.status.members.iter().map(|member| row(member, shared, page.now)).collect::<Vec<_>>()
+            page.status.members.iter().map(|member| row(page, member, shared)).collect::<Vec<_>>()
         })
     });
     view! {
@@ -42,7 +42,7 @@ fn Columns() -> impl IntoView {
     view! {
         <thead>
             <tr>
-                <th scope="col" class="n"><abbr title=text.myid>"#"</abbr></th>
+                <th scope="col">{text.members}</th>
                 <th scope="col">{columns.role}</th>
                 <th scope="col">{columns.pod}</th>
                 <th scope="col">{columns.zxid}</th>
@@ -59,7 +59,8 @@ fn Columns() -> impl IntoView {
     }
 }
 
-fn row(member: &Member, shared: usize, now: Timestamp) -> impl IntoView + use<> {
+fn row(page: &EnsemblePage, member: &Member, shared: usize) -> impl IntoView + use<> {
+    let now = page.now;
     let text = &messages().ensemble;
     let sample = member.srvr.as_ref();
     // An unreachable member's last response is used only for its age, because its figures are stale.
@@ -71,11 +72,15 @@ fn row(member: &Member, shared: usize, now: Timestamp) -> impl IntoView + use<> 
         _ => None,
     };
     let age = sample.map(|sample| view! { <span title=(text.source_note)(sample.from, sample.at)><Age at=sample.at now/></span> });
+    let is_out = !member.state.is_serving();
+    let since = member.since.filter(|_| is_out).map(|at| view! { <span class="why">{text.since} " " <TimeOfDay at now/></span> });
+    let phase =
+        is_out.then(|| facts.map_or_else(|| text.no_pod.to_owned(), text.phase)).map(|phase| view! { <span class="why">{phase}</span> });
     view! {
         <tr data-s=tone>
-            <td class="n dim">{member.myid.to_string()}</td>
-            <td><Role member=member.clone()/></td>
-            <th scope="row"><span class="mono" title=member.pod.clone()>{member.pod.clone()}</span></th>
+            <th scope="row"><div class="row rolec"><MemberName myid=member.myid/>{member_menu(page, member)}</div></th>
+            <td><Role member=member.clone()/>{since}</td>
+            <td><span class="mono" title=member.pod.clone()>{member.pod.clone()}</span>{phase}</td>
             <td>{srvr.map(|s| view! { <ZxidText zxid=s.zxid shared/> }).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
             <td class="n"><Number value=member.behind.filter(|_| member.state.is_serving()).map(u64::from)/></td>
             <td class="n">{srvr.map(|s| latency(s.latency_avg_ms)).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>

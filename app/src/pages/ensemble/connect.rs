@@ -1,0 +1,136 @@
+//! The Connect panel: addresses, a port-forward command and example programs.
+
+use std::time::Duration;
+
+use leptos::{prelude::*, task::spawn_local};
+use leptos_router::hooks::use_location;
+use menagerie_model::{
+    EnsembleName, EnsemblePage,
+    ensemble::connect::{Authentication, ClientAccess, ConnectQuery, Snippet},
+};
+use menagerie_routes as routes;
+
+use super::PageState;
+use crate::{
+    i18n::messages,
+    server_fns,
+    state::use_query,
+    ui::{CopyButton, Panel, erased, memo, reactive},
+};
+
+/// Lets the new page take the focus first, which scrolls too.
+const SCROLL_DELAY: Duration = Duration::from_millis(50);
+
+#[component]
+pub fn Connect(state: PageState) -> impl IntoView {
+    let name = state.with_untracked(|page| page.status.name.clone());
+    let cluster = name.cluster.clone();
+    let query = use_query::<ConnectQuery>();
+    // Memoised, so that updates of the counters disturb neither a selection nor the focus.
+    let access = memo(move || state.with(|page| page.client_access.clone()));
+    let command = memo(move || state.with(port_forward));
+    let hash = use_location().hash;
+    // The router looks for the anchor before this panel exists.
+    Effect::new(move |_| {
+        if hash.with_untracked(|hash| hash.ends_with("connect")) {
+            set_timeout(scroll_to_panel, SCROLL_DELAY);
+        }
+    });
+    let left = reactive(move || addresses(&access(), command(), &cluster));
+    let right = reactive(move || example(&name, &access(), &query.get()));
+    view! {
+        <Panel id="connect" title=messages().connect.title>
+            <div class="body connect">{left}{right}</div>
+        </Panel>
+    }
+}
+
+fn scroll_to_panel() {
+    if let Some(heading) = document().get_element_by_id("connect") {
+        heading.scroll_into_view();
+    }
+}
+
+/// The panel at the end of a creation. It loads after the page, so without scripts there is a link instead.
+#[component]
+pub fn ConnectToCreated(name: EnsembleName) -> impl IntoView {
+    let href = routes::connect(&name, &ConnectQuery::default()).to_string();
+    let loaded = RwSignal::new(None::<EnsemblePage>);
+    Effect::new(move |_| {
+        let page = server_fns::get_ensemble(name.clone());
+        spawn_local(async move { drop(loaded.try_set(page.await.ok())) });
+    });
+    reactive(move || {
+        loaded.get().map_or_else(
+            || erased(view! { <p><a class="btn primary" href=href.clone()>{messages().connect.title}</a></p> }),
+            |page| erased(view! { <Connect state=Signal::stored(page)/> }),
+        )
+    })
+}
+
+/// Returns the command for a serving member's pod. Given a Service, kubectl may pick one that is down.
+fn port_forward(page: &EnsemblePage) -> Option<String> {
+    let member = page.status.members.iter().find(|member| member.state.is_serving() && member.facts.is_some())?;
+    Some(format!("kubectl -n {} port-forward pod/{} 2181:{}", page.status.name.namespace, member.pod, page.client_access.port))
+}
+
+fn addresses(access: &ClientAccess, command: Option<String>, cluster: &str) -> AnyView {
+    let text = &messages().connect;
+    let recommended = access.connect_string();
+    let hint = if recommended.is_some() { (text.inside)(cluster) } else { text.no_address.to_owned() };
+    let address = copyable(text.connect_string, recommended.map(str::to_owned), hint);
+    let members = access.members.clone().filter(|members| Some(members.as_str()) != recommended);
+    let members = members.map(|members| copyable(text.members, Some(members), text.members_hint.to_owned()));
+    let hint = match (&command, access.requires_tls) {
+        (None, _) => text.no_member,
+        (_, true) => text.forward_tls_hint,
+        (_, false) => text.forward_hint,
+    };
+    let forward = copyable(text.forward, command, hint.to_owned());
+    let tls = if access.requires_tls { Some(text.tls_required.to_owned()) } else { access.optional_tls_port.map(text.tls_optional) };
+    erased(view! { <div class="stack">{tls.map(|tls| view! { <p>{tls}</p> })}{address}{members}{forward}</div> })
+}
+
+fn example(name: &EnsembleName, access: &ClientAccess, query: &ConnectQuery) -> AnyView {
+    let text = &messages().connect;
+    let [first, ..] = Snippet::ALL;
+    let snippet = Snippet::ALL.into_iter().find(|snippet| snippet.name == query.client).unwrap_or(first);
+    let method = Authentication::ALL.into_iter().find(|method| method.key() == query.auth).unwrap_or(access.authentication);
+    let chip = |label: &'static str, is_current: bool, query: ConnectQuery| {
+        let href = routes::connect(name, &query).to_string();
+        erased(view! { <a class="chip" href=href aria-current=is_current.then_some("true")>{label}</a> })
+    };
+    let clients =
+        Snippet::ALL.map(|other| chip(other.name, other.name == snippet.name, ConnectQuery { client: other.name.into(), ..query.clone() }));
+    let methods = Authentication::ALL
+        .map(|other| chip((text.method)(other), other == method, ConnectQuery { auth: other.key().into(), ..query.clone() }));
+    let code = snippet.code(access, method);
+    let hint = match (&code, method) {
+        (None, _) => text.unsupported,
+        (_, Authentication::Anonymous) => text.anonymous_hint,
+        _ => text.password_hint,
+    };
+    let code = copyable(text.example, code, hint.to_owned());
+    erased(view! {
+        <div class="stack tight">
+            <div class="row">
+                <nav class="row" aria-label=text.client>{Vec::from(clients)}</nav>
+                <nav class="row end" aria-label=text.authentication>{Vec::from(methods)}</nav>
+            </div>
+            {code}
+        </div>
+    })
+}
+
+/// Renders a value with its copy button, or only the hint that says why there is none.
+fn copyable(label: &'static str, value: Option<String>, hint: String) -> AnyView {
+    let button = value.clone().map(|text| view! { <CopyButton text/> });
+    let code = value.map(|value| view! { <pre class="code" tabindex="0">{value}</pre> });
+    erased(view! {
+        <div class="field" role="group" aria-label=label>
+            <div class="row"><h3>{label}</h3><span class="end">{button}</span></div>
+            {code}
+            <p class="hint">{hint}</p>
+        </div>
+    })
+}

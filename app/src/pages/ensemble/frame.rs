@@ -1,0 +1,125 @@
+//! The frame around every page of an ensemble: header, health, actions, tabs and the event stream.
+//!
+//! # Invariants
+//!
+//! - A page renders, and sets the HTTP status, whether or not the ensemble can be loaded. History and backups outlive their ensemble.
+
+use leptos::prelude::*;
+use leptos_router::components::Outlet;
+use menagerie_model::{EnsembleName, EnsemblePage, Health, live::LiveUpdate, operation::page::OperationQuery};
+use menagerie_routes as routes;
+use menagerie_routes::PageKind;
+
+use super::{
+    header::Header,
+    tabs::{Tabs, section},
+};
+use crate::{
+    components::EnsembleTitle,
+    i18n::messages,
+    server_fns,
+    state::{Announcer, Frame, remember, subscribe, subscribe_viewer, use_announcer, use_clock, use_ensemble_name, use_live, use_path},
+    ui::{Note, Shape, erased, reactive, suspended},
+};
+
+#[component]
+pub fn EnsembleFrame() -> impl IntoView {
+    let name = use_ensemble_name();
+    let path = use_path();
+    let clock = use_clock();
+    // The overview has no read of its own.
+    let sets_status = path.with_untracked(|path| routes::page_kind(path) == PageKind::Ensemble);
+    let page = server_fns::page_resource(move || name.get(), move |name| server_fns::get_framed_ensemble(name, sets_status));
+    let frame = Frame { name, page, latest: RwSignal::new(None), is_gone: RwSignal::new(false) };
+    provide_context(frame);
+    Effect::new(move |previous: Option<()>| {
+        name.track();
+        if previous.is_some() {
+            frame.latest.set(None);
+            frame.is_gone.set(false);
+        }
+    });
+    let head = suspended(move || async move {
+        match page.await {
+            Ok(page) => {
+                clock.sync(page.now);
+                erased(view! { <Head frame page/> })
+            }
+            Err(_) => erased(name.try_get_untracked().map(|name| view! { <BareHead frame name/> })),
+        }
+    });
+    view! {
+        <div class="ensemble-frame stack">{head}</div>
+        <Outlet/>
+    }
+}
+
+#[component]
+fn Head(frame: Frame, page: EnsemblePage) -> impl IntoView {
+    let announcer = use_announcer();
+    let name = page.status.name.clone();
+    let visited = name.clone();
+    Effect::new(move |_| remember(&visited));
+    let announced = StoredValue::new((page.status.health, page.status.maintenance));
+    subscribe(routes::ensemble_events(&name), move |update: LiveUpdate<EnsemblePage>| match update {
+        LiveUpdate::Page(page) => {
+            let health = (page.status.health, page.status.maintenance);
+            if announced.try_get_value().is_some_and(|announced| announced != health) {
+                announced.set_value(health);
+                announce(&page, announcer);
+            }
+            frame.is_gone.set(false);
+            frame.latest.set(Some(*page));
+        }
+        LiveUpdate::Gone => frame.is_gone.set(true),
+        _ => {}
+    });
+    // These pages show what was read when they opened, so they must not claim to be live.
+    let live = use_live();
+    let path = use_path();
+    Effect::new(move |_| {
+        live.set_page_live(!matches!(section(&path.get()), "clients" | "logs" | "timeline" | "alerts" | "backups" | "audit"))
+    });
+    let state = frame.follow(page);
+    let operations = routes::ensemble_operations(&name, &OperationQuery::default()).to_string();
+    let gone = reactive(move || {
+        let operations = operations.clone();
+        let action = ViewFn::from(move || view! { <a class="btn s" href=operations.clone()>{messages().ensemble.operations}</a> });
+        frame.is_gone.get().then(|| view! { <Note shape=Shape::Unknown title=messages().shell.gone detail="" action/> })
+    });
+    view! {
+        <Header state is_gone=frame.is_gone/>
+        <Tabs name state=Some(state)/>
+        {gone}
+    }
+}
+
+/// The head for an ensemble that is deleted, hidden or not loaded. It shows only what the URL says.
+#[component]
+fn BareHead(frame: Frame, name: EnsembleName) -> impl IntoView {
+    subscribe_viewer();
+    // The ensemble may exist by the time that the user returns to its overview.
+    let path = use_path();
+    let overview = routes::ensemble(&name).to_string();
+    Effect::new(move |previous: Option<()>| {
+        if path.with(|path| path == routes::strip_base(&overview)) && previous.is_some() {
+            frame.page.refetch();
+        }
+    });
+    let title = view! { <EnsembleTitle name=name.clone()/> };
+    let cluster = name.cluster.clone();
+    view! {
+        <header class="ehead row"><h1>{title}</h1><span class="tag">{cluster}</span></header>
+        <Tabs name state=None/>
+    }
+}
+
+fn announce(page: &EnsemblePage, announcer: Announcer) {
+    let text = messages();
+    let status = &page.status;
+    let name = format!("{}/{}", status.name.namespace, status.name.name);
+    match status.health {
+        Health::NoQuorum if status.maintenance.is_none() => announcer.alert((text.health.announce_lost)(&name)),
+        _ => announcer.announce((text.health.announce)(&name, &(text.verdict)(status, page.now).headline)),
+    }
+}

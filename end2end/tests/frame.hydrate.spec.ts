@@ -1,0 +1,61 @@
+// Every page of an ensemble shares one header, one row of tabs and one event stream.
+import { serious } from '../support/accessible.ts';
+import { expect, hydrated, test } from '../support/story.ts';
+
+const orders = '/ensembles/alpha/orders/zk-orders';
+
+test('tabs and plans keep the frame and its one stream', async ({ page }) => {
+  const streams: string[] = [];
+  page.on('request', (request) => request.resourceType() === 'eventsource' && streams.push(new URL(request.url()).pathname));
+  await page.goto(orders);
+  await hydrated(page);
+  const tabs = page.locator('.ensemble-frame .tabs');
+  for (const name of ['Znodes', 'Clients', 'Timeline', 'Logs', 'Alerts', 'Backups', 'Operations', 'Audit']) {
+    await tabs.getByRole('link', { name }).click();
+    await expect(page).toHaveURL(`${orders}/${name.toLowerCase()}`);
+    await expect(page).toHaveTitle(new RegExp(name));
+    await expect(tabs.locator('[aria-current]')).toContainText(name);
+    await expect(page.locator('h1')).toHaveText('orders/zk-orders');
+  }
+  await page.getByRole('link', { name: 'Yesterday' }).click();
+  await expect(page).toHaveURL(/zk-orders\/audit\?since=/);
+  await page.locator('.ehead').getByRole('link', { name: 'Restart' }).click();
+  await expect(page.locator('#guards')).toBeVisible();
+  await expect(page.locator('.ehead .pulse')).toBeVisible();
+  expect(streams).toEqual([`/events${orders}`]);
+});
+
+test('Connect is one click from any tab, and copies the chosen example', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto(`${orders}/operations`);
+  await hydrated(page);
+  await page.locator('.ehead').getByRole('link', { name: 'Connect' }).click();
+  await expect(page.locator('#connect')).toBeInViewport();
+  const panel = page.locator('.connect');
+  await expect(panel).toContainText(/kubectl -n orders port-forward pod\/zk-orders-\d 2181:2181/);
+  await panel.getByRole('link', { name: 'Python' }).click();
+  const example = panel.getByRole('group', { name: 'Example' });
+  await expect(example).toContainText('KazooClient');
+  await example.getByRole('button', { name: 'Copy' }).click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/hosts="[\w-]+\.orders\.svc:2181"/);
+  expect(await serious(page)).toEqual([]);
+});
+
+test("a member's menu works by keyboard", async ({ page }) => {
+  await page.goto(orders);
+  await hydrated(page);
+  await page.getByRole('button', { name: 'Actions for member 2' }).press('Enter');
+  await expect(page.getByRole('link', { name: 'Show its logs' })).toHaveAttribute('href', /pod=zk-orders-1/);
+  await expect(page.getByRole('link', { name: 'Replace this member' })).toHaveAttribute('href', /replace\?member=2$/);
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(`${orders}/restart?member=2`);
+});
+
+test('the lists of an ensemble that does not exist open, but its overview is not found', async ({ page }) => {
+  expect((await page.goto('/ensembles/alpha/orders/zk/operations'))?.status()).toBe(200);
+  await hydrated(page);
+  await expect(page.locator('h1')).toHaveText('orders/zk');
+  await expect(page.getByRole('main')).not.toContainText('zk-orders');
+  expect((await page.goto('/ensembles/alpha/orders/zk'))?.status()).toBe(404);
+});
