@@ -1,0 +1,248 @@
+//! The panels around the selected znode's data: stat, quota, queue, owner, ACL, bookmarks and past changes.
+
+use leptos::{either::Either, prelude::*};
+use menagerie_i18n::number::thousands;
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    znode::{
+        Acl, Stat, ZnodePath,
+        change::{Quota, QuotaLimit, ZnodeChangeRecord},
+        escape_invisible,
+        page::{Queue, QueueEntry, SessionOwner, ZnodePage},
+    },
+};
+use menagerie_routes as routes;
+
+use crate::{
+    components::ZxidText,
+    i18n::messages,
+    ui::{Ago, Dash, Icon, IconName, Mark, Note, Panel, Shape},
+};
+
+/// The selected znode's stat, with ZooKeeper's field names.
+#[component]
+pub fn StatPanel(stat: Stat, now: Timestamp) -> impl IntoView {
+    let text = &messages().znodes;
+    // The root and ZooKeeper's built-in znodes have no creation time.
+    let created = if stat.ctime.ms() == 0 { Either::Left(view! { <Dash/> }) } else { Either::Right(view! { <Ago at=stat.ctime now/> }) };
+    let changed = if (text.was_changed)(&stat) { Either::Left(view! { <Ago at=stat.mtime now/> }) } else { Either::Right(text.never) };
+    view! {
+        <Panel id="stat" title=text.stat>
+            <div class="body">
+                <dl class="kv stat">
+                    <dt>"czxid"</dt>
+                    <dd><ZxidText zxid=stat.czxid/></dd>
+                    <dt>"mzxid"</dt>
+                    <dd><ZxidText zxid=stat.mzxid/></dd>
+                    <dt>"pzxid"</dt>
+                    <dd><ZxidText zxid=stat.pzxid/></dd>
+                    <dt>{text.created}</dt>
+                    <dd>{created}</dd>
+                    <dt>{text.changed}</dt>
+                    <dd>{changed}</dd>
+                    <dt>"version"</dt>
+                    <dd>{stat.version.to_string()}</dd>
+                    <dt>"cversion"</dt>
+                    <dd>{stat.cversion.to_string()}</dd>
+                    <dt>"aversion"</dt>
+                    <dd>{stat.aversion.to_string()}</dd>
+                    <dt>{text.child_count}</dt>
+                    <dd>{thousands(stat.num_children.unsigned_abs().into())}</dd>
+                    <dt>{text.size}</dt>
+                    <dd>{(text.bytes)(stat.data_length.unsigned_abs().into())}</dd>
+                </dl>
+            </div>
+        </Panel>
+    }
+}
+
+/// A subtree's quota and current usage. The quota may belong to an ancestor.
+#[component]
+pub fn QuotaPanel(name: EnsembleName, path: ZnodePath, quota: Quota) -> impl IntoView {
+    let text = &messages().znodes;
+    let row = |label: &'static str, used: Option<u64>, [soft, hard]: [QuotaLimit; 2], format_value: fn(u64) -> String| {
+        let used = used?;
+        let [soft, hard] = [soft, hard].map(|limit| quota.limits.get(&limit).copied());
+        let is_exceeded = soft.into_iter().chain(hard).any(|limit| used > limit);
+        Some(view! {
+            <dt>{label}</dt>
+            <dd>{is_exceeded.then(|| view! { <Mark shape=Shape::Warn/> " " })}{(text.quota_used)(format_value(used), soft.map(format_value), hard.map(format_value))}</dd>
+        })
+    };
+    let znodes = row(text.quota_znodes, quota.znodes, [QuotaLimit::Znodes, QuotaLimit::HardZnodes], thousands);
+    let bytes = row(text.quota_bytes, quota.bytes, [QuotaLimit::Bytes, QuotaLimit::HardBytes], text.bytes);
+    let ancestor_link = (quota.path != path).then(|| {
+        let href = routes::znode(&name, quota.path.as_str()).to_string();
+        view! { <p class="more"><a href=href>{(text.quota_path)(quota.path.as_str())}</a></p> }
+    });
+    view! {
+        <Panel id="quota" title=text.quota>
+            <div class="body"><dl class="kv stat">{znodes}{bytes}</dl></div>
+            {ancestor_link}
+        </Panel>
+    }
+}
+
+/// The queue of a lock or an election: the first contender, those waiting, and when each joined.
+#[component]
+pub fn QueuePanel(name: EnsembleName, queue: Queue, now: Timestamp) -> impl IntoView {
+    let text = &messages().znodes;
+    let [title, first] = (text.queue)(queue.kind);
+    let more = queue.total.saturating_sub(queue.entries.len() as u64);
+    let row = move |(index, entry): (usize, QueueEntry)| {
+        let href = routes::znode(&name, entry.path.as_str()).to_string();
+        let client = entry.client.map(|client| client.pod.map_or(client.address, |pod| format!("{}/{}", pod.namespace, pod.name)));
+        view! {
+            <li>
+                <div>
+                    <strong>{if index == 0 { first } else { text.waiting }}</strong>
+                    " "
+                    <a class="mono" href=href>{client.unwrap_or(entry.session)}</a>
+                    <p class="soft">{text.joined}" "<Ago at=entry.since now/></p>
+                </div>
+            </li>
+        }
+    };
+    view! {
+        <Panel id="queue" title=title>
+            <ol class="changes">{queue.entries.into_iter().enumerate().map(row).collect_view()}</ol>
+            {(more > 0).then(|| view! { <p class="more">{(text.more_waiting)(more)}</p> })}
+        </Panel>
+    }
+}
+
+/// The owner of an ephemeral znode: its session, client and pod, and the znodes that would disappear with that session. Renders nothing
+/// for a persistent znode.
+#[component]
+pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
+    let text = &messages().znodes;
+    let client_text = &messages().clients;
+    let session = page.stat.ephemeral_owner?;
+    // The top byte of a session ID is the ID of the server that created it.
+    let server =
+        u64::from_str_radix(session.trim_start_matches("0x"), 16).ok().and_then(|id| u8::try_from(id >> 56).ok()).filter(|id| *id > 0);
+    let created_by = server.map(text.session_origin);
+    let row = |label: &'static str, value: String, note: Option<String>| {
+        view! { <li><span class="dim">{label}</span><b class="mono">{value}</b><span class="soft">{note}</span></li> }
+    };
+    let (rows, footer) = match page.ephemeral_owner {
+        SessionOwner::Unknown => (vec![row(text.session, session, created_by)], None),
+        SessionOwner::Disconnected => (vec![row(text.session, session, created_by)], Some(client_text.disconnected.to_owned())),
+        SessionOwner::Client { client, znodes } => {
+            let mut rows = vec![
+                row(text.session, session, Some((client_text.session_timeout)(client.timeout_ms))),
+                row(client_text.client, client.address.clone(), Some((client_text.connected_to)(&client.member))),
+            ];
+            if let Some(pod) = &client.pod {
+                rows.push(row(client_text.pod, format!("{}/{}", pod.namespace, pod.name), pod.node.as_deref().map(client_text.on_node)));
+                rows.extend(pod.workload.clone().map(|workload| row(client_text.workload, workload, None)));
+            }
+            (rows, Some((client_text.expiry_note)(znodes, client.timeout_ms)))
+        }
+    };
+    Some(view! {
+        <Panel id="holder" title=text.holder note=text.holder_note>
+            <ol class="chain">{rows}</ol>
+            {footer.map(|footer| view! { <p class="more">{footer}</p> })}
+        </Panel>
+    })
+}
+
+/// The selected znode's ACL, with a warning if the ensemble doesn't enforce ACLs.
+#[component]
+pub fn AclTable(acl: Option<Vec<Acl>>, version: i32, skipped: bool) -> impl IntoView {
+    let text = &messages().znodes;
+    let [title, detail] = text.acl_skipped;
+    let warning = skipped.then(|| view! { <div class="body"><Note shape=Shape::Warn title detail/></div> });
+    let body = match acl {
+        None => Either::Left(view! { <p class="body soft">{text.acl_denied}</p> }),
+        Some(entries) => {
+            let headings = text
+                .permissions
+                .iter()
+                .map(|(letter, label)| view! { <th scope="col"><abbr title=*label>{*letter}</abbr></th> })
+                .collect_view();
+            let rows = entries.into_iter().map(acl_row).collect_view();
+            Either::Right(view! {
+                <div class="scroll">
+                    <table class="tbl acl">
+                        <caption class="vh">{(text.acl_caption)(version)}</caption>
+                        <thead><tr><th scope="col">{text.identity}</th>{headings}</tr></thead>
+                        <tbody>{rows}</tbody>
+                    </table>
+                </div>
+            })
+        }
+    };
+    view! { <Panel id="acl" title=text.acl>{warning}{body}</Panel> }
+}
+
+fn acl_row(entry: Acl) -> impl IntoView {
+    let text = &messages().znodes;
+    let cells = [entry.read, entry.write, entry.create, entry.delete, entry.admin].map(|is_granted| {
+        let (class, mark, label) = if is_granted { ("", "●", text.yes) } else { ("dim", "–", text.no) };
+        view! { <td class=class><span aria-hidden="true">{mark}</span><span class="vh">{label}</span></td> }
+    });
+    view! {
+        <tr>
+            <th scope="row" class="mono">{format!("{}:{}", entry.scheme, entry.id)}</th>
+            {cells.into_iter().collect_view()}
+        </tr>
+    }
+}
+
+/// Links to the bookmarks, and a button that adds the selected znode.
+#[component]
+pub fn Bookmarks(name: EnsembleName, current: ZnodePath, paths: Vec<ZnodePath>) -> impl IntoView {
+    let text = &messages().znodes;
+    let add = (current.depth() > 0 && !paths.contains(&current))
+        .then(|| view! { <button class="btn s"><Icon name=IconName::Plus/>{text.bookmark}</button> });
+    let links = paths.iter().map(|path| {
+        let label = escape_invisible(path.as_str());
+        view! {
+            <span class="join">
+                <a class="btn s mono" href=routes::znode(&name, path.as_str()).to_string() title=label.clone()><span class="cut">{label.clone()}</span></a>
+                <button class="btn s" name="remove" value=path.to_string() aria-label=(text.unbookmark)(&label)><Icon name=IconName::Cross/></button>
+            </span>
+        }
+    });
+    view! {
+        <form class="row bookmarks" method="post" action=routes::bookmark_znode(&name).to_string() aria-label=text.bookmarks>
+            <input type="hidden" name="path" value=current.to_string()/>
+            {links.collect_view()}
+            {add}
+        </form>
+    }
+}
+
+/// Past changes, with a button for each one that can be undone. Renders nothing if there are none.
+#[component]
+pub fn Changes(name: EnsembleName, changes: Vec<ZnodeChangeRecord>, now: Timestamp) -> impl IntoView {
+    let text = &messages().znode_change;
+    let row = move |change: ZnodeChangeRecord| {
+        let href = routes::znode(&name, change.path.as_str()).to_string();
+        let undo = change.undoable.then(|| {
+            let action = routes::undo_znode_change(&name, change.number).to_string();
+            view! { <form method="post" action=action><button class="btn s">{text.undo}</button></form> }
+        });
+        view! {
+            <li>
+                <div>
+                    <strong>{(text.change_label)(change.action, change.result)}</strong>
+                    " "
+                    <a class="mono" href=href>{escape_invisible(change.path.as_str())}</a>
+                    <p class="soft">{(text.by)(&change.actor)}", "<Ago at=change.at now/></p>
+                </div>
+                {undo}
+                {change.undone.then(|| view! { <span class="tag">{text.undone}</span> })}
+            </li>
+        }
+    };
+    (!changes.is_empty()).then(|| {
+        view! {
+            <Panel id="changes" title=text.changes note=text.changes_note>
+                <ul class="changes">{changes.into_iter().map(row).collect_view()}</ul>
+            </Panel>
+        }
+    })
+}
