@@ -14,7 +14,7 @@ pub fn VerdictPanel(
     headline: String,
     bar: Option<QuorumBar>,
     #[prop(into)] explanation: ViewFn,
-    #[prop(into)] footer: ViewFn,
+    #[prop(optional, into)] footer: ViewFn,
 ) -> impl IntoView {
     view! {
         <section class="verdict panel" data-s=shape.key() aria-labelledby="verdict">
