@@ -14,4 +14,8 @@ test('a pod killed outside shows on the open fleet without a reload, and its ret
   await expect(row.getByRole('img')).not.toHaveAccessibleName(/3 serving/);
   await expect(row.getByRole('img')).toHaveAccessibleName(/3 serving/, { timeout: 60_000 });
   expect(await page.evaluate(() => 'untouched' in window)).toBe(true);
+  await expect(async () => {
+    await page.goto('/ensembles/alpha/orders/zk-orders/timeline');
+    await expect(page.getByRole('main')).toContainText(/(zk-orders-0|[Mm]ember 1).{0,20} deleted/, { timeout: 1_000 });
+  }).toPass({ timeout: 30_000 });
 });

@@ -41,6 +41,7 @@ test('a restart runs step by step to its end, with its evidence and its audit ro
   await page.getByRole('button', { name: 'Restart every member' }).click();
   await expect(page).toHaveURL(/\/operations\/[0-9a-f-]+$/);
   await expect(page.getByRole('main')).toContainText('Done: 3 steps', { timeout: 110_000 });
+  await expect(page.locator('.steps')).toContainText(/Back and in sync after \d/);
   await page.goto('/audit?action=restart');
   await expect(page.getByRole('main')).toContainText('CHG-8');
 });

@@ -22,6 +22,15 @@ function counted(page: Page) {
       clicks += 1;
       await page.getByRole('main').getByRole('button', { name }).first().click();
     },
+    /** Clicks what is a link without scripts, and may be a button with them. */
+    async control(name: string) {
+      clicks += 1;
+      await page.getByRole('link', { name, exact: true }).or(page.getByRole('button', { name, exact: true })).first().click();
+    },
+    async znode(name: string) {
+      clicks += 1;
+      await page.getByRole('main').getByText(name, { exact: true }).filter({ visible: true }).first().click();
+    },
     async on(selector: string) {
       clicks += 1;
       await page.locator(selector).first().click();
@@ -49,6 +58,52 @@ for (const width of [1440, 390])
       expect(task.clicks()).toBe(1);
     });
 
+    test('the fix for a full volume, up to its last button: two', async ({ page }) => {
+      const task = counted(page);
+      await page.goto('/');
+      await task.link(/inventory\/zk-inventory/);
+      await task.on('.verdict a:text-is("Replace member 3")');
+      await expect(page.getByRole('button', { name: 'Replace member 3' })).toBeVisible();
+      expect(task.clicks()).toBe(2);
+    });
+
+    test("the patch that upgrades another's StatefulSet: three", async ({ page }) => {
+      const task = counted(page);
+      await page.goto('/');
+      await task.link(/search\/zk-search/);
+      await task.link('Upgrade', true);
+      await expect(page).toHaveURL(/\/upgrade$/);
+      await task.on('summary:has-text("Change the image")');
+      await expect(page.locator('.remedies pre')).toContainText(/patch statefulset\.apps\/zk-search .*zookeeper:3\.8\.6.*zookeeper:3\.9\.4/);
+      await expect(page.getByRole('button', { name: 'Review plan' })).toHaveCount(0);
+      expect(task.clicks()).toBe(3);
+    });
+
+    test('which ensembles run an old release, and which one to run: none', async ({ page }) => {
+      await page.goto('/findings');
+      const group = page.locator('section:has(> header #release_unsupported)');
+      await expect(group).toContainText('upgrade to 3.8.6.');
+      await expect(group.locator('li', { hasText: 'zk-single' }).locator('.remedies .btn').first()).toBeVisible();
+    });
+
+    test('what a team uses: none', async ({ page }) => {
+      await page.goto('/teams/home?scope=alpha/orders');
+      await expect(page.getByRole('main')).toContainText(/CPU.*Memory.*Storage\D*15\s?Gi/s);
+    });
+
+    test('adding a cluster, up to the check of its address: one', async ({ page }) => {
+      const task = counted(page);
+      await page.goto('/clusters');
+      await page.fill('#name', 'gamma');
+      await page.fill('#server', 'not an address');
+      await page.fill('#token', 'placeholder');
+      await task.button('Check access and save');
+      await expect(page.locator('#server')).toHaveAttribute('aria-invalid', 'true');
+      await expect(page.locator('#name')).toHaveValue('gamma');
+      await expect(page.locator('#token')).toHaveValue('');
+      expect(task.clicks()).toBe(1);
+    });
+
     test('who leads, and how far the others are behind: one', async ({ page }) => {
       const task = counted(page);
       await page.goto('/');
@@ -62,7 +117,7 @@ for (const width of [1440, 390])
       const task = counted(page);
       await page.goto(orders);
       await task.link('Znodes');
-      await task.link('brokers');
+      await task.znode('brokers');
       await expect(page.locator('#znode')).toHaveText('/brokers');
       expect(task.clicks()).toBe(2);
     });
@@ -90,8 +145,8 @@ for (const width of [1440, 390])
       await page.goto(orders);
       await task.link('Znodes');
       await typed(page, '/cluster/id');
-      await task.link('Edit', true);
-      await expect(page.getByRole('button', { name: 'Save', exact: true })).toBeVisible();
+      await task.control('Edit');
+      await expect(page.getByRole('button', { name: /^(Save|Review)/ })).toBeVisible();
       expect(task.clicks()).toBe(2);
     });
 
@@ -99,7 +154,7 @@ for (const width of [1440, 390])
       const task = counted(page);
       await page.goto(orders);
       await task.link('Znodes');
-      await task.link('brokers');
+      await task.znode('brokers');
       await expect(page.locator('#znode')).toHaveText('/brokers');
       await task.on('main details:has(a[download]) summary');
       const [file] = await Promise.all([page.waitForEvent('download'), task.link('Export with everything below')]);
@@ -115,7 +170,7 @@ for (const width of [1440, 390])
       await page.fill('#namespace', 'shop');
       await page.fill('#name', 'zk-counted');
       await task.button('Review');
-      await expect(page.getByRole('button', { name: 'Create 3 members' })).toBeVisible();
+      await expect(page.getByRole('button', { name: 'Create ensemble' })).toBeVisible();
       expect(task.clicks()).toBe(2);
     });
 

@@ -1,0 +1,89 @@
+// Every diagnosis ends in a button or a command.
+import { execFileSync } from 'node:child_process';
+import { serious } from '../support/accessible.ts';
+import { expect, hydrated, test } from '../support/story.ts';
+
+const inventory = '/ensembles/beta/inventory/zk-inventory';
+
+test('the command for a full volume is copied by keyboard, and a shell reads it as meant', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.setViewportSize({ width: 390, height: 900 });
+  await page.goto(inventory);
+  await hydrated(page);
+  const verdict = page.locator('.verdict');
+  await verdict.locator('summary', { hasText: 'Expand the volume' }).press('Enter');
+  await verdict.getByRole('button', { name: 'Copy' }).press('Enter');
+  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+  await expect.poll(copied).toMatch(/^kubectl /);
+  const words = execFileSync('sh', ['-c', `printf '%s\\n' ${await copied()}`], { encoding: 'utf8' }).trim().split('\n');
+  expect(words.slice(1, 5)).toEqual(['--context=beta', '--namespace=inventory', 'patch', 'persistentvolumeclaim/data-zk-inventory-2']);
+  expect(JSON.parse(words.at(-1)!)).toEqual({ spec: { resources: { requests: { storage: '2Gi' } } } });
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+  expect(await serious(page)).toEqual([]);
+});
+
+test('every finding of the fleet has a button', async ({ page }) => {
+  await page.goto('/findings');
+  const rows = page.locator('section:not(:has(#accepted)) > .others > li');
+  await expect(rows.getByRole('link', { name: 'Replace member 3' })).toHaveAttribute('href', `${inventory}/replace?member=3`);
+  await expect(rows.filter({ hasNot: page.locator('.remedies .btn') })).toHaveCount(0);
+});
+
+test('an unsupported action gives its permanent reason, and no form', async ({ page }) => {
+  await page.goto(`${inventory}/scale`);
+  await expect(page.getByRole('main')).toContainText('Not supported for this ensemble: Scale.');
+  await expect(page.locator('input[name=to]')).toHaveCount(0);
+  await page.goto(`${inventory}/scale?to=5`);
+  await expect(page.locator('#sum')).toContainText('server list');
+});
+
+test('a restart of one member never widens to the others', async ({ page }) => {
+  await page.goto(`${inventory}/restart?member=3`);
+  await expect(page.locator('.steps > li')).toHaveText([/checks/, /Member 3/, /Watch/]);
+  await expect(page.getByRole('button', { name: 'Restart member 3' })).toBeVisible();
+  for (const [member, reason] of [['1', 'Voter 3 is down'], ['x', 'There is no member']] as const) {
+    await page.goto(`${inventory}/restart?member=${member}`);
+    await expect(page.locator('#sum')).toContainText(reason);
+    await expect(page.locator('#reason')).toHaveCount(0);
+  }
+});
+
+test('a new ensemble has one member restarted, is scaled down and is deleted', { tag: '@long' }, async ({ page }) => {
+  test.setTimeout(600_000);
+  const name = `zk-cart-${Date.now().toString(36)}`;
+  const url = `/ensembles/alpha/shop/${name}`;
+  const uid = (ordinal: number) => {
+    const get = ['-n', 'shop', 'get', 'pod', `${name}-${ordinal}`, '--ignore-not-found', '-o', 'jsonpath={.metadata.uid}'];
+    return execFileSync(process.env.MENAGERIE_NODE_SH!, ['kubectl', process.env.MENAGERIE_NODE_ALPHA!, ...get], { encoding: 'utf8' });
+  };
+  const run = async (button: string, typed?: string) => {
+    await hydrated(page);
+    await page.fill('#reason', 'CHG-39: a cart');
+    if (typed) await page.fill('#typed', typed);
+    await page.getByRole('button', { name: button }).click();
+    await expect(page.locator('#verdict')).toContainText('Done:', { timeout: 180_000 });
+  };
+  await page.goto('/create');
+  await hydrated(page);
+  await page.selectOption('#cluster', 'alpha');
+  await page.fill('#namespace', 'shop');
+  await page.fill('#name', name);
+  await page.getByRole('button', { name: 'Review' }).click();
+  await run('Create ensemble');
+
+  const before = [0, 1, 2].map(uid);
+  await page.goto(`${url}/restart?member=2`);
+  await run('Restart member 2');
+  await expect(page.locator('.steps')).toContainText(/Back and in sync after \d/);
+  expect(before.map((old, ordinal) => uid(ordinal) === old)).toEqual([true, false, true]);
+
+  await page.goto(`${url}/scale?to=1`);
+  await expect(page.getByRole('main')).toContainText('It survives 1 failure now, and none afterwards.');
+  await run('Scale to 1 voter', name);
+  await page.goto(url);
+  await expect(page.locator('.finds').getByRole('link', { name: 'Scale to 3' })).toBeVisible();
+
+  await page.goto(`${url}/delete?volumes=delete`);
+  await run('Delete the ensemble and its data', name);
+  expect(uid(0)).toBe('');
+});
