@@ -35,6 +35,7 @@ pub mod receiver;
 pub mod request;
 pub mod shared;
 pub mod team;
+pub mod time_range;
 pub mod timestamp;
 pub mod znode;
 

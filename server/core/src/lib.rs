@@ -11,3 +11,4 @@ pub mod context;
 pub mod error;
 pub mod import_file;
 pub mod observed;
+pub mod time_zone;
