@@ -8,6 +8,7 @@ pub mod finding;
 pub mod gauge;
 pub mod health;
 pub mod heap;
+pub mod incident;
 pub mod log;
 pub mod log_page;
 pub mod maintenance;
