@@ -1,5 +1,6 @@
 //! Alerts, which fire when a rule's condition has held for long enough, and their mutes and deliveries.
 
+pub mod list;
 pub mod page;
 mod rule;
 mod threshold;
