@@ -18,7 +18,10 @@ use menagerie_model::{
         pod_template::PodForm,
         setting::ConfigureForm,
     },
-    alert::page::{AlertsPage, ReceiversPage, RulesPage},
+    alert::{
+        list::AlertQuery,
+        page::{AlertsPage, ReceiversPage, RulesPage},
+    },
     audit::{AuditPage, AuditQuery},
     backup::page::BackupsPage,
     bulk::BulkProgress,
@@ -26,7 +29,8 @@ use menagerie_model::{
     cluster_connection::ConnectionsPage,
     ensemble::{
         client::Clients,
-        log_page::{LogPage, LogQuery},
+        log_page::{LogPage, LogQuery, LogsInRange},
+        series::Series,
         status_link::StatusLinksPage,
         timeline::{TimelinePage, TimelineQuery},
     },
@@ -52,12 +56,14 @@ use menagerie_model::{
         page::{RequestPage, RequestQuery, RequestsPage},
     },
     team::{TeamPage, TeamQuery, TeamsPage, TeamsQuery},
+    time_range::TimeQuery,
     znode::{
-        ZnodeQuery,
-        change::ZnodeForm,
+        ChildrenPage, ZnodeQuery,
+        change::{ZnodeAction, ZnodeForm},
         compare::{ComparePage, CompareQuery},
+        explorer::{ExplorerOptions, ExplorerPage, WindowQuery},
         import::ImportPage,
-        page::{ZnodeChangePage, ZnodePage},
+        page::ZnodeChangePage,
         search::{FindPage, FindQuery},
         usage_page::UsagePage,
     },
@@ -104,7 +110,7 @@ reads! {
     /// Returns the signed-in user and the data that the layout shows.
     "get_viewer" => fn get_viewer() -> Result<Viewer, RawError>;
     /// Lists the alerts in `scope`, or in the whole fleet if it is empty.
-    "list_alerts" => fn list_alerts(#[server(default)] scope: String) -> Result<AlertsPage, AppError>;
+    "list_alerts" => fn list_alerts(#[server(default)] query: AlertQuery, #[server(default)] time: TimeQuery) -> Result<AlertsPage, AppError>;
     /// Returns the alert rules in effect in `scope`.
     "get_alert_rules" => fn get_alert_rules(#[server(default)] scope: String) -> Result<RulesPage, AppError>;
     /// Lists the alert receivers and their deliveries.
@@ -129,6 +135,12 @@ reads! {
     "list_fleet" => fn list_fleet(query: FleetQuery) -> Result<Shared<FleetPage>, RawError>;
     /// Returns the newest log entries of an ensemble's members.
     "get_logs" => fn get_logs(name: EnsembleName, #[server(default)] query: LogQuery) -> Result<LogPage, AppError>;
+
+    /// Returns the log page for a time range.
+    "get_logs_in_range" => fn get_logs_in_range(name: EnsembleName, #[server(default)] query: LogQuery, #[server(default)] time: TimeQuery) -> Result<LogsInRange, AppError>;
+
+    /// Returns the metrics for the overview's charts, or `None` without Postgres.
+    "get_overview_series" => fn get_overview_series(name: EnsembleName) -> Result<Option<Series>, AppError>;
     /// Returns the full manifest of one of an ensemble's objects.
     "get_manifest" => fn get_manifest(name: EnsembleName, #[server(default)] query: ManifestQuery) -> Result<Manifest, AppError>;
     /// Lists leftover volumes and hidden workloads.
@@ -187,8 +199,12 @@ reads! {
     "search" => fn search(#[server(default)] q: String, #[server(default)] origin: SearchOrigin) -> Result<Vec<SearchHit>, AppError>;
     /// Returns an ensemble's past events and metrics.
     "get_timeline" => fn get_timeline(name: EnsembleName, #[server(default)] query: TimelineQuery) -> Result<TimelinePage, AppError>;
-    /// Returns a znode, and the tree expanded along its path.
-    "get_znode" => fn get_znode(name: EnsembleName, query: ZnodeQuery) -> Result<ZnodePage, AppError>;
+    /// Returns a znode, the table of its children, and the tree expanded along its path.
+    "get_znode" => fn get_znode(name: EnsembleName, query: ZnodeQuery, #[server(default)] options: ExplorerOptions) -> Result<ExplorerPage, AppError>;
+    /// Returns a window of children for each branch.
+    "list_znode_branches" => fn list_znode_branches(name: EnsembleName, #[server(default)] windows: Vec<WindowQuery>, #[server(default)] exact: bool) -> Result<Vec<ChildrenPage>, AppError>;
+    /// Lists the actions that the user may take on a znode.
+    "list_znode_actions" => fn list_znode_actions(name: EnsembleName, #[server(default)] path: String) -> Result<Vec<ZnodeAction>, AppError>;
     /// Returns the form that changes a znode. If a submission was rejected, the response has that error's HTTP status.
     "get_znode_change" => fn get_znode_change(name: EnsembleName, deed: String, form: ZnodeForm) -> Result<(ZnodeChangePage, Option<AppError>), AppError>;
     /// Previews an import from a file.

@@ -6,7 +6,8 @@ test.beforeEach(({ javaScriptEnabled }, info) => {
 });
 
 test('an alert names its cause, and is muted with a reason and unmuted', async ({ page }) => {
-  const alert = page.locator('section:has(#firing) li').filter({ hasText: 'zk-inventory' }).filter({ hasText: 'At risk' });
+  const group = page.locator('section:has(#firing) .alert-group').filter({ has: page.getByRole('heading', { name: 'At risk' }) });
+  const alert = group.locator('li').filter({ hasText: 'zk-inventory' });
   await expect(async () => {
     await page.goto('/alerts');
     await expect(alert).toContainText('no space left', { timeout: 1_000 });
@@ -21,6 +22,9 @@ test('an alert names its cause, and is muted with a reason and unmuted', async (
   await page.fill('#hours', '4');
   await page.getByRole('button', { name: 'Mute', exact: true }).click();
   await expect(alert).toContainText('muted until');
+  await page.locator('summary', { hasText: 'State' }).click();
+  await page.getByRole('link', { name: 'Unacknowledged' }).click();
+  await expect(alert).toHaveCount(0);
   await page.getByRole('button', { name: /^Unmute.*zk-inventory/ }).click();
   await expect(alert).not.toContainText('muted until');
   await page.goto('/ensembles/beta/inventory/zk-inventory/timeline');

@@ -6,9 +6,9 @@ test('a click on a chart leads back to its time, and a time without a record say
   await page.goto(`${orders}/timeline`);
   await hydrated(page);
   const chart = page.getByRole('figure').filter({ hasText: 'Znodes' });
-  const plot = chart.getByRole('link');
+  const plot = chart.locator('.plot');
   // Near the last point that was measured.
-  const last = Number((await chart.locator('.highest').getAttribute('d'))!.split('H').at(-1)) - 0.5;
+  const last = Number((await chart.locator('.series').first().getAttribute('d'))!.split('H').at(-1)) - 0.5;
   const position = { x: ((await plot.boundingBox())!.width * (last - 1)) / 180, y: 20 };
   await plot.hover({ position });
   await expect(chart).toContainText(/Member \d/);

@@ -15,6 +15,8 @@ pub struct LogMessages {
     pub follow: &'static str,
     pub download: &'static str,
     pub order: &'static str,
+    pub listed: &'static str,
+    pub widen: &'static str,
     pub older: &'static str,
     pub newest: &'static str,
     pub previous: &'static str,

@@ -2,37 +2,50 @@
 
 use menagerie_model::{
     EnsembleName,
-    alert::{MuteForm, ThresholdForm},
+    alert::{MuteForm, ThresholdForm, list::AlertQuery},
     ensemble::status_link::StatusLinkForm,
     fleet::what_if::WhatIfQuery,
     receiver::{HostForm, ReceiverForm},
+    time_range::TimeQuery,
 };
 
 use super::{Href, encode_segment, ensemble_path, query};
 
 /// Links to the alerts of a scope. An empty scope means the whole fleet.
 pub fn alerts(scope: &str) -> Href {
-    mute_form(&MuteForm { scope: scope.into(), ..MuteForm::default() })
+    Href("/alerts".into()).with_params(&query::encode_pairs(&[("scope", scope.into())]))
+}
+
+/// Links to an ensemble's alerts in a time range.
+pub fn ensemble_alerts(name: &EnsembleName, time: &TimeQuery) -> Href {
+    Href(ensemble_path(name, "/alerts")).during(time)
+}
+
+/// Links to filtered alerts, on the fleet's page or an ensemble's tab.
+pub fn alerts_with(list: &AlertQuery) -> Href {
+    let path = list.ensemble_name().map_or_else(|| "/alerts".into(), |name| ensemble_path(&name, "/alerts"));
+    Href(path).with_params(&query::encode(&AlertQuery { ensemble: String::new(), ..list.clone() }))
 }
 
 /// Links to the alerts, with the mute form prefilled.
-pub fn mute_form(form: &MuteForm) -> Href {
-    Href(format!("/alerts{}", query::suffix(&MuteForm { reason: String::new(), ..form.clone() })))
+pub fn mute_form(form: &MuteForm, list: &AlertQuery) -> Href {
+    let fields = query::encode_pairs(&[("rule", form.rule.clone()), ("hours", form.hours.clone())]);
+    alerts_with(&AlertQuery { mute: form.scope.clone(), ..list.clone() }).with_params(&fields)
 }
 
-/// Returns the form target that acknowledges an alert.
-pub fn acknowledge(id: &str) -> Href {
-    Href(format!("/alerts/{}/acknowledge", encode_segment(id)))
+/// Returns the form target that acknowledges an alert and returns to `list`.
+pub fn acknowledge(id: &str, list: &AlertQuery) -> Href {
+    Href(format!("/alerts/{}/acknowledge{}", encode_segment(id), query::suffix(list)))
 }
 
-/// Returns the form target that mutes alerts.
-pub fn mutes() -> Href {
-    Href("/alerts/mutes".into())
+/// Returns the form target that mutes alerts and returns to `list`.
+pub fn mutes(list: &AlertQuery) -> Href {
+    Href(format!("/alerts/mutes{}", query::suffix(list)))
 }
 
-/// Returns the form target that ends a mute.
-pub fn unmute(id: &str) -> Href {
-    Href(format!("/alerts/mutes/{}/remove", encode_segment(id)))
+/// Returns the form target that ends a mute and returns to `list`.
+pub fn unmute(id: &str, list: &AlertQuery) -> Href {
+    Href(format!("/alerts/mutes/{}/remove{}", encode_segment(id), query::suffix(list)))
 }
 
 /// Links to the alert rules, with the threshold form prefilled.

@@ -29,15 +29,15 @@ pub use access::{
     oidc_rules, own_roles, password, remove_credential, revoke, role_request_form, sessions, token_form, tokens, unbind, users,
 };
 pub use alerts::{
-    acknowledge, alert_rules, alerts, allow_host, host_form, mute_form, mutes, receiver_form, receivers, remove_host, remove_receiver,
-    remove_threshold, revoke_status_link, status, status_links, test_receiver, unmute, what_if,
+    acknowledge, alert_rules, alerts, alerts_with, allow_host, ensemble_alerts, host_form, mute_form, mutes, receiver_form, receivers,
+    remove_host, remove_receiver, remove_threshold, revoke_status_link, status, status_links, test_receiver, unmute, what_if,
 };
 pub use backups::{backup, backup_schedule, backups, backups_with, restore_backup, take_snapshot};
 pub use base::{base, set_base, split_base, strip_base};
 pub use clusters::{cluster_manifest, clusters, remove_cluster};
 pub use ensemble_tabs::{connect, ensemble_audit, ensemble_operations};
 pub use form_error::FormError;
-pub use history::{logs, logs_file, timeline};
+pub use history::{logs, logs_file, logs_in, timeline, timeline_in};
 use menagerie_model::{
     EnsembleName, MyId, OperationId,
     action::{ActionKind, create::CreateForm, pod_template::PodForm, setting::ConfigureForm},
@@ -48,7 +48,6 @@ use menagerie_model::{
     operation::{ControlRequest, page::OperationQuery},
     plan::{GuardFact, RestartBy},
     policy::PolicyFact,
-    znode::ZnodeQuery,
 };
 pub use packages::{new_operator, operator, operators_after, package, package_update, packages, packages_after, publish};
 pub use page_kind::{PageKind, page_kind};
@@ -368,18 +367,6 @@ pub fn operations_events(query: &OperationQuery) -> Href {
 /// Returns the ensemble page's event stream.
 pub fn ensemble_events(name: &EnsembleName) -> Href {
     Href(format!("/events{}", ensemble_path(name, "")))
-}
-
-/// Returns the znode page's event stream.
-pub fn znode_events(name: &EnsembleName, query: &ZnodeQuery) -> Href {
-    let EnsembleName { cluster, namespace, name } = name;
-    Href(format!(
-        "/events/znodes/{}/{}/{}{}",
-        encode_segment(cluster),
-        encode_segment(namespace),
-        encode_segment(name),
-        query::suffix(query)
-    ))
 }
 
 /// Returns the operation page's event stream.

@@ -1,5 +1,14 @@
 //! SVG paths for charts, in a view box that is one unit wide per point and 100 units high.
 
+use menagerie_model::ensemble::series::{Metric, Series};
+
+use super::member_class;
+
+/// Builds the CSS class and the line of each member.
+pub fn member_paths(series: &Series, metric: Metric, max: u32) -> Vec<(String, String)> {
+    series.lines_for(metric).map(|line| (format!("series {}", member_class(line.myid)), step_path(&line.values, max))).collect()
+}
+
 /// Builds a step line from left to right, with gaps where values are missing.
 pub fn step_path(values: &[Option<u32>], max: u32) -> String {
     let mut path = String::new();

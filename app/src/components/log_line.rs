@@ -6,17 +6,19 @@ use menagerie_model::{
     ensemble::log::{LogEntry, LogLevel},
 };
 
+use super::MemberName;
 use crate::{i18n::messages, ui::TimeOfDay};
 
-/// A row of `ol.log`.
+/// A row of `ol.log`. `time` replaces the entry's time in UTC.
 #[component]
-pub fn LogLine(entry: LogEntry, now: Timestamp) -> impl IntoView {
+pub fn LogLine(entry: LogEntry, now: Timestamp, #[prop(optional)] time: Option<AnyView>) -> impl IntoView {
     let text = &messages().logs;
     let tone = match entry.level {
         LogLevel::Error => Some("down"),
         LogLevel::Warn => Some("warn"),
         LogLevel::Info | LogLevel::Debug => None,
     };
+    let time = time.unwrap_or_else(|| view! { <TimeOfDay at=entry.at() now/> }.into_any());
     // The second line is the exception.
     let message = entry.message().lines().take(2).collect::<Vec<_>>().join("\n");
     let explanation = entry.known.as_ref().map(|explanation| view! { <p>{(text.explain)(entry.myid, explanation)}</p> });
@@ -24,8 +26,8 @@ pub fn LogLine(entry: LogEntry, now: Timestamp) -> impl IntoView {
         <li data-s=tone>
             <details>
                 <summary>
-                    <TimeOfDay at=entry.at() now/>
-                    <span class="pod">{entry.pod}</span>
+                    {time}
+                    <MemberName myid=entry.myid pod=entry.pod/>
                     <b>{entry.level.key()}</b>
                     <samp>{entry.previous.then(|| view! { <i>{text.previous}</i> })}{message}</samp>
                 </summary>

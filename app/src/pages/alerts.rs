@@ -1,100 +1,158 @@
-//! The alerts page: firing alerts with their notifications and acknowledgements, mutes, and resolved alerts.
+//! The alerts of the fleet or of one ensemble: those that are firing, the mutes, and those resolved in a time range.
 
+mod filters;
+mod groups;
 mod header;
 mod row;
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
 use leptos::prelude::*;
 use menagerie_model::{
-    alert::{Mute, MuteForm, page::AlertsPage},
+    EnsembleName,
+    alert::{Alert, Mute, MuteForm, Severity, ThresholdForm, list::AlertQuery, page::AlertsPage},
     form_field::Field as FieldName,
+    time_range::TimeQuery,
 };
-use menagerie_routes as routes;
+use menagerie_routes::{self as routes, Href};
 
 pub(super) use self::header::{AlertsHeader, rule_choices};
-use self::row::{firing, resolved};
+use self::{filters::filters, groups::alert_list, header::delivery_warning};
 use crate::{
-    components::PageTitle,
+    components::{PageTitle, TimeAxis, TimeBar, TimeInput, TimeStrip},
     i18n::messages,
     server_fns,
-    state::{subscribe_layout, use_form_error, use_interval, use_query},
-    ui::{Choice, Empty, Field, FormErrorNote, IconName, Loaded, Panel, reactive},
+    state::{subscribe_layout, use_ensemble_name, use_form_error, use_interval, use_query},
+    ui::{Choice, Empty, Field, FormErrorNote, IconName, Loaded, Panel, erased, reactive},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
 
+/// The filters and the time range, which links and forms preserve.
+struct ListState {
+    query: AlertQuery,
+    axis: TimeAxis,
+}
+
+impl ListState {
+    fn href(&self, query: &AlertQuery) -> Href {
+        routes::alerts_with(query).during(&self.axis.window.query)
+    }
+}
+
 #[component]
 pub fn Alerts() -> impl IntoView {
-    let text = &messages().alerts;
+    subscribe_layout();
+    alerts_page(erased(view! { <header class="row"><h1>{messages().alerts.title}</h1></header> }), None)
+}
+
+/// The tab inside an ensemble.
+#[component]
+pub fn EnsembleAlerts() -> impl IntoView {
+    alerts_page(erased(view! { <h2 class="vh">{messages().alerts.title}</h2> }), Some(use_ensemble_name()))
+}
+
+fn alerts_page(heading: AnyView, ensemble: Option<Memo<EnsembleName>>) -> AnyView {
     let form = use_query::<MuteForm>();
     let form_error = use_form_error();
-    let page = server_fns::page_resource(move || form.get(), |form| server_fns::list_alerts(form.scope));
-    subscribe_layout();
+    let time = use_query::<TimeQuery>();
+    let params = use_query::<AlertQuery>();
+    let query = move || AlertQuery { ensemble: ensemble.map(|name| name.get().to_string()).unwrap_or_default(), ..params.get() };
+    let page =
+        server_fns::page_resource(move || (query(), time.get(), form.get()), |(query, time, _)| server_fns::list_alerts(query, time));
+    let input = TimeInput::default();
+    let polled_input = input.clone();
     use_interval(POLL_INTERVAL, move || {
-        if !matches!(document().query_selector(".alerts-page :is(.btn:hover, :focus-visible, details[open])"), Ok(Some(_))) {
+        if !polled_input.is_in_use(".alerts-page :is(.others .btn:hover, .panel :focus-visible, input:focus, details[open])") {
             page.refetch();
         }
     });
-    view! {
-        <PageTitle text=text.title/>
+    let body = move |page: AlertsPage| body(page, untrack(query), form.get_untracked(), input.clone());
+    erased(view! {
+        <PageTitle text=messages().alerts.title/>
         <div class="view objects-page alerts-page">
-            <header class="row"><h1>{text.title}</h1></header>
+            {heading}
             {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
-            <Loaded resource=page now=|page: &AlertsPage| Some(page.frame.now) view=move |page| view! { <Body page form=form.get_untracked()/> }/>
+            <Loaded resource=page now=|page: &AlertsPage| Some(page.frame.now) view=body/>
         </div>
-    }
-}
-
-#[component]
-fn Body(page: AlertsPage, form: MuteForm) -> impl IntoView {
-    let text = &messages().alerts;
-    let now = page.frame.now;
-    let [title, detail] = text.none;
-    let empty = (page.firing.is_empty() && page.frame.is_enabled).then(|| view! { <Empty icon=IconName::Check title detail/> });
-    let resolved_note =
-        page.resolved.as_ref().map_or(Some(text.resolved_unknown), |alerts| alerts.is_empty().then_some(text.none_resolved));
-    let scopes = page.frame.scopes.clone();
-    view! {
-        <AlertsHeader active=0 frame=page.frame scope=form.scope.clone()/>
-        <Panel id="firing" title=text.firing>
-            <ul class="others">{page.firing.into_iter().map(|row| firing(row, now)).collect_view()}</ul>
-            {empty}
-            {(page.more > 0).then(|| view! { <p class="more">{(text.more)(page.more.into())}</p> })}
-        </Panel>
-        <Mutes mutes=page.mutes scopes form/>
-        <Panel id="resolved" title=text.resolved>
-            <ul class="others">{page.resolved.into_iter().flatten().map(|alert| resolved(alert, now)).collect_view()}</ul>
-            {resolved_note.map(|message| view! { <p class="more">{message}</p> })}
-        </Panel>
-    }
-}
-
-/// Active mutes, and the form that adds one. Renders nothing if there are none and the user can't add any.
-#[component]
-fn Mutes(mutes: Vec<(Mute, bool)>, scopes: Vec<String>, form: MuteForm) -> impl IntoView {
-    let text = &messages().alerts;
-    (!mutes.is_empty() || !scopes.is_empty()).then(|| {
-        view! {
-            <Panel id="mutes" title=text.mutes note=text.mute_note>
-                <ul class="others">{mutes.into_iter().map(mute_row).collect_view()}</ul>
-                {(!scopes.is_empty()).then(|| mute_form(scopes, form))}
-            </Panel>
-        }
     })
 }
 
-fn mute_row((mute, can_unmute): (Mute, bool)) -> impl IntoView {
+fn body(page: AlertsPage, mut query: AlertQuery, form: MuteForm, input: TimeInput) -> AnyView {
+    let text = &messages().alerts;
+    let scopes = [std::mem::take(&mut query.mute), query.ensemble.clone(), query.scope.clone()];
+    let form = MuteForm { scope: scopes.into_iter().find(|scope| !scope.is_empty()).unwrap_or_default(), ..form };
+    let axis = TimeAxis { window: Arc::new(page.window.clone()), page: routes::alerts_with(&query.first_page()), input };
+    let state = ListState { query, axis };
+    let header = match state.query.ensemble.is_empty() {
+        true => erased(view! { <AlertsHeader active=0 frame=page.frame.clone() scope=state.query.scope.clone()/> }),
+        false => delivery_warning(&page.frame),
+    };
+    let rules = (!state.query.ensemble.is_empty()).then(|| {
+        let href = routes::alert_rules(&ThresholdForm { scope: state.query.ensemble.clone(), ..ThresholdForm::default() });
+        view! { <p class="more"><a href=href.to_string()>{text.rules}</a></p> }
+    });
+
+    let firing = alert_list(&state, &page.firing, |query| &mut query.page);
+    let [title, detail] = if state.query.is_filtered() { text.no_match } else { text.none };
+    let icon = if state.query.is_filtered() { IconName::Search } else { IconName::Check };
+    let empty = (page.firing.total == 0 && page.frame.is_enabled).then(|| view! { <Empty icon title detail/> });
+    let resolved = page.resolved.as_ref().map(|list| alert_list(&state, list, |query| &mut query.resolved_page));
+    let resolved_note = match &page.resolved {
+        None => Some(text.resolved_unknown),
+        Some(_) if page.is_truncated => Some(text.truncated),
+        Some(list) => (list.total == 0).then_some(text.none_resolved),
+    };
+    let strip = strip(&state, &page);
+    erased(view! {
+        {header}
+        <TimeBar axis=state.axis.clone()/>
+        {strip}
+        {filters(&state, &page.rules)}
+        <Panel id="firing" title=text.firing note=(text.alert_count)(page.firing.total as u64)>{firing}{empty}{rules}</Panel>
+        {mutes(&state, page.mutes, page.frame.scopes, form)}
+        <Panel id="resolved" title=text.resolved>
+            {resolved}
+            {resolved_note.map(|message| view! { <p class="more">{message}</p> })}
+        </Panel>
+    })
+}
+
+/// Plots the periods in which the listed alerts fired.
+fn strip(state: &ListState, page: &AlertsPage) -> AnyView {
+    let period = |alert: &Alert| {
+        let class = if alert.rule.severity() == Severity::Critical { "p-down" } else { "p-warn" };
+        (class, alert.since, alert.resolved_at.unwrap_or(page.window.now))
+    };
+    let groups = page.resolved.iter().chain([&page.firing]).flat_map(|list| &list.groups);
+    let periods: Vec<_> = groups.flat_map(|group| &group.rows).map(|(row, _)| period(&row.alert)).collect();
+    erased(view! { <TimeStrip axis=state.axis.clone() label=messages().alerts.listed periods/> })
+}
+
+/// Renders the active mutes, and the form that adds one. Renders nothing if there are none and the user can't add any.
+fn mutes(state: &ListState, mutes: Vec<(Mute, bool)>, scopes: Vec<String>, form: MuteForm) -> Option<AnyView> {
+    let text = &messages().alerts;
+    if mutes.is_empty() && scopes.is_empty() {
+        return None;
+    }
+    let rows = mutes.into_iter().map(|mute| erased(mute_row(state, mute))).collect_view();
+    let action = routes::mutes(&state.query).during(&state.axis.window.query).to_string();
+    let form = (!scopes.is_empty()).then(|| erased(mute_form(action, scopes, form)));
+    Some(erased(view! { <Panel id="mutes" title=text.mutes note=text.mute_note><ul class="others">{rows}</ul>{form}</Panel> }))
+}
+
+fn mute_row(state: &ListState, (mute, can_unmute): (Mute, bool)) -> impl IntoView + use<> {
+    let window = &state.axis.window;
     let text = &messages().alerts;
     let title = format!("{} · {}", mute.rule.map_or(text.all_rules, text.rule), (messages().access.scope)(&mute.scope));
     let unmute = can_unmute.then(|| {
-        view! { <form method="post" action=routes::unmute(&mute.id).to_string()><button class="btn s" aria-label=format!("{}: {title}", text.unmute)>{text.unmute}</button></form> }
+        view! { <form method="post" action=routes::unmute(&mute.id, &state.query).during(&window.query).to_string()><button class="btn s" aria-label=format!("{}: {title}", text.unmute)>{text.unmute}</button></form> }
     });
-    view! { <li><div><strong>{title}</strong><p class="soft">{format!("{} · {} · {}", mute.reason, mute.by, (text.muted_until)(mute.until))}</p></div>{unmute}</li> }
+    view! { <li><div><strong>{title}</strong><p class="soft">{format!("{} · {} · {}", mute.reason, mute.by, (text.muted_until)(&window.zone.format(mute.until)))}</p></div>{unmute}</li> }
 }
 
 /// Renders the form, collapsed unless the URL fills in a rule, duration or reason.
-fn mute_form(scopes: Vec<String>, MuteForm { scope, rule, hours, reason }: MuteForm) -> impl IntoView {
+fn mute_form(action: String, scopes: Vec<String>, MuteForm { scope, rule, hours, reason }: MuteForm) -> impl IntoView {
     let text = &messages().alerts;
     let label = messages().problem.field;
     let is_prefilled = !rule.is_empty() || !hours.is_empty() || !reason.is_empty();
@@ -102,7 +160,7 @@ fn mute_form(scopes: Vec<String>, MuteForm { scope, rule, hours, reason }: MuteF
     view! {
         <details class="body" open=is_prefilled>
             <summary class="btn s">{text.new_mute}</summary>
-            <form method="post" action=routes::mutes().to_string() class="fields">
+            <form method="post" action=action class="fields">
                 <Field name="scope" label=label(FieldName::Scope) value=scope hint=text.scope_hint list=scopes/>
                 <Field name="rule" label=label(FieldName::Rule) value=rule choices=rules/>
                 <Field name="hours" label=label(FieldName::Hours) value=if hours.is_empty() { "4".into() } else { hours } hint=text.hours_hint/>

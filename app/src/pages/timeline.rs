@@ -2,45 +2,57 @@
 
 mod chart;
 mod entries;
-mod plot;
 mod roles;
 mod snapshot;
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
 use leptos::prelude::*;
 use menagerie_model::{
-    EnsembleName, Timestamp,
-    ensemble::timeline::{RANGES, TimelinePage, TimelineQuery},
+    Timestamp,
+    ensemble::timeline::{Marker, TimelinePage, TimelineQuery},
+    time_range::TimeQuery,
 };
 use menagerie_routes as routes;
 
-use self::{chart::Charts, entries::EntryList, roles::Roles, snapshot::SnapshotView};
+use self::{
+    chart::Charts,
+    entries::{Toggled, group_list},
+    roles::Roles,
+    snapshot::SnapshotView,
+};
 use crate::{
-    components::{EnsembleHeading, PageTitle},
+    components::{PageTitle, Plot, TimeAxis, TimeBar, TimeInput, form_target, vertical_line},
     i18n::messages,
     server_fns,
-    state::{subscribe_layout, use_ensemble_name, use_interval, use_query},
-    ui::{Empty, IconName, Loaded, Note, Panel, Shape, reactive},
+    state::{use_ensemble_name, use_interval, use_query},
+    ui::{Empty, IconName, Loaded, Note, Panel, Shape, erased},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(15);
+const MARKERS: [(Marker, &str); 2] = [(Marker::Change, "e-change"), (Marker::Fault, "e-fault")];
 
 /// The state that this page's components share.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 struct PageState {
-    page: StoredValue<TimelinePage>,
-    range: StoredValue<String>,
-    /// The index of the point under the pointer, shared by all charts.
-    cursor: RwSignal<Option<usize>>,
+    page: Arc<TimelinePage>,
+    axis: TimeAxis,
 }
 
 impl PageState {
     /// Returns this page's URL for another time.
-    fn url_at(self, at: Option<Timestamp>) -> String {
-        let query =
-            TimelineQuery { range: self.range.get_value(), at: at.map(Timestamp::rfc3339).unwrap_or_default(), before: String::new() };
-        self.page.with_value(|page| routes::timeline(&page.ensemble, &query).to_string())
+    fn url_at(&self, at: Timestamp) -> String {
+        self.axis.url(&self.page.window.select(at))
+    }
+
+    /// Renders a plot, with the events marked on it.
+    fn plot(&self, label: String, mut paths: Vec<(String, String)>) -> AnyView {
+        for (marker, class) in MARKERS {
+            let events = self.page.marked.iter().filter(|(_, event)| event.marker() == Some(marker));
+            let data: String = events.filter_map(|(at, _)| self.page.series.point(*at)).map(vertical_line).collect();
+            paths.extend((!data.is_empty()).then(|| (class.to_owned(), data)));
+        }
+        erased(view! { <Plot axis=self.axis.clone() label paths/> })
     }
 }
 
@@ -50,70 +62,68 @@ pub fn Timeline() -> impl IntoView {
     let name = use_ensemble_name();
     let query = use_query::<TimelineQuery>();
     let page = server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_timeline(name, query));
-    subscribe_layout();
+    let input = TimeInput::default();
+    let toggled = Toggled::default();
+    let polled_input = input.clone();
     use_interval(POLL_INTERVAL, move || {
-        let is_in_use = matches!(document().query_selector(".past :is(a:hover, :focus-visible)"), Ok(Some(_)));
-        if !is_in_use && query.with_untracked(|query| query.at.is_empty() && query.before.is_empty()) {
+        let is_live = query.with_untracked(|query| query.at.is_empty() && query.to.is_empty() && query.before.is_empty());
+        if is_live && !polled_input.is_in_use(".past :is(a:hover, .plot:hover, :focus-visible)") {
             page.refetch();
         }
     });
+    let body = move |page: TimelinePage| {
+        let href = routes::timeline_in(&page.ensemble, &TimeQuery::default());
+        let axis = TimeAxis { window: Arc::new(page.window.clone()), page: href, input: input.clone() };
+        body(&PageState { page: Arc::new(page), axis }, &toggled, query.with_untracked(|query| query.before.is_empty()))
+    };
     view! {
         <PageTitle text=text.title/>
         <div class="view timeline-page">
-            <EnsembleHeading title=text.title name/>
-            {reactive(move || view! { <Controls name=name.get() query=query.get()/> })}
-            <Loaded resource=page now=|page: &TimelinePage| Some(page.now) view=move |page| view! { <Body page query=query.get_untracked()/> }/>
+            <h2 class="vh">{text.title}</h2>
+            <Loaded resource=page now=|page: &TimelinePage| Some(page.window.now) view=body/>
         </div>
     }
 }
 
-#[component]
-fn Body(page: TimelinePage, query: TimelineQuery) -> impl IntoView {
+fn body(timeline: &PageState, toggled: &Toggled, is_newest: bool) -> AnyView {
     let text = &messages().timeline;
-    let timeline =
-        PageState { page: StoredValue::new(page.clone()), range: StoredValue::new(query.range.clone()), cursor: RwSignal::new(None) };
-    let older = page.entries.older.map(|before| {
-        let href = routes::timeline(&page.ensemble, &TimelineQuery { before: before.rfc3339(), ..query });
-        view! { <p class="more"><a href=format!("{href}#entries")>{text.older}</a></p> }
-    });
+    let page = &timeline.page;
+    let link = |before: String, label: &'static str| {
+        let href = routes::timeline(&page.ensemble, &TimelineQuery::new(page.window.query.clone(), before));
+        view! { <a href=format!("{href}#entries")>{label}</a> }
+    };
+    let older = page.older.map(|before| link(before.rfc3339(), text.older));
+    let newest = (!is_newest).then(|| link(String::new(), text.newest));
+    let pager = (older.is_some() || newest.is_some()).then(|| view! { <p class="more">{newest}{older}</p> });
     let charts = match page.series.lines.is_empty() {
         true => view! { <Empty icon=IconName::Info title=text.no_samples detail=text.no_samples_detail/> }.into_any(),
-        false => view! { <Roles timeline/><Charts timeline/> }.into_any(),
+        false => view! { <Roles timeline=timeline.clone()/><Charts timeline=timeline.clone()/> }.into_any(),
     };
-    view! {
+    let groups = group_list(timeline, toggled, is_newest && page.window.now <= page.window.to);
+    erased(view! {
+        <TimeBar axis=timeline.axis.clone()/>
         <div class="stack gap past">
             {(!page.is_recording).then(|| view! { <Note shape=Shape::Stopped title=text.disabled detail=text.disabled_advice/> })}
             {page.prometheus_failed.then(|| view! { <Note shape=Shape::Unknown title=text.prometheus_unreachable detail=""/> })}
-            {page.selected.map(|snapshot| view! { <SnapshotView timeline snapshot/> })}
-            <section class="panel">{charts}</section>
-            <Panel id="entries" title=text.entries><EntryList timeline entries=page.entries.items/>{older}</Panel>
+            {page.selected.clone().map(|snapshot| view! { <SnapshotView timeline=timeline.clone() snapshot/> })}
+            <section class="panel">{charts}{time_form(&timeline.axis)}</section>
+            <Panel id="entries" title=text.entries>{groups}{pager}</Panel>
         </div>
-    }
+    })
 }
 
-/// Controls that select the range and a point in time.
-#[component]
-fn Controls(name: EnsembleName, query: TimelineQuery) -> impl IntoView {
+/// Renders the form that selects a point in time, as a click on a chart does.
+fn time_form(axis: &TimeAxis) -> AnyView {
     let text = &messages().timeline;
-    let link = |range: &str, at: &str| {
-        routes::timeline(&name, &TimelineQuery { range: range.into(), at: at.into(), before: String::new() }).to_string()
-    };
-    let selected = if query.range.is_empty() { RANGES[0].0 } else { &query.range };
-    let range = |((key, _), label): ((&str, i64), &'static str)| {
-        view! { <a class="btn" href=link(key, &query.at) aria-current=(key == selected).then_some("true")>{label}</a> }
-    };
-    let ranges = RANGES.into_iter().zip(text.ranges).map(range).collect_view();
-    let now = (!query.at.is_empty()).then(|| view! { <a class="btn" href=link(&query.range, "")>{text.now}</a> });
-    view! {
-        <form class="row" method="get" action=link("", "")>
-            <nav class="join" aria-label=text.range>{ranges}</nav>
-            <input type="hidden" name="range" value=query.range.clone()/>
-            <span class="row end">
-                <label class="soft" for="at">{text.time}</label>
-                <input class="in" type="datetime-local" id="at" name="at" value=query.at.get(.."2026-12-25T03:10".len()).map(str::to_owned)/>
-                <button class="btn">{text.submit}</button>
-                {now}
-            </span>
+    let window = &axis.window;
+    let (action, hidden) = form_target(&axis.page.clone().during(&window.preset(&window.query.range)));
+    let value = window.at.map(|at| window.zone.format_input(at));
+    erased(view! {
+        <form class="more" method="get" action=action>
+            {hidden}
+            <label for="at">{(text.time)(window.zone_name())}</label>
+            <input class="in" type="datetime-local" step=value.is_some().then_some("1") id="at" name="at" value=value.clone()/>
+            <button class="btn">{text.submit}</button>
         </form>
-    }
+    })
 }

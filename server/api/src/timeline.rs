@@ -21,7 +21,7 @@ use crate::problem::ApiError;
 #[serde(default, deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct SeriesParams {
-    /// `1h` (the default), `6h`, `24h`, `7d`, `30d` or `1y`.
+    /// `5m`, `15m`, `1h` (the default), `6h`, `24h`, `7d`, `30d` or `1y`.
     range: String,
     /// The middle of the range. If omitted, the range ends now.
     #[param(example = "2026-12-25T03:10:00Z")]
@@ -33,7 +33,7 @@ pub struct SeriesParams {
 #[serde(default, deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct TimelineParams {
-    /// How far back from now: `1h` (the default), `6h`, `24h`, `7d`, `30d` or `1y`.
+    /// How far back from now: `5m`, `15m`, `1h` (the default), `6h`, `24h`, `7d`, `30d` or `1y`.
     range: String,
     /// Only entries before this time.
     #[param(example = "2026-12-25T03:10:00Z")]
@@ -49,10 +49,10 @@ pub(super) async fn get(
     ApiPath(ensemble): ApiPath<EnsemblePath>,
     ApiQuery(TimelineParams { range, before }): ApiQuery<TimelineParams>,
 ) -> Result<Json<Timeline>, ApiError> {
-    Ok(Json(services.list_timeline(&cx, &ensemble.into(), &TimelineQuery { range, before, at: String::new() }).await?.into()))
+    Ok(Json(services.list_timeline(&cx, &ensemble.into(), &TimelineQuery { range, before, ..TimelineQuery::default() }).await?.into()))
 }
 
-/// Returns each member's metrics as 180 points, each the peak of its interval.
+/// Returns each member's metrics as up to 180 points, each the peak of its interval.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/series", tag = "ensembles", operation_id = "getSeries", params(EnsemblePath, SeriesParams),
     responses((status = 200, body = Series)))]
 pub(super) async fn get_series(
@@ -61,5 +61,5 @@ pub(super) async fn get_series(
     ApiPath(ensemble): ApiPath<EnsemblePath>,
     ApiQuery(SeriesParams { range, at }): ApiQuery<SeriesParams>,
 ) -> Result<Json<Series>, ApiError> {
-    Ok(Json(services.get_series(&cx, &ensemble.into(), &TimelineQuery { range, at, before: String::new() }).await?.into()))
+    Ok(Json(services.get_series(&cx, &ensemble.into(), &TimelineQuery { range, at, ..TimelineQuery::default() }).await?.into()))
 }

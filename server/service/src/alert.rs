@@ -3,6 +3,7 @@
 //! Alerts are cached in memory, so that they can be read without Postgres.
 
 mod change;
+mod page;
 mod rules;
 
 use std::sync::Arc;
@@ -13,7 +14,7 @@ use menagerie_model::{
     access::Scope,
     alert::{
         Alert, Mute, Threshold,
-        page::{AlertRow, AlertsFrame, AlertsPage},
+        page::{AlertRow, AlertsFrame},
     },
     receiver::Topic,
 };
@@ -21,9 +22,6 @@ use tokio::sync::watch;
 
 pub(crate) use self::change::{not_found, parse_configurable_scope};
 use super::Services;
-
-/// The maximum number of alerts on a page.
-const MAX_LISTED: usize = 200;
 
 /// Cached alerts, mutes and thresholds.
 #[derive(Default)]
@@ -60,14 +58,6 @@ impl Services {
         let alerts = Arc::new(alerts);
         self.alerting.alerts.send_replace(alerts.clone());
         Ok(alerts)
-    }
-
-    /// Loads the alerts page, filtered by `scope` if that is a valid scope.
-    pub async fn get_alerts_page(&self, cx: &RequestContext, scope: &str) -> AlertsPage {
-        let mut firing = self.list_alerts(cx, scope);
-        let more = firing.drain(MAX_LISTED.min(firing.len())..).len() as u32;
-        let resolved = self.list_resolved_alerts(cx, scope).await.ok();
-        AlertsPage { firing, more, mutes: self.list_mutes(cx, scope), resolved, frame: self.alerts_frame(cx) }
     }
 
     /// Lists firing alerts: unmuted first, then by severity, then unacknowledged first, then newest first.

@@ -40,6 +40,7 @@ mod status_link;
 pub mod stream;
 mod team;
 mod time_param;
+mod time_window;
 mod timeline;
 pub mod viewer;
 mod what_if;

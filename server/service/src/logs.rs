@@ -21,9 +21,10 @@ use menagerie_model::{
     EnsembleName, EnsembleStatus, Verb,
     ensemble::{
         log::LogEntry,
-        log_page::{LogPage, LogQuery},
+        log_page::{LogPage, LogQuery, LogsInRange},
     },
     error::AppError,
+    time_range::TimeQuery,
 };
 use menagerie_zookeeper::log::classify;
 use tokio::time::timeout;
@@ -32,7 +33,7 @@ use self::{
     filter::Filter,
     source::{MAX_TAIL_LINES, Reader, Source},
 };
-use super::{Services, backup::Download};
+use super::{Services, backup::Download, time_window::page_window};
 
 /// The longest that one slow node may delay the other members' logs.
 const READ_TIMEOUT: Duration = Duration::from_secs(20);
@@ -40,6 +41,28 @@ const READ_TIMEOUT: Duration = Duration::from_secs(20);
 const CHUNK_BYTES: usize = 64 << 10;
 
 impl Services {
+    /// Loads the log page. `query.before` is the cursor within the range.
+    pub async fn read_logs_in_range(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &LogQuery,
+        mut time: TimeQuery,
+    ) -> Result<LogsInRange> {
+        // A link may give its range as REST does.
+        if time == TimeQuery::default() {
+            time.from.clone_from(&query.since);
+            time.to.clone_from(&query.before);
+        }
+        let window = page_window(&time, self.clock.now())?;
+        let mut bounded = query.within(&window);
+        if !query.before.is_empty() {
+            bounded.before.clone_from(&query.before);
+        }
+        let page = self.read_logs(cx, name, &bounded).await?;
+        Ok(LogsInRange { page, members: self.member_pods(name), window })
+    }
+
     /// Returns the newest matching entries.
     pub async fn read_logs(&self, cx: &RequestContext, name: &EnsembleName, query: &LogQuery) -> Result<LogPage> {
         cx.authorize(Verb::LogRead, name)?;
@@ -48,8 +71,7 @@ impl Services {
         let read_at = self.clock.now();
         let sources = self.log_sources(&status, &query.pod)?;
         let read = join_all(sources.iter().map(|source| timeout(READ_TIMEOUT, source.read_newest(&filter)))).await;
-        let pods = status.members.iter().map(|member| member.pod.clone()).collect();
-        let mut page = LogPage { ensemble: name.clone(), pods, entries: Vec::new(), has_older: false, unread: Vec::new(), read_at };
+        let mut page = LogPage { ensemble: name.clone(), entries: Vec::new(), has_older: false, unread: Vec::new(), read_at };
         for (source, read) in sources.iter().zip(read) {
             match read.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into())) {
                 Ok(entries) => page.add(entries),

@@ -4,7 +4,7 @@ use menagerie_core::error::{Error, Result};
 use menagerie_model::error::AppError;
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
-/// Parses a time, or returns `None` for an empty field. Defaults to UTC, like all times on pages.
+/// Parses a time, or returns `None` for an empty field. Defaults to UTC.
 pub(super) fn parse_time(field: &str, input: &str) -> Result<Option<OffsetDateTime>> {
     // An unescaped `+` in a URL arrives as a space.
     let text: String = input

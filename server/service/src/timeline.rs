@@ -1,38 +1,63 @@
 //! An ensemble's history: its events, its metrics and its state at a given time. The history outlives the ensemble.
 
-use std::{cmp::Reverse, ops::Range};
+use std::{cmp::Reverse, collections::HashSet, ops::Range};
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{context::RequestContext, error::Result, time_zone::Zone};
 use menagerie_integrations::prometheus::Prometheus;
 use menagerie_model::{
-    EnsembleName, Timestamp, Verb,
+    EnsembleName, MyId, Timestamp, Verb,
     ensemble::{
+        incident::{Incident, group_by_incident, truncate_groups},
         past::PastState,
         series::{Metric, Series},
-        timeline::{Entries, Event, PointInTime, RANGES, TimelinePage, TimelineQuery},
+        timeline::{Entries, Entry, Event, OVERVIEW_METRICS, PointInTime, TimelinePage, TimelineQuery},
     },
+    time_range::CHART_POINTS,
     timestamp::{DAY, HOUR, MINUTE},
 };
 use menagerie_state::history::{events_between, rank_suspects};
 
 use super::{
     Services,
-    time_param::{bad_parameter, parse_time},
+    time_param::parse_time,
+    time_window::{page_window, resolve_window},
 };
 
-const CHART_POINTS: i64 = 180;
-/// Entries per page. The search for causes reads up to `MAX_SEARCHED_ENTRIES`.
+/// Entries per page; the console counts an incident as one. Markers, incidents and causes are sought in up to `MAX_SEARCHED_ENTRIES`.
 const PAGE_SIZE: u32 = 50;
 const MAX_SEARCHED_ENTRIES: u32 = 500;
+/// The maximum number of entries on a page of the console, including those inside incidents.
+const MAX_SHOWN_ENTRIES: usize = 200;
 /// The time for which recent metrics may be missing, because they are written after their minute ends.
 const WRITE_DELAY_MS: i64 = 2 * MINUTE;
 
+/// The newest entries of a period, with what its recorded states say about them.
+struct History {
+    entries: Entries,
+    members: Vec<(String, MyId)>,
+    /// The incident that was open before the oldest entry.
+    ongoing: Option<Incident>,
+}
+
 impl Services {
     pub async fn get_timeline_page(&self, cx: &RequestContext, name: &EnsembleName, query: &TimelineQuery) -> Result<TimelinePage> {
-        let window = self.timeline_window(cx, name, query).await?;
+        self.authorize_timeline(cx, name).await?;
+        let window = page_window(&query.time(), self.clock.now())?;
+        let range = window.from..window.to;
         let since = self.timeline_start(&cx.rights(), name);
-        let (entries, (series, prometheus_failed)) =
-            tokio::try_join!(self.timeline_entries_page(name, since, &window, query), self.load_series(name, since, window.clone()))?;
+        let (mut history, (series, prometheus_failed)) =
+            tokio::try_join!(self.read_history(name, since, &range, MAX_SEARCHED_ENTRIES), self.load_series(name, since, window.series()))?;
+        let marked = marked_entries(&history.entries.items, &series);
+        let marked_since = history.entries.older;
+        let mut members = std::mem::take(&mut history.members);
+        if let Some(before) = parse_time("before", &query.before)? {
+            history = self.read_history(name, since, &(window.from..before.into()), MAX_SEARCHED_ENTRIES).await?;
+        }
+        members.extend(history.members.into_iter().chain(self.member_pods(name)));
+        members.sort();
+        members.dedup();
+        let mut groups = group_by_incident(history.entries.items, history.ongoing);
+        let older = truncate_groups(&mut groups, PAGE_SIZE as usize, MAX_SHOWN_ENTRIES).or(history.entries.older);
         let mut yesterday = Vec::new();
         if series.step_ms * CHART_POINTS <= DAY {
             let earlier = self
@@ -46,8 +71,8 @@ impl Services {
                     .map(|metric| (metric, earlier.peaks(metric))),
             );
         }
-        let selected = match parse_time("at", &query.at)? {
-            Some(at) => Some(self.point_in_time(name, since, at.into()).await?),
+        let selected = match window.at {
+            Some(at) => Some(self.point_in_time(name, since, at).await?),
             None => None,
         };
         let is_recording = self.config.history.enabled;
@@ -59,10 +84,29 @@ impl Services {
             series,
             prometheus_failed,
             yesterday,
-            entries,
+            groups,
+            older,
+            marked,
+            marked_since,
+            members,
             selected,
-            now: self.clock.now(),
+            window,
         })
+    }
+
+    /// Returns the last hour of the overview's metrics, or `None` if Postgres is unavailable.
+    pub async fn get_overview_series(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Option<Series>> {
+        cx.authorize(Verb::View, name)?;
+        self.status_of(name)?;
+        let hour = Series::new(self.clock.now().floor(MINUTE).plus_ms(-HOUR), HOUR, MINUTE);
+        let Ok(mut series) = self.store.read_series(name, hour).await else { return Ok(None) };
+        series.lines.retain(|line| OVERVIEW_METRICS.contains(&line.metric));
+        Ok(Some(series.without_before(self.timeline_start(&cx.rights(), name))))
+    }
+
+    /// Returns the pods of the present members. A deleted ensemble has none.
+    pub(super) fn member_pods(&self, name: &EnsembleName) -> Vec<(String, MyId)> {
+        self.status_of(name).iter().flat_map(|status| &status.members).map(|member| (member.pod.clone(), member.myid)).collect()
     }
 
     /// Returns the members' metrics.
@@ -84,43 +128,28 @@ impl Services {
 
     /// Lists events, newest first.
     pub async fn list_timeline(&self, cx: &RequestContext, name: &EnsembleName, query: &TimelineQuery) -> Result<Entries> {
-        self.timeline_entries_page(name, self.timeline_start(&cx.rights(), name), &self.timeline_window(cx, name, query).await?, query)
-            .await
-    }
-
-    async fn timeline_entries_page(
-        &self,
-        name: &EnsembleName,
-        since: Timestamp,
-        window: &Series,
-        query: &TimelineQuery,
-    ) -> Result<Entries> {
-        let window = window.span();
-        self.timeline_entries(
-            name,
-            since,
-            &(window.start..parse_time("before", &query.before)?.map_or(window.end, Timestamp::from)),
-            PAGE_SIZE,
-        )
-        .await
+        let window = self.timeline_window(cx, name, query).await?.span();
+        let end = parse_time("before", &query.before)?.map_or(window.end, Timestamp::from);
+        let since = self.timeline_start(&cx.rights(), name);
+        Ok(self.read_history(name, since, &(window.start..end), PAGE_SIZE).await?.entries)
     }
 
     /// Authorises the caller, and returns an empty series for the requested range.
     async fn timeline_window(&self, cx: &RequestContext, name: &EnsembleName, query: &TimelineQuery) -> Result<Series> {
-        cx.authorize(Verb::View, name)?;
-        let now = self.clock.now();
-        if let Err(unknown) = self.status_of(name) {
-            self.state_before(name, now).await?.ok_or(unknown)?;
-        }
-        let range = RANGES.iter().find(|(key, _)| query.range.is_empty() || query.range == *key);
-        let (_, span) =
-            range.ok_or_else(|| bad_parameter("range", &format!("Expected one of {}.", RANGES.map(|(key, _)| key).join(", "))))?;
-        let step = span / CHART_POINTS;
-        let end = parse_time("at", &query.at)?.map_or(now, |at| Timestamp::from(at).plus_ms(span / 2).min(now));
-        Ok(Series::new(end.floor(step).plus_ms(step - span), *span, step))
+        self.authorize_timeline(cx, name).await?;
+        Ok(resolve_window(&query.time(), &Zone::utc(), self.clock.now())?.series())
     }
 
-    async fn timeline_entries(&self, name: &EnsembleName, since: Timestamp, range: &Range<Timestamp>, limit: u32) -> Result<Entries> {
+    /// Fails unless the caller may view the ensemble, and it exists or has a history.
+    async fn authorize_timeline(&self, cx: &RequestContext, name: &EnsembleName) -> Result<()> {
+        cx.authorize(Verb::View, name)?;
+        if let Err(unknown) = self.status_of(name) {
+            self.state_before(name, self.clock.now()).await?.ok_or(unknown)?;
+        }
+        Ok(())
+    }
+
+    async fn read_history(&self, name: &EnsembleName, since: Timestamp, range: &Range<Timestamp>, limit: u32) -> Result<History> {
         let range = &(range.start.max(since)..range.end);
         let rows = self.store.states_within(name, range, limit).await?;
         let states: Vec<_> = rows.iter().filter_map(|row| row.state.as_ref()).collect();
@@ -138,7 +167,11 @@ impl Services {
         let last = limit as usize - 1;
         let older = items.get(last).map(|(at, _)| *at).max(rows.get(last).map(|row| row.at));
         items.retain(|(at, _)| Some(*at) >= older);
-        Ok(Entries { items, older })
+        let known = || states.iter().copied().chain(&first);
+        let members = known().flat_map(|state| &state.members).map(|member| (member.pod.clone(), member.myid)).collect();
+        let preceding = known().find(|state| state.at < older.unwrap_or(range.start));
+        let ongoing = preceding.and_then(|state| Incident::open(None, state.health, state.maintenance));
+        Ok(History { entries: Entries { items, older }, members, ongoing })
     }
 
     async fn point_in_time(&self, name: &EnsembleName, since: Timestamp, at: Timestamp) -> Result<PointInTime> {
@@ -152,11 +185,22 @@ impl Services {
         let is_watched = self.config.history.enabled && self.status_of(name).is_ok() && at > self.started_at;
         let was_observed = !metrics.lines.is_empty() || (is_watched && (now.plus_ms(-WRITE_DELAY_MS)..=now).contains(&at));
         let state = self.state_before(name, after).await?.filter(|state| state.at >= since && (was_observed || state.at >= metrics.from));
-        let before = self.timeline_entries(name, since, &(at.plus_ms(-HOUR)..after), MAX_SEARCHED_ENTRIES).await?;
-        Ok(PointInTime { at, state, metrics, suspects: rank_suspects(before.items, &hour, at) })
+        let before = self.read_history(name, since, &(at.plus_ms(-HOUR)..after), MAX_SEARCHED_ENTRIES).await?;
+        Ok(PointInTime { at, state, metrics, suspects: rank_suspects(before.entries.items, &hour, at) })
     }
 
     async fn state_before(&self, name: &EnsembleName, at: Timestamp) -> Result<Option<PastState>> {
         Ok(self.store.states_before(std::slice::from_ref(name), at).await?.remove(name))
     }
+}
+
+/// Returns the first event for each marker and point of `series`, oldest first.
+fn marked_entries(entries: &[Entry], series: &Series) -> Vec<Entry> {
+    let mut taken = HashSet::new();
+    entries
+        .iter()
+        .rev()
+        .filter(|(at, event)| event.marker().is_some_and(|marker| taken.insert((marker, series.point(*at)))))
+        .cloned()
+        .collect()
 }

@@ -2,6 +2,8 @@
 
 mod change;
 
+use std::ops::Range;
+
 pub use change::AlertChange;
 use menagerie_model::{
     Timestamp,
@@ -17,6 +19,8 @@ use super::{Result, Store, error::run_query};
 const RETENTION_MS: i64 = 90 * DAY;
 /// The maximum number of resolved alerts, or of deliveries, to list.
 const MAX_LISTED: i64 = 50;
+/// The maximum number of resolved alerts to read for a time range.
+const MAX_SEARCHED: u16 = 2_000;
 
 impl Store {
     /// Inserts or updates alerts. A resolved alert stays resolved, even if a replica that was disconnected still considers it firing.
@@ -71,6 +75,31 @@ impl Store {
             .into_iter()
             .filter_map(|row| Some(Alert { acknowledged_by: row.acknowledged_by, ..self.read_json("alert", &row.id, &row.body)? }))
             .collect())
+    }
+
+    /// Lists the resolved alerts of `scopes` that fired during `range`, newest first. Also returns whether there might be more.
+    pub async fn resolved_alerts_within(&self, scopes: &[Scope], range: &Range<Timestamp>) -> Result<(Vec<Alert>, bool)> {
+        let scopes: Vec<String> = scopes.iter().map(Scope::to_string).collect();
+        // The start is only in the body. So read those that ended in the range first, then those that ended soonest after it.
+        let rows = sqlx::query!(
+            "select id, body, acknowledged_by from alert where resolved_at >= $2 and exists (
+               select from unnest($1::text[]) as own
+               where '*' in (own, scope) or starts_with(scope || '/', own || '/') or starts_with(own || '/', scope || '/'))
+             order by greatest(resolved_at, $3::timestamptz), resolved_at desc, id limit $4",
+            &scopes,
+            range.start.to_datetime(),
+            range.end.to_datetime(),
+            i64::from(MAX_SEARCHED),
+        );
+        let rows = run_query("read resolved alerts", rows.fetch_all(&self.pool)).await?;
+        let is_truncated = rows.len() == usize::from(MAX_SEARCHED);
+        let mut alerts: Vec<Alert> = rows
+            .into_iter()
+            .filter_map(|row| Some(Alert { acknowledged_by: row.acknowledged_by, ..self.read_json("alert", &row.id, &row.body)? }))
+            .filter(|alert| alert.since < range.end)
+            .collect();
+        alerts.sort_by_key(|alert| std::cmp::Reverse(alert.resolved_at));
+        Ok((alerts, is_truncated))
     }
 
     /// Records a delivery attempt.

@@ -1,16 +1,21 @@
-//! The charts of an incident, as the server renders them for a browser without JavaScript.
+//! The charts and alerts of an incident, as the server renders them for a browser without JavaScript.
 
+use std::collections::BTreeMap;
+
+use menagerie_core::clock::Clock;
 use menagerie_model::{
     EnsembleName, Timestamp,
+    access::Scope,
+    alert::{Alert, AlertEvent, Evidence, Rule},
     ensemble::series::{Metric, Series},
     timestamp::{DAY, HOUR, MINUTE},
 };
-use menagerie_store::PackedSeries;
+use menagerie_store::{PackedSeries, TimelineRow};
 use regex::Regex;
 
 use crate::support::{
     members::Members,
-    test_server::{shared_ensemble_path, signed_in_to},
+    test_server::{TestServer, shared_ensemble_path, signed_in_to},
 };
 
 const NOON: Timestamp = Timestamp::from_ms(1_795_435_200_000);
@@ -51,4 +56,38 @@ async fn charts_show_roles_peaks_gaps_and_previous_day() {
     let rendered: Vec<_> =
         chart_parts.find_iter(&page).map(|part| hydration_markers.replace_all(part.as_str(), "").replace("<path", "\n  <path")).collect();
     insta::assert_snapshot!(rendered.join("\n"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn fixed_range_selects_markers_and_alerts_and_survives_a_mute() {
+    let (server, database) = signed_in_to(Members::shared().await.cluster()).await;
+    let url = shared_ensemble_path(&server).await;
+    let name = EnsembleName::new("test", url.split('/').nth(3).unwrap(), "zk");
+    let scope = Scope::Ensemble(name.clone());
+    let start = Clock.now().floor(HOUR).plus_ms(-2 * HOUR);
+    let minute = |minute: i64| start.plus_ms(minute * MINUTE);
+    let periods = [("pod-before", 1, 9), ("pod-within", 20, 25), ("pod-across", 5, 50), ("pod-after", 41, 45)];
+    let alerts = periods.map(|(pod, since, until)| Alert {
+        id: pod.into(),
+        scope: scope.clone(),
+        rule: Rule::Heap,
+        since: minute(since),
+        resolved_at: Some(minute(until)),
+        evidence: Evidence::Number { pod: pod.into(), value: 2, limit: 1 },
+        acknowledged_by: None,
+        notified: BTreeMap::new(),
+    });
+    database.store.save_alerts(&alerts).await.unwrap();
+    database.store.save_timeline(&[TimelineRow::alert(&scope, minute(20), Some(Rule::Heap), AlertEvent::Fired)]).await.unwrap();
+    database.store.save_series(&[(name.clone(), PackedSeries::pack(&Series { from: start, ..incident() }).unwrap())]).await.unwrap();
+    let range = format!("from={}&to={}&tz=Asia%2FTokyo", minute(10).rfc3339(), minute(40).rfc3339()).replace(':', "%3A");
+
+    let timeline = server.get(&format!("{url}/timeline?{range}")).await.text().await.unwrap();
+    assert_eq!(timeline.matches(r#"d="M60.5 0V100" class="e-fault""#).count(), 5, "three lanes and two charts");
+    let tab = format!("{url}/alerts?{range}");
+    let page = server.get(&tab).await.text().await.unwrap();
+    assert_eq!(periods.map(|(pod, ..)| page.contains(&format!("{pod} reached"))), [false, true, true, false]);
+    let muted =
+        server.post(&format!("/alerts/mutes?ensemble={name}&{range}"), &[("scope", "test"), ("hours", "1"), ("reason", "CHG-1")]).await;
+    assert_eq!(TestServer::location(&muted), tab);
 }

@@ -5,26 +5,30 @@ use serde::{Deserialize, Serialize};
 use crate::{
     Timestamp,
     access::Scope,
-    alert::{Alert, Delivery, DeliveryError, Mute, Rule, RuleSettings, Severity, Threshold},
+    alert::{Alert, Delivery, DeliveryError, Mute, Rule, RuleSettings, Severity, Threshold, list::AlertList},
     kubernetes::selector::Selector,
     receiver::{AllowedHost, ReceiverForm, ReceiverKind, Topic},
+    time_range::TimeWindow,
 };
 
 /// The firing alerts, the mutes and the resolved alerts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AlertsPage {
     /// The most urgent first.
-    pub firing: Vec<AlertRow>,
-    /// Number of firing alerts that aren't listed.
-    pub more: u32,
+    pub firing: AlertList,
+    /// The rules of all alerts before filtering, each with the number that are firing.
+    pub rules: Vec<(Rule, usize)>,
     /// Each mute, with whether the viewer can end it.
     pub mutes: Vec<(Mute, bool)>,
-    /// Newest first. `None` if Postgres is unavailable.
-    pub resolved: Option<Vec<Alert>>,
+    /// Those that fired during `window`, newest first. `None` if Postgres is unavailable.
+    pub resolved: Option<AlertList>,
+    /// Whether there were too many resolved alerts to read them all.
+    pub is_truncated: bool,
+    pub window: TimeWindow,
     pub frame: AlertsFrame,
 }
 
-/// A firing alert.
+/// An alert in a list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AlertRow {
     pub alert: Alert,

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{EnsembleName, Timestamp, ensemble::log::LogEntry};
+use crate::{EnsembleName, MyId, Timestamp, ensemble::log::LogEntry, time_range::TimeWindow};
 
 /// The URL parameters of the log page. An empty field filters nothing out, except for `probes`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,12 +22,19 @@ pub struct LogQuery {
     pub before: String,
 }
 
+impl LogQuery {
+    /// Returns these filters for a whole window. A live one has no end, because a node's clock may be ahead.
+    #[must_use]
+    pub fn within(&self, window: &TimeWindow) -> Self {
+        let before = if window.is_live() { String::new() } else { window.to.rfc3339() };
+        Self { since: window.from.rfc3339(), before, ..self.clone() }
+    }
+}
+
 /// The newest entries that match.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LogPage {
     pub ensemble: EnsembleName,
-    /// The pods of all members.
-    pub pods: Vec<String>,
     /// Newest first.
     pub entries: Vec<LogEntry>,
     /// Whether more entries match.
@@ -66,4 +73,13 @@ impl LogPage {
         let last = self.entries.last().filter(|_| self.has_older)?;
         Some(format!("{}.{:09}Z", last.at().rfc3339().trim_end_matches('Z'), last.at_ns % 1_000_000_000))
     }
+}
+
+/// The content of the log page.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LogsInRange {
+    pub page: LogPage,
+    /// The pods of all members.
+    pub members: Vec<(String, MyId)>,
+    pub window: TimeWindow,
 }

@@ -7,27 +7,44 @@ use crate::{
     alert::{AlertEvent, Rule},
     ensemble::{
         finding::Finding,
+        incident::EntryGroup,
         past::PastState,
         series::{Metric, Series},
         status::KubeEvent,
     },
     operation::OperationRow,
-    timestamp::{DAY, HOUR},
+    time_range::{TimeQuery, TimeWindow},
 };
 
-/// The selectable time ranges. The first is the default.
-pub const RANGES: [(&str, i64); 6] = [("1h", HOUR), ("6h", 6 * HOUR), ("24h", DAY), ("7d", 7 * DAY), ("30d", 30 * DAY), ("1y", 365 * DAY)];
-
-/// The URL parameters of the timeline page.
+/// The URL parameters of the timeline page: those of [`TimeQuery`], and a cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct TimelineQuery {
-    /// One of [`RANGES`].
     pub range: String,
-    /// The selected point in time, which the range then surrounds.
+    pub from: String,
+    pub to: String,
+    pub tz: String,
     pub at: String,
     /// Entries before this time.
     pub before: String,
+}
+
+impl TimelineQuery {
+    pub fn new(TimeQuery { range, from, to, tz, at }: TimeQuery, before: String) -> Self {
+        Self { range, from, to, tz, at, before }
+    }
+
+    pub fn time(&self) -> TimeQuery {
+        let Self { range, from, to, tz, at, .. } = self.clone();
+        TimeQuery { range, from, to, tz, at }
+    }
+}
+
+/// The way that charts mark an event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Marker {
+    Change,
+    Fault,
 }
 
 /// A timeline event. `Health`, `Kubernetes` and `Alert` are stored as JSON.
@@ -85,6 +102,24 @@ pub enum Event {
 }
 
 impl Event {
+    /// Returns the marker, if the event is important enough for one.
+    pub fn marker(&self) -> Option<Marker> {
+        match self {
+            Self::Health { health: Health::NoQuorum | Health::AtRisk | Health::Degraded, maintenance: None }
+            | Self::Member { event: MemberEvent::Restarted(_), .. }
+            | Self::Alert { event: AlertEvent::Fired, .. } => Some(Marker::Fault),
+            Self::Operation(_)
+            | Self::Size { .. }
+            | Self::Template { .. }
+            | Self::Settings
+            | Self::Member {
+                event: MemberEvent::PodDeleted | MemberEvent::Setting { .. } | MemberEvent::Role(_, MemberState::Leader),
+                ..
+            } => Some(Marker::Change),
+            _ => None,
+        }
+    }
+
     /// Returns the sort order within one second, the resolution of stored entries. An alert follows its cause, and a notification follows
     /// its alert.
     pub fn order_in_second(&self) -> u8 {
@@ -163,11 +198,21 @@ pub struct TimelinePage {
     pub prometheus_failed: bool,
     /// The peaks of all members a day earlier, in ranges of up to a day.
     pub yesterday: Vec<(Metric, Vec<Option<u32>>)>,
-    /// The events in the range.
-    pub entries: Entries,
+    /// One page of the events in the range, newest first.
+    pub groups: Vec<EntryGroup>,
+    /// The cursor for older events, if there might be any.
+    pub older: Option<Timestamp>,
+    /// The first event for each marker and point, oldest first.
+    pub marked: Vec<Entry>,
+    /// Set if the range has too many events to mark those before this time.
+    pub marked_since: Option<Timestamp>,
+    /// The pods of present and past members.
+    pub members: Vec<(String, MyId)>,
     /// Set if the user selected a time.
     #[serde(rename = "then")]
     pub selected: Option<PointInTime>,
-    /// Server time when the page was built.
-    pub now: Timestamp,
+    pub window: TimeWindow,
 }
+
+/// The metrics that an ensemble's overview charts.
+pub const OVERVIEW_METRICS: [Metric; 4] = [Metric::Latency, Metric::Outstanding, Metric::Connections, Metric::Znodes];

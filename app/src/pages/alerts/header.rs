@@ -21,12 +21,18 @@ pub fn AlertsHeader(active: usize, frame: AlertsFrame, scope: String) -> impl In
     let unfiltered_url = if active == 0 { routes::alerts("") } else { rules("") }.to_string();
     let filter = (!scope.is_empty() && scope != "*")
         .then(|| view! { <p class="row"><strong>{scope}</strong><a href=unfiltered_url>{text.show_all}</a></p> });
-    let note = if frame.is_enabled { (!frame.has_receivers).then_some(text.no_receivers) } else { Some(text.disabled) };
     view! {
         <nav class="tabs" aria-label=text.sections>{tabs.collect_view()}</nav>
         {filter}
-        {note.map(|[title, detail]| view! { <Note shape=Shape::Stopped title detail/> })}
+        {delivery_warning(&frame)}
     }
+}
+
+/// Renders a warning if no notifications would be sent.
+pub(super) fn delivery_warning(frame: &AlertsFrame) -> AnyView {
+    let text = &messages().alerts;
+    let note = if frame.is_enabled { (!frame.has_receivers).then_some(text.no_receivers) } else { Some(text.disabled) };
+    note.map(|[title, detail]| view! { <Note shape=Shape::Stopped title detail/> }).into_any()
 }
 
 /// Returns every rule as a choice.

@@ -3,77 +3,96 @@
 use leptos::prelude::*;
 use menagerie_i18n::time::Span;
 use menagerie_model::{
-    Timestamp,
+    MyId,
     access::Scope,
-    alert::{Alert, MuteForm, Severity, page::AlertRow},
-    ensemble::timeline::TimelineQuery,
+    alert::{MuteForm, Severity, list::Grouping, page::AlertRow},
+    time_range::{TimeQuery, TimeWindow},
 };
 use menagerie_routes as routes;
 
+use super::ListState;
 use crate::{
+    components::{member_class, zoned_time},
     i18n::messages,
-    ui::{Badge, Shape, TimeOfDay},
+    ui::{Badge, Shape, erased},
 };
 
-/// Renders a firing alert with its actions.
-pub fn firing(AlertRow { alert, muted_until, can_change }: AlertRow, now: Timestamp) -> impl IntoView {
+/// Renders an alert, without what its group or the ensemble's header already says.
+pub(super) fn alert_row(state: &ListState, row: &AlertRow, grouping: Grouping, myid: Option<MyId>, fact: Option<String>) -> AnyView {
+    let alert = &row.alert;
+    let window = &state.axis.window;
+    let rule = (grouping != Grouping::Rule).then(|| rule_title(row));
+    let subject = (grouping != Grouping::Scope && alert.scope.to_string() != state.query.ensemble).then(|| subject(&alert.scope));
+    let class = myid.map_or_else(|| "soft".to_owned(), |myid| format!("soft member-text {}", member_class(myid)));
+    let fact = fact.filter(|fact| !fact.is_empty()).map(|fact| view! { <span class=class>{fact}</span> });
+    let mut since = zoned_time(window, alert.since);
+    if let Scope::Ensemble(name) = &alert.scope {
+        let href = routes::timeline_in(name, &TimeQuery { at: alert.since.plus_ms(2_000).rfc3339(), ..window.preset("") });
+        since = erased(view! { <a href=href.to_string()>{since}</a> });
+    }
+    erased(view! {
+        <li>
+            <div>
+                <div class="row">{rule}{subject}{fact}</div>
+                <p class="dim">{messages().alerts.since} " " {since} {notes(row, window)}</p>
+            </div>
+            {row.can_change.then(|| actions(state, row))}
+        </li>
+    })
+}
+
+/// Renders the severity and the name of an alert's rule.
+pub(super) fn rule_title(row: &AlertRow) -> AnyView {
     let text = &messages().alerts;
-    let severity = alert.rule.severity();
-    let shape = if muted_until.is_some() {
-        Shape::Stopped
-    } else if severity == Severity::Critical {
-        Shape::Down
-    } else {
-        Shape::Warn
+    let severity = row.alert.rule.severity();
+    let shape = match severity {
+        _ if row.alert.resolved_at.is_some() => Shape::Ok,
+        _ if row.muted_until.is_some() => Shape::Stopped,
+        Severity::Critical => Shape::Down,
+        Severity::Warning => Shape::Warn,
     };
+    erased(view! { <Badge shape label=(text.severity)(severity)/><strong>{(text.rule)(row.alert.rule)}</strong> })
+}
+
+/// Renders the name of a scope. That of an ensemble links to it.
+pub(super) fn subject(scope: &Scope) -> AnyView {
+    let label = messages().alert_subject(scope);
+    match scope {
+        Scope::Ensemble(name) => erased(view! { <a href=routes::ensemble(name).to_string()>{label}</a> }),
+        _ => erased(view! { <span>{label}</span> }),
+    }
+}
+
+fn notes(AlertRow { alert, muted_until, .. }: &AlertRow, window: &TimeWindow) -> String {
+    let text = &messages().alerts;
     let delivery_note = |delivered: bool, describe: fn(&[String]) -> String| {
         let names: Vec<String> =
             alert.notified.iter().filter(|(_, is_delivered)| **is_delivered == delivered).map(|(name, _)| name.clone()).collect();
-        (!names.is_empty()).then(|| describe(&names))
+        (!names.is_empty() && alert.resolved_at.is_none()).then(|| describe(&names))
     };
-    let notes = [delivery_note(true, text.sent_to), delivery_note(false, text.sending_to), muted_until.map(text.muted_until)];
+    let notes = [
+        alert.resolved_at.map(|end| (text.lasted)(&(messages().time.span)(Span::between(alert.since, end)))),
+        delivery_note(true, text.sent_to),
+        delivery_note(false, text.sending_to),
+        muted_until.map(|until| (text.muted_until)(&window.zone.format(until))),
+        alert.acknowledged_by.as_deref().map(text.acknowledged),
+    ];
+    notes.into_iter().flatten().map(|note| format!(" · {note}")).collect()
+}
+
+fn actions(state: &ListState, AlertRow { alert, muted_until, .. }: &AlertRow) -> AnyView {
+    let text = &messages().alerts;
+    let time = &state.axis.window.query;
     let aria_label = |action: &str| format!("{action}: {}", messages().alert_line(&alert.scope, alert.rule, false));
-    let acknowledge = (can_change && alert.acknowledged_by.is_none()).then(|| {
-        view! { <form method="post" action=routes::acknowledge(&alert.id).to_string()><button class="btn s" aria-label=aria_label(text.acknowledge)>{text.acknowledge}</button></form> }
+    let acknowledge = alert.acknowledged_by.is_none().then(|| {
+        let action = routes::acknowledge(&alert.id, &state.query).during(time).to_string();
+        view! { <form method="post" action=action><button class="btn s" aria-label=aria_label(text.acknowledge)>{text.acknowledge}</button></form> }
     });
-    let form = MuteForm { scope: alert.scope.to_string(), rule: alert.rule.key().into(), ..MuteForm::default() };
-    let mute = (can_change && muted_until.is_none()).then(
-        || view! { <a class="btn s" href=format!("{}#mutes", routes::mute_form(&form)) aria-label=aria_label(text.mute)>{text.mute}</a> },
-    );
-    let badge = view! { <Badge shape label=(text.severity)(severity)/> }.into_any();
-    view! { <li>{alert_summary(alert.clone(), badge, notes.into_iter().flatten().collect(), now)}<div class="row">{acknowledge}{mute}</div></li> }
-}
-
-/// Renders a resolved alert.
-pub fn resolved(alert: Alert, now: Timestamp) -> impl IntoView {
-    let text = messages();
-    let duration = (text.alerts.lasted)(&(text.time.span)(Span::between(alert.since, alert.resolved_at.unwrap_or(now))));
-    view! { <li>{alert_summary(alert, view! { <Badge shape=Shape::Ok label=text.alerts.resolved_label/> }.into_any(), vec![duration], now)}</li> }
-}
-
-fn alert_summary(alert: Alert, badge: AnyView, mut notes: Vec<String>, now: Timestamp) -> impl IntoView {
-    let text = messages();
-    let (fact, advice) = text.explain_alert(&alert, now);
-    let advice = alert.resolved_at.is_none().then(|| format!(" {} {advice}", text.finding.advice_label));
-    notes.extend(alert.acknowledged_by.as_deref().map(text.alerts.acknowledged));
-    let subject = text.alert_subject(&alert.scope);
-    let since = view! { <TimeOfDay at=alert.since now/> };
-    let (subject, since) = match &alert.scope {
-        Scope::Ensemble(name) => {
-            let timeline_url =
-                routes::timeline(name, &TimelineQuery { at: alert.since.plus_ms(2_000).rfc3339(), ..TimelineQuery::default() });
-            (
-                view! { <a href=routes::ensemble(name).to_string()>{subject}</a> }.into_any(),
-                view! { <a href=timeline_url.to_string()>{since}</a> }.into_any(),
-            )
-        }
-        _ => (subject.into_any(), since.into_any()),
-    };
-    view! {
-        <div>
-            <div class="row">{badge}<strong>{(text.alerts.rule)(alert.rule)}</strong>{subject}</div>
-            <p class="soft">{fact}{advice}</p>
-            <p class="dim">{text.alerts.since} " " {since} {notes.iter().map(|note| format!(" · {note}")).collect::<String>()}</p>
-        </div>
-    }
+    let mute = muted_until.is_none().then(|| {
+        let form = MuteForm { scope: alert.scope.to_string(), rule: alert.rule.key().into(), ..MuteForm::default() };
+        let href = format!("{}#mutes", routes::mute_form(&form, &state.query).during(time));
+        // A full load, because fields that the user has edited would keep another alert's scope and rule.
+        view! { <a class="btn s" rel="external" href=href aria-label=aria_label(text.mute)>{text.mute}</a> }
+    });
+    erased(view! { <div class="row">{acknowledge}{mute}</div> })
 }

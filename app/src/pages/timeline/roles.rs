@@ -3,18 +3,19 @@
 use leptos::prelude::*;
 use menagerie_model::ensemble::series::{Line, Metric, ROLES};
 
-use super::{
-    PageState,
-    plot::{Axis, Plot},
+use super::{PageState, entries::describe};
+use crate::{
+    components::{MemberName, chart_geometry::bar_path, time_labels},
+    i18n::messages,
+    ui::reactive,
 };
-use crate::{components::chart_geometry::bar_path, i18n::messages};
 
 const CLASSES: [&str; ROLES.len()] = ["r-stopped", "r-follows", "r-leads", "r-unknown", "r-lags", "r-syncs", "r-elects", "r-down"];
 
 #[component]
 pub(super) fn Roles(timeline: PageState) -> impl IntoView {
     let text = &messages().timeline;
-    let lines: Vec<Line> = timeline.page.with_value(|page| page.series.lines_for(Metric::Role).cloned().collect());
+    let lines: Vec<Line> = timeline.page.series.lines_for(Metric::Role).cloned().collect();
     let had_role = |line: &Line, role: usize| line.values.contains(&Some(role as u32));
     let legend = (0..ROLES.len())
         .filter(|role| lines.iter().any(|line| had_role(line, *role)))
@@ -22,14 +23,29 @@ pub(super) fn Roles(timeline: PageState) -> impl IntoView {
     let lane = |line: &Line| {
         let roles = (0..ROLES.len()).filter(|role| had_role(line, *role));
         let (labels, paths): (Vec<_>, Vec<_>) =
-            roles.map(|role| (text.roles[role], (CLASSES[role], bar_path(&line.values, role as u32)))).unzip();
-        view! { <span>{(text.member)(line.myid)}</span><Plot timeline label=labels.join(", ") paths/> }
+            roles.map(|role| (text.roles[role], (CLASSES[role].to_owned(), bar_path(&line.values, role as u32)))).unzip();
+        let pod = timeline.page.members.iter().find(|(_, myid)| *myid == line.myid).map(|(pod, _)| pod.clone()).unwrap_or_default();
+        view! { <MemberName myid=line.myid pod/>{timeline.plot(labels.join(", "), paths)} }
     };
-    let time = move || timeline.cursor.get().map(|point| timeline.page.with_value(|page| page.series.at(point).format_utc()));
+    let state = timeline.clone();
     view! {
-        <header><h2>{text.metric(Metric::Role)}</h2>{legend.collect_view()}<span class="end dim">{time}</span></header>
-        <div class="lanes">{lines.iter().map(lane).collect_view()}<Axis timeline intervals=4/></div>
+        <header><h2>{text.metric(Metric::Role)}</h2>{legend.collect_view()}<span class="end dim drag-hint">{text.drag_hint}</span></header>
+        <div class="lanes">
+            {lines.iter().map(lane).collect_view()}
+            {time_labels(&timeline.page.window, 4)}
+            <p class="cut">{reactive(move || readout(&state))}</p>
+        </div>
     }
+}
+
+/// Returns the time at the cursor, and the events that are marked near it.
+fn readout(timeline: &PageState) -> Option<String> {
+    let page = &timeline.page;
+    let cursor = timeline.axis.input.cursor.get()?;
+    let near = page.marked.iter().filter(|(at, _)| page.series.point(*at).is_some_and(|point| point.abs_diff(cursor) <= 1));
+    let mut parts = vec![page.window.zone.format(page.series.at(cursor))];
+    parts.extend(near.map(|entry| describe(page, entry).0));
+    Some(parts.join(" · "))
 }
 
 pub(super) fn legend_item(class: &'static str, label: &'static str) -> impl IntoView {

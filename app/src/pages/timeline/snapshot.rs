@@ -14,9 +14,9 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
-use super::{PageState, entries::EntryList};
+use super::{PageState, entries::entry_list};
 use crate::{
-    components::{MemberCell, QuorumBarView},
+    components::{MemberCell, MemberName, QuorumBarView},
     i18n::messages,
     ui::{Dash, Mark, Panel, Shape},
 };
@@ -25,11 +25,12 @@ use crate::{
 pub(super) fn SnapshotView(timeline: PageState, snapshot: PointInTime) -> impl IntoView {
     let text = &messages().timeline;
     let PointInTime { at, state, metrics: series, suspects } = snapshot;
-    let links = timeline.page.with_value(|page| {
-        let logs = routes::logs(&page.ensemble, &LogQuery { before: at.plus_ms(1_000).rfc3339(), ..LogQuery::default() });
-        let step = |ms, label| Some(at.plus_ms(ms)).filter(|at| *at <= page.now).map(|at| (timeline.url_at(Some(at)), label));
-        [step(-MINUTE, text.earlier), step(MINUTE, text.later), page.can_read_logs.then(|| (logs.to_string(), text.logs))]
-    });
+    let page = &timeline.page;
+    let logs = routes::logs(&page.ensemble, &LogQuery { before: at.plus_ms(1_000).rfc3339(), ..LogQuery::default() });
+    let logs = page.can_read_logs.then(|| (logs.during(&page.window.query).to_string(), text.logs));
+    let step = |ms, label| Some(at.plus_ms(ms)).filter(|at| *at <= page.window.now).map(|at| (timeline.url_at(at), label));
+    let links = [step(-MINUTE, text.earlier), step(MINUTE, text.later), logs];
+    let suspects = entry_list(&timeline, &suspects);
     let end = ViewFn::from(move || {
         links.clone().into_iter().flatten().map(|(href, label)| view! { <a class="btn s" href=href>{label}</a> }).collect_view()
     });
@@ -38,8 +39,8 @@ pub(super) fn SnapshotView(timeline: PageState, snapshot: PointInTime) -> impl I
         None => view! { <p class="more">{text.unrecorded}</p> }.into_any(),
     };
     view! {
-        <Panel id="then" title=at.format_utc() end>{state}</Panel>
-        <Panel id="suspects" title=text.likely_causes note=text.likely_causes_note><EntryList timeline entries=suspects/></Panel>
+        <Panel id="then" title=page.window.zone.format(at) end>{state}</Panel>
+        <Panel id="suspects" title=text.likely_causes note=text.likely_causes_note>{suspects}</Panel>
     }
 }
 
@@ -63,7 +64,7 @@ fn State(state: PastState, series: Series, at: Timestamp) -> impl IntoView {
             <table class="tbl">
                 <thead>
                     <tr>
-                        <th scope="col" class="n"><abbr title=text.ensemble.myid>"#"</abbr></th>
+                        <th scope="col">{text.logs.member}</th>
                         {[column.role, column.pod, column.node].map(|heading| view! { <th scope="col">{heading}</th> })}
                         {headings}
                     </tr>
@@ -83,9 +84,9 @@ fn row(member: PastMember, metrics: &[Metric], series: &Series) -> impl IntoView
     let cells = metrics.iter().map(cell).collect_view();
     view! {
         <tr>
-            <td class="n dim">{member.myid.to_string()}</td>
+            <th scope="row"><MemberName myid=member.myid/></th>
             <td><span class="row nb"><MemberCell cell=member.voter_state votes=member.votes/>{(messages().health.member)(member.state)}</span></td>
-            <th scope="row" class="mono">{member.pod}</th>
+            <td class="mono">{member.pod}</td>
             <td class="soft">{member.node}</td>
             {cells}
         </tr>

@@ -4,13 +4,14 @@ use std::sync::Arc;
 
 use axum::{
     Extension, Form,
-    extract::{Path, State},
+    extract::{Path, Query, State},
     response::Response,
 };
 use menagerie_core::context::RequestContext;
 use menagerie_model::{
-    alert::{MuteForm, ThresholdForm},
+    alert::{MuteForm, ThresholdForm, list::AlertQuery},
     receiver::{HostForm, ReceiverForm},
+    time_range::TimeQuery,
 };
 use menagerie_routes as routes;
 use menagerie_service::{Services, receiver::ReceiverSecrets};
@@ -20,14 +21,18 @@ use crate::http::access::{redirect, redirect_with_reason};
 pub(crate) async fn acknowledge(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
+    Query(list): Query<AlertQuery>,
+    Query(time): Query<TimeQuery>,
     Path(id): Path<String>,
 ) -> Response {
-    redirect(services.acknowledge_alert(&cx, &id).await, &cx, &routes::alerts(""))
+    redirect(services.acknowledge_alert(&cx, &id).await, &cx, &routes::alerts_with(&list).during(&time))
 }
 
 pub(crate) async fn mute(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
+    Query(list): Query<AlertQuery>,
+    Query(time): Query<TimeQuery>,
     Form(form): Form<MuteForm>,
 ) -> Response {
     let muted = async {
@@ -35,16 +40,18 @@ pub(crate) async fn mute(
         services.mute_alerts(&cx, &form).await.map(drop)
     };
     let muted = muted.await;
-    let page = if muted.is_ok() { routes::alerts("") } else { routes::mute_form(&form) };
-    redirect_with_reason(muted, &cx, &page, &form.reason)
+    let page = if muted.is_ok() { routes::alerts_with(&list) } else { routes::mute_form(&form, &list) };
+    redirect_with_reason(muted, &cx, &page.during(&time), &form.reason)
 }
 
 pub(crate) async fn unmute(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
+    Query(list): Query<AlertQuery>,
+    Query(time): Query<TimeQuery>,
     Path(id): Path<String>,
 ) -> Response {
-    redirect(services.unmute_alerts(&cx, &id).await, &cx, &routes::alerts(""))
+    redirect(services.unmute_alerts(&cx, &id).await, &cx, &routes::alerts_with(&list).during(&time))
 }
 
 pub(crate) async fn set_threshold(

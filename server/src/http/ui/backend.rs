@@ -19,7 +19,10 @@ use menagerie_model::{
         pod_template::PodForm,
         setting::ConfigureForm,
     },
-    alert::page::{AlertsPage, ReceiversPage, RulesPage},
+    alert::{
+        list::AlertQuery,
+        page::{AlertsPage, ReceiversPage, RulesPage},
+    },
     audit::{AuditPage, AuditQuery},
     backup::page::BackupsPage,
     bulk::BulkProgress,
@@ -27,7 +30,8 @@ use menagerie_model::{
     cluster_connection::ConnectionsPage,
     ensemble::{
         client::Clients,
-        log_page::{LogPage, LogQuery},
+        log_page::{LogPage, LogQuery, LogsInRange},
+        series::Series,
         status_link::StatusLinksPage,
         timeline::{TimelinePage, TimelineQuery},
     },
@@ -54,13 +58,15 @@ use menagerie_model::{
         page::{RequestPage, RequestQuery, RequestsPage},
     },
     team::{TeamPage, TeamQuery, TeamsPage, TeamsQuery},
+    time_range::TimeQuery,
     znode::{
-        ZnodePath, ZnodeQuery,
+        ChildrenPage, ZnodePath, ZnodeQuery,
         change::{ZnodeAction, ZnodeForm},
         compare::{ComparePage, CompareQuery},
+        explorer::{ExplorerOptions, ExplorerPage, WindowQuery},
         extract_path,
         import::{ImportPage, ImportPreview},
-        page::{ZnodeChangePage, ZnodePage},
+        page::ZnodeChangePage,
         search::{FindPage, FindQuery},
         usage_page::UsagePage,
     },
@@ -127,7 +133,7 @@ impl Backend for UserBackend {
     async fn get_ensemble(&self, name: EnsembleName) -> Result<EnsemblePage, AppError> {
         self.map_error(self.services.get_ensemble(&self.cx, &name).await)
     }
-    async fn get_znode(&self, name: EnsembleName, query: ZnodeQuery) -> Result<ZnodePage, AppError> {
+    async fn get_znode(&self, name: EnsembleName, query: ZnodeQuery, options: ExplorerOptions) -> Result<ExplorerPage, AppError> {
         // The path field also accepts text that contains a path, and search text.
         let redirect = match extract_path(ZnodePath::or_root(&query.path)) {
             Some(path) => (path.as_str() != ZnodePath::or_root(&query.path)).then(|| routes::znode(&name, path.as_str())),
@@ -138,7 +144,13 @@ impl Backend for UserBackend {
             leptos_axum::redirect(&url.to_string());
             return Err(AppError::NoPage);
         }
-        self.map_error(self.services.open_znode(&self.cx, &name, &query).await)
+        self.map_error(self.services.explore_znode(&self.cx, &name, &query, &options).await)
+    }
+    async fn list_znode_branches(&self, name: EnsembleName, windows: Vec<WindowQuery>, exact: bool) -> Result<Vec<ChildrenPage>, AppError> {
+        self.map_error(self.services.list_znode_branches(&self.cx, &name, &windows, exact).await)
+    }
+    async fn list_znode_actions(&self, name: EnsembleName, path: String) -> Result<Vec<ZnodeAction>, AppError> {
+        self.map_error(self.services.list_znode_actions(&self.cx, &name, &path))
     }
     async fn list_policies(&self, after: String) -> Result<PoliciesPage, AppError> {
         self.map_error(self.services.policies_page(&self.cx, &after).await)
@@ -169,6 +181,12 @@ impl Backend for UserBackend {
 
     async fn get_logs(&self, name: EnsembleName, query: LogQuery) -> Result<LogPage, AppError> {
         self.map_error(self.services.read_logs(&self.cx, &name, &query).await)
+    }
+    async fn get_logs_in_range(&self, name: EnsembleName, query: LogQuery, time: TimeQuery) -> Result<LogsInRange, AppError> {
+        self.map_error(self.services.read_logs_in_range(&self.cx, &name, &query, time).await)
+    }
+    async fn get_overview_series(&self, name: EnsembleName) -> Result<Option<Series>, AppError> {
+        self.map_error(self.services.get_overview_series(&self.cx, &name).await)
     }
     async fn get_timeline(&self, name: EnsembleName, query: TimelineQuery) -> Result<TimelinePage, AppError> {
         self.map_error(self.services.get_timeline_page(&self.cx, &name, &query).await)
@@ -215,8 +233,8 @@ impl Backend for UserBackend {
     async fn list_findings(&self) -> Result<FindingsPage, AppError> {
         Ok(self.services.list_findings(&self.cx))
     }
-    async fn list_alerts(&self, scope: String) -> Result<AlertsPage, AppError> {
-        Ok(self.services.get_alerts_page(&self.cx, &scope).await)
+    async fn list_alerts(&self, query: AlertQuery, time: TimeQuery) -> Result<AlertsPage, AppError> {
+        self.map_error(self.services.get_alerts_page(&self.cx, &query, time).await)
     }
 
     async fn get_alert_rules(&self, scope: String) -> Result<RulesPage, AppError> {

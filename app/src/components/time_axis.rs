@@ -1,0 +1,156 @@
+//! Plots over a page's time range. They share a cursor, and dragging across one zooms in. The keyboard has the time bar for that.
+
+use std::sync::Arc;
+
+use leptos::{
+    ev::{MouseEvent, PointerEvent},
+    prelude::*,
+    web_sys::Element,
+};
+use leptos_router::{NavigateOptions, hooks::use_navigate};
+use menagerie_model::{
+    Timestamp,
+    time_range::{TimeQuery, TimeWindow},
+};
+use menagerie_routes::Href;
+
+use crate::i18n::messages;
+
+/// A shorter movement is a click.
+const MIN_DRAG_PX: i32 = 5;
+
+/// The state that outlives a refresh of the page's data. Its signals are reference-counted, because listeners can outlive their owner.
+#[derive(Clone, Default)]
+pub struct TimeInput {
+    /// The index of the point under the pointer.
+    pub cursor: ArcRwSignal<Option<usize>>,
+    /// The point and the pixel at which a drag began.
+    anchor: ArcRwSignal<Option<(usize, i32)>>,
+    /// The time zones that the browser knows, its own first. Empty until the user opens their menu.
+    pub(super) zones: ArcRwSignal<Vec<String>>,
+}
+
+impl TimeInput {
+    pub fn is_dragging(&self) -> bool {
+        self.anchor.get_untracked().is_some()
+    }
+
+    /// Returns whether a refresh would disturb a drag, an open menu or an element that matches `selector`.
+    pub fn is_in_use(&self, selector: &str) -> bool {
+        self.is_dragging() || matches!(document().query_selector(&format!(".facet[open], {selector}")), Ok(Some(_)))
+    }
+}
+
+/// A page's time range.
+#[derive(Clone)]
+pub struct TimeAxis {
+    pub window: Arc<TimeWindow>,
+    /// The page with its filters, but without a range.
+    pub page: Href,
+    pub input: TimeInput,
+}
+
+impl TimeAxis {
+    /// Returns the page's URL for another range.
+    pub fn url(&self, time: &TimeQuery) -> String {
+        self.page.clone().during(time).to_string()
+    }
+}
+
+/// Renders a time in the window's zone.
+pub fn zoned_time(window: &TimeWindow, at: Timestamp) -> AnyView {
+    view! { <time datetime=at.rfc3339() title=window.zone.format(at)>{window.format(at)}</time> }.into_any()
+}
+
+/// The plot. `paths` holds pairs of CSS class and SVG path data. If `is_selectable`, a click selects its time.
+#[component]
+pub fn Plot(axis: TimeAxis, label: String, paths: Vec<(String, String)>, #[prop(default = true)] is_selectable: bool) -> impl IntoView {
+    let series = axis.window.series();
+    let points = series.points;
+    let selected = axis.window.at.and_then(|at| series.point(at)).map(vertical_line);
+
+    let input = axis.input.clone();
+    let press = move |event: PointerEvent| {
+        if event.button() == 0 {
+            // Without the capture, a drag merely ends at the plot's edge.
+            let _ = event_target::<Element>(&event).set_pointer_capture(event.pointer_id());
+            input.anchor.set(Some(locate(&event, points)));
+        }
+    };
+    let input = axis.input.clone();
+    let hover = move |event: PointerEvent| input.cursor.set(Some(locate(&event, points).0));
+    let input = axis.input.clone();
+    let leave = move |_: PointerEvent| {
+        input.anchor.set(None);
+        input.cursor.set(None);
+    };
+    let input = axis.input.clone();
+    let cursor = move || {
+        let point = input.cursor.get()?;
+        let band = |(start, _): (usize, i32)| format!("M{} 0V100H{}V0Z", start.min(point), start.max(point) + 1);
+        Some(input.anchor.get().map_or_else(|| vertical_line(point), band))
+    };
+    let navigate = use_navigate();
+    let release = move |event: PointerEvent| {
+        let Some((start, start_x)) = axis.input.anchor.get_untracked() else { return };
+        axis.input.anchor.set(None);
+        axis.input.cursor.set(None);
+        let (end, end_x) = locate(&event, points);
+        if (end_x - start_x).abs() >= MIN_DRAG_PX {
+            let range = axis.window.between(series.at(start.min(end)), series.at(start.max(end) + 1));
+            navigate(&axis.url(&range), NavigateOptions { scroll: false, ..NavigateOptions::default() });
+        } else if is_selectable {
+            navigate(&axis.url(&axis.window.select(series.at(end))), NavigateOptions::default());
+        }
+    };
+    view! {
+        <div class="plot" on:pointerdown=press on:pointermove=hover on:pointerup=release on:pointerleave=leave>
+            <svg role="img" aria-label=label viewBox=format!("0 0 {points} 100") preserveAspectRatio="none">
+                {paths.into_iter().map(|(class, data)| view! { <path class=class d=data/> }).collect_view()}
+                <path class="chosen" d=selected/>
+                <path class="cursor" d=cursor/>
+            </svg>
+        </div>
+    }
+}
+
+/// Returns the point and the pixel under the pointer.
+fn locate(event: &MouseEvent, points: usize) -> (usize, i32) {
+    let width = event_target::<Element>(event).client_width().max(1) as usize;
+    ((event.offset_x().max(0) as usize * points / width).min(points - 1), event.offset_x())
+}
+
+/// Builds a path across the whole height of a plot.
+pub fn vertical_line(point: usize) -> String {
+    format!("M{point}.5 0V100")
+}
+
+/// Renders the time labels below a plot, which divide it into equal intervals.
+pub fn time_labels(window: &TimeWindow, intervals: i64) -> AnyView {
+    let span = window.series().span();
+    let label = |tick: i64| {
+        let at = span.start.plus_ms((span.end.ms() - span.start.ms()) * tick / intervals);
+        view! { <span>{window.format_tick(at)}</span> }
+    };
+    view! { <div class="axis">{(0..=intervals).map(label).collect_view()}</div> }.into_any()
+}
+
+/// A low plot for pages without charts. `periods` holds the CSS class, start and end of each row of the page.
+#[component]
+pub fn TimeStrip(axis: TimeAxis, label: &'static str, periods: Vec<(&'static str, Timestamp, Timestamp)>) -> impl IntoView {
+    let series = axis.window.series();
+    let path = |class: &str| {
+        let own: Vec<_> = periods.iter().filter(|period| period.0 == class).collect();
+        let is_covered = |point: &usize| own.iter().any(|(_, from, to)| *from < series.at(point + 1) && series.at(*point) <= *to);
+        (class.to_owned(), (0..series.points).filter(is_covered).map(|point| format!("M{point} 50h1")).collect::<String>())
+    };
+    let paths = Vec::from(["p-info", "p-warn", "p-down"].map(path));
+    let labels = time_labels(&axis.window, 4);
+    view! {
+        <div class="time-strip">
+            <p class="axis"><span>{label}</span><span class="drag-hint">{messages().timeline.drag_hint}</span></p>
+            <Plot axis label=label.to_owned() paths is_selectable=false/>
+            {labels}
+        </div>
+    }
+}
