@@ -25,6 +25,7 @@ const pages = {
   manifest: '/ensembles/beta/ledger/zk-ledger/manifest',
   objects: '/objects',
   findings: '/findings',
+  'ensemble alerts': '/ensembles/beta/inventory/zk-inventory/alerts',
   alerts: '/alerts?rule=at_risk',
   'alert rules': '/alerts/rules?scope=alpha/orders/zk-orders&rule=latency',
   receivers: '/alerts/receivers',
