@@ -1,6 +1,6 @@
 //! Messages of the znode browser.
 
-use menagerie_model::znode::{DataFormat, DisplayMode, Stat, page::QueueKind};
+use menagerie_model::znode::{DataFormat, DisplayMode, Stat, explorer::ChildColumn, page::QueueKind};
 
 pub struct ZnodeMessages {
     pub title: &'static str,
@@ -8,7 +8,6 @@ pub struct ZnodeMessages {
     pub open_path: &'static str,
     pub submit: &'static str,
     pub tree: &'static str,
-    pub children: fn(u64) -> String,
     pub range: fn(u64, u64, u64) -> String,
     pub next: fn(u64) -> String,
     pub previous: fn(u64) -> String,
@@ -49,13 +48,8 @@ pub struct ZnodeMessages {
     pub quota_bytes: &'static str,
     /// Takes the usage, the soft limit above which servers warn, and the hard limit above which they reject writes.
     pub quota_used: fn(String, Option<String>, Option<String>) -> String,
-    /// Shown when the znode has changed since the page was loaded.
-    pub outdated: &'static str,
     pub deleted: &'static str,
-    pub reload: &'static str,
-    pub marked: &'static str,
     pub changed_mark: &'static str,
-    pub deleted_mark: &'static str,
     pub bookmarks: &'static str,
     pub bookmark: &'static str,
     pub unbookmark: fn(&str) -> String,
@@ -78,6 +72,23 @@ pub struct ZnodeMessages {
     pub no: &'static str,
     pub no_children: &'static str,
     pub no_match: fn(&str) -> String,
+    pub children: &'static str,
+    pub column: fn(ChildColumn) -> &'static str,
+    pub filter: &'static str,
+    /// Precedes the time at which a large table was sorted.
+    pub sorted: &'static str,
+    pub sort_again: &'static str,
+    pub unsorted: [&'static str; 2],
+    pub unlisted: &'static str,
+    pub unreadable: &'static str,
+    pub loading: &'static str,
+    pub stalled: &'static str,
+    pub open_ancestor: fn(&str) -> String,
+    pub selected: fn(u64) -> String,
+    pub selection_limit: fn(u64) -> String,
+    pub menu: &'static str,
+    pub copy_path: &'static str,
+    pub collapse_all: &'static str,
 }
 
 pub(crate) fn was_changed(stat: &Stat) -> bool {

@@ -8,6 +8,7 @@ use crate::{Timestamp, Zxid};
 mod acl;
 pub mod change;
 pub mod compare;
+pub mod explorer;
 mod format;
 pub mod import;
 pub mod page;
@@ -143,6 +144,8 @@ pub struct Child {
     pub name: String,
     /// `None` if the child couldn't be read, because READ is missing or it was just deleted.
     pub num_children: Option<i32>,
+    /// The version of the data. `None` like `num_children`.
+    pub version: Option<i32>,
     pub ephemeral: bool,
 }
 
@@ -156,6 +159,8 @@ pub struct ChildrenPage {
     pub total: u32,
     /// The zero-based index of the first child on this page.
     pub offset: u32,
+    /// False if the list is too long, or an ACL hides it. `children` is then empty.
+    pub is_listed: bool,
 }
 
 /// The query parameters of the znode page.
@@ -170,4 +175,6 @@ pub struct ZnodeQuery {
     pub offset: String,
     /// Lists only the children whose name starts with this.
     pub prefix: String,
+    /// The key of the table's `ChildOrder`. Empty sorts by name.
+    pub sort: String,
 }

@@ -1,3 +1,5 @@
+use menagerie_model::znode::ZnodeQuery;
+
 use super::*;
 
 fn name() -> EnsembleName {

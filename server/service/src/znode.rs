@@ -9,12 +9,14 @@
 mod batch;
 mod bookmark;
 mod change;
+mod child_table;
 mod compare;
 mod compare_file;
 mod compression;
 mod counters;
 pub mod display;
 mod error;
+mod explorer;
 mod export;
 mod follow;
 mod import;
@@ -45,7 +47,7 @@ use menagerie_model::{
     error::AppError,
     znode::{
         Acl, DataView, PathError, Stat, ZnodePath, ZnodeQuery,
-        change::{MAX_DATA_BYTES, ZnodeAction},
+        change::MAX_DATA_BYTES,
         page::{SessionOwner, ZnodePage},
     },
 };
@@ -69,25 +71,6 @@ const MAX_CONCURRENT_READS: usize = 32;
 const MAX_ANCESTRY_BYTES: usize = 16 << 20;
 
 impl Services {
-    /// Loads a znode's page, with its available actions, past changes and ephemeral owner.
-    ///
-    /// Browsing starts at the root, so a user who may read only some subtrees is taken to the first of them.
-    pub async fn open_znode(&self, cx: &RequestContext, name: &EnsembleName, query: &ZnodeQuery) -> Result<ZnodePage> {
-        let page = match first_readable(cx, name, &parse_path(&query.path)?) {
-            Some(path) => self.get_znode(cx, name, &ZnodeQuery { path: path.to_string(), ..ZnodeQuery::default() }).await,
-            None => self.get_znode(cx, name, query).await,
-        }?;
-        let mut actions = self.allowed_znode_actions(cx, name, &page.path);
-        actions.retain(|action| *action != ZnodeAction::Clear || page.stat.num_children > 0);
-        let (bookmarks, changes, ephemeral_owner, queue) = tokio::join!(
-            self.bookmarks(cx, name),
-            self.try_list_znode_changes(cx, name, &page.path),
-            self.find_ephemeral_owner(cx, name, &page.stat),
-            self.queue(cx, name, &page)
-        );
-        Ok(ZnodePage { actions, changes, ephemeral_owner, queue, bookmarks, ..page })
-    }
-
     /// Reads a znode, and the tree expanded along its path.
     pub async fn get_znode(&self, cx: &RequestContext, name: &EnsembleName, query: &ZnodeQuery) -> Result<ZnodePage> {
         cx.authorize(Verb::ZnodeRead, name)?;
@@ -95,7 +78,7 @@ impl Services {
         let path = parse_path(&query.path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         let readable = cx.rights().paths(Verb::ZnodeRead, name);
-        let page = self.retry_if_lost(name, || self.read_page(cx, name, &path, query, &readable)).await;
+        let page = self.retry_if_lost(name, || self.read_page(cx, name, &path, query, &readable, true)).await;
         page.map_err(|error| error.into_error(name, &path))
     }
 
@@ -133,6 +116,7 @@ impl Services {
         path: &ZnodePath,
         query: &ZnodeQuery,
         readable: &[ZnodePath],
+        with_levels: bool,
     ) -> Result<ZnodePage, ZnodeAccessError> {
         let session = self.session(cx, name, path).await?;
         let ancestry = path.ancestry();
@@ -150,8 +134,9 @@ impl Services {
         // In a very deep path, only the nearest ancestors are checked for a quota.
         let nearest = &ancestry[ancestry.len().saturating_sub(DEEP_PATH_LEVELS)..];
         let visible: Vec<ZnodePath> = nearest.iter().filter(|path| readable.iter().any(|root| root.contains(path))).cloned().collect();
+        let expanded: &[ZnodePath] = if with_levels { &ancestry } else { &[] };
         let (levels, data, acl, quota) = tokio::try_join!(
-            levels::read(self, name, &session, (&ancestry, &stats, readable), query),
+            levels::read(self, name, &session, (expanded, &stats, readable), query),
             read_data_view(&session, path, &stat, query),
             unless_denied(session.acl(path)),
             session.quota(&visible),

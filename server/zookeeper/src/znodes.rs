@@ -100,7 +100,8 @@ impl Session {
         let child = |(name, result): (&String, StatResult)| {
             let stat = if let StatResult::Stat(stat) = result { Some(stat) } else { None };
             let num_children = stat.as_ref().map(|stat| stat.num_children);
-            Child { name: name.clone(), num_children, ephemeral: stat.is_some_and(|stat| stat.is_ephemeral()) }
+            let version = stat.as_ref().map(|stat| stat.version);
+            Child { name: name.clone(), num_children, version, ephemeral: stat.is_some_and(|stat| stat.is_ephemeral()) }
         };
         Ok(names.iter().zip(stats).map(child).collect())
     }

@@ -1,4 +1,4 @@
-use menagerie_model::znode::{DataFormat, DisplayMode, page::QueueKind};
+use menagerie_model::znode::{DataFormat, DisplayMode, explorer::ChildColumn, page::QueueKind};
 
 use super::{
     super::znodes::{ZnodeMessages, was_changed},
@@ -12,7 +12,6 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     open_path: "Open a path, or search",
     submit: "Open",
     tree: "Tree",
-    children: |n| count(n, "child", "children"),
     range: |from, to, total| format!("{}–{} of {}", thousands(from), thousands(to), thousands(total)),
     next: |n| format!("Next {}", thousands(n)),
     previous: |n| format!("Previous {}", thousands(n)),
@@ -82,12 +81,8 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
         let limits: Vec<String> = [limit(soft_limit, "warns"), limit(hard_limit, "rejects writes")].into_iter().flatten().collect();
         if limits.is_empty() { used } else { format!("{used}, {}", limits.join(", ")) }
     },
-    outdated: "This znode has changed.",
     deleted: "This znode was deleted.",
-    reload: "Reload",
-    marked: "Marked znodes have changed.",
     changed_mark: "changed",
-    deleted_mark: "deleted",
     bookmarks: "Bookmarks",
     bookmark: "Bookmark this znode",
     unbookmark: |path| format!("Remove bookmark {path}"),
@@ -108,4 +103,26 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     no: "no",
     no_children: "No children.",
     no_match: |prefix| format!("No child starts with “{prefix}”."),
+    children: "Children",
+    column: |column| match column {
+        ChildColumn::Name => "Name",
+        ChildColumn::Size => "Size",
+        ChildColumn::Version => "Version",
+        ChildColumn::Modified => "Modified",
+        ChildColumn::Owner => "Owner",
+    },
+    filter: "Filter by prefix",
+    sorted: "Sorted",
+    sort_again: "Sort again",
+    unsorted: ["Sorted by name instead.", "Reading all children took too long. Filter by a prefix to sort fewer."],
+    unlisted: "Too many to list, or hidden by the ACL.",
+    unreadable: "Deleted, or hidden by its ACL",
+    loading: "Loading…",
+    stalled: "Updates have stopped. Retrying…",
+    open_ancestor: |path| format!("Open {path}"),
+    selected: |n| format!("{} selected", count(n, "znode", "znodes")),
+    selection_limit: |n| format!("Select at most {n} nearby rows, or use Delete children."),
+    menu: "Znode menu",
+    copy_path: "Copy path",
+    collapse_all: "Collapse all",
 };

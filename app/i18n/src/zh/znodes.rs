@@ -1,4 +1,4 @@
-use menagerie_model::znode::{DataFormat, DisplayMode, page::QueueKind};
+use menagerie_model::znode::{DataFormat, DisplayMode, explorer::ChildColumn, page::QueueKind};
 
 use super::{
     super::znodes::{ZnodeMessages, was_changed},
@@ -12,7 +12,6 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     open_path: "打开路径或搜索",
     submit: "打开",
     tree: "目录树",
-    children: |n| count(n, "个子节点"),
     range: |from, to, total| format!("{}–{}，共 {}", thousands(from), thousands(to), thousands(total)),
     next: |n| format!("后 {} 个", thousands(n)),
     previous: |n| format!("前 {} 个", thousands(n)),
@@ -82,12 +81,8 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
         let limits: Vec<String> = [limit(soft_limit, "告警"), limit(hard_limit, "拒绝写入")].into_iter().flatten().collect();
         if limits.is_empty() { used } else { format!("{used}，{}", limits.join("，")) }
     },
-    outdated: "此 znode 已发生变化。",
     deleted: "此 znode 已被删除。",
-    reload: "重新加载",
-    marked: "带标记的 znode 已发生变化。",
     changed_mark: "已变化",
-    deleted_mark: "已删除",
     bookmarks: "书签",
     bookmark: "为此 znode 添加书签",
     unbookmark: |path| format!("移除书签 {path}"),
@@ -108,6 +103,28 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     no: "无",
     no_children: "没有子节点。",
     no_match: |prefix| format!("没有以“{prefix}”开头的子节点。"),
+    children: "子节点",
+    column: |column| match column {
+        ChildColumn::Name => "名称",
+        ChildColumn::Size => "大小",
+        ChildColumn::Version => "版本",
+        ChildColumn::Modified => "修改时间",
+        ChildColumn::Owner => "所属会话",
+    },
+    filter: "按前缀筛选",
+    sorted: "排序于",
+    sort_again: "重新排序",
+    unsorted: ["已改为按名称排序。", "读取全部子节点耗时过长。请先按前缀筛选，再排序。"],
+    unlisted: "子节点过多或被 ACL 隐藏，无法列出。",
+    unreadable: "已删除，或被 ACL 隐藏",
+    loading: "正在加载…",
+    stalled: "更新已中断，正在重试…",
+    open_ancestor: |path| format!("打开 {path}"),
+    selected: |n| format!("已选择 {}", count(n, "个 znode")),
+    selection_limit: |n| format!("最多可选择邻近的 {n} 行；如需更多，请删除全部子节点。"),
+    menu: "Znode 菜单",
+    copy_path: "复制路径",
+    collapse_all: "全部折叠",
 };
 
 /// Formats a size: `214 字节`, `9.1 MB`.

@@ -1,13 +1,17 @@
-//! The znode tree, expanded along the selected path. Each level shows one page of children. Other pages are fetched only when their link is
-//! followed.
+//! The tree without scripts, and until they have loaded: links, expanded along the selected path, with one page of children per level.
 
 mod level;
 
 use leptos::prelude::*;
-use menagerie_model::znode::{Child, ZnodePath, page::ZnodePage};
+use menagerie_model::{
+    EnsembleName,
+    znode::{
+        Child, ZnodePath,
+        explorer::{ExplorerPage, ZnodeDetail},
+    },
+};
 
 use self::level::{ChildPager, Entry};
-use crate::{components::WatchedZnode, i18n::messages};
 
 /// One line of the tree.
 enum Line {
@@ -18,26 +22,23 @@ enum Line {
 }
 
 #[component]
-pub fn Tree(page: ZnodePage, znode: WatchedZnode, prefix: String) -> impl IntoView {
+pub fn LinkTree(name: EnsembleName, page: ExplorerPage) -> impl IntoView {
+    let prefix = page.query.prefix.clone();
     let lines = flatten_tree(&page, &prefix).into_iter().map(|line| match line {
         Line::Node { depth, path, children, ephemeral, open } => {
             let current = path == page.path;
-            view! { <Entry name=page.ensemble.clone() depth path children ephemeral open current znode/> }.into_any()
+            view! { <Entry name=name.clone() depth path children ephemeral open current/> }.into_any()
         }
         Line::Pager { depth, level } => {
             let level = page.levels[level].clone();
             let prefix = if level.path == page.path { prefix.clone() } else { String::new() };
-            view! { <ChildPager name=page.ensemble.clone() depth level prefix/> }.into_any()
+            view! { <ChildPager name=name.clone() depth level prefix/> }.into_any()
         }
     });
-    view! {
-        <nav class="panel tree" aria-label=messages().znodes.tree>
-            <ul>{lines.collect_view()}</ul>
-        </nav>
-    }
+    view! { <ul class="rows">{lines.collect_view()}</ul> }
 }
 
-fn flatten_tree(page: &ZnodePage, prefix: &str) -> Vec<Line> {
+fn flatten_tree(page: &ExplorerPage, prefix: &str) -> Vec<Line> {
     let mut lines = Vec::new();
     let total = page.levels.first().map(|level| level.total as i32);
     lines.push(Line::Node { depth: 0, path: ZnodePath::root(), children: total, ephemeral: false, open: true });
@@ -45,17 +46,14 @@ fn flatten_tree(page: &ZnodePage, prefix: &str) -> Vec<Line> {
     lines
 }
 
-fn push_level(page: &ZnodePage, prefix: &str, level: usize, lines: &mut Vec<Line>) {
+fn push_level(page: &ExplorerPage, prefix: &str, level: usize, lines: &mut Vec<Line>) {
     let Some(parent) = page.levels.get(level) else { return };
     let expanded = page.levels.get(level + 1).map(|next| &next.path);
     let is_on_page = |path: &ZnodePath| parent.children.iter().any(|child| parent.path.child(&child.name) == *path);
     // Show the expanded child even if it is on another page of a long list.
-    let selected = expanded.or((page.path != parent.path).then_some(&page.path)).filter(|path| !is_on_page(path));
-    if let Some(path) = selected {
-        let next = page.levels.get(level + 1);
-        let children = next.map(|next| next.total as i32);
-        let ephemeral = next.is_none() && page.stat.is_ephemeral();
-        lines.push(Line::Node { depth: level + 1, path: path.clone(), children, ephemeral, open: next.is_some() });
+    if let Some(next) = page.levels.get(level + 1).filter(|next| !is_on_page(&next.path)) {
+        let ephemeral = matches!(&page.detail, ZnodeDetail::Found(znode) if znode.path == next.path && znode.stat.is_ephemeral());
+        lines.push(Line::Node { depth: level + 1, path: next.path.clone(), children: Some(next.total as i32), ephemeral, open: true });
         push_level(page, prefix, level + 1, lines);
     }
     for child in &parent.children {

@@ -73,7 +73,7 @@ pub fn QuotaPanel(name: EnsembleName, path: ZnodePath, quota: Quota) -> impl Int
     let bytes = row(text.quota_bytes, quota.bytes, [QuotaLimit::Bytes, QuotaLimit::HardBytes], text.bytes);
     let ancestor_link = (quota.path != path).then(|| {
         let href = routes::znode(&name, quota.path.as_str()).to_string();
-        view! { <p class="more"><a href=href>{(text.quota_path)(quota.path.as_str())}</a></p> }
+        view! { <p class="more"><a href=href data-noscroll="">{(text.quota_path)(quota.path.as_str())}</a></p> }
     });
     view! {
         <Panel id="quota" title=text.quota>
@@ -97,7 +97,7 @@ pub fn QueuePanel(name: EnsembleName, queue: Queue, now: Timestamp) -> impl Into
                 <div>
                     <strong>{if index == 0 { first } else { text.waiting }}</strong>
                     " "
-                    <a class="mono" href=href>{client.unwrap_or(entry.session)}</a>
+                    <a class="mono" href=href data-noscroll="">{client.unwrap_or(entry.session)}</a>
                     <p class="soft">{text.joined}" "<Ago at=entry.since now/></p>
                 </div>
             </li>
@@ -201,7 +201,7 @@ pub fn Bookmarks(name: EnsembleName, current: ZnodePath, paths: Vec<ZnodePath>) 
         let label = escape_invisible(path.as_str());
         view! {
             <span class="join">
-                <a class="btn s mono" href=routes::znode(&name, path.as_str()).to_string() title=label.clone()><span class="cut">{label.clone()}</span></a>
+                <a class="btn s mono" href=routes::znode(&name, path.as_str()).to_string() data-noscroll="" title=label.clone()><span class="cut">{label.clone()}</span></a>
                 <button class="btn s" name="remove" value=path.to_string() aria-label=(text.unbookmark)(&label)><Icon name=IconName::Cross/></button>
             </span>
         }
@@ -223,14 +223,14 @@ pub fn Changes(name: EnsembleName, changes: Vec<ZnodeChangeRecord>, now: Timesta
         let href = routes::znode(&name, change.path.as_str()).to_string();
         let undo = change.undoable.then(|| {
             let action = routes::undo_znode_change(&name, change.number).to_string();
-            view! { <form method="post" action=action><button class="btn s">{text.undo}</button></form> }
+            view! { <form method="post" action=action data-undo=change.number.to_string()><button class="btn s">{text.undo}</button></form> }
         });
         view! {
             <li>
                 <div>
                     <strong>{(text.change_label)(change.action, change.result)}</strong>
                     " "
-                    <a class="mono" href=href>{escape_invisible(change.path.as_str())}</a>
+                    <a class="mono" href=href data-noscroll="">{escape_invisible(change.path.as_str())}</a>
                     <p class="soft">{(text.by)(&change.actor)}", "<Ago at=change.at now/></p>
                 </div>
                 {undo}

@@ -61,7 +61,7 @@ pub(crate) async fn read(
     let pages = levels.into_iter().rev().map(async |level| match level {
         Level::Complete(page) => Ok(page),
         Level::Listed(path, NamePage { names, total, offset }) => {
-            Ok(ChildrenPage { path: path.clone(), children: session.children(path, &names).await?, total, offset })
+            Ok(ChildrenPage { path: path.clone(), children: session.children(path, &names).await?, total, offset, is_listed: true })
         }
     });
     try_join_all(pages.collect::<Vec<_>>()).await
@@ -74,7 +74,7 @@ enum Level<'a> {
 }
 
 /// Returns `None` if the list is too long, or an ACL hides it.
-async fn list(
+pub(super) async fn list(
     services: &Services,
     name: &EnsembleName,
     session: &Session,
@@ -92,16 +92,21 @@ async fn list(
 }
 
 /// Builds a level that the user may only traverse. It lists just the children that lead to a readable subtree.
-fn traversal_level(path: &ZnodePath, readable_roots: &[ZnodePath]) -> ChildrenPage {
+pub(super) fn traversal_level(path: &ZnodePath, readable_roots: &[ZnodePath]) -> ChildrenPage {
     let child_towards = |root: &ZnodePath| root.ancestry().into_iter().find(|ancestor| ancestor.parent().as_ref() == Some(path));
     let names: BTreeSet<String> = readable_roots.iter().filter_map(child_towards).map(|ancestor| ancestor.name().to_owned()).collect();
-    let children: Vec<Child> = names.into_iter().map(|name| Child { name, num_children: None, ephemeral: false }).collect();
-    ChildrenPage { path: path.clone(), total: children.len() as u32, children, offset: 0 }
+    let children: Vec<Child> = names.into_iter().map(|name| Child { name, num_children: None, version: None, ephemeral: false }).collect();
+    ChildrenPage { path: path.clone(), total: children.len() as u32, children, offset: 0, is_listed: true }
 }
 
 /// Builds a level whose children can't be listed. `total` is their number, if the stat is known.
-fn unlisted_level(path: &ZnodePath, total: u32) -> ChildrenPage {
-    ChildrenPage { path: path.clone(), children: vec![], total, offset: 0 }
+pub(super) fn unlisted_level(path: &ZnodePath, total: u32) -> ChildrenPage {
+    ChildrenPage { path: path.clone(), children: vec![], total, offset: 0, is_listed: false }
+}
+
+/// Returns the indexes of the names that start with `prefix`.
+pub(super) fn with_prefix(sorted: &NameList, prefix: &str) -> Range<usize> {
+    sorted.partition_point(|name| name < prefix)..sorted.partition_point(|name| name < prefix || name.starts_with(prefix))
 }
 
 /// One page of child names.
@@ -115,9 +120,7 @@ struct NamePage {
 impl NamePage {
     /// Returns the requested page of the names that start with the query's prefix. An invalid offset selects the first page.
     fn from_query(sorted: &NameList, query: &ZnodeQuery) -> Self {
-        let prefix = query.prefix.as_str();
-        let matching =
-            sorted.partition_point(|name| name < prefix)..sorted.partition_point(|name| name < prefix || name.starts_with(prefix));
+        let matching = with_prefix(sorted, &query.prefix);
         let offset = query.offset.parse().ok().filter(|offset| *offset < matching.len());
         Self::new(sorted, matching, offset.unwrap_or(0))
     }

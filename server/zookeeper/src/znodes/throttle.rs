@@ -17,7 +17,7 @@ const MAX_PAUSE: Duration = Duration::from_millis(500);
 
 impl Session {
     /// Pauses if the ensemble is busy, and returns whether it was.
-    pub(super) async fn pause_if_busy(&self) -> Result<bool, ReadError> {
+    pub async fn pause_if_busy(&self) -> Result<bool, ReadError> {
         let start = Instant::now();
         if let Err(error @ ReadError::NoResponse(_)) = self.stat(&ZnodePath::root()).await {
             return Err(error);

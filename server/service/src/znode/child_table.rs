@@ -1,0 +1,105 @@
+//! The table of a znode's children.
+//!
+//! # Invariants
+//!
+//! - An order covers all matching children, never only a page or a sample. If that takes too long, the table says that it is unsorted.
+
+use std::{ops::Range, time::Duration};
+
+use menagerie_model::{
+    Timestamp,
+    znode::{
+        Stat, ZnodePath, ZnodeQuery,
+        explorer::{ChildColumn, ChildOrder, ChildRow, ChildTable, TABLE_PAGE_SIZE, TableState},
+    },
+};
+use menagerie_zookeeper::{
+    name_list::NameList,
+    session::Session,
+    znodes::{ReadError, StatResult},
+};
+use tokio::time::timeout;
+
+const PAGE_SIZE: usize = TABLE_PAGE_SIZE as usize;
+/// Up to this many children are sorted again at each refresh. Each costs the ensemble one request.
+const MAX_LIVE_SORTED: usize = 1_000;
+const SORT_TIMEOUT: Duration = Duration::from_secs(15);
+const BATCH_SIZE: usize = 500;
+/// The number of batches after which a sort gives way to the ensemble's own clients.
+const BATCHES_PER_PAUSE: usize = 4;
+
+/// Reads the page that the query selects. Returns `None` for a refresh that would have to sort too many children.
+pub(super) async fn read(
+    session: &Session,
+    parent: &ZnodePath,
+    names: &NameList,
+    query: &ZnodeQuery,
+    is_refresh: bool,
+    now: Timestamp,
+) -> Result<Option<ChildTable>, ReadError> {
+    let matching = super::levels::with_prefix(names, &query.prefix);
+    let total = matching.len();
+    let offset = query.offset.parse::<usize>().ok().filter(|offset| *offset < total).unwrap_or(0);
+    let order = ChildOrder::from_key(&query.sort);
+    let is_large = total > MAX_LIVE_SORTED;
+    let (indexes, state) = match order.column {
+        ChildColumn::Name if order.is_descending => (page(matching.rev(), offset), TableState::Live),
+        ChildColumn::Name => (page(matching, offset), TableState::Live),
+        _ if is_large && is_refresh => return Ok(None),
+        _ => match timeout(SORT_TIMEOUT, sort(session, parent, names, matching.clone(), order)).await {
+            Ok(sorted) => (page(sorted?.into_iter(), offset), if is_large { TableState::SortedAt(now) } else { TableState::Live }),
+            Err(_) => (page(matching, offset), TableState::Unsorted),
+        },
+    };
+    let paths: Vec<ZnodePath> =
+        indexes.into_iter().flat_map(|index| names.range(index..index + 1)).map(|name| parent.child(name)).collect();
+    let stats = session.stats(&paths).await?;
+    let rows = paths.iter().zip(stats).map(|(path, result)| ChildRow { name: path.name().to_owned(), stat: into_stat(result) }).collect();
+    Ok(Some(ChildTable { rows, total: total as u32, offset: offset as u32, state }))
+}
+
+pub(super) const fn unlisted(parent: &Stat) -> ChildTable {
+    ChildTable { rows: Vec::new(), total: parent.num_children.unsigned_abs(), offset: 0, state: TableState::Unlisted }
+}
+
+fn page(indexes: impl Iterator<Item = usize>, offset: usize) -> Vec<usize> {
+    indexes.skip(offset).take(PAGE_SIZE).collect()
+}
+
+/// Returns the indexes of the names in order. Ties keep the order of names, and children without a value come last.
+async fn sort(
+    session: &Session,
+    parent: &ZnodePath,
+    names: &NameList,
+    matching: Range<usize>,
+    order: ChildOrder,
+) -> Result<Vec<usize>, ReadError> {
+    let mut keys = Vec::with_capacity(matching.len());
+    for (batch, start) in matching.clone().step_by(BATCH_SIZE).enumerate() {
+        if (batch + 1).is_multiple_of(BATCHES_PER_PAUSE) {
+            session.pause_if_busy().await?;
+        }
+        let paths: Vec<ZnodePath> = names.range(start..matching.end.min(start + BATCH_SIZE)).map(|name| parent.child(name)).collect();
+        for (index, result) in (start as u32..).zip(session.stats(&paths).await?) {
+            let value = into_stat(result).and_then(|stat| sort_value(&stat, order.column));
+            keys.push((value.is_none(), value.map_or(0, |value| if order.is_descending { !value } else { value }), index));
+        }
+    }
+    keys.sort_unstable();
+    Ok(keys.into_iter().map(|(_, _, index)| index as usize).collect())
+}
+
+fn sort_value(stat: &Stat, column: ChildColumn) -> Option<u64> {
+    match column {
+        ChildColumn::Name => None,
+        ChildColumn::Size => Some(stat.data_length.unsigned_abs().into()),
+        // A version that has overflowed is negative, and has had the most writes.
+        ChildColumn::Version => Some(stat.version.cast_unsigned().into()),
+        ChildColumn::Modified => u64::try_from(stat.mtime.ms()).ok().filter(|ms| *ms > 0),
+        ChildColumn::Owner => u64::from_str_radix(stat.ephemeral_owner.as_ref()?.trim_start_matches("0x"), 16).ok(),
+    }
+}
+
+fn into_stat(result: StatResult) -> Option<Stat> {
+    if let StatResult::Stat(stat) = result { Some(stat) } else { None }
+}
