@@ -5,6 +5,7 @@ mod clear;
 mod clients;
 mod counters;
 mod editor;
+mod explorer;
 mod files;
 mod null_data;
 mod state_machine;

@@ -1,0 +1,57 @@
+//! The reads of the znode explorer.
+
+use super::*;
+
+/// Returns the URL of a page's read on the fixture's ensemble.
+fn read_url(fixture: &Fixture, endpoint: &str, arguments: &str) -> String {
+    let name: Vec<&str> = fixture.ensemble_url.split('/').skip(2).collect();
+    format!("/ui/{endpoint}?name[cluster]={}&name[namespace]={}&name[name]={}&{arguments}", name[0], name[1], name[2])
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn table_sorts_all_children_but_not_at_each_refresh() {
+    let fixture = Fixture::new("sorted").await;
+    let client = fixture.zk_client().await;
+    let mut writes = client.new_multi_writer();
+    for n in 0..1_001 {
+        let data: &[u8] = if n == 987 { b"largest" } else { b"x" };
+        writes.add_create(&fixture.path(&format!("/n{n:04}")), data, &CreateMode::Persistent.with_acls(Acls::anyone_all())).unwrap();
+    }
+    writes.commit().await.unwrap();
+    // After a write of its own, Menagerie's session sees all earlier ones.
+    fixture.apply("write", json!({ "path": fixture.path("/n0600"), "version": 0, "text": "" })).await;
+    let table = async |arguments: &str| {
+        let url = read_url(&fixture, "get_znode", &format!("query[path]={}&{arguments}", fixture.root));
+        let page: Value = fixture.server.get(&url).await.error_for_status().unwrap().json().await.unwrap();
+        page["table"].clone()
+    };
+    for (sort, first) in [("-size", "n0987"), ("size", "n0600"), ("-version", "n0600"), ("-name", "n1000"), ("-nonsense", "n0000")] {
+        assert_eq!(table(&format!("query[sort]={sort}")).await["rows"][0]["name"], first, "{sort}");
+    }
+    let refresh = "query[sort]=-size&options[is_refresh]=true";
+    assert!(table(refresh).await.is_null());
+    assert_eq!(table(&format!("{refresh}&query[prefix]=n09")).await["rows"][0]["name"], "n0987");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn branches_and_missing_znodes_show_only_readable_paths() {
+    let fixture = Fixture::new("branches").await;
+    for subpath in ["/ours", "/ours/visible", "/theirs", "/theirs/hush"] {
+        fixture.apply("create", json!({ "path": fixture.path(subpath), "text": "" })).await;
+    }
+    let scope = format!("{}:{}", fixture.ensemble_url.trim_start_matches("/ensembles/"), fixture.path("/ours"));
+    let user = signed_in_user(&fixture.server, "ours", "editor", &scope).await;
+    for (subpath, total, first) in [("", 1, Some("ours")), ("/ours", 1, Some("visible")), ("/theirs", 0, None), ("/nowhere", 0, None)] {
+        let url = read_url(&fixture, "list_znode_branches", &format!("windows[0][path]={}", fixture.path(subpath)));
+        let levels: Value = serde_json::from_str(&user.get_text(&url).await).unwrap();
+        assert_eq!((levels[0]["total"].as_u64(), levels[0]["children"][0]["name"].as_str()), (Some(total), first), "{subpath}");
+    }
+
+    let missing = user.get(&format!("{}/znodes?path={}", fixture.ensemble_url, fixture.path("/ours/gone/too"))).await;
+    assert_eq!(missing.status(), 404);
+    let page = missing.text().await.unwrap();
+    assert!(
+        page.contains(">visible<") && page.contains(&format!(">Open {}<", fixture.path("/ours"))) && !page.contains("theirs"),
+        "{page}"
+    );
+}
