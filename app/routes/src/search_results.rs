@@ -63,7 +63,7 @@ fn global_page(page: GlobalPage, cluster: &str) -> Href {
 
 fn subpage(name: &EnsembleName, page: Subpage) -> Href {
     match page {
-        Subpage::Connect => crate::connect(name),
+        Subpage::Connect => crate::connect(name, &Default::default()),
         Subpage::Znodes => crate::znodes(name, &Default::default()),
         Subpage::Timeline => crate::timeline(name, &Default::default()),
         Subpage::Logs => crate::logs(name, &Default::default()),

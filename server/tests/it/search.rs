@@ -7,7 +7,7 @@ use menagerie_model::{
     znode::{ZnodePath, change::ZnodeAction},
 };
 
-use crate::support::{offline_cluster, signed_in_to, signed_in_user};
+use crate::support::{kube::offline_cluster, test_server::signed_in_to, users::signed_in_user};
 
 /// Pages that are no destination of their own.
 const NOT_SEARCHED: [&str; 11] = [

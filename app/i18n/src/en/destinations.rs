@@ -27,7 +27,7 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         GlobalPage::Audit => ["Audit", "history"],
         GlobalPage::Users => ["People and roles", "access users accounts grant"],
         GlobalPage::Tokens => ["API tokens", "access"],
-        GlobalPage::Oidc => ["Single sign-on", "oidc sso company groups"],
+        GlobalPage::Oidc => ["Company sign-in", "oidc sso groups"],
         GlobalPage::Credentials => ["ZooKeeper credentials", "digest sasl tls"],
         GlobalPage::OwnRoles => ["Your roles", "access permissions request"],
         GlobalPage::Sessions => ["Your sessions", "change password"],
@@ -47,7 +47,7 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         Subpage::Compare => ["Compare znodes", "diff"],
         Subpage::Import => ["Import znodes", "upload"],
         Subpage::Manifest => ["YAML", "manifests"],
-        Subpage::StatusLinks => ["Status links", "share"],
+        Subpage::StatusLinks => ["Status page", "share links"],
         Subpage::Package => ["Change package", "update"],
     },
 };

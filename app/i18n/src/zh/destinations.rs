@@ -4,8 +4,8 @@ use crate::destinations::DestinationMessages;
 
 pub const DESTINATIONS: DestinationMessages = DestinationMessages {
     global: |page| match page {
-        GlobalPage::Fleet => ["总览", "集群 首页"],
-        GlobalPage::Findings => ["发现", "风险"],
+        GlobalPage::Fleet => ["集群总览", "首页"],
+        GlobalPage::Findings => ["问题", "风险"],
         GlobalPage::Alerts => ["告警", "静默"],
         GlobalPage::AlertRules => ["告警规则", "阈值"],
         GlobalPage::Receivers => ["告警接收方", "通知"],
@@ -25,9 +25,9 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         GlobalPage::Objects => ["其他对象", "遗留卷"],
         GlobalPage::Views => ["已保存的视图", "筛选"],
         GlobalPage::Audit => ["审计", "历史"],
-        GlobalPage::Users => ["人员和角色", "访问 账号 授权"],
+        GlobalPage::Users => ["人员与角色", "访问 账号 授权"],
         GlobalPage::Tokens => ["API 令牌", ""],
-        GlobalPage::Oidc => ["单点登录", "用户组"],
+        GlobalPage::Oidc => ["公司登录", "单点登录 用户组"],
         GlobalPage::Credentials => ["ZooKeeper 凭据", "证书"],
         GlobalPage::OwnRoles => ["你的角色", "权限"],
         GlobalPage::Sessions => ["你的会话", "修改密码"],
@@ -47,7 +47,7 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         Subpage::Compare => ["比较 znode", "差异"],
         Subpage::Import => ["导入 znode", "上传"],
         Subpage::Manifest => ["YAML", "清单"],
-        Subpage::StatusLinks => ["状态页链接", "分享"],
+        Subpage::StatusLinks => ["状态页", "分享 链接"],
         Subpage::Package => ["更换软件包", "更新"],
     },
 };
