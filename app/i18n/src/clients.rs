@@ -3,12 +3,15 @@
 pub struct ClientMessages {
     pub title: &'static str,
     pub caption: &'static str,
-    /// Takes the numbers of clients and sessions.
-    pub count: fn(u64, u64) -> String,
     pub unlisted: fn(&[String]) -> String,
+    pub filter: &'static str,
+    pub how_to_connect: &'static str,
+    pub no_pod: &'static str,
+    pub limit_note: &'static str,
+    pub more_znodes: &'static str,
     pub none: &'static str,
     pub none_detail: &'static str,
-    /// The headings: client, workload, connections, data watches, requests, waiting, latency, ephemeral znodes.
+    /// The headings: client, sessions, most on one member, data watches, requests, waiting, latency, ephemeral znodes.
     pub columns: [&'static str; 8],
     /// Takes the number of connections to a member and its limit per client address.
     pub connections: fn(u64, Option<u32>) -> String,

@@ -3,6 +3,5 @@
 pub struct ListMessages {
     pub choose: &'static str,
     pub insert: &'static str,
-    pub filter: &'static str,
     pub no_match: &'static str,
 }

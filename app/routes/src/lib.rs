@@ -13,6 +13,7 @@ mod clusters;
 mod ensemble_tabs;
 mod form_error;
 mod history;
+mod list;
 mod packages;
 mod page_kind;
 mod policies;
@@ -38,6 +39,7 @@ pub use clusters::{cluster_manifest, clusters, remove_cluster};
 pub use ensemble_tabs::{connect, ensemble_audit, ensemble_operations};
 pub use form_error::FormError;
 pub use history::{logs, logs_file, logs_in, timeline, timeline_in};
+pub use list::ListQuery;
 use menagerie_model::{
     EnsembleName, MyId, OperationId,
     action::{ActionKind, create::CreateForm, pod_template::PodForm, setting::ConfigureForm},

@@ -7,13 +7,17 @@ use crate::number::thousands;
 pub const CLIENTS: ClientMessages = ClientMessages {
     title: "Clients",
     caption: "Connected clients, most requests first",
-    count: |clients, sessions| format!("{}, {}", count(clients, "client", "clients"), count(sessions, "session", "sessions")),
     unlisted: |members| {
         format!("{} didn't list its clients. Allow the AdminServer or the commands cons and dump (4lw.commands.whitelist).", list(members))
     },
+    filter: "Pod, address, session or znode",
+    how_to_connect: "How to connect",
+    no_pod: "No pod is known for this address",
+    limit_note: "Each member limits the connections from one address (maxClientCnxns).",
+    more_znodes: "Filter by path to find the others.",
     none: "No clients",
     none_detail: "Nothing is connected to this ensemble right now.",
-    columns: ["Client", "Workload", "Connections", "Data watches", "Requests", "Waiting", "Latency", "Ephemeral znodes"],
+    columns: ["Client", "Sessions", "Most on one member", "Data watches", "Requests", "Waiting", "Latency", "Ephemeral znodes"],
     connections: |connections, max| match connection_limit(max) {
         Some(max) => format!("{} of {}", thousands(connections), thousands(max.into())),
         None => thousands(connections),

@@ -6,13 +6,17 @@ use super::super::{
 pub const CLIENTS: ClientMessages = ClientMessages {
     title: "客户端",
     caption: "已连接的客户端，请求最多的在前",
-    count: |clients, sessions| format!("{} 个客户端，{} 个会话", thousands(clients), thousands(sessions)),
     unlisted: |members| {
         format!("{} 未列出其客户端。请启用 AdminServer，或允许命令 cons 和 dump（4lw.commands.whitelist）。", members.join("、"))
     },
+    filter: "Pod、地址、会话或 znode",
+    how_to_connect: "如何连接",
+    no_pod: "未找到此地址对应的 Pod",
+    limit_note: "每个成员都会限制来自同一地址的连接数（maxClientCnxns）。",
+    more_znodes: "按路径筛选可找到其余 znode。",
     none: "没有客户端",
     none_detail: "目前没有任何连接。",
-    columns: ["客户端", "工作负载", "连接数", "数据监听", "请求数", "等待", "延迟", "临时 znode"],
+    columns: ["客户端", "会话数", "单个成员上最多", "数据监听", "请求数", "等待", "延迟", "临时 znode"],
     connections: |connections, max| match connection_limit(max) {
         Some(max) => format!("{} / {}", thousands(connections), thousands(max.into())),
         None => thousands(connections),
