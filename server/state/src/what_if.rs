@@ -1,10 +1,14 @@
 //! Simulates the loss of nodes, zones or pods, using ZooKeeper's quorum rules.
 
-use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use menagerie_model::{
     EnsembleStatus, Health, Member, QuorumBar, VoterState,
-    fleet::what_if::{AffectedEnsemble, FailureDomain, Loss, WhatIfPage, WhatIfQuery},
+    fleet::what_if::{AffectedEnsemble, FailureDomain, Loss, WhatIfPage, WhatIfQuery, split_names},
 };
 
 /// Each node's zone and whether it is cordoned, by cluster and node name.
@@ -12,11 +16,12 @@ pub type Nodes = BTreeMap<String, BTreeMap<String, (Option<String>, bool)>>;
 
 /// Computes the impact on these ensembles of losing everything that `query` selects.
 pub fn simulate(statuses: &[Arc<EnsembleStatus>], nodes: &Nodes, query: &WhatIfQuery) -> WhatIfPage {
-    let split_names = |text| str::split(text, [',', '，', ';', ' ', '\t', '\n', '\r']).filter(|name: &&str| !name.is_empty());
     let selected = [&query.nodes, &query.zones, &query.pods].map(String::as_str).map(split_names);
     let mut selected = selected.map(|names| names.map(|name| (name, false)).collect::<BTreeMap<_, _>>());
+    let mut pods = BTreeSet::new();
     let mut affected = Vec::new();
     for status in statuses.iter().filter(|status| query.cluster.is_empty() || status.name.cluster == query.cluster) {
+        pods.extend(status.members.iter().map(|member| format!("{}/{}", status.name.namespace, member.pod)));
         let mut is_lost = |member: &&Member| {
             let [node, zone] = node_and_zone(status, member, nodes);
             let pod = format!("{}/{}", status.name.namespace, member.pod);
@@ -32,6 +37,7 @@ pub fn simulate(statuses: &[Arc<EnsembleStatus>], nodes: &Nodes, query: &WhatIfQ
         affected: selected.iter().any(|names| !names.is_empty()).then_some(affected),
         unmatched,
         domains: failure_domains(statuses, nodes),
+        pods: pods.into_iter().collect(),
     }
 }
 
