@@ -1,6 +1,7 @@
 //! The English catalogue.
 
 mod access;
+mod alert_rules;
 mod alerts;
 mod audit;
 mod backups;
@@ -91,6 +92,7 @@ pub static PAGES: PageMessages = PageMessages {
     access: access::ACCESS,
     destinations: destinations::DESTINATIONS,
     lists: lists::LISTS,
+    alert_rules: alert_rules::ALERT_RULES,
     roles: roles::ROLES,
     receivers: receivers::RECEIVERS,
     alerts: alerts::ALERTS,

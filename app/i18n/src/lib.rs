@@ -13,6 +13,7 @@
 //! - No page mixes languages.
 
 pub mod access;
+pub mod alert_rules;
 pub mod alerts;
 pub mod audit;
 pub mod backups;
@@ -102,6 +103,7 @@ pub struct PageMessages {
     pub access: access::AccessMessages,
     pub destinations: destinations::DestinationMessages,
     pub lists: lists::ListMessages,
+    pub alert_rules: alert_rules::RuleMessages,
     pub roles: roles::RoleMessages,
     pub receivers: receivers::ReceiverMessages,
     pub alerts: alerts::AlertMessages,

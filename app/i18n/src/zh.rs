@@ -9,6 +9,7 @@
 //! - audit 审计, role 角色, scope 范围, token 令牌, session 会话
 
 mod access;
+mod alert_rules;
 mod alerts;
 mod audit;
 mod backups;
@@ -99,6 +100,7 @@ pub static PAGES: PageMessages = PageMessages {
     access: access::ACCESS,
     destinations: destinations::DESTINATIONS,
     lists: lists::LISTS,
+    alert_rules: alert_rules::ALERT_RULES,
     roles: roles::ROLES,
     receivers: receivers::RECEIVERS,
     alerts: alerts::ALERTS,
