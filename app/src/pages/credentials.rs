@@ -10,8 +10,10 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
-    ui::{Choice, Empty, Field, FormErrorNote, IconName, Loaded, Note, Shape},
+    ui::{Choice, CopyButton, Empty, Field, FormErrorNote, IconName, Loaded, Note, Shape, reactive},
 };
+
+const KEY_COMMAND: &str = "(umask 077; set -C; openssl rand -base64 32 > menagerie.key)";
 
 #[component]
 pub fn Credentials() -> impl IntoView {
@@ -56,6 +58,14 @@ fn Body(page: CredentialsPage) -> impl IntoView {
         })
     };
     let [title, detail] = page_text.no_key;
+    let no_key = (!page.can_store_passwords).then(|| {
+        view! {
+            <div class="body stack tight">
+                <Note shape=Shape::Warn title detail/>
+                <div class="row"><code class="code">{KEY_COMMAND}</code><CopyButton text=KEY_COMMAND.to_owned()/></div>
+            </div>
+        }
+    });
     view! {
         <Tabs active="credentials" can_admin=true/>
         <section class="panel" aria-labelledby="credentials">
@@ -64,7 +74,7 @@ fn Body(page: CredentialsPage) -> impl IntoView {
         </section>
         <section class="panel" aria-labelledby="new">
             <header><h2 id="new">{page_text.new}</h2></header>
-            {(!page.can_store_passwords).then(|| view! { <div class="body"><Note shape=Shape::Warn title detail/></div> })}
+            {no_key}
             <AddCredential scopes=page.scopes/>
         </section>
     }
@@ -95,9 +105,13 @@ fn Row(row: CredentialRow) -> impl IntoView {
             <td class="wraps">{(text.scope)(&credential.scope)}{confirm}</td>
             <td>{(page_text.users)(credential.verb)}</td>
             <td>
-                <form method="post" action=routes::remove_credential(&credential.id).to_string()>
-                    <button class="btn s" aria-label=label>{page_text.remove}</button>
-                </form>
+                <details class="removal">
+                    <summary class="btn s" aria-label=label>{page_text.remove}</summary>
+                    <form method="post" action=routes::remove_credential(&credential.id).to_string()>
+                        <p class="soft">{page_text.remove_warning}</p>
+                        <button class="btn s danger">{page_text.confirm_removal}</button>
+                    </form>
+                </details>
             </td>
         </tr>
     }
@@ -109,14 +123,15 @@ fn AddCredential(scopes: Vec<String>) -> impl IntoView {
     let text = &messages().access;
     let page_text = &text.credential_page;
     let query = use_query::<CredentialForm>();
-    let kinds = Scheme::ALL.map(|scheme| Choice { value: scheme.key().into(), label: (page_text.scheme)(scheme).into() });
     let verbs = Credential::VERBS.map(|verb: Verb| Choice { value: verb.key().into(), label: (page_text.users)(verb).into() });
-    let form = move || {
+    reactive(move || {
         let CredentialForm { kind, name, scope, used_for } = query.get();
+        let selected = Scheme::from_key(&kind).unwrap_or(Scheme::Digest);
+        let cards = Scheme::ALL.into_iter().map(|scheme| scheme_card(scheme, scheme == selected)).collect_view();
         view! {
             <form method="post" action=routes::credentials(&CredentialForm::default()).to_string() class="body stack credential">
-                <div class="row binder">
-                    <Field name="kind" label=page_text.kind value=kind hint=page_text.kind_hint choices=kinds.to_vec()/>
+                <fieldset><legend>{page_text.kind}</legend><div class="pick">{cards}</div></fieldset>
+                <div class="fields identity">
                     <Field name="name" label=page_text.name value=name hint=page_text.name_hint/>
                     <div class="field typed">
                         <label for="password">{page_text.password}</label>
@@ -127,13 +142,22 @@ fn AddCredential(scopes: Vec<String>) -> impl IntoView {
                 <div class="pasted">
                     <Field name="certificates" label=page_text.certificates value="" hint=page_text.certificates_hint rows=6/>
                 </div>
-                <div class="row binder">
+                <div class="fields">
                     <Field name="scope" label=page_text.scope value=scope hint=page_text.scope_hint list=scopes.clone()/>
                     <Field name="used_for" label=page_text.used_for value=used_for hint=page_text.used_for_hint choices=verbs.to_vec()/>
-                    <button class="btn">{page_text.add}</button>
                 </div>
+                <div class="row"><button class="btn primary">{page_text.add}</button></div>
             </form>
         }
-    };
-    view! { {form} }
+    })
+}
+
+fn scheme_card(scheme: Scheme, is_selected: bool) -> impl IntoView {
+    let text = &messages().access.credential_page;
+    view! {
+        <label>
+            <b><input type="radio" name="kind" value=scheme.key() checked=is_selected/>{(text.scheme)(scheme)}</b>
+            <span class="soft small">{(text.scheme_hint)(scheme)}</span>
+        </label>
+    }
 }
