@@ -1,5 +1,5 @@
 import { serious } from '../support/accessible.ts';
-import { expect, test } from '../support/story.ts';
+import { expect, hydrated, test } from '../support/story.ts';
 
 test('a restore is rehearsed into a new ensemble, and the page follows it to its result', { tag: '@long' }, async ({ page }) => {
   test.setTimeout(300_000);
@@ -7,6 +7,8 @@ test('a restore is rehearsed into a new ensemble, and the page follows it to its
   const shows = (text: string) =>
     expect(async () => {
       await page.goto(backups);
+      await main.getByRole('link', { name: /^Restore: / }).first().click({ timeout: 1_000 });
+      await expect(page.locator('#restore')).toBeVisible();
       expect(await main.textContent()).toContain(text);
     }).toPass({ timeout: 150_000, intervals: [3_000] });
   await shows('Create an ensemble');
@@ -25,6 +27,7 @@ test('a restore is rehearsed into a new ensemble, and the page follows it to its
   await expect(main).toContainText('Done: 3 steps', { timeout: 150_000 });
 
   await shows(name);
+  await hydrated(page);
   await page.getByLabel('Into').selectOption(`beta/shop/${name}`);
   await page.getByLabel('Reason').fill('CHG-20: a rehearsal');
   await page.getByRole('button', { name: 'Restore and compare' }).click();

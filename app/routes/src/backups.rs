@@ -1,6 +1,7 @@
 //! URLs for an ensemble's backups.
 
 use menagerie_model::{EnsembleName, Timestamp, backup::schedule::ScheduleForm};
+use serde::{Deserialize, Serialize};
 
 use super::{Href, ensemble_path, query};
 
@@ -12,6 +13,21 @@ pub fn backups(name: &EnsembleName) -> Href {
 /// Links to the download of a backup.
 pub fn backup(name: &EnsembleName, at: Timestamp) -> Href {
     Href(format!("/api/v1{}?at={}", ensemble_path(name, "/backup"), at.rfc3339()))
+}
+
+/// The URL parameters that open the restore form.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct RestoreQuery {
+    /// The backup's time.
+    pub restore: String,
+    /// The target of a rejected form.
+    pub into: String,
+}
+
+/// Links to the backups page, with the form that restores one.
+pub fn restore_form(name: &EnsembleName, restore: &RestoreQuery) -> Href {
+    Href(ensemble_path(name, "/backups") + &query::suffix(restore))
 }
 
 /// Returns the form target that restores a backup.

@@ -6,11 +6,14 @@ use menagerie_model::{
     znode::compare::CompareQuery,
 };
 use menagerie_routes as routes;
+use menagerie_routes::ListQuery;
 
+use super::restore::restore_url;
 use crate::{
-    components::counters_behind,
+    components::{counters_behind, paginate},
     i18n::messages,
-    ui::{Ago, Badge, Empty, IconName, Note, Panel, Shape},
+    state::use_query,
+    ui::{Ago, Badge, Empty, IconName, Note, Panel, Shape, reactive},
 };
 
 #[component]
@@ -20,8 +23,13 @@ pub fn BackupList(page: BackupsPage) -> impl IntoView {
         let detail = if page.schedule.is_some() { text.none_yet } else { text.disabled };
         return view! { <Empty icon=IconName::File title=text.none detail/> }.into_any();
     }
-    let rows = page.backups.iter().map(|backup| backup_row(&page, backup)).collect_view();
-    view! { <Panel id="kept" title=text.stored><ul>{rows}</ul></Panel> }.into_any()
+    let list = use_query::<ListQuery>();
+    let content = reactive(move || {
+        let (shown, pager) = paginate(&page.backups, &routes::backups(&page.ensemble), &list.get());
+        let rows: Vec<_> = shown.iter().map(|backup| backup_row(&page, backup)).collect();
+        view! { <ul>{rows}</ul>{pager} }
+    });
+    view! { <Panel id="kept" title=text.stored>{content}</Panel> }.into_any()
 }
 
 fn backup_row(page: &BackupsPage, backup: &Backup) -> AnyView {
@@ -29,15 +37,23 @@ fn backup_row(page: &BackupsPage, backup: &Backup) -> AnyView {
     let file = routes::backup(&page.ensemble, backup.at).to_string();
     let at = backup.at;
     let now = page.read_at;
-    let file = (page.can_manage && backup.state == BackupState::Done)
-        .then(|| view! { <a class="btn s" rel="external" download="" href=file>{text.download}</a> });
+    let actions = (page.can_manage && backup.state == BackupState::Done).then(|| {
+        let restore = messages().backups.restore_title;
+        view! {
+            <span class="row">
+                <a class="btn s" href=restore_url(page, backup) aria-label=format!("{restore}: {}", at.format_utc())>{restore}</a>
+                <a class="btn s" rel="external" download="" href=file>{text.download}</a>
+            </span>
+        }
+    });
     let retention_note = backup.precedes_drop.then(|| view! { <p class="soft">{messages().backups.precedes_drop}</p> });
     let summary = backup.state.failure_reason().map_or_else(|| (text.backup_text)(backup), str::to_owned);
     view! {
         <li>
             {state_badge(&backup.state, backup.is_complete())}
             <div><p>{at.format_utc()}<span class="dim">" · "<Ago at now/></span></p><p class="soft">{summary}</p>{retention_note}</div>
-            {file}
+            {actions}
+            {progress_bar(&backup.state, None)}
         </li>
     }
     .into_any()
@@ -69,9 +85,25 @@ fn restore_row(page: &BackupsPage, restore: &Restore, address: Option<String>) -
                 {switch_hint}
                 {compare}
             </div>
+            {progress_bar(&restore.state, restored_percent(page, restore))}
         </li>
     }
     .into_any()
+}
+
+/// Returns how far a restore is. It writes each znode, and then compares each.
+fn restored_percent(page: &BackupsPage, restore: &Restore) -> Option<u64> {
+    let total = page.backups.iter().find(|backup| backup.at == restore.backup_at)?.znodes;
+    let compared = restore.same + restore.different;
+    // A continued restore writes only what is missing.
+    let written = if compared > 0 { total } else { restore.written };
+    ((written + compared) * 50).checked_div(total)
+}
+
+fn progress_bar(state: &BackupState, percent: Option<u64>) -> Option<AnyView> {
+    let label = (messages().backups.state)(state);
+    let value = percent.map(|percent| percent.to_string());
+    (*state == BackupState::Running).then(|| view! { <progress max="100" value=value aria-label=label></progress> }.into_any())
 }
 
 fn gap_notes(restore: &Restore) -> AnyView {

@@ -41,7 +41,10 @@ pub(crate) async fn restore_backup(
     let url = match submitted.await {
         Ok(Submitted::Started(_)) => routes::backups(&name).to_string(),
         Ok(Submitted::Requested(id)) => routes::request(&id).to_string(),
-        Err(error) => submit.append_to(routes::backups(&name).with_problem(&problem::log(error, &cx.request_id), &form.reason)),
+        Err(error) => {
+            let page = routes::restore_form(&name, &routes::RestoreQuery { restore: form.at.clone(), into: form.into.clone() });
+            submit.append_to(page.with_problem(&problem::log(error, &cx.request_id), &form.reason))
+        }
     };
     Redirect::to(&url).into_response()
 }
