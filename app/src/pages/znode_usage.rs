@@ -2,6 +2,7 @@
 //! limit.
 
 mod tiles;
+mod treemap;
 
 use std::cmp::Reverse;
 
@@ -17,13 +18,13 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
-use self::tiles::{Tile, squarify};
+use self::treemap::treemap;
 use crate::{
-    components::{EnsembleHeading, PageTitle},
+    components::{EnsembleHeading, PageTitle, figures},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_query},
-    ui::{Icon, IconName, Loaded, Note, Shape, reactive},
+    ui::{Icon, IconName, Loaded, Note, Panel, Shape, erased, reactive},
 };
 
 /// The usage page. Switching the measure reuses the same scan.
@@ -40,6 +41,7 @@ pub fn ZnodeUsage() -> impl IntoView {
         <PageTitle text=title/>
         <div class="view usage-page">
             <EnsembleHeading title=title name/>
+            <div class="panel void counting"><p id="counting">{messages().znode_usage.counting}</p><progress aria-labelledby="counting"></progress></div>
             <Loaded resource=page now=|_: &UsagePage| None view=body/>
         </div>
     }
@@ -49,6 +51,8 @@ pub fn ZnodeUsage() -> impl IntoView {
 fn Body(mut page: UsagePage, by: Measure) -> impl IntoView {
     let text = &messages().znode_usage;
     page.now.branches.sort_by_key(|branch| Reverse(by.value(branch)));
+    page.detail.nested.sort_by_key(|branch| Reverse(by.value(branch)));
+    let totals = figures(Measure::ALL.map(|measure| ((text.measure)(measure), format_size(measure, &page.now.total))).to_vec());
     let name = &page.ensemble;
     let path = &page.now.total.path;
     let measures = Measure::ALL.map(|measure| {
@@ -63,8 +67,10 @@ fn Body(mut page: UsagePage, by: Measure) -> impl IntoView {
         </div>
         {page.now.wide.iter().map(|znode| wide_znode_note(name, znode)).collect_view()}
         {page.now.is_partial.then(|| view! { <Note shape=Shape::Unknown title=text.partial detail=text.partial_detail/> })}
-        <Treemap page=page.clone() by/>
-        <Branches page=page.clone() by/>
+        {totals}
+        {(page.now.total.children == 0).then(|| view! { <p class="panel void">{text.no_children}</p> })}
+        {treemap(&page, by)}
+        <div class="cols"><div class="stack tight"><Branches page=page.clone() by/></div>{largest_znodes(&page)}</div>
     }
 }
 
@@ -123,7 +129,6 @@ fn Branches(page: UsagePage, by: Measure) -> impl IntoView {
     let since = page.earlier.as_ref().map_or_else(|| text.no_baseline.into(), |earlier| (text.since)(&earlier.at.format_utc()));
     let sampled = if page.now.total.is_estimate { (text.sampled)(page.now.read) } else { String::new() };
     view! {
-        <p class="dim">{format!("{} {sampled} {since}", text.bytes_note)}</p>
         <section class="panel scroll">
             <table class="tbl">
                 <caption class="vh">{text.branches}</caption>
@@ -131,56 +136,17 @@ fn Branches(page: UsagePage, by: Measure) -> impl IntoView {
                 <tbody>{row(&page.now.total, text.total.into_any())}{page.now.branches.iter().map(|branch| row(branch, link(branch))).collect_view()}</tbody>
             </table>
         </section>
+        <p class="dim">{format!("{} {sampled} {since}", text.bytes_note)}</p>
     }
 }
 
-/// An aspect ratio between the treemap's shapes on a desktop and on a phone.
-const AREA: Tile = Tile { x: 0.0, y: 0.0, width: 1.6, height: 1.0 };
-
-struct Label {
-    name: String,
-    size: String,
-    growth: Option<String>,
-    href: Option<String>,
-}
-
-/// The treemap. Renders nothing if all sizes are zero.
-///
-/// Tiles are positioned in percentages, so their text keeps its size at any width. Keyboard and screen reader users get the
-/// same data from the table.
-#[component]
-fn Treemap(page: UsagePage, by: Measure) -> impl IntoView {
-    let branches = page.now.branches.iter().map(|branch| {
-        let growth = format_change(&page, by, branch).and_then(|(delta, grew)| grew.then_some(delta));
-        (
-            by.value(branch),
-            Label {
-                name: escape_invisible(branch.path.name()),
-                size: format_size(by, branch),
-                growth,
-                href: Some(branch_url(&page.ensemble, branch, by)),
-            },
-        )
+fn largest_znodes(page: &UsagePage) -> Option<AnyView> {
+    let text = &messages().znode_usage;
+    let rows = page.detail.largest.iter().map(|(path, bytes)| {
+        let href = routes::znode(&page.ensemble, path.as_str()).to_string();
+        view! { <li><a class="mono" href=href>{escape_invisible(path.as_str())}</a><span class="nb">{format_amount(Measure::Bytes, *bytes)}</span></li> }
     });
-    // A znode's child count isn't the sum of its branches' child counts, so that measure has no remainder.
-    let rest = (!page.now.has_all_branches() && by != Measure::Children).then(|| {
-        let rest = by.value(&page.now.total).saturating_sub(page.now.branches.iter().map(|branch| by.value(branch)).sum());
-        (rest, Label { name: messages().znode_usage.others.into(), size: format_amount(by, rest), growth: None, href: None })
-    });
-    let (sizes, labels): (Vec<f64>, Vec<Label>) =
-        branches.chain(rest).filter(|(size, _)| *size > 0).map(|(size, label)| (size as f64, label)).unzip();
-    let views = squarify(&sizes, AREA).into_iter().zip(labels).map(|(rect, label)| tile(rect, label)).collect_view();
-    (!sizes.is_empty()).then(|| view! { <svg class="treemap" aria-hidden="true">{views}</svg> })
-}
-
-fn tile(rect: Tile, Label { name, size, growth, href }: Label) -> impl IntoView {
-    let [x, y, width, height] = [rect.x / AREA.width, rect.y / AREA.height, rect.width / AREA.width, rect.height / AREA.height]
-        .map(|share| format!("{:.3}%", share * 100.0));
-    let title = format!("{name}: {size}");
-    let class = growth.is_some().then_some("grew");
-    view! {
-        <foreignObject x=x y=y width=width height=height>
-            <div><a href=href title=title class=class tabindex="-1"><b class="mono">{name}</b><span>{size}</span><em>{growth}</em></a></div>
-        </foreignObject>
-    }
+    let rows: Vec<_> = rows.collect();
+    let note = if page.now.total.is_estimate || page.now.is_partial { text.largest_sampled } else { "" };
+    (!rows.is_empty()).then(|| erased(view! { <Panel id="largest" title=text.largest note><ol class="largest">{rows}</ol></Panel> }))
 }

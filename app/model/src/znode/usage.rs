@@ -25,6 +25,15 @@ pub struct Usage {
     pub at: Timestamp,
 }
 
+/// What a measurement saw below the root's children. It is shown, but not stored.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct UsageDetail {
+    /// Deeper branches with a notable share of the bytes or znodes.
+    pub nested: Vec<Branch>,
+    /// The znodes with the most data among those read, with its length, the largest first.
+    pub largest: Vec<(ZnodePath, u64)>,
+}
+
 /// The size of a znode and its descendants.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Branch {

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     EnsembleName,
-    znode::usage::{Measure, Usage},
+    znode::usage::{Measure, Usage, UsageDetail},
 };
 
 /// The query parameters of the usage page.
@@ -30,6 +30,8 @@ pub struct UsagePage {
     pub ensemble: EnsembleName,
     /// The current measurement.
     pub now: Usage,
+    #[serde(default)]
+    pub detail: UsageDetail,
     /// The newest measurement of an earlier day.
     pub earlier: Option<Usage>,
     /// Whether the viewer may also read the parent.

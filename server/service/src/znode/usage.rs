@@ -4,7 +4,11 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
     access::Role,
-    znode::{ZnodePath, usage::Usage, usage_page::UsagePage},
+    znode::{
+        ZnodePath,
+        usage::{Usage, UsageDetail},
+        usage_page::UsagePage,
+    },
 };
 use menagerie_zookeeper::session::Session;
 use tokio::time::timeout;
@@ -26,11 +30,11 @@ impl Services {
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.status_of(name)?;
         let session = self.require_session(cx, name, &path).await?;
-        let current = self.measure(&session, name, &path).await?;
+        let (current, detail) = self.measure(&session, name, &path).await?;
         let earlier = timeout(DATABASE_TIMEOUT, self.store.earlier_usage(name, &usage_key(&session, &path), current.at)).await;
         let earlier = earlier.ok().and_then(|read| read.ok()?).filter(|earlier| earlier.at >= self.lifetime_start(name));
         let can_go_up = path.parent().is_some_and(|parent| cx.rights().may_at(Verb::ZnodeRead, name, &parent));
-        Ok(UsagePage { ensemble: name.clone(), now: current, earlier, can_go_up })
+        Ok(UsagePage { ensemble: name.clone(), now: current, detail, earlier, can_go_up })
     }
 
     /// Measures an ensemble's root and the levels along its largest branch, skipping those already measured today.
@@ -52,7 +56,7 @@ impl Services {
         for _ in 0..DAILY_LEVELS {
             let usage = match self.store.todays_usage(name, &usage_key(&session, &path), self.clock.now()).await? {
                 Some(usage) => usage,
-                None => self.measure(&session, name, &path).await?,
+                None => self.measure(&session, name, &path).await?.0,
             };
             let Some(largest) = usage.branches.into_iter().find(|branch| branch.children > 0) else { break };
             path = largest.path;
@@ -60,11 +64,12 @@ impl Services {
         Ok(())
     }
 
-    async fn measure(&self, session: &Session, name: &EnsembleName, path: &ZnodePath) -> Result<Usage> {
-        let usage = session.usage(path, self.clock.now()).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, path))?;
+    async fn measure(&self, session: &Session, name: &EnsembleName, path: &ZnodePath) -> Result<(Usage, UsageDetail)> {
+        let (usage, detail) =
+            session.usage(path, self.clock.now()).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, path))?;
         // If this isn't saved, tomorrow's measurement merely has no comparison.
         drop(timeout(DATABASE_TIMEOUT, self.store.save_usage(name, &usage_key(session, path), &usage)).await);
-        Ok(usage)
+        Ok((usage, detail))
     }
 }
 

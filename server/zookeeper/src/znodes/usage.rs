@@ -2,6 +2,7 @@
 //!
 //! Reads stats and names level by level, but no data. A level that is too wide is sampled.
 
+mod detail;
 mod sample;
 mod tally;
 
@@ -9,11 +10,15 @@ use std::time::Duration;
 
 use menagerie_model::{
     Timestamp,
-    znode::{ZnodePath, usage::Usage},
+    znode::{
+        ZnodePath,
+        usage::{Usage, UsageDetail},
+    },
 };
 use tokio::time::Instant;
 
 use self::{
+    detail::DetailTally,
     sample::{SampledZnode, Sampler, per_parent_limit},
     tally::Tally,
 };
@@ -37,20 +42,28 @@ type Parent = (SampledZnode, usize);
 struct Measurement<'a> {
     session: &'a Session,
     tally: Tally,
+    detail: DetailTally,
     deadline: Instant,
 }
 
 impl Session {
     /// Measures the tree at a znode.
-    pub async fn usage(&self, root: &ZnodePath, at: Timestamp) -> Result<Usage, ReadError> {
+    pub async fn usage(&self, root: &ZnodePath, at: Timestamp) -> Result<(Usage, UsageDetail), ReadError> {
         let stat = self.stat(root).await?;
-        let mut measurement = Measurement { session: self, tally: Tally::new(root, &stat), deadline: Instant::now() + MAX_DURATION };
+        let mut measurement = Measurement {
+            session: self,
+            tally: Tally::new(root, &stat),
+            detail: DetailTally::new(root, &stat),
+            deadline: Instant::now() + MAX_DURATION,
+        };
         let mut parents = vec![(SampledZnode::root(root), stat.num_children.unsigned_abs() as usize)];
         while !parents.is_empty() {
             let level = measurement.sample_children(&parents).await?;
             parents = measurement.count(&level).await?;
         }
-        Ok(measurement.tally.into_usage(at))
+        let usage = measurement.tally.into_usage(at);
+        let detail = measurement.detail.into_detail(&usage.total);
+        Ok((usage, detail))
     }
 }
 
@@ -114,6 +127,7 @@ impl Measurement<'_> {
             for (znode, result) in znodes.iter().zip(stats) {
                 self.tally.is_partial |= result == StatResult::Denied;
                 let StatResult::Stat(stat) = result else { continue };
+                self.detail.count(znode, &stat);
                 let counted = self.tally.count(znode.clone(), &stat);
                 parents.extend((stat.num_children > 0).then(|| (counted, stat.num_children.unsigned_abs() as usize)));
             }

@@ -27,7 +27,8 @@ pub struct Tally {
     pub is_partial: bool,
 }
 
-struct Sum {
+/// The running total of a subtree.
+pub struct Sum {
     root: SampledZnode,
     children: u64,
     bytes: f64,
@@ -78,21 +79,21 @@ impl Tally {
 }
 
 impl Sum {
-    fn new(root: &SampledZnode, stat: &Stat) -> Self {
+    pub fn new(root: &SampledZnode, stat: &Stat) -> Self {
         let mut sum =
             Self { root: root.clone(), children: stat.num_children.unsigned_abs().into(), bytes: 0.0, znodes: 0.0, is_estimate: false };
         sum.add(root, stat);
         sum
     }
 
-    fn add(&mut self, znode: &SampledZnode, stat: &Stat) {
+    pub fn add(&mut self, znode: &SampledZnode, stat: &Stat) {
         let weight = znode.weight / self.root.weight;
         self.znodes += weight;
         self.bytes += weight * (znode.path.as_str().len() as f64 + f64::from(stat.data_length));
         self.is_estimate |= weight > 1.0;
     }
 
-    fn into_branch(self) -> Branch {
+    pub fn into_branch(self) -> Branch {
         let Self { root, children, bytes, znodes, is_estimate } = self;
         Branch { path: root.path, bytes: bytes.round() as u64, znodes: znodes.round() as u64, children, is_estimate }
     }
