@@ -24,6 +24,7 @@ licences() {
     printf '\n==== %s: %s\n\n' "$crate" "$licence"
     find "$folder" -maxdepth 1 -type f \( -iname 'licen[cs]e*' -o -iname 'copying*' -o -iname 'notice*' \) | sort | xargs -r -d '\n' cat
   done >"$1"
+  printf '\n==== The znode editor\n\n' | cat - "$REPO/style/assets/editor/LICENSES.txt" >>"$1"
 }
 
 # contents FOLDER: what every way of installing has beside the program.

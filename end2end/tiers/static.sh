@@ -25,6 +25,8 @@ scripts() {
   git rev-parse --git-dir >/dev/null
   timed "Linters" "$SERVICES/programs.sh" shellcheck ruff mypy actionlint
   timed "npm packages" "$LOCAL/tools.sh" npm
+  timed "Editor packages" npm --prefix frontend/editor ci --ignore-scripts --no-audit --no-fund
+  timed "Editor bundle matches its source" npm --prefix frontend/editor run --silent check
   check shellcheck '*.sh .ci/run' shellcheck --external-sources
   check actionlint '.github/workflows/*.yml' actionlint
   check ruff '*.py' ruff check --no-cache

@@ -23,20 +23,22 @@ use super::AppState;
 /// The files needed for live updates in the browser.
 const SCRIPTS: [&str; 2] = ["pkg/menagerie.js", "pkg/menagerie.wasm"];
 
-/// Builds the routes for `/pkg`, `/fonts` and the logo.
+/// Builds the routes for `/pkg`, `/editor`, `/fonts` and the logo.
 pub fn router(state: &AppState) -> Router<AppState> {
     // File names have no content hash, so browsers must revalidate. A font never changes without a new name.
     let cache_control = |value| SetResponseHeaderLayer::if_not_present(header::CACHE_CONTROL, HeaderValue::from_static(value));
     let revalidate = cache_control("no-cache");
     let immutable = cache_control("public, max-age=31536000, immutable");
+    // The editor needs no build step, so it always comes from the binary.
+    let router = Router::new().route("/editor/{file}", get(embedded::serve).layer((revalidate.clone(), CompressionLayer::new())));
     let Some(root) = &state.services.config.site_root else {
-        return Router::new()
+        return router
             .route("/pkg/{file}", get(embedded::serve).layer((revalidate.clone(), CompressionLayer::new())))
             .route("/fonts/{file}", get(embedded::serve).layer(immutable))
             .route("/mark.svg", get(embedded::serve).layer(revalidate));
     };
     let dir = |name: &str| ServeDir::new(root.join(name)).precompressed_br().precompressed_gzip();
-    Router::new()
+    router
         .nest_service("/pkg", ServiceBuilder::new().layer(revalidate.clone()).service(dir("pkg")))
         .nest_service("/fonts", ServiceBuilder::new().layer(immutable).service(dir("fonts")))
         .nest_service("/mark.svg", ServiceBuilder::new().layer(revalidate).service(ServeFile::new(root.join("mark.svg"))))

@@ -26,6 +26,9 @@ async fn embedded_assets_are_served_with_cache_headers() {
     let font = server.get("/fonts/geist.woff2").await;
     assert_eq!(font.headers()[header::CACHE_CONTROL], "public, max-age=31536000, immutable");
     assert_eq!(font.bytes().await.unwrap(), std::fs::read("../style/assets/fonts/geist.woff2").unwrap());
+    let editor = server.get("/editor/editor.js").await;
+    assert_eq!(editor.headers()[header::CONTENT_TYPE], "text/javascript");
+    assert!(editor.text().await.unwrap().contains("znode-editor"));
     assert_eq!(server.get("/mark.svg").await.headers()[header::CONTENT_TYPE], "image/svg+xml");
     assert_eq!(server.get("/pkg/other.css").await.status(), StatusCode::NOT_FOUND);
     // A development build embeds no scripts, so the page references none.
