@@ -7,6 +7,7 @@ mod conflict;
 mod form;
 mod mode;
 mod quota;
+mod reply;
 mod summary;
 
 pub use acl_text::parse_acl;
@@ -16,6 +17,7 @@ pub use conflict::Conflict;
 pub use form::{InputFormat, ZnodeForm};
 pub use mode::ZnodeMode;
 pub use quota::{Quota, QuotaLimit, QuotaLimits};
+pub use reply::{AppliedReply, ZnodeReply};
 pub use summary::{ClearOutcome, ObservedZxids, SubtreeSummary, ZnodeChangeRecord};
 
 use crate::{
@@ -25,6 +27,9 @@ use crate::{
 
 /// The maximum data size that Menagerie shows or writes for one znode. The ensemble's `jute.maxbuffer` is usually lower.
 pub const MAX_DATA_BYTES: usize = 8 << 20;
+
+/// The maximum size of a text whose concurrent edits are merged.
+pub const MAX_MERGE_BYTES: usize = 64 * 1024;
 
 /// The maximum number of znodes in one deletion or ACL change.
 pub const MAX_ZNODES: u32 = 100_000;

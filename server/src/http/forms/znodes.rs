@@ -1,36 +1,39 @@
 //! Form handlers that change znodes.
 //!
 //! The input may be a megabyte, too much for a URL. A failure therefore renders the page directly, with the input filled in.
+//! The explorer posts the same forms in the background, and asks for a [`ZnodeReply`] instead.
 
 use std::sync::Arc;
 
 use axum::{
-    Extension, Form,
+    Extension, Form, Json,
     body::Body,
     extract::{DefaultBodyLimit, FromRequest, Path, Request, State},
-    http::{Method, header},
+    http::{HeaderMap, Method, StatusCode, header},
     response::{IntoResponse, Redirect, Response},
 };
 use menagerie_api::{body_limit::ZNODE_FIELDS_LIMIT, problem, problem::problem};
 use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_i18n::Messages;
 use menagerie_model::{
     EnsembleName,
     error::AppError,
     request::{RequestId, Submitted},
     znode::{
         ZnodePath,
-        change::{ZnodeAction, ZnodeBlocker, ZnodeForm},
+        change::{AppliedReply, ZnodeAction, ZnodeBlocker, ZnodeForm, ZnodeReply},
         compare::CompareQuery,
+        page::ZnodeChangePage,
     },
 };
 use menagerie_routes as routes;
-use menagerie_service::znode::{Confirmation, invalid};
+use menagerie_service::znode::{AppliedChange, Confirmation, invalid};
 
 use super::{
     form_field,
     submit::{WithSubmit, submit_context},
 };
-use crate::http::{AppState, multipart, ui};
+use crate::http::{AppState, language, multipart, ui};
 
 /// A rejected form and its error, used to render the form's page again.
 #[derive(Clone, Debug)]
@@ -66,6 +69,12 @@ pub(crate) async fn change_znode(
         state.services.change_znode(&submit_context(&cx, &submit)?, &name, &change, confirmation).await
     };
     match changed.await {
+        Ok(submitted) if wants_reply(&parts.headers) => reply_accepted(submitted),
+        Err(error) if wants_reply(&parts.headers) => {
+            let error = problem::log(error, &cx.request_id);
+            let page = state.services.plan_znode_change(&cx, &name, (action, form), Some(&error)).await.ok();
+            reply_rejected(&parts.headers, &error, page)
+        }
         Ok(Submitted::Requested(id)) => redirect_to_request(&id),
         Ok(Submitted::Started(changed)) if changed.cleared.is_some_and(|cleared| cleared.remaining > 0) => {
             Redirect::to(&routes::znode_change(&name, action, changed.path.as_str()).to_string()).into_response()
@@ -104,10 +113,13 @@ pub(crate) async fn undo_znode_change(
     State(services): State<Arc<menagerie_service::Services>>,
     Extension(cx): Extension<RequestContext>,
     Path((cluster, namespace, name, number)): Path<(String, String, String, i64)>,
+    headers: HeaderMap,
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
     let submitted = async { services.undo_znode_change(&submit_context(&cx, &routes::SubmitForm::default())?, &name, number).await };
     match submitted.await {
+        Ok(submitted) if wants_reply(&headers) => reply_accepted(submitted),
+        Err(error) if wants_reply(&headers) => reply_rejected(&headers, &problem::log(error, &cx.request_id), None),
         Ok(Submitted::Requested(id)) => redirect_to_request(&id),
         Ok(Submitted::Started(changed)) => redirect_to_znode(&name, &changed.next_path, &changed.counters_behind),
         Err(error) => {
@@ -116,6 +128,26 @@ pub(crate) async fn undo_znode_change(
             Redirect::to(&routes::znode(&name, path).with_problem(&kind, "")).into_response()
         }
     }
+}
+
+fn wants_reply(headers: &HeaderMap) -> bool {
+    headers.get(header::ACCEPT).is_some_and(|accepted| accepted == "application/json")
+}
+
+fn reply_accepted(submitted: Submitted<AppliedChange>) -> Response {
+    let reply = match submitted {
+        Submitted::Requested(id) => ZnodeReply::Requested(id),
+        Submitted::Started(AppliedChange { number, path, next_path, no_undo, counters_behind, .. }) => {
+            ZnodeReply::Applied(AppliedReply { undo: no_undo.is_none().then_some(number), path, next_path, counters_behind })
+        }
+    };
+    Json(reply).into_response()
+}
+
+fn reply_rejected(headers: &HeaderMap, error: &AppError, page: Option<ZnodeChangePage>) -> Response {
+    let text = (Messages::for_language(language::from_headers(headers)).problem.describe)(error);
+    let status = StatusCode::from_u16(error.status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+    (status, Json(ZnodeReply::Rejected { message: text.message, advice: text.advice, page: page.map(Box::new) })).into_response()
 }
 
 pub(super) fn redirect_to_request(id: &RequestId) -> Response {

@@ -69,7 +69,7 @@ pub struct ZnodeForm {
     /// The data when editing began, used to show concurrent changes.
     #[serde(rename = "was")]
     pub original: String,
-    /// `crlf` if the znode has CRLF line endings. The input can't show that, because browsers always submit CRLF.
+    /// `crlf` if the znode has CRLF line endings. The input can't show that, because browsers always submit CRLF. Or [`Self::EXACT`].
     #[serde(rename = "lines")]
     pub line_endings: String,
     /// ACL entries, one per line, such as `world:anyone:cdrwa`.
@@ -121,6 +121,13 @@ impl ZnodeForm {
     /// The value of `format` if the data is too large to show.
     pub const FILE_ONLY: &str = "file";
 
+    /// The value of `line_endings` if the text doesn't pass through a text area, so that its line endings arrive as they are.
+    pub const EXACT: &str = "exact";
+
+    pub fn is_exact(&self) -> bool {
+        self.line_endings == Self::EXACT
+    }
+
     /// Returns whether only a file can replace the data.
     pub fn needs_file(&self) -> bool {
         self.format == Self::FILE_ONLY
@@ -170,6 +177,9 @@ impl ZnodeForm {
 
     /// Converts `text` to the znode's line endings.
     pub fn restore_line_endings(&self, text: &str) -> String {
+        if self.is_exact() {
+            return text.to_owned();
+        }
         let plain = text.replace("\r\n", "\n");
         if self.line_endings == "crlf" { plain.replace('\n', "\r\n") } else { plain }
     }

@@ -79,6 +79,14 @@ impl Services {
         };
         let locks_out = self.submitted_acl_locks_out(name, session, path, &form.acl).await;
         let conflict = match refusal {
+            Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::Changed { .. } | ZnodeBlocker::Recreated, .. })
+                if action == ZnodeAction::Write && form.is_exact() =>
+            {
+                let (current, stat) = session.data_and_stat(path).await?;
+                form.version = stat.version.to_string();
+                form.czxid = stat.czxid.to_string();
+                Some(editor::exact_conflict(&mut form, stat.version, current.as_deref().unwrap_or_default()))
+            }
             Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::Changed { .. }, .. }) if action == ZnodeAction::Write => {
                 load_conflict(session, path, &mut form).await?
             }
