@@ -1,6 +1,9 @@
 //! The errors of server functions.
 
-use leptos::prelude::{FromServerFnError, ServerFnErrorErr};
+use leptos::{
+    prelude::{FromServerFnError, ServerFnErrorErr},
+    server_fn::Bytes,
+};
 use menagerie_model::error::AppError;
 use serde::{Deserialize, Serialize};
 
@@ -45,6 +48,18 @@ impl FromServerFnError for CallError<AppError> {
         crate::response::set_status(Some(kind.status()));
         Self(kind)
     }
+
+    fn de(data: Bytes) -> Self {
+        let text = str::from_utf8(&data).unwrap_or_default();
+        let error = json::from_str::<AppError>(text).or_else(|_| json::from_str::<Problem>(text).map(|problem| problem.kind));
+        Self(error.unwrap_or(AppError::BadRequest))
+    }
+}
+
+/// The REST problem with which a middleware refuses a call, for example after the session has ended.
+#[derive(Deserialize)]
+struct Problem {
+    kind: AppError,
 }
 
 impl FromServerFnError for CallError<RawError> {
@@ -62,6 +77,17 @@ impl FromServerFnError for CallError<RawError> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn problem_of_middleware_keeps_its_kind() {
+        for (body, expected) in [
+            (r#"{"detail":"","kind":"signed_out","status":401}"#, AppError::SignedOut),
+            (r#""unreachable""#, AppError::Unreachable),
+            ("<html>", AppError::BadRequest),
+        ] {
+            assert_eq!(CallError::<AppError>::de(body.into()).0, expected, "{body}");
+        }
+    }
 
     #[test]
     fn raw_error_round_trips() {
