@@ -5,6 +5,41 @@ use menagerie_model::{
     znode::change::{InputFormat, NoUndo, QuotaLimit, SubtreeSummary, ZnodeAction, ZnodeMode, ZnodeOwner},
 };
 
+/// The English phrases of `frontend/editor` and CodeMirror, which look up translations by them.
+pub const EDITOR_PHRASES: [&str; 31] = [
+    "Syntax",
+    "Text",
+    "Hex",
+    "Format",
+    "Line $1, column $2: $3",
+    "Syntax error",
+    "Missing or wrong closing tag",
+    "Duplicate key",
+    "Invalid Unicode escape",
+    "Enter pairs of hexadecimal digits",
+    "Nested too deeply to check",
+    "$ more lines",
+    "$ unchanged lines",
+    "Control character",
+    "Selection deleted",
+    "Find",
+    "Replace",
+    "next",
+    "previous",
+    "match case",
+    "regexp",
+    "by word",
+    "replace",
+    "replace all",
+    "close",
+    "current match",
+    "on line",
+    "replaced $ matches",
+    "replaced match on line $",
+    "Go to line",
+    "go",
+];
+
 pub struct ZnodeChangeMessages {
     /// The text of the link to an action's page.
     pub open: fn(ZnodeAction) -> &'static str,
@@ -77,4 +112,30 @@ pub struct ZnodeChangeMessages {
     pub undone: &'static str,
     /// Names the user who made a change.
     pub by: fn(&str) -> String,
+    pub masked_digest_hint: &'static str,
+    /// Names a row of an ACL by its number.
+    pub entry: fn(usize) -> String,
+    pub scheme: &'static str,
+    pub add_entry: &'static str,
+    pub remove_entry: &'static str,
+    pub delete_selection: &'static str,
+    pub progress: &'static str,
+    pub edit_in_form: &'static str,
+    pub editor_not_loaded: &'static str,
+    pub editing_version: fn(&str) -> String,
+    pub review: &'static str,
+    pub confirm_discard: &'static str,
+    pub unsaved: &'static str,
+    pub your_edit: &'static str,
+    pub unchanged: &'static str,
+    pub overwrite: &'static str,
+    pub deleted_meanwhile: [&'static str; 2],
+    pub sign_in_advice: &'static str,
+    pub no_reply: [&'static str; 2],
+    pub requested: fn(u64) -> String,
+    pub dismiss: &'static str,
+    /// Reports a change, or an undo if the action is `None`. Takes the resulting path.
+    pub done: fn(Option<ZnodeAction>, &str) -> String,
+    /// The translations of [`EDITOR_PHRASES`], in the same order.
+    pub editor_phrases: [&'static str; EDITOR_PHRASES.len()],
 }

@@ -1,7 +1,7 @@
 //! The form that changes a znode, with its current content, the affected subtree and any concurrent edit. A rejected change shows the same
 //! page with the input preserved.
 
-mod fields;
+pub(super) mod fields;
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
@@ -24,7 +24,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
-    ui::{Loaded, Note, Panel, Shape},
+    ui::{Loaded, Note, Panel, Shape, erased},
 };
 
 #[component]
@@ -35,7 +35,8 @@ pub fn ZnodeChange() -> impl IntoView {
     let action = Memo::new(move |_| params.with(|params| params.get("deed").unwrap_or_default()));
     let page = server_fns::page_resource(
         move || (name.get(), action.get(), form.get()),
-        |(name, action, form)| server_fns::get_znode_change(name, action, form),
+        // The line endings follow from the data, not from the URL.
+        |(name, action, form)| server_fns::get_znode_change(name, action, ZnodeForm { line_endings: String::new(), ..form }),
     );
     let title = move || {
         let action = action.with(|action| ZnodeAction::from_key(action));
@@ -70,6 +71,32 @@ fn Body(page: ZnodeChangePage, rejection: Option<AppError>) -> impl IntoView {
         view! { <Note shape=Shape::Down title=message.message detail=message.advice/> }
     });
     let conflict = page.conflict.clone().map(|conflict| view! { <ConflictPanel conflict page=page.clone()/> });
+    let undoable = (page.no_undo.is_none() && !page.locks_out).then(|| view! { <span class="dim">{text.undoable}</span> });
+    let submit_url = routes::znode_change(&page.ensemble, page.action, &page.path.to_string()).to_string();
+    let cancel_url = routes::znode(&page.ensemble, page.path.as_str()).to_string();
+    view! {
+        {error_note}
+        <PolicyChecks decision=page.policy.clone()/>
+        {conflict}
+        {warnings(&page)}
+        {subtree_panel(&page)}
+        <form class="panel" method="post" enctype="multipart/form-data" action=submit_url aria-label=(text.title)(page.action, page.path.as_str())>
+            <div class="body stack">
+                <Fields page=page.clone() invalid/>
+                {policy_fields(&page)}
+                <div class="row">
+                    {submit_button(&page)}
+                    <a class="btn plain" data-key="Escape" href=cancel_url>{text.cancel}</a>
+                    {undoable}
+                </div>
+            </div>
+        </form>
+    }
+}
+
+/// Warns of an owner, a missing undo and lost sequence counters.
+pub(super) fn warnings(page: &ZnodeChangePage) -> AnyView {
+    let text = &messages().znode_change;
     let owner_warning = page.owner.map(|owner| {
         let ephemerals = page.subtree.as_ref().map_or(0, |subtree| subtree.ephemeral);
         let [title, detail] =
@@ -80,37 +107,27 @@ fn Body(page: ZnodeChangePage, rejection: Option<AppError>) -> impl IntoView {
         let [title, detail] = (text.no_undo)(reason);
         view! { <Note shape=Shape::Warn title detail/> }
     });
-    let undoable = (page.no_undo.is_none() && !page.locks_out).then(|| view! { <span class="dim">{text.undoable}</span> });
-    let submit_url = routes::znode_change(&page.ensemble, page.action, &page.path.to_string()).to_string();
-    let cancel_url = routes::znode(&page.ensemble, page.path.as_str()).to_string();
-    let is_destructive = matches!(page.action, ZnodeAction::Delete | ZnodeAction::Clear);
+    erased(view! { {owner_warning}{no_undo}{counters_behind(&page.counters_behind, page.counters_behind.len() as u64)} })
+}
+
+pub(super) fn subtree_panel(page: &ZnodeChangePage) -> Option<AnyView> {
+    let action = page.action;
+    page.subtree.clone().map(|subtree| erased(view! { <SubtreePanel subtree action/> }))
+}
+
+pub(super) fn policy_fields(page: &ZnodeChangePage) -> Option<AnyView> {
     let form = &page.form;
     let entered =
         routes::SubmitForm { start_at: form.start_at.clone(), start_zone: form.start_zone.clone(), emergency: form.emergency.clone() };
-    let submit_fields = page.policy.clone().map(|decision| view! { <SubmitFields decision=Some(decision) entered/> });
+    page.policy.clone().map(|decision| erased(view! { <SubmitFields decision=Some(decision) entered/> }))
+}
+
+pub(super) fn submit_button(page: &ZnodeChangePage) -> AnyView {
+    let is_destructive = matches!(page.action, ZnodeAction::Delete | ZnodeAction::Clear);
     // While Postgres is away the button stays, so that the input can be submitted again.
     let is_forbidden = page.policy.as_ref().is_some_and(|decision| decision.blocker().is_some() && !decision.is_unavailable());
-    let label = submit_label(page.policy.as_ref(), (text.submit)(page.action));
-    view! {
-        {error_note}
-        <PolicyChecks decision=page.policy.clone()/>
-        {conflict}
-        {owner_warning}
-        {no_undo}
-        {counters_behind(&page.counters_behind, page.counters_behind.len() as u64)}
-        {page.subtree.clone().map(|subtree| view! { <SubtreePanel subtree action=page.action/> })}
-        <form class="panel" method="post" enctype="multipart/form-data" action=submit_url aria-label=(text.title)(page.action, page.path.as_str())>
-            <div class="body stack">
-                <Fields page=page.clone() invalid/>
-                {submit_fields}
-                <div class="row">
-                    <button class="btn primary" class:danger=is_destructive disabled=is_forbidden>{label}</button>
-                    <a class="btn plain" data-key="Escape" href=cancel_url>{text.cancel}</a>
-                    {undoable}
-                </div>
-            </div>
-        </form>
-    }
+    let label = submit_label(page.policy.as_ref(), (messages().znode_change.submit)(page.action));
+    erased(view! { <button class="btn primary" class:danger=is_destructive disabled=is_forbidden>{label}</button> })
 }
 
 /// An edit conflict: what the other writer changed, what saving would change now, and a merge of both if there is one.

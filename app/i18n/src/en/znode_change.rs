@@ -7,7 +7,11 @@ use menagerie_model::{
     },
 };
 
-use super::{super::znode_change::ZnodeChangeMessages, count, problem::path_error};
+use super::{
+    super::znode_change::{EDITOR_PHRASES, ZnodeChangeMessages},
+    count,
+    problem::path_error,
+};
 use crate::number::{bytes, thousands};
 
 pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
@@ -151,6 +155,42 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
     undo: "Undo",
     undone: "undone",
     by: |name| format!("by {name}"),
+    masked_digest_hint: "A digest shown as user:x keeps its password.",
+    entry: |number| format!("Entry {number}"),
+    scheme: "Scheme",
+    add_entry: "Add entry",
+    remove_entry: "Remove entry",
+    delete_selection: "Delete the selected znodes",
+    progress: "Progress",
+    edit_in_form: "Replace data or upload a file",
+    editor_not_loaded: "The editor could not be loaded.",
+    editing_version: |version| format!("Editing version {version}"),
+    review: "Review changes",
+    confirm_discard: "Discard your unsaved changes?",
+    unsaved: "Unsaved changes:",
+    your_edit: "Your change",
+    unchanged: "The data is unchanged. Saving writes the same bytes as a new version.",
+    overwrite: "Overwrite the other change",
+    deleted_meanwhile: [
+        "This znode was deleted while you were editing.",
+        "You can create it again with your text, as a persistent znode with its parent's ACL.",
+    ],
+    sign_in_advice: "Your input is kept. Sign in in a new tab, then try again.",
+    no_reply: ["Menagerie did not respond.", "The change may have been made. Check the znode before you try again."],
+    requested: |n| format!("{} filed. Nothing has changed yet.", count(n, "request", "requests")),
+    dismiss: "Dismiss",
+    done: |action, path| match action {
+        Some(ZnodeAction::Create) => format!("Created {path}"),
+        Some(ZnodeAction::Write) => format!("Saved {path}"),
+        Some(ZnodeAction::Acl) => format!("Saved the ACL of {path}"),
+        Some(ZnodeAction::Quota) => format!("Saved the quota of {path}"),
+        Some(ZnodeAction::Copy) => format!("Copied to {path}"),
+        Some(ZnodeAction::Move) => format!("Moved to {path}"),
+        Some(ZnodeAction::Clear) => format!("Deleted a batch of children of {path}"),
+        Some(ZnodeAction::Delete) => format!("Deleted {path}"),
+        None => format!("Undid the change of {path}"),
+    },
+    editor_phrases: EDITOR_PHRASES,
 };
 
 const fn no_undo(reason: NoUndo) -> &'static str {

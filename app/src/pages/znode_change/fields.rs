@@ -12,19 +12,27 @@ use menagerie_model::{
 use super::InvalidField;
 use crate::{
     i18n::messages,
-    ui::{Choice, Field},
+    ui::{Choice, Field, erased},
 };
 
 #[component]
 pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
-    let text = &messages().znode_change;
-    let error_for = |field: FieldName| {
-        invalid
-            .as_ref()
-            .filter(|(invalid_field, _)| *invalid_field == field)
-            .map(|(invalid_field, error)| (messages().problem.field_error)(*invalid_field, error))
-    };
-    let ZnodeChangePage { action, path, form, subtree, owner, .. } = page;
+    let hidden =
+        hidden_values(&page).into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
+    view! {
+        {hidden}
+        {action_fields(&page, &invalid, |_, _| None)}
+        {confirmations(&page)}
+        {reason(&page, &invalid)}
+    }
+}
+
+fn field_error(invalid: &InvalidField, field: FieldName) -> Option<String> {
+    invalid.as_ref().filter(|(invalid_field, _)| *invalid_field == field).map(|(_, error)| (messages().problem.field_error)(field, error))
+}
+
+pub fn hidden_values(page: &ZnodeChangePage) -> Vec<(&'static str, String)> {
+    let ZnodeChangePage { path, form, subtree, .. } = page;
     let count = subtree.as_ref().map(|subtree| subtree.count.to_string()).unwrap_or_default();
     let hidden = [
         ("path", path.to_string()),
@@ -36,9 +44,22 @@ pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
         ("czxid", form.czxid.clone()),
         ("newest", subtree.as_ref().and_then(|subtree| subtree.newest).map_or_else(|| form.newest.clone(), |newest| newest.to_string())),
     ];
-    let hidden = hidden.into_iter().filter(|(_, value)| !value.is_empty());
-    let hidden = hidden.map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
-    let acl = |hint: &str| view! { <Field name="acl" label=text.acl value=form.acl.clone() hint=hint.to_owned() rows=4 error=error_for(FieldName::Acl)/> };
+    hidden.into_iter().filter(|(_, value)| !value.is_empty()).collect()
+}
+
+/// Takes an ACL and a hint, and returns a control to use instead of the text area.
+type AclControl = fn(&str, &'static str) -> Option<AnyView>;
+
+pub fn action_fields(page: &ZnodeChangePage, invalid: &InvalidField, acl_control: AclControl) -> AnyView {
+    let text = &messages().znode_change;
+    let error_for = |field: FieldName| field_error(invalid, field);
+    let ZnodeChangePage { path, form, .. } = page;
+    let acl = |hint: &'static str| {
+        acl_control(&form.acl, hint).unwrap_or_else(|| {
+            let hint = format!("{hint} {}", text.acl_hint);
+            erased(view! { <Field name="acl" label=text.acl value=form.acl.clone() hint rows=4 error=error_for(FieldName::Acl)/> })
+        })
+    };
     let data = || {
         let formats = InputFormat::ALL.map(|format| Choice { value: format.key().into(), label: (text.format_label)(format).into() });
         let file = |hint: String| {
@@ -64,7 +85,7 @@ pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
         }
         .into_any()
     };
-    let action_fields = match action {
+    erased(match page.action {
         ZnodeAction::Create => {
             let is_open = page.locks_out
                 || invalid
@@ -79,16 +100,13 @@ pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
                     <div class="stack">
                 <Field name="mode" label=text.mode value=form.mode.clone() choices=modes.to_vec() error=error_for(FieldName::Mode)/>
                 <Field name="ttl" label=text.ttl value=form.ttl.clone() hint=text.ttl_hint error=error_for(FieldName::Ttl)/>
-                {acl(&format!("{} {}", text.inherit_acl_hint, text.acl_hint))}
+                {acl(text.inherit_acl_hint)}
                     </div>
                 </details>
             })
         }
         ZnodeAction::Write => EitherOf7::B(data()),
-        ZnodeAction::Acl => EitherOf7::C(view! {
-            {acl(text.acl_hint)}
-            {subtree.map(|subtree| view! { <RecursiveCheckbox action count=subtree.count checked=form.recursive == "yes"/> })}
-        }),
+        ZnodeAction::Acl => EitherOf7::C(acl(text.masked_digest_hint)),
         ZnodeAction::Copy | ZnodeAction::Move => EitherOf7::D(
             view! { <Field name="to" label=text.destination value=form.to.clone() hint=text.destination_hint error=error_for(FieldName::To)/> },
         ),
@@ -108,23 +126,29 @@ pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
             <p role="status">{(text.children_left)(page.stat.num_children.unsigned_abs().into())}</p>
             <Field name="batch" label=text.batch value=form.batch.clone() hint=text.batch_hint error=error_for(FieldName::Batch)/>
         }),
-        ZnodeAction::Delete => {
-            EitherOf7::E(subtree.map(|subtree| view! { <RecursiveCheckbox action count=subtree.count checked=form.recursive == "yes"/> }))
-        }
-    };
+        ZnodeAction::Delete => EitherOf7::E(()),
+    })
+}
+
+/// Renders the fields by which the user accepts what the preview has found.
+pub fn confirmations(page: &ZnodeChangePage) -> AnyView {
+    let text = &messages().znode_change;
+    let ZnodeChangePage { path, form, owner, .. } = page;
+    let action = page.action;
+    let subtree = page.subtree.as_ref().filter(|_| matches!(action, ZnodeAction::Acl | ZnodeAction::Delete));
+    let recursive = subtree.map(|subtree| view! { <RecursiveCheckbox action count=subtree.count checked=form.recursive == "yes"/> });
     let name_field = (owner.is_some() || action == ZnodeAction::Clear)
         .then(|| view! { <Field name="typed" label=(text.confirm_name)(path.name()) value=form.confirmation.clone()/> });
     let lockout = page.locks_out.then(|| {
         view! { <label class="check"><input type="checkbox" name="lockout" value="yes" checked=form.lockout == "yes"/><span>{text.accept_lockout}</span></label> }
     });
-    let plan_text = &messages().plan;
-    view! {
-        {hidden}
-        {action_fields}
-        {lockout}
-        {name_field}
-        <Field name="reason" label=plan_text.reason value=form.reason.clone() hint=plan_text.reason_hint error=error_for(FieldName::Reason)/>
-    }
+    erased(view! { {recursive}{lockout}{name_field} })
+}
+
+pub fn reason(page: &ZnodeChangePage, invalid: &InvalidField) -> AnyView {
+    let text = &messages().plan;
+    let error = field_error(invalid, FieldName::Reason);
+    erased(view! { <Field name="reason" label=text.reason value=page.form.reason.clone() hint=text.reason_hint error/> })
 }
 
 #[component]
