@@ -56,6 +56,7 @@ mod what_if;
 mod why;
 mod znode_change;
 mod znode_compare;
+mod znode_edit;
 mod znode_import;
 mod znode_search;
 mod znode_usage;

@@ -1,8 +1,11 @@
 // Each form is reached by clicking, because with scripts a page that is navigated to is built differently from one that is loaded.
 import type { Page } from '@playwright/test';
-import { expect, test } from '../support/story.ts';
+import { expect, hydrated, test } from '../support/story.ts';
 
 const znodes = '/ensembles/alpha/orders/zk-orders/znodes';
+
+/** With scripts, the same links open the editor and dialogs instead of pages. */
+const hasScripts = (): boolean => test.info().project.use.javaScriptEnabled !== false;
 
 async function submit(page: Page, button: string): Promise<void> {
   await page.getByLabel('Reason').fill('a story');
@@ -10,13 +13,14 @@ async function submit(page: Page, button: string): Promise<void> {
 }
 
 async function choose(page: Page, action: string): Promise<void> {
-  await page.getByLabel('More actions').click();
+  if (hasScripts()) await hydrated(page);
+  await page.locator('section:has(#znode)').getByLabel('More actions').click();
   await page.getByRole('link', { name: action, exact: true }).click();
 }
 
 async function create(page: Page, name: string, data: Buffer): Promise<void> {
   await choose(page, 'Create child');
-  await page.getByLabel('Name').fill(name);
+  await page.getByRole('textbox', { name: 'Name', exact: true }).fill(name);
   await page.locator('#file').setInputFiles({ name: 'data', mimeType: 'application/octet-stream', buffer: data });
   await submit(page, 'Create');
   await expect(page.locator('#znode')).toContainText(name.trim());
@@ -28,6 +32,9 @@ async function bytes(page: Page, path: string): Promise<Buffer> {
   return answer.body();
 }
 
+// A dialog's refused change is logged as a failed request.
+test.use({ tolerates: /status of 409/ });
+
 test('an unchanged save writes the same bytes, and children are deleted in batches', async ({ page }) => {
   test.setTimeout(240_000);
   const parent = `editor-${Date.now()}`;
@@ -37,6 +44,7 @@ test('an unchanged save writes the same bytes, and children are deleted in batch
   for (const [name, text] of Object.entries(samples)) {
     await create(page, name, Buffer.from(text));
     await page.getByRole('link', { name: 'Edit', exact: true }).click();
+    if (hasScripts()) await page.getByRole('button', { name: 'Review changes' }).click();
     await submit(page, 'Save');
     await expect(page.getByRole('main')).toContainText('Edited');
     expect((await bytes(page, `/${parent}/${name}`)).toString()).toBe(text);
@@ -46,10 +54,14 @@ test('an unchanged save writes the same bytes, and children are deleted in batch
   await expect(page.locator('nav.tree')).toContainText('number␣');
 
   await choose(page, 'Edit ACL');
-  await page.getByLabel('ACL', { exact: true }).fill('world:anyone:r');
+  if (hasScripts()) {
+    for (const name of ['write', 'create', 'delete', 'admin']) await page.getByRole('checkbox', { name, exact: true }).uncheck();
+  } else {
+    await page.getByLabel('ACL', { exact: true }).fill('world:anyone:r');
+  }
   await submit(page, 'Save ACL');
   await expect(page.getByRole('main').getByRole('alert').first()).toContainText('may lock Menagerie out');
-  await page.getByRole('link', { name: 'Cancel' }).click();
+  await page.getByRole(hasScripts() ? 'button' : 'link', { name: 'Cancel' }).click();
 
   await choose(page, 'Delete children');
   for (const [left, batch] of [['3 children left.', '2'], ['1 child left.', '1']]) {
@@ -81,7 +93,15 @@ test('copies and moves keep the bytes, and an ACL and a quota are saved as typed
   }
 
   await choose(page, 'Edit ACL');
-  await page.getByLabel('ACL', { exact: true }).fill('world:anyone:cdrwa\nip:10.0.0.0/8:r');
+  if (hasScripts()) {
+    await page.getByRole('button', { name: 'Add entry' }).click();
+    const entry = page.getByRole('group', { name: 'Entry 2' });
+    await expect(entry.getByLabel('Scheme')).toBeFocused();
+    await entry.getByLabel('Scheme').selectOption('ip');
+    await entry.getByRole('textbox').fill('10.0.0.0/8');
+  } else {
+    await page.getByLabel('ACL', { exact: true }).fill('world:anyone:cdrwa\nip:10.0.0.0/8:r');
+  }
   await submit(page, 'Save ACL');
   await expect(shown).toBeVisible();
   await expect(page.getByRole('main')).toContainText('10.0.0.0/8');

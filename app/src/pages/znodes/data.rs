@@ -1,9 +1,8 @@
-//! The selected znode's kind and actions, and its data in a suitable format.
+//! The selected znode's kind and actions, and its data in a suitable format or in the editor.
 
-use leptos::{
-    either::{Either, EitherOf3},
-    prelude::*,
-};
+mod highlight;
+
+use leptos::{either::Either, ev::MouseEvent, prelude::*};
 use menagerie_model::{
     EnsembleName, Verb,
     znode::{
@@ -15,63 +14,91 @@ use menagerie_routes as routes;
 
 use crate::{
     i18n::messages,
-    ui::{Icon, IconName},
+    pages::znode_edit::{Draft, Editing, OtherDrafts, focus},
+    ui::{Icon, IconName, erased, reactive},
 };
 
+/// Each part follows only what it shows, so a live update closes no menu and moves neither the scroll position nor the cursor.
 #[component]
-pub fn Data(page: ZnodePage, query: ZnodeQuery) -> impl IntoView {
+pub fn Data(#[prop(into)] page: Signal<ZnodePage>, #[prop(into)] query: Signal<ZnodeQuery>) -> impl IntoView {
     let text = &messages().znodes;
-    let kind = if page.stat.is_ephemeral() {
-        Either::Left(view! { <span class="tag"><Icon name=IconName::Bolt/>{text.ephemeral}</span> })
-    } else {
-        Either::Right(view! { <span class="tag">{text.persistent}</span> })
+    let editing = expect_context::<Editing>();
+    let znode = Memo::new(move |_| page.with(|page| (page.ensemble.clone(), page.path.clone(), page.actions.clone())));
+    let draft = Memo::new(move |_| znode.with(|(name, path, _)| Draft::find(name, path)));
+    let tags = move || {
+        let stat = page.with(|page| page.stat.clone());
+        let kind = if stat.is_ephemeral() {
+            Either::Left(view! { <span class="tag"><Icon name=IconName::Bolt/>{text.ephemeral}</span> })
+        } else {
+            Either::Right(view! { <span class="tag">{text.persistent}</span> })
+        };
+        view! { {kind}<span class="tag">{(text.version)(stat.version)}</span> }
     };
-    let path = escape_invisible(page.path.as_str());
-    let body = match page.data.clone() {
-        None => EitherOf3::A(view! { <p class="data soft">{text.denied}</p> }),
-        Some(data) if data.bytes == 0 && data.format.is_none() => {
-            EitherOf3::B(view! { <p class="data soft">{if data.is_null { text.null_data } else { text.no_data }}</p> })
-        }
-        Some(data) => EitherOf3::C(view! { <DataViewer page=page.clone() data query/> }),
-    };
-    view! {
-        <section class="panel" aria-labelledby="znode">
+    let header = move || {
+        let (name, path, actions) = znode.get();
+        view! {
             <header>
-                <h2 id="znode" class="mono">{path}</h2>
-                {kind}
-                <span class="tag">{(text.version)(page.stat.version)}</span>
-                <span class="row end"><Actions name=page.ensemble.clone() path=page.path.clone() actions=page.actions.clone()/></span>
+                <h2 id="znode" class="mono">{escape_invisible(path.as_str())}</h2>
+                {reactive(tags)}
+                <span class="row end"><Actions editing name=name.clone() path=path.clone() actions/></span>
             </header>
-            {body}
-        </section>
-    }
+            <OtherDrafts name path/>
+        }
+    };
+    let placeholder = Memo::new(move |_| {
+        page.with(|page| match &page.data {
+            None => Some(text.denied),
+            Some(data) if data.bytes == 0 && data.format.is_none() => Some(if data.is_null { text.null_data } else { text.no_data }),
+            Some(_) => None,
+        })
+    });
+    let body = move || match draft.get() {
+        Some(draft) => draft.editor(editing),
+        None => placeholder.get().map_or_else(|| viewer(page, query), |note| erased(view! { <p class="data soft">{note}</p> })),
+    };
+    view! { <section class="panel" aria-labelledby="znode">{reactive(header)}{reactive(body)}</section> }
 }
 
-#[component]
-fn DataViewer(page: ZnodePage, data: DataView, query: ZnodeQuery) -> impl IntoView {
+fn viewer(page: Signal<ZnodePage>, query: Signal<ZnodeQuery>) -> AnyView {
+    let shown = Memo::new(move |_| page.with(|page| page.data.as_ref().map(|data| (data.form, data.text.clone()))));
+    // The colours would multiply the size of the server's HTML.
+    let is_mounted = RwSignal::new(false);
+    Effect::new(move |_| is_mounted.set(true));
+    let content = move || {
+        let (form, text) = shown.get()?;
+        let is_coloured = form == DisplayMode::Json && text.len() <= highlight::MAX_BYTES && is_mounted.get();
+        // The HTML parser drops a line break that directly follows `<pre>`.
+        Some(if is_coloured { highlight::json(&text) } else { erased(view! { <span>{text}</span> }) })
+    };
+    let class =
+        move || if shown.with(|shown| matches!(shown, Some((DisplayMode::Hex | DisplayMode::Raw, _)))) { "code hex" } else { "code" };
+    erased(view! {
+        {reactive(move || page.with(|page| page.data.as_ref().map(|data| toolbar(page, data, &query.get()))))}
+        <div class="data"><pre class=class tabindex="0" role="region" aria-label=messages().znodes.data>{reactive(content)}</pre></div>
+    })
+}
+
+fn toolbar(page: &ZnodePage, data: &DataView, query: &ZnodeQuery) -> AnyView {
     let text = &messages().znodes;
     let modes = data.forms.iter().map(|mode| {
         let href = routes::znodes(&page.ensemble, &ZnodeQuery { form: mode.key().into(), ..query.clone() }).to_string();
         let name = data.format.filter(|_| *mode == DisplayMode::Decoded).map_or_else(|| (text.form)(*mode), text.format);
-        view! { <a class="btn s" href=href aria-current=(*mode == data.form).then_some("true")>{name}</a> }
+        view! { <a class="btn s" href=href data-noscroll="" aria-current=(*mode == data.form).then_some("true")>{name}</a> }
     });
     let total = data.compression.filter(|_| data.form != DisplayMode::Raw).map_or(data.bytes, |(_, decompressed)| decompressed);
     let size = if data.shown_bytes < total { (text.truncated)(data.shown_bytes, total) } else { (text.bytes)(total) };
     let download_url = routes::znode_data(&page.ensemble, page.path.as_str()).to_string();
-    let class = if matches!(data.form, DisplayMode::Hex | DisplayMode::Raw) { "code hex" } else { "code" };
-    view! {
+    erased(view! {
         <div class="vw">
             <span class="join" role="group" aria-label=text.show_as>{modes.collect_view()}</span>
             <span class="dim end">{data.compression.map(|(compression, _)| format!("{}, ", compression.name()))}{size}" · "<a href=download_url rel="external" download="">{text.download}</a></span>
         </div>
-        // The HTML parser drops a line break that directly follows `<pre>`.
-        <div class="data"><pre class=class tabindex="0" role="region" aria-label=text.data><span>{data.text}</span></pre></div>
-    }
+    })
 }
 
 /// The selected znode's actions: the most common as a button, the others in a menu. If none is allowed, the button links to the reason.
 #[component]
-fn Actions(name: EnsembleName, path: ZnodePath, actions: Vec<ZnodeAction>) -> impl IntoView {
+fn Actions(editing: Editing, name: EnsembleName, path: ZnodePath, actions: Vec<ZnodeAction>) -> impl IntoView {
     let text = &messages().znode_change;
     let link = |action: ZnodeAction, class: &'static str, key: Option<&'static str>| {
         let icon = match action {
@@ -82,7 +109,18 @@ fn Actions(name: EnsembleName, path: ZnodePath, actions: Vec<ZnodeAction>) -> im
             ZnodeAction::Delete | ZnodeAction::Clear => IconName::Cross,
         };
         let href = routes::znode_change(&name, action, path.as_str()).to_string();
-        view! { <a class=class href=href data-key=key><Icon name=icon/>{(text.open)(action)}</a> }
+        let path = path.clone();
+        let open = move |event: MouseEvent| {
+            // Deleting children takes several rounds, which its page leads through.
+            if action == ZnodeAction::Clear || event.ctrl_key() || event.meta_key() || event.shift_key() {
+                return;
+            }
+            event.prevent_default();
+            // The dialog can't return the focus to a link in a closed menu.
+            focus("details.facet[open] > summary");
+            editing.open(action, vec![path.clone()]);
+        };
+        view! { <a class=class href=href data-key=key on:click=open><Icon name=icon/>{(text.open)(action)}</a> }
     };
     let first = match actions.first() {
         Some(first) => Either::Right(link(*first, "btn s", Some("e"))),
@@ -95,6 +133,10 @@ fn Actions(name: EnsembleName, path: ZnodePath, actions: Vec<ZnodeAction>) -> im
         let href = routes::import_znodes(&name).to_string();
         view! { <a href=href><Icon name=IconName::Up/>{messages().znode_import.open}</a> }
     });
+    let form = actions.contains(&ZnodeAction::Write).then(|| {
+        let href = routes::znode_change(&name, ZnodeAction::Write, path.as_str()).to_string();
+        view! { <a href=href><Icon name=IconName::Up/>{text.edit_in_form}</a> }
+    });
     let others = actions.iter().skip(1).map(|action| link(*action, "", None)).collect_view();
     let export = routes::export_znodes(&name, path.as_str()).to_string();
     let compare = routes::compare_znodes(&name, &CompareQuery { path: path.to_string(), ..CompareQuery::default() }).to_string();
@@ -105,6 +147,7 @@ fn Actions(name: EnsembleName, path: ZnodePath, actions: Vec<ZnodeAction>) -> im
             <summary class="btn s" aria-label=text.more>{messages().shell.more}<Icon name=IconName::Down/></summary>
             <div class="float menu">
                 {others}
+                {form}
                 <a href=export rel="external" download=""><Icon name=IconName::Down/>{text.export}</a>
                 {import}
                 <a href=compare><Icon name=IconName::Scale/>{messages().znode_compare.open_with}</a>

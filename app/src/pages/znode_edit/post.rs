@@ -1,0 +1,89 @@
+//! Previews changes, and posts their forms in the background.
+
+use leptos::{
+    prelude::*,
+    server_fn::request::browser::Request,
+    wasm_bindgen::JsValue,
+    web_sys::{Blob, FormData, js_sys::Array},
+};
+use menagerie_model::{
+    EnsembleName,
+    error::AppError,
+    request::Submitted,
+    znode::{
+        ZnodePath,
+        change::{AppliedReply, ZnodeAction, ZnodeForm, ZnodeReply},
+        page::ZnodeChangePage,
+    },
+};
+use menagerie_routes as routes;
+
+use crate::{
+    i18n::messages,
+    server_fns::{self, json},
+    ui::{Note, Shape, erased},
+};
+
+#[derive(Clone, Default)]
+pub struct Failure {
+    pub message: String,
+    pub advice: String,
+    /// The label and URL of a page that helps. It opens in a new tab, so that the input stays.
+    pub link: Option<(&'static str, String)>,
+    /// A new preview.
+    pub page: Option<Box<ZnodeChangePage>>,
+}
+
+impl From<AppError> for Failure {
+    fn from(error: AppError) -> Self {
+        let text = (messages().problem.describe)(&error);
+        let failure = Self { message: text.message, advice: text.advice, ..Self::default() };
+        if error != AppError::SignedOut {
+            return failure;
+        }
+        let link = Some((messages().problem.sign_in, routes::login("").to_string()));
+        Self { advice: messages().znode_change.sign_in_advice.to_owned(), link, ..failure }
+    }
+}
+
+impl Failure {
+    pub fn note(&self) -> AnyView {
+        let link = self.link.clone().map(|(label, href)| view! { <p><a class="btn s" href=href target="_blank">{label}</a></p> });
+        erased(view! { <Note shape=Shape::Down title=self.message.clone() detail=self.advice.clone()/>{link} })
+    }
+}
+
+/// Reads what an action would affect. For a write, that includes the exact data.
+pub async fn preview(name: &EnsembleName, action: ZnodeAction, path: &ZnodePath) -> Result<ZnodeChangePage, AppError> {
+    let line_endings = if action == ZnodeAction::Write { ZnodeForm::EXACT.to_owned() } else { String::new() };
+    let form = ZnodeForm { path: path.to_string(), line_endings, ..ZnodeForm::default() };
+    server_fns::get_znode_change(name.clone(), action.key().to_owned(), form).await.map(|(page, _)| page)
+}
+
+/// Sets a field as a blob, because browsers rewrite the line ends of strings.
+pub fn set_exact(fields: &FormData, name: &str, value: &str) -> Result<(), JsValue> {
+    let parts: Array = Array::of1(&JsValue::from_str(value));
+    fields.set_with_blob(name, &Blob::new_with_str_sequence(&parts)?)
+}
+
+pub async fn post(url: routes::Href, fields: Option<FormData>) -> Result<Submitted<AppliedReply>, Failure> {
+    let unknown = || {
+        let [message, advice] = messages().znode_change.no_reply.map(str::to_owned);
+        Failure { message, advice, ..Failure::default() }
+    };
+    let body = fields.map_or(JsValue::NULL, JsValue::from);
+    let request = Request::post(&url.to_string()).header("accept", "application/json").body(body).map_err(|_| unknown())?;
+    let response = request.send().await.map_err(|_| unknown())?;
+    match json::from_str::<ZnodeReply>(&response.text().await.unwrap_or_default()) {
+        Ok(ZnodeReply::Applied(applied)) => Ok(Submitted::Started(applied)),
+        Ok(ZnodeReply::Requested(id)) => Ok(Submitted::Requested(id)),
+        Ok(ZnodeReply::Rejected { message, advice, page }) => Err(Failure { message, advice, link: None, page }),
+        // The response comes from a middleware or a proxy.
+        Err(_) => Err(match response.status() {
+            400 => AppError::BadRequest.into(),
+            401 => AppError::SignedOut.into(),
+            413 => AppError::TooLarge.into(),
+            _ => unknown(),
+        }),
+    }
+}
