@@ -52,6 +52,9 @@ pub struct Restart {
     /// The restart method.
     #[arg(long, value_enum, default_value_t)]
     pub by: RestartMethod,
+    /// Restart only the member with this `myid`.
+    #[arg(long)]
+    pub member: Option<u8>,
     #[command(flatten)]
     pub confirm: Confirm,
 }

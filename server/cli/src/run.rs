@@ -59,7 +59,7 @@ impl ClientCommand {
                 actions.submit(&args.ensemble, "scale", &args.confirm, body).await
             }
             Self::Restart(args) | Self::Plan(Change::Restart(args)) => {
-                let body = |reason, plan| wire::Restart { by: args.by.into(), reason, plan };
+                let body = |reason, plan| wire::Restart { by: args.by.into(), member: args.member, reason, plan };
                 actions.submit(&args.ensemble, "restart", &args.confirm, body).await
             }
             Self::Stop(args) | Self::Plan(Change::Stop(args)) => {
