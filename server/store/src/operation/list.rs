@@ -188,6 +188,7 @@ impl Store {
         let row = sqlx::query!(
             r#"select started_at as "started_at!", ended_at as "ended_at!", longest_leaderless_ms from operation
                where cluster = $1 and namespace = $2 and ensemble = $3 and action = $4 and state = 'succeeded' and started_at is not null
+                 and plan->'intent'->>'action' is distinct from 'restart_member'
                order by asked_at desc limit 1"#,
             sanitize_text(&ensemble.cluster, 300),
             sanitize_text(&ensemble.namespace, 300),
