@@ -71,7 +71,7 @@ groups:
         expr: '(max by (cluster, namespace, ensemble) (menagerie_member_data_heap_ratio) > 0.33) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
         for: 300s
         labels: {severity: warning}
-        annotations: {"description":"Do: raise the heap to more than three times the data.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Data against the heap"}
+        annotations: {"description":"Do: raise the heap to more than three times the data.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Data size as % of heap"}
       - alert: ZooKeeperEpoch
         expr: '(max by (cluster, namespace, ensemble) (menagerie_member_epoch_ratio) > 0.9) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
         for: 300s

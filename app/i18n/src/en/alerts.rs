@@ -97,7 +97,7 @@ const fn rule(rule: Rule) -> &'static str {
         Rule::Cpu => "CPU against the request",
         Rule::Memory => "Memory against the request",
         Rule::Connections => "Connections from one address",
-        Rule::Heap => "Data against the heap",
+        Rule::Heap => "Data size as % of heap",
         Rule::Epoch => "Transaction IDs used",
         Rule::VolumeFills => "Volume full soon",
         Rule::Certificate => "Certificate expires",
