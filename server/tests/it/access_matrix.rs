@@ -173,6 +173,7 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("GET", "/ui/get_teams", SignedIn, Independent),
     ("GET", "/ui/get_team", SignedIn, RequestState),
     ("GET", "/ui/get_cluster_connections", Global, Independent),
+    ("GET", "/ui/list_names?kind=Scope", SignedIn, Independent),
     ("GET", "/ui/what_if", SignedIn, Independent),
     ("GET", "/ui/list_status_links?{n}", OnEnsemble(Verb::Configure), Independent),
     ("GET", "/ui/search?q=zk", SignedIn, Independent),

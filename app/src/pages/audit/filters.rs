@@ -2,10 +2,14 @@
 
 use leptos::prelude::*;
 use leptos_router::components::Form;
-use menagerie_model::audit::{AuditAction, AuditQuery, AuditResult};
+use menagerie_model::{
+    audit::{AuditAction, AuditQuery, AuditResult},
+    fleet::search::NameKind,
+};
 
 use super::list_url;
 use crate::{
+    components::KnownNames,
     i18n::messages,
     state::use_frame,
     ui::{Icon, IconName},
@@ -23,15 +27,17 @@ pub fn Filters(query: AuditQuery) -> impl IntoView {
             <label class="find">
                 <Icon name=IconName::Search/>
                 <span class="vh">{text.user}</span>
-                <input class="in" type="search" name="actor" placeholder=text.user value=query.actor/>
+                <input class="in" type="search" name="actor" list="known-users" placeholder=text.user value=query.actor/>
             </label>
-            <label hidden=is_framed><span class="vh">{text.ensemble}</span><input class="in s" name="ensemble" placeholder=text.ensemble value=query.ensemble/></label>
+            <label hidden=is_framed><span class="vh">{text.ensemble}</span><input class="in s" name="ensemble" list="known-ensembles" placeholder=text.ensemble value=query.ensemble/></label>
             <FilterSelect name="action" label=text.action selected=query.action options=actions.to_vec()/>
             <FilterSelect name="result" label=text.result selected=query.result options=results.to_vec()/>
             <TimeInput name="since" label=text.since value=to_datetime_local(&query.since, "00:00")/>
             <TimeInput name="until" label=text.until value=to_datetime_local(&query.until, "23:59")/>
             <button class="btn s">{text.apply}</button>
             <a class="btn plain s" href=clear_url>{text.clear}</a>
+            <KnownNames id="known-users" kind=NameKind::User/>
+            <KnownNames id="known-ensembles" kind=NameKind::Ensemble/>
         </Form>
     }
 }
