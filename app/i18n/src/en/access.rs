@@ -180,7 +180,14 @@ const CREDENTIALS: CredentialMessages = CredentialMessages {
     empty_detail: "Without one, Menagerie reads and writes only what an ACL lets everybody do.",
     new: "New credential",
     kind: "Type",
-    kind_hint: "The super-user needs no name or password here.",
+    scheme_hint: |scheme| match scheme {
+        Scheme::Digest => "For digest entries in ACLs.",
+        Scheme::Sasl => "For sasl entries in ACLs (DIGEST-MD5).",
+        Scheme::Super => "Bypasses ACLs. Its password stays in the ensemble's Secret.",
+        Scheme::Tls => "For the TLS port, and x509 entries in ACLs.",
+    },
+    remove_warning: "Backups and users lose what only this credential can read. A stored secret can't be recovered.",
+    confirm_removal: "Remove credential",
     scheme: |scheme| match scheme {
         Scheme::Digest => "digest",
         Scheme::Sasl => "SASL",
@@ -207,7 +214,7 @@ const CREDENTIALS: CredentialMessages = CredentialMessages {
     actions: "Actions",
     no_key: [
         "Passwords can't be stored yet.",
-        "Menagerie has no key to encrypt them. Set `encryption_key_file` in its configuration. The super-user works without it.",
+        "Menagerie has no key to encrypt them. Create one with this command, and set encryption_key_file to that file in its configuration. The super-user works without it.",
     ],
 };
 

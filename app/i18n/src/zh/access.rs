@@ -180,7 +180,14 @@ const CREDENTIALS: CredentialMessages = CredentialMessages {
     empty_detail: "没有凭据时，Menagerie 只能读写 ACL 对所有人开放的内容。",
     new: "新建凭据",
     kind: "类型",
-    kind_hint: "超级用户无需在此填写名称和密码。",
+    scheme_hint: |scheme| match scheme {
+        Scheme::Digest => "用于 ACL 中的 digest 条目。",
+        Scheme::Sasl => "用于 ACL 中的 sasl 条目（DIGEST-MD5）。",
+        Scheme::Super => "不受 ACL 限制。密码保留在集群的 Secret 中。",
+        Scheme::Tls => "用于 TLS 端口和 ACL 中的 x509 条目。",
+    },
+    remove_warning: "备份和用户将无法读取仅此凭据可读的内容。已保存的密码或私钥无法找回。",
+    confirm_removal: "移除凭据",
     scheme: |scheme| match scheme {
         Scheme::Digest => "digest",
         Scheme::Sasl => "SASL",
@@ -205,7 +212,7 @@ const CREDENTIALS: CredentialMessages = CredentialMessages {
     add: "添加",
     remove: "移除",
     actions: "操作",
-    no_key: ["目前无法保存密码。", "Menagerie 没有用于加密的密钥。请在配置中设置 `encryption_key_file`。超级用户不受影响。"],
+    no_key: ["目前无法保存密码。", "Menagerie 没有用于加密的密钥。请用以下命令生成密钥，并在配置中将 encryption_key_file 指向该文件。超级用户不受影响。"],
 };
 
 const PROFILE: ProfileMessages = ProfileMessages {
