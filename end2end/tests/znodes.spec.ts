@@ -16,15 +16,16 @@ test('a path that is gone or malformed says so', async ({ page }) => {
   expect((await page.goto(`${orders}?path=/no//such`))?.status()).toBe(422);
 });
 
-test('a znode with 20,000 children opens on its first page and pages on', async ({ page }) => {
+test('a znode with 20,000 children opens on its first page and pages on', async ({ page, javaScriptEnabled }) => {
   await page.goto('/ensembles/alpha/search/zk-search/znodes?path=/collections/catalog/terms');
-  const tree = page.locator('nav.tree');
-  await expect(tree).toContainText('of 20,000');
-  await expect(tree).toContainText('core_node00000');
-  expect(await tree.locator('li').count()).toBeLessThan(1_500);
-  await tree.getByRole('link', { name: /^Next/ }).click();
-  await expect(tree).not.toContainText('core_node00000');
-  await expect(tree).toContainText('of 20,000');
+  // With scripts the tree scrolls, and only the table has pages.
+  const list = javaScriptEnabled ? page.getByRole('region', { name: 'Children' }) : page.locator('nav.tree');
+  await expect(list).toContainText('of 20,000');
+  await expect(list).toContainText('core_node00000');
+  expect(await list.locator('li, tr').count()).toBeLessThan(1_500);
+  await list.getByRole('link', { name: /^Next/ }).click();
+  await expect(list).not.toContainText('core_node00000');
+  await expect(list).toContainText('of 20,000');
 });
 
 test('a znode is created, edited against somebody else, undone and deleted', async ({ page, context }) => {

@@ -125,6 +125,8 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("GET", "/ui/list_fleet?query%5Bq%5D=", SignedIn, Independent),
     ("GET", "/ui/get_ensemble?{n}", OnEnsemble(Verb::View), Independent),
     ("GET", "/ui/get_manifest?{n}", OnEnsemble(Verb::View), Independent),
+    ("GET", "/ui/list_znode_actions?{n}&path=%2F", OnEnsemble(Verb::ZnodeRead), Independent),
+    ("GET", "/ui/list_znode_branches?{n}&windows[0][path]=%2F", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ui/get_znode?{n}&query%5Bpath%5D=%2F", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ui/list_clients?{n}", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ui/get_znode_usage?{n}&path=%2F", OnEnsemble(Verb::ZnodeRead), Independent),
