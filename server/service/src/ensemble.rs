@@ -42,6 +42,7 @@ impl Services {
         let status = (*status).clone();
         let now = self.clock.now();
         Ok(EnsemblePage {
+            client_access: self.client_access(&status, &rights),
             abilities,
             remedies: status.findings.iter().map(|finding| self.remedies(&rights, name, finding)).collect(),
             can_read_znodes,

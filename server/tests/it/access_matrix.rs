@@ -54,6 +54,8 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("GET", "/ensembles/{e}/znodes", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ensembles/{e}/znodes/find?text=x", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ensembles/{e}/znodes/compare?other=/zookeeper", OnEnsemble(Verb::ZnodeRead), Policy(Action::ZnodeWrite)),
+    ("GET", "/ensembles/{e}/operations", SignedIn, Independent),
+    ("GET", "/ensembles/{e}/audit", Anywhere(Verb::AuditRead), Independent),
     ("GET", "/ensembles/{e}/clients", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ensembles/{e}/znodes/usage", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ensembles/{e}/logs", OnEnsemble(Verb::LogRead), Independent),

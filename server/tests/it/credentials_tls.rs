@@ -61,6 +61,8 @@ async fn tls_only_ensemble_explains_certificate_errors() {
     assert_eq!(read().await.0, 200);
     let page = server.get(&format!("{url}/znodes")).await.text().await.unwrap();
     assert!(page.contains("via zk-0, as panel"), "{page}");
+    let overview = server.get(&url).await.text().await.unwrap();
+    assert!(overview.contains("zookeeper.client.secure"), "Connect must use TLS: {overview}");
     let listed = admin.get("/credentials").await.1.to_string() + &admin.get("/audit").await.1.to_string();
     assert!(listed.contains("add_credential") && !listed.contains("BEGIN"), "{listed}");
 }

@@ -22,6 +22,8 @@ use crate::{
 pub struct CreatePage {
     /// The available options.
     pub offer: CreateOffer,
+    /// The only namespaces that the viewer can use. `None` if they can also name a new one.
+    pub permitted_namespaces: Option<Vec<String>>,
     /// The presets that the policies of the form's location allow.
     pub presets: Vec<Preset>,
     /// Their rule for any other size.

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::connect::ClientAccess;
 use crate::{
     EnsembleStatus, Permission, Timestamp,
     action::ActionKind,
@@ -57,6 +58,7 @@ pub struct EnsemblePage {
     /// The remedies for each of the status's findings, in the same order.
     #[serde(default)]
     pub remedies: Vec<Vec<Remedy>>,
+    pub client_access: ClientAccess,
     pub can_read_znodes: bool,
     pub can_read_logs: bool,
     pub can_read_audit: bool,
