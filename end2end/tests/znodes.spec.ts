@@ -107,7 +107,7 @@ test('the treemap leads to the branch that holds the most', async ({ page }) => 
     const largest = page.locator('.treemap a').first();
     await expect(largest).toContainText(path.split('/').at(-1)!, { timeout: 30_000 });
     await largest.click();
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(`Usage of ${path}`, { timeout: 30_000 });
+    await expect(page.locator('.page-title')).toHaveText(`Usage of ${path}`, { timeout: 30_000 });
   }
   await expect(page.getByRole('row', { name: /^terms/ })).toContainText('20,000', { timeout: 30_000 });
 });

@@ -48,7 +48,6 @@ pub struct EnsembleMessages {
     pub about: &'static str,
     pub managed_by: &'static str,
     pub managed_by_text: fn(&EnsembleStatus) -> String,
-    pub endpoint: &'static str,
     pub next_restart: &'static str,
     pub next_restart_note: &'static str,
     pub data: &'static str,

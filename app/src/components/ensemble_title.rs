@@ -1,4 +1,4 @@
-//! An ensemble's name as a title, and the heading of its subpages.
+//! An ensemble's name as a title.
 
 use leptos::prelude::*;
 use menagerie_model::EnsembleName;
@@ -9,15 +9,4 @@ use menagerie_routes as routes;
 pub fn EnsembleTitle(name: EnsembleName, #[prop(optional)] link: bool) -> impl IntoView {
     let text = view! { <span class="dim">{name.namespace.clone()} "/"</span>{name.name.clone()} };
     if link { view! { <a href=routes::ensemble(&name).to_string()>{text}</a> }.into_any() } else { text.into_any() }
-}
-
-/// A page's title, followed by a link to its ensemble.
-#[component]
-pub fn EnsembleHeading<T: IntoView + 'static>(title: T, name: Memo<EnsembleName>) -> impl IntoView {
-    view! {
-        <header class="row">
-            <h1>{title}</h1>
-            {move || view! { <span class="soft"><EnsembleTitle name=name.get() link=true/></span> }}
-        </header>
-    }
 }

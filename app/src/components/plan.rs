@@ -7,6 +7,7 @@ mod confirm;
 mod drift;
 mod summary;
 
+use crate::state::use_frame;
 use leptos::prelude::*;
 use menagerie_model::plan::{DiffLine, Guard, GuardFact, GuardOutcome, Plan, PlannedStep, Write};
 use menagerie_routes as routes;
@@ -149,10 +150,15 @@ fn Header(plan: Plan, replan_url: Href, is_outdated: Signal<bool>, replan: Callb
         ev.prevent_default();
         replan.run(());
     };
+    let title = view! { {prefix} " " <span class="dim">{name.namespace} "/"</span>{name.name} " " {suffix} };
+    let heading = if use_frame().is_some() {
+        erased(view! { <h2 class="page-title">{title}</h2> })
+    } else {
+        erased(view! { <h1>{title}</h1><span class="tag">{name.cluster}</span> })
+    };
     view! {
         <header class="row">
-            <h1>{prefix} " " <span class="dim">{name.namespace} "/"</span>{name.name} " " {suffix}</h1>
-            <span class="tag">{name.cluster}</span>
+            {heading}
             <span class="row end">
                 <span class="dim">{text.planned} " " <Ago at=plan.planned_at now=plan.planned_at/></span>
                 <a class="btn s" class:primary=is_outdated href=replan_url.to_string() on:click=on_replan>{text.refresh}</a>

@@ -18,7 +18,7 @@ use self::{
     schedule::SchedulePanel,
 };
 use crate::{
-    components::{EnsembleHeading, PageTitle, figures, provide_submit_input},
+    components::{PageTitle, figures, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{focus_page, subscribe_layout, use_clock, use_ensemble_name, use_form_error, use_query},
@@ -46,7 +46,7 @@ pub fn Backups() -> impl IntoView {
     view! {
         <PageTitle text=text.title/>
         <div class="view backups-page">
-            <EnsembleHeading title=text.title name/>
+            <h2 class="page-title">{text.title}</h2>
             {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
             <Loaded resource=page now=|page: &BackupsPage| Some(page.read_at) view=move |page| view! { <Body page refetch query target/> }/>
         </div>

@@ -13,7 +13,7 @@ use menagerie_routes as routes;
 use menagerie_routes::ListQuery;
 
 use crate::{
-    components::{EnsembleHeading, PageTitle, figures, list_filter, paginate},
+    components::{PageTitle, figures, list_filter, paginate},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_query},
@@ -34,7 +34,7 @@ pub fn Clients() -> impl IntoView {
     view! {
         <PageTitle text=text.title/>
         <div class="view clients-page">
-            <EnsembleHeading title=text.title name/>
+            <h2 class="page-title">{text.title}</h2>
             <Loaded resource=clients now=|clients: &ClientList| Some(clients.at) view=body/>
         </div>
     }

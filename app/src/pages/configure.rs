@@ -14,7 +14,7 @@ use menagerie_routes::FormError;
 use self::fields::{Fields, RestartTiming};
 use super::create::ErrorSummary;
 use crate::{
-    components::{EnsembleTitle, LiveHealth, PageTitle, PlanForm, PlanView, provide_submit_input},
+    components::{PageTitle, PlanForm, PlanView, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
@@ -63,11 +63,7 @@ fn EditForm(page: ConfigurePage, form_error: FormError) -> impl IntoView {
     let ignored = page.settings.iter().filter(|setting| setting.effect == SettingEffect::Ignored).count() as u64;
     view! {
         <div class="view create-page">
-            <header class="row">
-                <h1>{text.configure.title} " " <EnsembleTitle name=name.clone()/></h1>
-                <LiveHealth name=name.clone()/>
-                <span class="tag">{name.cluster.clone()}</span>
-            </header>
+            <h2 class="page-title">{text.configure.title}</h2>
             <FormErrorNote error=form_error/>
             <ErrorSummary errors=page.errors.clone()/>
             <form class="cols" method="get" action=routes::configure(&name).to_string()>

@@ -5,7 +5,7 @@ use menagerie_model::kubernetes::manifest::{Manifest as ManifestPage, ManifestQu
 use menagerie_routes as routes;
 
 use crate::{
-    components::{EnsembleTitle, LiveHealth, PageTitle},
+    components::PageTitle,
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
@@ -19,20 +19,9 @@ pub fn Manifest() -> impl IntoView {
     let page: server_fns::PageResource<ManifestPage> =
         server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_manifest(name, query));
     let title = move || query.with(|query| format!("{} {}", query.kind, query.object));
-    let heading = move || {
-        let name = name.get();
-        view! {
-            <header class="row">
-                <h1><EnsembleTitle name=name.clone() link=true/></h1>
-                <LiveHealth name=name.clone()/>
-                <span class="tag">{name.cluster}</span>
-            </header>
-        }
-    };
     view! {
         <PageTitle text=title/>
         <div class="view stack manifest-page">
-            {heading}
             <Loaded resource=page now=|page: &ManifestPage| Some(page.read_at) view=|page| view! { <Body page/> }/>
         </div>
     }

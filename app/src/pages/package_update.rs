@@ -21,7 +21,7 @@ pub fn PackageUpdate() -> impl IntoView {
     view! {
         <PageTitle text=title/>
         <div class="view">
-            <header class="row"><h1>{title}</h1></header>
+            <h2 class="page-title">{title}</h2>
             {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
             <Loaded resource=update now=|_: &UpdatePlan| None view=|update| view! { <Body update/> }/>
         </div>

@@ -14,7 +14,7 @@ use menagerie_routes::FormError;
 use self::fields::Fields;
 use super::create::ErrorSummary;
 use crate::{
-    components::{EnsembleTitle, LiveHealth, PageTitle, PlanForm, PlanView, provide_submit_input},
+    components::{PageTitle, PlanForm, PlanView, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
@@ -61,11 +61,7 @@ fn EditForm(page: PodTemplatePage, form_error: FormError) -> impl IntoView {
     let fields = view! { <Fields page=page.clone()/> };
     view! {
         <div class="view create-page">
-            <header class="row">
-                <h1>{text.pod_template.title} " " <EnsembleTitle name=name.clone()/></h1>
-                <LiveHealth name=name.clone()/>
-                <span class="tag">{name.cluster.clone()}</span>
-            </header>
+            <h2 class="page-title">{text.pod_template.title}</h2>
             <FormErrorNote error=form_error/>
             <ErrorSummary errors=page.errors.clone()/>
             <form class="cols" method="get" action=routes::pod_template(&name).to_string()>

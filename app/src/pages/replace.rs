@@ -11,7 +11,7 @@ use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    components::{EnsembleTitle, LiveHealth, PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
+    components::{PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
@@ -95,11 +95,7 @@ fn Members(page: EnsemblePage) -> impl IntoView {
     let card = |member: Member| view! { <MemberOption is_selectable=data_differs || !member.state.is_serving() is_selected=suggested == Some(member.myid) member/> };
     let cards = status.members.into_iter().map(card).collect_view();
     view! {
-        <header class="row">
-            <h1>{(plan_text.action_title)(ActionKind::Replace)} " " <EnsembleTitle name=name.clone()/></h1>
-            <LiveHealth name=name.clone()/>
-            <span class="tag">{name.cluster.clone()}</span>
-        </header>
+        <h2 class="page-title">{(plan_text.action_title)(ActionKind::Replace)}</h2>
         <Panel id="members" title=text.choose note=text.choose_note>
             <form class="body stack" method="get" action=routes::replace(&name, None).to_string()>
                 <fieldset>

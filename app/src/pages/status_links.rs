@@ -10,7 +10,7 @@ use menagerie_routes as routes;
 
 use super::access::SecretNote;
 use crate::{
-    components::{EnsembleHeading, PageTitle},
+    components::PageTitle,
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_form_error, use_query},
@@ -28,7 +28,7 @@ pub fn StatusLinks() -> impl IntoView {
     view! {
         <PageTitle text=text.title/>
         <div class="view objects-page alerts-page">
-            <EnsembleHeading title=text.title name/>
+            <h2 class="page-title">{text.title}</h2>
             {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
             <Loaded resource=page now=|_: &StatusLinksPage| None view=move |page| view! { <Body page form=form.get_untracked()/> }/>
         </div>

@@ -20,7 +20,7 @@ use menagerie_routes as routes;
 
 use self::fields::Fields;
 use crate::{
-    components::{EnsembleHeading, PageTitle, PolicyChecks, SubmitFields, counters_behind, diff_line, submit_label},
+    components::{PageTitle, PolicyChecks, SubmitFields, counters_behind, diff_line, submit_label},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
@@ -47,7 +47,7 @@ pub fn ZnodeChange() -> impl IntoView {
     view! {
         <PageTitle text=title/>
         <div class="view znode-change">
-            <EnsembleHeading title=title name/>
+            <h2 class="page-title">{title}</h2>
             <Loaded resource=page now=|(page, _): &PageAndError| Some(page.read_at) view=|(page, rejection)| view! { <Body page rejection/> }/>
         </div>
     }

@@ -8,7 +8,7 @@ use menagerie_model::znode::{
 use menagerie_routes as routes;
 
 use crate::{
-    components::{Differences, EnsembleHeading, PageTitle, PolicyChecks, ReasonField, SubmitFields, submit_label},
+    components::{Differences, PageTitle, PolicyChecks, ReasonField, SubmitFields, submit_label},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_form_error, use_query},
@@ -27,7 +27,7 @@ pub fn ZnodeCompare() -> impl IntoView {
     view! {
         <PageTitle text=title/>
         <div class="view znode-change">
-            <EnsembleHeading title=title name/>
+            <h2 class="page-title">{title}</h2>
             {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
             <Loaded resource=page now=|page: &ComparePage| Some(page.read_at) view=|page| view! { <Body page/> }/>
         </div>

@@ -6,7 +6,7 @@ use menagerie_model::znode::import::{ImportPage, ImportPreview};
 use menagerie_routes as routes;
 
 use crate::{
-    components::{Differences, EnsembleHeading, PageTitle, PolicyChecks, ReasonField, SubmitFields, counters_behind, submit_label},
+    components::{Differences, PageTitle, PolicyChecks, ReasonField, SubmitFields, counters_behind, submit_label},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error},
@@ -22,7 +22,7 @@ pub fn ZnodeImport() -> impl IntoView {
     view! {
         <PageTitle text=title/>
         <div class="view znode-change">
-            <EnsembleHeading title=title name/>
+            <h2 class="page-title">{title}</h2>
             {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
             <Loaded resource=page now=|_: &ImportPage| None view=|page| view! { <Body page/> }/>
         </div>

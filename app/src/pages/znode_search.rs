@@ -12,7 +12,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    components::{EnsembleHeading, PageTitle},
+    components::PageTitle,
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
@@ -33,7 +33,7 @@ pub fn ZnodeSearch() -> impl IntoView {
     view! {
         <PageTitle text=title/>
         <div class="view znode-search">
-            <EnsembleHeading title=title name/>
+            <h2 class="page-title">{title}</h2>
             {reactive(move || {
                 let query = query.get();
                 view! {

@@ -20,7 +20,7 @@ use menagerie_routes as routes;
 
 use self::treemap::treemap;
 use crate::{
-    components::{EnsembleHeading, PageTitle, figures},
+    components::{PageTitle, figures},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_query},
@@ -40,7 +40,7 @@ pub fn ZnodeUsage() -> impl IntoView {
     view! {
         <PageTitle text=title/>
         <div class="view usage-page">
-            <EnsembleHeading title=title name/>
+            <h2 class="page-title">{title}</h2>
             <div class="panel void counting"><p id="counting">{messages().znode_usage.counting}</p><progress aria-labelledby="counting"></progress></div>
             <Loaded resource=page now=|_: &UsagePage| None view=body/>
         </div>

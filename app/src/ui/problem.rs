@@ -1,5 +1,6 @@
 //! Error pages and notices, with links that help the user to recover.
 
+use crate::state::use_frame;
 use leptos::prelude::*;
 use menagerie_model::{Verb, error::AppError, fleet::FleetQuery};
 use menagerie_routes as routes;
@@ -59,10 +60,11 @@ pub fn NotLoaded() -> impl IntoView {
 /// Renders a title and an explanation in place of a page. The children are recovery links.
 #[component]
 pub fn ErrorPage(#[prop(into)] title: String, #[prop(into)] detail: String, children: Children) -> impl IntoView {
+    let heading = if use_frame().is_some() { view! { <h2>{title}</h2> }.into_any() } else { view! { <h1>{title}</h1> }.into_any() };
     view! {
         <section class="panel" role="alert">
             <div class="void">
-                <h1>{title}</h1>
+                {heading}
                 <p>{detail}</p>
                 <div class="row">{children()}</div>
             </div>

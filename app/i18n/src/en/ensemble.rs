@@ -45,7 +45,6 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     about: "About",
     managed_by: "Managed by",
     managed_by_text: |status| owner_chain(status, list).join(", under "),
-    endpoint: "Client address",
     next_restart: "Next restart",
     next_restart_note: "by Stackable, which restarts each member about once a day for new certificates",
     data: "Data",

@@ -48,7 +48,6 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     about: "关于",
     managed_by: "管理者",
     managed_by_text: |status| owner_chain(status, list).join("，上层为 "),
-    endpoint: "客户端地址",
     next_restart: "下次重启",
     next_restart_note: "由 Stackable 执行：每个成员大约每天重启一次以更新证书",
     data: "数据",

@@ -7,15 +7,13 @@ use menagerie_model::{
     action::{pod_template::PodForm, setting::ConfigureForm},
     ensemble::page::ActionAvailability,
     error::AppError,
-    live::LiveUpdate,
     operation::OperationRow,
     plan::{Intent, Plan},
 };
-use menagerie_routes as routes;
 
 use crate::{
     server_fns,
-    state::{subscribe, subscribe_layout},
+    state::{subscribe_layout, use_frame},
 };
 
 /// The live state of a plan's ensemble.
@@ -31,19 +29,21 @@ pub struct Drift {
 type PlanInputs = (Option<u16>, Vec<(MyId, bool, bool)>, Vec<ActionAvailability>, Option<OperationRow>);
 
 impl Drift {
-    /// Subscribes to the events of the plan's ensemble.
+    /// Follows the updates of the plan's ensemble.
     pub fn watch(plan: &Plan) -> Self {
         let latest = RwSignal::new(None);
         let is_outdated = RwSignal::new(false);
         let drift = Self { latest, is_outdated: is_outdated.into() };
-        if matches!(plan.intent, Intent::Create(_)) {
+        let Some(frame) = use_frame() else {
             subscribe_layout();
             return drift;
-        }
+        };
         let plan = StoredValue::new(plan.clone());
         let last = StoredValue::new(None);
-        subscribe(routes::ensemble_events(&plan.read_value().ensemble), move |update: LiveUpdate<EnsemblePage>| match update {
-            LiveUpdate::Page(page) => {
+        Effect::new(move |_| {
+            if frame.is_gone.get() {
+                is_outdated.set(true);
+            } else if let Some(page) = frame.latest.get() {
                 let inputs = Some(plan_inputs(&page));
                 let is_first = last.with_value(Option::is_none);
                 let has_changed =
@@ -54,8 +54,6 @@ impl Drift {
                     recheck(plan, is_outdated);
                 }
             }
-            LiveUpdate::Gone => is_outdated.set(true),
-            _ => {}
         });
         drift
     }

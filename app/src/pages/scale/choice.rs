@@ -13,7 +13,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    components::{EnsembleTitle, LiveHealth, QuorumBarView, blocked_action},
+    components::{QuorumBarView, blocked_action},
     i18n::messages,
     server_fns,
     state::use_ensemble_name,
@@ -45,11 +45,7 @@ fn Sizes(page: EnsemblePage, input: String) -> impl IntoView {
     });
     let sizes = SIZES.into_iter().map(|size| view! { <SizeOption size current/> }).collect_view();
     view! {
-        <header class="row">
-            <h1>{(text.action_title)(ActionKind::Scale)} " " <EnsembleTitle name=name.clone()/></h1>
-            <LiveHealth name=name.clone()/>
-            <span class="tag">{name.cluster.clone()}</span>
-        </header>
+        <h2 class="page-title">{(text.action_title)(ActionKind::Scale)}</h2>
         {error_note}
         <Panel id="sizes" title=text.choose_size note=text.choose_size_note>
             <form class="body stack" method="get" action=routes::scale(&name, "").to_string()>

@@ -11,7 +11,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    components::{EnsembleTitle, LiveHealth, blocked_action},
+    components::blocked_action,
     i18n::messages,
     server_fns,
     state::use_ensemble_name,
@@ -38,11 +38,7 @@ fn Versions(page: UpgradePage) -> impl IntoView {
     let proposed = propose_version(&choices);
     let options = choices.into_iter().map(|choice| version_option(choice, proposed.as_deref())).collect_view();
     view! {
-        <header class="row">
-            <h1>{(plan_text.action_title)(ActionKind::Upgrade)} " " <EnsembleTitle name=name.clone()/></h1>
-            <LiveHealth name=name.clone()/>
-            <span class="tag">{name.cluster.clone()}</span>
-        </header>
+        <h2 class="page-title">{(plan_text.action_title)(ActionKind::Upgrade)}</h2>
         {is_empty.then(|| view! { <Note shape=Shape::Warn title=text.none detail=text.none_detail/> })}
         <Panel id="versions" title=text.choose note=text.choose_note>
             <form class="body stack" method="get" action=routes::upgrade(&name, "").to_string()>
