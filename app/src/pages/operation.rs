@@ -5,7 +5,10 @@ mod details;
 mod header;
 mod steps;
 
+use super::ensemble::ConnectToCreated;
+use crate::ui::memo;
 use leptos::prelude::*;
+use menagerie_model::action::ActionKind;
 use menagerie_model::{
     ensemble::{finding::Finding, operator_problem::OperatorProblem},
     live::LiveUpdate,
@@ -62,12 +65,26 @@ fn Body(page: OperationPage) -> impl IntoView {
             <Header state/>
             <FormErrorNote error=form_error/>
             <Verdict state/>
+            <Created state/>
             <div class="cols">
                 <Steps state/>
                 <Details state/>
             </div>
         </div>
     }
+}
+
+/// Ends a successful creation with the way to connect, as long as the ensemble exists.
+#[component]
+fn Created(state: PageState) -> impl IntoView {
+    let created = memo(move || {
+        state.with(|page| {
+            let row = &page.operation.row;
+            let is_created = row.action == ActionKind::Create && row.state == OperationState::Succeeded;
+            (is_created && page.status.is_some()).then(|| row.ensemble.clone())
+        })
+    });
+    reactive(move || created().map(|name| view! { <ConnectToCreated name/> }))
 }
 
 /// The operation's verdict: what it is waiting for or where it stopped, the effect on the quorum, and the members' current state.

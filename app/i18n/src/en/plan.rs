@@ -61,7 +61,7 @@ pub const PLAN: PlanMessages = PlanMessages {
     guard_note: GUARDS.note,
     confirm: "Confirm",
     reason: "Reason, kept in the audit",
-    reason_hint: "At most 500 characters.",
+    reason_hint: "Required. At most 500 characters.",
     submit: |intent| match intent {
         Intent::Create(_) => "Create ensemble".into(),
         Intent::Scale { to } => format!("Scale to {}", count(*to, "voter", "voters")),

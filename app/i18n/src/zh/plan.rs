@@ -49,7 +49,7 @@ pub const PLAN: PlanMessages = PlanMessages {
     guard_note: GUARDS.note,
     confirm: "确认执行",
     reason: "原因，将保存在审计中",
-    reason_hint: "最多 500 个字符。",
+    reason_hint: "必填。最多 500 个字符。",
     submit: |intent| match intent {
         Intent::Create(_) => "创建集群".into(),
         Intent::Scale { to } => format!("调整到 {}", count(*to, "个投票成员")),
