@@ -19,7 +19,7 @@ pub fn MemberCards(members: Vec<Member>, now: Timestamp) -> impl IntoView {
 /// Returns the colour of a card's border.
 const fn tone(member: &Member) -> Option<&'static str> {
     match (member.state, member.voter_state) {
-        (MemberState::Down, VoterState::Down) => Some("down"),
+        (_, VoterState::Down) => Some("down"),
         (MemberState::Unknown | MemberState::Stopped, _) => Some("unknown"),
         (_, VoterState::Lagging) => Some("risk"),
         (_, VoterState::Syncing | VoterState::Electing) | (MemberState::Starting | MemberState::NotServing | MemberState::ReadOnly, _) => {

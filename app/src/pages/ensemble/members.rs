@@ -66,9 +66,9 @@ fn row(page: &EnsemblePage, member: &Member, shared: usize) -> impl IntoView + u
     // An unreachable member's last response is used only for its age, because its figures are stale.
     let srvr = sample.map(|sample| &sample.value).filter(|_| member.state.is_serving());
     let facts = member.facts.as_ref();
-    let tone = match member.state {
-        MemberState::Down if member.voter_state == VoterState::Down => Some("down"),
-        _ if member.voter_state == VoterState::Lagging => Some("risk"),
+    let tone = match member.voter_state {
+        VoterState::Down => Some("down"),
+        VoterState::Lagging => Some("risk"),
         _ => None,
     };
     let age = sample.map(|sample| view! { <span title=(text.source_note)(sample.from, sample.at)><Age at=sample.at now/></span> });
@@ -100,7 +100,7 @@ fn Role(member: Member) -> impl IntoView {
     let role = (text.member)(member.state);
     let is_lagging = member.voter_state == VoterState::Lagging;
     let (class, tone) = match member.state {
-        MemberState::Down if member.voter_state == VoterState::Down => ("state", Some("down")),
+        _ if member.voter_state == VoterState::Down => ("state", Some("down")),
         _ if is_lagging => ("state", Some("risk")),
         _ => ("state quiet", None),
     };
