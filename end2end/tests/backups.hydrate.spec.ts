@@ -23,7 +23,7 @@ test('a restore is rehearsed into a new ensemble, and the page follows it to its
   await page.check('input[name=members][value="1"]');
   await page.getByRole('button', { name: 'Review' }).click();
   await page.fill('#reason', 'CHG-20: a rehearsal');
-  await page.getByRole('button', { name: 'Create 1 member' }).click();
+  await page.getByRole('button', { name: 'Create ensemble' }).click();
   await expect(main).toContainText('Done: 3 steps', { timeout: 150_000 });
 
   await shows(name);

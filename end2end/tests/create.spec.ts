@@ -27,7 +27,7 @@ test('data that goes with the ensemble is warned of before it is made', async ({
   await page.getByRole('button', { name: 'Review' }).click();
   await expect(page.getByRole('main')).toContainText('Its volumes will be deleted with the ensemble.');
   await expect(page.getByRole('main')).toContainText('whenDeleted: Delete');
-  await page.getByRole('link', { name: 'Change the form' }).click();
+  await page.getByRole('link', { name: 'Back', exact: true }).click();
   await expect(page.locator('#volumes')).toHaveValue('delete');
 });
 
@@ -46,7 +46,7 @@ test('a preset and a name lead to the review, and a custom size starts from the 
   await page.getByRole('button', { name: 'Review' }).click();
   await expect(page.getByRole('main')).toContainText('storage: 50Gi');
 
-  await page.getByRole('link', { name: 'Change the form' }).click();
+  await page.getByRole('link', { name: 'Back', exact: true }).click();
   await page.locator('#advanced > summary').click();
   await expect(page.locator('#memory')).toBeHidden();
   await page.getByRole('radio', { name: 'Custom' }).check();
@@ -67,7 +67,7 @@ test('an ensemble is reviewed, asked for, followed until it serves, and deleted 
   await page.getByRole('button', { name: 'Review' }).click();
   await expect(page.getByRole('main')).toContainText('StatefulSet');
   await page.fill('#reason', 'CHG-7: a small one for the shop');
-  await page.getByRole('button', { name: 'Create 1 member' }).click();
+  await page.getByRole('button', { name: 'Create ensemble' }).click();
   await expect(page).toHaveURL(/\/operations\/[0-9a-f-]+$/);
   await expect(page.locator('h1')).toContainText(name);
   await expect(async () => {

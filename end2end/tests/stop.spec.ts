@@ -18,7 +18,7 @@ test('an ensemble of our own is stopped by its name, says so, and is started aga
   await page.check('input[name=members][value="1"]');
   await page.getByRole('button', { name: 'Review' }).click();
   await page.fill('#reason', 'CHG-13: one that will rest');
-  await page.getByRole('button', { name: 'Create 1 member' }).click();
+  await page.getByRole('button', { name: 'Create ensemble' }).click();
   const done = (steps: string) =>
     expect(async () => {
       await page.reload();

@@ -36,7 +36,7 @@ test('an ensemble of our own is upgraded step by step to its end', { tag: '@long
   await page.check('input[name=members][value="1"]');
   await page.getByRole('button', { name: 'Review' }).click();
   await page.fill('#reason', 'CHG-11: one that will be upgraded');
-  await page.getByRole('button', { name: 'Create 1 member' }).click();
+  await page.getByRole('button', { name: 'Create ensemble' }).click();
   const done = (steps: number) =>
     expect(async () => {
       await page.reload();
