@@ -212,7 +212,10 @@ const CREDENTIALS: CredentialMessages = CredentialMessages {
     add: "添加",
     remove: "移除",
     actions: "操作",
-    no_key: ["目前无法保存密码。", "Menagerie 没有用于加密的密钥。请用以下命令生成密钥，并在配置中将 encryption_key_file 指向该文件。超级用户不受影响。"],
+    no_key: [
+        "目前无法保存密码。",
+        "Menagerie 没有用于加密的密钥。请用以下命令生成密钥，并在配置中将 encryption_key_file 指向该文件。超级用户不受影响。",
+    ],
 };
 
 const PROFILE: ProfileMessages = ProfileMessages {

@@ -2,7 +2,7 @@
 
 use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::latency;
-use menagerie_model::{EnsemblePage, Member, MemberState, VoterState};
+use menagerie_model::{EnsemblePage, Member, VoterState};
 
 use super::{PageState, member_menu::member_menu};
 use crate::{
