@@ -1,20 +1,22 @@
-// Editing in place, and the dialogs over the tree. The other client posts plain forms, and results are read as raw bytes through REST.
+// Editing in place, and the dialogs over the tree. An independent ZooKeeper client makes the concurrent changes and reads the results.
 import { randomUUID } from 'node:crypto';
 import { serious } from '../support/accessible.ts';
-import { expect, hydrated, test as base, type Page } from '../support/story.ts';
+import { expect, hydrated, test, type Page } from '../support/story.ts';
+import { ZooKeeper } from '../support/zookeeper.ts';
 
 const scope = 'alpha/orders/zk-orders';
 const znodes = `/ensembles/${scope}/znodes`;
 
-const test = base.extend<{ root: string }>({
-  root: async ({ page }, use) => {
-    const name = `edit-${randomUUID().slice(0, 8)}`;
-    await change(page, 'create', { path: '/', name });
-    await use(`/${name}`);
-    await page.request.post(`${znodes}/clear`, { form: { path: `/${name}`, batch: '100', typed: name, reason: 'a story' } });
-    await change(page, 'delete', { path: `/${name}` });
-  },
+let zk: ZooKeeper;
+let root: string;
+
+test.beforeEach(async () => {
+  zk = await ZooKeeper.connect('orders', 'zk-orders');
+  root = `/edit-${randomUUID().slice(0, 8)}`;
+  await zk.create(root);
 });
+
+test.afterEach(() => zk.delete(root).finally(() => zk.close()));
 
 test.use({ tolerates: /status of 40[149]|status of 422/ });
 
@@ -23,19 +25,8 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const toast = (page: Page) => page.locator('.znode-toast');
 const row = (page: Page, name: string) => page.getByRole('treeitem', { name });
 
-async function change(page: Page, action: string, fields: Record<string, string>, data = ''): Promise<void> {
-  const form = { reason: 'another client', written: 'hex', data: Buffer.from(data).toString('hex'), ...fields };
-  expect((await page.request.post(`${znodes}/${action}`, { form, maxRedirects: 0 })).status()).toBe(303);
-}
-
-/** Returns the data, or the status if there is none. */
-async function stored(page: Page, path: string): Promise<string | number> {
-  const response = await page.request.get(`/api/v1/ensembles/${scope}/znode/data`, { params: { path } });
-  return response.ok() ? (await response.body()).toString() : response.status();
-}
-
-async function open(page: Page, root: string, children: Record<string, string>): Promise<void> {
-  for (const [name, data] of Object.entries(children)) await change(page, 'create', { path: root, name }, data);
+async function open(page: Page, children: Record<string, string>): Promise<void> {
+  for (const [name, data] of Object.entries(children)) await zk.create(`${root}/${name}`, data);
   await page.goto(`${znodes}?path=${root}`);
   await hydrated(page);
 }
@@ -63,20 +54,20 @@ async function save(page: Page, name = 'Save'): Promise<void> {
   await confirm(page, name);
 }
 
-test('an edit keeps every byte that it does not touch', async ({ page, root }) => {
+test('an edit keeps every byte that it does not touch', async ({ page }) => {
   const samples = { crlf: 'a\r\nb\r\n', mixed: '\na\r\nb\nc\r', marked: '\ufeffa ', binary: 'a\0b', large: 'a line\n'.repeat(40_000) };
-  await open(page, root, samples);
+  await open(page, samples);
   for (const [name, data] of Object.entries(samples)) {
     await append(page, name, name === 'binary' ? '6a' : 'j');
     await save(page);
     await expect(toast(page)).toContainText(`Saved ${root}/${name}`);
-    expect(await stored(page, `${root}/${name}`), name).toBe(`${data}j`);
+    expect(await zk.read(`${root}/${name}`), name).toBe(`${data}j`);
   }
 });
 
-test('an error is marked, Format changes no value, and the toast undoes the save', async ({ page, root }) => {
+test('an error is marked, Format changes no value, and the toast undoes the save', async ({ page }) => {
   const data = '{"2":12345678901234567890,"1":1.0e3}';
-  await open(page, root, { limits: data });
+  await open(page, { limits: data });
   await expect(page.locator('script[src$="editor.js"]')).toHaveCount(0);
   await append(page, 'limits', ',');
   await expect(page.locator('znode-editor').getByRole('status')).toHaveText('Line 1, column 37: Syntax error');
@@ -90,32 +81,32 @@ test('an error is marked, Format changes no value, and the toast undoes the save
   await page.keyboard.press('Control+s');
   await confirm(page, 'Save');
   await expect(toast(page)).toContainText('Saved');
-  expect(await stored(page, `${root}/limits`)).toBe('{\n  "2": 12345678901234567890,\n  "1": 1.0e3\n}');
+  expect(await zk.read(`${root}/limits`)).toBe('{\n  "2": 12345678901234567890,\n  "1": 1.0e3\n}');
   await toast(page).getByRole('button', { name: 'Undo' }).click();
-  await expect.poll(() => stored(page, `${root}/limits`)).toBe(data);
+  await expect.poll(() => zk.read(`${root}/limits`)).toBe(data);
 });
 
-test('typed text survives another selection and two conflicts', async ({ page, root }) => {
+test('typed text survives another selection and two conflicts', async ({ page }) => {
   const path = `${root}/mine`;
-  await open(page, root, { mine: 'a=1\nb=2\nc=3\nd=4', neighbour: '' });
+  await open(page, { mine: 'a=1\nb=2\nc=3\nd=4', neighbour: '' });
   await append(page, 'mine', '7');
   await select(page, 'neighbour');
   await page.locator('.znode-drafts').getByRole('link', { name: path }).click();
-  await change(page, 'write', { path, version: '0' }, 'a=8\nb=2\nc=3\nd=4');
+  await zk.write(path, 'a=8\nb=2\nc=3\nd=4');
   await save(page);
   await page.getByLabel('Save both changes').check();
-  await change(page, 'write', { path, version: '1' }, 'a=9\nb=2\nc=3\nd=4');
+  await zk.write(path, 'a=9\nb=2\nc=3\nd=4');
   await button(page, 'Save').click();
   await expect(page.getByRole('dialog')).toContainText('version 2 was written');
   await page.getByLabel('Save both changes').check();
   await button(page, 'Save').click();
-  await expect.poll(() => stored(page, path)).toBe('a=9\nb=2\nc=3\nd=47');
+  await expect.poll(() => zk.read(path)).toBe('a=9\nb=2\nc=3\nd=47');
 });
 
-test('typed text survives a deleted znode and a lost session', async ({ page, context, root }) => {
-  await open(page, root, { mine: 'old' });
+test('typed text survives a deleted znode and a lost session', async ({ page, context }) => {
+  await open(page, { mine: 'old' });
   await append(page, 'mine', ' and new');
-  await change(page, 'delete', { path: `${root}/mine` });
+  await zk.delete(`${root}/mine`);
   const cookies = await context.cookies();
   await context.clearCookies();
   await button(page, 'Review changes').click();
@@ -124,11 +115,11 @@ test('typed text survives a deleted znode and a lost session', async ({ page, co
   await page.getByRole('dialog').locator('button.primary').click();
   await expect(page.getByRole('dialog')).toContainText('deleted while you were editing');
   await confirm(page, 'Create');
-  await expect.poll(() => stored(page, `${root}/mine`)).toBe('old and new');
+  await expect.poll(() => zk.read(`${root}/mine`)).toBe('old and new');
 });
 
-test('F2 renames, and Undo selects the restored znode', async ({ page, root }) => {
-  await open(page, root, { before: '1', taken: '2' });
+test('F2 renames, and Undo selects the restored znode', async ({ page }) => {
+  await open(page, { before: '1', 'before/child': '3', taken: '2' });
   await select(page, 'before');
   await page.keyboard.press('F2');
   await expect(page.getByLabel('New path')).toBeFocused();
@@ -140,23 +131,25 @@ test('F2 renames, and Undo selects the restored znode', async ({ page, root }) =
   await expect(page.locator('#znode')).toHaveText(`${root}/after`);
   await toast(page).getByRole('button', { name: 'Undo' }).click();
   await expect(page.locator('#znode')).toHaveText(`${root}/before`);
+  expect(new URL(page.url()).searchParams.get('path')).toBe(`${root}/before`);
+  expect(await Promise.all(['before', 'before/child', 'after'].map((name) => zk.read(`${root}/${name}`)))).toEqual(['1', '3', undefined]);
 });
 
-test('a selection is deleted after its count is confirmed, and one Undo restores it', async ({ page, root }) => {
-  const all = () => Promise.all(['first', 'second/child', 'third'].map((name) => stored(page, `${root}/${name}`)));
-  await open(page, root, { first: '1', second: '', 'second/child': '2', third: '3' });
+test('a selection is deleted after its count is confirmed, and one Undo restores it', async ({ page }) => {
+  const all = () => Promise.all(['first', 'second/child', 'third'].map((name) => zk.read(`${root}/${name}`)));
+  await open(page, { first: '1', second: '', 'second/child': '2', third: '3' });
   await select(page, 'first');
   await row(page, 'second').click({ modifiers: ['Control'] });
   await page.keyboard.press('Delete');
   await page.getByLabel('Delete all 3 znodes').check();
   await confirm(page, 'Delete');
-  await expect.poll(all).toEqual([404, 404, '3']);
+  await expect.poll(all).toEqual([undefined, undefined, '3']);
   await toast(page).getByRole('button', { name: 'Undo' }).click();
   await expect.poll(all).toEqual(['1', '2', '3']);
 });
 
-test('a save that needs approval becomes a request', async ({ page, root }) => {
-  await change(page, 'create', { path: root, name: 'guarded' }, 'old');
+test('a save that needs approval becomes a request', async ({ page }) => {
+  await zk.create(`${root}/guarded`, 'old');
   await page.goto(`/policies/edit?scope=${scope}`);
   await page.fill('#contact', '#platform');
   await page.selectOption('#znode_write', 'needs_approval');
@@ -164,12 +157,12 @@ test('a save that needs approval becomes a request', async ({ page, root }) => {
   await page.click('button[value=save]');
   await expect(page).toHaveURL(/\/policies\/show/);
   try {
-    await open(page, root, {});
+    await open(page, {});
     await append(page, 'guarded', 'er');
     await save(page, 'Request approval');
     await toast(page).getByRole('link', { name: '1 request filed' }).click();
     await expect(page.locator('.diff .a')).toContainText('older');
-    expect(await stored(page, `${root}/guarded`)).toBe('old');
+    expect(await zk.read(`${root}/guarded`)).toBe('old');
   } finally {
     page.on('dialog', (dialog) => dialog.accept());
     await page.goto(`/policies/show?scope=${scope}`);
