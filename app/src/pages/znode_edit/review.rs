@@ -73,7 +73,9 @@ fn diff(draft: &Draft, title: &'static str, old: &str, new: &str) -> AnyView {
 /// Adds the draft to the dialog's fields. The version is that of the diff, never a newer one.
 pub fn fill(fields: &FormData, draft: &Draft, action: ZnodeAction, conflict: Option<&ZnodeChangePage>) -> Result<(), JsValue> {
     let is_merging = fields.get("resolution").as_string().as_deref() == Some(MERGE);
-    let saved = conflict.filter(|_| is_merging).and_then(merged).unwrap_or_else(|| draft.text.get_untracked());
+    // A merge contains the other change, so after another conflict that change is the base.
+    let merge = conflict.filter(|_| is_merging).and_then(|page| Some((page.form.original.as_str(), merged(page)?)));
+    let (base, saved) = merge.unwrap_or_else(|| (draft.base.data.as_str(), draft.text.get_untracked()));
     // JSON has to stay valid, unless the user has chosen another syntax.
     let format = match draft.base.format() {
         InputFormat::Json if draft.syntax.get_untracked() != InputFormat::Json.key() => InputFormat::Text,
@@ -88,5 +90,5 @@ pub fn fill(fields: &FormData, draft: &Draft, action: ZnodeAction, conflict: Opt
     let compared = conflict.map_or(&*draft.base, |page| &page.form);
     fields.set_with_str("version", &compared.version)?;
     fields.set_with_str("czxid", &compared.czxid)?;
-    set_exact(fields, "was", if draft.base.data.len() <= MAX_MERGE_BYTES { draft.base.data.as_str() } else { "" })
+    set_exact(fields, "was", if base.len() <= MAX_MERGE_BYTES { base } else { "" })
 }
