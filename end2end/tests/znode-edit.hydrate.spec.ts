@@ -148,6 +148,59 @@ test('a selection is deleted after its count is confirmed, and one Undo restores
   await expect.poll(all).toEqual(['1', '2', '3']);
 });
 
+test('an ACL dialog keeps its input, and shows the ACL that it would replace', async ({ page }) => {
+  const path = `${root}/shared`;
+  const dialog = page.getByRole('dialog');
+  const [withoutWrite, withoutCreate] = [0b11101, 0b11011];
+  await open(page, { shared: '' });
+  await select(page, 'shared');
+  await page.locator('header:has(#znode) summary').click();
+  await page.locator('header:has(#znode)').getByRole('link', { name: 'Edit ACL' }).click();
+  await dialog.getByLabel('write', { exact: true }).uncheck();
+  await zk.setPermissions(path, withoutCreate);
+  await confirm(page, 'Save ACL');
+  await expect(dialog.getByRole('figure')).toContainText('world:anyone:drwa');
+  await button(page, 'Save ACL').click();
+  expect(await zk.permissions(path)).toEqual([withoutCreate]);
+  await dialog.getByLabel('Continue despite').check();
+  await button(page, 'Save ACL').click();
+  await expect.poll(() => zk.permissions(path)).toEqual([withoutWrite]);
+});
+
+test('a deletion asks again after each concurrent change', async ({ page }) => {
+  const path = `${root}/busy`;
+  const dialog = page.getByRole('dialog');
+  const accept = dialog.getByLabel('Continue despite');
+  await open(page, { busy: 'old', 'busy/child': '' });
+  await select(page, 'busy');
+  await page.keyboard.press('Delete');
+  await dialog.getByLabel('Delete all 2 znodes').check();
+  await zk.write(path, 'new');
+  await confirm(page, 'Delete');
+  await accept.check();
+  await zk.create(`${path}/late`);
+  await dialog.locator('button.primary').click();
+  await expect(dialog).toContainText('has 3 znodes now');
+  await expect(accept).not.toBeChecked();
+  await expect(dialog.getByLabel('Reason')).toHaveValue('a story');
+  expect(await zk.read(path)).toBe('new');
+  await accept.check();
+  await dialog.locator('button.primary').click();
+  await expect.poll(() => zk.read(path)).toBeUndefined();
+});
+
+test('a znode that is already gone does not block its selection', async ({ page }) => {
+  await open(page, { first: '1', second: '2' });
+  await select(page, 'first');
+  await row(page, 'second').click({ modifiers: ['Control'] });
+  await page.keyboard.press('Delete');
+  await page.getByLabel('Delete all 2 znodes').check();
+  await zk.delete(`${root}/first`);
+  await confirm(page, 'Delete');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  expect(await zk.read(`${root}/second`)).toBeUndefined();
+});
+
 test('a save that needs approval becomes a request', async ({ page }) => {
   await zk.create(`${root}/guarded`, 'old');
   await page.goto(`/policies/edit?scope=${scope}`);

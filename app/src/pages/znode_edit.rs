@@ -10,6 +10,7 @@ mod editor;
 mod post;
 mod review;
 mod selection;
+mod stale;
 mod toast;
 
 use leptos::{prelude::*, task::spawn_local, wasm_bindgen::JsCast, wasm_split::SplitLoaderError, web_sys::HtmlElement};

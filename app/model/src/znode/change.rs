@@ -17,7 +17,7 @@ pub use conflict::Conflict;
 pub use form::{InputFormat, ZnodeForm};
 pub use mode::ZnodeMode;
 pub use quota::{Quota, QuotaLimit, QuotaLimits};
-pub use reply::{AppliedReply, ZnodeReply};
+pub use reply::{AppliedReply, RejectionCause, ZnodeReply};
 pub use summary::{ClearOutcome, ObservedZxids, SubtreeSummary, ZnodeChangeRecord};
 
 use crate::{

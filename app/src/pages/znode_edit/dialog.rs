@@ -12,7 +12,12 @@ use leptos::{
 use menagerie_model::{
     EnsembleName,
     error::AppError,
-    znode::{ZnodePath, change::ZnodeAction, escape_invisible, page::ZnodeChangePage},
+    znode::{
+        ZnodePath,
+        change::{RejectionCause, ZnodeAction},
+        escape_invisible,
+        page::ZnodeChangePage,
+    },
 };
 use menagerie_routes as routes;
 
@@ -21,7 +26,7 @@ use super::{
     acl_rows::acl_rows,
     editor, focus, focus_once_rendered,
     post::{Failure, post, preview},
-    remounted, review, selection,
+    remounted, review, selection, stale,
     toast::Outcome,
 };
 use crate::{
@@ -50,6 +55,8 @@ struct Dialog {
     /// The previews of the changes that are still to be made.
     pages: RwSignal<Vec<ZnodeChangePage>>,
     conflict: RwSignal<Option<Arc<ZnodeChangePage>>>,
+    /// The new confirmation after a concurrent change, for any action but a write.
+    stale: RwSignal<Option<ViewFn>>,
     failure: RwSignal<Option<Failure>>,
     /// The numbers of finished and of all requests, while there are any to wait for.
     progress: RwSignal<Option<(usize, usize)>>,
@@ -73,6 +80,7 @@ fn render(editing: Editing, subject: Subject) -> AnyView {
         element,
         pages: RwSignal::new(Vec::new()),
         conflict: RwSignal::new(None),
+        stale: RwSignal::new(None),
         failure: RwSignal::new(None),
         progress: RwSignal::new(None),
         outcome: StoredValue::new(Outcome::default()),
@@ -196,7 +204,8 @@ impl Dialog {
             let decision = decision.get();
             view! { <PolicyChecks decision/>{first().as_ref().and_then(policy_fields)} }
         });
-        Some(erased(view! { {input}{confirmation}{fields::reason(&page, &None)}{policy} }))
+        let stale = reactive(move || self.stale.get().map(remounted));
+        Some(erased(view! { {input}{confirmation}{stale}{fields::reason(&page, &None)}{policy} }))
     }
 
     fn submit(self, form: &HtmlFormElement) {
@@ -230,6 +239,8 @@ impl Dialog {
         for (url, data) in posts {
             match post(url, Some(data)).await {
                 Ok(submitted) => outcome.add(submitted),
+                // A client was faster. That must not block the rest of a selection.
+                Err(error) if error.cause == RejectionCause::Missing && subject.paths.len() > 1 => {}
                 Err(error) => {
                     failure = Some(error);
                     break;
@@ -262,7 +273,12 @@ impl Dialog {
         if let Some(page) = renewed.as_ref().filter(|page| page.conflict.is_some()) {
             self.conflict.set(Some(Arc::new(page.clone())));
             focus_once_rendered(".znode-dialog [name=resolution]");
+        } else if let Some(page) = renewed.as_ref().filter(|_| failure.cause == RejectionCause::Stale).cloned() {
+            let message = failure.message;
+            self.stale.set(Some(ViewFn::from(move || stale::confirmation(message.clone(), &page))));
+            focus_once_rendered(".znode-dialog [name=resolution]");
         } else {
+            self.stale.set(None);
             self.failure.set(Some(failure));
         }
         if renewed.is_some() || done > 0 {

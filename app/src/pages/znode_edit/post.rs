@@ -12,7 +12,7 @@ use menagerie_model::{
     request::Submitted,
     znode::{
         ZnodePath,
-        change::{AppliedReply, ZnodeAction, ZnodeForm, ZnodeReply},
+        change::{AppliedReply, RejectionCause, ZnodeAction, ZnodeForm, ZnodeReply},
         page::ZnodeChangePage,
     },
 };
@@ -28,6 +28,7 @@ use crate::{
 pub struct Failure {
     pub message: String,
     pub advice: String,
+    pub cause: RejectionCause,
     /// The label and URL of a page that helps. It opens in a new tab, so that the input stays.
     pub link: Option<(&'static str, String)>,
     /// A new preview.
@@ -77,7 +78,7 @@ pub async fn post(url: routes::Href, fields: Option<FormData>) -> Result<Submitt
     match json::from_str::<ZnodeReply>(&response.text().await.unwrap_or_default()) {
         Ok(ZnodeReply::Applied(applied)) => Ok(Submitted::Started(applied)),
         Ok(ZnodeReply::Requested(id)) => Ok(Submitted::Requested(id)),
-        Ok(ZnodeReply::Rejected { message, advice, page }) => Err(Failure { message, advice, link: None, page }),
+        Ok(ZnodeReply::Rejected { message, advice, cause, page }) => Err(Failure { message, advice, cause, link: None, page }),
         // The response comes from a middleware or a proxy.
         Err(_) => Err(match response.status() {
             400 => AppError::BadRequest.into(),

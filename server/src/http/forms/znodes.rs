@@ -21,7 +21,7 @@ use menagerie_model::{
     request::{RequestId, Submitted},
     znode::{
         ZnodePath,
-        change::{AppliedReply, ZnodeAction, ZnodeBlocker, ZnodeForm, ZnodeReply},
+        change::{AppliedReply, RejectionCause, ZnodeAction, ZnodeBlocker, ZnodeForm, ZnodeReply},
         compare::CompareQuery,
         page::ZnodeChangePage,
     },
@@ -72,8 +72,11 @@ pub(crate) async fn change_znode(
         Ok(submitted) if wants_reply(&parts.headers) => reply_accepted(submitted),
         Err(error) if wants_reply(&parts.headers) => {
             let error = problem::log(error, &cx.request_id);
-            let page = state.services.plan_znode_change(&cx, &name, (action, form), Some(&error)).await.ok();
-            reply_rejected(&parts.headers, &error, page)
+            let cause = RejectionCause::of(&error, &form.path);
+            // A dialog keeps its input, and needs the current values to go on. A write gets them with its conflict.
+            let refusal = (cause != RejectionCause::Stale || action == ZnodeAction::Write).then_some(&error);
+            let page = state.services.plan_znode_change(&cx, &name, (action, form), refusal).await.ok();
+            reply_rejected(&parts.headers, &error, cause, page)
         }
         Ok(Submitted::Requested(id)) => redirect_to_request(&id),
         Ok(Submitted::Started(changed)) if changed.cleared.is_some_and(|cleared| cleared.remaining > 0) => {
@@ -119,7 +122,7 @@ pub(crate) async fn undo_znode_change(
     let submitted = async { services.undo_znode_change(&submit_context(&cx, &routes::SubmitForm::default())?, &name, number).await };
     match submitted.await {
         Ok(submitted) if wants_reply(&headers) => reply_accepted(submitted),
-        Err(error) if wants_reply(&headers) => reply_rejected(&headers, &problem::log(error, &cx.request_id), None),
+        Err(error) if wants_reply(&headers) => reply_rejected(&headers, &problem::log(error, &cx.request_id), RejectionCause::Other, None),
         Ok(Submitted::Requested(id)) => redirect_to_request(&id),
         Ok(Submitted::Started(changed)) => redirect_to_znode(&name, &changed.next_path, &changed.counters_behind),
         Err(error) => {
@@ -144,10 +147,10 @@ fn reply_accepted(submitted: Submitted<AppliedChange>) -> Response {
     Json(reply).into_response()
 }
 
-fn reply_rejected(headers: &HeaderMap, error: &AppError, page: Option<ZnodeChangePage>) -> Response {
+fn reply_rejected(headers: &HeaderMap, error: &AppError, cause: RejectionCause, page: Option<ZnodeChangePage>) -> Response {
     let text = (Messages::for_language(language::from_headers(headers)).problem.describe)(error);
     let status = StatusCode::from_u16(error.status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
-    (status, Json(ZnodeReply::Rejected { message: text.message, advice: text.advice, page: page.map(Box::new) })).into_response()
+    (status, Json(ZnodeReply::Rejected { message: text.message, advice: text.advice, cause, page: page.map(Box::new) })).into_response()
 }
 
 pub(super) fn redirect_to_request(id: &RequestId) -> Response {

@@ -2,7 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::ZnodeBlocker;
 use crate::{
+    error::AppError,
     request::RequestId,
     znode::{ZnodePath, page::ZnodeChangePage},
 };
@@ -17,9 +19,35 @@ pub enum ZnodeReply {
     Rejected {
         message: String,
         advice: String,
+        cause: RejectionCause,
         /// A new preview, if the znode can still be read.
         page: Option<Box<ZnodeChangePage>>,
     },
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum RejectionCause {
+    /// The znode or its subtree has changed since the preview.
+    Stale,
+    /// The znode itself is gone.
+    Missing,
+    #[default]
+    Other,
+}
+
+impl RejectionCause {
+    /// Classifies the error of a change to the znode at `target`.
+    pub fn of(error: &AppError, target: &str) -> Self {
+        match error {
+            AppError::ZnodeBlocked {
+                blocker: ZnodeBlocker::Changed { .. } | ZnodeBlocker::Recreated | ZnodeBlocker::CountChanged { .. },
+                ..
+            } => Self::Stale,
+            AppError::NoZnode { path } if path.as_str() == target => Self::Missing,
+            _ => Self::Other,
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,4 +60,16 @@ pub struct AppliedReply {
     pub next_path: ZnodePath,
     /// Parents whose sequence counters could not be carried over.
     pub counters_behind: Vec<ZnodePath>,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn missing_descendant_is_not_a_missing_target() {
+        let error = AppError::NoZnode { path: ZnodePath::parse("/a/b").unwrap() };
+        assert_eq!(RejectionCause::of(&error, "/a/b"), RejectionCause::Missing);
+        assert_eq!(RejectionCause::of(&error, "/a"), RejectionCause::Other);
+    }
 }
