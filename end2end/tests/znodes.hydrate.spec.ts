@@ -146,3 +146,13 @@ test('a deleted znode keeps its data and the tree, and offers its parent', async
   await page.getByRole('link', { name: 'Open its parent' }).click();
   await expect(page.locator('#znode')).toHaveText(root);
 });
+
+test('Delete spares the znode that takes the place of a vanished one', async ({ page }) => {
+  const root = await openNew(page, ['holder', 'next', 'third']);
+  await row(page, `${root}/holder`).click();
+  await change(page, 'delete', { path: `${root}/holder`, version: 0 });
+  await expect(page.getByText('That row is gone.')).toBeVisible();
+  const preview = page.waitForRequest(/get_znode_change/);
+  await press(page, 'Delete', 'ArrowDown', 'Delete');
+  expect(decodeURIComponent((await preview).url())).toContain(`${root}/third`);
+});

@@ -82,6 +82,7 @@ pub struct ZnodeMessages {
     pub unlisted: &'static str,
     pub unreadable: &'static str,
     pub loading: &'static str,
+    pub row_gone: &'static str,
     pub stalled: &'static str,
     pub open_ancestor: fn(&str) -> String,
     pub selected: fn(u64) -> String,

@@ -118,6 +118,7 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     unlisted: "Too many to list, or hidden by the ACL.",
     unreadable: "Deleted, or hidden by its ACL",
     loading: "Loading…",
+    row_gone: "That row is gone. Choose another.",
     stalled: "Updates have stopped. Retrying…",
     open_ancestor: |path| format!("Open {path}"),
     selected: |n| format!("{} selected", count(n, "znode", "znodes")),

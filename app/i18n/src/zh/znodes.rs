@@ -118,6 +118,7 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     unlisted: "子节点过多或被 ACL 隐藏，无法列出。",
     unreadable: "已删除，或被 ACL 隐藏",
     loading: "正在加载…",
+    row_gone: "该行已不存在，请重新选择。",
     stalled: "更新已中断，正在重试…",
     open_ancestor: |path| format!("打开 {path}"),
     selected: |n| format!("已选择 {}", count(n, "个 znode")),

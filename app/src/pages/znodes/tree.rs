@@ -62,8 +62,10 @@ pub fn Tree(explorer: Explorer) -> impl IntoView {
         reactive(move || row.try_get().flatten().map(|row| row_view(explorer, row)))
     };
     let active = move || rows.with(|rows| rows.iter().find(|row| row.has_cursor).map(|row| row.id.clone()));
+    let is_displaced = Memo::new(move |_| tree.cursor.with(|cursor| cursor.is_displaced));
     let status = reactive(move || match tree.marked.with(Vec::len) {
         _ if tree.is_stalled.get() => text.stalled.to_owned(),
+        _ if is_displaced.get() => text.row_gone.to_owned(),
         _ if controls.is_over_limit.get() => (text.selection_limit)(MAX_MARKED.into()),
         0 => String::new(),
         count => (text.selected)(count as u64),

@@ -100,6 +100,7 @@ impl Controls {
             }
             ("a", _) => self.mark((line.siblings <= MAX_MARKED).then(|| self.siblings(&line))),
             ("Escape", _) => self.clear_marks(),
+            ("F2" | "Delete" | "Backspace", _) if tree.cursor.get_untracked().is_displaced => {}
             ("F2", Some(node)) => self.explorer.editing.open(ZnodeAction::Move, vec![node.path.clone()]),
             ("Delete" | "Backspace", Some(node)) if key == "Delete" || event.meta_key() => {
                 self.explorer.editing.open(ZnodeAction::Delete, self.targets(&node.path));

@@ -38,6 +38,8 @@ pub(super) struct Cursor {
     pub line: u32,
     /// `None` until the line is loaded.
     pub path: Option<ZnodePath>,
+    /// Whether the row that the user chose has gone, so that the cursor is on its neighbour.
+    pub is_displaced: bool,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -80,7 +82,7 @@ impl TreeState {
         let line = nearest_line(&outline, current);
         Self {
             name,
-            cursor: RwSignal::new(Cursor { line, path: None }),
+            cursor: RwSignal::new(Cursor { line, path: None, is_displaced: false }),
             outline: RwSignal::new(outline),
             rendered: RwSignal::new(line.saturating_sub(ROWS_ABOVE)..line + ROWS_BELOW),
             current: RwSignal::new(current.clone()),
@@ -160,7 +162,7 @@ impl TreeState {
     /// Moves the cursor, and scrolls it into view.
     pub(super) fn move_to(self, line: u32) {
         let line = line.min(self.outline.with_untracked(Outline::height) - 1);
-        self.cursor.set(Cursor { line, path: self.outline.with_untracked(|outline| outline.line(line)?.path()) });
+        self.cursor.set(Cursor { line, path: self.outline.with_untracked(|outline| outline.line(line)?.path()), is_displaced: false });
         let row_px = i64::from(line) * ROW_PX;
         let nearest_px = self.top_px().max(row_px + ROW_PX - self.viewport_px()).min(row_px);
         let is_jump = (nearest_px - self.top_px()).abs() > self.viewport_px();
@@ -205,9 +207,11 @@ impl TreeState {
         self.outline.with_untracked(|outline| {
             marked.retain(|path| outline.may_show(path));
             let estimate = cursor.line.saturating_add_signed(shift.unwrap_or(0) as i32).min(outline.height() - 1);
-            let kept = cursor.path.take().filter(|path| outline.may_show(path));
+            let chosen = cursor.path.take();
+            let kept = chosen.clone().filter(|path| outline.may_show(path));
             cursor.line = kept.as_ref().and_then(|path| outline.line_of(path)).unwrap_or(estimate);
             cursor.path = outline.line(cursor.line).and_then(|line| line.path()).or(kept);
+            cursor.is_displaced |= chosen.is_some() && cursor.path != chosen;
         });
         set_if_changed(self.cursor, cursor);
         set_if_changed(self.marked, marked);
