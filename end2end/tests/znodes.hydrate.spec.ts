@@ -156,3 +156,15 @@ test('Delete spares the znode that takes the place of a vanished one', async ({ 
   await press(page, 'Delete', 'ArrowDown', 'Delete');
   expect(decodeURIComponent((await preview).url())).toContain(`${root}/third`);
 });
+
+test('a focused Undo stays with its change when another arrives', async ({ page }) => {
+  const root = await openNew(page, []);
+  const undo = page.locator('[data-undo]').first();
+  const number = (await undo.getAttribute('data-undo'))!;
+  await undo.getByRole('button').focus();
+  await change(page, 'write', { path: root, version: 0, text: 'second' });
+  await expect(page.locator('pre')).toHaveText('second');
+  await expect(undo).toHaveAttribute('data-undo', number);
+  await page.getByRole('tree').focus();
+  await expect(undo).not.toHaveAttribute('data-undo', number);
+});

@@ -59,6 +59,8 @@ struct Reads {
     is_refreshing: bool,
     /// Whether the user has changed znodes since the last selection was read.
     has_change: bool,
+    /// Whether newer past changes were held back, and must be read again.
+    has_held_changes: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -202,16 +204,30 @@ impl Explorer {
         }
         self.reads.update_value(|reads| reads.is_refreshing = true);
         let generation = self.generation();
-        let revision = self.znode.with_untracked(|znode| znode.as_ref().map(|znode| revision(&znode.stat))).unwrap_or_default();
+        let is_outdated = self.reads.with_value(|reads| reads.has_held_changes) && !is_undo_in_use();
+        let shown = self.znode.with_untracked(|znode| znode.as_ref().map(|znode| revision(&znode.stat)));
+        let revision = shown.filter(|_| !is_outdated).unwrap_or_default();
         let options = ExplorerOptions { has_tree: true, is_refresh: self.table.with_untracked(Option::is_some), revision };
         let request = server_fns::get_znode(self.name.get_value(), self.query.get_untracked(), options);
         spawn_local(async move {
             let result = request.await;
             self.reads.try_update_value(|reads| reads.is_refreshing = false);
             if self.generation() == generation {
-                self.show(result);
+                self.show(result.map(|page| self.hold_changes(page)));
             }
         });
+    }
+
+    /// Keeps the list of past changes while it is in use. Undo doesn't ask, so its button must not pass to another change.
+    fn hold_changes(self, mut page: ExplorerPage) -> ExplorerPage {
+        if let ZnodeDetail::Found(znode) = &mut page.detail {
+            let is_held = is_undo_in_use();
+            self.reads.update_value(|reads| reads.has_held_changes = is_held);
+            if is_held {
+                znode.changes = self.znode.with_untracked(|shown| shown.as_ref()?.changes.clone());
+            }
+        }
+        page
     }
 
     /// Returns `None` once the page is closed.
@@ -238,6 +254,10 @@ impl Explorer {
             set_if_changed(self.table, Some(table));
         }
     }
+}
+
+fn is_undo_in_use() -> bool {
+    find(".zn ul.changes:is(:hover, :focus-within)").is_some()
 }
 
 /// Leaves out a level that holds only the children with the table's prefix.
