@@ -1,5 +1,6 @@
 //! The znode explorer: the tree beside the selected znode's data, children, stat, ACL and past changes.
 
+mod backoff;
 mod children;
 mod data;
 mod detail;

@@ -21,6 +21,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use super::{
+    backoff::Backoff,
     children,
     dom::{find, keep_link_focused},
     tree::TreeState,
@@ -56,7 +57,7 @@ impl Failure {
 struct Reads {
     /// Counts the selections, so that late responses are recognized.
     generation: u32,
-    is_refreshing: bool,
+    backoff: Backoff,
     /// Whether the user has changed znodes since the last selection was read.
     has_change: bool,
     /// Whether newer past changes were held back, and must be read again.
@@ -180,6 +181,7 @@ impl Explorer {
             self.query.set(query);
             self.table.set(None);
             if let Ok(page) = &result {
+                self.reads.update_value(|reads| reads.backoff.resume());
                 if !has_tree {
                     self.tree.reveal(unfiltered_levels(page), &path);
                 } else if let Some(level) = page.levels.last().filter(|_| is_other) {
@@ -197,12 +199,14 @@ impl Explorer {
     }
 
     fn refresh(self) {
-        let Some(is_refreshing) = self.reads.try_with_value(|reads| reads.is_refreshing) else { return };
-        self.tree.refresh();
-        if is_refreshing || self.is_loading.get_untracked() {
+        if self.reads.try_update_value(|reads| reads.backoff.tick()) != Some(true) {
             return;
         }
-        self.reads.update_value(|reads| reads.is_refreshing = true);
+        self.tree.refresh();
+        if self.is_loading.get_untracked() {
+            return;
+        }
+        self.reads.update_value(|reads| reads.backoff.start());
         let generation = self.generation();
         let is_outdated = self.reads.with_value(|reads| reads.has_held_changes) && !is_undo_in_use();
         let shown = self.znode.with_untracked(|znode| znode.as_ref().map(|znode| revision(&znode.stat)));
@@ -211,7 +215,8 @@ impl Explorer {
         let request = server_fns::get_znode(self.name.get_value(), self.query.get_untracked(), options);
         spawn_local(async move {
             let result = request.await;
-            self.reads.try_update_value(|reads| reads.is_refreshing = false);
+            let has_failed = result.as_ref().is_err_and(|error| matches!(error.status(), 429 | 500..));
+            self.reads.try_update_value(|reads| reads.backoff.finish(has_failed));
             if self.generation() == generation {
                 self.show(result.map(|page| self.hold_changes(page)));
             }
