@@ -36,6 +36,8 @@ const QUERY_TIMEOUT: Duration = Duration::from_secs(2);
 const MAX_ZNODES_PER_SESSION: usize = 1_000;
 /// The maximum age of a cached client list.
 const MAX_AGE: Duration = Duration::from_secs(2);
+/// The same for a page's periodic refresh. Otherwise one busy lock has every member list all its sessions and ephemerals at each.
+const MAX_REFRESH_AGE: Duration = Duration::from_secs(30);
 /// A member with more watches isn't asked to list them, because ZooKeeper fires no watches meanwhile.
 const MAX_WATCHES: u64 = 20_000;
 
@@ -53,6 +55,10 @@ struct Snapshot {
     unreachable: Vec<String>,
     max_per_address: Option<u32>,
     at: Timestamp,
+}
+
+const fn accepted_age(is_refresh: bool) -> Duration {
+    if is_refresh { MAX_REFRESH_AGE } else { MAX_AGE }
 }
 
 impl Services {
@@ -102,10 +108,16 @@ impl Services {
     }
 
     /// Finds the client that owns an ephemeral znode, and counts the ephemeral znodes of its host.
-    pub(super) async fn find_ephemeral_owner(&self, cx: &RequestContext, name: &EnsembleName, stat: &Stat) -> SessionOwner {
+    pub(super) async fn find_ephemeral_owner(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        stat: &Stat,
+        is_refresh: bool,
+    ) -> SessionOwner {
         let Some(owner) = &stat.ephemeral_owner else { return SessionOwner::Unknown };
         let requested_at = Instant::now();
-        let Ok(mut clients) = self.connected_clients(cx, name, MAX_AGE).await else { return SessionOwner::Unknown };
+        let Ok(mut clients) = self.connected_clients(cx, name, accepted_age(is_refresh)).await else { return SessionOwner::Unknown };
         // The owner may have connected since.
         if clients.sessions.iter().all(|session| session.session != *owner) {
             let Ok(newer) = self.connected_clients(cx, name, requested_at.elapsed()).await else { return SessionOwner::Unknown };
@@ -124,8 +136,14 @@ impl Services {
     }
 
     /// Fills in the client of each queue entry whose session a member reports.
-    pub(super) async fn resolve_queue_clients(&self, cx: &RequestContext, name: &EnsembleName, entries: &mut [QueueEntry]) {
-        let Ok(clients) = self.connected_clients(cx, name, MAX_AGE).await else { return };
+    pub(super) async fn resolve_queue_clients(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        entries: &mut [QueueEntry],
+        is_refresh: bool,
+    ) {
+        let Ok(clients) = self.connected_clients(cx, name, accepted_age(is_refresh)).await else { return };
         let is_queued = |client: &ClientSession| entries.iter().any(|entry| entry.session == client.session);
         let mut queued: Vec<ClientSession> = clients.sessions.into_iter().filter(is_queued).collect();
         self.resolve_client_pods(name, &mut queued).await;

@@ -22,7 +22,7 @@ use tokio::time::timeout;
 
 const PAGE_SIZE: usize = TABLE_PAGE_SIZE as usize;
 /// Up to this many children are sorted again at each refresh. Each costs the ensemble one request.
-const MAX_LIVE_SORTED: usize = 1_000;
+const MAX_LIVE_SORTED: usize = 200;
 const SORT_TIMEOUT: Duration = Duration::from_secs(15);
 const BATCH_SIZE: usize = 500;
 /// The number of batches after which a sort gives way to the ensemble's own clients.

@@ -108,7 +108,7 @@ impl Services {
             if options.has_tree {
                 page.levels.push(self.read_branch(cx, name, path, &WindowQuery::default(), false).await?);
             }
-            let mut page = self.add_context(cx, name, page).await;
+            let mut page = self.add_context(cx, name, page, options.is_refresh).await;
             levels = std::mem::take(&mut page.levels);
             detail = ZnodeDetail::Found(Box::new(page));
         }
@@ -121,14 +121,14 @@ impl Services {
     }
 
     /// Adds the available actions, past changes, bookmarks, and the clients that hold or wait for the znode.
-    async fn add_context(&self, cx: &RequestContext, name: &EnsembleName, page: ZnodePage) -> ZnodePage {
+    async fn add_context(&self, cx: &RequestContext, name: &EnsembleName, page: ZnodePage, is_refresh: bool) -> ZnodePage {
         let mut actions = self.allowed_znode_actions(cx, name, &page.path);
         actions.retain(|action| *action != ZnodeAction::Clear || page.stat.num_children > 0);
         let (bookmarks, changes, ephemeral_owner, queue) = tokio::join!(
             self.bookmarks(cx, name),
             self.try_list_znode_changes(cx, name, &page.path),
-            self.find_ephemeral_owner(cx, name, &page.stat),
-            self.queue(cx, name, &page)
+            self.find_ephemeral_owner(cx, name, &page.stat, is_refresh),
+            self.queue(cx, name, &page, is_refresh)
         );
         ZnodePage { actions, changes, ephemeral_owner, queue, bookmarks, ..page }
     }
@@ -184,7 +184,7 @@ impl Services {
     }
 
     /// Returns `None` if the list is too long, or an ACL hides it.
-    async fn child_names(
+    pub(super) async fn child_names(
         &self,
         name: &EnsembleName,
         session: &Session,

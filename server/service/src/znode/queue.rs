@@ -13,7 +13,7 @@ use menagerie_model::{
         page::{Queue, QueueEntry, QueueKind, ZnodePage},
     },
 };
-use menagerie_zookeeper::znodes::{MAX_CHILD_LIST_BYTES, StatResult};
+use menagerie_zookeeper::znodes::StatResult;
 
 use crate::Services;
 
@@ -26,10 +26,10 @@ const MAX_SHOWN_ENTRIES: usize = 10;
 
 impl Services {
     /// Returns the holder and the waiters of a lock or election, or `None` if the znode is neither.
-    pub(super) async fn queue(&self, cx: &RequestContext, name: &EnsembleName, page: &ZnodePage) -> Option<Queue> {
+    pub(super) async fn queue(&self, cx: &RequestContext, name: &EnsembleName, page: &ZnodePage, is_refresh: bool) -> Option<Queue> {
         parse_entry(&page.levels.last()?.children.first()?.name)?;
         let session = self.session(cx, name, &page.path).await.ok()?;
-        let names = self.znode_caches.names.get(name, &session, &page.path, &page.stat, MAX_CHILD_LIST_BYTES).await.ok()??;
+        let names = self.child_names(name, &session, &page.path, &page.stat, !is_refresh).await.ok()??;
         let (kind, order) = first_in_order(names.iter())?;
         let first: Vec<ZnodePath> = order.iter().map(|name| page.path.child(name)).collect();
         let stats = session.stats(&first).await.ok()?;
@@ -39,7 +39,7 @@ impl Services {
             let StatResult::Stat(stat) = result else { continue };
             entries.push(QueueEntry { path, since: stat.ctime, session: stat.ephemeral_owner?, client: None });
         }
-        self.resolve_queue_clients(cx, name, &mut entries).await;
+        self.resolve_queue_clients(cx, name, &mut entries, is_refresh).await;
         Some(Queue { kind, entries, total: names.len() as u64 })
     }
 }

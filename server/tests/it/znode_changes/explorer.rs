@@ -30,6 +30,7 @@ async fn table_sorts_all_children_but_not_at_each_refresh() {
     }
     let refresh = "query[sort]=-size&options[is_refresh]=true";
     assert!(table(refresh).await.is_null());
+    assert!(table(&format!("{refresh}&query[prefix]=n0")).await.is_null());
     assert_eq!(table(&format!("{refresh}&query[prefix]=n09")).await["rows"][0]["name"], "n0987");
 }
 
