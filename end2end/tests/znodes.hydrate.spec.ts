@@ -168,3 +168,18 @@ test('a focused Undo stays with its change when another arrives', async ({ page 
   await page.getByRole('tree').focus();
   await expect(undo).not.toHaveAttribute('data-undo', number);
 });
+
+test('a bookmark is saved without closing other branches', async ({ page }) => {
+  const root = await openNew(page, ['a', 'a/x', 'b&c+d']);
+  const path = `${root}/b&c+d`;
+  await row(page, `${root}/a`).locator('.ch').click();
+  await row(page, path).click();
+  await expect(page.locator('#znode')).toHaveText(path);
+  await page.getByRole('button', { name: 'Bookmark this znode' }).click();
+  const remove = page.getByRole('button', { name: `Remove bookmark ${path}` });
+  await expect(remove).toBeVisible();
+  await expect(row(page, `${root}/a/x`)).toBeVisible();
+  await page.reload();
+  await remove.click();
+  await expect(remove).toHaveCount(0);
+});

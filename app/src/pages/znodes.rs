@@ -1,6 +1,7 @@
 //! The znode explorer: the tree beside the selected znode's data, children, stat, ACL and past changes.
 
 mod backoff;
+mod bookmark;
 mod children;
 mod data;
 mod detail;
@@ -99,9 +100,10 @@ fn Body(
     let bookmarks = reactive(move || {
         explorer.bookmarks.get().map(|paths| view! { <Bookmarks name=explorer.name.get_value() current=explorer.path.get() paths/> })
     });
+    let post_bookmark = bookmark::submit_handler(explorer);
     view! {
         <div class="zn">
-            <nav class="panel tree" aria-label=messages().znodes.tree>{tree}{bookmarks}</nav>
+            <nav class="panel tree" on:submit=post_bookmark aria-label=messages().znodes.tree>{tree}{bookmarks}</nav>
             <Detail explorer/>
         </div>
     }

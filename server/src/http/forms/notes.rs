@@ -5,7 +5,8 @@ use std::sync::Arc;
 use axum::{
     Extension, Form,
     extract::{Path, State},
-    response::Response,
+    http::StatusCode,
+    response::{IntoResponse, Response},
 };
 use menagerie_core::context::RequestContext;
 use menagerie_model::{
@@ -87,7 +88,7 @@ pub(crate) async fn remove_view(
     redirect(services.remove_view(&cx, &id).await, &cx, &routes::save_view(&FleetQuery::default()))
 }
 
-/// Bookmarks the page's znode or removes a bookmark, then redirects back to the page.
+/// Bookmarks the page's znode or removes a bookmark, then redirects back to the page unless that posted in the background.
 pub(crate) async fn bookmark_znode(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
@@ -97,7 +98,11 @@ pub(crate) async fn bookmark_znode(
     let path = form_field(&pairs, "path");
     let removed = form_field(&pairs, "remove");
     let is_set = removed.is_empty();
-    redirect(services.bookmark_znode(&cx, &name, if is_set { &path } else { &removed }, is_set).await, &cx, &routes::znode(&name, &path))
+    let result = services.bookmark_znode(&cx, &name, if is_set { &path } else { &removed }, is_set).await;
+    if result.is_ok() && form_field(&pairs, "background") == "yes" {
+        return StatusCode::NO_CONTENT.into_response();
+    }
+    redirect(result, &cx, &routes::znode(&name, &path))
 }
 
 fn selected_ensembles(pairs: &[(String, String)]) -> Vec<EnsembleName> {

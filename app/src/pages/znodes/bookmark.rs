@@ -1,0 +1,43 @@
+//! Posts the form of the bookmarks in the background, because loading the page again would close the tree's branches.
+
+use leptos::{ev::SubmitEvent, prelude::*, server_fn::request::browser::Request, task::spawn_local, web_sys::js_sys::encode_uri_component};
+use menagerie_model::znode::ZnodePath;
+
+use super::{dom::closest, explorer::Explorer};
+
+/// Returns the handler of the form's submit event.
+pub fn submit_handler(explorer: Explorer) -> impl Fn(SubmitEvent) {
+    let has_failed = StoredValue::new(false);
+    move |event: SubmitEvent| {
+        let url = closest(&event, "form.bookmarks").and_then(|form| form.get_attribute("action"));
+        let (Some(url), Some(button), false) = (url, event.submitter(), has_failed.get_value()) else { return };
+        event.prevent_default();
+        // The button is about to be removed.
+        explorer.tree.focus();
+        let removed = button.get_attribute("value").and_then(|path| ZnodePath::parse(&path).ok());
+        let is_added = removed.is_none();
+        let path = removed.unwrap_or_else(|| explorer.path.get_untracked());
+        spawn_local(async move {
+            let is_saved = post(&url, if is_added { "path" } else { "remove" }, &path).await;
+            let Some(mut paths) = explorer.bookmarks.try_get_untracked().flatten() else { return };
+            if is_saved {
+                paths.retain(|other| *other != path);
+                if is_added {
+                    let index = paths.partition_point(|other| *other < path);
+                    paths.insert(index, path);
+                }
+                explorer.bookmarks.set(Some(paths));
+            } else {
+                // A plain post leads to the page that says what is wrong.
+                has_failed.set_value(true);
+                button.click();
+            }
+        });
+    }
+}
+
+async fn post(url: &str, field: &str, path: &ZnodePath) -> bool {
+    let body = format!("background=yes&{field}={}", String::from(encode_uri_component(path.as_str())));
+    let Ok(request) = Request::post(url).header("content-type", "application/x-www-form-urlencoded").body(body) else { return false };
+    request.send().await.is_ok_and(|response| response.status() == 204)
+}
