@@ -1,4 +1,4 @@
-//! Measures the first page of a znode with many children, with and without the names cached.
+//! Measures the first page of a znode with many children, with and without the names cached, and the explorer's reads.
 //!
 //! The baseline is a client that only lists the names.
 
@@ -13,11 +13,14 @@ use super::{
 };
 use crate::{
     BenchResult,
-    znodes::{touch_children, wide_znodes},
+    size::size,
+    znodes::{TREE, touch_children, wide_znodes},
 };
 
 const ROUNDS: usize = 9;
 const ENSEMBLE: &str = "/ensembles/bench/legacy/zk-single";
+const NAME_QUERY: &str = "name[cluster]=bench&name[namespace]=legacy&name[name]=zk-single";
+const CLICK_TARGET_MS: f64 = 100.0;
 
 pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
     let client = Client::connect(&arguments.zookeeper).await?;
@@ -34,13 +37,37 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
         let list_ms = median(&mut list_ms)?;
         report.add_times(&format!("first page of {count} znodes, against the names alone"), median(&mut cold_ms)?, list_ms);
         report.add_times("the same, names cached", median(&mut cached_ms)?, list_ms);
+        measure_clicks(api, report, &format!("{count} children, names cached"), &vec![parent.clone(); ROUNDS], "item-000000").await?;
+    }
+    // Each round takes another branch, so that opening it has to list its names.
+    let [branches, twigs, _] = size().tree;
+    let paths: Vec<String> = (0..branches.min(ROUNDS)).map(|branch| format!("{TREE}/branch-{branch:03}")).collect();
+    measure_clicks(api, report, &format!("{twigs} children"), &paths, "twig-00").await
+}
+
+/// Times the one request that the explorer sends for a click on a row's arrow, and for one on its name. Rendering isn't included.
+async fn measure_clicks(api: &ApiClient, report: &mut Report, label: &str, paths: &[String], child: &str) -> BenchResult {
+    let clicks = [
+        ("opening a branch", format!("/ui/list_znode_branches?{NAME_QUERY}&windows[0][path]=")),
+        ("selecting a znode", format!("/ui/get_znode?{NAME_QUERY}&options[has_tree]=true&query[path]=")),
+    ];
+    for (click, url) in clicks {
+        let mut times_ms = Vec::new();
+        for path in paths {
+            times_ms.push(timed(fetch_with_child(api, &format!("{url}{path}"), child)).await?);
+        }
+        report.add_limit(&format!("{click} with {label}"), median(&mut times_ms)?, CLICK_TARGET_MS, "ms");
     }
     Ok(())
 }
 
 async fn fetch_page(api: &ApiClient, parent: &str) -> BenchResult {
-    let page = api.get_with_cookie(&format!("{ENSEMBLE}/znodes?path={parent}")).await?.text().await?;
-    if page.contains("item-000000") { Ok(()) } else { Err(format!("the page of {parent} doesn't show its first child").into()) }
+    fetch_with_child(api, &format!("{ENSEMBLE}/znodes?path={parent}"), "item-000000").await
+}
+
+async fn fetch_with_child(api: &ApiClient, url: &str, child: &str) -> BenchResult {
+    let body = api.get_with_cookie(url).await?.text().await?;
+    if body.contains(child) { Ok(()) } else { Err(format!("{url} doesn't show {child}").into()) }
 }
 
 async fn timed(work: impl Future<Output = BenchResult>) -> BenchResult<f64> {
