@@ -1,7 +1,7 @@
 //! The actions that users request, and the mapping from plan steps to effects on the world.
 
 use super::{
-    super::{GuardFact, Plan, RestartBy, Step, example::Example, pod_template, repair, replace, scale, start, stop},
+    super::{GuardFact, Plan, RestartBy, Step, example::Example, pod_template, repair, replace, restart, scale, start, stop},
     server::Template,
 };
 use crate::{
@@ -13,6 +13,7 @@ use crate::{
 pub enum Action {
     Restart,
     RestartByOwner,
+    RestartMember(MyId),
     /// A change to a working or a broken pod template.
     Template(Template),
     Scale(u16),
@@ -48,7 +49,7 @@ impl Action {
     /// Returns every modelled action. Create and Delete aren't modelled.
     pub fn all(max_servers: usize) -> impl Iterator<Item = Self> {
         let sizes = [1, 3, 5].into_iter().filter(move |to| usize::from(*to) <= max_servers).map(Self::Scale);
-        let members = (1..=max_servers as MyId).map(Self::Replace);
+        let members = (1..=max_servers as MyId).flat_map(|myid| [Self::Replace(myid), Self::RestartMember(myid)]);
         let templates = [Self::Template(Template::New), Self::Template(Template::Bad)];
         let others = [Self::Restart, Self::RestartByOwner, Self::Repair, Self::Stop, Self::Start];
         others.into_iter().chain(templates).chain(sizes).chain(members)
@@ -58,6 +59,7 @@ impl Action {
         match self {
             Self::Restart => example.restart(),
             Self::RestartByOwner => example.restart_by(RestartBy::Owner),
+            Self::RestartMember(myid) => restart::member::plan(&example.context(), myid),
             Self::Template(_) => example.pod_template(&[PodChange { key: PodKey::HeapMb, before: None, after: Some("300".into()) }]),
             Self::Scale(to) => example.scale(to),
             Self::Repair => example.repair(),
@@ -71,7 +73,7 @@ impl Action {
     pub fn blocker(self, example: &Example) -> Option<GuardFact> {
         let cx = example.context();
         match self {
-            Self::Restart | Self::RestartByOwner => self.plan(example).blocker().cloned(),
+            Self::Restart | Self::RestartByOwner | Self::RestartMember(_) => self.plan(example).blocker().cloned(),
             Self::Template(_) => pod_template::blocker(&cx),
             Self::Scale(to) => scale::blocker_for_size(&cx, to),
             Self::Repair => repair::blocker(&cx),

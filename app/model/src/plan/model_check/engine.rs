@@ -28,6 +28,8 @@ pub struct Engine {
     pub ignores_guard: fn(&GuardFact) -> bool,
     /// Selects the actions that users can't request.
     pub omits_action: fn(Action) -> bool,
+    /// Off in most searches, because it adds a plan per member to every world.
+    pub restarts_single_members: bool,
     pub bug: Option<Bug>,
 }
 
@@ -55,7 +57,11 @@ pub enum Bug {
 }
 
 impl Engine {
-    pub const CORRECT: Self = Self { ignores_guard: |_| false, omits_action: |_| false, bug: None };
+    pub const CORRECT: Self = Self { ignores_guard: |_| false, omits_action: |_| false, restarts_single_members: false, bug: None };
+
+    pub fn offers(&self, action: Action) -> bool {
+        !(self.omits_action)(action) && (self.restarts_single_members || !matches!(action, Action::RestartMember(_)))
+    }
 
     /// Returns the world as this engine sees it, which differs if a bug miscounts the voters.
     pub fn perceive(&self, mut world: World) -> World {
@@ -69,9 +75,7 @@ impl Engine {
 
     /// Returns the actions that users may request, each with the operation that it starts.
     pub fn allowed_operations(&self, view: &View, example: &Example) -> Vec<(Action, Operation)> {
-        let is_offered = |(action, blocker): &&(Action, Option<GuardFact>)| {
-            !(self.omits_action)(*action) && blocker.as_ref().is_none_or(self.ignores_guard)
-        };
+        let is_offered = |(_, blocker): &&(Action, Option<GuardFact>)| blocker.as_ref().is_none_or(self.ignores_guard);
         view.blockers.iter().filter(is_offered).filter_map(|(action, _)| Some((*action, self.start(*action, example)?))).collect()
     }
 

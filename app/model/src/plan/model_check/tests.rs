@@ -73,6 +73,24 @@ fn plans_are_safe_for_operator_managed_pods() {
 }
 
 #[test]
+fn restart_of_one_member_is_safe_only_with_its_guards() {
+    let engine = Engine {
+        restarts_single_members: true,
+        omits_action: |action| !matches!(action, Action::RestartMember(_) | Action::Template(Template::Bad)),
+        ..Engine::CORRECT
+    };
+    let own = [native(1), native(1).ephemeral(), native(3), native(3).ephemeral()];
+    let others = [World::new(Owner::Pravega, 3, 3), stackable(), plain(&[1, 1, 1]).ephemeral(), plain(&[3, 1, 1]), plain(&[1, 1, 0])];
+    for world in own.into_iter().chain(others) {
+        assert_eq!(StateGraph::explore(world, 1, engine).safety_violation(), None);
+    }
+    let unguarded = Engine { ignores_guard: |_| true, omits_action: |action| !matches!(action, Action::RestartMember(_)), ..engine };
+    for (world, expected) in [(native(3), Violation::QuorumLost), (native(1).ephemeral(), Violation::DataLost)] {
+        assert_eq!(StateGraph::explore(world, 0, unguarded).safety_violation().map(|(violation, _)| violation), Some(expected));
+    }
+}
+
+#[test]
 fn recovery_never_requires_resizing() {
     let same_size = Engine { omits_action: |action| matches!(action, Action::Scale(to) if to != 3), ..Engine::CORRECT };
     assert_safe([("three", native(3), 1, 1_000), ("three with their data in the pods", native(3).ephemeral(), 1, 100)], same_size);

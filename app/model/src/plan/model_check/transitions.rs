@@ -96,7 +96,8 @@ impl Transitions {
         let mut stale = self.worlds[state.world].clone();
         stale.servers.clone_from(&self.worlds[before.world].servers);
         let example = observe(&stale);
-        self.advance(state, &View::new(stale, &example))
+        let view = View::new(stale, &example, &self.engine);
+        self.advance(state, &view)
     }
 
     fn advance(&mut self, state: State, view: &View) -> Option<State> {
@@ -123,7 +124,7 @@ impl Transitions {
         let external = all.into_iter().map(|(transition, next)| (transition, self.worlds.intern(next.settle()))).collect();
         let world = self.engine.perceive(world);
         let example = observe(&world);
-        let view = View::new(world, &example);
+        let view = View::new(world, &example, &self.engine);
         let requests = self
             .engine
             .allowed_operations(&view, &example)

@@ -3,6 +3,7 @@
 use super::{
     super::{GuardFact, example::Example},
     action::Action,
+    engine::Engine,
     world::World,
 };
 use crate::{MyId, Quorum};
@@ -16,8 +17,9 @@ pub struct View {
 }
 
 impl View {
-    pub fn new(world: World, example: &Example) -> Self {
-        let blockers = Action::all(world.servers.len()).map(|action| (action, action.blocker(example))).collect();
+    pub fn new(world: World, example: &Example, engine: &Engine) -> Self {
+        let offered = Action::all(world.servers.len()).filter(|action| engine.offers(*action));
+        let blockers = offered.map(|action| (action, action.blocker(example))).collect();
         Self { world, quorum: example.status.quorum, critical_voters: example.status.critical_voters(), blockers }
     }
 
