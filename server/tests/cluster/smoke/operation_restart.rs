@@ -46,6 +46,28 @@ async fn restart_keeps_quorum_and_takes_leader_last() {
     assert_eq!(get_operation(services, &id).await.row.done, operation.row.steps);
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn restart_of_the_leader_replaces_only_its_pod() {
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let services = &server.app.services;
+    let name = ensemble.name();
+    wait_until_healthy(services, &name).await;
+    let before = ensemble.pod_uids().await;
+    let writer = Writer::start(&ensemble.client_address().await).await;
+    let myid = leader_id(services, &name);
+
+    let id = start_operation(services, &name, Intent::RestartMember { myid }).await.expect("the plan is not blocked");
+    assert_succeeded(&wait_for_end(services, &id, 120).await);
+
+    // Pods are listed by name, which is the order of their IDs.
+    let after = ensemble.pod_uids().await;
+    let replaced: Vec<MyId> = (1..).zip(&before).filter(|(_, uid)| !after.contains(uid)).map(|(myid, _)| myid).collect();
+    assert_eq!(replaced, [myid]);
+    assert_eq!(writer.sessions(), 1, "the client kept its session");
+}
+
 /// A follower that cannot reach the leader responds but doesn't serve. Its new pod has a different IP, which is not blocked.
 #[tokio::test(flavor = "multi_thread")]
 async fn restart_heals_non_serving_member_first() {
