@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use self::kubectl::Kubectl;
 pub use self::version::manual_upgrade;
-use super::{GuardFact, PlanContext, configure, pod_template};
+use super::{GuardFact, PlanContext, configure, pod_template, replace};
 use crate::{
     MyId, ServerFault,
     action::{ActionKind, create::VersionOffer},
@@ -103,7 +103,7 @@ fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
     let action = |kind| vec![Remedy::Action(kind)];
     match finding {
         Finding::MemberDown { myid, .. } | Finding::ZnodeCountDiffers { myid, .. } | Finding::DigestDiffers { myid, .. } => {
-            vec![Remedy::ReplaceMember(*myid)]
+            replace::candidate(cx).filter(|candidate| candidate == myid).map(Remedy::ReplaceMember).into_iter().collect()
         }
         Finding::Faulty { members, fault } if fault.is_fixed_by_replacing() => members.iter().copied().map(Remedy::ReplaceMember).collect(),
         Finding::MemberCannotJoin { myid, .. } | Finding::VolumeDeleted { myid, last: false, .. } => vec![Remedy::RestartMember(*myid)],
@@ -236,7 +236,7 @@ fn fault_command(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) ->
 fn operator_command(cx: &PlanContext<'_>, problem: &OperatorProblem) -> Remedy {
     let kubectl = Kubectl(cx);
     match problem {
-        OperatorProblem::Paused { .. } => {
+        OperatorProblem::Paused { .. } if kubectl.is_rollout_safe() => {
             kubectl.set_field(Purpose::Resume, &["spec", "clusterOperation", "reconciliationPaused"], false.into())
         }
         OperatorProblem::RestartsAtEveryChange { .. } => {
@@ -250,6 +250,7 @@ fn operator_command(cx: &PlanContext<'_>, problem: &OperatorProblem) -> Remedy {
         OperatorProblem::DefaultPassword { .. } => kubectl.check_network(),
         OperatorProblem::Upgrading { .. } => kubectl.list_pods(Purpose::ListPods),
         OperatorProblem::NotObserved { .. }
+        | OperatorProblem::Paused { .. }
         | OperatorProblem::NoStatefulSet { .. }
         | OperatorProblem::SizeNotApplied { .. }
         | OperatorProblem::NotReconciled { .. }

@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 
 use super::{Purpose, Remedy};
 use crate::{
-    Member, MyId,
-    ensemble::driver::{DriverKind, Layer},
+    Health, Member, MyId,
+    ensemble::driver::{DriverKind, Layer, RolloutBlocker},
     kubernetes::quantity::Quantity,
     plan::{PlanContext, replace::log_claim},
 };
@@ -77,12 +77,21 @@ impl Kubectl<'_> {
         }
     }
 
-    /// Opens the declared object in an editor, unless the restart that may follow could lose data.
+    /// Opens the declared object in an editor, unless the rollout that may follow is unsafe.
     pub fn edit(&self) -> Remedy {
-        if self.0.status.members.iter().any(|member| member.storage.is_durable() == Some(false)) {
-            return self.describe_owners();
-        }
-        self.write(Purpose::Edit, "edit", &[])
+        if self.is_rollout_safe() { self.write(Purpose::Edit, "edit", &[]) } else { self.describe_owners() }
+    }
+
+    /// Returns whether a rollout by the owner keeps the data, and leaves at most one voter of a serving ensemble down.
+    pub fn is_rollout_safe(&self) -> bool {
+        let status = self.0.status;
+        let keeps_data = status.members.iter().all(|member| member.storage.is_durable() != Some(false));
+        let stops_one_at_most = match self.0.rollout_blocker {
+            Some(RolloutBlocker::OnDelete) => true,
+            Some(RolloutBlocker::Parallel { .. } | RolloutBlocker::NoReadinessProbe) => false,
+            Some(RolloutBlocker::Partition { .. }) | None => self.0.voters().all(Member::keeps_serving),
+        };
+        keeps_data && (stops_one_at_most || matches!(status.health, Health::NoQuorum | Health::Stopped))
     }
 
     pub fn restore_replicas(&self, from: u16, to: u16) -> Remedy {

@@ -114,10 +114,37 @@ fn image_is_patched_only_if_the_rollout_is_safe() {
     assert_eq!(purpose(plain(), "zookeeper"), Purpose::SetImage);
     assert_eq!(purpose(plain(), "bitnami/zookeeper"), Purpose::Edit);
     assert_eq!(purpose(ensemble(1).third_party(), "zookeeper"), Purpose::Edit);
-    assert_eq!(purpose(plain().with_rollout_blocker(RolloutBlocker::NoReadinessProbe), "zookeeper"), Purpose::Edit);
+    assert_eq!(purpose(plain().with_rollout_blocker(RolloutBlocker::NoReadinessProbe), "zookeeper"), Purpose::DescribeOwner);
     assert_eq!(purpose(plain().down(2), "zookeeper"), Purpose::DescribeOwner);
     assert_eq!(purpose(plain().with_storage(2, &StorageLocation::Pod), "zookeeper"), Purpose::DescribeOwner);
     assert_eq!(purpose(ensemble(3), "zookeeper"), Purpose::ListPods, "Menagerie can upgrade its own");
+}
+
+#[test]
+fn no_command_starts_a_rollout_that_stops_a_second_voter() {
+    let lost_one = || ensemble(3).third_party().down(2);
+    for finding in samples::findings() {
+        let (purpose, line) = fallback(&lost_one(), &finding);
+        assert!(!matches!(purpose, Purpose::Edit | Purpose::Resume | Purpose::SetImage), "{finding:?}: {line}");
+    }
+    let finding = Finding::Faulty { members: vec![2], fault: ServerFault::HeapExhausted };
+    assert_eq!(fallback(&lost_one().on_delete(), &finding).0, Purpose::Edit, "nothing restarts");
+    let mut outage = lost_one().down(3);
+    outage.status.health = crate::Health::NoQuorum;
+    assert_eq!(fallback(&outage, &finding).0, Purpose::Edit, "there is no quorum to lose");
+}
+
+#[test]
+fn member_that_a_new_template_broke_keeps_its_volume() {
+    let offers_replacement = |revision: &str| {
+        let example = ensemble(3).on_delete().with_recorded_revision("proven").with_newest_revision(revision).down(3).update_members(
+            |_| true,
+            |member| member.facts.as_mut().unwrap().revision = Some(if member.myid == 3 { revision } else { "proven" }.into()),
+        );
+        example.status.findings.iter().any(|finding| offered(&example, finding).contains(&Remedy::ReplaceMember(3)))
+    };
+    assert!(offers_replacement("proven"));
+    assert!(!offers_replacement("bad"));
 }
 
 #[test]
