@@ -5,6 +5,7 @@ mod fields;
 
 use leptos::prelude::*;
 use menagerie_model::action::{
+    ActionKind,
     forms::ConfigurePage,
     setting::{ConfigureForm, SettingEffect},
 };
@@ -14,7 +15,7 @@ use menagerie_routes::FormError;
 use self::fields::{Fields, RestartTiming};
 use super::create::ErrorSummary;
 use crate::{
-    components::{PageTitle, PlanForm, PlanView, provide_submit_input},
+    components::{PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
@@ -40,6 +41,9 @@ pub fn Configure() -> impl IntoView {
 
 #[component]
 fn Body(page: ConfigurePage, form_error: FormError, reason: RwSignal<String>, replan: Callback<()>) -> impl IntoView {
+    if let Some(fact) = &page.blocked_by {
+        return blocked_action(&page.ensemble, ActionKind::Configure, fact, None);
+    }
     let Some(plan) = page.plan else { return view! { <EditForm page form_error/> }.into_any() };
     let name = page.ensemble;
     let form = page.form;

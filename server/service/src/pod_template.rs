@@ -34,7 +34,7 @@ impl Services {
         let (mut page, current) = self.pod_template_page(name, form).await?;
         match current {
             None => page.plan = Some(self.plan(cx, name, &Intent::PodTemplate { changes: Vec::new() }).await?),
-            Some(_) if !page.form.is_review() => {}
+            Some(_) if !page.form.is_review() => page.blocked_by = self.form_blocker(name, ActionKind::PodTemplate),
             Some((object, live)) => match page.form.changes(object.source, &live.values, &live.unsupported) {
                 Ok(changes) => page.plan = Some(self.plan(cx, name, &Intent::PodTemplate { changes }).await?),
                 Err(errors) => page.errors = errors,
@@ -90,6 +90,7 @@ impl Services {
             form,
             errors: Vec::new(),
             plan: None,
+            blocked_by: None,
             read_at: self.clock.now(),
         };
         let Some((object, volume)) = self.pod_object(name)? else { return Ok((page, None)) };

@@ -35,7 +35,7 @@ impl Services {
         let later = page.form.defers_restart();
         match current {
             None => page.plan = Some(self.plan(cx, name, &Intent::Configure { changes: Vec::new(), later }).await?),
-            Some(_) if !page.form.is_review() => {}
+            Some(_) if !page.form.is_review() => page.blocked_by = self.form_blocker(name, ActionKind::Configure),
             Some((object, live)) => match page.form.changes(object.source, &live.values) {
                 Ok(changes) => page.plan = Some(self.plan(cx, name, &Intent::Configure { changes, later }).await?),
                 Err(errors) => page.errors = errors,
@@ -99,6 +99,7 @@ impl Services {
             form,
             errors: Vec::new(),
             plan: None,
+            blocked_by: None,
             read_at: self.clock.now(),
         };
         Ok((page, current))

@@ -68,6 +68,11 @@ async fn stop_then_start_keeps_voters_and_data() {
     assert_eq!(offered_actions(services, &name).await, [ActionKind::Start, ActionKind::Delete]);
     let restart = services.plan(&admin(), &name, &Intent::RESTART).await.unwrap();
     assert_eq!(restart.blocker(), Some(&GuardFact::IsStopped { stopped: true }));
+    server.sign_in().await;
+    for action in ["configure", "pod-template"] {
+        let page = server.get(&format!("/ensembles/{name}/{action}")).await.error_for_status().unwrap().text().await.unwrap();
+        assert!(page.contains("is stopped") && !page.contains(r#"name="review""#), "{page}");
+    }
 
     let id = start_operation(services, &name, Intent::Start).await.expect("the plan is not blocked");
     let started = wait_for_end(services, &id, 120).await;

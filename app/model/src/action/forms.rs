@@ -50,6 +50,9 @@ pub struct ConfigurePage {
     pub errors: Vec<InvalidField>,
     /// The plan to review, or a plan that explains why no change is possible.
     pub plan: Option<Plan>,
+    /// The guard that blocks every change, shown in place of the form. A review has its plan instead.
+    #[serde(default)]
+    pub blocked_by: Option<GuardFact>,
     /// When the settings were read.
     pub read_at: Timestamp,
 }
@@ -70,6 +73,9 @@ pub struct PodTemplatePage {
     pub errors: Vec<InvalidField>,
     /// The plan to review, or a plan that explains why no change is possible.
     pub plan: Option<Plan>,
+    /// The guard that blocks every change, shown in place of the form. A review has its plan instead.
+    #[serde(default)]
+    pub blocked_by: Option<GuardFact>,
     /// When the template was read.
     pub read_at: Timestamp,
 }

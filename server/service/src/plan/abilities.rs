@@ -1,7 +1,7 @@
 //! Lists the actions on an ensemble, each with its first blocker.
 
 use menagerie_model::{
-    EnsembleStatus,
+    EnsembleName, EnsembleStatus,
     action::{ActionKind, AppliesTo},
     ensemble::page::ActionAvailability,
     plan,
@@ -38,6 +38,12 @@ impl Services {
             ActionAvailability { action, blocked_by }
         };
         ActionKind::MENU.into_iter().filter(is_listed).map(ability).collect()
+    }
+
+    /// Returns the reason to show in place of an action's form.
+    pub(crate) fn form_blocker(&self, name: &EnsembleName, action: ActionKind) -> Option<GuardFact> {
+        let (status, _) = self.ensemble_state(name).ok()?;
+        self.abilities(&status).into_iter().find(|ability| ability.action == action)?.blocked_by
     }
 
     /// Returns what blocks an action before the user has chosen its parameters.
