@@ -1,12 +1,13 @@
 //! Declared backup schedules.
 
+use menagerie_model::backup::schedule::{MAX_EVERY_HOURS, MAX_KEEP};
 use menagerie_wire::{BackupSchedule, declared::Schedule};
 
 use super::{
     entry::{Context, Difference, EntryError, Outcome, Result},
     none_if,
 };
-use crate::run::ensemble_path;
+use crate::{Failure, run::ensemble_path};
 
 pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Difference>> {
     let path = path(schedule)?;
@@ -14,7 +15,8 @@ pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Differenc
         if !cx.files.iter().flat_map(|file| &file.content.ensembles).any(|ensemble| ensemble.name == schedule.ensemble) {
             return Err(EntryError::new("ensemble", format!("there is no ensemble {}", schedule.ensemble)));
         }
-        cx.client.put::<BackupSchedule>(&path, &[("dryRun", "true"), ("allowMissing", "true")], &to_body(schedule)).await?;
+        let dry_run = cx.client.put::<BackupSchedule>(&path, &[("dryRun", "true"), ("allowMissing", "true")], &to_body(schedule)).await;
+        dry_run.map(drop).or_else(|failure| check_for_older_server(schedule, failure))?;
         return Ok(vec![Difference::field("everyHours", "", schedule.every_hours), Difference::field("keep", "", schedule.keep)]);
     };
     let fields = [("everyHours", current.every_hours, schedule.every_hours), ("keep", current.keep, schedule.keep)];
@@ -36,6 +38,19 @@ pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Differenc
     Ok(differences)
 }
 
+/// Checks the ranges here if the server doesn't know `allowMissing`. Returns any other failure.
+fn check_for_older_server(schedule: &Schedule, failure: Failure) -> Result<()> {
+    if !matches!(&failure, Failure::Refused(problem) if problem.kind == "bad_parameter" && problem.field.as_deref() == Some("query")) {
+        return Err(failure.into());
+    }
+    for (field, value, max) in [("everyHours", schedule.every_hours, MAX_EVERY_HOURS), ("keep", schedule.keep, MAX_KEEP)] {
+        if !(1..=u32::from(max)).contains(&value) {
+            return Err(EntryError::new(field, format!("{value} is not between 1 and {max}")));
+        }
+    }
+    Ok(())
+}
+
 /// Sets the schedule, or defers it if its ensemble is yet to be created.
 pub async fn apply(cx: &Context<'_>, schedule: &Schedule) -> Result<Outcome> {
     let max_deleted = if cx.may_delete_backups { u16::MAX } else { 0 }.to_string();
@@ -50,4 +65,20 @@ fn path(schedule: &Schedule) -> Result<Vec<&str>> {
 
 const fn to_body(schedule: &Schedule) -> BackupSchedule {
     BackupSchedule { every_hours: schedule.every_hours, keep: schedule.keep, status: None }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{from_value, json};
+
+    use super::*;
+
+    #[test]
+    fn older_server_leaves_the_check_to_the_command() {
+        for (kind, keep, is_accepted) in [("bad_parameter", 7, true), ("bad_parameter", 0, false), ("forbidden", 7, false)] {
+            let schedule = Schedule { ensemble: "a/b/c".into(), every_hours: 24, keep };
+            let failure = Failure::Refused(from_value(json!({ "kind": kind, "field": "query" })).unwrap());
+            assert_eq!(check_for_older_server(&schedule, failure).is_ok(), is_accepted, "{kind}, {keep}");
+        }
+    }
 }
