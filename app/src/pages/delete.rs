@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
     error::AppError,
-    plan::{GuardFact, Intent, Plan},
+    plan::{Intent, Plan, delete::loses_volumes_anyway},
 };
 use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
@@ -34,10 +34,10 @@ impl DeleteQuery {
     }
 }
 
-/// Plans the user's choice. Without one, the volumes are kept unless they are set to go with the ensemble.
+/// Plans the user's choice. Without one, the volumes are kept unless all of them are set to go with the ensemble.
 async fn plan_choice(name: EnsembleName, choice: Option<bool>) -> Result<Plan, AppError> {
     let plan = server_fns::plan_delete(name.clone(), choice.unwrap_or_default()).await?;
-    if choice.is_none() && plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::VolumesNotRetained { .. })) {
+    if choice.is_none() && plan.blocker().is_some() && loses_volumes_anyway(&plan, &server_fns::get_ensemble(name.clone()).await?.status) {
         return server_fns::plan_delete(name, true).await;
     }
     Ok(plan)
@@ -101,5 +101,21 @@ fn VolumeChoice(plan: Plan, is_forced: bool) -> impl IntoView {
                 {choice(true, text.delete_volumes, text.delete_volumes_hint)}
             </nav>
         </Panel>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn choice_survives_links_and_rejected_confirmations() {
+        let name = EnsembleName::new("alpha", "orders", "zk");
+        let choice = |url: String| routes::parse_query::<DeleteQuery>(url.split_once('?').unwrap_or_default().1).choice();
+        assert_eq!(choice(routes::delete(&name, false).to_string()), None);
+        for volumes in [false, true] {
+            assert_eq!(choice(routes::delete_choice(&name, volumes).to_string()), Some(volumes));
+            assert_eq!(choice(routes::delete(&name, volumes).with_problem(&AppError::PlanOutdated, "x").to_string()), Some(volumes));
+        }
     }
 }

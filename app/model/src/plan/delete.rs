@@ -15,6 +15,7 @@ use super::{
     simulation::QuorumSimulation,
 };
 use crate::{
+    EnsembleStatus,
     ensemble::{
         driver::{DriverKind, Layer, ScalingMethod},
         operator_problem::OperatorProblem,
@@ -42,6 +43,13 @@ pub fn plan(cx: &PlanContext<'_>, volumes: bool) -> Plan {
 /// Returns the reason why the ensemble can't be deleted, if there is one.
 pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
     Guard::first_blocker(preconditions(cx))
+}
+
+/// Returns whether deleting the volumes removes only those that go with the ensemble anyway. `keeping` is the plan that would keep them.
+///
+/// Spare volumes may outlive the ensemble whatever its policy.
+pub fn loses_volumes_anyway(keeping: &Plan, status: &EnsembleStatus) -> bool {
+    status.spare_volumes.is_empty() && keeping.guards.iter().any(|guard| matches!(guard.fact, GuardFact::VolumesNotRetained { .. }))
 }
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {

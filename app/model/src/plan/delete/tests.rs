@@ -86,3 +86,10 @@ fn orphaned_finalizer_is_removed_first() {
     assert_eq!(plan.writes[0].lines.last(), Some(&DiffLine::Removed("    - cleanUpZookeeperPVC".into())));
     assert_eq!(step_labels(&ensemble(3).run_by_pravega().delete(false))[0], "end ZookeeperCluster orders");
 }
+
+#[test]
+fn retained_and_spare_volumes_are_not_lost_anyway() {
+    let deleting = || ensemble(3).deleting_volumes_on_delete("StatefulSet orders");
+    let examples = [deleting(), deleting().spare_claim("data-orders-4"), ensemble(3), ensemble(3).busy()];
+    assert_eq!(examples.map(|example| super::loses_volumes_anyway(&example.delete(false), &example.status)), [true, false, false, false]);
+}
