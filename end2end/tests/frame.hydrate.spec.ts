@@ -59,3 +59,20 @@ test('the lists of an ensemble that does not exist open, but its overview is not
   await expect(page.getByRole('main')).not.toContainText('zk-orders');
   expect((await page.goto('/ensembles/alpha/orders/zk'))?.status()).toBe(404);
 });
+
+test("a page never stands under another ensemble's name", async ({ page }) => {
+  await page.goto(orders);
+  await hydrated(page);
+  let release = () => {};
+  const held = new Promise<void>((resolve) => (release = resolve));
+  await page.route(/get_ensemble\?/, (route) => held.then(() => route.continue()));
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('timeline zk-payments');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.timeline-page')).toBeVisible();
+  const frame = page.locator('.ensemble-frame');
+  await expect(frame).toHaveCSS('opacity', '0');
+  release();
+  await expect(frame.locator('h1')).toHaveText('payments/zk-payments');
+  await expect(frame).toHaveCSS('opacity', '1');
+});

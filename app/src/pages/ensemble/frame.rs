@@ -32,15 +32,20 @@ pub fn EnsembleFrame() -> impl IntoView {
     let page = server_fns::page_resource(move || name.get(), move |name| server_fns::get_framed_ensemble(name, sets_status));
     let frame = Frame { name, page, latest: RwSignal::new(None), is_gone: RwSignal::new(false) };
     provide_context(frame);
+    // The next ensemble's page may load first, and must not appear under this one's name and actions.
+    let is_stale = RwSignal::new(false);
     Effect::new(move |previous: Option<()>| {
         name.track();
         if previous.is_some() {
+            is_stale.set(true);
             frame.latest.set(None);
             frame.is_gone.set(false);
         }
     });
     let head = suspended(move || async move {
-        match page.await {
+        let loaded = page.await;
+        is_stale.try_set(false);
+        match loaded {
             Ok(page) => {
                 clock.sync(page.now);
                 erased(view! { <Head frame page/> })
@@ -49,7 +54,7 @@ pub fn EnsembleFrame() -> impl IntoView {
         }
     });
     view! {
-        <div class="ensemble-frame stack">{head}</div>
+        <div class="ensemble-frame stack" class:superseded=move || is_stale.try_get().unwrap_or_default()>{head}</div>
         <Outlet/>
     }
 }
@@ -60,8 +65,11 @@ fn Head(frame: Frame, page: EnsemblePage) -> impl IntoView {
     let name = page.status.name.clone();
     let visited = name.clone();
     Effect::new(move |_| remember(&visited));
+    let opened = frame.name.try_get_untracked();
     let announced = StoredValue::new((page.status.health, page.status.maintenance));
     subscribe(routes::ensemble_events(&name), move |update: LiveUpdate<EnsemblePage>| match update {
+        // The stream stays open until the next ensemble has loaded.
+        _ if frame.name.try_get_untracked() != opened => {}
         LiveUpdate::Page(page) => {
             let health = (page.status.health, page.status.maintenance);
             if announced.try_get_value().is_some_and(|announced| announced != health) {
