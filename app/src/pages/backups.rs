@@ -38,7 +38,10 @@ pub fn Backups() -> impl IntoView {
     let query = use_query::<RestoreQuery>();
     let target = RwSignal::new(query.get_untracked().into);
     Effect::new(move |_| {
-        if !query.get().restore.is_empty() {
+        if query.get().restore.is_empty() {
+            // This page stays when the user goes to another ensemble's backups.
+            target.set(String::new());
+        } else {
             focus_page();
         }
     });
