@@ -34,8 +34,10 @@ pub fn search(context: &SearchContext, query: &str, is_permitted: impl Fn(&Searc
     if terms.is_empty() {
         return destinations::suggestions(context).filter(is_permitted).collect();
     }
+    // The parts of a name such as `logs/zk` aren't titles.
+    let is_name = query.contains('/') && !query.contains(char::is_whitespace);
     let find = |scorer: Scorer| {
-        let mut hits = destinations::find(context, &terms, scorer);
+        let mut hits = if is_name { Vec::new() } else { destinations::find(context, &terms, scorer) };
         hits.extend(find_matches(context.statuses, &terms, scorer));
         hits
     };
@@ -184,6 +186,14 @@ mod tests {
             assert_eq!(labels_from(Some("/app"), query)[0], first, "{query}");
         }
         assert_eq!(search_labels("timeline"), ["Timeline zk-orders", "Timeline zk-payments", "Timeline orders-archive"]);
+    }
+
+    #[test]
+    fn pasted_name_is_not_taken_for_a_title() {
+        let all = ["shop", "logs"].map(|namespace| Arc::new(status("zk").namespace(namespace).status()));
+        let context = SearchContext { statuses: &all, clusters: Vec::new(), ensemble: None, path: None };
+        let hits = search(&context, "logs/zk", |_| true);
+        assert!(matches!(&hits[0], SearchHit::Ensemble { name, .. } if name.namespace == "logs"), "{hits:?}");
     }
 
     #[test]
