@@ -12,7 +12,7 @@ use crate::{
         kazoo::kazoo,
         members::Members,
         test_server::{empty_namespace, shared_ensemble_path, shared_namespace, signed_in_to},
-        users::api_client,
+        users::{api_client, signed_in_user},
     },
 };
 
@@ -87,6 +87,13 @@ async fn path_scoped_role_applies_only_to_its_subtree() {
     }
     assert_eq!(editor.post(&format!("{ensemble_url}/znode/undo"), &json!({ "number": change["number"] })).await.0, 404);
     assert_eq!(kazoo(&zk_address, &other, &read_other).await, before);
+
+    let mei = signed_in_user(&server, "mei", "editor", &format!("{}:{own}", ensemble_url.trim_start_matches("/ensembles/"))).await;
+    let response = mei.get(&format!("{ensemble_url}/znodes?path={own}")).await;
+    assert_eq!(response.status(), 200);
+    let page = response.text().await.unwrap();
+    let offered = ["znodes", "timeline", "logs", "audit"].map(|tab| page.contains(&format!(r#"href="{ensemble_url}/{tab}""#)));
+    assert_eq!(offered, [true, true, false, false], "the frame offers only the tabs that she may open");
 }
 
 #[tokio::test(flavor = "multi_thread")]
