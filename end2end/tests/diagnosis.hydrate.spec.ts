@@ -83,6 +83,17 @@ test('a new ensemble has one member restarted, is scaled down and is deleted', {
   await page.goto(url);
   await expect(page.locator('.finds').getByRole('link', { name: 'Scale to 3' })).toBeVisible();
 
+  await page.goto(`${url}/timeline`);
+  await hydrated(page);
+  const incident = page.locator('.incident > details').last();
+  // An incident starts open until its end is recorded.
+  if ((await incident.getAttribute('open')) !== null) await incident.locator('summary').press('Enter');
+  await expect(incident.locator('li').first()).toBeHidden();
+  await incident.locator('summary').press('Enter');
+  await page.getByRole('link', { name: 'Zoom in' }).click();
+  await expect(page.locator('.time-bar [aria-current]')).toHaveText('15 min');
+  await expect(incident.locator('li').first()).toBeVisible();
+
   await page.goto(`${url}/delete?volumes=delete`);
   await run('Delete the ensemble and its data', name);
   expect(uid(0)).toBe('');
