@@ -68,7 +68,6 @@ pub struct FleetMessages {
     pub gone: &'static str,
     pub previous: &'static str,
     pub next: &'static str,
-    pub per_page: fn(u32) -> String,
     pub empty: &'static str,
     pub empty_detail: fn(u64) -> String,
     pub create_first: &'static str,

@@ -21,7 +21,6 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     members_caption: |name| format!("Members of {name}"),
     members_note: "polled every 2 s",
     member_cards: "Members in order of myid",
-    myid: "myid",
     behind: "behind",
     latency: "avg ms",
     latency_hint: "Average latency of requests since the member started, in milliseconds",
@@ -91,7 +90,6 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     blocked: |actions, fact| format!("{} {} blocked: {fact}", action_names(actions), if actions.len() == 1 { "is" } else { "are" }),
     unsupported: |actions| format!("Not supported for this ensemble: {}.", action_names(actions)),
     not_granted: |actions| format!("You don't have permission for: {}.", action_names(actions)),
-    see_plan: "See the plan",
     column: MemberColumnMessages {
         role: "Role",
         pod: "Pod",

@@ -93,7 +93,6 @@ pub const FLEET: FleetMessages = FleetMessages {
     gone: "No longer exists.",
     previous: "Previous page",
     next: "Next page",
-    per_page: |n| format!("{n} a page"),
     empty: "No ensembles yet",
     empty_detail: |clusters| {
         let clusters = count(clusters, "cluster", "clusters");

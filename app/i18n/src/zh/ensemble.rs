@@ -24,7 +24,6 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     members_caption: |name| format!("{name} 的成员"),
     members_note: "每两秒询问一次",
     member_cards: "按 myid 排列的成员",
-    myid: "编号 myid",
     behind: "落后",
     latency: "平均毫秒",
     latency_hint: "成员启动以来请求的平均延迟，单位毫秒",
@@ -93,7 +92,6 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     blocked: |actions, fact| format!("{}被阻止：{fact}", action_names(actions)),
     unsupported: |actions| format!("此集群不支持：{}。", action_names(actions)),
     not_granted: |actions| format!("你没有权限执行：{}。", action_names(actions)),
-    see_plan: "查看计划",
     column: MemberColumnMessages {
         role: "角色",
         pod: "Pod 名",

@@ -93,7 +93,6 @@ pub const FLEET: FleetMessages = FleetMessages {
     gone: "已不存在。",
     previous: "上一页",
     next: "下一页",
-    per_page: |n| format!("每页 {n} 个"),
     empty: "还没有集群",
     empty_detail: |clusters| {
         let clusters = count(clusters, "个 Kubernetes 集群");
