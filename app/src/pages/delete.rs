@@ -115,7 +115,7 @@ mod tests {
         assert_eq!(choice(routes::delete(&name, false).to_string()), None);
         for volumes in [false, true] {
             assert_eq!(choice(routes::delete_choice(&name, volumes).to_string()), Some(volumes));
-            assert_eq!(choice(routes::delete(&name, volumes).with_problem(&AppError::PlanOutdated, "x").to_string()), Some(volumes));
+            assert_eq!(choice(routes::delete(&name, volumes).with_problem(&AppError::PlanOutdated, "x")), Some(volumes));
         }
     }
 }
