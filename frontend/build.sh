@@ -10,9 +10,9 @@ export PATH=$REPO/end2end/node_modules/.bin:$PATH # its wasm-opt before Debian's
 # menagerie-bindgen parts the program by what its functions refer to. The erasure must match .cargo/config.toml, or hydration fails.
 rustflags='-C link-arg=--emit-relocs --cfg erase_components'
 if [ "$profile" = release ]; then
-  folder=wasm-release flags=(--profile wasm-release)
+  folder=wasm-release flags=(--profile wasm-release) bindgen_flags=(--optimize)
 else
-  folder=debug flags=()
+  folder=debug flags=() bindgen_flags=()
 fi
 # Cargo locks a target folder while it builds. The page shares no artifact with the server, so its own folder costs nothing.
 wasm_target=$CARGO_TARGET_DIR/wasm
@@ -24,13 +24,9 @@ style() {
   cp -r "$REPO/style/assets/." "$part/"
 }
 
-# shrink: what only a release needs: a small wasm, and compressed neighbours, so that the server does not compress at every request.
+# shrink: what only a release needs: compressed neighbours, so that the server does not compress at every request.
 shrink() {
   local file
-  for file in "$part/pkg/"*.wasm; do
-    wasm-opt -Oz --enable-bulk-memory --enable-nontrapping-float-to-int -o "$part/small" "$file"
-    mv "$part/small" "$file"
-  done
   find "$part" -type f \( -name '*.js' -o -name '*.wasm' -o -name '*.css' -o -name '*.svg' \) | while read -r file; do
     gzip -9 -k -f "$file"
     brotli -q 11 -k -f "$file"
@@ -47,11 +43,11 @@ RUSTC_WORKSPACE_WRAPPER='' RUSTFLAGS=$rustflags RUSTC=$(cat "$WASM_RUSTC") cargo
 wait "$bindgen_build"
 trap - EXIT
 
-made_from=$(find "$wasm" style -type f -exec sha256sum {} + | sort | sha256sum)
+made_from=$(find "$wasm" style frontend/bindgen/src -type f -exec sha256sum {} + | sort | sha256sum)
 [ "$(cat "$SITE/.made-from" 2>/dev/null)" = "$made_from" ] && exit 0
 rm -rf "$part"
 mkdir -p "$part/pkg"
-"$CARGO_TARGET_DIR/debug/menagerie-bindgen" "$wasm" "$part/pkg"
+"$CARGO_TARGET_DIR/debug/menagerie-bindgen" "${bindgen_flags[@]}" "$wasm" "$part/pkg"
 style
 if [ "$profile" = release ]; then shrink; fi
 echo "$made_from" >"$part/.made-from"

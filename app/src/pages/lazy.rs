@@ -1,6 +1,6 @@
 //! Lazily loaded pages. The browser downloads a page's code when it first opens it, so the fleet page loads without the others.
 //!
-//! Each chunk gives its name to a file, `pkg/split_*.wasm`. Code that two chunks share goes into a separate file.
+//! Each part gives its name to a file, `pkg/split_*.wasm`. Code that parts share is in `pkg/shared_*.wasm`.
 
 use futures::future::join;
 use leptos::{prelude::*, wasm_split::SplitLoaderError};
