@@ -57,9 +57,9 @@ pub fn shell(scripts: Scripts, reload_port: Option<u16>) -> impl IntoView {
 fn Hydration(is_split: bool) -> impl IntoView {
     let [script, parts, wasm] =
         ["/pkg/menagerie.js", "/pkg/parts.js", "/pkg/menagerie.wasm"].map(|path| routes::from_path(path).to_string());
-    let is_fleet = with_context(|request: &http::request::Parts| request.uri.path() == "/").unwrap_or_default();
-    let preload_messages = (is_split && !is_fleet).then(|| {
-        let href = routes::from_path(&format!("/pkg/split_{}_pages.wasm", language().chunk_name())).to_string();
+    let files = with_context(|request: &http::request::Parts| parts_to_preload(request.uri.path())).filter(|_| is_split);
+    let preloads = files.into_iter().flatten().map(|file| {
+        let href = routes::from_path(&format!("/pkg/{file}.wasm")).to_string();
         view! { <link rel="preload" href=href r#as="fetch" r#type="application/wasm" crossorigin="anonymous"/> }
     });
     let start = format!("import start, {{ hydrate }} from '{script}'; start({{ module_or_path: '{wasm}' }}).then(hydrate);");
@@ -67,9 +67,21 @@ fn Hydration(is_split: bool) -> impl IntoView {
         <link rel="modulepreload" href=script nonce=use_nonce()/>
         {is_split.then(|| view! { <link rel="modulepreload" href=parts nonce=use_nonce()/> })}
         <link rel="preload" href=wasm r#as="fetch" r#type="application/wasm" crossorigin="anonymous"/>
-        {preload_messages}
+        {preloads.collect_view()}
         <script type="module" nonce=use_nonce()>{start}</script>
     }
+}
+
+/// Returns the file stems of the parts that the page at `path` would otherwise request one after another.
+fn parts_to_preload(path: &str) -> Vec<String> {
+    if path == "/" {
+        return Vec::new();
+    }
+    let mut files = vec![format!("split_{}_pages", language().chunk_name()), "split_problems".into(), "shared_overview".into()];
+    if path.strip_prefix("/ensembles/").is_some_and(|name| name.contains('/')) {
+        files.push("split_ensemble".into());
+    }
+    files
 }
 
 /// Sets a Content Security Policy that allows only Menagerie's own scripts, and forbids caching, because the page contains a nonce.

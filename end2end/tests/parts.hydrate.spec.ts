@@ -15,16 +15,25 @@ test('the fleet needs no part, also to search it', async ({ page }) => {
   expect([...fetched].sort()).toEqual(['/pkg/menagerie.js', '/pkg/menagerie.wasm', '/pkg/parts.js']);
 });
 
+test('an ensemble opened first needs at most eight scripts', async ({ page }) => {
+  const fetched = new Set<string>();
+  page.on('request', (request) => /\.(js|wasm)$/.test(request.url()) && fetched.add(new URL(request.url()).pathname));
+  await page.goto('/ensembles/alpha/orders/zk-orders');
+  await hydrated(page);
+  expect(fetched.size, [...fetched].join(' ')).toBeLessThanOrEqual(8);
+  expect([...fetched]).not.toContain('/pkg/shared_others.wasm');
+});
+
 test.describe('on its way', () => {
   test('a click before the page is live leads where it says', async ({ page }) => {
     let arrives = () => {};
     const held = new Promise<void>((resolve) => (arrives = resolve));
     // The page that asked may be gone by then.
-    await page.route('**/pkg/split_ensemble.wasm', async (route) => {
+    await page.route('**/pkg/split_change.wasm', async (route) => {
       await held;
       await route.continue().catch(() => {});
     });
-    const asked = page.waitForRequest('**/pkg/split_ensemble.wasm');
+    const asked = page.waitForRequest('**/pkg/split_change.wasm');
     await page.goto('/operations', { waitUntil: 'commit' });
     await asked;
     await page.getByRole('link', { name: 'Audit' }).click();
@@ -52,7 +61,7 @@ test.describe('lost', () => {
   });
 
   test('a page whose own part fails to load works as it does without scripts', async ({ page }) => {
-    await page.route('**/pkg/split_ensemble.wasm', (route) => route.abort());
+    await page.route('**/pkg/split_change.wasm', (route) => route.abort());
     await page.goto('/operations', { waitUntil: 'networkidle' });
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Operations');
     await page.getByRole('link', { name: 'Audit' }).click();

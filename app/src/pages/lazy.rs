@@ -50,15 +50,16 @@ macro_rules! lazy_pages {
 
 lazy_pages! {
     login { login::Login }
-    usage { teams::TeamHome teams::Teams }
-    ensemble { clients::Clients ensemble::Ensemble ensemble::EnsembleFrame manifest::Manifest operation::Operation operations::EnsembleOperations operations::Operations znode_change::ZnodeChange znode_compare::ZnodeCompare znode_import::ZnodeImport znode_search::ZnodeSearch znodes::Znodes }
-    data { backups::Backups logs::Logs timeline::Timeline znode_usage::ZnodeUsage }
+    ensemble { ensemble::Ensemble ensemble::EnsembleFrame }
+    znodes { znode_change::ZnodeChange znode_compare::ZnodeCompare znode_import::ZnodeImport znode_search::ZnodeSearch znodes::Znodes }
+    data { backups::Backups clients::Clients logs::Logs manifest::Manifest timeline::Timeline znode_usage::ZnodeUsage }
     alerts { alert_rules::AlertRules alerts::Alerts alerts::EnsembleAlerts receivers::Receivers status_links::StatusLinks what_if::WhatIf }
     change {
         configure::Configure create::Create delete::Delete package_update::PackageUpdate pod_template::PodTemplate replace::Replace
         bulk::Bulk request::Request requests::Requests restart::Restart scale::Scale simple_action::SimpleActionPlan upgrade::Upgrade
+        operation::Operation operations::EnsembleOperations operations::Operations
     }
-    policies { policies::Onboarding policies::Policies policies::PolicyDetails policies::PolicyEditor }
+    policies { policies::Onboarding policies::Policies policies::PolicyDetails policies::PolicyEditor teams::TeamHome teams::Teams }
     packages {
         new_operator::NewOperator object::Object objects::Objects operator::Operator package::Package packages::Packages publish::Publish
     }
