@@ -60,8 +60,8 @@ pub struct DataAtRisk {
 
 /// Checks what this kind of termination would do to the data.
 pub(super) fn guards(cx: &PlanContext<'_>, termination: Termination) -> Vec<Guard> {
-    let is_single = cx.voters().count() <= 1;
     let to_guard = |(storage, pods): (VolatileStorage, Vec<String>)| {
+        let is_single = cx.voters().count() <= 1 || is_quorum_alone(cx, &pods);
         let is_unknown = storage == VolatileStorage::Unknown;
         // Unknown storage can be tolerated with several members, but is too much of a risk with a single one.
         let is_replicated = match termination {
@@ -80,6 +80,12 @@ pub(super) fn guards(cx: &PlanContext<'_>, termination: Termination) -> Vec<Guar
         }
     };
     pods_at_risk(cx.status.members.iter()).into_iter().map(to_guard).collect()
+}
+
+/// Returns whether one of these pods outweighs all other voters. It could elect itself with no data, as a single member would.
+fn is_quorum_alone(cx: &PlanContext<'_>, pods: &[String]) -> bool {
+    let Some(weights) = &cx.status.weights else { return false };
+    cx.status.members.iter().any(|member| pods.contains(&member.pod) && weights.has_quorum(&[member.myid]))
 }
 
 /// Checks the replacement of pods that can't start. That loses no data, unless a claim's deletion is waiting for the pod to go.

@@ -1,5 +1,6 @@
 use super::*;
 use crate::{
+    Votes,
     ensemble::{
         member::{Observation, Source, Srvr},
         operator_problem::OperatorProblem,
@@ -39,6 +40,15 @@ fn outcome(plan: &Plan) -> char {
         Some(GuardOutcome::Warns) => 'w',
         Some(GuardOutcome::Passes) => 'p',
         None => '-',
+    }
+}
+
+#[test]
+fn restart_spares_volatile_voter_that_is_a_quorum_alone() {
+    for (weight, expected) in [(2, 'w'), (3, 'B')] {
+        let mut example = stored_in(3, &StorageLocation::Pod);
+        example.status.weights = Some(Votes::weighted(vec![vec![(1, weight), (2, 1), (3, 1)]]));
+        assert_eq!(outcome(&example.restart()), expected, "{weight}");
     }
 }
 
