@@ -62,10 +62,7 @@ pub struct OperationMessages {
     pub range: fn(u64, u64, u64) -> String,
     /// The link that refreshes the list. Takes the number of operations added or removed since it was loaded.
     pub show_changes: fn(u64) -> String,
-    pub ensemble_status: &'static str,
     pub to_ensemble: &'static str,
-    pub ensemble_gone: &'static str,
-    pub refresh_note: &'static str,
     pub skipped: &'static str,
     pub step_state: fn(&StepRecord) -> &'static str,
 }

@@ -21,7 +21,6 @@ pub struct ProblemMessages {
     pub form_error: fn(&FormError) -> Option<ProblemText>,
     /// A link that is offered after an error, as are the next three fields.
     pub sign_in: &'static str,
-    pub try_again: &'static str,
     pub see_operation: &'static str,
     pub open_parent: &'static str,
     pub request: &'static str,

@@ -65,7 +65,6 @@ pub struct ShellMessages {
     pub stale: fn(Timestamp, Timestamp) -> String,
     pub stale_detail: &'static str,
     pub gone: &'static str,
-    pub reload: &'static str,
     pub shortcuts: &'static str,
     pub all_shortcuts: &'static str,
     pub disable_shortcuts: &'static str,

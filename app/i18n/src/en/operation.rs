@@ -81,10 +81,7 @@ pub const OPERATION: OperationMessages = OperationMessages {
     },
     range: |from, to, total| format!("{}–{} of {}", thousands(from), thousands(to), thousands(total)),
     show_changes: |n| format!("Show {}", count(n, "change", "changes")),
-    ensemble_status: "The ensemble now",
     to_ensemble: "To the ensemble",
-    ensemble_gone: "The ensemble no longer exists.",
-    refresh_note: "This page reloads every 5 seconds while the operation is open.",
     skipped: "not needed",
     step_state: |record| match record.state {
         StepState::Waiting => "waiting",

@@ -29,7 +29,6 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
     describe,
     form_error,
     sign_in: "Sign in",
-    try_again: "Try again",
     see_operation: "See the running operation",
     open_parent: "Open its parent",
     request: "Request",

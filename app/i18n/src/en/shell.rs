@@ -81,7 +81,6 @@ pub const SHELL: ShellMessages = ShellMessages {
     stale: |since, now| format!("No live updates since {}.", (TIME.timestamp)(since, now)),
     stale_detail: "The health shown may be outdated. Reconnecting…",
     gone: "This item no longer exists. You see its last state.",
-    reload: "Reload",
     shortcuts: "Keys",
     all_shortcuts: "all keys",
     disable_shortcuts: "Turn off single-key shortcuts",

@@ -80,10 +80,7 @@ pub const OPERATION: OperationMessages = OperationMessages {
     },
     range: |from, to, total| format!("{}–{}，共 {}", thousands(from), thousands(to), thousands(total)),
     show_changes: |n| format!("显示 {}", count(n, "处变化")),
-    ensemble_status: "集群现在",
     to_ensemble: "前往集群",
-    ensemble_gone: "集群不存在。",
-    refresh_note: "操作进行期间，此页每 5 秒重新加载。",
     skipped: "无需执行",
     step_state: |record| match record.state {
         StepState::Waiting => "等待",

@@ -29,7 +29,6 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
     describe,
     form_error,
     sign_in: "登录",
-    try_again: "重试",
     see_operation: "查看正在进行的操作",
     open_parent: "打开父节点",
     request: "请求",

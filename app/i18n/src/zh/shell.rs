@@ -79,7 +79,6 @@ pub const SHELL: ShellMessages = ShellMessages {
     stale: |since, now| format!("自 {} 起没有实时更新。", (TIME.timestamp)(since, now)),
     stale_detail: "在 Menagerie 恢复应答之前，此页的所有健康状态都是未知的。它会不断重试。",
     gone: "此页所示的内容已不存在。你看到的是它最后的状态。",
-    reload: "重新加载",
     shortcuts: "快捷键",
     all_shortcuts: "全部快捷键",
     disable_shortcuts: "单键不起作用",
