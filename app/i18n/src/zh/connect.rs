@@ -19,7 +19,7 @@ pub const CONNECT: ConnectMessages = ConnectMessages {
     authentication: "认证方式",
     method: |method| match method {
         Authentication::Anonymous => "匿名",
-        Authentication::Digest => "Digest",
+        Authentication::Digest => "Digest 认证",
         Authentication::Sasl => "SASL",
     },
     example: "示例",
