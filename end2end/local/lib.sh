@@ -21,7 +21,8 @@ SITE=$CARGO_TARGET_DIR/page
 # Lets the allocator of rustc use huge pages, which saves it page faults.
 export MALLOC_CONF=${MALLOC_CONF:-thp:always,metadata_thp:always}
 # The server with the tools for tests. They add no feature to its dependencies, so this selection and plain `cargo` share every build.
-NATIVE_CRATES=(--workspace --exclude frontend --exclude menagerie-bindgen)
+# Tests turn on `fixtures`. A build without it would compile the server's largest crates a second time.
+NATIVE_CRATES=(--workspace --exclude frontend --exclude menagerie-bindgen --features menagerie-state/fixtures)
 
 # What runs keeps its state in the checkout: one folder a name.
 STATE=$REPO/.local
