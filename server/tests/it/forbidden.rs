@@ -57,7 +57,11 @@ async fn read_only_server_reports_missing_permissions() {
     assert_eq!(missing_permissions(&restart), ["delete pods"]);
     let refused = services.request(&admin(), &name, Intent::RESTART, "why not", Some(&restart.fingerprint)).await.unwrap_err().kind;
     assert!(matches!(refused, AppError::Blocked { fact } if matches!(*fact, GuardFact::MissingPermissions { .. })));
-    assert!(missing_permissions(&plan(&Intent::Scale { to: 3 }).await).contains(&"patch statefulsets.apps".to_owned()));
+    // Its hand-written server list comes first, because no permission would help with that.
+    let mut scale = plan(&Intent::Scale { to: 3 }).await;
+    assert!(scale.blocker().is_some_and(GuardFact::is_permanent));
+    scale.guards.retain(|guard| !guard.fact.is_permanent());
+    assert!(missing_permissions(&scale).contains(&"patch statefulsets.apps".to_owned()));
     let form = CreateForm {
         cluster: "test".into(),
         namespace: name.namespace.clone(),
