@@ -97,8 +97,7 @@ async fn empty_backups_do_not_evict_last_with_data() {
     let name = source.ensemble.name().to_string();
     let (code, output) = source.run_cli("restore", &[&name, "--reason", "x"]).await;
     assert!(code == 5 && output.contains("--at"), "{code} {output}");
-    wait_until("the page offers the backup with data", 60, async || source.page().await.contains("the last one with data is selected"))
-        .await;
+    wait_until("the page offers the backup with data", 60, async || source.page().await.contains("Restore the last one with data")).await;
     assert_eq!(source.run_cli("restore", &[&name, "--at", good["at"].as_str().unwrap(), "--reason", "x"]).await.0, 0);
 }
 
@@ -208,7 +207,7 @@ async fn restore_interrupted_after_acls_resumes_as_identical() {
 #[tokio::test(flavor = "multi_thread")]
 async fn restore_excludes_target_that_requires_sign_in() {
     let source = Source::start(&["for n in range(9): zk.create(f'/{n}')"], &EnsembleOptions::default()).await;
-    source.back_up().await;
+    let restore_form = format!("{}?restore={}", source.backups_url(), source.back_up().await["at"].as_str().unwrap());
     let zoo_cfg = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\nsessionRequireClientSASLAuth=true\n";
     let jaas = r#"Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_app="sesame"; };"#;
     let target = TestEnsemble::with_options(&test_cluster(), 1, &EnsembleOptions { zoo_cfg, jaas, ..EnsembleOptions::default() }).await;
@@ -225,10 +224,7 @@ async fn restore_excludes_target_that_requires_sign_in() {
     .await;
     services.bind_role(&actor::admin("admin"), &team_admin.id, "admin", &into).await.unwrap();
     // Retry, because the page still offers an ensemble that is slow to respond.
-    wait_until("no target is offered", 60, async || {
-        team_admin.get_text(&source.backups_url()).await.contains("There is no empty ensemble")
-    })
-    .await;
+    wait_until("no target is offered", 60, async || team_admin.get_text(&restore_form).await.contains("There is no empty ensemble")).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
