@@ -120,8 +120,15 @@ impl<'a> Advice<'a> {
             Health::Healthy if status.quorum.voters == 1 && status.scaling == ScalingMethod::Menagerie => Self::AddRedundancy,
             Health::Healthy if !status.findings.is_empty() => Self::ReadFindings,
             Health::Healthy => Self::Nothing,
-            _ if status.is_low_on_heap() => Self::RaiseHeap,
-            _ => Self::AwaitSync,
+            _ => Self::while_all_serve(status),
+        }
+    }
+
+    fn while_all_serve(status: &'a EnsembleStatus) -> Self {
+        match status.findings.iter().find(|finding| finding.diverged_member().is_some()) {
+            Some(divergence) => Self::FixRootCause(divergence),
+            None if status.is_low_on_heap() => Self::RaiseHeap,
+            None => Self::AwaitSync,
         }
     }
 }

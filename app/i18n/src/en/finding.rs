@@ -303,7 +303,9 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::VotersScaledAway { .. } => "set the replicas back to the configured number.",
         Finding::NoLeader => "bring lost voters back. If all of them run and this lasts, read their logs.",
         Finding::TwoLeaders { .. } => "wait 20 s; if it persists, look for a network partition.",
-        Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => "don't restart anything; escalate to a ZooKeeper expert.",
+        Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => {
+            "don't restart anything. Replace the member only if all the others agree; otherwise escalate to a ZooKeeper expert."
+        }
         Finding::SingleMember | Finding::EvenVoters { .. } => "scale to an odd number of voters, 3 or more.",
         Finding::MixedVersions { .. } => "finish the upgrade.",
         Finding::HeapPressure { .. }

@@ -48,7 +48,9 @@ pub fn fact(members: &[MyId], fault: &ServerFault) -> String {
 
 pub const fn advice(fault: &ServerFault) -> &'static str {
     match fault {
-        ServerFault::DiskFull { .. } => "expand the volume, or delete what ZooKeeper did not write there, such as heap dumps.",
+        ServerFault::DiskFull { .. } => {
+            "expand the volume, delete any heap dumps on it, or replace the member while the others have a quorum."
+        }
         ServerFault::DataForbidden => "set the pod's fsGroup or runAsUser to the owner of the volume.",
         ServerFault::DataBroken | ServerFault::EpochOutdated => {
             "replace this member while the others have a quorum; the new one copies their data."

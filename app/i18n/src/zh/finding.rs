@@ -263,7 +263,9 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::VotersScaledAway { .. } => "把副本数改回配置中的投票成员数。",
         Finding::NoLeader => "恢复失去的投票成员。若它们都在运行而问题持续，请查看日志。",
         Finding::TwoLeaders { .. } => "等待 20 秒；若仍如此，检查网络是否分裂。",
-        Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => "不要做任何更改；请 ZooKeeper 专家处理。",
+        Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => {
+            "不要重启任何成员。仅当其余成员的数据全部一致时才替换该成员；否则请 ZooKeeper 专家处理。"
+        }
         Finding::SingleMember | Finding::EvenVoters { .. } => "调整为奇数个投票成员，至少 3 个。",
         Finding::MixedVersions { .. } => "完成升级。",
         Finding::HeapPressure { .. }

@@ -40,7 +40,7 @@ pub fn fact(members: &[MyId], fault: &ServerFault) -> String {
 
 pub const fn advice(fault: &ServerFault) -> &'static str {
     match fault {
-        ServerFault::DiskFull { .. } => "扩大卷，或删除其中不是 ZooKeeper 写入的文件，例如堆转储。",
+        ServerFault::DiskFull { .. } => "扩大卷，删除卷上的堆转储，或在其余成员保有法定人数时替换该成员。",
         ServerFault::DataForbidden => "把 Pod 的 fsGroup 或 runAsUser 设为卷的所有者。",
         ServerFault::DataBroken | ServerFault::EpochOutdated => "在其他成员保有法定人数时替换该成员；新成员会复制它们的数据。",
         ServerFault::EpochAhead => "删除任何东西之前，先与 Leader 比较数据：它可能有更新的写入。",

@@ -395,6 +395,13 @@ fn rising_digest_mismatches_put_ensemble_at_risk() {
 }
 
 #[test]
+fn verdict_on_diverged_data_does_not_advise_waiting() {
+    let status = three_voters().digest_mismatches(3, 11).digest_mismatches(3, 12).status();
+    let advice = (menagerie_i18n::ENGLISH.verdict)(&status, status.since).advice;
+    assert!(advice.contains("Replace the member only if all the others agree"), "{advice}");
+}
+
+#[test]
 fn external_leader_is_not_reported_as_no_quorum() {
     let hosts = ["orders-0.nodes", "orders-1.nodes", "far-0.nodes", "far-1.nodes", "far-2.nodes"];
     let status = ensemble("orders").voters(2).committed_config(&hosts, Votes::equal(1..=5)).status();
