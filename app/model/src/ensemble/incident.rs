@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     Health, Maintenance, Timestamp,
-    ensemble::timeline::{Entry, Event},
+    ensemble::timeline::{Entry, Event, MemberEvent},
     timestamp::MINUTE,
 };
 
@@ -75,6 +75,21 @@ pub fn group_by_incident(entries: Vec<Entry>, ongoing: Option<Incident>) -> Vec<
     groups.into_iter().rev().filter(|group| !group.entries.is_empty()).collect()
 }
 
+/// Returns the entry that best explains an incident: the first trigger, root cause or symptom, in that order. Entries are newest first.
+pub fn likely_cause(entries: &[Entry]) -> Option<&Entry> {
+    let rank = |event: &Event| match event {
+        Event::Found(finding) if finding.is_root_cause() => Some(1),
+        Event::Member { event: MemberEvent::PodDeleted | MemberEvent::Restarted(_), .. }
+        | Event::Operation(_)
+        | Event::Size { .. }
+        | Event::Template { .. }
+        | Event::Settings => Some(0),
+        Event::Found(finding) if finding.severity() != Health::Healthy => Some(2),
+        _ => None,
+    };
+    entries.iter().rev().filter(|(_, event)| rank(event).is_some()).min_by_key(|(_, event)| rank(event))
+}
+
 /// Cuts the list to about `max_groups` and `max_entries`, on a whole second. Returns the cursor for the rest, if there is any.
 pub fn truncate_groups(groups: &mut Vec<EntryGroup>, max_groups: usize, max_entries: usize) -> Option<Timestamp> {
     let times = || groups.iter().flat_map(|group| &group.entries).map(|(at, _)| *at);
@@ -91,6 +106,7 @@ pub fn truncate_groups(groups: &mut Vec<EntryGroup>, max_groups: usize, max_entr
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::{ServerFault, ensemble::finding::Finding};
 
     fn at(second: i64) -> Timestamp {
         Timestamp::from_ms(second * 1_000)
@@ -134,6 +150,16 @@ mod tests {
         let groups = group_by_incident(entries, Incident::open(None, Health::Degraded, None));
         let periods: Vec<_> = groups.iter().map(|group| group.incident.map(|incident| (incident.began, incident.ended))).collect();
         assert_eq!(periods, [Some((Some(at(900)), None)), Some((None, Some(at(500))))]);
+    }
+
+    #[test]
+    fn likely_cause_is_never_a_finding_that_leaves_health_alone() {
+        let found = |second, finding: Finding| (at(second), Event::Found(finding));
+        let fault = Finding::Faulty { members: vec![3], fault: ServerFault::HeapExhausted };
+        let entries = [other(5), other(4), found(3, fault), found(2, Finding::NoLeader), found(1, Finding::Unprotected)];
+        for (skipped, second) in [(0, Some(4)), (2, Some(3)), (3, Some(2)), (4, None)] {
+            assert_eq!(likely_cause(&entries[skipped..]).map(|entry| entry.0), second.map(at));
+        }
     }
 
     #[test]

@@ -4,7 +4,7 @@ use leptos::{prelude::*, web_sys::Element};
 use menagerie_model::{
     MemberState, MyId, Timestamp,
     ensemble::{
-        incident::Incident,
+        incident::{Incident, likely_cause},
         timeline::{Entry, Event, MemberEvent, TimelinePage},
     },
 };
@@ -12,7 +12,7 @@ use menagerie_routes as routes;
 
 use super::PageState;
 use crate::{
-    components::{OperationBadge, member_class, zoned_time},
+    components::{OperationBadge, finding_shape, member_class, zoned_time},
     i18n::messages,
     ui::{Icon, IconName, Mark, Shape, erased},
 };
@@ -44,8 +44,7 @@ fn incident_row(timeline: &PageState, incident: Incident, entries: &[Entry], tog
     let Incident { began, ended, health, maintenance } = incident;
     let from = began.unwrap_or(entries.last()?.0);
     let period = page.window.around(from, ended.unwrap_or(entries.first()?.0));
-    let trigger = entries.iter().rfind(|(_, event)| is_trigger(event));
-    let headline = trigger.or_else(|| entries.iter().rfind(|(_, event)| matches!(event, Event::Found(_)))).filter(|_| began.is_some());
+    let headline = likely_cause(entries).filter(|_| began.is_some());
     let notes = [
         began.is_none().then(|| text.timeline.began_earlier.to_owned()),
         began.zip(ended).map(|(from, to)| (text.alerts.lasted)(&(text.time.duration)(to.ms().abs_diff(from.ms())))),
@@ -77,14 +76,6 @@ fn incident_row(timeline: &PageState, incident: Incident, entries: &[Entry], tog
             </details>
         </li>
     }))
-}
-
-/// Returns whether an event can set off an incident, rather than follow from one.
-const fn is_trigger(event: &Event) -> bool {
-    match event {
-        Event::Member { event, .. } => matches!(event, MemberEvent::PodDeleted | MemberEvent::Restarted(_)),
-        _ => matches!(event, Event::Operation(_) | Event::Size { .. } | Event::Template { .. } | Event::Settings),
-    }
 }
 
 /// Describes an event, and returns the member that it is about. Events record the pod, which the text names only if it is the subject.
@@ -135,7 +126,8 @@ fn shape(event: &Event) -> Option<Shape> {
     match event {
         Event::Health { health, maintenance } => Some(Shape::for_health(*health, *maintenance)),
         Event::Member { event: MemberEvent::Role(_, MemberState::Down), .. } => Some(Shape::Down),
-        Event::Found(_) | Event::Spike { .. } => Some(Shape::Warn),
+        Event::Found(finding) => Some(finding_shape(finding)),
+        Event::Spike { .. } => Some(Shape::Warn),
         Event::Unreadable => Some(Shape::Unknown),
         Event::Kubernetes(event) => event.warning.then_some(Shape::Warn),
         _ => None,
