@@ -27,7 +27,7 @@ pub fn Verdict(state: PageState) -> impl IntoView {
     });
     let buttons = Memo::new(move |_| {
         state.with(|page| {
-            let (_, remedies) = page.leading_finding().filter(|_| page.status.maintenance.is_none())?;
+            let (_, remedies) = page.leading_finding().filter(|_| shows_cause(page))?;
             Some((page.status.name.clone(), remedies.to_vec()))
         })
     });
@@ -44,17 +44,22 @@ pub fn Verdict(state: PageState) -> impl IntoView {
     })
 }
 
+/// Returns whether a finding explains the verdict. Otherwise it would only repeat the list below.
+fn shows_cause(page: &EnsemblePage) -> bool {
+    page.status.health != Health::Healthy && page.status.maintenance.is_none()
+}
+
 fn next_step(page: &EnsemblePage) -> impl IntoView + use<> {
     let text = &messages().health;
     let finding_text = &messages().finding;
     let separator = finding_text.fact_separator;
     let status = &page.status;
     let verdict = (messages().verdict)(status, page.now);
-    let leading = page.leading_finding().filter(|_| status.maintenance.is_none());
+    let leading = page.leading_finding().filter(|_| shows_cause(page));
     let fact = leading.map(|(finding, _)| (finding_text.fact)(finding, page.now)).unwrap_or_default();
     let detail = [verdict.detail, fact].join(separator);
     // The status knows no alerts, so its advice would be that no action is needed.
-    let has_only_alerts = page.alerts > 0 && status.health == Health::Healthy && leading.is_none();
+    let has_only_alerts = page.alerts > 0 && status.health == Health::Healthy && page.leading_finding().is_none();
     let sentence = |label: &'static str, content: String| {
         (!content.is_empty()).then(|| view! { <strong>{label}</strong>{format!("{separator}{content}{separator}")} })
     };
