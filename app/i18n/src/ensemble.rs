@@ -95,6 +95,7 @@ pub struct SpareVolumeMessages {
 
 /// The column headings of the members table.
 pub struct MemberColumnMessages {
+    pub member: &'static str,
     pub role: &'static str,
     pub pod: &'static str,
     pub zxid: &'static str,

@@ -91,6 +91,7 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     unsupported: |actions| format!("Not supported for this ensemble: {}.", action_names(actions)),
     not_granted: |actions| format!("You don't have permission for: {}.", action_names(actions)),
     column: MemberColumnMessages {
+        member: "Member",
         role: "Role",
         pod: "Pod",
         zxid: "zxid",

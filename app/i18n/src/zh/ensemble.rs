@@ -93,6 +93,7 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     unsupported: |actions| format!("此集群不支持：{}。", action_names(actions)),
     not_granted: |actions| format!("你没有权限执行：{}。", action_names(actions)),
     column: MemberColumnMessages {
+        member: "成员",
         role: "角色",
         pod: "Pod 名",
         zxid: "事务 zxid",

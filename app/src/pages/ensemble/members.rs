@@ -42,7 +42,7 @@ fn Columns() -> impl IntoView {
     view! {
         <thead>
             <tr>
-                <th scope="col">{text.members}</th>
+                <th scope="col">{columns.member}</th>
                 <th scope="col">{columns.role}</th>
                 <th scope="col">{columns.pod}</th>
                 <th scope="col">{columns.zxid}</th>
