@@ -24,7 +24,7 @@ pub fn Findings() -> impl IntoView {
     subscribe_layout();
     view! {
         <PageTitle text=text.title/>
-        <div class="view objects-page">
+        <div class="view objects-page findings-page">
             {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
             <Loaded resource=page now=|page: &FindingsPage| Some(page.now) view=|page| view! { <Body page/> }/>
         </div>
@@ -53,6 +53,8 @@ fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
     let first = group.rows.first()?.finding.clone();
     let kind = first.kind();
     let advice = text.advice_for(&first, &group.rows.first()?.remedies);
+    let is_shared = group.rows.iter().all(|item| text.advice_for(&item.finding, &item.remedies) == advice);
+    let advice = if is_shared { advice } else { String::new() };
     let listed = group.rows.iter().map(|item| &item.ensemble).collect::<std::collections::BTreeSet<_>>().len() as u64;
     let unlisted = u64::from(group.ensembles).saturating_sub(listed);
     let acceptable: Vec<_> = group.rows.iter().filter(|item| item.can_accept).map(|item| item.ensemble.clone()).collect();
@@ -83,8 +85,8 @@ fn finding_row(item: FindingRow, group_advice: &str, now: Timestamp) -> impl Int
             <div>
                 <a href=routes::ensemble(&item.ensemble).to_string()><strong>{item.ensemble.to_string()}</strong></a>
                 <p class="soft">{(text.fact)(&item.finding, now)}{specific_advice}</p>
-                {remedy_buttons(&item.ensemble, &item.remedies)}
             </div>
+            {remedy_buttons(&item.ensemble, &item.remedies)}
         </li>
     }
 }
