@@ -84,11 +84,11 @@ fn body(page: AlertsPage, mut query: AlertQuery, form: MuteForm, input: TimeInpu
     let form = MuteForm { scope: scopes.into_iter().find(|scope| !scope.is_empty()).unwrap_or_default(), ..form };
     let axis = TimeAxis { window: Arc::new(page.window.clone()), page: routes::alerts_with(&query.first_page()), input };
     let state = ListState { query, axis };
-    let header = match state.query.ensemble.is_empty() {
-        true => erased(view! { <AlertsHeader active=0 frame=page.frame.clone() scope=state.query.scope.clone()/> }),
-        false => delivery_warning(&page.frame),
-    };
-    let rules = (!state.query.ensemble.is_empty()).then(|| {
+    let is_tab = !state.query.ensemble.is_empty();
+    let header = (!is_tab).then(|| erased(view! { <AlertsHeader active=0 frame=page.frame.clone() scope=state.query.scope.clone()/> }));
+    // It goes below the time bar, which stays in place between an ensemble's tabs.
+    let warning = is_tab.then(|| delivery_warning(&page.frame, true));
+    let rules = is_tab.then(|| {
         let href = routes::alert_rules(&ThresholdForm { scope: state.query.ensemble.clone(), ..ThresholdForm::default() });
         view! { <p class="more"><a href=href.to_string()>{text.rules}</a></p> }
     });
@@ -108,6 +108,7 @@ fn body(page: AlertsPage, mut query: AlertQuery, form: MuteForm, input: TimeInpu
         {header}
         <TimeBar axis=state.axis.clone()/>
         {strip}
+        {warning}
         {filters(&state, &page.rules)}
         <Panel id="firing" title=text.firing note=(text.alert_count)(page.firing.total as u64)>{firing}{empty}{rules}</Panel>
         {mutes(&state, page.mutes, page.frame.scopes, form)}

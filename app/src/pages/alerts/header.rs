@@ -9,6 +9,8 @@ use crate::{
     ui::{Choice, Note, Shape},
 };
 
+const RECEIVERS_TAB: usize = 2;
+
 /// The header. `active` is the index of the current tab.
 #[component]
 pub fn AlertsHeader(active: usize, frame: AlertsFrame, scope: String) -> impl IntoView {
@@ -24,15 +26,18 @@ pub fn AlertsHeader(active: usize, frame: AlertsFrame, scope: String) -> impl In
     view! {
         <nav class="tabs" aria-label=text.sections>{tabs.collect_view()}</nav>
         {filter}
-        {delivery_warning(&frame)}
+        {delivery_warning(&frame, active != RECEIVERS_TAB)}
     }
 }
 
 /// Renders a warning if no notifications would be sent.
-pub(super) fn delivery_warning(frame: &AlertsFrame) -> AnyView {
+pub(super) fn delivery_warning(frame: &AlertsFrame, links_to_receivers: bool) -> AnyView {
     let text = &messages().alerts;
     let note = if frame.is_enabled { (!frame.has_receivers).then_some(text.no_receivers) } else { Some(text.disabled) };
-    note.map(|[title, detail]| view! { <Note shape=Shape::Stopped title detail/> }).into_any()
+    let has_link = links_to_receivers && frame.is_enabled && frame.can_see_receivers;
+    let label = messages().receivers.add;
+    let action = move || has_link.then(|| view! { <a class="btn s" href=routes::receivers().to_string()>{label}</a> });
+    note.map(|[title, detail]| view! { <Note shape=Shape::Stopped title detail action/> }).into_any()
 }
 
 /// Returns every rule as a choice.
