@@ -96,14 +96,14 @@ fn example(name: &EnsembleName, access: &ClientAccess, query: &ConnectQuery) -> 
     let [first, ..] = Snippet::ALL;
     let snippet = Snippet::ALL.into_iter().find(|snippet| snippet.name == query.client).unwrap_or(first);
     let method = Authentication::ALL.into_iter().find(|method| method.key() == query.auth).unwrap_or(access.authentication);
-    let chip = |label: &'static str, is_current: bool, query: ConnectQuery| {
+    let choice = |label: &'static str, is_current: bool, query: ConnectQuery| {
         let href = routes::connect(name, &query).to_string();
-        erased(view! { <a class="chip" href=href aria-current=is_current.then_some("true")>{label}</a> })
+        erased(view! { <a class="btn s" href=href aria-current=is_current.then_some("true")>{label}</a> })
     };
-    let clients =
-        Snippet::ALL.map(|other| chip(other.name, other.name == snippet.name, ConnectQuery { client: other.name.into(), ..query.clone() }));
+    let clients = Snippet::ALL
+        .map(|other| choice(other.name, other.name == snippet.name, ConnectQuery { client: other.name.into(), ..query.clone() }));
     let methods = Authentication::ALL
-        .map(|other| chip((text.method)(other), other == method, ConnectQuery { auth: other.key().into(), ..query.clone() }));
+        .map(|other| choice((text.method)(other), other == method, ConnectQuery { auth: other.key().into(), ..query.clone() }));
     let code = snippet.code(access, method);
     let hint = match (&code, method) {
         (None, _) => text.unsupported,
@@ -114,8 +114,8 @@ fn example(name: &EnsembleName, access: &ClientAccess, query: &ConnectQuery) -> 
     erased(view! {
         <div class="stack tight">
             <div class="row">
-                <nav class="row" aria-label=text.client>{Vec::from(clients)}</nav>
-                <nav class="row end" aria-label=text.authentication>{Vec::from(methods)}</nav>
+                <nav class="join" aria-label=text.client>{Vec::from(clients)}</nav>
+                <nav class="join" aria-label=text.authentication>{Vec::from(methods)}</nav>
             </div>
             {code}
         </div>
