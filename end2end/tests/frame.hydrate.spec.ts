@@ -1,8 +1,14 @@
 // Every page of an ensemble shares one header, one row of tabs and one event stream.
 import { serious } from '../support/accessible.ts';
-import { expect, hydrated, test } from '../support/story.ts';
+import { expect, hydrated, test, type Page } from '../support/story.ts';
 
 const orders = '/ensembles/alpha/orders/zk-orders';
+
+/** Waits for a live update of the overview. The demo's clients write all the time. */
+async function updated(page: Page) {
+  const zxid = page.locator('.ensemble-page .tbl td').nth(2);
+  await expect(zxid).not.toHaveText((await zxid.textContent())!, { timeout: 30_000 });
+}
 
 test('tabs and plans keep the frame and its one stream', async ({ page }) => {
   const streams: string[] = [];
@@ -41,15 +47,32 @@ test('Connect is one click from any tab, and copies the chosen example', async (
   expect(await serious(page)).toEqual([]);
 });
 
-test("a member's menu works by keyboard", async ({ page }) => {
+test("a member's menu works by keyboard, and stays open through updates", async ({ page }) => {
   await page.goto(orders);
   await hydrated(page);
   await page.getByRole('button', { name: 'Actions for member 2' }).press('Enter');
   await expect(page.getByRole('link', { name: 'Show its logs' })).toHaveAttribute('href', /pod=zk-orders-1/);
   await expect(page.getByRole('link', { name: 'Replace this member' })).toHaveAttribute('href', /replace\?member=2$/);
   await page.keyboard.press('Tab');
+  await updated(page);
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(`${orders}/restart?member=2`);
+});
+
+test('on a phone the current tab is in view', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 900 });
+  await page.goto(`${orders}/audit`);
+  await hydrated(page);
+  await expect(page.locator('.tabs [aria-current]')).toBeInViewport({ ratio: 0.9 });
+});
+
+test('a tab keeps the focus through updates', async ({ page }) => {
+  await page.goto(orders);
+  await hydrated(page);
+  const tab = page.locator('.tabs').getByRole('link', { name: 'Logs' });
+  await tab.focus();
+  await updated(page);
+  await expect(tab).toBeFocused();
 });
 
 test('the lists of an ensemble that does not exist open, but its overview is not found', async ({ page }) => {

@@ -4,24 +4,22 @@ use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::latency;
 use menagerie_model::{EnsemblePage, Member, VoterState};
 
-use super::{PageState, member_menu::member_menu};
+use super::{
+    PageState,
+    member_menu::{MemberMenu, member_menu},
+};
 use crate::{
     components::{MemberCell, MemberName, ZxidText, shared_digits},
     i18n::messages,
-    ui::{Age, Dash, Number, Panel, TimeOfDay, reactive},
+    ui::{Age, Dash, Number, Panel, TimeOfDay, erased, memo, reactive},
 };
 
 #[component]
 pub fn Members(state: PageState) -> impl IntoView {
     let text = &messages().ensemble;
     let name = state.with_untracked(|page| format!("{}/{}", page.status.name.namespace, page.status.name.name));
-    let rows = reactive(move || {
-        state.with(|page| {
-            let zxids: Vec<_> = page.status.members.iter().filter_map(|m| m.srvr.as_ref()).map(|sample| sample.value.zxid).collect();
-            let shared = shared_digits(&zxids);
-            page.status.members.iter().map(|member| row(page, member, shared)).collect::<Vec<_>>()
-        })
-    });
+    let menus = memo(move || state.with(|page| page.status.members.iter().map(|member| MemberMenu::new(page, member)).collect::<Vec<_>>()));
+    let rows = reactive(move || menus().iter().enumerate().map(|(index, menu)| row(state, index, menu)).collect::<Vec<_>>());
     view! {
         <Panel id="members" title=text.members note=text.members_note>
             <div class="scroll" tabindex="0" role="group" aria-labelledby="members">
@@ -59,38 +57,49 @@ fn Columns() -> impl IntoView {
     }
 }
 
-fn row(page: &EnsemblePage, member: &Member, shared: usize) -> impl IntoView + use<> {
+fn row(state: PageState, index: usize, menu: &MemberMenu) -> AnyView {
+    let tone = move || match state.try_with(|page| page.status.members.get(index).map(|member| member.voter_state)).flatten() {
+        Some(VoterState::Down) => Some("down"),
+        Some(VoterState::Lagging) => Some("risk"),
+        _ => None,
+    };
+    let cells = reactive(move || state.try_with(|page| page.status.members.get(index).map(|member| cells(page, member))).flatten());
+    let myid = menu.myid;
+    let menu = member_menu(menu);
+    erased(view! {
+        <tr data-s=tone>
+            <th scope="row"><div class="row rolec"><MemberName myid/>{menu}</div></th>
+            {cells}
+        </tr>
+    })
+}
+
+fn cells(page: &EnsemblePage, member: &Member) -> impl IntoView + use<> {
+    let zxids: Vec<_> = page.status.members.iter().filter_map(|m| m.srvr.as_ref()).map(|sample| sample.value.zxid).collect();
+    let shared = shared_digits(&zxids);
     let now = page.now;
     let text = &messages().ensemble;
     let sample = member.srvr.as_ref();
     // An unreachable member's last response is used only for its age, because its figures are stale.
     let srvr = sample.map(|sample| &sample.value).filter(|_| member.state.is_serving());
     let facts = member.facts.as_ref();
-    let tone = match member.voter_state {
-        VoterState::Down => Some("down"),
-        VoterState::Lagging => Some("risk"),
-        _ => None,
-    };
     let age = sample.map(|sample| view! { <span title=(text.source_note)(sample.from, sample.at)><Age at=sample.at now/></span> });
     let is_out = !member.state.is_serving();
     let since = member.since.filter(|_| is_out).map(|at| view! { <span class="why">{text.since} " " <TimeOfDay at now/></span> });
     let phase =
         is_out.then(|| facts.map_or_else(|| text.no_pod.to_owned(), text.phase)).map(|phase| view! { <span class="why">{phase}</span> });
     view! {
-        <tr data-s=tone>
-            <th scope="row"><div class="row rolec"><MemberName myid=member.myid/>{member_menu(page, member)}</div></th>
-            <td><Role member=member.clone()/>{since}</td>
-            <td><span class="mono" title=member.pod.clone()>{member.pod.clone()}</span>{phase}</td>
-            <td>{srvr.map(|s| view! { <ZxidText zxid=s.zxid shared/> }).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
-            <td class="n"><Number value=member.behind.filter(|_| member.state.is_serving()).map(u64::from)/></td>
-            <td class="n">{srvr.map(|s| latency(s.latency_avg_ms)).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
-            <td class="n"><Number value=srvr.map(|s| s.outstanding)/></td>
-            <td class="n"><Number value=member.clients().map(u64::from)/></td>
-            <td class="soft">{facts.and_then(|f| f.node.clone()).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
-            <td class="soft">{(text.storage_text)(member).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
-            <td class="n"><Number value=facts.map(|f| u64::from(f.restarts))/></td>
-            <td class="n dim">{age.map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
-        </tr>
+        <td><Role member=member.clone()/>{since}</td>
+        <td><span class="mono" title=member.pod.clone()>{member.pod.clone()}</span>{phase}</td>
+        <td>{srvr.map(|s| view! { <ZxidText zxid=s.zxid shared/> }).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
+        <td class="n"><Number value=member.behind.filter(|_| member.state.is_serving()).map(u64::from)/></td>
+        <td class="n">{srvr.map(|s| latency(s.latency_avg_ms)).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
+        <td class="n"><Number value=srvr.map(|s| s.outstanding)/></td>
+        <td class="n"><Number value=member.clients().map(u64::from)/></td>
+        <td class="soft">{facts.and_then(|f| f.node.clone()).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
+        <td class="soft">{(text.storage_text)(member).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
+        <td class="n"><Number value=facts.map(|f| u64::from(f.restarts))/></td>
+        <td class="n dim">{age.map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
     }
 }
 
