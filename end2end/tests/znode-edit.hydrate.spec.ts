@@ -86,6 +86,12 @@ test('an error is marked, Format changes no value, and the toast undoes the save
   await expect.poll(() => zk.read(`${root}/limits`)).toBe(data);
 });
 
+test('XML is checked past its inline DTD, up to a second root', async ({ page }) => {
+  await open(page, { schema: '<!DOCTYPE a [<!ELEMENT a ANY><!ENTITY b "c">]>\n<a>&b;😀</a>\n' });
+  await append(page, 'schema', '<d/>');
+  await expect(page.locator('znode-editor').getByRole('status')).toHaveText('Line 3, column 1: Syntax error');
+});
+
 test('typed text survives another selection and two conflicts', async ({ page }) => {
   const path = `${root}/mine`;
   await open(page, { mine: 'a=1\nb=2\nc=3\nd=4', neighbour: '' });

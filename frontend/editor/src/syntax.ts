@@ -1,10 +1,11 @@
 // The syntaxes of znode data: detection, highlighting, errors and formatting.
 import { json } from '@codemirror/lang-json';
-import { xml, xmlLanguage } from '@codemirror/lang-xml';
+import { xml } from '@codemirror/lang-xml';
 import { yaml } from '@codemirror/lang-yaml';
 import { StreamLanguage } from '@codemirror/language';
 import { properties } from '@codemirror/legacy-modes/mode/properties';
 import type { Extension } from '@codemirror/state';
+import { XmlError, parseXml } from '@rgrove/parse-xml';
 import { format, visit } from 'jsonc-parser';
 import { parseAllDocuments } from 'yaml';
 
@@ -37,7 +38,8 @@ export function detect(name: string, text: string): SyntaxName {
   if (suffix) return suffix[1] as SyntaxName;
   const lines = text.slice(0, 8_192).split('\n');
   const first = lines.map((line) => line.trim()).find((line) => /^[^#!]/.test(line)) ?? '';
-  if (/^(\{|\[\s*($|["{[\d]))/.test(first)) return 'json';
+  const isIpv6Address = /^\[[\da-f]*:/i.test(first);
+  if (!isIpv6Address && /^(\{|\[\s*($|["{[\d]))/.test(first)) return 'json';
   if (first.startsWith('<')) return 'xml';
   if (/^[\w.-]+\s*=/.test(first)) return 'properties';
   return /^(---|- |[\w.-]+:( |$))/.test(first) ? 'yaml' : 'text';
@@ -75,15 +77,18 @@ function checkJson(text: string): Fault[] {
   return faults.slice(0, 1);
 }
 
+/** The grammar that highlights XML can't judge it: it rejects an inline DTD, and accepts a repeated attribute or a second root. */
 function checkXml(text: string): Fault[] {
-  const faults: Fault[] = [];
-  xmlLanguage.parser.parse(text).iterate({
-    enter({ type, from, to }) {
-      if (type.isError || type.name === 'InvalidEntity') faults.push({ from, to, phrase: SYNTAX_ERROR });
-      if (/^(Mismatched|Missing)CloseTag$/.test(type.name)) faults.push({ from, to, phrase: 'Missing or wrong closing tag' });
-    },
-  });
-  return faults;
+  try {
+    // The parser skips a DTD, which may define entities.
+    parseXml(text, { ignoreUndefinedEntities: text.includes('<!DOCTYPE') });
+    return [];
+  } catch (error) {
+    if (!(error instanceof XmlError)) throw error;
+    // The position counts code points.
+    const from = [...text].slice(0, error.pos).join('').length;
+    return [{ from, to: from + 1, phrase: error.message.startsWith('Missing end tag') ? 'Missing or wrong closing tag' : SYNTAX_ERROR }];
+  }
 }
 
 function checkYaml(text: string): Fault[] {
