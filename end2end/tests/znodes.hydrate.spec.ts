@@ -157,6 +157,14 @@ test('Delete spares the znode that takes the place of a vanished one', async ({ 
   expect(decodeURIComponent((await preview).url())).toContain(`${root}/third`);
 });
 
+test('the menu leads to the page that deletes children in rounds', async ({ page }) => {
+  const root = await openNew(page, ['a']);
+  await row(page, root).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Delete children' }).click();
+  await expect(page).toHaveURL(/\/znodes\/clear\?/);
+  await expect(page.getByLabel(`Type “${root.slice(1)}” to confirm`)).toBeVisible();
+});
+
 test('a focused Undo stays with its change when another arrives', async ({ page }) => {
   const root = await openNew(page, []);
   const undo = page.locator('[data-undo]').first();

@@ -14,6 +14,7 @@ use super::controls::Controls;
 use crate::{
     i18n::messages,
     pages::znodes::dom::{find, set_px},
+    ui::erased,
 };
 
 const FIRST_ITEM: &str = ".context [role=menuitem]";
@@ -45,6 +46,12 @@ pub fn ContextMenu(controls: Controls, content: MenuContent) -> impl IntoView {
         controls.menu.set(None);
     };
     let item = |action: ZnodeAction| {
+        let label = (messages().znode_change.open)(action);
+        // Deleting children takes several rounds, which its page leads through.
+        if let (ZnodeAction::Clear, Some(path)) = (action, &single) {
+            let href = routes::znode_change(&explorer.name.get_value(), action, path.as_str()).to_string();
+            return erased(view! { <a class="deletes" role="menuitem" tabindex="-1" href=href>{label}</a> });
+        }
         let paths = paths.clone();
         let run = move |_: MouseEvent| {
             // The tree gets the focus first, so that the dialog returns it there.
@@ -57,7 +64,8 @@ pub fn ContextMenu(controls: Controls, content: MenuContent) -> impl IntoView {
             _ => None,
         };
         let key = key.map(|key| view! { <kbd aria-hidden="true">{key}</kbd> });
-        view! { <button role="menuitem" tabindex="-1" on:click=run>{(messages().znode_change.open)(action)}{key}</button> }
+        let class = if action == ZnodeAction::Delete { "deletes" } else { "" };
+        erased(view! { <button class=class role="menuitem" tabindex="-1" on:click=run>{label}{key}</button> })
     };
     let items = actions.into_iter().map(item).collect_view();
     let links = single.map(|path| {
