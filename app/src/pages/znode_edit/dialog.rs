@@ -12,6 +12,7 @@ use leptos::{
 use menagerie_model::{
     EnsembleName,
     error::AppError,
+    policy::CheckResult,
     znode::{
         ZnodePath,
         change::{RejectionCause, ZnodeAction},
@@ -201,7 +202,8 @@ impl Dialog {
         });
         let decision = Memo::new(move |_| self.pages.with(|pages| pages.first().and_then(|page| page.policy.clone())));
         let policy = reactive(move || {
-            let decision = decision.get();
+            // A policy that objects to nothing would only make the dialog taller.
+            let decision = decision.get().filter(|decision| decision.checks.iter().any(|check| check.result != CheckResult::Passes));
             view! { <PolicyChecks decision/>{first().as_ref().and_then(policy_fields)} }
         });
         let stale = reactive(move || self.stale.get().map(remounted));
