@@ -56,12 +56,12 @@ groups:
         expr: '(max by (cluster, namespace, ensemble) (menagerie_member_cpu_request_ratio) > 0.8) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
         for: 300s
         labels: {severity: warning}
-        annotations: {"description":"Do: raise the request in the pod template.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: CPU against the request"}
+        annotations: {"description":"Do: raise the request in the pod template.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: CPU as % of request"}
       - alert: ZooKeeperMemory
         expr: '(max by (cluster, namespace, ensemble) (menagerie_member_memory_request_ratio) > 0.8) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
         for: 300s
         labels: {severity: warning}
-        annotations: {"description":"Do: raise the request in the pod template.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Memory against the request"}
+        annotations: {"description":"Do: raise the request in the pod template.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Memory as % of request"}
       - alert: ZooKeeperConnections
         expr: '(max by (cluster, namespace, ensemble) (menagerie_member_connection_limit_ratio) > 0.8) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
         for: 60s

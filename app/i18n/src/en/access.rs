@@ -189,9 +189,9 @@ const CREDENTIALS: CredentialMessages = CredentialMessages {
     remove_warning: "Backups and users lose what only this credential can read. A stored secret can't be recovered.",
     confirm_removal: "Remove credential",
     scheme: |scheme| match scheme {
-        Scheme::Digest => "digest",
+        Scheme::Digest => "Digest",
         Scheme::Sasl => "SASL",
-        Scheme::Super => "super-user of the ensemble",
+        Scheme::Super => "Super-user",
         Scheme::Tls => "TLS certificates",
     },
     name: "Name",

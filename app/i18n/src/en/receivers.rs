@@ -41,7 +41,7 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
     no_key: "Adding a receiver needs an encryption key. An administrator can set encryption_key_file in the configuration.",
     hosts: "Allowed hosts",
     hosts_note: "Receivers added in the console can reach only these.",
-    no_hosts: "Before a receiver can be added, an administrator of the whole fleet must allow its host.",
+    no_hosts: "Before a receiver can be added, a fleet administrator must add its host under Allowed hosts.",
     host_hint: "Such as hooks.slack.com, *.example.com or chat.example.com:8443.",
     allow_host: "Allow host",
     internal: "Internal: private addresses and plain HTTP are allowed",

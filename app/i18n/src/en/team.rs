@@ -32,7 +32,7 @@ pub const TEAM: TeamMessages = TeamMessages {
     over_ceiling: "Over the ceiling",
     stale: "Last known use",
     stale_detail: "A cluster of this scope is unreachable or still loading. Growth under a ceiling is blocked until it responds.",
-    no_receiver: "No receiver for requests",
+    no_receiver: "No receiver for requests.",
     no_receiver_detail: "To notify approvers of requests and emergency overrides, a receiver with that topic must cover the whole scope.",
     reserved: "Reserved",
     kept_volumes: "Kept volumes",

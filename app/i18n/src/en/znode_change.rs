@@ -109,7 +109,7 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
     },
     ephemeral_warning: |n| {
         let warning = if n == 1 { "A client holds one of these znodes.".into() } else { format!("Clients hold {n} of these znodes.") };
-        [warning, "They are ephemeral: clients rely on them, and an undo doesn't bring them back.".into()]
+        [warning, "They are ephemeral: clients rely on them, and once deleted they can't be restored.".into()]
     },
     confirm_name: |name| format!("Type “{name}” to confirm"),
     undoable: "You can undo this until someone else changes it.",

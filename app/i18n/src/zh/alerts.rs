@@ -14,7 +14,7 @@ pub const ALERTS: AlertMessages = AlertMessages {
     receivers: "接收方",
     show_all: "显示全部",
     disabled: ["告警已关闭。", "管理员可以设置 alerts.enabled。"],
-    no_receivers: ["告警不会发送给任何人。", "运维人员或管理员可以在“接收方”页面添加。"],
+    no_receivers: ["告警不会发送给任何人。", "运维人员或管理员可以添加接收方。"],
     none: ["当前没有告警", "按计划进行的操作不会触发告警。"],
     no_match: ["没有符合条件的告警", "筛选条件可能隐藏了部分告警。"],
     search: "按名称筛选",

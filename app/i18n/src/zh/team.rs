@@ -32,7 +32,7 @@ pub const TEAM: TeamMessages = TeamMessages {
     over_ceiling: "超出上限",
     stale: "最近已知的用量",
     stale_detail: "此范围内有 Kubernetes 集群无法访问或仍在加载。在其恢复之前，受上限约束的资源无法增加。",
-    no_receiver: "申请通知没有接收方",
+    no_receiver: "申请通知没有接收方。",
     no_receiver_detail: "要将申请和紧急放行通知审批人，需要一个订阅该主题且覆盖整个范围的接收方。",
     reserved: "已预留",
     kept_volumes: "保留的卷",

@@ -106,7 +106,7 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
         ZnodeOwner::Session => ["有客户端持有此 znode。", "它是临时节点，客户端在会话结束前一直依赖它。"],
         ZnodeOwner::Operator => ["此 znode 由 operator 维护。", "operator 依靠它管理集群。"],
     },
-    ephemeral_warning: |n| [format!("其中 {n} 个 znode 由客户端持有。"), "它们是临时节点，客户端依赖它们，撤销也无法恢复。".into()],
+    ephemeral_warning: |n| [format!("其中 {n} 个 znode 由客户端持有。"), "它们是临时节点，客户端依赖它们，一旦删除便无法恢复。".into()],
     confirm_name: |name| format!("输入“{name}”以确认"),
     undoable: "只要之后没有其他写入，即可撤销。",
     no_undo: |reason| ["此修改将无法撤销。", no_undo(reason)],
