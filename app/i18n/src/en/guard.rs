@@ -187,7 +187,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::SeveralObjects { .. } => "Delete them with kubectl, then their volumes.".into(),
         GuardFact::PodsShared { .. } => "They stop with each member.".into(),
         GuardFact::ManagedByOther { .. } => "It would revert Menagerie's changes. Make the change there.".into(),
-        GuardFact::ServerListFormat { understood: false } => "With more replicas alone, the new members would be in no server list.".into(),
+        GuardFact::ServerListFormat { understood: false } => "With more replicas alone, the new members would be in no server list. Scale it where it is defined, such as its Helm chart.".into(),
         GuardFact::WritesPause { .. } | GuardFact::SingleMemberOutage => {
             "They reconnect and keep their sessions. Requests in progress fail, and some of their writes may have been applied.".into()
         }

@@ -167,7 +167,9 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::SeveralObjects { .. } => "Menagerie 一次只删除一个对象。请用 kubectl 删除它们，然后再删除卷。".into(),
         GuardFact::PodsShared { .. } => "它们会随成员一起停止。".into(),
         GuardFact::ManagedByOther { .. } => "它会撤销 Menagerie 的写入。请在那里修改。".into(),
-        GuardFact::ServerListFormat { understood: false } => "只增加副本数，会启动没有列表提到的成员。".into(),
+        GuardFact::ServerListFormat { understood: false } => {
+            "只增加副本数，会启动没有列表提到的成员。请在定义它的地方扩缩容，例如它的 Helm chart。".into()
+        }
         GuardFact::WritesPause { .. } | GuardFact::SingleMemberOutage => {
             "客户端会重新连接并保持会话。进行中的请求会失败，其中的写入可能已经执行。".into()
         }
