@@ -22,7 +22,7 @@ pub const HEALTH: HealthMessages = HealthMessages {
         Maintenance::Repairing => "修复中",
         Maintenance::Changing => "变更中",
     },
-    advice: "现在可以：",
+    advice: "下一步：",
     avoid: "不要：",
     member: |state| match state {
         MemberState::Leader => "Leader",
