@@ -13,12 +13,14 @@ pub fn Note(
     #[prop(optional, into)] action: Option<ViewFn>,
 ) -> impl IntoView {
     let role = if shape == Shape::Down { "alert" } else { "status" };
+    // A full-width stop has its own space.
+    let space = (!title.ends_with('。')).then_some(" ");
     view! {
         <div class="note" data-s=shape.key() role=role>
             <Mark shape/>
             <div>
                 <strong>{title}</strong>
-                " "
+                {space}
                 <span class="soft">{detail}</span>
             </div>
             {action.map(|action| view! { <span class="act">{action.run()}</span> })}
