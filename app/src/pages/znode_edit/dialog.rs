@@ -98,7 +98,8 @@ fn render(editing: Editing, subject: Subject) -> AnyView {
     };
     let button = move || {
         let retry = || erased(view! { <button class="btn primary">{messages().shell.retry}</button> });
-        dialog.pages.with(|pages| pages.first().map(submit_button)).or_else(|| dialog.failure.with(Option::is_some).then(retry))
+        let can_retry = || dialog.failure.with(|failure| failure.as_ref().is_some_and(|failure| !failure.is_final));
+        dialog.pages.with(|pages| pages.first().map(submit_button)).or_else(|| can_retry().then(retry))
     };
     let on_submit = move |event: SubmitEvent| {
         event.prevent_default();

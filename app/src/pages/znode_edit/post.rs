@@ -31,6 +31,8 @@ pub struct Failure {
     pub cause: RejectionCause,
     /// The label and URL of a page that helps. It opens in a new tab, so that the input stays.
     pub link: Option<(&'static str, String)>,
+    /// Whether trying again would only be refused again.
+    pub is_final: bool,
     /// A new preview.
     pub page: Option<Box<ZnodeChangePage>>,
 }
@@ -38,7 +40,8 @@ pub struct Failure {
 impl From<AppError> for Failure {
     fn from(error: AppError) -> Self {
         let text = (messages().problem.describe)(&error);
-        let failure = Self { message: text.message, advice: text.advice, ..Self::default() };
+        let is_final = matches!(error.status(), 403 | 404) || matches!(error, AppError::ZnodeBlocked { .. });
+        let failure = Self { message: text.message, advice: text.advice, is_final, ..Self::default() };
         if error != AppError::SignedOut {
             return failure;
         }
@@ -78,7 +81,7 @@ pub async fn post(url: routes::Href, fields: Option<FormData>) -> Result<Submitt
     match json::from_str::<ZnodeReply>(&response.text().await.unwrap_or_default()) {
         Ok(ZnodeReply::Applied(applied)) => Ok(Submitted::Started(applied)),
         Ok(ZnodeReply::Requested(id)) => Ok(Submitted::Requested(id)),
-        Ok(ZnodeReply::Rejected { message, advice, cause, page }) => Err(Failure { message, advice, cause, link: None, page }),
+        Ok(ZnodeReply::Rejected { message, advice, cause, page }) => Err(Failure { message, advice, cause, page, ..Failure::default() }),
         // The response comes from a middleware or a proxy.
         Err(_) => Err(match response.status() {
             400 => AppError::BadRequest.into(),
