@@ -154,6 +154,24 @@ test('a selection is deleted after its count is confirmed, and one Undo restores
   await expect.poll(all).toEqual(['1', '2', '3']);
 });
 
+test('a deletion far down a branch keeps the place in the tree', async ({ page }) => {
+  await Promise.all(Array.from({ length: 80 }, (_, index) => zk.create(`${root}/task-${index + 10}`)));
+  await page.goto(`${znodes}?path=${root}/task-70`);
+  await select(page, 'task-70');
+  await page.keyboard.press('Delete');
+  await confirm(page, 'Delete');
+  await expect(page.locator('#znode')).toHaveText(root);
+  await expect(row(page, 'task-70')).toHaveCount(0);
+  await expect(row(page, 'task-71')).toBeInViewport();
+});
+
+test('a refusal that would only repeat offers no other try', async ({ page }) => {
+  await page.goto(`${znodes}?path=/zookeeper/quota`);
+  await page.getByRole('tree').press('Delete');
+  await expect(page.getByRole('dialog')).toContainText('is reserved');
+  await expect(page.getByRole('dialog').getByRole('button')).toHaveText(['Cancel']);
+});
+
 test('an ACL dialog keeps its input, and shows the ACL that it would replace', async ({ page }) => {
   const path = `${root}/shared`;
   const dialog = page.getByRole('dialog');

@@ -157,7 +157,9 @@ impl Explorer {
         let query = self.url_query.get_untracked();
         let requested = ZnodePath::parse(ZnodePath::or_root(&query.path)).ok();
         let has_change = self.reads.with_value(|reads| reads.has_change);
-        let has_tree = requested.as_ref().is_some_and(|path| self.tree.set_current(path)) && !has_change;
+        // A deletion selects the parent, which must not cost the user their place in a long branch.
+        let stays = has_change && requested.as_ref().is_some_and(|path| self.tree.set_current_in_place(path));
+        let has_tree = stays || (requested.as_ref().is_some_and(|path| self.tree.set_current(path)) && !has_change);
         self.reads.update_value(|reads| reads.generation += 1);
         let generation = self.generation();
         self.is_loading.set(true);

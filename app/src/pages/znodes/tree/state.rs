@@ -25,6 +25,8 @@ const ROW_PX: i64 = 28;
 /// The rows that are rendered above the first visible one, and from that one on. The style sheet shows at most 60.
 const ROWS_ABOVE: u32 = 16;
 const ROWS_BELOW: u32 = 72;
+/// The rendered rows move in steps of this many, so that most frames of a scroll render nothing.
+const ROWS_STEP: u32 = 8;
 /// Browsers limit an element's height. In a taller tree, the scroll bar covers this much around the position.
 const MAX_SCROLL_PX: i64 = 320_000 * ROW_PX;
 /// The distance from the end of the scroll bar at which it moves on to the next part of such a tree.
@@ -112,6 +114,16 @@ impl TreeState {
         self.marked.set(Vec::new());
         self.move_to_path(path);
         self.cursor.with_untracked(|cursor| cursor.path.as_ref() == Some(path)) && self.line_of(path).is_some()
+    }
+
+    /// Follows the URL without scrolling, if it names the cursor's parent and that is above the viewport. Returns whether it does.
+    pub fn set_current_in_place(self, path: &ZnodePath) -> bool {
+        let is_parent = self.cursor_line().is_some_and(|line| line.parent.as_ref() == Some(path));
+        let stays = is_parent && self.line_of(path).is_some_and(|line| i64::from(line) * ROW_PX < self.top_px());
+        if stays {
+            self.current.set(path.clone());
+        }
+        stays
     }
 
     /// Opens the levels that lead to a znode, and moves to it or to the nearest ancestor that exists.
@@ -237,7 +249,7 @@ impl TreeState {
         let height_px = self.height_px().max(if top_px > 0 { top_px + self.viewport_px() } else { 0 });
         let skipped_px = skipped_px(self.skipped_px.get_value(), top_px, height_px);
         self.skipped_px.set_value(skipped_px);
-        let first = (top_px / ROW_PX) as u32;
+        let first = (top_px / ROW_PX) as u32 / ROWS_STEP * ROWS_STEP;
         let rendered = first.saturating_sub(ROWS_ABOVE)..first + ROWS_BELOW;
         set_px(&content, "height", height_px.min(MAX_SCROLL_PX));
         set_px(&content, "padding-top", i64::from(rendered.start) * ROW_PX - skipped_px);
