@@ -53,6 +53,8 @@ test('branches stay open, a selection takes one request, and Back works', async 
 test('znodes are found, selected and deleted by keyboard alone', async ({ page }) => {
   const root = await openNew(page, ['east', 'east/one', 'west', 'wet', 'zone']);
   const tree = page.getByRole('tree');
+  await press(page, 't');
+  await expect(tree).toBeFocused();
   await press(page, '/', 'Tab', 'Tab');
   await expect(tree).toBeFocused();
   // Outside the tree, e starts editing.

@@ -33,6 +33,7 @@ pub fn listen() {
             (false, "j") => focus_row(1),
             (false, "k") => focus_row(-1),
             (false, "/") => focus("main [type=search]"),
+            (false, "t") => focus("main [role=tree]"),
             (false, "?") => show_shortcuts(),
             (false, key @ ("r" | "s" | "u" | "b" | "e" | "p" | "c")) => click(&format!("main [data-key='{key}']")),
             _ => false,
