@@ -141,9 +141,9 @@ fn Hits(results: RwSignal<FindPage>) -> impl IntoView {
                             <tr>
                                 <th scope="col">{path}</th>
                                 <th scope="col">{excerpt}</th>
-                                <th scope="col" class="n">{size}</th>
-                                <th scope="col" class="n">{version}</th>
-                                <th scope="col" class="n">{changed}</th>
+                                <th scope="col" class="n opt">{size}</th>
+                                <th scope="col" class="n opt">{version}</th>
+                                <th scope="col" class="n opt">{changed}</th>
                             </tr>
                         </thead>
                         <tbody>{rows}</tbody>
@@ -166,9 +166,9 @@ fn hit_row(ensemble: &EnsembleName, hit: &Hit, now: Timestamp) -> impl IntoView 
         <tr>
             <th scope="row" class="mono"><a class="go" href=href>{escape_invisible(hit.path.as_str())}</a></th>
             {excerpt}
-            <td class="n">{(messages().znodes.bytes)(hit.bytes)}</td>
-            <td class="n">{hit.version.to_string()}</td>
-            <td class="n soft"><Ago at=hit.changed_at now/></td>
+            <td class="n opt">{(messages().znodes.bytes)(hit.bytes)}</td>
+            <td class="n opt">{hit.version.to_string()}</td>
+            <td class="n opt soft"><Ago at=hit.changed_at now/></td>
         </tr>
     }
 }
