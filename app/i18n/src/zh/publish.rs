@@ -62,7 +62,7 @@ const ACTION: PackageActionMessages = PackageActionMessages {
     blocked: "现在不能这样做。",
     blocker,
     reason: "原因",
-    reason_hint: "审计会保存。",
+    reason_hint: "将记入审计日志。",
     confirm_name: |package| format!("输入“{package}”以确认"),
     confirm_name_hint: "软件包的名称，含版本。",
     back: "返回软件包",
