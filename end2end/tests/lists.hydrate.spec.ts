@@ -43,7 +43,8 @@ test("a rule's form opens with that rule's settings", async ({ page }) => {
   await page.getByRole('row', { name: /^High latency/ }).getByRole('link').click();
   await expect(page.locator('#limit')).toHaveValue('10');
   await page.fill('#seconds', '999');
-  await page.getByRole('row', { name: /^No quorum/ }).getByRole('link').click();
+  // Playwright can't compute the name of the form's row: it takes the field called `labels` for the DOM property.
+  await page.getByRole('row').filter({ hasText: /^No quorum/ }).getByRole('link').click();
   await expect(page.locator('#seconds')).toHaveValue('15');
   await expect(page.locator('#limit')).toHaveCount(0);
 });

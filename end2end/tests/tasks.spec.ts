@@ -272,7 +272,7 @@ test('a finding is accepted with a reason until a day, and reopened', async ({ p
   test.skip(info.project.name === 'with scripts', 'once is enough: both act on one ensemble');
   await page.goto('/findings');
   const single = page.locator('section:has(#single_member)');
-  await single.locator('summary').click();
+  await single.locator('summary', { hasText: 'Accept' }).click();
   for (const box of await single.getByRole('checkbox').all()) if (!(await box.getAttribute('value'))?.endsWith('/zk-single')) await box.uncheck();
   await single.getByLabel('Reason').fill('CHG-30: a test system');
   await single.getByRole('button', { name: 'Accept' }).click();
