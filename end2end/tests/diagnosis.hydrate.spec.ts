@@ -1,7 +1,7 @@
 // Every diagnosis ends in a button or a command.
 import { execFileSync } from 'node:child_process';
 import { serious } from '../support/accessible.ts';
-import { expect, hydrated, test } from '../support/story.ts';
+import { expect, hydrated, more, test } from '../support/story.ts';
 
 const inventory = '/ensembles/beta/inventory/zk-inventory';
 
@@ -63,21 +63,29 @@ test('a new ensemble has one member restarted, is scaled down and is deleted', {
     await page.getByRole('button', { name: button }).click();
     await expect(page.locator('#verdict')).toContainText('Done:', { timeout: 180_000 });
   };
-  await page.goto('/create');
+  const follow = (link: string) => page.getByRole('main').getByRole('link', { name: link, exact: true }).first().click();
+  await page.goto('/');
   await hydrated(page);
+  await follow('Create ensemble');
   await page.selectOption('#cluster', 'alpha');
   await page.fill('#namespace', 'shop');
   await page.fill('#name', name);
   await page.getByRole('button', { name: 'Review' }).click();
   await run('Create ensemble');
+  await expect(page.getByRole('group', { name: 'Connect string' })).toContainText(`${name}-client.shop.svc:2181`);
 
   const before = [0, 1, 2].map(uid);
-  await page.goto(`${url}/restart?member=2`);
+  await follow('To the ensemble');
+  await page.getByRole('button', { name: 'Actions for member 2' }).click();
+  await follow('Restart this member');
   await run('Restart member 2');
   await expect(page.locator('.steps')).toContainText(/Back and in sync after \d/);
   expect(before.map((old, ordinal) => uid(ordinal) === old)).toEqual([true, false, true]);
 
-  await page.goto(`${url}/scale?to=1`);
+  await follow('To the ensemble');
+  await follow('Scale');
+  await page.locator('label:has(input[name=to][value="1"])').click();
+  await page.getByRole('button', { name: 'Review plan' }).click();
   await expect(page.getByRole('main')).toContainText('It survives 1 failure now, and none afterwards.');
   await run('Scale to 1 voter', name);
   await page.goto(url);
@@ -94,7 +102,10 @@ test('a new ensemble has one member restarted, is scaled down and is deleted', {
   await expect(page.locator('.time-bar [aria-current]')).toHaveText('15 min');
   await expect(incident.locator('li').first()).toBeVisible();
 
-  await page.goto(`${url}/delete?volumes=delete`);
+  await more(page);
+  await follow('Delete');
+  await page.getByText('Delete the volumes as well').click();
+  await expect(page.getByRole('button', { name: 'Delete the ensemble and its data' })).toBeVisible();
   await run('Delete the ensemble and its data', name);
   expect(uid(0)).toBe('');
 });
