@@ -70,6 +70,8 @@ pub fn Tree(explorer: Explorer) -> impl IntoView {
         0 => String::new(),
         count => (text.selected)(count as u64),
     });
+    // Leaving the page takes the focus from an open menu, which runs this once more after the signal is disposed.
+    let menu = reactive(move || controls.menu.try_get().flatten().map(|content| view! { <ContextMenu controls content/> }));
     let keep_focus = move |event: MouseEvent| {
         if closest(&event, "a").is_some() {
             event.prevent_default();
@@ -90,7 +92,7 @@ pub fn Tree(explorer: Explorer) -> impl IntoView {
             <button class="btn plain s" on:click=move |_| controls.collapse_all()>{text.collapse_all}</button>
             <button class="btn plain icon s" aria-haspopup="menu" aria-label=text.menu title=text.menu on:click=move |_| controls.open_menu(None)><Icon name=IconName::Menu/></button>
         </div>
-        {reactive(move || controls.menu.get().map(|content| view! { <ContextMenu controls content/> }))}
+        {menu}
     }
 }
 
