@@ -166,9 +166,13 @@ test('a deletion far down a branch keeps the place in the tree', async ({ page }
 });
 
 test('a refusal that would only repeat offers no other try', async ({ page }) => {
-  await page.goto(`${znodes}?path=/zookeeper/quota`);
-  await page.getByRole('tree').press('Delete');
-  await expect(page.getByRole('dialog')).toContainText('is reserved');
+  await open(page, { gone: '' });
+  await select(page, 'gone');
+  await zk.delete(`${root}/gone`);
+  await expect(page.getByRole('main')).toContainText('This znode was deleted.');
+  await page.locator('header:has(#znode) summary').click();
+  await page.getByRole('link', { name: 'Edit ACL' }).click();
+  await expect(page.getByRole('dialog')).toContainText('not found');
   await expect(page.getByRole('dialog').getByRole('button')).toHaveText(['Cancel']);
 });
 
