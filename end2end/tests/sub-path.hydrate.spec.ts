@@ -34,6 +34,10 @@ for (const [end, way] of [['', 'hands the sub-path on'], ['/', 'takes the sub-pa
       await page.getByRole('main').getByRole('link', { name: 'Znodes' }).first().click();
       await expect(page).toHaveURL(`${address}ensembles/alpha/orders/zk-orders/znodes`);
       await expect(page.getByRole('main').getByRole('link', { name: 'brokers' }).first()).toBeVisible();
+      await page.getByRole('treeitem', { name: 'controller_epoch' }).click();
+      await expect(page.locator('#znode')).toHaveText('/controller_epoch');
+      await page.getByRole('link', { name: 'Edit', exact: true }).click();
+      await expect(page.locator('znode-editor').getByRole('textbox')).toBeFocused();
       expect(await page.evaluate(() => 'untouched' in window), 'the scripts fetched these pages').toBe(true);
 
       await page.goto(`${address}views?cluster=beta`);
@@ -45,7 +49,8 @@ for (const [end, way] of [['', 'hands the sub-path on'], ['/', 'takes the sub-pa
       await expect(page.locator('aside').getByRole('link', { name: way })).toHaveCount(0);
 
       await page.goto(`${address}api/docs`);
-      await expect(page.getByText('/api/v1/ensembles', { exact: true }).first()).toBeVisible();
+      // Swagger UI renders every route at once, which is slow on a busy machine.
+      await expect(page.getByText('/api/v1/ensembles', { exact: true }).first()).toBeVisible({ timeout: 60_000 });
 
       await page.goto(`${address}audit`);
       await you(page);
