@@ -28,7 +28,7 @@ use super::{
     pod::{Pod, VolumeKind},
 };
 
-/// The number of ordinals to look up by name. Member IDs go up to 255, and lookups are cheaper than scanning every pod in the cluster.
+/// The number of ordinals that can belong to members, whose IDs go up to 255.
 const MAX_ORDINALS: u16 = 256;
 
 /// A chain of owners, topmost first, and the StatefulSets below it.
@@ -138,14 +138,12 @@ impl Cluster {
         let name = stateful_set.metadata.name.clone()?;
         let spec = stateful_set.spec.as_ref()?;
         let start = spec.ordinals.as_ref().and_then(|o| o.start).and_then(|start| u16::try_from(start).ok()).unwrap_or_default();
-        let ordinals = || 0..start.saturating_add(MAX_ORDINALS);
+        let end = start.saturating_add(MAX_ORDINALS);
         let templates = spec.volume_claim_templates.iter().flatten().filter_map(|claim| claim.metadata.name.as_deref());
         let stems: Vec<String> = templates.map(|template| format!("{template}-{name}")).collect();
-        let with_ordinal = |stem: &str, ordinal: u16| format!("{stem}-{ordinal}");
 
-        let pods = ordinals().filter_map(|i| self.objects.pods.find(&namespace, &with_ordinal(&name, i))).collect::<Vec<_>>();
-        let claim = |stem: &String, i| self.objects.claims.find(&namespace, &with_ordinal(stem, i));
-        let mut claims: Vec<_> = stems.iter().flat_map(|stem| ordinals().filter_map(move |i| claim(stem, i))).collect();
+        let pods = self.objects.pods.numbered(&namespace, &name, end);
+        let mut claims: Vec<_> = stems.iter().flat_map(|stem| self.objects.claims.numbered(&namespace, stem, end)).collect();
         let named_claims = self.named_claims(spec, &namespace, &pods);
         claims.extend(named_claims.into_iter().filter(|claim| !stems.iter().any(|stem| is_from_template(claim, stem))));
         let mut event_stems = vec![Stem { namespace: namespace.clone(), is_claim: false, name: name.clone() }];

@@ -22,6 +22,7 @@ pub mod driver;
 mod event_log;
 mod flags;
 mod gather;
+mod index;
 mod leftovers;
 mod log;
 pub mod manifest;

@@ -13,7 +13,7 @@ use k8s_openapi::{
     api::apps::v1::StatefulSet,
     apimachinery::pkg::apis::meta::v1::{ObjectMeta, OwnerReference},
 };
-use kube::{Client, Resource, runtime::reflector::Lookup};
+use kube::{Client, Resource};
 use menagerie_model::ensemble::driver::DriverKind;
 use tokio::sync::watch;
 use tracing::debug;
@@ -229,7 +229,7 @@ impl Owners {
 
     async fn run_while_served<K, F>(&self, name: KindName, kind: &Reflector<K>, context: &WatchContext<'_>, run: impl Fn() -> F)
     where
-        K: Watched + Lookup<DynamicType = ()>,
+        K: Watched,
         F: Future<Output = ()>,
     {
         let mut served = self.served.subscribe();
@@ -242,7 +242,7 @@ impl Owners {
                 () = run() => {}
                 _ = served.wait_for(|served| !has_kind(served)) => {}
             }
-            kind.clear().await;
+            kind.clear();
             context.changes.touch_everything();
         }
     }

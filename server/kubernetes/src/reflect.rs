@@ -16,19 +16,17 @@ use k8s_openapi::{
 use kube::{
     Api, Client, Resource,
     core::{NamespaceResourceScope, Selector, SelectorExt},
-    runtime::{
-        reflector::{Lookup, ObjectRef, Store, store::Writer},
-        watcher::{Config, Event},
-    },
+    runtime::watcher::{Config, Event},
 };
 use menagerie_core::clock::Clock;
 use menagerie_model::{Permission, Timestamp};
-use tokio::sync::Mutex;
+use parking_lot::RwLock;
 
 use super::{
     changes::Changes,
     driver::workload_name,
     event_log::{EventLog, Stem, strip_ordinal},
+    index::ObjectIndex,
     node::Node,
     owners::Owners,
     pod::Pod,
@@ -37,30 +35,33 @@ use super::{
 };
 
 /// The watch and the cached objects of one kind.
-pub(super) struct Reflector<K: Watched + Lookup<DynamicType = ()>> {
+pub(super) struct Reflector<K> {
     watcher: Watcher,
-    writer: Mutex<Writer<K>>,
-    store: Store<K>,
+    index: RwLock<ObjectIndex<K>>,
 }
 
-impl<K: Watched + Lookup<DynamicType = ()>> Default for Reflector<K> {
+impl<K> Default for Reflector<K> {
     fn default() -> Self {
-        let writer = Writer::new(());
-        Self { watcher: Watcher::default(), store: writer.as_reader(), writer: Mutex::new(writer) }
+        Self { watcher: Watcher::default(), index: RwLock::default() }
     }
 }
 
-impl<K: Watched + Lookup<DynamicType = ()>> Reflector<K> {
+impl<K: Watched> Reflector<K> {
     pub(super) fn find(&self, namespace: &str, name: &str) -> Option<Arc<K>> {
-        self.store.get(&ObjectRef::new(name).within(namespace))
+        self.index.read().find(namespace, name).cloned()
     }
 
     pub(super) fn in_namespace(&self, namespace: &str) -> Vec<Arc<K>> {
-        self.store.state_filter(|object| object.meta().namespace.as_deref() == Some(namespace))
+        self.index.read().in_namespace(namespace).cloned().collect()
+    }
+
+    /// See [`ObjectIndex::numbered`].
+    pub(super) fn numbered(&self, namespace: &str, stem: &str, end: u16) -> Vec<Arc<K>> {
+        self.index.read().numbered(namespace, stem, end)
     }
 
     pub(super) fn all(&self) -> Vec<Arc<K>> {
-        self.store.state()
+        self.index.read().all().cloned().collect()
     }
 
     /// Watches the namespaces in scope until the future is dropped. Calls `on_change` for each object that changes after the initial list.
@@ -78,32 +79,30 @@ impl<K: Watched + Lookup<DynamicType = ()>> Reflector<K> {
 
     /// Like `watch`, with a custom `Api` and selectors.
     pub(super) async fn watch_filtered(&self, context: &WatchContext<'_>, source: (Api<K>, Config), on_change: impl Fn(&K)) {
-        let mut writer = self.writer.lock().await;
-        let on_event = |event: Event<K>| {
-            let event = match event {
-                // Treat an object that is no longer relevant as deleted.
-                Event::Apply(object) if !object.is_relevant() => Event::Delete(object),
-                Event::InitApply(object) if !object.is_relevant() => return,
-                event => event,
-            };
-            let event = match event {
-                Event::Apply(object) => Event::Apply(object.into_cached()),
-                Event::InitApply(object) => Event::InitApply(object.into_cached()),
-                event => event,
-            };
-            writer.apply_watcher_event(&event);
-            if let Event::Apply(object) | Event::Delete(object) = &event {
-                on_change(object);
+        // A list replaces the cache only when it is complete.
+        let mut listed = ObjectIndex::default();
+        let on_event = |event: Event<K>| match event {
+            Event::Init => listed = ObjectIndex::default(),
+            Event::InitApply(object) if object.is_relevant() => listed.insert(Arc::new(object.into_cached())),
+            Event::InitApply(_) => {}
+            Event::InitDone => *self.index.write() = std::mem::take(&mut listed),
+            Event::Apply(object) if object.is_relevant() => {
+                let object = Arc::new(object.into_cached());
+                self.index.write().insert(object.clone());
+                on_change(&object);
+            }
+            // An object that is no longer relevant counts as deleted.
+            Event::Apply(object) | Event::Delete(object) => {
+                self.index.write().remove(&object);
+                on_change(&object);
             }
         };
         self.watcher.run(context.cluster, source, context.clock, on_event, || context.changes.touch_everything()).await;
     }
 
     /// Empties the cache when the kind is no longer served.
-    pub(super) async fn clear(&self) {
-        let mut writer = self.writer.lock().await;
-        writer.apply_watcher_event(&Event::Init);
-        writer.apply_watcher_event(&Event::InitDone);
+    pub(super) fn clear(&self) {
+        *self.index.write() = ObjectIndex::default();
         self.watcher.reset();
     }
 
@@ -170,6 +169,12 @@ impl ObjectCache {
                 self.touch_stem(changes, &stem);
             }
         };
+        // Events are the longest list and the least urgent, so they don't compete with the others for the API server.
+        let watch_events = async {
+            tokio::join!(self.stateful_sets.watcher.first_attempt(), self.pods.watcher.first_attempt());
+            let source = (context.api::<CoreEvent>(), Config::default());
+            self.event_watcher.run(context.cluster, source, context.clock, on_event, || changes.touch_everything()).await;
+        };
         tokio::join!(
             self.stateful_sets.watch(context, |set| self.touch_chain(changes, &set.metadata)),
             self.owners.run(context, |owner| self.touch_chain(changes, owner)),
@@ -182,8 +187,7 @@ impl ObjectCache {
             self.storage_classes.watch_all(context, |_| {}),
             // Only plans read nodes, so a node change affects no ensemble.
             self.nodes.watch_all(context, |_| {}),
-            self.event_watcher.run(context.cluster, (context.api::<CoreEvent>(), Config::default()), context.clock, on_event, || changes
-                .touch_everything()),
+            watch_events,
         );
     }
 

@@ -10,8 +10,8 @@ use kube::{
 };
 use menagerie_core::clock::Clock;
 use menagerie_model::{Permission, Timestamp};
-use parking_lot::Mutex;
 use serde::de::DeserializeOwned;
+use tokio::sync::watch;
 use tracing::{info, warn};
 
 use super::access::AccessError;
@@ -35,16 +35,22 @@ pub(super) struct WatchStatus {
 }
 
 #[derive(Default)]
-pub(super) struct Watcher(Mutex<WatchStatus>);
+pub(super) struct Watcher(watch::Sender<WatchStatus>);
 
 impl Watcher {
     pub(super) fn status(&self) -> WatchStatus {
-        self.0.lock().clone()
+        self.0.borrow().clone()
+    }
+
+    /// Waits until the first list has completed or failed.
+    pub(super) async fn first_attempt(&self) {
+        // This can't fail, because `self` holds the sender.
+        drop(self.0.subscribe().wait_for(|status| status.ready || status.failing_since.is_some()).await);
     }
 
     /// Resets the status, as if the watch had never run.
     pub(super) fn reset(&self) {
-        *self.0.lock() = WatchStatus::default();
+        self.0.send_replace(WatchStatus::default());
     }
 
     /// Watches `api` until the future is dropped.
@@ -113,7 +119,7 @@ impl Watcher {
     }
 
     fn mark_healthy<K: Resource<DynamicType = ()>>(&self, cluster: &str) {
-        let previous = std::mem::replace(&mut *self.0.lock(), WatchStatus { ready: true, forbidden: None, failing_since: None });
+        let previous = self.0.send_replace(WatchStatus { ready: true, forbidden: None, failing_since: None });
         if let Some(since) = previous.failing_since {
             info!(cluster.name = cluster, kind = %K::kind(&()), "watch of {} recovered; it had been failing since {}", K::plural(&()), since.format_time());
         }
@@ -121,11 +127,11 @@ impl Watcher {
 
     /// Records a failure. Logs only the first of a series.
     fn mark_failed<K: Resource<DynamicType = ()>>(&self, cluster: &str, failure: FailureKind, error: &watcher::Error, since: Timestamp) {
-        let mut status = self.0.lock();
-        let is_first = status.failing_since.is_none();
-        status.failing_since.get_or_insert(since);
-        status.forbidden = (failure == FailureKind::Forbidden).then(|| denied_permission::<K>(error));
-        drop(status);
+        let is_first = self.0.borrow().failing_since.is_none();
+        self.0.send_modify(|status| {
+            status.failing_since.get_or_insert(since);
+            status.forbidden = (failure == FailureKind::Forbidden).then(|| denied_permission::<K>(error));
+        });
         // Missing cluster access is logged elsewhere, once for all kinds.
         if is_first && !has_no_access(error) {
             let chain = error.to_string();

@@ -19,8 +19,7 @@ impl Cluster {
         let mut services = self.objects.services.in_namespace(namespace);
         let name = set.metadata.name.as_deref().unwrap_or_default();
         let pod_services = services.iter().filter(|service| selects_single_pod(service, name)).cloned().collect();
-        let selector = |service: &Arc<Service>| service.spec.as_ref().and_then(|spec| spec.selector.clone()).unwrap_or_default();
-        services.retain(|service| selects(&selector(service), set));
+        services.retain(|service| service_selector(service).is_some_and(|selector| selects(selector, set)));
         if driver::has_client_service(set, &services) {
             return (services, pod_services);
         }
