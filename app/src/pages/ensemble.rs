@@ -92,7 +92,7 @@ const PROBE_DELAY_MS: i64 = 30_000;
 fn split_events(status: &EnsembleStatus) -> (Vec<&KubeEvent>, Vec<&KubeEvent>) {
     let has_started = status.members.iter().all(|member| member.state.is_serving());
     let mut visible = 0;
-    status.events.iter().partition(|event| {
+    status.events.iter().map(AsRef::as_ref).partition(|event: &&KubeEvent| {
         let is_probe = event.reason == "Unhealthy" && !event.message.starts_with("Liveness");
         if has_started && is_probe && event.at <= status.since.plus_ms(PROBE_DELAY_MS) {
             return false;

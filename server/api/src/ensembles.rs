@@ -173,7 +173,7 @@ pub(super) async fn list_members(
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
 ) -> Result<Json<Page<Member>>, ApiError> {
-    Ok(single_page(services.get_ensemble(&cx, &ensemble.into()).await?.status.members))
+    Ok(single_page(services.get_status(&cx, &ensemble.into())?.members.clone()))
 }
 
 /// Lists recent Kubernetes events for an ensemble's objects, newest first.
@@ -184,7 +184,7 @@ pub(super) async fn list_events(
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
 ) -> Result<Json<Page<KubeEvent>>, ApiError> {
-    Ok(single_page(services.get_ensemble(&cx, &ensemble.into()).await?.status.events))
+    Ok(single_page(services.get_status(&cx, &ensemble.into())?.events.iter().map(|event| (**event).clone()).collect()))
 }
 
 /// Wraps a list that is never paginated.

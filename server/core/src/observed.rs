@@ -7,7 +7,7 @@ mod mounts;
 mod names;
 mod reported;
 
-use std::collections::HashMap;
+use std::{collections::HashMap, sync::Arc};
 
 use menagerie_model::{
     EnsembleName, MyId, ServerFault, Timestamp, Zxid,
@@ -106,7 +106,7 @@ pub struct ObservedEnsemble {
     /// The Secret with the super-user's password, for ensembles created by Menagerie.
     pub super_secret: Option<String>,
     /// Newest first, at most [`MAX_EVENTS`].
-    pub events: Vec<KubeEvent>,
+    pub events: Vec<Arc<KubeEvent>>,
     pub seen_at: Timestamp,
 }
 

@@ -115,7 +115,7 @@ pub struct StatefulSetObjects {
     /// Services that also select another ensemble's pods, as pairs of Service name and that ensemble's StatefulSet.
     pub shared_services: Vec<(String, String)>,
     /// Newest first.
-    pub events: Vec<KubeEvent>,
+    pub events: Vec<Arc<KubeEvent>>,
 }
 
 /// Returns the driver for a custom resource.

@@ -3,7 +3,10 @@
 //! Keeps the newest twenty per stem, which is the object's name without its ordinal. The log is bounded because any workload in the cluster
 //! can produce events.
 
-use std::collections::{BTreeMap, HashMap};
+use std::{
+    collections::{BTreeMap, HashMap},
+    sync::Arc,
+};
 
 use k8s_openapi::api::core::v1::Event as CoreEvent;
 use kube::runtime::watcher::Event;
@@ -22,8 +25,8 @@ pub(super) struct Stem {
     pub name: String,
 }
 
-/// One stem's events by UID. A repeated event arrives as an update of the same object.
-type Bucket = BTreeMap<String, KubeEvent>;
+/// One stem's events by UID. A repeated event arrives as an update of the same object. The fleet state shares them.
+type Bucket = BTreeMap<String, Arc<KubeEvent>>;
 
 #[derive(Default)]
 pub(super) struct EventLog {
@@ -45,9 +48,9 @@ impl EventLog {
     }
 
     /// Returns the latest events across these stems, newest first.
-    pub(super) fn newest(&self, stems: &[Stem]) -> Vec<KubeEvent> {
+    pub(super) fn newest(&self, stems: &[Stem]) -> Vec<Arc<KubeEvent>> {
         let buckets = self.buckets.lock();
-        let mut events: Vec<KubeEvent> = stems.iter().filter_map(|stem| buckets.get(stem)).flat_map(Bucket::values).cloned().collect();
+        let mut events: Vec<Arc<KubeEvent>> = stems.iter().filter_map(|stem| buckets.get(stem)).flat_map(Bucket::values).cloned().collect();
         events.sort_by(|a, b| b.at.cmp(&a.at).then_with(|| a.object.cmp(&b.object)));
         events.truncate(MAX_EVENTS);
         events
@@ -61,7 +64,7 @@ fn insert(buckets: &mut HashMap<Stem, Bucket>, event: &CoreEvent) -> Option<Stem
         oldest.and_then(|stem| buckets.remove(&stem));
     }
     let bucket = buckets.entry(stem.clone()).or_default();
-    bucket.insert(event.metadata.uid.clone()?, parse_event(event)?);
+    bucket.insert(event.metadata.uid.clone()?, Arc::new(parse_event(event)?));
     if bucket.len() > MAX_EVENTS {
         let oldest = bucket.iter().min_by_key(|(_, e)| e.at).map(|(uid, _)| uid.clone());
         oldest.and_then(|uid| bucket.remove(&uid));

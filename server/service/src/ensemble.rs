@@ -22,13 +22,8 @@ const MAX_RECENT_OPERATIONS: u32 = 5;
 impl Services {
     /// Loads an ensemble's page. Omits the operations if Postgres is unavailable.
     pub async fn get_ensemble(&self, cx: &RequestContext, name: &EnsembleName) -> Result<EnsemblePage> {
-        cx.authorize(Verb::View, name)?;
-        // Objects that turned out to be part of another ensemble resolve to that ensemble.
-        let canonical = self.state.ensemble_of(name);
-        let name = &canonical;
-        cx.authorize(Verb::View, name)?;
-        let status = self.status_of(name)?;
-        self.state.poll_requests.mark_viewed(name);
+        let status = self.get_status(cx, name)?;
+        let name = &status.name;
         let operations = self.store.recent_operations(name, MAX_RECENT_OPERATIONS).await.unwrap_or_default();
         let rights = cx.rights();
         let abilities = self.abilities(&status).into_iter().map(|ability| apply_permissions(ability, &rights, name)).collect();
@@ -39,7 +34,6 @@ impl Services {
         let forbidden = self.clusters.find(&name.cluster).map(|cluster| cluster.forbidden()).unwrap_or_default();
         let actions = self.recent_actions(&status.name);
         let accepted = self.accepted_findings(&status.name);
-        let status = (*status).clone();
         let now = self.clock.now();
         Ok(EnsemblePage {
             client_access: self.client_access(&status, &rights),
@@ -56,7 +50,7 @@ impl Services {
                 .costs
                 .last_minute(name, now)
                 .map(|used| Polling { used, budget: self.config.probe.budget(status.members.len()) }),
-            status,
+            status: (*status).clone(),
             accepted,
             operations,
             actions,
@@ -64,6 +58,17 @@ impl Services {
             forbidden,
             now,
         })
+    }
+
+    /// Returns an ensemble's status, and has it polled at the usual interval while it is being viewed.
+    pub fn get_status(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Arc<EnsembleStatus>> {
+        cx.authorize(Verb::View, name)?;
+        // Objects that turned out to be part of another ensemble resolve to that ensemble.
+        let name = self.state.ensemble_of(name);
+        cx.authorize(Verb::View, &name)?;
+        let status = self.status_of(&name)?;
+        self.state.poll_requests.mark_viewed(&name);
+        Ok(status)
     }
 
     /// Returns the latest status, or an error if the ensemble is unknown.

@@ -49,7 +49,7 @@ pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
         || (version, image, client_endpoint, spare_volumes) != (&after.version, &after.image, &after.client_endpoint, &after.spare_volumes)
         || any_differs(findings, &after.findings, finding_differs)
         || any_differs(members, &after.members, member_differs)
-        || any_differs(events, &after.events, event_differs)
+        || any_differs(events, &after.events, |before, after| event_differs(before, after))
 }
 
 /// Returns whether the ensemble's row in a list differs, ignoring counters.

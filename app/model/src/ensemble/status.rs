@@ -3,6 +3,8 @@
 mod margin;
 mod members;
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -81,7 +83,7 @@ pub struct EnsembleStatus {
     /// When the watch last saw the objects.
     pub seen_at: Timestamp,
     /// Recent events of its objects, newest first.
-    pub events: Vec<KubeEvent>,
+    pub events: Vec<Arc<KubeEvent>>,
 }
 
 /// A Kubernetes event about one of the ensemble's objects.

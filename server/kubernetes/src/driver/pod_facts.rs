@@ -1,6 +1,8 @@
 //! The Kubernetes status of a member's pod, with the most informative reason why it isn't running. This says nothing about whether the
 //! member is serving.
 
+use std::sync::Arc;
+
 use k8s_openapi::{
     api::core::v1::{ContainerState, ContainerStateTerminated},
     apimachinery::pkg::apis::meta::v1::Time,
@@ -23,7 +25,7 @@ const STARTING_REASONS: [&str; 2] = ["ContainerCreating", "PodInitializing"];
 type Reason = (String, Option<String>);
 
 /// Summarises a pod's status. `container` names the ZooKeeper container.
-pub fn from_pod(pod: &Pod, container: Option<&str>, events: &[KubeEvent]) -> PodFacts {
+pub fn from_pod(pod: &Pod, container: Option<&str>, events: &[Arc<KubeEvent>]) -> PodFacts {
     let status = &pod.status;
     let containers = &status.container_statuses;
     let server = containers.iter().find(|c| Some(c.name.as_str()) == container).or(containers.first());
@@ -57,7 +59,7 @@ fn expires_at(pod: &Pod) -> Option<Timestamp> {
 
 /// Picks the most specific cause: a waiting container, scheduling, a failed container, mounting, the pod's reason, then the last
 /// termination.
-fn not_ready_reason(pod: &Pod, status: &PodStatus, events: &[KubeEvent]) -> Option<Reason> {
+fn not_ready_reason(pod: &Pod, status: &PodStatus, events: &[Arc<KubeEvent>]) -> Option<Reason> {
     let containers = || status.init_container_statuses.iter().chain(&status.container_statuses);
     containers()
         .find_map(waiting_reason)
@@ -83,10 +85,10 @@ fn scheduling_reason(status: &PodStatus) -> Option<Reason> {
     Some((scheduled.reason.clone().unwrap_or_else(|| UNSCHEDULABLE.into()), scheduled.message.clone()))
 }
 
-fn mount_reason(pod: &Pod, events: &[KubeEvent]) -> Option<Reason> {
+fn mount_reason(pod: &Pod, events: &[Arc<KubeEvent>]) -> Option<Reason> {
     let object = format!("Pod {}", pod.metadata.name.as_deref()?);
     let created = pod.metadata.creation_timestamp.as_ref()?.0.as_millisecond();
-    let is_for_pod = |event: &&KubeEvent| event.object == object && event.at.ms() >= created;
+    let is_for_pod = |event: &&Arc<KubeEvent>| event.object == object && event.at.ms() >= created;
     let event = events.iter().filter(is_for_pod).find(|event| MOUNT_EVENTS.contains(&event.reason.as_str()))?;
     Some((event.reason.clone(), Some(event.message.clone())))
 }

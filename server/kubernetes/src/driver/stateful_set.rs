@@ -11,7 +11,7 @@ mod startup;
 mod stopped;
 mod storage;
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, sync::Arc};
 
 use k8s_openapi::{
     api::{
@@ -73,7 +73,7 @@ pub(super) struct Summary {
     /// Set if scaled to zero.
     pub stopped: Option<Stopped>,
     pub super_secret: Option<String>,
-    pub events: Vec<KubeEvent>,
+    pub events: Vec<Arc<KubeEvent>>,
 }
 
 /// Combines all StatefulSets of the ensemble. Returns `None` if one has no spec, which the API server never returns.
@@ -312,13 +312,13 @@ pub(super) fn admin_port(container: Option<&Container>) -> Option<u16> {
 }
 
 /// Returns whether one of the Services targets the client port of the StatefulSet's pods.
-pub fn has_client_service(set: &StatefulSet, services: &[std::sync::Arc<Service>]) -> bool {
+pub fn has_client_service(set: &StatefulSet, services: &[Arc<Service>]) -> bool {
     let container = server_container(set);
     client_endpoint(services, container, client_port(container)).is_some()
 }
 
 /// Returns the address of the client Service. Prefers a Service with a cluster IP to a headless one, then the shortest name.
-pub(super) fn client_endpoint(services: &[std::sync::Arc<Service>], container: Option<&Container>, client_port: u16) -> Option<String> {
+pub(super) fn client_endpoint(services: &[Arc<Service>], container: Option<&Container>, client_port: u16) -> Option<String> {
     let mut endpoints: BTreeMap<(bool, usize, &str), String> = BTreeMap::new();
     for service in services {
         let (Some(name), Some(namespace)) = (service.metadata.name.as_deref(), service.metadata.namespace.as_deref()) else { continue };

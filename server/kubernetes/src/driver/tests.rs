@@ -169,7 +169,7 @@ fn pending_pod_reports_scheduling_or_mount_error() {
     let reason_for = |status: serde_json::Value, events: Vec<KubeEvent>| {
         let mut objects = plain();
         Arc::make_mut(&mut objects.sets[0].pods[0]).status = serde_json::from_value(status).unwrap();
-        objects.sets[0].events = events;
+        objects.sets[0].events = events.into_iter().map(Arc::new).collect();
         let facts = observe_fixture(&objects).unwrap().members[0].facts.clone().unwrap();
         (facts.reason.unwrap_or_default(), facts.message.unwrap_or_default())
     };

@@ -60,8 +60,14 @@ impl Recorder {
     /// Returns the Kubernetes events that have appeared since the last call.
     pub fn new_events(&mut self, status: &EnsembleStatus) -> Vec<KubeEvent> {
         let hash = |event: &KubeEvent| BuildHasherDefault::<DefaultHasher>::new().hash_one(event.dedup_key());
-        let previous = std::mem::replace(&mut self.events, status.events.iter().map(hash).collect());
-        status.events.iter().zip(&self.events).filter(|(_, hash)| !previous.contains(hash)).map(|(event, _)| event.clone()).collect()
+        let previous = std::mem::replace(&mut self.events, status.events.iter().map(|event| hash(event)).collect());
+        status
+            .events
+            .iter()
+            .zip(&self.events)
+            .filter(|(_, hash)| !previous.contains(hash))
+            .map(|(event, _)| KubeEvent::clone(event))
+            .collect()
     }
 }
 
