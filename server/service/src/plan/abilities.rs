@@ -13,6 +13,15 @@ use crate::Services;
 impl Services {
     /// Returns an ensemble's actions, with the reason for each blocked one. Uses only in-memory state.
     pub fn abilities(&self, status: &EnsembleStatus) -> Vec<ActionAvailability> {
+        self.abilities_among(status, &ActionKind::MENU)
+    }
+
+    /// Returns one of [`Self::abilities`], without planning the others.
+    pub(crate) fn ability(&self, status: &EnsembleStatus, action: ActionKind) -> Option<ActionAvailability> {
+        self.abilities_among(status, &[action]).pop()
+    }
+
+    fn abilities_among(&self, status: &EnsembleStatus, actions: &[ActionKind]) -> Vec<ActionAvailability> {
         let Some(observed) = self.state.observed(&status.name) else { return Vec::new() };
         let running = self.running_operation(&status.name);
         let stopped = observed.stopped.is_some();
@@ -21,7 +30,7 @@ impl Services {
         let is_listed = |action: &ActionKind| match action {
             ActionKind::Repair => plan::repair::is_needed(&context),
             ActionKind::Replace => running.is_none() && plan::replace::candidate(&context).is_some(),
-            _ => true,
+            _ => ActionKind::MENU.contains(action),
         };
         let ability = |action: ActionKind| {
             let is_applicable = match action.descriptor().applies_to {
@@ -37,13 +46,13 @@ impl Services {
             let blocked_by = Plan::parent_blocker(&context, action).or_else(|| self.action_blocker(&context, action));
             ActionAvailability { action, blocked_by }
         };
-        ActionKind::MENU.into_iter().filter(is_listed).map(ability).collect()
+        actions.iter().copied().filter(is_listed).map(ability).collect()
     }
 
     /// Returns the reason to show in place of an action's form.
     pub(crate) fn form_blocker(&self, name: &EnsembleName, action: ActionKind) -> Option<GuardFact> {
         let (status, _) = self.ensemble_state(name).ok()?;
-        self.abilities(&status).into_iter().find(|ability| ability.action == action)?.blocked_by
+        self.ability(&status, action)?.blocked_by
     }
 
     /// Returns what blocks an action before the user has chosen its parameters.
@@ -62,7 +71,6 @@ impl Services {
 
     /// Returns the action that recovers from a failed change, if it is needed and not blocked.
     pub fn recovery_action(&self, status: &EnsembleStatus) -> Option<ActionKind> {
-        let repair = self.abilities(status).into_iter().find(|ability| ability.action == ActionKind::Repair);
-        repair.filter(|repair| repair.blocked_by.is_none()).map(|repair| repair.action)
+        self.ability(status, ActionKind::Repair).filter(|repair| repair.blocked_by.is_none()).map(|repair| repair.action)
     }
 }
