@@ -51,6 +51,13 @@ pub enum Evidence {
     Number { pod: String, value: u32, limit: u32 },
 }
 
+impl Evidence {
+    /// Returns whether this evidence is a finding of the same kind as `finding`.
+    pub fn is_about(&self, finding: &Finding) -> bool {
+        matches!(self, Self::Finding(own) if own.kind() == finding.kind())
+    }
+}
+
 /// A temporary suppression of notifications.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mute {

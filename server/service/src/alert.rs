@@ -67,6 +67,7 @@ impl Services {
         let row = |alert: Alert| AlertRow {
             muted_until: self.alerting.muted_until(&alert, now),
             can_change: rights.may_within(Verb::Configure, &alert.scope),
+            remedies: Vec::new(),
             alert,
         };
         let alerts = self.alerting.alerts.borrow().clone();

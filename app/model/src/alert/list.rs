@@ -158,7 +158,7 @@ mod tests {
             acknowledged_by: None,
             notified: BTreeMap::new(),
         };
-        AlertRow { alert, muted_until: None, can_change: false }
+        AlertRow { alert, muted_until: None, can_change: false, remedies: Vec::new() }
     }
 
     fn sizes(rows: &[AlertRow], grouping: Grouping, page: &str) -> Vec<(usize, usize)> {

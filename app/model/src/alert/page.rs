@@ -7,6 +7,7 @@ use crate::{
     access::Scope,
     alert::{Alert, Delivery, DeliveryError, Mute, Rule, RuleSettings, Severity, Threshold, list::AlertList},
     kubernetes::selector::Selector,
+    plan::remedy::Remedy,
     receiver::{AllowedHost, ReceiverForm, ReceiverKind, Topic},
     time_range::TimeWindow,
 };
@@ -35,6 +36,9 @@ pub struct AlertRow {
     pub muted_until: Option<Timestamp>,
     /// Whether the viewer can acknowledge and mute the alert.
     pub can_change: bool,
+    /// What to do about a firing alert. Only the alerts page fills this in.
+    #[serde(default)]
+    pub remedies: Vec<Remedy>,
 }
 
 /// The data shared by all alert pages.

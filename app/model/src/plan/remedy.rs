@@ -5,13 +5,14 @@
 //! - Every finding gets an action or a command, whatever the viewer may do.
 //! - No command deletes anything. Only plans remove pods and volumes, because they check the quorum first.
 
+mod alert;
 mod kubectl;
 mod version;
 
 use serde::{Deserialize, Serialize};
 
 use self::kubectl::Kubectl;
-pub use self::version::manual_upgrade;
+pub use self::{alert::for_alert, version::manual_upgrade};
 use super::{GuardFact, PlanContext, configure, pod_template, replace};
 use crate::{
     MyId, ServerFault,

@@ -12,7 +12,7 @@ use menagerie_routes as routes;
 
 use super::ListState;
 use crate::{
-    components::{member_class, zoned_time},
+    components::{member_class, remedy_buttons, zoned_time},
     i18n::messages,
     ui::{Badge, Shape, erased},
 };
@@ -26,7 +26,9 @@ pub(super) fn alert_row(state: &ListState, row: &AlertRow, grouping: Grouping, m
     let class = myid.map_or_else(|| "soft".to_owned(), |myid| format!("soft member-text {}", member_class(myid)));
     let fact = fact.filter(|fact| !fact.is_empty()).map(|fact| view! { <span class=class>{fact}</span> });
     let mut since = zoned_time(window, alert.since);
+    let mut remedies = None;
     if let Scope::Ensemble(name) = &alert.scope {
+        remedies = (!row.remedies.is_empty()).then(|| remedy_buttons(name, &row.remedies));
         let href = routes::timeline_in(name, &TimeQuery { at: alert.since.plus_ms(2_000).rfc3339(), ..window.preset("") });
         since = erased(view! { <a href=href.to_string()>{since}</a> });
     }
@@ -35,6 +37,7 @@ pub(super) fn alert_row(state: &ListState, row: &AlertRow, grouping: Grouping, m
             <div>
                 <div class="row">{rule}{subject}{fact}</div>
                 <p class="dim">{messages().alerts.since} " " {since} {notes(row, window)}</p>
+                {remedies}
             </div>
             {row.can_change.then(|| actions(state, row))}
         </li>

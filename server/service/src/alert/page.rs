@@ -32,8 +32,8 @@ impl Services {
         let scopes = visible_scopes(cx, scope);
         let stored = self.store.resolved_alerts_within(&scopes, &(window.from..window.to)).await.ok();
         let is_truncated = matches!(stored, Some((_, true)));
-        let resolved: Option<Vec<AlertRow>> =
-            stored.map(|(alerts, _)| alerts.into_iter().map(|alert| AlertRow { alert, muted_until: None, can_change: false }).collect());
+        let resolved_row = |alert| AlertRow { alert, muted_until: None, can_change: false, remedies: Vec::new() };
+        let resolved: Option<Vec<AlertRow>> = stored.map(|(alerts, _)| alerts.into_iter().map(resolved_row).collect());
         let firing = self.list_alerts(cx, scope);
 
         let counts = Rule::ALL.into_iter().map(|rule| (rule, firing.iter().filter(|row| row.alert.rule == rule).count()));
@@ -43,8 +43,13 @@ impl Services {
             rows.retain(|row| query.matches(row));
             AlertList::new(rows, grouping, page, |row| self.alerting_member(&row.alert))
         };
+        let mut firing = list(firing, grouping, &query.page);
+        let rights = cx.rights();
+        for (row, _) in firing.groups.iter_mut().flat_map(|group| &mut group.rows) {
+            row.remedies = self.alert_remedies(&rights, &row.alert);
+        }
         Ok(AlertsPage {
-            firing: list(firing, grouping, &query.page),
+            firing,
             rules,
             mutes: self.list_mutes(cx, scope),
             resolved: resolved.map(|rows| list(rows, if is_tab { Grouping::Incident } else { grouping }, &query.resolved_page)),

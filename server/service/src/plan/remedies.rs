@@ -2,10 +2,11 @@
 
 use menagerie_model::{
     EnsembleName, Verb,
-    access::Rights,
+    access::{Rights, Scope},
+    alert::Alert,
     ensemble::finding::Finding,
     plan::{
-        Intent,
+        Intent, PlanContext,
         remedy::{self, Remedy},
     },
 };
@@ -16,6 +17,23 @@ use crate::Services;
 impl Services {
     /// Returns the remedies for a finding, or none if its ensemble has just disappeared.
     pub(crate) fn remedies(&self, rights: &Rights, name: &EnsembleName, finding: &Finding) -> Vec<Remedy> {
+        self.choose_remedies(rights, name, |context, is_available| {
+            remedy::for_finding(context, finding, &self.config.versions, is_available)
+        })
+    }
+
+    /// Returns the remedies for a firing alert. One on a cluster or on Menagerie itself has none.
+    pub(crate) fn alert_remedies(&self, rights: &Rights, alert: &Alert) -> Vec<Remedy> {
+        let Scope::Ensemble(name) = &alert.scope else { return Vec::new() };
+        self.choose_remedies(rights, name, |context, is_available| remedy::for_alert(context, alert, &self.config.versions, is_available))
+    }
+
+    fn choose_remedies(
+        &self,
+        rights: &Rights,
+        name: &EnsembleName,
+        choose: impl FnOnce(&PlanContext<'_>, &dyn Fn(&Remedy) -> bool) -> Vec<Remedy>,
+    ) -> Vec<Remedy> {
         let Ok((status, observed)) = self.ensemble_state(name) else { return Vec::new() };
         let can_plan = |intent: Intent| {
             rights.may(intent.action().descriptor().verb, name)
@@ -24,7 +42,7 @@ impl Services {
         let is_available = |remedy: &Remedy| match remedy {
             Remedy::Action(action) => {
                 rights.may(action.descriptor().verb, name)
-                    && self.abilities(&status).iter().any(|ability| ability.action == *action && ability.blocked_by.is_none())
+                    && self.ability(&status, *action).is_some_and(|ability| ability.blocked_by.is_none())
             }
             Remedy::RestartMember(myid) => can_plan(Intent::RestartMember { myid: *myid }),
             Remedy::ReplaceMember(myid) => can_plan(Intent::Replace { myid: *myid }),
@@ -37,6 +55,6 @@ impl Services {
             Remedy::Command(..) => true,
         };
         let running = self.running_operation(name);
-        remedy::for_finding(&self.plan_context(&status, &observed, running.as_ref(), &[]), finding, &self.config.versions, &is_available)
+        choose(&self.plan_context(&status, &observed, running.as_ref(), &[]), &is_available)
     }
 }

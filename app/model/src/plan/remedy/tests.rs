@@ -2,6 +2,9 @@ mod samples;
 
 use super::*;
 use crate::{
+    Timestamp,
+    access::Scope,
+    alert::{Alert, Evidence, Rule},
     ensemble::{
         driver::{DriverKind, RolloutBlocker},
         storage::StorageLocation,
@@ -152,4 +155,31 @@ fn awkward_owner_stays_one_argument() {
     let mut example = ensemble(3).owned_by("--Kind");
     example.status.chain[0].name = "it's $HOME\n".into();
     assert_eq!(fallback(&example, &Finding::SingleMember).1, r"describe 'kind/it'\''s $HOME?'");
+}
+
+fn alert(rule: Rule, evidence: Evidence) -> Alert {
+    let scope = Scope::Ensemble(ensemble(3).status.name);
+    let since = Timestamp::from_ms(0);
+    Alert { id: String::new(), scope, rule, since, resolved_at: None, evidence, acknowledged_by: None, notified: Default::default() }
+}
+
+#[test]
+fn every_alert_on_an_ensemble_offers_an_action_or_a_command() {
+    for rule in Rule::ALL.into_iter().filter(|rule| rule.is_ensemble_rule()) {
+        let evidence = rule.limit().map_or(Evidence::Plain, |limit| Evidence::Number { pod: "orders-1".into(), value: limit, limit });
+        for is_available in [true, false] {
+            let remedies = for_alert(&ensemble(3).context(), &alert(rule, evidence.clone()), &versions(), &|_| is_available);
+            assert!(remedies.iter().any(|remedy| *remedy != Remedy::Clients), "{rule:?}");
+            assert!(is_available || matches!(remedies.as_slice(), [Remedy::Command(..)]), "{rule:?}: {remedies:?}");
+        }
+    }
+}
+
+#[test]
+fn alert_follows_the_current_finding_not_the_stored_one() {
+    let full = |myid| Finding::Faulty { members: vec![myid], fault: ServerFault::DiskFull { volumes: vec![] } };
+    let stored = alert(Rule::MemberDown, Evidence::Finding(full(3)));
+    let first = |example: Example| for_alert(&example.context(), &stored, &[], &|remedy| !matches!(remedy, Remedy::Action(_))).remove(0);
+    assert_eq!(first(ensemble(3).with_finding(full(2))), Remedy::ReplaceMember(2));
+    assert!(matches!(first(ensemble(3)), Remedy::Command(Purpose::DescribePods, _)));
 }

@@ -1,0 +1,40 @@
+//! What to do about a firing alert.
+
+use super::{Remedy, edit_if_unsupported, for_finding, kubectl::Kubectl};
+use crate::{
+    action::{ActionKind, create::VersionOffer},
+    alert::{Alert, Evidence, Rule},
+    plan::{PlanContext, configure, pod_template},
+};
+
+/// Returns the remedies for an alert on an ensemble, best first. `is_available` is as in [`for_finding`].
+pub fn for_alert(cx: &PlanContext<'_>, alert: &Alert, versions: &[VersionOffer], is_available: &dyn Fn(&Remedy) -> bool) -> Vec<Remedy> {
+    let kubectl = Kubectl(cx);
+    let Evidence::Number { pod, .. } = &alert.evidence else {
+        // The stored finding may be outdated: an alert keeps firing for a while after its cause is gone.
+        return match cx.status.findings.iter().find(|finding| alert.evidence.is_about(finding)) {
+            Some(finding) => for_finding(cx, finding, versions, is_available),
+            None if alert.rule == Rule::Unreachable => vec![kubectl.check_network()],
+            None => vec![kubectl.describe_pods(&kubectl.all_members())],
+        };
+    };
+    let members = kubectl.members_in(pod);
+    let action = match alert.rule {
+        Rule::Cpu | Rule::Memory | Rule::Heap => Some(Remedy::Action(ActionKind::PodTemplate)),
+        Rule::Connections => Some(Remedy::Action(ActionKind::Configure)),
+        Rule::Epoch => cx.leader().map(Remedy::RestartMember),
+        _ => None,
+    };
+    let action = action.filter(is_available);
+    let is_client_load = matches!(alert.rule, Rule::Latency | Rule::Outstanding | Rule::FileDescriptors | Rule::Connections);
+    let page = is_client_load.then_some(Remedy::Clients).filter(is_available);
+    let command = action.is_none().then(|| match alert.rule {
+        Rule::Volume | Rule::VolumeFills => kubectl.expand_volumes(&members),
+        Rule::Cpu | Rule::Memory | Rule::Heap => edit_if_unsupported(cx, pod_template::blocker(cx)),
+        Rule::Connections => edit_if_unsupported(cx, configure::blocker(cx)),
+        Rule::Clock => kubectl.check_clock(pod),
+        Rule::Certificate => kubectl.describe_pods(&members),
+        _ => kubectl.read_logs(&members),
+    });
+    [action, page, command].into_iter().flatten().collect()
+}
