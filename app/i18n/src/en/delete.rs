@@ -5,7 +5,7 @@ pub const DELETE: DeleteMessages = DeleteMessages {
     data_note: "on the members' volumes",
     keep_volumes: "Keep the volumes",
     keep_volumes_hint: "They stay in the namespace. You can reuse or delete them later under Other objects.",
-    cannot_keep_hint: "Not possible: this ensemble is set to delete its volumes with it. Select this to see the setting.",
+    cannot_keep_hint: "Not possible: the data is deleted with this ensemble. Select this to see why.",
     delete_volumes: "Delete the volumes as well",
     delete_volumes_hint: "All znodes are lost. Only a backup can restore them.",
     name: |name| format!("Type “{name}” to confirm"),

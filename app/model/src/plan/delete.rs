@@ -10,7 +10,7 @@
 
 use super::{
     DiffLine, Guard, GuardFact, Intent, Plan, PlanContext, Step,
-    data_loss::{self, Termination},
+    data_loss::{self, Termination, VolatileStorage},
     guards,
     simulation::QuorumSimulation,
 };
@@ -45,11 +45,17 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
     Guard::first_blocker(preconditions(cx))
 }
 
-/// Returns whether deleting the volumes removes only those that go with the ensemble anyway. `keeping` is the plan that would keep them.
+/// Returns whether deleting the volumes removes only data that goes with the ensemble anyway. `keeping` is the plan that would keep them.
 ///
 /// Spare volumes may outlive the ensemble whatever its policy.
 pub fn loses_volumes_anyway(keeping: &Plan, status: &EnsembleStatus) -> bool {
-    status.spare_volumes.is_empty() && keeping.guards.iter().any(|guard| matches!(guard.fact, GuardFact::VolumesNotRetained { .. }))
+    let has_claims = status.members.iter().any(|member| member.volume.is_some() || !member.storage.other_claims.is_empty());
+    let loses_all = |guard: &Guard| match &guard.fact {
+        GuardFact::VolumesNotRetained { .. } => true,
+        GuardFact::DataAtRisk(at_risk) => at_risk.storage == VolatileStorage::InPods && !has_claims,
+        _ => false,
+    };
+    status.spare_volumes.is_empty() && keeping.guards.iter().any(loses_all)
 }
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {

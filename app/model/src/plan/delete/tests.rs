@@ -1,5 +1,5 @@
 use crate::{
-    ensemble::operator_problem::OperatorProblem,
+    ensemble::{operator_problem::OperatorProblem, storage::StorageLocation},
     plan::{
         DiffLine, GuardFact, GuardOutcome, PlanVerdict,
         example::{ensemble, step_labels},
@@ -91,5 +91,13 @@ fn orphaned_finalizer_is_removed_first() {
 fn retained_and_spare_volumes_are_not_lost_anyway() {
     let deleting = || ensemble(3).deleting_volumes_on_delete("StatefulSet orders");
     let examples = [deleting(), deleting().spare_claim("data-orders-4"), ensemble(3), ensemble(3).busy()];
+    assert_eq!(examples.map(|example| super::loses_volumes_anyway(&example.delete(false), &example.status)), [true, false, false, false]);
+}
+
+#[test]
+fn data_in_pods_is_lost_anyway_unless_a_member_has_a_volume() {
+    let in_pod = |voters| ensemble(voters).without_volume(1);
+    let on_node = ensemble(1).without_volume(1).with_storage(1, &StorageLocation::Node);
+    let examples = [in_pod(1), in_pod(3), in_pod(1).spare_claim("data-orders-4"), on_node];
     assert_eq!(examples.map(|example| super::loses_volumes_anyway(&example.delete(false), &example.status)), [true, false, false, false]);
 }
