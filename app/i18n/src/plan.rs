@@ -200,6 +200,8 @@ pub(crate) enum Impact {
     SaveOnly,
     BriefOutage { seconds: u16 },
     SingleMemberOutage,
+    Grow,
+    Shrink,
     NoDowntime,
 }
 
@@ -214,7 +216,15 @@ impl Impact {
             Intent::Replace { .. } => Self::Replace,
             Intent::Start => Self::Start,
             Intent::Configure { later: true, .. } => Self::SaveOnly,
-            _ => plan.guards.iter().find_map(Self::from_outage).unwrap_or(Self::NoDowntime),
+            _ => plan.guards.iter().find_map(Self::from_outage).unwrap_or_else(|| Self::without_outage(plan)),
+        }
+    }
+
+    fn without_outage(plan: &Plan) -> Self {
+        match plan.intent {
+            Intent::Scale { to } if usize::from(to) < plan.now.voters.len() => Self::Shrink,
+            Intent::Scale { .. } => Self::Grow,
+            _ => Self::NoDowntime,
         }
     }
 

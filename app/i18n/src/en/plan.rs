@@ -162,6 +162,8 @@ fn detail(plan: &Plan) -> String {
         Impact::SaveOnly => "No member is restarted.".to_owned(),
         Impact::BriefOutage { seconds } => format!("All clients are disconnected for about {seconds} s. {IN_PROGRESS}"),
         Impact::SingleMemberOutage => format!("All clients are disconnected until the member is back. {IN_PROGRESS}"),
+        Impact::Grow => "No downtime: the running members keep serving, and new ones copy the data from the leader.".to_owned(),
+        Impact::Shrink => "No downtime: clients of a removed member reconnect to another one and keep their sessions.".to_owned(),
         Impact::NoDowntime => "No downtime: clients of a restarting member reconnect to another one and keep their sessions.".to_owned(),
     };
     let pause_note = if can_pause(plan) { " It can be paused between steps." } else { "" };

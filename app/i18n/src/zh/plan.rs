@@ -147,6 +147,8 @@ fn detail(plan: &Plan) -> String {
         Impact::SaveOnly => "不影响任何成员。".to_owned(),
         Impact::BriefOutage { seconds } => format!("所有客户端将断开约 {seconds} 秒。{IN_PROGRESS}"),
         Impact::SingleMemberOutage => format!("唯一的成员恢复之前，所有客户端断开。{IN_PROGRESS}"),
+        Impact::Grow => "写入不中断。现有成员继续服务，新成员从 Leader 复制数据。".to_owned(),
+        Impact::Shrink => "写入不中断。被移除成员上的客户端会切换到其他成员，会话保持。".to_owned(),
         Impact::NoDowntime => "写入不中断。重启成员上的客户端会切换到其他成员，会话保持。".to_owned(),
     };
     let pause_note = if can_pause(plan) { "步骤之间可以暂停。" } else { "" };
