@@ -34,3 +34,22 @@ async fn spaces_around_name_are_preserved() {
     let (data, stat) = fixture.zk_client().await.get_data(&fixture.path("/blue")).await.unwrap();
     assert_eq!((data.as_slice(), stat.version, stat.aversion), (&b"in use"[..], 0, 0));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn delete_of_grown_subtree_must_be_ticked_again() {
+    let fixture = Fixture::new("grown").await;
+    grant_editor_role(&fixture.server).await;
+    for subpath in ["/t", "/t/a"] {
+        fixture.apply("create", json!({ "path": fixture.path(subpath), "text": "" })).await;
+    }
+    let is_ticked = |page: &str| page.split('<').find(|tag| tag.contains("name=\"below\"")).unwrap().contains("checked");
+    let form = fixture.form("delete", "/t").await;
+    let (_, page) = fixture.submit("delete", &form, &[("below", "yes"), ("start_at", "soon")]).await;
+    assert!(is_ticked(&page), "another mistake keeps the input: {page}");
+
+    fixture.apply("create", json!({ "path": fixture.path("/t/b"), "text": "new" })).await;
+    let (status, page) = fixture.submit("delete", &form, &[("below", "yes")]).await;
+    assert!(status != 303 && !is_ticked(&page), "{page}");
+    assert_ne!(fixture.submit("delete", &page, &[]).await.0, 303);
+    assert_eq!(fixture.bytes("/t/b").await.unwrap(), b"new");
+}

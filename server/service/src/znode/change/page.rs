@@ -8,8 +8,8 @@ use menagerie_model::{
     znode::{
         Acl, Stat, ZnodePath,
         change::{
-            Conflict, InputFormat, MAX_ZNODES, NoUndo, QuotaLimit, SubtreeSummary, ZnodeAction, ZnodeBlocker, ZnodeForm, ZnodeMode,
-            ZnodeOwner, parse_acl,
+            Conflict, InputFormat, MAX_ZNODES, NoUndo, QuotaLimit, RejectionCause, SubtreeSummary, ZnodeAction, ZnodeBlocker, ZnodeForm,
+            ZnodeMode, ZnodeOwner, parse_acl,
         },
         page::ZnodeChangePage,
     },
@@ -96,6 +96,10 @@ impl Services {
                 None
             }
         };
+        // The user agreed to a subtree that no longer exists in that form, and must agree again.
+        if refusal.is_some_and(|refusal| RejectionCause::of(refusal, &form.path) == RejectionCause::Stale) {
+            form.recursive.clear();
+        }
         let ephemeral = stat.is_ephemeral() || subtree.as_ref().is_some_and(|subtree| subtree.ephemeral > 0);
         let is_modifying = !matches!(action, ZnodeAction::Create | ZnodeAction::Copy);
         let owner = if ephemeral && is_modifying { Some(ZnodeOwner::Session) } else { prepare::operator_owner(path) };
