@@ -20,6 +20,8 @@ use crate::{
 const ROUNDS: usize = 9;
 const ENSEMBLE: &str = "/ensembles/bench/legacy/zk-single";
 const NAME_QUERY: &str = "name[cluster]=bench&name[namespace]=legacy&name[name]=zk-single";
+/// The state of a table whose sort has finished in time.
+const SORTED: &str = "sorted_at";
 const CLICK_TARGET_MS: f64 = 100.0;
 
 pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
@@ -38,6 +40,8 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
         report.add_times(&format!("first page of {count} znodes, against the names alone"), median(&mut cold_ms)?, list_ms);
         report.add_times("the same, names cached", median(&mut cached_ms)?, list_ms);
         measure_clicks(api, report, &format!("{count} children, names cached"), &vec![parent.clone(); ROUNDS], "item-000000").await?;
+        let sorted = format!("/ui/get_znode?{NAME_QUERY}&options[has_tree]=true&query[sort]=size&query[path]={parent}");
+        report.add_times("sorting them by size, against the names alone", timed(fetch_with_child(api, &sorted, SORTED)).await?, list_ms);
     }
     // Each round takes another branch, so that opening it has to list its names.
     let [branches, twigs, _] = size().tree;

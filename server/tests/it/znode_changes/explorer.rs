@@ -56,3 +56,32 @@ async fn branches_and_missing_znodes_show_only_readable_paths() {
         "{page}"
     );
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn sort_finds_large_and_hidden_znodes_among_small_ones() {
+    let fixture = Fixture::new("mixed").await;
+    let client = fixture.zk_client().await;
+    let open = CreateMode::Persistent.with_acls(Acls::anyone_all());
+    let mut writes = client.new_multi_writer();
+    for n in 0..1_200 {
+        writes.add_create(&fixture.path(&format!("/n{n:04}")), b"x", &open).unwrap();
+    }
+    writes.commit().await.unwrap();
+    // Together they exceed what the relay passes on of one reply.
+    for (name, kilobytes) in [("/n0701", 900), ("/n0702", 700), ("/n0703", 800)] {
+        client.set_data(&fixture.path(name), &vec![b'x'; kilobytes * 1_000], None).await.unwrap();
+    }
+    let largest = async || {
+        let url = read_url(&fixture, "get_znode", &format!("query[path]={}&query[sort]=-size", fixture.root));
+        let page: Value = fixture.server.get(&url).await.error_for_status().unwrap().json().await.unwrap();
+        page["table"]["rows"].as_array().unwrap().iter().take(3).map(|row| row["name"].clone()).collect::<Vec<_>>()
+    };
+    // After a write of its own, Menagerie's session sees all earlier ones.
+    fixture.apply("write", json!({ "path": fixture.path("/n0000"), "version": 0, "text": "" })).await;
+    assert_eq!(largest().await, ["n0701", "n0703", "n0702"]);
+
+    let acl = [zookeeper_client::Acl::new(zookeeper_client::Permission::DELETE, zookeeper_client::AuthId::anyone())];
+    client.set_acl(&fixture.path("/n0650"), &acl, None).await.unwrap();
+    fixture.apply("write", json!({ "path": fixture.path("/n0000"), "version": 1, "text": "" })).await;
+    assert_eq!(largest().await, ["n0701", "n0703", "n0702"]);
+}

@@ -10,7 +10,7 @@ use menagerie_model::znode::{Stat, ZnodePath};
 use tokio::time::timeout;
 use zookeeper_client::{Error, MultiReadResult};
 
-use super::{ReadError, convert, map_error};
+use super::{ReadError, StatResult, convert, map_error};
 use crate::{
     name_list::{NameList, NameRange},
     relay,
@@ -23,6 +23,8 @@ const READ_TIMEOUT: Duration = Duration::from_secs(15);
 const MAX_REQUEST_PATH_BYTES: usize = 512 << 10;
 /// The number of znodes per request if their sizes are unknown.
 const DEFAULT_BATCH_SIZE: usize = 32;
+/// The number of znodes per request if they are expected to be small.
+const SMALL_BATCH_SIZE: usize = 125;
 
 /// One read in a batch.
 #[derive(Debug)]
@@ -87,6 +89,22 @@ impl Session {
             }
         }
         Ok(results)
+    }
+
+    /// Like [`Self::stats`], but much faster for small znodes. ZooKeeper can't batch stats alone, so it sends the data too.
+    pub async fn stats_of_small(&self, paths: &[ZnodePath]) -> Result<Vec<StatResult>, ReadError> {
+        if !self.supports_multi_read {
+            return self.stats(paths).await;
+        }
+        let reads: Vec<Read> = paths.iter().cloned().map(Read::Data).collect();
+        let to_stat = |reply| match reply {
+            Reply::Complete(ReadOutcome::Data(_, stat)) | Reply::Omitted(stat) => StatResult::Stat(stat),
+            Reply::Complete(ReadOutcome::NotFound) => StatResult::NotFound,
+            Reply::Complete(_) | Reply::OmittedNames => StatResult::Denied,
+        };
+        let stats: Vec<StatResult> = self.read_many(&reads, SMALL_BATCH_SIZE).await?.into_iter().map(to_stat).collect();
+        // Older servers reveal the stat of a znode whose data they refuse.
+        if stats.contains(&StatResult::Denied) { self.stats(paths).await } else { Ok(stats) }
     }
 
     async fn read_one(&self, path: &ZnodePath) -> Result<ReadOutcome, ReadError> {
