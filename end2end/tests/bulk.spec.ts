@@ -27,3 +27,16 @@ test('selected rows are planned together, scheduled, and withdrawn', async ({ pa
   await expect(page.locator('#state')).toHaveText('Withdrawn');
   await expect(items).toHaveText([/Not started/, /Not started/]);
 });
+
+test('the canary of a selection is healthy, unless the user reorders the list', async ({ page }) => {
+  const [atRisk, healthy] = ['beta/inventory/zk-inventory', 'beta/payments/zk-payments'];
+  await page.goto('/');
+  for (const name of [atRisk, healthy]) await page.getByRole('checkbox', { name }).check();
+  await page.getByRole('button', { name: 'Change selected' }).click();
+  await expect(page.locator('#e')).toHaveValue(`${healthy}\n${atRisk}`);
+  await page.fill('#e', `${atRisk}\n${healthy}`);
+  await page.fill('#concurrency', '11');
+  await page.getByRole('button', { name: 'Review plan' }).click();
+  await expect(page.locator('#concurrency')).toHaveAttribute('aria-invalid', 'true');
+  await expect(page.locator('#e')).toHaveValue(`${atRisk}\n${healthy}`);
+});

@@ -70,6 +70,9 @@ fn setting_text(input: &SettingInput) -> &str {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum BulkPage {
     Form {
+        /// The lines of the list of ensembles.
+        #[serde(default)]
+        ensembles: Vec<String>,
         /// The versions to offer for an upgrade.
         versions: Vec<String>,
         /// Why the input couldn't be planned.

@@ -30,9 +30,12 @@ pub fn Bulk() -> impl IntoView {
     let page = server_fns::page_resource(move || search.get(), server_fns::get_bulk);
     subscribe_layout();
     let render = move |page: BulkPage| {
-        let query = BulkQuery::from_pairs(routes::parse_query(&search.get_untracked()));
+        let mut query = BulkQuery::from_pairs(routes::parse_query(&search.get_untracked()));
         match page {
-            BulkPage::Form { versions, error } => erased(view! { <ChangeForm query versions error/> }),
+            BulkPage::Form { ensembles, versions, error } => {
+                query.form.ensembles = ensembles;
+                erased(view! { <ChangeForm query versions error/> })
+            }
             BulkPage::Plan(plan) => erased(review(plan, query, form_error.get_untracked())),
         }
     };

@@ -318,7 +318,11 @@ impl Backend for UserBackend {
     }
     async fn get_bulk(&self, query: String) -> Result<BulkPage, AppError> {
         let BulkQuery { form, is_review } = BulkQuery::from_pairs(routes::parse_query(&query));
-        let form_page = |error| BulkPage::Form { versions: self.services.bulk_versions(&self.cx, &form), error };
+        let form_page = |error| BulkPage::Form {
+            ensembles: self.services.bulk_order(&self.cx, &form),
+            versions: self.services.bulk_versions(&self.cx, &form),
+            error,
+        };
         if !is_review {
             return Ok(form_page(None));
         }

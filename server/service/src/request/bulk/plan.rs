@@ -3,7 +3,8 @@
 use futures::{FutureExt, StreamExt, future::BoxFuture, stream};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, Verb,
+    EnsembleName, Health, Verb,
+    access::Scope,
     action::ActionKind,
     bulk::{BulkAction, BulkChange, BulkForm, BulkItem, BulkPlan, BulkSpec, ItemPlan},
     error::AppError,
@@ -38,6 +39,26 @@ impl Services {
         let is_offered = |driver, version: &str| offers.iter().any(|offer| offer.driver == driver && offer.version == version);
         let versions = offers.iter().filter(|offer| drivers.first() == Some(&offer.driver)).map(|offer| offer.version.clone());
         versions.filter(|version| drivers.iter().all(|driver| is_offered(*driver, version))).collect()
+    }
+
+    /// Returns the form's ensembles. In a fresh selection, the first healthy one moves to the front, and so becomes the canary.
+    ///
+    /// The fleet lists the least healthy first. Once the user has seen the form, their order stays.
+    pub fn bulk_order(&self, cx: &RequestContext, form: &BulkForm) -> Vec<String> {
+        let rights = cx.rights();
+        let is_healthy = |text: &String| match text.parse() {
+            Ok(Scope::Ensemble(name)) if rights.may(Verb::View, &name) => {
+                self.status_of(&name).is_ok_and(|status| status.health == Health::Healthy && status.maintenance.is_none())
+            }
+            _ => false,
+        };
+        let mut ensembles = form.ensembles.clone();
+        if form.action.is_empty()
+            && let Some(canary) = ensembles.iter().position(is_healthy)
+        {
+            ensembles[..=canary].rotate_right(1);
+        }
+        ensembles
     }
 
     pub(super) async fn plan_spec(&self, cx: &RequestContext, spec: &BulkSpec) -> Result<BulkPlan> {
