@@ -74,7 +74,6 @@ test('an ensemble is reviewed, asked for, followed until it serves, and deleted 
     await page.reload();
     await expect(page.getByRole('main')).toContainText('Done: 3 steps', { timeout: 1_000 });
   }).toPass({ timeout: 110_000, intervals: [2_000] });
-  await page.getByRole('link', { name: 'Connect', exact: true }).click();
   await expect(page.getByRole('group', { name: 'Connect string' })).toContainText('.shop.svc:2181');
   await page.goto('/audit?action=create');
   await expect(page.getByRole('main')).toContainText('CHG-7');

@@ -24,10 +24,11 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
-use self::{
-    about::About, chain::OwnerChain, connect::Connect, findings::Findings, members::Members, spare_volumes::SpareVolumes, verdict::Verdict,
+use self::{about::About, chain::OwnerChain, findings::Findings, members::Members, spare_volumes::SpareVolumes, verdict::Verdict};
+pub use self::{
+    connect::Connect,
+    frame::{EnsembleFrame, OperationFrame},
 };
-pub use self::{connect::ConnectToCreated, frame::EnsembleFrame};
 use crate::{
     components::{Forbidden, LogLine, OperationBadge, OverviewCharts, PageTitle},
     i18n::messages,

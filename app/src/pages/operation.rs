@@ -5,7 +5,7 @@ mod details;
 mod header;
 mod steps;
 
-use super::ensemble::ConnectToCreated;
+use super::ensemble::{Connect, OperationFrame};
 use crate::ui::memo;
 use leptos::prelude::*;
 use menagerie_model::action::ActionKind;
@@ -57,9 +57,12 @@ fn Body(page: OperationPage) -> impl IntoView {
             latest.set(*page);
         }
     });
-    let state = Signal::from(Memo::new(move |_| live.lost_since().map_or_else(|| latest.get(), |since| latest.get().unknown_since(since))));
+    let state: PageState =
+        Signal::from(Memo::new(move |_| live.lost_since().map_or_else(|| latest.get(), |since| latest.get().unknown_since(since))));
+    let frame = Signal::derive(move || state.with(|page| page.frame.as_deref().cloned()));
     view! {
         <PageTitle text=title/>
+        <OperationFrame name=row.ensemble page=frame/>
         <div class="view operation-page">
             {is_open.then(|| view! { <noscript inner_html=RELOAD></noscript> })}
             <Header state/>
@@ -77,14 +80,16 @@ fn Body(page: OperationPage) -> impl IntoView {
 /// Ends a successful creation with the way to connect, as long as the ensemble exists.
 #[component]
 fn Created(state: PageState) -> impl IntoView {
-    let created = memo(move || {
+    let is_created = memo(move || {
         state.with(|page| {
             let row = &page.operation.row;
-            let is_created = row.action == ActionKind::Create && row.state == OperationState::Succeeded;
-            (is_created && page.status.is_some()).then(|| row.ensemble.clone())
+            row.action == ActionKind::Create && row.state == OperationState::Succeeded && page.frame.is_some()
         })
     });
-    reactive(move || created().map(|name| view! { <ConnectToCreated name/> }))
+    reactive(move || {
+        let page = is_created().then(|| state.with_untracked(|page| page.frame.clone())).flatten()?;
+        Some(view! { <Connect state=Signal::stored(*page)/> })
+    })
 }
 
 /// The operation's verdict: what it is waiting for or where it stopped, the effect on the quorum, and the members' current state.

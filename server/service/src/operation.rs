@@ -145,7 +145,14 @@ impl Services {
         let status = self.state.statuses.find(&operation.row.ensemble).map(|row| (*row.status).clone());
         let has_failed = matches!(operation.row.state, OperationState::Failed | OperationState::Aborted);
         let recovery = status.as_ref().filter(|_| has_failed).and_then(|status| self.recovery_action(status));
-        Ok(OperationPage { operation, status, recovery, now: self.clock.now() })
+        Ok(OperationPage { operation, status, frame: None, recovery, now: self.clock.now() })
+    }
+
+    /// Like [`Self::get_operation`], with what the ensemble's header and tabs show.
+    pub async fn get_operation_in_frame(&self, cx: &RequestContext, id: &OperationId) -> Result<OperationPage> {
+        let page = self.get_operation(cx, id).await?;
+        let frame = self.get_ensemble(cx, &page.operation.row.ensemble).await.ok().map(Box::new);
+        Ok(OperationPage { frame, ..page }.at(self.clock.now()))
     }
 
     /// Lists the operations with an ID lower than `below`, newest first.

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{EnsembleStatus, Operation, Timestamp, action::ActionKind, operation::OperationRow};
+use crate::{EnsemblePage, EnsembleStatus, Operation, Timestamp, action::ActionKind, operation::OperationRow};
 
 /// The URL parameters of the operation list.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -35,6 +35,9 @@ pub struct OperationPage {
     pub operation: Operation,
     /// The ensemble's current status. `None` if it doesn't exist yet or no longer does.
     pub status: Option<EnsembleStatus>,
+    /// The ensemble for the frame around the page. `None` like `status`, and for REST.
+    #[serde(default)]
+    pub frame: Option<Box<EnsemblePage>>,
     /// The action that recovers from an unsuccessful operation, if there is one.
     #[serde(default)]
     #[serde(rename = "way_out")]
@@ -46,6 +49,14 @@ pub struct OperationPage {
 impl OperationPage {
     /// Marks the ensemble's status as unknown, because no update has arrived since `since`. The recorded progress stays.
     pub fn unknown_since(self, since: Timestamp) -> Self {
-        Self { status: self.status.map(|status| status.unknown_since(since)), ..self }
+        let status = self.status.map(|status| status.unknown_since(since));
+        let frame = self.frame.map(|frame| Box::new(frame.unknown_since(since)));
+        Self { status, frame, ..self }
+    }
+
+    /// Returns the page as if it had been built at `now`, to compare it with a later one.
+    #[must_use]
+    pub fn at(self, now: Timestamp) -> Self {
+        Self { now, frame: self.frame.map(|frame| Box::new(EnsemblePage { now, ..*frame })), ..self }
     }
 }

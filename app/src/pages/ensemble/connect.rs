@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use leptos::{prelude::*, task::spawn_local};
+use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 use menagerie_model::{
     EnsembleName, EnsemblePage,
@@ -13,7 +13,6 @@ use menagerie_routes as routes;
 use super::PageState;
 use crate::{
     i18n::messages,
-    server_fns,
     state::use_query,
     ui::{CopyButton, Panel, erased, memo, reactive},
 };
@@ -49,23 +48,6 @@ fn scroll_to_panel() {
     if let Some(heading) = document().get_element_by_id("connect") {
         heading.scroll_into_view();
     }
-}
-
-/// The panel at the end of a creation. It loads after the page, so without scripts there is a link instead.
-#[component]
-pub fn ConnectToCreated(name: EnsembleName) -> impl IntoView {
-    let href = routes::connect(&name, &ConnectQuery::default()).to_string();
-    let loaded = RwSignal::new(None::<EnsemblePage>);
-    Effect::new(move |_| {
-        let page = server_fns::get_ensemble(name.clone());
-        spawn_local(async move { drop(loaded.try_set(page.await.ok())) });
-    });
-    reactive(move || {
-        loaded.get().map_or_else(
-            || erased(view! { <p><a class="btn primary" href=href.clone()>{messages().connect.title}</a></p> }),
-            |page| erased(view! { <Connect state=Signal::stored(page)/> }),
-        )
-    })
 }
 
 /// Returns the command for a serving member's pod. Given a Service, kubectl may pick one that is down.

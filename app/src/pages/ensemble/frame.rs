@@ -114,6 +114,25 @@ fn BareHead(frame: Frame, name: EnsembleName) -> impl IntoView {
             frame.page.refetch();
         }
     });
+    bare_head(name)
+}
+
+/// The head above an operation. Its address doesn't name the ensemble, so it is outside [`EnsembleFrame`] and brings its own data.
+///
+/// `page` is `None` before a creation and after a deletion.
+#[component]
+pub fn OperationFrame(name: EnsembleName, page: Signal<Option<EnsemblePage>>) -> impl IntoView {
+    let exists = Memo::new(move |_| page.with(Option::is_some));
+    let head = reactive(move || {
+        let Some(first) = exists.get().then(|| page.get_untracked()).flatten() else { return erased(bare_head(name.clone())) };
+        // The header may render once more after the ensemble has gone.
+        let state = Signal::from(Memo::new(move |_| page.get().unwrap_or_else(|| first.clone())));
+        erased(view! { <Header state is_gone=RwSignal::new(false)/><Tabs name=name.clone() state=Some(state)/> })
+    });
+    view! { <div class="ensemble-frame stack">{head}</div> }
+}
+
+fn bare_head(name: EnsembleName) -> impl IntoView {
     let title = view! { <EnsembleTitle name=name.clone()/> };
     let cluster = name.cluster.clone();
     view! {

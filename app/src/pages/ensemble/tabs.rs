@@ -25,10 +25,8 @@ pub fn Tabs(name: EnsembleName, state: Option<PageState>) -> impl IntoView {
         let has_range = path.with(|path| matches!(section(path), "timeline" | "logs" | "alerts"));
         if has_range { query.get() } else { previous.cloned().unwrap_or_default() }
     });
-    let tabs = reactive(move || {
-        let render = |page: Option<&EnsemblePage>| links(&name, page, section(&path.get()), &time.get());
-        state.map_or_else(|| render(None), |state| state.with(|page| render(Some(page))))
-    });
+    let offer = Memo::new(move |_| state.map_or(Offer::WITHOUT_ENSEMBLE, |state| state.with(Offer::new)));
+    let tabs = reactive(move || links(&name, offer.get(), section(&path.get()), &time.get()));
     let nav = NodeRef::<leptos::html::Nav>::new();
     Effect::new(move |_| {
         path.track();
@@ -44,37 +42,58 @@ pub fn Tabs(name: EnsembleName, state: Option<PageState>) -> impl IntoView {
     view! { <nav class="tabs" aria-label=messages().ensemble.sections node_ref=nav>{tabs}</nav> }
 }
 
-fn links(name: &EnsembleName, page: Option<&EnsemblePage>, current: &str, time: &TimeQuery) -> Vec<AnyView> {
+/// The part of an ensemble's page that the tabs depend on.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Offer {
+    znodes: Option<u64>,
+    alerts: u32,
+    can_read_znodes: bool,
+    can_read_logs: bool,
+    can_read_audit: bool,
+}
+
+impl Offer {
+    const WITHOUT_ENSEMBLE: Self = Self { znodes: None, alerts: 0, can_read_znodes: false, can_read_logs: false, can_read_audit: true };
+
+    const fn new(page: &EnsemblePage) -> Self {
+        let EnsemblePage { alerts, can_read_znodes, can_read_logs, can_read_audit, .. } = *page;
+        Self { znodes: page.status.znodes, alerts, can_read_znodes, can_read_logs, can_read_audit }
+    }
+}
+
+fn links(name: &EnsembleName, offer: Offer, current: &str, time: &TimeQuery) -> Vec<AnyView> {
     let text = messages();
     let tab = |section: &str, label: &'static str, href: Href, is_offered: bool| {
-        let count = page.and_then(|page| match section {
-            "znodes" => page.status.znodes,
-            "alerts" if page.alerts > 0 => Some(u64::from(page.alerts)),
+        let count = match section {
+            "znodes" => offer.znodes,
+            "alerts" if offer.alerts > 0 => Some(u64::from(offer.alerts)),
             _ => None,
-        });
+        };
         let count = count.map(|count| view! { " " <span class="count">{thousands(count)}</span> });
         let key = (section == "znodes" && current.is_empty()).then_some("b");
         let is_current = section == current;
         (is_offered || is_current)
             .then(|| erased(view! { <a href=href.to_string() data-key=key aria-current=is_current.then_some("page")>{label}{count}</a> }))
     };
-    let can_read_znodes = page.is_some_and(|page| page.can_read_znodes);
     let tabs = [
         tab("", text.ensemble.overview, routes::ensemble(name), true),
-        tab("znodes", text.shell.znodes, routes::znodes(name, &ZnodeQuery::default()), can_read_znodes),
-        tab("clients", text.clients.title, routes::clients(name), can_read_znodes),
+        tab("znodes", text.shell.znodes, routes::znodes(name, &ZnodeQuery::default()), offer.can_read_znodes),
+        tab("clients", text.clients.title, routes::clients(name), offer.can_read_znodes),
         tab("timeline", text.timeline.title, routes::timeline_in(name, time), true),
-        tab("logs", text.logs.title, routes::logs_in(name, time), page.is_some_and(|page| page.can_read_logs)),
+        tab("logs", text.logs.title, routes::logs_in(name, time), offer.can_read_logs),
         tab("alerts", text.alerts.title, routes::ensemble_alerts(name, time), true),
         tab("backups", text.backups.title, routes::backups(name), true),
         tab("operations", text.ensemble.operations, routes::ensemble_operations(name, &OperationQuery::default()), true),
-        tab("audit", text.shell.audit, routes::ensemble_audit(name, &AuditQuery::default()), page.is_none_or(|page| page.can_read_audit)),
+        tab("audit", text.shell.audit, routes::ensemble_audit(name, &AuditQuery::default()), offer.can_read_audit),
     ];
     tabs.into_iter().flatten().collect()
 }
 
-/// Returns the segment after the ensemble's name. It is empty on the overview.
+/// Returns the tab that a path belongs to: the segment after the ensemble's name, which is empty on the overview.
 pub fn section(path: &str) -> &str {
+    if path.starts_with("/operations/") {
+        return "operations";
+    }
     path.split('/').nth(5).unwrap_or_default()
 }
 
@@ -84,7 +103,7 @@ mod tests {
 
     #[test]
     fn section_ignores_names_and_subpages() {
-        let paths = ["/ensembles/logs/logs/logs", "/ensembles/a/b/c/", "/ensembles/a/b/c/znodes/delete"];
-        assert_eq!(paths.map(section), ["", "", "znodes"]);
+        let paths = ["/ensembles/logs/logs/logs", "/ensembles/a/b/c/", "/ensembles/a/b/c/znodes/delete", "/operations/0199c0de"];
+        assert_eq!(paths.map(section), ["", "", "znodes", "operations"]);
     }
 }

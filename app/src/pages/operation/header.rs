@@ -29,8 +29,7 @@ pub fn Header(state: PageState) -> impl IntoView {
             let pending = operation.control_request.map(|request| view! { <span class="dim">{(text.control_pending)(request)}</span> });
             view! {
                 <header class="row">
-                    <h1>{prefix} " " <EnsembleTitle name=row.ensemble.clone() link=true/> " " {suffix}</h1>
-                    <span class="tag">{row.ensemble.cluster.clone()}</span>
+                    <h2 class="page-title">{prefix} " " <EnsembleTitle name=row.ensemble.clone()/> " " {suffix}</h2>
                     <OperationBadge state=row.state/>
                     <span class="row end">
                         {pending}

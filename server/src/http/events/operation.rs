@@ -35,7 +35,7 @@ impl Feed for OperationFeed {
     fn reset(&mut self) {}
 
     async fn next_update(&mut self) -> Option<LiveUpdate<OperationPage>> {
-        let page = match self.services.get_operation(&self.cx, &self.id).await {
+        let page = match self.services.get_operation_in_frame(&self.cx, &self.id).await {
             Ok(page) => page,
             Err(error) if error.kind.status() == 404 => {
                 return self.sent.take().map(|_| LiveUpdate::Gone);
@@ -43,7 +43,7 @@ impl Feed for OperationFeed {
             // Postgres is unavailable, so the page keeps its content.
             Err(_) => return None,
         };
-        let is_unchanged = self.sent.as_ref().is_some_and(|sent| OperationPage { now: page.now, ..sent.clone() } == page);
+        let is_unchanged = self.sent.as_ref().is_some_and(|sent| sent.clone().at(page.now) == page);
         (!is_unchanged).then(|| {
             self.sent = Some(page.clone());
             LiveUpdate::Page(Box::new(page))

@@ -337,7 +337,7 @@ impl Backend for UserBackend {
         self.map_error(self.services.list_operations(&self.cx, &query).await)
     }
     async fn get_operation(&self, id: OperationId) -> Result<OperationPage, AppError> {
-        self.map_error(self.services.get_operation(&self.cx, &id).await)
+        self.map_error(self.services.get_operation_in_frame(&self.cx, &id).await)
     }
     async fn list_users(&self, query: UsersQuery) -> Result<UsersPage, AppError> {
         let page = self.retry_if_secret(|| self.services.list_users(&self.cx, &query)).await?;
