@@ -26,7 +26,7 @@ pub async fn measure(mut server: Server, arguments: &Arguments, api: &ApiClient,
         wait_for_health(api).await?;
         health_known_s.push(server.started.elapsed().as_secs_f64());
     }
-    report.add_limit("start to the first response with every ensemble", median(&mut listed_s)?, 3.0, "s");
+    report.add_limit("start to the first response with every ensemble", median(&mut listed_s)?, 1.5, "s");
     report.add_limit("start until the health of every ensemble is known", median(&mut health_known_s)?, 3.0, "s");
     Ok(server)
 }
