@@ -194,6 +194,6 @@ down() {
 }
 
 case ${1:-} in
-  up | settled | page | rest | down) "$1" ;;
+  up | settled | page | rest | fill_volume | down) "$1" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

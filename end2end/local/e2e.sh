@@ -9,6 +9,7 @@ node_of() { if [ "$DEMO" = demo ]; then echo "$1"; else echo "$DEMO-$1"; fi; }
 
 # What the tests may know: where the panel is, how to sign in, and how to do things behind its back.
 export MENAGERIE_URL MENAGERIE_PASSWORD MENAGERIE_NODE_SH=$LOCAL/node.sh MENAGERIE_NODE_ALPHA MENAGERIE_NODE_BETA
+export MENAGERIE_DEMO_SH=$LOCAL/demo.sh
 MENAGERIE_PASSWORD=$(cat "$RUN/password")
 MENAGERIE_URL=http://$(sed -n 's/^listen = "\(.*\)"/\1/p' "$RUN/menagerie.toml")
 MENAGERIE_NODE_ALPHA=$(node_of alpha) MENAGERIE_NODE_BETA=$(node_of beta)
