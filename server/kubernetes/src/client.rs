@@ -132,6 +132,11 @@ impl Cluster {
         }
     }
 
+    /// Returns whether the first list of pods is incomplete. It stays so while that list fails.
+    pub fn is_listing_pods(&self) -> bool {
+        !self.objects.pods.status().ready
+    }
+
     /// Returns the permissions that are needed for observation but missing.
     pub fn forbidden(&self) -> Vec<Permission> {
         let forward = self.needs_forward() && self.is_port_forward_denied();

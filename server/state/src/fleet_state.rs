@@ -4,7 +4,11 @@
 
 mod ensembles;
 
-use std::{collections::HashSet, sync::Arc, time::Duration};
+use std::{
+    collections::{HashMap, HashSet},
+    sync::Arc,
+    time::Duration,
+};
 
 use ensembles::Ensembles;
 use menagerie_core::observed::{CommittedConfig, ObservedEnsemble, ProbeOutcome, ProbeState, StoredConfig};
@@ -42,6 +46,8 @@ pub struct FleetState {
     ensembles: RwLock<Ensembles>,
     /// The clusters whose first full listing has been applied.
     listed: RwLock<HashSet<String>>,
+    /// The clusters whose pods are still being listed, and since when.
+    awaiting_pods: RwLock<HashMap<String, Timestamp>>,
     /// Serialises refreshes and removals, so that an older status can't overwrite a newer one or bring back a removed row.
     refresh_lock: Mutex<()>,
 }
@@ -72,8 +78,21 @@ impl FleetState {
     /// Removes all ensembles of a cluster that is no longer watched.
     pub fn remove_cluster(&self, cluster: &str, now: Timestamp) {
         self.listed.write().remove(cluster);
+        self.awaiting_pods.write().remove(cluster);
         for name in self.read(|ensembles| ensembles.missing(cluster, &HashSet::new())) {
             self.remove(&name, now);
+        }
+    }
+
+    /// Reports a cluster's ensembles as unknown until [`Self::on_pods_listed`]. Their members would otherwise appear to be down.
+    pub fn await_pods(&self, cluster: &str, now: Timestamp) {
+        self.awaiting_pods.write().insert(cluster.to_owned(), now);
+    }
+
+    /// Ends [`Self::await_pods`]. Call it after the ensembles have been observed with their pods.
+    pub fn on_pods_listed(&self, cluster: &str, now: Timestamp) {
+        if self.awaiting_pods.write().remove(cluster).is_some() {
+            self.names().iter().filter(|name| name.cluster == cluster).for_each(|name| self.refresh(name, now));
         }
     }
 
@@ -267,7 +286,10 @@ impl FleetState {
             maintenance::apply(&mut status, maintenance);
             Some(status)
         });
-        if let Some(status) = status {
+        if let Some(mut status) = status {
+            if let Some(since) = self.awaiting_pods.read().get(&name.cluster) {
+                status = status.unknown_since(*since);
+            }
             self.leaders.record(&status);
             self.statuses.replace(status);
         }
@@ -316,5 +338,28 @@ impl FleetState {
 
     fn write<T>(&self, f: impl FnOnce(&mut Ensembles) -> T) -> T {
         f(&mut self.ensembles.write())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::projection::fixtures::ensemble;
+
+    #[test]
+    fn missing_pods_are_no_outage_until_pods_are_listed() {
+        let state = FleetState::default();
+        let now = Timestamp::from_ms(0);
+        let mut observed = ensemble("orders").voters(3).observed();
+        observed.members.iter_mut().for_each(|member| member.facts = None);
+        let name = observed.name.clone();
+        let verdict = || state.statuses.find(&name).map(|row| (row.status.health, row.status.findings.is_empty()));
+
+        state.await_pods(&name.cluster, now);
+        state.observe(observed, None, now);
+        state.on_pods_listed("another", now);
+        assert_eq!(verdict(), Some((Health::Unknown, true)));
+        state.on_pods_listed(&name.cluster, now);
+        assert_eq!(verdict(), Some((Health::NoQuorum, false)));
     }
 }

@@ -18,6 +18,7 @@ const STALL_CHECK_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Watches one cluster until cancelled.
 pub(crate) async fn run(services: Arc<Services>, cluster: Arc<Cluster>, stop: CancellationToken) {
+    services.state.await_pods(cluster.name(), services.clock.now());
     tokio::select! {
         () = stop.cancelled() => {}
         () = cluster.watch(services.clock) => {}
@@ -53,11 +54,15 @@ async fn process_changes(services: &Services, cluster: &Cluster) {
 fn sync_all(services: &Services, cluster: &Cluster) {
     let now = services.clock.now();
     let unreachable_since = cluster.unreachable_since();
+    let is_listing_pods = cluster.is_listing_pods();
     cluster.refresh_all_candidates();
     let mut existing = HashSet::new();
     for observed in cluster.observe_all(now) {
         existing.insert(observed.name.clone());
         services.state.observe(observed, unreachable_since, now);
+    }
+    if !is_listing_pods {
+        services.state.on_pods_listed(cluster.name(), now);
     }
     // Before the first full list an empty cache says nothing about what is gone.
     if cluster.state().ready {
