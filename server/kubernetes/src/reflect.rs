@@ -169,24 +169,31 @@ impl ObjectCache {
                 self.touch_stem(changes, &stem);
             }
         };
-        // Events are the longest list and the least urgent, so they don't compete with the others for the API server.
+        // The lists compete for the API server, so they start in order of urgency: what exists, then its health, then the events.
+        let watch_dependents = async {
+            self.stateful_sets.watcher.first_attempt().await;
+            tokio::join!(
+                self.pods.watch(context, on_pod_change),
+                self.services
+                    .watch(context, |service| self.touch_selected(changes, &service.metadata, |set| service_selects(service, set))),
+                self.claims.watch(context, |claim| self.touch_claim(changes, &claim.metadata)),
+                self.budgets.watch(context, |budget| self.touch_selected(changes, &budget.metadata, |set| budget_covers(budget, set))),
+                self.slices.watch(context, |slice| self.touch_targets(changes, slice)),
+                self.namespaces.watch_filtered(context, context.namespaces(), |_| {}),
+                self.storage_classes.watch_all(context, |_| {}),
+                // Only plans read nodes, so a node change affects no ensemble.
+                self.nodes.watch_all(context, |_| {}),
+            );
+        };
         let watch_events = async {
-            tokio::join!(self.stateful_sets.watcher.first_attempt(), self.pods.watcher.first_attempt());
+            self.pods.watcher.first_attempt().await;
             let source = (context.api::<CoreEvent>(), Config::default());
             self.event_watcher.run(context.cluster, source, context.clock, on_event, || changes.touch_everything()).await;
         };
         tokio::join!(
             self.stateful_sets.watch(context, |set| self.touch_chain(changes, &set.metadata)),
             self.owners.run(context, |owner| self.touch_chain(changes, owner)),
-            self.pods.watch(context, on_pod_change),
-            self.services.watch(context, |service| self.touch_selected(changes, &service.metadata, |set| service_selects(service, set))),
-            self.claims.watch(context, |claim| self.touch_claim(changes, &claim.metadata)),
-            self.budgets.watch(context, |budget| self.touch_selected(changes, &budget.metadata, |set| budget_covers(budget, set))),
-            self.slices.watch(context, |slice| self.touch_targets(changes, slice)),
-            self.namespaces.watch_filtered(context, context.namespaces(), |_| {}),
-            self.storage_classes.watch_all(context, |_| {}),
-            // Only plans read nodes, so a node change affects no ensemble.
-            self.nodes.watch_all(context, |_| {}),
+            watch_dependents,
             watch_events,
         );
     }
