@@ -26,13 +26,15 @@ use schedule::PollSchedule;
 use tokio::{
     sync::Semaphore,
     task::JoinSet,
-    time::{Instant, MissedTickBehavior, interval},
+    time::{Instant, MissedTickBehavior, interval, sleep_until},
 };
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
 
 /// How often the schedule is checked. Changes and poll requests wake the loop in between.
 const TICK: Duration = Duration::from_millis(200);
+/// The minimum time from one check to the next that a change causes. Each check visits every member, and changes come in bursts.
+const MIN_CHECK_INTERVAL: Duration = Duration::from_millis(20);
 /// How long a problem counts as recent. After that, polling returns to the usual interval.
 const RECENT_MS: i64 = 120_000;
 /// The minimum time between warnings about late polls.
@@ -75,7 +77,12 @@ impl Prober {
         let mut changes = prober.state.statuses.watch();
         let mut tick = interval(TICK);
         tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let mut checked_at = Instant::now();
         loop {
+            let next_change = async {
+                sleep_until(checked_at + MIN_CHECK_INTERVAL).await;
+                changes.changed().await
+            };
             tokio::select! {
                 () = stop.cancelled() => return,
                 Some(report) = polls.join_next() => {
@@ -89,10 +96,11 @@ impl Prober {
                     continue;
                 }
                 _ = tick.tick() => {}
-                _ = changes.changed() => {}
+                _ = next_change => {}
                 () = prober.state.poll_requests.wait() => {}
             }
             let now = Instant::now();
+            checked_at = now;
             schedule.update(&prober.state.all_observed(), &prober.state.poll_requests.take(), now);
             prober.state.poll_requests.take_viewed().iter().for_each(|name| schedule.mark_viewed(name, now));
             for poll in schedule.due(now) {

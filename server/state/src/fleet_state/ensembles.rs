@@ -130,8 +130,12 @@ impl Ensembles {
     pub fn apply_config(&mut self, name: &EnsembleName, config: CommittedConfig) -> Vec<EnsembleName> {
         let Some(mut entry) = self.by_name.remove(name) else { return Vec::new() };
         let mut changed = vec![name.clone()];
-        entry.reported.listed_ensemble =
-            self.by_name.values().find(|other| join::lists_only_other(&entry.observed, &config, &other.observed)).map(EnsembleEntry::name);
+        // The usual case needs no scan of the fleet, which would make restoring all configurations quadratic.
+        entry.reported.listed_ensemble = if join::is_listed(&entry.observed, &config) {
+            None
+        } else {
+            self.by_name.values().find(|other| join::lists_only_other(&entry.observed, &config, &other.observed)).map(EnsembleEntry::name)
+        };
         if entry.reported.listed_ensemble.is_some() {
             entry.reported.config = None;
             self.by_name.insert(name.clone(), entry);
