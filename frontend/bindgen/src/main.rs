@@ -22,6 +22,9 @@ use wasm_encoder::{Module, RawSection};
 use wasm_split_cli_support::Options;
 use wasmparser::{Parser, Payload};
 
+/// Smaller modules aren't optimized. There are hundreds, and the start of `wasm-opt` alone can take seconds.
+const MIN_OPTIMIZED_BYTES: u64 = 4_096;
+
 fn main() -> Result<(), Box<dyn Error>> {
     let mut arguments = env::args_os().skip(1).peekable();
     let should_optimize = arguments.next_if_eq("--optimize").is_some();
@@ -65,7 +68,11 @@ fn list_modules(folder: &Path) -> io::Result<Vec<PathBuf>> {
 }
 
 fn optimize(path: &Path) -> Result<(), Box<dyn Error>> {
-    let flags = ["-Oz", "--enable-bulk-memory", "--enable-nontrapping-float-to-int", "-o"];
+    if fs::metadata(path)?.len() < MIN_OPTIMIZED_BYTES {
+        return Ok(());
+    }
+    // Inlining makes similar functions differ, so the compressed file grows although the file itself shrinks.
+    let flags = ["-Oz", "--skip-pass=inlining-optimizing", "--enable-bulk-memory", "--enable-nontrapping-float-to-int", "-o"];
     let status =
         Command::new("wasm-opt").args(flags).args([path, path]).status().map_err(|error| format!("could not run wasm-opt: {error}"))?;
     if status.success() { Ok(()) } else { Err(format!("wasm-opt {}: {status}", path.display()).into()) }
