@@ -30,6 +30,7 @@ use menagerie_model::{
     ensemble::{
         client::Clients,
         log_page::{LogPage, LogQuery, LogsInRange},
+        page::EnsembleSummary,
         series::Series,
         status_link::StatusLinksPage,
         timeline::{TimelinePage, TimelineQuery},
@@ -129,6 +130,8 @@ reads! {
     "get_create" => fn get_create(form: CreateForm) -> Result<CreatePage, AppError>;
     /// Returns the data of an ensemble's page.
     "get_ensemble" => fn get_ensemble(name: EnsembleName) -> Result<EnsemblePage, AppError>;
+    /// Returns an ensemble with the guards that block its actions.
+    "get_ensemble_summary" => fn get_ensemble_summary(name: EnsembleName) -> Result<EnsembleSummary, AppError>;
     /// Lists the findings of the whole fleet.
     "list_findings" => fn list_findings() -> Result<FindingsPage, AppError>;
     /// Lists one page of ensembles.

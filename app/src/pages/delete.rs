@@ -37,7 +37,10 @@ impl DeleteQuery {
 /// Plans the user's choice. Without one, the volumes are kept unless all of them are set to go with the ensemble.
 async fn plan_choice(name: EnsembleName, choice: Option<bool>) -> Result<Plan, AppError> {
     let plan = server_fns::plan_delete(name.clone(), choice.unwrap_or_default()).await?;
-    if choice.is_none() && plan.blocker().is_some() && loses_volumes_anyway(&plan, &server_fns::get_ensemble(name.clone()).await?.status) {
+    if choice.is_none()
+        && plan.blocker().is_some()
+        && loses_volumes_anyway(&plan, &server_fns::get_ensemble_summary(name.clone()).await?.status)
+    {
         return server_fns::plan_delete(name, true).await;
     }
     Ok(plan)

@@ -3,8 +3,9 @@
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
-    EnsemblePage, Member, MyId,
+    Member, MyId,
     action::ActionKind,
+    ensemble::page::EnsembleSummary,
     plan::{GuardFact, Plan, Step},
 };
 use menagerie_routes as routes;
@@ -70,18 +71,18 @@ fn replaced_pod(plan: &Plan) -> Option<String> {
 #[component]
 fn MemberChoice() -> impl IntoView {
     let name = use_ensemble_name();
-    let page = server_fns::page_resource(move || name.get(), server_fns::get_ensemble);
-    view! { <Loaded resource=page now=|page: &EnsemblePage| Some(page.now) view=|page| view! { <Members page/> }/> }
+    let page = server_fns::page_resource(move || name.get(), server_fns::get_ensemble_summary);
+    view! { <Loaded resource=page now=|page: &EnsembleSummary| Some(page.now) view=|page| view! { <Members page/> }/> }
 }
 
 #[component]
-fn Members(page: EnsemblePage) -> impl IntoView {
+fn Members(page: EnsembleSummary) -> impl IntoView {
     let text = &messages().replace;
     let plan_text = &messages().plan;
+    // Other blockers depend on the member, so its plan reports them.
+    let blocker = page.blocker(ActionKind::Replace).cloned();
     let status = page.status;
     let name = status.name.clone();
-    // Other blockers depend on the member, so its plan reports them.
-    let blocker = page.abilities.into_iter().find(|ability| ability.action == ActionKind::Replace).and_then(|ability| ability.blocked_by);
     if let Some(fact) = blocker.filter(|fact| fact.is_permanent() || matches!(fact, GuardFact::NotGranted { .. })) {
         return blocked_action(&name, ActionKind::Replace, &fact, None);
     }

@@ -153,7 +153,7 @@ pub(super) async fn get(
     Extension(cx): Extension<RequestContext>,
     ApiPath(ensemble): ApiPath<EnsemblePath>,
 ) -> Result<Response, ApiError> {
-    let page = services.get_ensemble(&cx, &ensemble.into()).await?;
+    let page = services.get_ensemble_summary(&cx, &ensemble.into()).await?;
     let etag = HeaderValue::from_str(&etag(&page.status)).ok();
     let mut response = Json(Ensemble::from(page)).into_response();
     etag.map(|etag| response.headers_mut().insert(header::ETAG, etag));

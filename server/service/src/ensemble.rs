@@ -9,7 +9,10 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName, EnsemblePage, EnsembleStatus, Verb,
     access::Rights,
-    ensemble::{page::ActionAvailability, polling::Polling},
+    ensemble::{
+        page::{ActionAvailability, EnsembleSummary},
+        polling::Polling,
+    },
     error::AppError,
     plan::GuardFact,
 };
@@ -20,13 +23,21 @@ use super::{Services, objects::hideable_sets};
 const MAX_RECENT_OPERATIONS: u32 = 5;
 
 impl Services {
-    /// Loads an ensemble's page. Omits the operations if Postgres is unavailable.
-    pub async fn get_ensemble(&self, cx: &RequestContext, name: &EnsembleName) -> Result<EnsemblePage> {
+    /// Loads an ensemble with its actions. Omits the operations if Postgres is unavailable.
+    pub async fn get_ensemble_summary(&self, cx: &RequestContext, name: &EnsembleName) -> Result<EnsembleSummary> {
         let status = self.get_status(cx, name)?;
         let name = &status.name;
         let operations = self.store.recent_operations(name, MAX_RECENT_OPERATIONS).await.unwrap_or_default();
         let rights = cx.rights();
         let abilities = self.abilities(&status).into_iter().map(|ability| apply_permissions(ability, &rights, name)).collect();
+        Ok(EnsembleSummary { status: (*status).clone(), abilities, operations, now: self.clock.now() })
+    }
+
+    /// Loads an ensemble's page.
+    pub async fn get_ensemble(&self, cx: &RequestContext, name: &EnsembleName) -> Result<EnsemblePage> {
+        let EnsembleSummary { status, abilities, operations, now } = self.get_ensemble_summary(cx, name).await?;
+        let name = &status.name;
+        let rights = cx.rights();
         let can_read_znodes = rights.may(Verb::ZnodeRead, name);
         let can_read_audit = rights.may(Verb::AuditRead, name);
         let can_hide = !hideable_sets(&status).is_empty() && rights.may(Verb::Configure, name);
@@ -34,10 +45,9 @@ impl Services {
         let forbidden = self.clusters.find(&name.cluster).map(|cluster| cluster.forbidden()).unwrap_or_default();
         let actions = self.recent_actions(&status.name);
         let accepted = self.accepted_findings(&status.name);
-        let now = self.clock.now();
         Ok(EnsemblePage {
             client_access: self.client_access(&status, &rights),
-            abilities,
+            buttons: menagerie_state::action_buttons(&abilities),
             remedies: status.findings.iter().map(|finding| self.remedies(&rights, name, finding)).collect(),
             can_read_znodes,
             can_read_logs: rights.may(Verb::LogRead, name),
@@ -50,7 +60,7 @@ impl Services {
                 .costs
                 .last_minute(name, now)
                 .map(|used| Polling { used, budget: self.config.probe.budget(status.members.len()) }),
-            status: (*status).clone(),
+            status,
             accepted,
             operations,
             actions,

@@ -5,6 +5,7 @@
 
 pub mod alerts;
 pub mod availability;
+mod buttons;
 mod change;
 mod costs;
 #[cfg(test)]
@@ -24,6 +25,7 @@ mod status_table;
 mod verdict;
 pub mod what_if;
 
+pub use buttons::action_buttons;
 pub use change::differs;
 pub use costs::PollCosts;
 pub use fleet_state::FleetState;

@@ -32,7 +32,7 @@ fn health(services: &Services, name: &EnsembleName) -> Option<Health> {
 /// Returns the actions that the ensemble's page currently offers.
 async fn offered_actions(services: &Services, name: &EnsembleName) -> Vec<ActionKind> {
     let page = services.get_ensemble(&admin(), name).await.expect("the ensemble");
-    page.abilities.into_iter().filter(|ability| ability.is_offered()).map(|ability| ability.action).collect()
+    page.buttons.into_iter().map(|button| button.action).collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -126,6 +126,7 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("GET", "/ui/get_viewer", SignedIn, Independent),
     ("GET", "/ui/list_fleet?query%5Bq%5D=", SignedIn, Independent),
     ("GET", "/ui/get_ensemble?{n}", OnEnsemble(Verb::View), Independent),
+    ("GET", "/ui/get_ensemble_summary?{n}", OnEnsemble(Verb::View), Independent),
     ("GET", "/ui/get_manifest?{n}", OnEnsemble(Verb::View), Independent),
     ("GET", "/ui/list_znode_actions?{n}&path=%2F", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ui/list_znode_branches?{n}&windows[0][path]=%2F", OnEnsemble(Verb::ZnodeRead), Independent),

@@ -48,7 +48,7 @@ async fn read_only_server_reports_missing_permissions() {
     let plan = async |intent: &Intent| services.plan(&admin(), &name, intent).await.unwrap();
     // Until the permissions are loaded, planning tries the first write, which is denied.
     wait_until("the permissions are loaded", 120, async || {
-        let abilities = services.get_ensemble(&admin(), &name).await.unwrap().abilities;
+        let abilities = services.get_ensemble_summary(&admin(), &name).await.unwrap().abilities;
         abilities.iter().any(|ability| matches!(ability.blocked_by, Some(GuardFact::MissingPermissions { .. })))
     })
     .await;

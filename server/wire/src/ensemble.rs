@@ -1,6 +1,6 @@
 //! Ensembles, with their owners, findings and Kubernetes events.
 
-use menagerie_model::{EnsembleName, Maintenance, Timestamp, ensemble::page::EnsemblePage, fleet::FleetRow};
+use menagerie_model::{EnsembleName, Maintenance, Timestamp, ensemble::page::EnsembleSummary, fleet::FleetRow};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -118,8 +118,8 @@ pub struct Ensemble {
     pub operations: Vec<super::OperationRow>,
 }
 
-impl From<EnsemblePage> for Ensemble {
-    fn from(page: EnsemblePage) -> Self {
+impl From<EnsembleSummary> for Ensemble {
+    fn from(page: EnsembleSummary) -> Self {
         let status = page.status;
         let now = page.now;
         let survives = status.fault_tolerance();

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::connect::ClientAccess;
 use crate::{
-    EnsembleStatus, Permission, Timestamp,
+    EnsembleStatus, Language, Permission, Timestamp, Verb,
     action::ActionKind,
     backup::BackupSummary,
     ensemble::{finding::Finding, polling::Polling},
@@ -29,23 +29,66 @@ impl ActionAvailability {
     }
 }
 
-/// The reason that an action is unavailable.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Blocker {
-    /// Never possible for such an ensemble. The change must be made where the ensemble is defined.
-    Unsupported,
-    /// The viewer lacks permission.
-    NotGranted,
-    /// Blocked by a guard for now.
-    Blocked(GuardFact),
+/// An ensemble with the actions that the viewer can take.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct EnsembleSummary {
+    pub status: EnsembleStatus,
+    pub abilities: Vec<ActionAvailability>,
+    /// The most recent operations.
+    pub operations: Vec<OperationRow>,
+    /// Server time when it was built.
+    pub now: Timestamp,
 }
 
-impl From<&GuardFact> for Blocker {
+impl EnsembleSummary {
+    pub fn blocker(&self, action: ActionKind) -> Option<&GuardFact> {
+        self.abilities.iter().find(|ability| ability.action == action)?.blocked_by.as_ref()
+    }
+}
+
+/// An action in an ensemble's header.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ActionButton {
+    pub action: ActionKind,
+    pub blocker: Option<Blocker>,
+}
+
+/// The reason that an action is unavailable.
+///
+/// The server puts it into words, so that the overview downloads neither the parser nor the sentences of every [`GuardFact`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Blocker {
+    pub kind: BlockerKind,
+    /// In the order of [`Language::ALL`].
+    pub reasons: [String; Language::ALL.len()],
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum BlockerKind {
+    /// Never possible for such an ensemble. The change must be made where the ensemble is defined.
+    Unsupported,
+    /// The viewer lacks this permission.
+    NotGranted(Verb),
+    /// Blocked by a guard for now.
+    Temporary,
+}
+
+impl From<&GuardFact> for BlockerKind {
     fn from(fact: &GuardFact) -> Self {
         match fact {
-            GuardFact::NotGranted { .. } => Self::NotGranted,
+            GuardFact::NotGranted { verb } => Self::NotGranted(*verb),
             fact if fact.is_permanent() => Self::Unsupported,
-            fact => Self::Blocked(fact.clone()),
+            _ => Self::Temporary,
+        }
+    }
+}
+
+impl Blocker {
+    /// Returns whether one sentence covers both. Only a temporary blocker's sentence includes its reason.
+    fn reads_like(&self, other: &Self) -> bool {
+        match (self.kind, other.kind) {
+            (BlockerKind::Unsupported, BlockerKind::Unsupported) | (BlockerKind::NotGranted(_), BlockerKind::NotGranted(_)) => true,
+            _ => self == other,
         }
     }
 }
@@ -54,7 +97,7 @@ impl From<&GuardFact> for Blocker {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct EnsemblePage {
     pub status: EnsembleStatus,
-    pub abilities: Vec<ActionAvailability>,
+    pub buttons: Vec<ActionButton>,
     /// The remedies for each of the status's findings, in the same order.
     #[serde(default)]
     pub remedies: Vec<Vec<Remedy>>,
@@ -105,17 +148,28 @@ impl EnsemblePage {
     }
 
     /// Groups the unavailable actions by reason, lasting reasons first.
-    pub fn blockers(&self) -> Vec<(Blocker, Vec<ActionKind>)> {
-        let mut groups: Vec<(Blocker, Vec<ActionKind>)> = Vec::new();
-        for availability in self.abilities.iter().filter(|availability| availability.is_offered()) {
-            let Some(blocker) = availability.blocked_by.as_ref().map(Blocker::from) else { continue };
-            match groups.iter_mut().find(|(existing, _)| *existing == blocker) {
-                Some((_, actions)) => actions.push(availability.action),
-                None => groups.push((blocker, vec![availability.action])),
+    pub fn blockers(&self) -> Vec<(&Blocker, Vec<ActionKind>)> {
+        let mut groups: Vec<(&Blocker, Vec<ActionKind>)> = Vec::new();
+        for is_temporary in [false, true] {
+            for ActionButton { action, blocker } in &self.buttons {
+                let Some(blocker) = blocker.as_ref().filter(|blocker| (blocker.kind == BlockerKind::Temporary) == is_temporary) else {
+                    continue;
+                };
+                match groups.iter_mut().find(|(existing, _)| existing.reads_like(blocker)) {
+                    Some((_, actions)) => actions.push(*action),
+                    None => groups.push((blocker, vec![*action])),
+                }
             }
         }
-        groups.sort_by_key(|(blocker, _)| matches!(blocker, Blocker::Blocked(_)));
         groups
+    }
+
+    /// Returns the permissions that the viewer lacks for the listed actions.
+    pub fn missing_verbs(&self) -> impl Iterator<Item = Verb> {
+        self.buttons.iter().filter_map(|button| match button.blocker.as_ref()?.kind {
+            BlockerKind::NotGranted(verb) => Some(verb),
+            _ => None,
+        })
     }
 
     /// Marks the status as unknown, because no update has arrived since `since`. The objects stay as they were.

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use menagerie_model::{
     EnsemblePage, EnsembleStatus, MyId,
     action::{pod_template::PodForm, setting::ConfigureForm},
-    ensemble::page::ActionAvailability,
+    ensemble::page::ActionButton,
     error::AppError,
     operation::OperationRow,
     plan::{Intent, Plan},
@@ -26,7 +26,7 @@ pub struct Drift {
 }
 
 /// The parts of an ensemble's state that plans depend on. It excludes counters and ages.
-type PlanInputs = (Option<u16>, Vec<(MyId, bool, bool)>, Vec<ActionAvailability>, Option<OperationRow>);
+type PlanInputs = (Option<u16>, Vec<(MyId, bool, bool)>, Vec<ActionButton>, Option<OperationRow>);
 
 impl Drift {
     /// Follows the updates of the plan's ensemble.
@@ -65,7 +65,7 @@ fn plan_inputs(page: &EnsemblePage) -> PlanInputs {
     let running = page.operations.iter().find(|operation| operation.state.is_open());
     // An operation's progress doesn't affect the plan.
     let running = running.map(|row| OperationRow { done: 0, state: menagerie_model::operation::OperationState::Running, ..row.clone() });
-    (status.leader, members, page.abilities.clone(), running)
+    (status.leader, members, page.buttons.clone(), running)
 }
 
 /// Turns a missing plan, from a form that has since become invalid, into an error.

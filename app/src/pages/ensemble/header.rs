@@ -4,14 +4,14 @@ use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
     action::ActionKind,
-    ensemble::{connect::ConnectQuery, driver::DriverKind, page::ActionAvailability},
+    ensemble::{connect::ConnectQuery, driver::DriverKind, page::ActionButton},
 };
 use menagerie_routes as routes;
 
 use super::{PageState, tabs::section};
 use crate::{
     components::{EnsembleTitle, OperationChip, QuorumBarView},
-    i18n::messages,
+    i18n::{language, messages},
     state::use_path,
     ui::{Badge, Icon, IconName, Shape, reactive},
 };
@@ -32,9 +32,9 @@ pub fn Header(state: PageState, is_gone: RwSignal<bool>) -> impl IntoView {
             };
             let running = page.operations.iter().find(|operation| operation.state.is_open()).cloned();
             let (frequent, others): (Vec<_>, Vec<_>) =
-                page.abilities.iter().filter(|ability| ability.is_offered()).partition(|ability| ability.action.descriptor().has_button);
-            let links = |abilities: Vec<&ActionAvailability>, class| {
-                abilities.into_iter().map(|ability| action_link(&status.name, ability, class, has_shortcuts)).collect_view()
+                page.buttons.iter().partition(|button| button.action.descriptor().has_button);
+            let links = |buttons: Vec<&ActionButton>, class| {
+                buttons.into_iter().map(|button| action_link(&status.name, button, class, has_shortcuts)).collect_view()
             };
             let menu = (!others.is_empty()).then(|| {
                 view! {
@@ -69,8 +69,8 @@ pub fn Header(state: PageState, is_gone: RwSignal<bool>) -> impl IntoView {
 }
 
 /// Renders an action's link. A blocked action still links to its plan, which gives the reason and how to unblock it.
-fn action_link(name: &EnsembleName, ability: &ActionAvailability, class: &'static str, has_shortcut: bool) -> impl IntoView + use<> {
-    let (icon, key) = match ability.action {
+fn action_link(name: &EnsembleName, button: &ActionButton, class: &'static str, has_shortcut: bool) -> impl IntoView + use<> {
+    let (icon, key) = match button.action {
         ActionKind::Restart => (IconName::Restart, Some("r")),
         ActionKind::Upgrade => (IconName::Up, Some("u")),
         ActionKind::Delete => (IconName::Cross, None),
@@ -81,16 +81,16 @@ fn action_link(name: &EnsembleName, ability: &ActionAvailability, class: &'stati
         ActionKind::Scale => (IconName::Scale, Some("s")),
         _ => (IconName::Right, None),
     };
-    let href = routes::action(name, ability.action);
-    let blocked = ability.blocked_by.is_some();
-    let reason = ability.blocked_by.as_ref().map(messages().plan.guard);
+    let href = routes::action(name, button.action);
+    let blocked = button.blocker.is_some();
+    let reason = button.blocker.as_ref().map(|blocker| language().select(&blocker.reasons).clone());
     let key = key.filter(|_| has_shortcut);
     // The lock replaces the icon, so that no button moves when a guard starts to block.
     let icon = if blocked { IconName::Lock } else { icon };
     view! {
         <a class=class class:blocked=blocked data-key=key href=href.to_string() title=reason>
             <Icon name=icon/>
-            {(messages().plan.action_title)(ability.action)}
+            {(messages().plan.action_title)(button.action)}
         </a>
     }
 }

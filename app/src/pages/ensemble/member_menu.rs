@@ -1,7 +1,7 @@
 //! A member's menu. It is a popover, so the table doesn't clip it, and it opens and closes without scripts.
 
 use leptos::prelude::*;
-use menagerie_model::{EnsembleName, EnsemblePage, Member, MyId, action::ActionKind, ensemble::log_page::LogQuery, plan::GuardFact};
+use menagerie_model::{EnsembleName, EnsemblePage, Member, MyId, action::ActionKind, ensemble::log_page::LogQuery};
 use menagerie_routes as routes;
 use menagerie_routes::Href;
 
@@ -23,10 +23,7 @@ pub struct MemberMenu {
 
 impl MemberMenu {
     pub fn new(page: &EnsemblePage, member: &Member) -> Self {
-        let is_granted = |action: ActionKind| {
-            let denial = Some(GuardFact::NotGranted { verb: action.descriptor().verb });
-            page.abilities.iter().all(|ability| ability.blocked_by != denial)
-        };
+        let is_granted = |action: ActionKind| page.missing_verbs().all(|verb| verb != action.descriptor().verb);
         Self {
             myid: member.myid,
             name: page.status.name.clone(),

@@ -1,13 +1,13 @@
 //! The verdict at the top of the overview.
 
 use leptos::prelude::*;
-use menagerie_model::{EnsemblePage, Health, ensemble::page::Blocker, plan::GuardFact};
+use menagerie_model::{EnsemblePage, Health, ensemble::page::BlockerKind};
 use menagerie_routes as routes;
 
 use super::PageState;
 use crate::{
     components::{VerdictPanel, remedy_buttons},
-    i18n::messages,
+    i18n::{language, messages},
     ui::{Icon, IconName, Shape, reactive},
 };
 
@@ -76,17 +76,13 @@ fn next_step(page: &EnsemblePage) -> impl IntoView + use<> {
 }
 
 fn blocked_actions(page: &EnsemblePage) -> impl IntoView + use<> {
-    let blocked = page.blockers().into_iter().map(|(blocker, actions)| match blocker {
-        Blocker::Unsupported => (messages().ensemble.unsupported)(&actions),
-        Blocker::NotGranted => (messages().ensemble.not_granted)(&actions),
-        Blocker::Blocked(fact) => (messages().ensemble.blocked)(&actions, &(messages().plan.guard)(&fact)),
+    let blocked = page.blockers().into_iter().map(|(blocker, actions)| match blocker.kind {
+        BlockerKind::Unsupported => (messages().ensemble.unsupported)(&actions),
+        BlockerKind::NotGranted(_) => (messages().ensemble.not_granted)(&actions),
+        BlockerKind::Temporary => (messages().ensemble.blocked)(&actions, language().select(&blocker.reasons).as_str()),
     });
     let blocked = blocked.collect::<Vec<String>>().join(messages().finding.fact_separator);
-    let not_granted = page.abilities.iter().find_map(|ability| match ability.blocked_by {
-        Some(GuardFact::NotGranted { verb }) => Some(verb),
-        _ => None,
-    });
-    let explain_link = not_granted.map(|verb| {
+    let explain_link = page.missing_verbs().next().map(|verb| {
         let href = routes::explain_access(verb, &page.status.name.to_string()).to_string();
         view! { " " <a href=href>{messages().access.permissions.open}</a> }
     });

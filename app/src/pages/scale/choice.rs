@@ -2,11 +2,12 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    EnsemblePage, QuorumBar, VoterState,
+    QuorumBar, VoterState,
     action::{
         ActionKind,
         size::{SIZES, SizeError},
     },
+    ensemble::page::EnsembleSummary,
     error::AppError,
     form_field::{Field, FieldError},
 };
@@ -24,18 +25,17 @@ use crate::{
 #[component]
 pub fn SizeChoice(input: String) -> impl IntoView {
     let name = use_ensemble_name();
-    let page = server_fns::page_resource(move || name.get(), server_fns::get_ensemble);
-    let body = move |page: EnsemblePage| view! { <Sizes page input=input.clone()/> };
-    view! { <Loaded resource=page now=|page: &EnsemblePage| Some(page.now) view=body/> }
+    let page = server_fns::page_resource(move || name.get(), server_fns::get_ensemble_summary);
+    let body = move |page: EnsembleSummary| view! { <Sizes page input=input.clone()/> };
+    view! { <Loaded resource=page now=|page: &EnsembleSummary| Some(page.now) view=body/> }
 }
 
 #[component]
-fn Sizes(page: EnsemblePage, input: String) -> impl IntoView {
+fn Sizes(page: EnsembleSummary, input: String) -> impl IntoView {
     let text = &messages().plan;
-    let name = page.status.name;
+    let name = page.status.name.clone();
     let current = page.status.quorum.voters;
-    let blocker = page.abilities.iter().find(|ability| ability.action == ActionKind::Scale).and_then(|ability| ability.blocked_by.as_ref());
-    if let Some(fact) = blocker {
+    if let Some(fact) = page.blocker(ActionKind::Scale) {
         return blocked_action(&name, ActionKind::Scale, fact, None);
     }
     let error_note = SizeError::check(&input).err().filter(|_| !input.is_empty()).map(|size_error| {

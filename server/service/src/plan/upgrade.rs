@@ -46,6 +46,6 @@ impl Services {
         if !rights.may(Verb::Upgrade, name) {
             return Some(GuardFact::NotGranted { verb: Verb::Upgrade });
         }
-        self.abilities(status).into_iter().find(|ability| ability.action == ActionKind::Upgrade)?.blocked_by
+        self.ability(status, ActionKind::Upgrade)?.blocked_by
     }
 }

@@ -31,6 +31,7 @@ use menagerie_model::{
     ensemble::{
         client::Clients,
         log_page::{LogPage, LogQuery, LogsInRange},
+        page::EnsembleSummary,
         series::Series,
         status_link::StatusLinksPage,
         timeline::{TimelinePage, TimelineQuery},
@@ -132,6 +133,9 @@ impl Backend for UserBackend {
     }
     async fn get_ensemble(&self, name: EnsembleName) -> Result<EnsemblePage, AppError> {
         self.map_error(self.services.get_ensemble(&self.cx, &name).await)
+    }
+    async fn get_ensemble_summary(&self, name: EnsembleName) -> Result<EnsembleSummary, AppError> {
+        self.map_error(self.services.get_ensemble_summary(&self.cx, &name).await)
     }
     async fn get_znode(&self, name: EnsembleName, query: ZnodeQuery, options: ExplorerOptions) -> Result<ExplorerPage, AppError> {
         // The path field also accepts text that contains a path, and search text.
