@@ -30,8 +30,9 @@ pub use crate::state::OidcName;
 pub async fn hydrate(base: String) -> bool {
     menagerie_routes::set_base(&base);
     leptos::server_fn::client::set_server_url(menagerie_routes::base());
-    let is_fleet_page = leptos::prelude::document().query_selector(".fleet-page").is_ok_and(|element| element.is_some());
-    if !is_fleet_page && ui::load_error_renderer().await.is_none() {
+    // These two load the code for errors only if one occurs. Here neither has failed.
+    let is_entry_page = leptos::prelude::document().query_selector(".fleet-page, .ensemble-page").is_ok_and(|element| element.is_some());
+    if !is_entry_page && ui::load_error_renderer().await.is_none() {
         return false;
     }
     let guard = state::HydrationGuard::begin();

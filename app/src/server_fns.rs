@@ -80,13 +80,13 @@ pub(crate) use self::resource::{PageResource, page_resource};
 pub struct BackendHandle(pub Option<std::sync::Arc<dyn Backend>>);
 
 /// Reads an ensemble for its frame. Unless `sets_status`, a failure leaves the HTTP status to the page inside.
-pub(crate) async fn get_framed_ensemble(name: EnsembleName, sets_status: bool) -> Result<EnsemblePage, AppError> {
+pub(crate) async fn get_framed_ensemble(name: EnsembleName, sets_status: bool) -> Result<EnsemblePage, RawError> {
     if sets_status {
         return get_ensemble(name).await;
     }
     #[cfg(feature = "ssr")]
     if let Some(BackendHandle(Some(backend))) = leptos::context::use_context::<BackendHandle>() {
-        return backend.get_ensemble(name).await;
+        return backend.get_ensemble(name).await.map_err(RawError::from);
     }
     get_ensemble(name).await
 }
@@ -129,7 +129,7 @@ reads! {
     /// Returns the creation form with its errors and, for a review, its plan.
     "get_create" => fn get_create(form: CreateForm) -> Result<CreatePage, AppError>;
     /// Returns the data of an ensemble's page.
-    "get_ensemble" => fn get_ensemble(name: EnsembleName) -> Result<EnsemblePage, AppError>;
+    "get_ensemble" => fn get_ensemble(name: EnsembleName) -> Result<EnsemblePage, RawError>;
     /// Returns an ensemble with the guards that block its actions.
     "get_ensemble_summary" => fn get_ensemble_summary(name: EnsembleName) -> Result<EnsembleSummary, AppError>;
     /// Lists the findings of the whole fleet.
@@ -137,13 +137,13 @@ reads! {
     /// Lists one page of ensembles.
     "list_fleet" => fn list_fleet(query: FleetQuery) -> Result<Shared<FleetPage>, RawError>;
     /// Returns the newest log entries of an ensemble's members.
-    "get_logs" => fn get_logs(name: EnsembleName, #[server(default)] query: LogQuery) -> Result<LogPage, AppError>;
+    "get_logs" => fn get_logs(name: EnsembleName, #[server(default)] query: LogQuery) -> Result<LogPage, RawError>;
 
     /// Returns the log page for a time range.
     "get_logs_in_range" => fn get_logs_in_range(name: EnsembleName, #[server(default)] query: LogQuery, #[server(default)] time: TimeQuery) -> Result<LogsInRange, AppError>;
 
     /// Returns the metrics for the overview's charts, or `None` without Postgres.
-    "get_overview_series" => fn get_overview_series(name: EnsembleName) -> Result<Option<Series>, AppError>;
+    "get_overview_series" => fn get_overview_series(name: EnsembleName) -> Result<Option<Series>, RawError>;
     /// Returns the full manifest of one of an ensemble's objects.
     "get_manifest" => fn get_manifest(name: EnsembleName, #[server(default)] query: ManifestQuery) -> Result<Manifest, AppError>;
     /// Lists leftover volumes and hidden workloads.

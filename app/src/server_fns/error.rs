@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{codec::JsonText, json};
 
-/// An [`AppError`] as unparsed JSON. The parser is large, so the fleet page downloads it only when an error occurs.
+/// An [`AppError`] as unparsed JSON. The parser is large, so the fleet and the overview download it only when an error occurs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{0}")]
 pub struct RawError(String);
@@ -17,7 +17,7 @@ pub struct RawError(String);
 impl RawError {
     /// Parses the error. Invalid JSON is Menagerie's own fault, so it becomes an internal error.
     pub fn parse(&self) -> AppError {
-        json::from_str(&self.0).unwrap_or(AppError::Internal { request_id: String::new() })
+        parse_error(&self.0).unwrap_or(AppError::Internal { request_id: String::new() })
     }
 }
 
@@ -50,10 +50,12 @@ impl FromServerFnError for CallError<AppError> {
     }
 
     fn de(data: Bytes) -> Self {
-        let text = str::from_utf8(&data).unwrap_or_default();
-        let error = json::from_str::<AppError>(text).or_else(|_| json::from_str::<Problem>(text).map(|problem| problem.kind));
-        Self(error.unwrap_or(AppError::BadRequest))
+        Self(parse_error(str::from_utf8(&data).unwrap_or_default()).unwrap_or(AppError::BadRequest))
     }
+}
+
+fn parse_error(text: &str) -> Option<AppError> {
+    json::from_str(text).or_else(|_| json::from_str::<Problem>(text).map(|problem| problem.kind)).ok()
 }
 
 /// The REST problem with which a middleware refuses a call, for example after the session has ended.
@@ -72,6 +74,12 @@ impl FromServerFnError for CallError<RawError> {
             _ => Self(RawError(String::new())),
         }
     }
+
+    /// Keeps the problem of a middleware as it is.
+    fn de(data: Bytes) -> Self {
+        let text = str::from_utf8(&data).unwrap_or_default();
+        Self(json::from_str(text).unwrap_or_else(|_| RawError(text.to_owned())))
+    }
 }
 
 #[cfg(test)]
@@ -86,6 +94,13 @@ mod tests {
             ("<html>", AppError::BadRequest),
         ] {
             assert_eq!(CallError::<AppError>::de(body.into()).0, expected, "{body}");
+        }
+    }
+
+    #[test]
+    fn raw_error_keeps_the_kind_from_server_function_or_middleware() {
+        for body in [r#""\"signed_out\"""#, r#"{"detail":"","kind":"signed_out","status":401}"#] {
+            assert_eq!(CallError::<RawError>::de(body.into()).0.parse(), AppError::SignedOut, "{body}");
         }
     }
 

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use menagerie_model::{EnsembleName, EnsemblePage};
 
 use super::use_live;
-use crate::server_fns::PageResource;
+use crate::server_fns::{PageResource, RawError};
 
 /// The state that an ensemble's pages share.
 #[derive(Clone, Copy)]
@@ -12,7 +12,7 @@ pub struct Frame {
     /// The name in the URL.
     pub name: Memo<EnsembleName>,
     /// The ensemble as it was when the frame opened.
-    pub page: PageResource<EnsemblePage>,
+    pub page: PageResource<EnsemblePage, RawError>,
     /// The last update. `None` on the server, and before the first event.
     pub latest: RwSignal<Option<EnsemblePage>>,
     /// Whether the ensemble was deleted, or hidden from the viewer, since the frame opened.
