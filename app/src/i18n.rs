@@ -9,7 +9,7 @@ use menagerie_i18n::Messages;
 use menagerie_model::Language;
 
 #[cfg(not(feature = "ssr"))]
-pub use self::loaded::{has_page_catalogue, load_page_catalogue};
+pub use self::loaded::{has_page_catalogue, load_overview_catalogue, load_page_catalogue};
 
 /// Returns the language of the page being rendered, which the request handler has put into the context.
 #[cfg(feature = "ssr")]
@@ -43,3 +43,6 @@ pub const fn has_page_catalogue() -> bool {
 pub fn load_page_catalogue() -> impl Future<Output = bool> {
     std::future::ready(true)
 }
+
+#[cfg(feature = "ssr")]
+pub use load_page_catalogue as load_overview_catalogue;

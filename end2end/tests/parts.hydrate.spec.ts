@@ -21,7 +21,7 @@ test('an ensemble opened first needs at most eight scripts', async ({ page }) =>
   await page.goto('/ensembles/alpha/orders/zk-orders');
   await hydrated(page);
   expect(fetched.size, [...fetched].join(' ')).toBeLessThanOrEqual(8);
-  expect([...fetched]).not.toContain('/pkg/shared_others.wasm');
+  for (const file of ['shared_others', 'split_english_pages', 'split_problems']) expect([...fetched]).not.toContain(`/pkg/${file}.wasm`);
 });
 
 test.describe('on its way', () => {

@@ -73,11 +73,9 @@ mod znodes;
 
 use menagerie_model::Permission;
 
-use super::{Messages, PageMessages};
+use super::{Excerpts, Messages, OverviewMessages, PageMessages};
 
 pub static ENGLISH: Messages = Messages {
-    team: team::TEAM,
-    clusters: clusters::CLUSTERS,
     what_if: what_if::WHAT_IF,
     fleet: fleet::FLEET,
     health: health::HEALTH,
@@ -85,10 +83,38 @@ pub static ENGLISH: Messages = Messages {
     shell: shell::SHELL,
     quorum_bar: quorum_bar::QUORUM_BAR,
     time: time::TIME,
+    overview: if cfg!(target_arch = "wasm32") { None } else { Some(&OVERVIEW) },
+};
+
+pub static OVERVIEW: OverviewMessages = OverviewMessages {
+    connect: connect::CONNECT,
+    ensemble: ensemble::ENSEMBLE,
+    finding: finding::FINDINGS,
+    logs: logs::LOGS,
+    manifest: manifest::MANIFEST,
+    member_menu: member_menu::MEMBER_MENU,
+    objects: objects::OBJECTS,
+    owner: owner::OWNER,
+    package: package::PACKAGE,
+    status: status::STATUS,
+    timeline: timeline::TIMELINE,
+    verdict: verdict::verdict,
+    excerpts: Excerpts {
+        action_title: plan::PLAN.action_title,
+        operation_state: operation::OPERATION.state,
+        operation_summary: operation::OPERATION.summary,
+        alerts: alerts::ALERTS.title,
+        backups: backups::BACKUPS.title,
+        clients: clients::CLIENTS.title,
+        choose_schedule: backups::BACKUPS.choose_schedule,
+        explain_access: access::ACCESS.permissions.open,
+    },
     pages: if cfg!(target_arch = "wasm32") { None } else { Some(&PAGES) },
 };
 
 pub static PAGES: PageMessages = PageMessages {
+    team: team::TEAM,
+    clusters: clusters::CLUSTERS,
     access: access::ACCESS,
     destinations: destinations::DESTINATIONS,
     lists: lists::LISTS,
@@ -96,25 +122,16 @@ pub static PAGES: PageMessages = PageMessages {
     roles: roles::ROLES,
     receivers: receivers::RECEIVERS,
     alerts: alerts::ALERTS,
-    status: status::STATUS,
     audit: audit::AUDIT,
     bulk: bulk::BULK,
     clients: clients::CLIENTS,
     configure: configure::CONFIGURE,
-    connect: connect::CONNECT,
     create: create::CREATE,
     direct_change: direct_change::DIRECT_CHANGE,
     delete: delete::DELETE,
-    ensemble: ensemble::ENSEMBLE,
-    finding: finding::FINDINGS,
     login: login::LOGIN,
-    manifest: manifest::MANIFEST,
-    member_menu: member_menu::MEMBER_MENU,
-    objects: objects::OBJECTS,
     operation: operation::OPERATION,
     operator: operator::OPERATOR,
-    owner: owner::OWNER,
-    package: package::PACKAGE,
     plan: plan::PLAN,
     pod_template: pod_template::POD_TEMPLATE,
     policy: policy::POLICY,
@@ -125,7 +142,6 @@ pub static PAGES: PageMessages = PageMessages {
     replace: replace::REPLACE,
     request: request::REQUEST,
     restart: restart::RESTART,
-    verdict: verdict::verdict,
     upgrade: upgrade::UPGRADE,
     znode_change: znode_change::ZNODE_CHANGE,
     znode_compare: znode_compare::ZNODE_COMPARE,
@@ -133,8 +149,6 @@ pub static PAGES: PageMessages = PageMessages {
     znode_search: znode_search::ZNODE_SEARCH,
     znode_usage: znode_usage::ZNODE_USAGE,
     backups: backups::BACKUPS,
-    timeline: timeline::TIMELINE,
-    logs: logs::LOGS,
     znodes: znodes::ZNODES,
 };
 

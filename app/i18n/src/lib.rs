@@ -1,6 +1,6 @@
 //! The messages of the web interface, in English and Chinese.
 //!
-//! [`Messages`] and [`PageMessages`] form a typed catalogue, so a translation is complete when it compiles. The public modules declare the
+//! [`Messages`], [`OverviewMessages`] and [`PageMessages`] form a typed catalogue, so a translation is complete when it compiles. The public modules declare the
 //! groups of messages, and `en` and `zh` fill them in. Markup contains no text, and messages contain no markup. Text from Kubernetes and
 //! ZooKeeper is shown verbatim.
 //!
@@ -74,19 +74,21 @@ pub mod znodes;
 
 use std::sync::OnceLock;
 
-use menagerie_model::{EnsembleStatus, Language, Timestamp};
+use menagerie_model::{
+    EnsembleStatus, Language, Timestamp,
+    action::ActionKind,
+    operation::{OperationRow, OperationState},
+};
 
 pub use self::{
-    en::{ENGLISH, PAGES as ENGLISH_PAGES},
-    zh::PAGES as CHINESE_PAGES,
+    en::{ENGLISH, OVERVIEW as ENGLISH_OVERVIEW, PAGES as ENGLISH_PAGES},
+    zh::{OVERVIEW as CHINESE_OVERVIEW, PAGES as CHINESE_PAGES},
 };
 
 /// The catalogue of one language.
 ///
-/// The fleet page and the shell must use only the direct fields: the browser downloads [`PageMessages`] only for other pages.
+/// The fleet page and the shell must use only the direct fields: the browser downloads the rest only for other pages.
 pub struct Messages {
-    pub team: team::TeamMessages,
-    pub clusters: clusters::ClusterMessages,
     pub what_if: what_if::WhatIfMessages,
     pub fleet: fleet::FleetMessages,
     pub health: health::HealthMessages,
@@ -95,11 +97,45 @@ pub struct Messages {
     pub quorum_bar: quorum_bar::QuorumBarMessages,
     pub time: time::TimeMessages,
     /// `None` in the browser, where a reference would pull all page messages into the first download.
+    overview: Option<&'static OverviewMessages>,
+}
+
+/// The messages of an ensemble's frame and overview, which must use no others. [`Messages`] dereferences to them.
+pub struct OverviewMessages {
+    pub connect: connect::ConnectMessages,
+    pub ensemble: ensemble::EnsembleMessages,
+    pub finding: finding::FindingMessages,
+    pub logs: logs::LogMessages,
+    pub manifest: manifest::ManifestMessages,
+    pub member_menu: member_menu::MemberMenuMessages,
+    pub objects: objects::ObjectMessages,
+    pub owner: owner::OwnerMessages,
+    pub package: package::PackageMessages,
+    pub status: status::StatusMessages,
+    pub timeline: timeline::TimelineMessages,
+    /// An ensemble's health in sentences.
+    pub verdict: fn(&EnsembleStatus, Timestamp) -> health::Verdict,
+    pub excerpts: Excerpts,
+    /// `None` in the browser, like [`Messages`]'s reference to these.
     pages: Option<&'static PageMessages>,
 }
 
-/// The messages of all pages other than the fleet. [`Messages`] dereferences to them.
+/// Single messages that the overview shares with large groups of [`PageMessages`].
+pub struct Excerpts {
+    pub action_title: fn(ActionKind) -> &'static str,
+    pub operation_state: fn(OperationState) -> &'static str,
+    pub operation_summary: fn(&OperationRow) -> String,
+    pub alerts: &'static str,
+    pub backups: &'static str,
+    pub clients: &'static str,
+    pub choose_schedule: &'static str,
+    pub explain_access: &'static str,
+}
+
+/// The messages of all other pages. [`OverviewMessages`] dereferences to them.
 pub struct PageMessages {
+    pub team: team::TeamMessages,
+    pub clusters: clusters::ClusterMessages,
     pub access: access::AccessMessages,
     pub destinations: destinations::DestinationMessages,
     pub lists: lists::ListMessages,
@@ -107,26 +143,17 @@ pub struct PageMessages {
     pub roles: roles::RoleMessages,
     pub receivers: receivers::ReceiverMessages,
     pub alerts: alerts::AlertMessages,
-    pub status: status::StatusMessages,
     pub audit: audit::AuditMessages,
     pub bulk: bulk::BulkMessages,
     pub clients: clients::ClientMessages,
     pub configure: configure::ConfigureMessages,
     pub pod_template: pod_template::PodTemplateMessages,
-    pub connect: connect::ConnectMessages,
     pub create: create::CreateMessages,
     pub direct_change: direct_change::DirectChangeMessages,
     pub delete: delete::DeleteMessages,
-    pub ensemble: ensemble::EnsembleMessages,
-    pub finding: finding::FindingMessages,
     pub login: login::LoginMessages,
-    pub manifest: manifest::ManifestMessages,
-    pub member_menu: member_menu::MemberMenuMessages,
-    pub objects: objects::ObjectMessages,
     pub operation: operation::OperationMessages,
     pub operator: operator::OperatorMessages,
-    pub owner: owner::OwnerMessages,
-    pub package: package::PackageMessages,
     pub plan: plan::PlanMessages,
     pub policy: policy::PolicyMessages,
     pub policy_editor: policy_editor::PolicyEditorMessages,
@@ -136,8 +163,6 @@ pub struct PageMessages {
     pub restart: restart::RestartMessages,
     pub publish: publish::PublishMessages,
     pub replace: replace::ReplaceMessages,
-    /// An ensemble's health in sentences.
-    pub verdict: fn(&EnsembleStatus, Timestamp) -> health::Verdict,
     pub upgrade: upgrade::UpgradeMessages,
     pub znode_change: znode_change::ZnodeChangeMessages,
     pub znode_compare: znode_compare::ZnodeCompareMessages,
@@ -145,12 +170,12 @@ pub struct PageMessages {
     pub znode_search: znode_search::ZnodeSearchMessages,
     pub znode_usage: znode_usage::ZnodeUsageMessages,
     pub backups: backups::BackupMessages,
-    pub timeline: timeline::TimelineMessages,
-    pub logs: logs::LogMessages,
     pub znodes: znodes::ZnodeMessages,
 }
 
 /// The messages that the browser has downloaded for the document's language. Unused on the server.
+pub static DOWNLOADED_OVERVIEW: OnceLock<&'static OverviewMessages> = OnceLock::new();
+/// Like [`DOWNLOADED_OVERVIEW`], for the other pages.
 pub static DOWNLOADED_PAGES: OnceLock<&'static PageMessages> = OnceLock::new();
 
 impl Messages {
@@ -164,6 +189,16 @@ impl Messages {
 }
 
 impl std::ops::Deref for Messages {
+    type Target = OverviewMessages;
+
+    fn deref(&self) -> &OverviewMessages {
+        self.overview
+            .or_else(|| DOWNLOADED_OVERVIEW.get().copied())
+            .unwrap_or_else(|| unreachable!("a page is loaded together with its messages"))
+    }
+}
+
+impl std::ops::Deref for OverviewMessages {
     type Target = PageMessages;
 
     fn deref(&self) -> &PageMessages {

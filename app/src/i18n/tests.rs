@@ -1,4 +1,4 @@
-//! Scans the fleet page's sources to check that it uses only the messages in the main bundle.
+//! Scans the sources of the fleet page and the overview to check that they use only the messages that are downloaded for them.
 
 use std::{fs, path::Path};
 
@@ -16,6 +16,20 @@ const MAIN_BUNDLE: [&str; 11] = [
     "state",
     "ui",
 ];
+/// The sources of an ensemble's frame and overview, and their further components.
+const OVERVIEW: [&str; 11] = [
+    "pages/ensemble.rs",
+    "pages/ensemble",
+    "components/ensemble_title.rs",
+    "components/log_line.rs",
+    "components/member_cards.rs",
+    "components/member_name.rs",
+    "components/operation_state.rs",
+    "components/overview_charts.rs",
+    "components/remedies.rs",
+    "components/verdict.rs",
+    "components/zxid.rs",
+];
 /// Files that first check that the other messages have loaded, or use them only on the server.
 const EXEMPT: [&str; 3] = ["layout/breadcrumbs.rs", "ui/problem.rs", "state/url.rs"];
 
@@ -28,13 +42,26 @@ fn used_groups(path: &Path) -> Vec<String> {
     text.split("messages()").skip(1).filter(|_| !EXEMPT.iter().any(|exempt| path.ends_with(exempt))).map(group).collect()
 }
 
-#[test]
-fn fleet_page_uses_only_bundled_messages() {
-    let (_, fields) = include_str!("../../i18n/src/lib.rs").split_once("pub struct Messages {").unwrap();
-    let (fields, _) = fields.split_once('}').unwrap();
-    let mut groups: Vec<_> =
-        MAIN_BUNDLE.iter().flat_map(|source| used_groups(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(source))).collect();
+/// Returns the groups that the sources use, but none of these structs of the catalogue has.
+fn groups_outside(sources: &[&str], structs: &[&str]) -> Vec<String> {
+    let fields_of = |name: &&str| {
+        let (_, rest) = include_str!("../../i18n/src/lib.rs").split_once(&format!("pub struct {name} {{")).unwrap();
+        rest.split_once('}').unwrap().0
+    };
+    let fields: String = structs.iter().map(fields_of).collect();
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let mut groups: Vec<_> = sources.iter().flat_map(|source| used_groups(&root.join(source))).collect();
     assert!(groups.len() > 30);
     groups.retain(|group| !fields.contains(&format!("pub {group}:")));
-    assert_eq!(groups, [""; 0]);
+    groups
+}
+
+#[test]
+fn fleet_page_uses_only_bundled_messages() {
+    assert_eq!(groups_outside(&MAIN_BUNDLE, &["Messages"]), [""; 0]);
+}
+
+#[test]
+fn overview_uses_only_its_own_and_bundled_messages() {
+    assert_eq!(groups_outside(&OVERVIEW, &["Messages", "OverviewMessages"]), [""; 0]);
 }

@@ -29,7 +29,10 @@ pub fn Breadcrumbs() -> impl IntoView {
     let path = use_path();
     render_cached(&CACHE, (path.get_untracked(), language()), (), move |()| {
         let items = reactive(move || {
-            path.with(|path| crumbs_for(if has_page_catalogue() { path } else { "/" })).into_iter().map(crumb).collect_view()
+            path.with(|path| crumbs_for(if has_page_catalogue() { path } else { nearest_entry_page(path) }))
+                .into_iter()
+                .map(crumb)
+                .collect_view()
         });
         view! {
             <nav class="crumbs" aria-label=messages().shell.breadcrumbs>
@@ -37,6 +40,12 @@ pub fn Breadcrumbs() -> impl IntoView {
             </nav>
         }
     })
+}
+
+/// Returns the overview of the path's ensemble, or else the fleet. Their breadcrumbs need only the messages of the main bundle.
+fn nearest_entry_page(path: &str) -> &str {
+    let overview = path.match_indices('/').nth(4).map_or(path, |(end, _)| &path[..end]);
+    if routes::page_kind(overview) == routes::PageKind::Ensemble { overview } else { "/" }
 }
 
 fn crumb(Crumb(name, href): Crumb) -> impl IntoView {
@@ -154,6 +163,12 @@ fn page_name(page: &str) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn entry_page_is_the_overview_or_the_fleet() {
+        let paths = ["/ensembles/a/b/c", "/ensembles/a/b/c/znodes/find", "/ensembles/a/b", "/objects/a/b/c/hide", "/"];
+        assert_eq!(paths.map(nearest_entry_page), ["/ensembles/a/b/c", "/ensembles/a/b/c", "/", "/", "/"]);
+    }
 
     #[test]
     fn action_urls_end_in_action_key() {

@@ -171,7 +171,7 @@ fn operation_row(row: &OperationRow, now: Timestamp) -> impl IntoView + use<> {
         <li>
             <Icon name=IconName::Ops/>
             <p>
-                <a href=routes::operation(&row.id).to_string()>{(messages().operation.summary)(row)}</a>
+                <a href=routes::operation(&row.id).to_string()>{(messages().excerpts.operation_summary)(row)}</a>
                 " "
                 <OperationBadge state=row.state/>
             </p>

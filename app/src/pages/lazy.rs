@@ -8,7 +8,7 @@ use leptos_router::ChooseView;
 
 use super::{Status, fleet::Fleet};
 use crate::{
-    i18n::load_page_catalogue,
+    i18n::{load_overview_catalogue, load_page_catalogue},
     on_demand::on_demand,
     state::{Busy, focus_lazy_page},
     ui::{NotLoaded, erased},
@@ -72,7 +72,14 @@ impl Page {
     /// Loads the page's code and messages.
     async fn load(self) -> Option<RenderFn> {
         let _busy = Busy::begin();
-        let (code, has_messages) = join(self.load_code(), async { self == Self::Fleet || load_page_catalogue().await }).await;
+        let load_messages = async {
+            match self {
+                Self::Fleet => true,
+                Self::Ensemble | Self::EnsembleFrame => load_overview_catalogue().await,
+                _ => load_page_catalogue().await,
+            }
+        };
+        let (code, has_messages) = join(self.load_code(), load_messages).await;
         code.ok().filter(|_| has_messages)
     }
 }

@@ -13,7 +13,7 @@ use std::{
 use wasm_encoder::{CustomSection, Module};
 
 /// The parts that an ensemble's overview needs, as named in `on_demand!` of `app`.
-const OVERVIEW_PARTS: [&str; 4] = ["ensemble", "problems", "english_pages", "chinese_pages"];
+const OVERVIEW_PARTS: [&str; 3] = ["ensemble", "english_overview", "chinese_overview"];
 
 /// Replaces the chunks in `folder` with packs, and makes the `loader` read those. `parts` has the file stems that each part needs.
 pub fn pack_chunks(folder: &Path, loader: &Path, parts: &HashMap<String, Vec<String>>) -> Result<(), Box<dyn Error>> {

@@ -9,8 +9,7 @@ use menagerie_model::{
 
 use super::{
     super::ensemble::{DataLocation, Drift, EnsembleMessages, MemberColumnMessages, PodPhase, SpareVolumeMessages, is_bound, owner_chain},
-    count, list,
-    plan::PLAN,
+    OVERVIEW, count, list,
 };
 use crate::number::{bytes, thousands};
 
@@ -163,7 +162,7 @@ const fn source(source: Source) -> &'static str {
 }
 
 fn action_names(actions: &[ActionKind]) -> String {
-    list(&actions.iter().map(|action| (PLAN.action_title)(*action).to_owned()).collect::<Vec<_>>())
+    list(&actions.iter().map(|action| (OVERVIEW.excerpts.action_title)(*action).to_owned()).collect::<Vec<_>>())
 }
 
 /// Describes how the running configuration differs from the declared one.

@@ -5,7 +5,7 @@ use menagerie_model::{
     plan::remedy::{Purpose, Remedy},
 };
 
-use super::plan::PLAN;
+use super::OVERVIEW;
 
 pub fn label(remedy: &Remedy) -> String {
     match remedy {
@@ -18,7 +18,7 @@ pub fn label(remedy: &Remedy) -> String {
         Remedy::Clients => "Show connections".into(),
         Remedy::Backups => "Back up the data".into(),
         Remedy::Credentials => "Add a credential".into(),
-        Remedy::Action(action) => (PLAN.action_title)(*action).into(),
+        Remedy::Action(action) => (OVERVIEW.excerpts.action_title)(*action).into(),
         Remedy::Command(purpose, _) => command_label(*purpose).into(),
     }
 }

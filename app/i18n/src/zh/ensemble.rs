@@ -12,8 +12,7 @@ use super::{
         ensemble::{DataLocation, Drift, EnsembleMessages, MemberColumnMessages, PodPhase, SpareVolumeMessages, is_bound, owner_chain},
         number::thousands,
     },
-    count, list,
-    plan::PLAN,
+    OVERVIEW, count, list,
     znodes::bytes,
 };
 
@@ -164,7 +163,7 @@ const fn source(source: Source) -> &'static str {
 }
 
 fn action_names(actions: &[ActionKind]) -> String {
-    actions.iter().map(|action| (PLAN.action_title)(*action)).collect::<Vec<_>>().join("、")
+    actions.iter().map(|action| (OVERVIEW.excerpts.action_title)(*action)).collect::<Vec<_>>().join("、")
 }
 
 /// Describes how the running configuration differs from the declared one.

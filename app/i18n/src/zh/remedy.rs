@@ -5,7 +5,7 @@ use menagerie_model::{
     plan::remedy::{Purpose, Remedy},
 };
 
-use super::plan::PLAN;
+use super::OVERVIEW;
 
 pub fn label(remedy: &Remedy) -> String {
     match remedy {
@@ -18,7 +18,7 @@ pub fn label(remedy: &Remedy) -> String {
         Remedy::Clients => "查看连接".into(),
         Remedy::Backups => "备份数据".into(),
         Remedy::Credentials => "添加凭据".into(),
-        Remedy::Action(action) => (PLAN.action_title)(*action).into(),
+        Remedy::Action(action) => (OVERVIEW.excerpts.action_title)(*action).into(),
         Remedy::Command(purpose, _) => command_label(*purpose).into(),
     }
 }

@@ -78,7 +78,7 @@ fn LastBackup(name: EnsembleName, backups: BackupSummary, now: Timestamp) -> imp
     let failed = failed.map(|reason| view! { <br/> <Mark shape=Shape::Warn/> " " {(text.backup_failed)(&reason)} });
     let schedule = backups.needs_schedule.then(|| {
         let href = routes::backups(&name).to_string();
-        view! { <br/> <Mark shape=Shape::Warn/> " " <a href=href>{messages().backups.choose_schedule}</a> }
+        view! { <br/> <Mark shape=Shape::Warn/> " " <a href=href>{messages().excerpts.choose_schedule}</a> }
     });
     view! { {last.is_none().then_some(text.no_backup)} {last} {failed} {schedule} }
 }

@@ -142,11 +142,10 @@ fn bare_head(name: EnsembleName) -> impl IntoView {
 }
 
 fn announce(page: &EnsemblePage, announcer: Announcer) {
-    let text = messages();
     let status = &page.status;
     let name = format!("{}/{}", status.name.namespace, status.name.name);
     match status.health {
-        Health::NoQuorum if status.maintenance.is_none() => announcer.alert((text.health.announce_lost)(&name)),
-        _ => announcer.announce((text.health.announce)(&name, &(text.verdict)(status, page.now).headline)),
+        Health::NoQuorum if status.maintenance.is_none() => announcer.alert((messages().health.announce_lost)(&name)),
+        _ => announcer.announce((messages().health.announce)(&name, &(messages().verdict)(status, page.now).headline)),
     }
 }

@@ -90,7 +90,7 @@ fn action_link(name: &EnsembleName, button: &ActionButton, class: &'static str, 
     view! {
         <a class=class class:blocked=blocked data-key=key href=href.to_string() title=reason>
             <Icon name=icon/>
-            {(messages().plan.action_title)(button.action)}
+            {(messages().excerpts.action_title)(button.action)}
         </a>
     }
 }

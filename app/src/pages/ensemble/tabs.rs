@@ -62,7 +62,6 @@ impl Offer {
 }
 
 fn links(name: &EnsembleName, offer: Offer, current: &str, time: &TimeQuery) -> Vec<AnyView> {
-    let text = messages();
     let tab = |section: &str, label: &'static str, href: Href, is_offered: bool| {
         let count = match section {
             "znodes" => offer.znodes,
@@ -76,15 +75,15 @@ fn links(name: &EnsembleName, offer: Offer, current: &str, time: &TimeQuery) -> 
             .then(|| erased(view! { <a href=href.to_string() data-key=key aria-current=is_current.then_some("page")>{label}{count}</a> }))
     };
     let tabs = [
-        tab("", text.ensemble.overview, routes::ensemble(name), true),
-        tab("znodes", text.shell.znodes, routes::znodes(name, &ZnodeQuery::default()), offer.can_read_znodes),
-        tab("clients", text.clients.title, routes::clients(name), offer.can_read_znodes),
-        tab("timeline", text.timeline.title, routes::timeline_in(name, time), true),
-        tab("logs", text.logs.title, routes::logs_in(name, time), offer.can_read_logs),
-        tab("alerts", text.alerts.title, routes::ensemble_alerts(name, time), true),
-        tab("backups", text.backups.title, routes::backups(name), true),
-        tab("operations", text.ensemble.operations, routes::ensemble_operations(name, &OperationQuery::default()), true),
-        tab("audit", text.shell.audit, routes::ensemble_audit(name, &AuditQuery::default()), offer.can_read_audit),
+        tab("", messages().ensemble.overview, routes::ensemble(name), true),
+        tab("znodes", messages().shell.znodes, routes::znodes(name, &ZnodeQuery::default()), offer.can_read_znodes),
+        tab("clients", messages().excerpts.clients, routes::clients(name), offer.can_read_znodes),
+        tab("timeline", messages().timeline.title, routes::timeline_in(name, time), true),
+        tab("logs", messages().logs.title, routes::logs_in(name, time), offer.can_read_logs),
+        tab("alerts", messages().excerpts.alerts, routes::ensemble_alerts(name, time), true),
+        tab("backups", messages().excerpts.backups, routes::backups(name), true),
+        tab("operations", messages().ensemble.operations, routes::ensemble_operations(name, &OperationQuery::default()), true),
+        tab("audit", messages().shell.audit, routes::ensemble_audit(name, &AuditQuery::default()), offer.can_read_audit),
     ];
     tabs.into_iter().flatten().collect()
 }

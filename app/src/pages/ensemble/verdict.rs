@@ -84,7 +84,7 @@ fn blocked_actions(page: &EnsemblePage) -> impl IntoView + use<> {
     let blocked = blocked.collect::<Vec<String>>().join(messages().finding.fact_separator);
     let explain_link = page.missing_verbs().next().map(|verb| {
         let href = routes::explain_access(verb, &page.status.name.to_string()).to_string();
-        view! { " " <a href=href>{messages().access.permissions.open}</a> }
+        view! { " " <a href=href>{messages().excerpts.explain_access}</a> }
     });
     (!blocked.is_empty()).then(|| view! { <p class="blk" id="blocked"><Icon name=IconName::Lock/><span>{blocked}{explain_link}</span></p> })
 }
