@@ -10,7 +10,7 @@ use crate::{
 /// Returns the remedies for an alert on an ensemble, best first. `is_available` is as in [`for_finding`].
 pub fn for_alert(cx: &PlanContext<'_>, alert: &Alert, versions: &[VersionOffer], is_available: &dyn Fn(&Remedy) -> bool) -> Vec<Remedy> {
     let kubectl = Kubectl(cx);
-    let Evidence::Number { pod, .. } = &alert.evidence else {
+    let Evidence::Number { limit, .. } = &alert.evidence else {
         // The stored finding may be outdated: an alert keeps firing for a while after its cause is gone.
         return match cx.status.findings.iter().find(|finding| alert.evidence.is_about(finding)) {
             Some(finding) => for_finding(cx, finding, versions, is_available),
@@ -18,7 +18,13 @@ pub fn for_alert(cx: &PlanContext<'_>, alert: &Alert, versions: &[VersionOffer],
             None => vec![kubectl.describe_pods(&kubectl.all_members())],
         };
     };
-    let members = kubectl.members_in(pod);
+    // So may the stored member: its volume has been expanded, and another's keeps the alert firing.
+    let worst = alert
+        .rule
+        .gauge()
+        .and_then(|gauge| gauge.worst(&cx.status.members, cx.now).filter(|(_, value)| gauge.is_worse(*value, f64::from(*limit))));
+    let Some((member, _)) = worst else { return vec![kubectl.describe_pods(&kubectl.all_members())] };
+    let members = [member.myid];
     let action = match alert.rule {
         Rule::Cpu | Rule::Memory | Rule::Heap => Some(Remedy::Action(ActionKind::PodTemplate)),
         Rule::Connections => Some(Remedy::Action(ActionKind::Configure)),
@@ -32,7 +38,7 @@ pub fn for_alert(cx: &PlanContext<'_>, alert: &Alert, versions: &[VersionOffer],
         Rule::Volume | Rule::VolumeFills => kubectl.expand_volumes(&members),
         Rule::Cpu | Rule::Memory | Rule::Heap => edit_if_unsupported(cx, pod_template::blocker(cx)),
         Rule::Connections => edit_if_unsupported(cx, configure::blocker(cx)),
-        Rule::Clock => kubectl.check_clock(pod),
+        Rule::Clock => kubectl.check_clock(&member.pod),
         Rule::Certificate => kubectl.describe_pods(&members),
         _ => kubectl.read_logs(&members),
     });

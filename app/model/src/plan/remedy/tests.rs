@@ -166,7 +166,8 @@ fn alert(rule: Rule, evidence: Evidence) -> Alert {
 #[test]
 fn every_alert_on_an_ensemble_offers_an_action_or_a_command() {
     for rule in Rule::ALL.into_iter().filter(|rule| rule.is_ensemble_rule()) {
-        let evidence = rule.limit().map_or(Evidence::Plain, |limit| Evidence::Number { pod: "orders-1".into(), value: limit, limit });
+        // With a limit of 0, every value that the example has is too high.
+        let evidence = rule.limit().map_or(Evidence::Plain, |value| Evidence::Number { pod: "orders-1".into(), value, limit: 0 });
         for is_available in [true, false] {
             let remedies = for_alert(&ensemble(3).context(), &alert(rule, evidence.clone()), &versions(), &|_| is_available);
             assert!(remedies.iter().any(|remedy| *remedy != Remedy::Clients), "{rule:?}");
@@ -182,4 +183,21 @@ fn alert_follows_the_current_finding_not_the_stored_one() {
     let first = |example: Example| for_alert(&example.context(), &stored, &[], &|remedy| !matches!(remedy, Remedy::Action(_))).remove(0);
     assert_eq!(first(ensemble(3).with_finding(full(2))), Remedy::ReplaceMember(2));
     assert!(matches!(first(ensemble(3)), Remedy::Command(Purpose::DescribePods, _)));
+}
+
+#[test]
+fn volume_alert_expands_only_a_volume_that_is_still_too_full() {
+    let stored = alert(Rule::Volume, Evidence::Number { pod: "orders-0".into(), value: 80, limit: 70 });
+    let command = |third: f64| {
+        let example = ensemble(3).update_members(
+            |_| true,
+            |member| {
+                member.volume.as_mut().unwrap().size = Some("1Gi".into());
+                member.diagnostics.usage.volume = Some(if member.myid == 3 { third } else { 0.4 });
+            },
+        );
+        for_alert(&example.context(), &stored, &[], &|_| true).remove(0)
+    };
+    assert!(matches!(command(0.8), Remedy::Command(Purpose::ExpandVolume, line) if line.contains("data-orders-2")));
+    assert!(matches!(command(0.65), Remedy::Command(Purpose::DescribePods, _)));
 }
