@@ -24,11 +24,8 @@ const PAGE_SIZE: usize = TABLE_PAGE_SIZE as usize;
 /// Up to this many children are sorted again at each refresh. Each costs the ensemble one request.
 const MAX_LIVE_SORTED: usize = 200;
 const SORT_TIMEOUT: Duration = Duration::from_secs(15);
-const BATCH_SIZE: usize = 500;
-/// After a batch without larger data, the next is read with multi-reads, which also transfer the data.
-const MAX_SMALL_BYTES: u32 = 2_048;
-/// The number of batches after which a sort gives way to the ensemble's own clients.
-const BATCHES_PER_PAUSE: usize = 4;
+/// The number of children after which a sort gives way to the ensemble's own clients.
+const BATCH_SIZE: usize = 2_048;
 
 /// Reads the page that the query selects. Returns `None` for a refresh that would have to sort too many children.
 pub(super) async fn read(
@@ -77,29 +74,18 @@ async fn sort(
     order: ChildOrder,
 ) -> Result<Vec<usize>, ReadError> {
     let mut keys = Vec::with_capacity(matching.len());
-    let mut are_small = false;
-    for (batch, start) in matching.clone().step_by(BATCH_SIZE).enumerate() {
-        if (batch + 1).is_multiple_of(BATCHES_PER_PAUSE) {
+    for start in matching.clone().step_by(BATCH_SIZE) {
+        if start > matching.start {
             session.pause_if_busy().await?;
         }
         let paths: Vec<ZnodePath> = names.range(start..matching.end.min(start + BATCH_SIZE)).map(|name| parent.child(name)).collect();
-        let stats = if are_small { session.stats_of_small(&paths).await? } else { session.stats(&paths).await? };
-        are_small = stats.iter().all(is_small);
-        for (index, result) in (start as u32..).zip(stats) {
+        for (index, result) in (start as u32..).zip(session.stats_in_bulk(&paths).await?) {
             let value = into_stat(result).and_then(|stat| sort_value(&stat, order.column));
             keys.push((value.is_none(), value.map_or(0, |value| if order.is_descending { !value } else { value }), index));
         }
     }
     keys.sort_unstable();
     Ok(keys.into_iter().map(|(_, _, index)| index as usize).collect())
-}
-
-const fn is_small(result: &StatResult) -> bool {
-    match result {
-        StatResult::Stat(stat) => stat.data_length.unsigned_abs() <= MAX_SMALL_BYTES,
-        StatResult::NotFound => true,
-        StatResult::Denied => false,
-    }
 }
 
 fn sort_value(stat: &Stat, column: ChildColumn) -> Option<u64> {

@@ -23,8 +23,9 @@ const READ_TIMEOUT: Duration = Duration::from_secs(15);
 const MAX_REQUEST_PATH_BYTES: usize = 512 << 10;
 /// The number of znodes per request if their sizes are unknown.
 const DEFAULT_BATCH_SIZE: usize = 32;
-/// The number of znodes per request if they are expected to be small.
-const SMALL_BATCH_SIZE: usize = 125;
+/// The number of znodes that a bulk read of stats has in flight. It bounds the data that a wrong guess of their size can cost.
+const STATS_PER_ROUND: usize = 4 * DEFAULT_BATCH_SIZE;
+const MAX_SMALL_BYTES: u32 = 2_048;
 
 /// One read in a batch.
 #[derive(Debug)]
@@ -91,18 +92,28 @@ impl Session {
         Ok(results)
     }
 
-    /// Like [`Self::stats`], but much faster for small znodes. ZooKeeper can't batch stats alone, so it sends the data too.
-    pub async fn stats_of_small(&self, paths: &[ZnodePath]) -> Result<Vec<StatResult>, ReadError> {
-        if !self.supports_multi_read {
-            return self.stats(paths).await;
+    /// Like [`Self::stats`], but faster for many small znodes.
+    ///
+    /// ZooKeeper can't batch stats alone, so a multi-read makes it copy the data too. One is sent only after a round of small znodes.
+    pub async fn stats_in_bulk(&self, paths: &[ZnodePath]) -> Result<Vec<StatResult>, ReadError> {
+        let mut stats = Vec::with_capacity(paths.len());
+        let mut are_small = false;
+        for paths in paths.chunks(STATS_PER_ROUND) {
+            let round = if are_small && self.supports_multi_read { self.stats_with_data(paths).await? } else { self.stats(paths).await? };
+            are_small = round.iter().all(is_small);
+            stats.extend(round);
         }
+        Ok(stats)
+    }
+
+    async fn stats_with_data(&self, paths: &[ZnodePath]) -> Result<Vec<StatResult>, ReadError> {
         let reads: Vec<Read> = paths.iter().cloned().map(Read::Data).collect();
         let to_stat = |reply| match reply {
             Reply::Complete(ReadOutcome::Data(_, stat)) | Reply::Omitted(stat) => StatResult::Stat(stat),
             Reply::Complete(ReadOutcome::NotFound) => StatResult::NotFound,
             Reply::Complete(_) | Reply::OmittedNames => StatResult::Denied,
         };
-        let stats: Vec<StatResult> = self.read_many(&reads, SMALL_BATCH_SIZE).await?.into_iter().map(to_stat).collect();
+        let stats: Vec<StatResult> = self.read_many(&reads, DEFAULT_BATCH_SIZE).await?.into_iter().map(to_stat).collect();
         // Older servers reveal the stat of a znode whose data they refuse.
         if stats.contains(&StatResult::Denied) { self.stats(paths).await } else { Ok(stats) }
     }
@@ -178,6 +189,14 @@ impl Session {
         let stats = join_all(requests.collect::<Vec<_>>()).await;
         let mut budget = DataBudget::default();
         stats.into_iter().map(|stat| stat?.ok()?.filter(|stat| !budget.try_take(stat.data_length))).collect()
+    }
+}
+
+const fn is_small(result: &StatResult) -> bool {
+    match result {
+        StatResult::Stat(stat) => stat.data_length.unsigned_abs() <= MAX_SMALL_BYTES,
+        StatResult::NotFound => true,
+        StatResult::Denied => false,
     }
 }
 
