@@ -12,7 +12,7 @@ use std::{
 
 use ensembles::Ensembles;
 use menagerie_core::observed::{CommittedConfig, ObservedEnsemble, ProbeOutcome, ProbeState, StoredConfig};
-use menagerie_model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp};
+use menagerie_model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp, ensemble::finding::Finding};
 use parking_lot::{Mutex, RwLock};
 use tokio::{sync::watch, time::Instant};
 
@@ -288,7 +288,7 @@ impl FleetState {
         });
         if let Some(mut status) = status {
             if let Some(since) = self.awaiting_pods.read().get(&name.cluster) {
-                status = status.unknown_since(*since);
+                status = without_pod_verdict(status, *since);
             }
             self.leaders.record(&status);
             self.statuses.replace(status);
@@ -341,6 +341,16 @@ impl FleetState {
     }
 }
 
+/// Withdraws all that was concluded from missing pods. Keeps the finding that says why they can't be listed.
+fn without_pod_verdict(mut status: EnsembleStatus, since: Timestamp) -> EnsembleStatus {
+    if status.health == Health::Stopped {
+        return status;
+    }
+    let mut findings = std::mem::take(&mut status.findings);
+    findings.retain(|finding| matches!(finding, Finding::KubernetesUnreachable { .. }));
+    EnsembleStatus { findings, ..status.unknown_since(since) }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -359,6 +369,9 @@ mod tests {
         state.observe(observed, None, now);
         state.on_pods_listed("another", now);
         assert_eq!(verdict(), Some((Health::Unknown, true)));
+        state.set_unreachable(&name.cluster, Some(now), now);
+        assert_eq!(verdict(), Some((Health::Unknown, false)), "the reason is shown");
+        state.set_unreachable(&name.cluster, None, now);
         state.on_pods_listed(&name.cluster, now);
         assert_eq!(verdict(), Some((Health::NoQuorum, false)));
     }
