@@ -96,8 +96,10 @@ impl Services {
                 None
             }
         };
-        // The user agreed to a subtree that no longer exists in that form, and must agree again.
-        if refusal.is_some_and(|refusal| RejectionCause::of(refusal, &form.path) == RejectionCause::Stale) {
+        // The user agreed to a subtree that no longer exists in that form, and must agree again. Not so for an ACL, which would
+        // then silently apply to the top znode alone.
+        if action == ZnodeAction::Delete && refusal.is_some_and(|refusal| RejectionCause::of(refusal, &form.path) == RejectionCause::Stale)
+        {
             form.recursive.clear();
         }
         let ephemeral = stat.is_ephemeral() || subtree.as_ref().is_some_and(|subtree| subtree.ephemeral > 0);
