@@ -10,15 +10,16 @@
 
 use super::{
     DiffLine, Guard, GuardFact, Intent, Plan, PlanContext, Step,
-    data_loss::{self, Termination, VolatileStorage},
+    data_loss::{self, Termination},
     guards,
     simulation::QuorumSimulation,
 };
 use crate::{
-    EnsembleStatus,
+    EnsembleStatus, Member,
     ensemble::{
         driver::{DriverKind, Layer, ScalingMethod},
         operator_problem::OperatorProblem,
+        storage::StorageLocation,
     },
     kubernetes::manifest::ObjectRef,
 };
@@ -49,10 +50,12 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 ///
 /// Spare volumes may outlive the ensemble whatever its policy.
 pub fn loses_volumes_anyway(keeping: &Plan, status: &EnsembleStatus) -> bool {
-    let has_claims = status.members.iter().any(|member| member.volume.is_some() || !member.storage.other_claims.is_empty());
+    let is_only_in_pod = |Member { volume, storage, .. }: &Member| {
+        volume.is_none() && storage.other_claims.is_empty() && storage.data == StorageLocation::Pod && storage.log == StorageLocation::Pod
+    };
     let loses_all = |guard: &Guard| match &guard.fact {
         GuardFact::VolumesNotRetained { .. } => true,
-        GuardFact::DataAtRisk(at_risk) => at_risk.storage == VolatileStorage::InPods && !has_claims,
+        GuardFact::DataAtRisk(_) => status.members.iter().all(is_only_in_pod),
         _ => false,
     };
     status.spare_volumes.is_empty() && keeping.guards.iter().any(loses_all)
