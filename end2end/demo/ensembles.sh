@@ -56,10 +56,10 @@ fill_volume() {
   if filled; then return; fi
   # A heap dump in the data directory is what usually does it.
   "$LOCAL/node.sh" in "$(node_of beta)" sh -euc "
-    mkdir -p /var/full
-    mount -t tmpfs -o size=2m,mode=0777 none /var/full
-    cp -a --sparse=always $(volume)/. /var/full/
-    mount --bind /var/full $(volume)
+    full=\$(mktemp -d /var/full.XXXXXX)
+    mount -t tmpfs -o size=2m,mode=0777 none \$full
+    cp -a --sparse=always $(volume)/. \$full/
+    mount --bind \$full $(volume)
     dd if=/dev/zero of=$(volume)/java_pid1.hprof bs=4k 2>/dev/null || true"
   beta delete pod -n inventory zk-inventory-2
   # It tries again without a pause, for which half a core is too much on a small machine.
