@@ -81,6 +81,8 @@ async fn client_certificate_satisfies_x509_acl() {
         (status, body["data"]["text"].clone())
     };
     assert_eq!(read().await, (403, Value::Null));
+    // A JVM's first handshake can outlast Menagerie's time limit on a busy machine. The session would then fall back to plaintext.
+    authority.shake_hands(&ensemble.client_address().await.replace(":2181", ":2281"));
     add_certificates(&admin, &(authority.issue("panel") + &authority.certificate)).await;
     assert_eq!(read().await, (200, json!("a secret plan")));
 }

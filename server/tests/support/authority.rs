@@ -40,6 +40,12 @@ impl Authority {
         self.issue("loopback")
     }
 
+    /// Completes a TLS handshake with a server, as a client that this authority has certified.
+    pub fn shake_hands(&self, address: &str) {
+        fs::write(self.dir.path().join("visitor.bundle"), self.issue("visitor")).expect("a file");
+        self.openssl(&["s_client", "-connect", address], &["-cert", "visitor.bundle"]);
+    }
+
     fn openssl(&self, args: &[&str], extra_args: &[&str]) {
         let output = program("openssl").args(args).args(extra_args).current_dir(self.dir.path()).output().expect("openssl");
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
