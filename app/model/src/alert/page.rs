@@ -36,7 +36,7 @@ pub struct AlertRow {
     pub muted_until: Option<Timestamp>,
     /// Whether the viewer can acknowledge and mute the alert.
     pub can_change: bool,
-    /// What to do about a firing alert. Only the alerts page fills this in.
+    /// The remedies for a firing alert. Only the alerts page fills them in.
     #[serde(default)]
     pub remedies: Vec<Remedy>,
 }

@@ -1,4 +1,4 @@
-//! What to do about a firing alert.
+//! Chooses the remedies for a firing alert.
 
 use super::{Remedy, edit_if_unsupported, for_finding, kubectl::Kubectl};
 use crate::{
@@ -18,7 +18,7 @@ pub fn for_alert(cx: &PlanContext<'_>, alert: &Alert, versions: &[VersionOffer],
             None => vec![kubectl.describe_pods(&kubectl.all_members())],
         };
     };
-    // So may the stored member: its volume has been expanded, and another's keeps the alert firing.
+    // The stored member may be outdated too: its volume has been expanded, and another's keeps the alert firing.
     let worst = alert
         .rule
         .gauge()
