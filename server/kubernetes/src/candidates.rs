@@ -1,7 +1,7 @@
 //! Candidates: workloads that might run ZooKeeper, and the results of probing their pods. A workload is evaluated again whenever it
 //! changes.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use parking_lot::{Mutex, RwLock};
@@ -83,8 +83,24 @@ impl Cluster {
     /// Records whether the candidate's pod responded as a ZooKeeper server, and marks the workload as changed.
     pub fn record_probe(&self, candidate: &Candidate, is_zookeeper: bool) {
         self.candidates.pending.lock().remove(&candidate.uid);
-        self.candidates.probe_results.write().insert(candidate.uid.clone(), is_zookeeper);
+        *self.candidates.probe_results.write().entry(candidate.uid.clone()).or_default() |= is_zookeeper;
         self.changes.touch(&candidate.target.namespace, &candidate.name);
+    }
+
+    /// Accepts the results of earlier probes that found ZooKeeper. A probe by this replica that got no response doesn't overrule them.
+    pub fn restore_confirmed(&self, uids: Vec<String>) {
+        if !uids.is_empty() {
+            self.candidates.probe_results.write().extend(uids.into_iter().map(|uid| (uid, true)));
+            self.changes.touch_everything();
+        }
+    }
+
+    /// Returns the UIDs of the existing workloads that are listed only because a probe found ZooKeeper.
+    pub fn confirmed_workloads(&self) -> BTreeSet<String> {
+        let sets = self.objects.stateful_sets.all().into_iter().filter(|set| self.is_confirmed_zookeeper(set));
+        let pods = self.objects.pods.all().into_iter().filter(|pod| !pod.is_in_stateful_set() && self.is_confirmed_zookeeper_pod(pod));
+        let set_uids = sets.filter_map(|set| set.metadata.uid.clone());
+        set_uids.chain(pods.filter_map(|pod| driver::workload_uid(&pod).map(str::to_owned))).collect()
     }
 
     /// Returns whether a probe found ZooKeeper and the StatefulSet itself is still inconclusive.

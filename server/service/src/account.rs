@@ -260,6 +260,7 @@ impl Accounts {
         self.store.sweep_attempts(self.clock.now()).await?;
         self.store.sweep_actions(self.clock.now()).await?;
         self.store.sweep_configurations(self.clock.now()).await?;
+        self.store.sweep_confirmed_workloads(self.clock.now()).await?;
         self.store.sweep_znode_changes(self.clock.now()).await?;
         self.store.sweep_backups(self.clock.now()).await?;
         self.store.sweep_usage(self.clock.now()).await?;

@@ -14,6 +14,7 @@ mod bulk;
 mod capacity;
 mod cluster_connection;
 mod configuration;
+mod confirmed_workload;
 mod credential;
 pub mod direct_change;
 mod error;

@@ -1,5 +1,5 @@
 //! Identifies workloads whose Kubernetes objects don't show whether they run ZooKeeper. Sends `srvr` to one pod of each, until it has
-//! responded once.
+//! responded once. Those that run ZooKeeper are saved, so the next start lists them at once, even if they are down.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -8,10 +8,14 @@ use std::{
 };
 
 use futures::{StreamExt, stream};
+use menagerie_core::error::Error;
 use menagerie_kubernetes::{Candidate, Cluster};
 use menagerie_service::Services;
 use menagerie_zookeeper::{four_letter, four_letter::CommandError};
-use tokio::time::{Instant, sleep, timeout};
+use tokio::{
+    sync::Notify,
+    time::{Instant, sleep, timeout},
+};
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
@@ -20,6 +24,10 @@ const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// The delays before retrying a pod that didn't respond. It may have been starting.
 const RETRY_DELAYS: [Duration; 3] = [Duration::from_secs(5), Duration::from_secs(60), Duration::from_secs(60)];
 const MAX_CONCURRENT_PROBES: usize = 16;
+/// How often the confirmed workloads are saved again, so that they don't expire.
+const SAVE_INTERVAL: Duration = Duration::from_hours(1);
+/// The delay before Postgres is tried again. It may be down, or not migrated yet.
+const DATABASE_RETRY_DELAY: Duration = Duration::from_secs(2);
 
 /// The next probe of a workload that hasn't responded.
 struct Retry {
@@ -29,17 +37,54 @@ struct Retry {
 
 /// Probes one cluster's candidates until cancelled.
 pub(crate) async fn run(services: Arc<Services>, cluster: Arc<Cluster>, stop: CancellationToken) {
-    let mut retries_by_uid = HashMap::new();
-    stop.run_until_cancelled(async {
+    let probed = Notify::new();
+    let probe = async {
+        let mut retries_by_uid = HashMap::new();
         loop {
             sleep(POLL_INTERVAL).await;
-            probe_due(&services, &cluster, &mut retries_by_uid).await;
+            probe_due(&services, &cluster, &mut retries_by_uid, &probed).await;
         }
-    })
-    .await;
+    };
+    // Probes never wait for Postgres.
+    let persist = async {
+        restore(&services, &cluster).await;
+        save_changes(&services, &cluster, &probed).await;
+    };
+    stop.run_until_cancelled(futures::future::join(probe, persist)).await;
 }
 
-async fn probe_due(services: &Services, cluster: &Cluster, retries_by_uid: &mut HashMap<String, Retry>) {
+async fn restore(services: &Services, cluster: &Cluster) {
+    loop {
+        match services.store.confirmed_workloads(cluster.name()).await {
+            Ok(uids) => return cluster.restore_confirmed(uids),
+            Err(error) => debug!("{}", Error::from(error).chain()),
+        }
+        sleep(DATABASE_RETRY_DELAY).await;
+    }
+}
+
+/// Saves the confirmed workloads once the cluster is listed, and after each probe. Never returns.
+async fn save_changes(services: &Services, cluster: &Cluster, probed: &Notify) {
+    loop {
+        if cluster.is_listing_pods() {
+            sleep(POLL_INTERVAL).await;
+            continue;
+        }
+        match services.store.save_confirmed_workloads(cluster.name(), &cluster.confirmed_workloads(), services.clock.now()).await {
+            Ok(()) => {
+                let _ = timeout(SAVE_INTERVAL, probed.notified()).await;
+                // Results come in bursts.
+                sleep(POLL_INTERVAL).await;
+            }
+            Err(error) => {
+                debug!("{}", Error::from(error).chain());
+                sleep(DATABASE_RETRY_DELAY).await;
+            }
+        }
+    }
+}
+
+async fn probe_due(services: &Services, cluster: &Cluster, retries_by_uid: &mut HashMap<String, Retry>, probed: &Notify) {
     let mut due = cluster.candidates();
     let uids: HashSet<&String> = due.iter().map(|candidate| &candidate.uid).collect();
     retries_by_uid.retain(|uid, _| uids.contains(uid));
@@ -54,6 +99,7 @@ async fn probe_due(services: &Services, cluster: &Cluster, retries_by_uid: &mut 
             retries_by_uid.insert(candidate.uid, Retry { failures: failures + 1, at: Instant::now() + delay });
         } else {
             cluster.record_probe(&candidate, answer == Some(true));
+            probed.notify_one();
         }
     }
 }
