@@ -6,16 +6,27 @@ use serde_json::Value;
 
 use super::{
     Arguments,
+    history::psql,
     report::{Report, median},
     server::{self, ApiClient, Server},
 };
 use crate::{BenchResult, BoxError, fleet::Ensemble, size::size};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
+const MAX_POLLS: usize = 3_000;
 const ROUNDS: usize = 3;
 
-/// Restarts the server several times and returns the last instance, still running.
-pub async fn measure(mut server: Server, arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult<Server> {
+/// Starts the server as a new installation would, then restarts it several times. Returns the last instance, still running.
+///
+/// The fleet's members use unusual ports, so a new installation must probe each ensemble before it lists it.
+pub async fn measure(server: Server, arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult<Server> {
+    drop(server);
+    psql(&arguments.database, "delete from confirmed_workload")?;
+    let mut server = Server::start(arguments, server::SLOW_POLLING)?;
+    wait_for_total(api, "", |total| total >= u64::from(size().ensembles)).await?;
+    report.add_value("first start, which probes every ensemble, until all are listed", server.started.elapsed().as_secs_f64(), "s");
+    wait_until_saved(&arguments.database).await?;
+
     let mut listed_s = Vec::new();
     let mut health_known_s = Vec::new();
     for _ in 0..ROUNDS {
@@ -31,6 +42,16 @@ pub async fn measure(mut server: Server, arguments: &Arguments, api: &ApiClient,
     Ok(server)
 }
 
+async fn wait_until_saved(database: &str) -> BenchResult {
+    for _ in 0..MAX_POLLS {
+        if psql(database, "select count(*) from confirmed_workload")?.trim().parse::<u16>()? >= size().ensembles {
+            return Ok(());
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+    Err(BoxError::from("timed out waiting for Menagerie to save its probes: see panel.log"))
+}
+
 /// Waits until every healthy ensemble is reported as healthy.
 pub async fn wait_for_health(api: &ApiClient) -> BenchResult {
     let healthy = Ensemble::all().filter(|ensemble| ensemble.is_healthy()).count() as u64;
@@ -39,7 +60,7 @@ pub async fn wait_for_health(api: &ApiClient) -> BenchResult {
 
 /// Waits until the number of ensembles that match `filter` meets `condition`.
 pub async fn wait_for_total(api: &ApiClient, filter: &str, condition: impl Fn(u64) -> bool) -> BenchResult {
-    for _ in 0..3_000 {
+    for _ in 0..MAX_POLLS {
         if fetch_total(api, filter).await.is_ok_and(&condition) {
             return Ok(());
         }
