@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# bench.sh run | smoke | up | up_for_trees | measure [--only start,rest,lists,changes,znodes,trees,logs,history,self-service] | down: a panel (release build) with 1,000 ensembles and 5,000 pods, measured
+# bench.sh run | smoke | up | up_for_trees | measure [--only start,rest,lists,changes,first-load,znodes,trees,logs,history,self-service] | down: a panel (release build) with 1,000 ensembles and 5,000 pods, measured
 # beside what it is compared with. The fleet's pods are played by KWOK and its members by a farm on loopback; one ensemble is real. `run` takes all of
 # it away again; `up`, `measure` (as often as wanted) and `down` are its parts. `smoke` is a small run with a development build, which only shows that every measurement works.
 set -euo pipefail
@@ -32,6 +32,9 @@ up_for_trees() {
 
 up() {
   up_for_trees
+  ready_for_page
+  step "Chromium" "$LOCAL/packages.sh" tests
+  step "Page ($MENAGERIE_PROFILE)" "$REPO/frontend/build.sh" "$MENAGERIE_PROFILE"
   step "wrk" wrk
   step "KWOK $KWOK_VERSION from source" kwok
   step "KWOK and the farm of members" players
@@ -66,7 +69,7 @@ clients() {
   mv "$CLIENTS.part" "$CLIENTS"
 }
 
-# Both in one go, so that they share their dependencies. The page itself is not needed: what is measured ends at the panel's socket.
+# Both in one go, so that they share their dependencies. The page is built separately, and served from `site_root`.
 build() {
   cd "$REPO"
   if [ "$MENAGERIE_PROFILE" = dev ]; then cargo build "${NATIVE_CRATES[@]}"; return; fi

@@ -1,6 +1,7 @@
 //! Runs the measurements and their baselines together, on one machine.
 
 mod changes;
+mod first_load;
 mod history;
 mod idle;
 mod lists;
@@ -64,6 +65,7 @@ enum Suite {
     Rest,
     Lists,
     Changes,
+    FirstLoad,
     Znodes,
     Trees,
     Logs,
@@ -95,6 +97,9 @@ pub async fn run(arguments: Arguments) -> BenchResult {
     }
     if is_selected(Suite::Changes) {
         changes::measure(&server, &arguments, &api, &mut report).await?;
+    }
+    if is_selected(Suite::FirstLoad) {
+        first_load::measure(&arguments, &mut report).await?;
     }
     if is_selected(Suite::Znodes) {
         wide::measure(&arguments, &api, &mut report).await?;

@@ -16,6 +16,8 @@ pub struct Size {
     pub streams: usize,
     pub deleted_pods: usize,
     pub past_requests: usize,
+    /// The speed of the browser's link.
+    pub link_bits_per_s: u32,
     /// The length of one round of load, in seconds.
     pub load_s: u16,
     /// The time after which every ensemble's configuration has been read and the memory used at startup is released.
@@ -33,6 +35,7 @@ const FULL: Size = Size {
     streams: 200,
     deleted_pods: 40,
     past_requests: 100_000,
+    link_bits_per_s: 1_600_000,
     load_s: 4,
     settle: Duration::from_secs(150),
     idle: Duration::from_secs(60),
@@ -48,6 +51,7 @@ const SMOKE: Size = Size {
     streams: 5,
     deleted_pods: 3,
     past_requests: 500,
+    link_bits_per_s: 1_000_000_000,
     load_s: 1,
     settle: Duration::ZERO,
     idle: Duration::from_secs(3),
