@@ -11,21 +11,16 @@ mod clusters;
 mod credentials;
 pub mod events;
 pub mod forms;
-pub mod guard;
 pub mod health;
 pub mod language;
-pub mod limits;
-pub mod listener;
 pub mod metrics;
 mod multipart;
 mod oidc;
 pub mod packages;
 mod policies;
-pub mod session;
 pub mod sign_in;
 pub mod state;
 mod status;
-pub mod trace;
 pub mod ui;
 
 use std::{net::SocketAddr, sync::Arc};
@@ -40,6 +35,7 @@ use menagerie_api::{
     handler::{get, post},
     problem,
 };
+use menagerie_middleware::{guard, limits, session, trace};
 use menagerie_model::action::SimpleAction;
 use menagerie_routes as routes;
 pub use state::AppState;

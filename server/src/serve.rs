@@ -54,7 +54,7 @@ pub(crate) async fn run_with<F: Future<Output = ()> + Send + 'static>(
         tasks.spawn(serve_metrics(listener, server.services.clone(), stop.clone()));
     }
     tasks.spawn(wait_for_signal(stop.clone()));
-    let listener = http::listener::with_stall_timeout(listener, stall_timeout);
+    let listener = menagerie_middleware::listener::with_stall_timeout(listener, stall_timeout);
     let serving = axum::serve(listener, http::make_service(server.router)).with_graceful_shutdown(stop.clone().cancelled_owned());
     let served = tokio::select! {
         served = serving.into_future() => served.is_ok(),

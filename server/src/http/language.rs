@@ -5,11 +5,12 @@ use axum::{
     http::{HeaderMap, HeaderValue, Uri, header},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_middleware::session::cookie;
 use menagerie_model::{Language, language::COOKIE};
 use menagerie_routes as routes;
 use serde::Deserialize;
 
-use super::{session::cookie, sign_in::safe_redirect_path};
+use super::sign_in::safe_redirect_path;
 
 /// A year.
 const COOKIE_MAX_AGE_S: u32 = 31_536_000;

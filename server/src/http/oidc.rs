@@ -15,6 +15,7 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
+use menagerie_middleware::session::cookie;
 use menagerie_model::access::{GroupRuleForm, GroupRuleId};
 use menagerie_routes as routes;
 use menagerie_service::{
@@ -26,7 +27,6 @@ use tower_sessions::Session;
 
 use super::{
     access::redirect,
-    session::cookie,
     sign_in::{safe_redirect_path, start_session},
 };
 

@@ -10,6 +10,7 @@ use axum::{
 };
 use menagerie_api::problem;
 use menagerie_core::context::RequestContext;
+use menagerie_middleware::trace::RequestId;
 use menagerie_model::{EnsembleName, ensemble::status_link::StatusLinkForm};
 use menagerie_routes as routes;
 use menagerie_service::Services;
@@ -18,7 +19,6 @@ use serde::Deserialize;
 use super::{
     AppState,
     access::{read_form, redirect, render_with_secret},
-    trace::RequestId,
     ui,
 };
 

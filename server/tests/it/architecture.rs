@@ -43,7 +43,7 @@ fn lines_with(path: &Path, patterns: &[&str]) -> Vec<String> {
 fn handlers_use_no_adapter() {
     let adapters =
         ["menagerie_store", "menagerie_kubernetes", "menagerie_zookeeper", "menagerie_state", "menagerie_integrations", "menagerie_tasks"];
-    for handlers in ["server/src/http", "server/api/src"] {
+    for handlers in ["server/src/http", "server/api/src", "server/middleware/src"] {
         assert_eq!(lines_with(&repository().join(handlers), &adapters), [""; 0]);
     }
 }

@@ -159,7 +159,7 @@ impl TestServer {
         let router = app.router.clone();
         let stopped = stop.clone();
         tokio::spawn(async move {
-            axum::serve(http::listener::with_stall_timeout(listener, stall_timeout), http::make_service(router))
+            axum::serve(menagerie_middleware::listener::with_stall_timeout(listener, stall_timeout), http::make_service(router))
                 .with_graceful_shutdown(stopped.cancelled_owned())
                 .await
         });

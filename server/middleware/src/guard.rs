@@ -21,7 +21,7 @@ use tracing::error;
 use super::session::InvalidToken;
 
 /// Rejects unauthenticated requests. Until the accounts are loaded, it reports that the server is starting instead of a 401.
-pub(crate) async fn require_auth(State(accounts): State<Arc<Accounts>>, request: Request, next: Next) -> Response {
+pub async fn require_auth(State(accounts): State<Arc<Accounts>>, request: Request, next: Next) -> Response {
     if let Some(cx) = request.extensions().get::<RequestContext>().cloned() {
         let mut response = next.run(request).await;
         response.extensions_mut().insert(cx);
@@ -48,7 +48,7 @@ fn is_api_path(path: &str) -> bool {
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Fails a GET request whose response doesn't start in time, and logs its path.
-pub(crate) async fn limit_response_time(request: Request, next: Next) -> Response {
+pub async fn limit_response_time(request: Request, next: Next) -> Response {
     if *request.method() == Method::GET { run_with_timeout(RESPONSE_TIMEOUT, request, next).await } else { next.run(request).await }
 }
 
@@ -64,7 +64,7 @@ async fn run_with_timeout(limit: Duration, request: Request, next: Next) -> Resp
 const BODY_DRAIN_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Rejects a body whose `Content-Length` exceeds the limit, before it is parsed. A body without that header is limited while it is read.
-pub(crate) async fn limit_body_size(request: Request, next: Next) -> Response {
+pub async fn limit_body_size(request: Request, next: Next) -> Response {
     let length = request.headers().get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<usize>().ok());
     if length.is_none_or(|length| length <= menagerie_api::body_limit::body_limit(request.uri().path())) {
         return next.run(request).await;
@@ -78,7 +78,7 @@ pub(crate) async fn limit_body_size(request: Request, next: Next) -> Response {
 ///
 /// `SameSite=Lax` already withholds the cookie from most of them. This check also protects sign-in and old browsers. `public_origin` is
 /// needed because a proxy may not forward the original `Host` header.
-pub(crate) async fn require_same_origin(State(public_origin): State<Arc<str>>, request: Request, next: Next) -> Response {
+pub async fn require_same_origin(State(public_origin): State<Arc<str>>, request: Request, next: Next) -> Response {
     let is_read = matches!(*request.method(), Method::GET | Method::HEAD | Method::OPTIONS);
     if is_read || has_api_token(&request) || is_same_origin(&public_origin, &request) {
         next.run(request).await

@@ -29,7 +29,7 @@ const NO_ROUTE: &str = "(none)";
 const HEALTH_PATHS: [&str; 2] = ["/healthz", "/readyz"];
 
 /// Assigns a request ID, sets the common response headers, and logs and counts the request.
-pub(crate) async fn trace_request(State(services): State<Arc<Services>>, mut request: Request, next: Next) -> Response {
+pub async fn trace_request(State(services): State<Arc<Services>>, mut request: Request, next: Next) -> Response {
     let id = Uuid::now_v7().simple().to_string();
     let method = request.method().clone();
     let path = request.uri().path().to_owned();

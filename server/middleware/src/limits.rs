@@ -65,7 +65,7 @@ impl Inner {
 }
 
 /// Responds with 429 to callers over the limit, and adds the `RateLimit-*` headers to every response.
-pub(crate) async fn rate_limit(State(RateLimits(limits)): State<RateLimits>, request: Request, next: Next) -> Response {
+pub async fn rate_limit(State(RateLimits(limits)): State<RateLimits>, request: Request, next: Next) -> Response {
     limits.evict_idle();
     let (mut response, remaining) = match limits.limiter.check_key(&key(&request)) {
         Ok(snapshot) => (next.run(request).await, snapshot.remaining_burst_capacity()),
