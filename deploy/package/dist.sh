@@ -22,7 +22,7 @@ licences() {
   cargo tree -p menagerie -e normal --prefix none --format '{p}|{l}' --locked | sed 's/ (\*)//; s/ (proc-macro)//' | sort -u | grep -v "($REPO" | while IFS='|' read -r crate licence; do
     folder=$(ls -d "${CARGO_HOME:-$HOME/.cargo}"/registry/src/*/"${crate/ v/-}" | head -n 1)
     printf '\n==== %s: %s\n\n' "$crate" "$licence"
-    find "$folder" -maxdepth 1 -type f \( -iname 'licen[cs]e*' -o -iname 'copying*' -o -iname 'notice*' \) | sort | xargs -r -d '\n' cat
+    find "$folder" -maxdepth 2 -type f ! -name '*.rs' \( -iname 'licen[cs]e*' -o -iname 'copying*' -o -iname 'notice*' \) | sort | xargs -r -d '\n' cat
   done >"$1"
   printf '\n==== The znode editor\n\n' | cat - "$REPO/style/assets/editor/LICENSES.txt" >>"$1"
 }

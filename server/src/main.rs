@@ -6,8 +6,9 @@ use clap::{CommandFactory, Parser, Subcommand};
 use menagerie_core::config::{CargoLeptos, Config, ConfigError};
 use server::{admin::AdminCommand, local::Local};
 
+#[cfg(target_os = "linux")]
 #[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
 /// A control panel for ZooKeeper ensembles on Kubernetes.
 #[derive(Parser)]
