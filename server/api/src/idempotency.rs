@@ -28,10 +28,11 @@ const KEY_HEADER: HeaderName = HeaderName::from_static("idempotency-key");
 const REPLAYED_HEADER: HeaderName = HeaderName::from_static("idempotency-replayed");
 const MAX_KEY_LEN: usize = 200;
 
-/// Deduplicates POST requests that have an idempotency key.
+/// Runs a handler through [`problem::localize`], and deduplicates POST requests that have an idempotency key.
 pub(super) async fn deduplicate(State(services): State<Arc<Services>>, request: Request, next: Next) -> Response {
-    let key = request.headers().get(KEY_HEADER).filter(|_| request.method() == Method::POST).cloned();
-    let (Some(key), Some(cx)) = (key, request.extensions().get::<RequestContext>().cloned()) else { return next.run(request).await };
+    let key = request.headers().get(KEY_HEADER).filter(|_| request.method() == Method::POST);
+    let keyed = key.zip(request.extensions().get::<RequestContext>()).map(|(key, cx)| (key.clone(), cx.clone()));
+    let Some((key, cx)) = keyed else { return problem::localize(request, next).await };
     let Some(key) = key.to_str().ok().filter(|key| (1..=MAX_KEY_LEN).contains(&key.len())).map(str::to_owned) else {
         let detail = format!("It must have 1 to {MAX_KEY_LEN} printable ASCII characters.");
         return problem::problem(&AppError::BadParameter { name: KEY_HEADER.to_string(), reason: detail });
@@ -57,7 +58,7 @@ async fn run_or_replay(services: &Services, cx: &RequestContext, key: &str, requ
             response.headers_mut().insert(REPLAYED_HEADER, HeaderValue::from_static("true"));
             response
         }
-        None => next.run(Request::from_parts(parts, Body::from(body))).await,
+        None => problem::localize(Request::from_parts(parts, Body::from(body)), next).await,
     };
     store_response(services, cx, key, response).await
 }

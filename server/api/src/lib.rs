@@ -66,10 +66,9 @@ use axum::{
 };
 use menagerie_service::Services;
 use utoipa::openapi::OpenApi;
-use utoipa_axum::router::OpenApiRouter;
 pub use znode_records::parse_record;
 
-use self::route::route;
+use self::route::{Endpoint, route};
 use crate::body_limit::ZNODE_LIMIT;
 
 /// A header that disables proxy buffering. Without it, nginx holds events back until its buffer is full.
@@ -78,180 +77,189 @@ pub const NO_BUFFERING: [(header::HeaderName, &str); 1] = [(header::HeaderName::
 /// The path prefix of every endpoint.
 const ROOT: &str = "/api/v1";
 
-/// Returns all routes with their OpenAPI descriptions.
-fn api_routes() -> OpenApiRouter<Arc<Services>> {
-    let reads = OpenApiRouter::new()
-        .routes(route!(access::me))
-        .routes(route!(clusters::list))
-        .routes(route!(clusters::get_create_options))
-        .routes(route!(objects::list))
-        .routes(route!(findings::list))
-        .routes(route!(clusters::list_packages))
-        .routes(route!(clusters::list_operators))
-        .routes(route!(clusters::list_actions))
-        .routes(route!(ensembles::list))
-        .routes(route!(ensembles::get))
-        .routes(route!(ensembles::list_members))
-        .routes(route!(ensembles::list_events))
-        .routes(route!(clients::list))
-        .routes(route!(timeline::get))
-        .routes(route!(timeline::get_series))
-        .routes(route!(logs::get))
-        .routes(route!(logs::export))
-        .routes(route!(manifest::get))
-        .routes(route!(settings::get))
-        .routes(route!(events::watch_ensembles))
-        .routes(route!(znodes::get))
-        .routes(route!(znodes::list_children))
-        .routes(route!(znodes::find))
-        .routes(route!(znodes::compare))
-        .routes(route!(znode_usage::get))
-        .routes(route!(znode_changes::get_data))
-        .routes(route!(znode_records::export))
-        .routes(route!(backups::list))
-        .routes(route!(backups::create))
-        .routes(route!(backups::list_restores))
-        .routes(route!(backups::restore))
-        .routes(route!(backups::take_snapshot))
-        .routes(route!(backups::get))
-        .routes(route!(backup_schedule::get))
-        .routes(route!(backup_schedule::set))
-        .routes(route!(backup_schedule::reset))
-        .routes(route!(znode_changes::list))
-        .routes(route!(team_usage::list))
-        .routes(route!(team_usage::list_ensembles))
-        .routes(route!(team_usage::export_csv))
-        .routes(route!(operations::list))
-        .routes(route!(operations::get))
-        .routes(route!(events::watch_operation))
-        .routes(route!(requests::list))
-        .routes(route!(requests::get))
-        .routes(route!(requests::preview))
-        .routes(route!(audit::list))
-        .routes(route!(audit::verify))
-        .routes(route!(audit_export::export_csv))
-        .routes(route!(audit_export::export_json_lines));
-    let writes = OpenApiRouter::new()
-        .routes(route!(requests::approve))
-        .routes(route!(requests::decline))
-        .routes(route!(requests::withdraw))
-        .routes(route!(bulk::request))
-        .routes(route!(bulk::pause))
-        .routes(route!(bulk::resume))
-        .routes(route!(bulk::abort))
-        .routes(route!(requests::override_schedule))
-        .routes(route!(actions::create))
-        .routes(route!(actions::scale))
-        .routes(route!(actions::restart))
-        .routes(route!(actions::delete))
-        .routes(route!(actions::upgrade))
-        .routes(route!(actions::repair))
-        .routes(route!(actions::replace))
-        .routes(route!(actions::stop))
-        .routes(route!(actions::start))
-        .routes(route!(settings::configure))
-        .routes(route!(pod_template::get))
-        .routes(route!(pod_template::change))
-        .routes(route!(objects::change))
-        .routes(route!(findings::accept))
-        .routes(route!(findings::reopen))
-        .routes(route!(packages::publish))
-        .routes(route!(packages::change))
-        .routes(route!(package_update::update))
-        .routes(route!(operators::create))
-        .routes(route!(operators::change))
-        .routes(route!(operations::pause))
-        .routes(route!(operations::resume))
-        .routes(route!(operations::abort))
-        .routes(route!(access::change_password))
-        .routes(route!(access::tokens))
-        .routes(route!(access::create_token))
-        .routes(route!(access::revoke_token))
-        .routes(route!(users::list))
-        .routes(route!(users::add))
-        .routes(route!(users::get))
-        .routes(route!(users::disable))
-        .routes(route!(users::enable))
-        .routes(route!(users::reset_password))
-        .routes(route!(users::bind))
-        .routes(route!(users::unbind))
-        .routes(route!(users::request_role))
-        .routes(route!(policies::list))
-        .routes(route!(policies::get))
-        .routes(route!(policies::preview))
-        .routes(route!(policies::save))
-        .routes(route!(policies::delete))
-        .routes(route!(policies::preview_team))
-        .routes(route!(policies::onboard_team))
-        .routes(route!(group_rules::list))
-        .routes(route!(group_rules::add))
-        .routes(route!(group_rules::enforce))
-        .routes(route!(group_rules::suspend))
-        .routes(route!(group_rules::remove))
-        .routes(route!(cluster_connections::list))
-        .routes(route!(cluster_connections::save))
-        .routes(route!(cluster_connections::remove))
-        .routes(route!(cluster_connections::get_manifest))
-        .routes(route!(credentials::list))
-        .routes(route!(credentials::add))
-        .routes(route!(credentials::remove))
-        .routes(route!(credentials::confirm))
-        .routes(route!(sessions::list))
-        .routes(route!(sessions::end));
-    let alerts = OpenApiRouter::new()
-        .routes(route!(alerts::list))
-        .routes(route!(alerts::list_resolved))
-        .routes(route!(alerts::acknowledge))
-        .routes(route!(alerts::list_mutes))
-        .routes(route!(alerts::mute))
-        .routes(route!(alerts::unmute))
-        .routes(route!(alerts::list_rules))
-        .routes(route!(alerts::list_thresholds))
-        .routes(route!(alerts::set_threshold))
-        .routes(route!(alerts::remove_threshold))
-        .routes(route!(receivers::list))
-        .routes(route!(receivers::get))
-        .routes(route!(receivers::save))
-        .routes(route!(receivers::preview))
-        .routes(route!(receivers::remove))
-        .routes(route!(receivers::list_hosts))
-        .routes(route!(receivers::allow_host))
-        .routes(route!(receivers::remove_host))
-        .routes(route!(receivers::test))
-        .routes(route!(receivers::list_deliveries))
-        .routes(route!(status_links::list))
-        .routes(route!(status_links::create))
-        .routes(route!(status_links::revoke))
-        .routes(route!(what_if::get));
-    let znodes = OpenApiRouter::new()
-        .routes(route!(znode_changes::create))
-        .routes(route!(znode_changes::write))
-        .routes(route!(znode_changes::set_acl))
-        .routes(route!(znode_changes::set_quota))
-        .routes(route!(znode_changes::copy))
-        .routes(route!(znode_changes::move_subtree))
-        .routes(route!(znode_changes::delete))
-        .routes(route!(znode_changes::clear))
-        .routes(route!(znode_changes::undo))
-        .routes(route!(znode_records::import))
-        .layer(from_fn(body_limit::limit_values))
-        .layer(DefaultBodyLimit::max(ZNODE_LIMIT));
-    OpenApiRouter::with_openapi(document::build_base()).nest(ROOT, reads.merge(writes).merge(alerts).merge(znodes))
+/// Returns the endpoints that have the default body limit.
+fn endpoints() -> Vec<Endpoint> {
+    let reads = [
+        route!(access::me),
+        route!(clusters::list),
+        route!(clusters::get_create_options),
+        route!(objects::list),
+        route!(findings::list),
+        route!(clusters::list_packages),
+        route!(clusters::list_operators),
+        route!(clusters::list_actions),
+        route!(ensembles::list),
+        route!(ensembles::get),
+        route!(ensembles::list_members),
+        route!(ensembles::list_events),
+        route!(clients::list),
+        route!(timeline::get),
+        route!(timeline::get_series),
+        route!(logs::get),
+        route!(logs::export),
+        route!(manifest::get),
+        route!(settings::get),
+        route!(events::watch_ensembles),
+        route!(znodes::get),
+        route!(znodes::list_children),
+        route!(znodes::find),
+        route!(znodes::compare),
+        route!(znode_usage::get),
+        route!(znode_changes::get_data),
+        route!(znode_records::export),
+        route!(backups::list),
+        route!(backups::create),
+        route!(backups::list_restores),
+        route!(backups::restore),
+        route!(backups::take_snapshot),
+        route!(backups::get),
+        route!(backup_schedule::get),
+        route!(backup_schedule::set),
+        route!(backup_schedule::reset),
+        route!(znode_changes::list),
+        route!(team_usage::list),
+        route!(team_usage::list_ensembles),
+        route!(team_usage::export_csv),
+        route!(operations::list),
+        route!(operations::get),
+        route!(events::watch_operation),
+        route!(requests::list),
+        route!(requests::get),
+        route!(requests::preview),
+        route!(audit::list),
+        route!(audit::verify),
+        route!(audit_export::export_csv),
+        route!(audit_export::export_json_lines),
+    ];
+    let writes = [
+        route!(requests::approve),
+        route!(requests::decline),
+        route!(requests::withdraw),
+        route!(bulk::request),
+        route!(bulk::pause),
+        route!(bulk::resume),
+        route!(bulk::abort),
+        route!(requests::override_schedule),
+        route!(actions::create),
+        route!(actions::scale),
+        route!(actions::restart),
+        route!(actions::delete),
+        route!(actions::upgrade),
+        route!(actions::repair),
+        route!(actions::replace),
+        route!(actions::stop),
+        route!(actions::start),
+        route!(settings::configure),
+        route!(pod_template::get),
+        route!(pod_template::change),
+        route!(objects::change),
+        route!(findings::accept),
+        route!(findings::reopen),
+        route!(packages::publish),
+        route!(packages::change),
+        route!(package_update::update),
+        route!(operators::create),
+        route!(operators::change),
+        route!(operations::pause),
+        route!(operations::resume),
+        route!(operations::abort),
+        route!(access::change_password),
+        route!(access::tokens),
+        route!(access::create_token),
+        route!(access::revoke_token),
+        route!(users::list),
+        route!(users::add),
+        route!(users::get),
+        route!(users::disable),
+        route!(users::enable),
+        route!(users::reset_password),
+        route!(users::bind),
+        route!(users::unbind),
+        route!(users::request_role),
+        route!(policies::list),
+        route!(policies::get),
+        route!(policies::preview),
+        route!(policies::save),
+        route!(policies::delete),
+        route!(policies::preview_team),
+        route!(policies::onboard_team),
+        route!(group_rules::list),
+        route!(group_rules::add),
+        route!(group_rules::enforce),
+        route!(group_rules::suspend),
+        route!(group_rules::remove),
+        route!(cluster_connections::list),
+        route!(cluster_connections::save),
+        route!(cluster_connections::remove),
+        route!(cluster_connections::get_manifest),
+        route!(credentials::list),
+        route!(credentials::add),
+        route!(credentials::remove),
+        route!(credentials::confirm),
+        route!(sessions::list),
+        route!(sessions::end),
+    ];
+    let alerts = [
+        route!(alerts::list),
+        route!(alerts::list_resolved),
+        route!(alerts::acknowledge),
+        route!(alerts::list_mutes),
+        route!(alerts::mute),
+        route!(alerts::unmute),
+        route!(alerts::list_rules),
+        route!(alerts::list_thresholds),
+        route!(alerts::set_threshold),
+        route!(alerts::remove_threshold),
+        route!(receivers::list),
+        route!(receivers::get),
+        route!(receivers::save),
+        route!(receivers::preview),
+        route!(receivers::remove),
+        route!(receivers::list_hosts),
+        route!(receivers::allow_host),
+        route!(receivers::remove_host),
+        route!(receivers::test),
+        route!(receivers::list_deliveries),
+        route!(status_links::list),
+        route!(status_links::create),
+        route!(status_links::revoke),
+        route!(what_if::get),
+    ];
+    reads.into_iter().chain(writes).chain(alerts).collect()
+}
+
+/// Returns the endpoints that accept a znode's data.
+fn znode_endpoints() -> Vec<Endpoint> {
+    vec![
+        route!(znode_changes::create),
+        route!(znode_changes::write),
+        route!(znode_changes::set_acl),
+        route!(znode_changes::set_quota),
+        route!(znode_changes::copy),
+        route!(znode_changes::move_subtree),
+        route!(znode_changes::delete),
+        route!(znode_changes::clear),
+        route!(znode_changes::undo),
+        route!(znode_records::import),
+    ]
 }
 
 /// Builds the OpenAPI document.
 pub fn document() -> OpenApi {
-    document::finish(api_routes().into_openapi())
+    let mut operations = OpenApi::default();
+    for endpoint in endpoints().into_iter().chain(znode_endpoints()) {
+        operations.merge((endpoint.document)());
+    }
+    document::finish(document::build_base().nest(ROOT, operations))
 }
 
 /// Returns the routes under `/api/v1` that require authentication.
 pub fn router(state: &Arc<Services>) -> Router<Arc<Services>> {
-    let (router, _) = api_routes().split_for_parts();
-    router.method_not_allowed_fallback(async || problem::problem(&menagerie_model::error::AppError::NoMethod)).layer((
-        from_fn_with_state(state.clone(), idempotency::deduplicate),
-        from_fn(problem::localize),
-        Extension(ensembles::PageCache::default()),
-    ))
+    let znodes = route::router(znode_endpoints()).layer((DefaultBodyLimit::max(ZNODE_LIMIT), from_fn(body_limit::limit_values)));
+    route::router(endpoints())
+        .merge(znodes)
+        .method_not_allowed_fallback(async || problem::problem(&menagerie_model::error::AppError::NoMethod))
+        .layer((Extension(ensembles::PageCache::default()), from_fn_with_state(state.clone(), idempotency::deduplicate)))
 }
 
 /// Returns the routes of the OpenAPI document and its viewer. They are public, because they reveal nothing about any ensemble.

@@ -1,43 +1,65 @@
 //! Routes a handler by the method and path of its `#[utoipa::path]`, so that router and document can't differ.
+//!
+//! `utoipa-axum` does the same, but builds the whole document at startup, and strips the prefix from each request.
 
 use std::sync::Arc;
 
-use axum::routing::{MethodFilter, MethodRouter};
+use axum::{
+    Router,
+    routing::{MethodFilter, on},
+};
 use menagerie_service::Services;
-use utoipa::openapi::OpenApi;
-use utoipa_axum::router::UtoipaMethodRouter;
+use utoipa::openapi::{HttpMethod, OpenApi};
 
-use crate::handler::BoxedHandler;
+use crate::{ROOT, handler::BoxedHandler};
 
-/// Does what `utoipa_axum::routes!` does for one handler, but with a [`BoxedHandler`].
+/// A handler with its route and its part of the OpenAPI document.
+pub(super) struct Endpoint {
+    pub methods: Vec<HttpMethod>,
+    /// The path below [`ROOT`].
+    pub path: String,
+    pub handler: BoxedHandler<Arc<Services>>,
+    pub document: fn() -> OpenApi,
+}
+
+/// Builds the [`Endpoint`] of a handler.
 macro_rules! route {
     ($module:ident::$handler:ident) => {{
         #[derive(utoipa::OpenApi)]
         #[openapi(paths($module::$handler))]
         struct Document;
-        $crate::route::documented(<Document as utoipa::OpenApi>::openapi(), $crate::handler::BoxedHandler::new($module::$handler))
+        // `#[utoipa::path]` generates this type next to the handler.
+    type Route = pastey::paste!($module::[<__path_ $handler>]);
+        $crate::route::Endpoint {
+            methods: <Route as utoipa::Path>::methods(),
+            path: <Route as utoipa::Path>::path(),
+            handler: $crate::handler::BoxedHandler::new($module::$handler),
+            document: <Document as utoipa::OpenApi>::openapi,
+        }
     }};
 }
 pub(super) use route;
 
-/// Routes every method of the document's operations to the handler.
-pub(super) fn documented(document: OpenApi, handler: BoxedHandler<Arc<Services>>) -> UtoipaMethodRouter<Arc<Services>> {
-    let mut router = MethodRouter::new();
-    for item in document.paths.paths.values() {
-        let operations = [
-            (MethodFilter::GET, &item.get),
-            (MethodFilter::POST, &item.post),
-            (MethodFilter::PUT, &item.put),
-            (MethodFilter::PATCH, &item.patch),
-            (MethodFilter::DELETE, &item.delete),
-            (MethodFilter::HEAD, &item.head),
-            (MethodFilter::OPTIONS, &item.options),
-            (MethodFilter::TRACE, &item.trace),
-        ];
-        for (method, _) in operations.into_iter().filter(|(_, operation)| operation.is_some()) {
-            router = router.on(method, handler.clone());
+/// Routes the endpoints under [`ROOT`].
+pub(super) fn router(endpoints: Vec<Endpoint>) -> Router<Arc<Services>> {
+    let mut router = Router::new();
+    for Endpoint { methods, path, handler, .. } in endpoints {
+        for method in methods {
+            router = router.route(&format!("{ROOT}{path}"), on(method_filter(&method), handler.clone()));
         }
     }
-    let schemas = document.components.into_iter().flat_map(|components| components.schemas).collect();
-    (schemas, document.paths, router)
+    router
+}
+
+const fn method_filter(method: &HttpMethod) -> MethodFilter {
+    match method {
+        HttpMethod::Get => MethodFilter::GET,
+        HttpMethod::Post => MethodFilter::POST,
+        HttpMethod::Put => MethodFilter::PUT,
+        HttpMethod::Patch => MethodFilter::PATCH,
+        HttpMethod::Delete => MethodFilter::DELETE,
+        HttpMethod::Head => MethodFilter::HEAD,
+        HttpMethod::Options => MethodFilter::OPTIONS,
+        HttpMethod::Trace => MethodFilter::TRACE,
+    }
 }
