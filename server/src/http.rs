@@ -23,25 +23,17 @@ pub mod state;
 mod status;
 pub mod ui;
 
-use std::{net::SocketAddr, sync::Arc};
-
-use axum::{
-    Extension, Router,
-    extract::{DefaultBodyLimit, connect_info::IntoMakeServiceWithConnectInfo},
-    middleware::{from_fn, from_fn_with_state},
-};
+use axum::{Extension, Router, extract::DefaultBodyLimit};
 use menagerie_api::{
-    body_limit::{BODY_LIMIT, UPLOAD_LIMIT, ZNODE_FIELDS_LIMIT, ZNODE_LIMIT},
+    body_limit::{UPLOAD_LIMIT, ZNODE_FIELDS_LIMIT, ZNODE_LIMIT},
     handler::{get, post},
-    problem,
 };
-use menagerie_middleware::{guard, limits, session, trace};
+use menagerie_middleware::Middleware;
 use menagerie_model::action::SimpleAction;
 use menagerie_routes as routes;
 pub use state::AppState;
-use tower_http::{catch_panic::CatchPanicLayer, compression::CompressionLayer};
 
-/// Builds the router with all routes and middleware.
+/// Builds the router with all routes and middleware, mounted under the base path if there is one.
 pub fn router(state: AppState) -> Router {
     let znode_body_limit = DefaultBodyLimit::max(ZNODE_LIMIT);
     let authenticated = Router::new()
@@ -120,8 +112,7 @@ pub fn router(state: AppState) -> Router {
         .route("/access/tokens/{id}/revoke", post(access::revoke_token))
         .merge(simple_action_router())
         .merge(ui::pages(&state))
-        .merge(menagerie_api::router(&state.services).with_state(state.services.clone()))
-        .layer(from_fn_with_state(state.clone(), guard::require_auth));
+        .merge(menagerie_api::router(&state.services).with_state(state.services.clone()));
     let public = Router::new()
         .route("/login", post(sign_in::sign_in))
         .route("/login/company", get(oidc::begin))
@@ -132,33 +123,18 @@ pub fn router(state: AppState) -> Router {
         .route("/language", post(language::choose))
         .route("/status", get(status::page))
         .merge(ui::login(&state));
-    // Each `layer` call boxes every route again, and each request clones all the boxes, so layers are grouped in tuples. The first is
-    // outermost.
-    let session_layers = (
-        CompressionLayer::new(),
-        session::layer(&state.services.accounts),
-        from_fn_with_state(state.clone(), session::authenticate),
-        from_fn_with_state(limits::RateLimits::new(&state.services.config.limits), limits::rate_limit),
-        from_fn_with_state(Arc::<str>::from(state.services.config.origin()), guard::require_same_origin),
-    );
-    let global_layers = (
-        from_fn_with_state(state.clone(), trace::trace_request),
-        CatchPanicLayer::custom(problem::handle_panic),
-        from_fn(guard::limit_response_time),
-        from_fn(guard::limit_body_size),
-        DefaultBodyLimit::max(BODY_LIMIT),
-    );
-    Router::new()
-        .merge(authenticated)
-        .merge(public)
-        .layer(session_layers)
+    let sessionless = Router::new()
         .route("/healthz", get(health::healthz))
         .route("/readyz", get(health::readyz))
         .merge(menagerie_api::docs_router().with_state(()))
         .merge(assets::router(&state))
-        .fallback(ui::not_found)
-        .layer(global_layers)
-        .with_state(state)
+        .fallback(ui::not_found);
+    let middleware = Middleware::new(state.services.clone());
+    let router = middleware
+        .authenticated(authenticated.with_state(state.clone()))
+        .merge(middleware.public(public.with_state(state.clone())))
+        .merge(middleware.sessionless(sessionless.with_state(state)));
+    if routes::base().is_empty() { router } else { base::mount(router) }
 }
 
 /// Returns each action without parameters, with the route that its form posts to.
@@ -173,10 +149,4 @@ fn simple_action_router() -> Router<AppState> {
         router = router.route(&path, post(forms::simple_action).layer(Extension(action)));
     }
     router
-}
-
-/// Turns the router into a service that knows the client's address, mounted under the base path if there is one.
-pub fn make_service(router: Router) -> IntoMakeServiceWithConnectInfo<Router, SocketAddr> {
-    let router = if routes::base().is_empty() { router } else { base::mount(router) };
-    router.into_make_service_with_connect_info::<SocketAddr>()
 }

@@ -13,7 +13,7 @@ use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::{net::TcpListener, signal::unix};
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 use tracing::{error, info, warn};
-use tracing_subscriber::EnvFilter;
+use tracing_subscriber::{EnvFilter, filter::filter_fn, layer::SubscriberExt, util::SubscriberInitExt};
 
 use crate::http;
 
@@ -54,10 +54,9 @@ pub(crate) async fn run_with<F: Future<Output = ()> + Send + 'static>(
         tasks.spawn(serve_metrics(listener, server.services.clone(), stop.clone()));
     }
     tasks.spawn(wait_for_signal(stop.clone()));
-    let listener = menagerie_middleware::listener::with_stall_timeout(listener, stall_timeout);
-    let serving = axum::serve(listener, http::make_service(server.router)).with_graceful_shutdown(stop.clone().cancelled_owned());
+    let serving = menagerie_middleware::serve(listener, server.router, stall_timeout, stop.clone());
     let served = tokio::select! {
-        served = serving.into_future() => served.is_ok(),
+        served = serving => served.is_ok(),
         () = drain_deadline(&stop) => {
             error!("some requests did not finish within {} s", DRAIN_TIMEOUT.as_secs());
             true
@@ -112,9 +111,13 @@ fn init_logging(config: &LogConfig) {
         Err(filter_error) => (EnvFilter::new("info"), Some(filter_error)),
     };
     let subscriber = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr);
+    // The session layer opens an empty span for each request, at the default level.
+    let without_session_span = filter_fn(|metadata| !(metadata.is_span() && metadata.target() == "tower_sessions::service"));
     match config.format {
-        LogFormat::Json => subscriber.json().flatten_event(true).with_current_span(false).with_span_list(false).init(),
-        LogFormat::Text => subscriber.init(),
+        LogFormat::Json => {
+            subscriber.json().flatten_event(true).with_current_span(false).with_span_list(false).finish().with(without_session_span).init();
+        }
+        LogFormat::Text => subscriber.finish().with(without_session_span).init(),
     }
     if let Some(filter_error) = filter_error {
         warn!("configuration key `log.filter`: {filter_error}; falling back to `info`");

@@ -1,11 +1,11 @@
-//! Middleware for authentication, CSRF protection, timeouts and body limits.
+//! Checks for authentication and CSRF, and limits on time and body size.
 //!
 //! Unauthenticated page requests are redirected to the sign-in page, and other requests get 401.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use axum::{
-    extract::{Request, State},
+    extract::Request,
     http::{HeaderValue, Method, header},
     middleware::Next,
     response::{IntoResponse, Redirect, Response},
@@ -20,13 +20,8 @@ use tracing::error;
 
 use super::session::InvalidToken;
 
-/// Rejects unauthenticated requests. Until the accounts are loaded, it reports that the server is starting instead of a 401.
-pub async fn require_auth(State(accounts): State<Arc<Accounts>>, request: Request, next: Next) -> Response {
-    if let Some(cx) = request.extensions().get::<RequestContext>().cloned() {
-        let mut response = next.run(request).await;
-        response.extensions_mut().insert(cx);
-        return response;
-    }
+/// Responds to an unauthenticated request. Until the accounts are loaded, it reports that the server is starting instead of a 401.
+pub fn reject_unauthenticated(accounts: &Accounts, request: &Request) -> Response {
     let wants_page = request.method() == Method::GET && !is_api_path(request.uri().path());
     if !wants_page {
         if !accounts.is_loaded() {
@@ -47,15 +42,21 @@ fn is_api_path(path: &str) -> bool {
 /// The time limit for a GET request. Calls to Kubernetes, Postgres and members have shorter timeouts of their own.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Fails a GET request whose response doesn't start in time, and logs its path.
-pub async fn limit_response_time(request: Request, next: Next) -> Response {
-    if *request.method() == Method::GET { run_with_timeout(RESPONSE_TIMEOUT, request, next).await } else { next.run(request).await }
+/// Runs a request unless its body is too large. Fails a GET request whose response doesn't start in time, and logs its path.
+pub async fn run_within_limits(request: Request, next: Next) -> Response {
+    if is_too_large(&request) {
+        reject_body(request).await
+    } else if request.method() == Method::GET {
+        run_with_timeout(RESPONSE_TIMEOUT, request, next).await
+    } else {
+        next.run(request).await
+    }
 }
 
 async fn run_with_timeout(limit: Duration, request: Request, next: Next) -> Response {
-    let path = request.uri().path().to_owned();
+    let uri = request.uri().clone();
     timeout(limit, next.run(request)).await.unwrap_or_else(|_| {
-        error!(path, "no response within {limit:?}: this is a bug in Menagerie");
+        error!(path = uri.path(), "no response within {limit:?}: this is a bug in Menagerie");
         problem(&AppError::Internal { request_id: String::new() })
     })
 }
@@ -63,28 +64,25 @@ async fn run_with_timeout(limit: Duration, request: Request, next: Next) -> Resp
 /// How long a rejected body is drained. The client is still sending, and would otherwise see a broken connection instead of the response.
 const BODY_DRAIN_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Rejects a body whose `Content-Length` exceeds the limit, before it is parsed. A body without that header is limited while it is read.
-pub async fn limit_body_size(request: Request, next: Next) -> Response {
+/// Returns whether `Content-Length` exceeds the limit. A body without that header is limited while it is read.
+fn is_too_large(request: &Request) -> bool {
     let length = request.headers().get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<usize>().ok());
-    if length.is_none_or(|length| length <= menagerie_api::body_limit::body_limit(request.uri().path())) {
-        return next.run(request).await;
-    }
+    length.is_some_and(|length| length > menagerie_api::body_limit::body_limit(request.uri().path()))
+}
+
+async fn reject_body(request: Request) -> Response {
     let mut body = request.into_body().into_data_stream();
     drop(timeout(BODY_DRAIN_TIMEOUT, async { while body.next().await.is_some_and(|chunk| chunk.is_ok()) {} }).await);
     problem(&AppError::TooLarge)
 }
 
-/// Rejects cross-origin requests that change state.
+/// Returns whether a request that changes state comes from another site.
 ///
 /// `SameSite=Lax` already withholds the cookie from most of them. This check also protects sign-in and old browsers. `public_origin` is
 /// needed because a proxy may not forward the original `Host` header.
-pub async fn require_same_origin(State(public_origin): State<Arc<str>>, request: Request, next: Next) -> Response {
+pub fn is_forged(public_origin: &str, request: &Request) -> bool {
     let is_read = matches!(*request.method(), Method::GET | Method::HEAD | Method::OPTIONS);
-    if is_read || has_api_token(&request) || is_same_origin(&public_origin, &request) {
-        next.run(request).await
-    } else {
-        problem(&AppError::BadRequest)
-    }
+    !(is_read || has_api_token(request) || is_same_origin(public_origin, request))
 }
 
 /// Returns whether the request used an API token. Browsers never attach one automatically, so another site can't forge such a request.

@@ -1,22 +1,35 @@
-//! Closes connections whose peer has stopped reading, so that a client can't hold memory, hold a stream or delay shutdown that way.
+//! Accepts connections, and closes those whose peer has stopped reading. A client could otherwise hold memory, hold a stream or delay
+//! shutdown.
 
-use std::time::Duration;
+use std::{io, net::SocketAddr, time::Duration};
 
-use axum::serve::{ListenerExt, TapIo};
+use axum::{Router, serve::ListenerExt};
+use futures::future::BoxFuture;
 use tokio::net::{TcpListener, TcpStream};
+use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
-/// Closes connections that accept none of their pending data for `timeout`. The kernel enforces this, so no task has to watch them.
-pub fn with_stall_timeout(listener: TcpListener, timeout: Duration) -> TapIo<TcpListener, impl FnMut(&mut TcpStream) + Send + 'static> {
-    listener.tap_io(move |connection| {
-        if let Err(error) = configure_socket(connection, timeout) {
+/// Serves until `stop` is cancelled and the open requests have finished.
+///
+/// Closes connections that accept none of their pending data for `stall_timeout`. The kernel enforces this, so no task has to watch them.
+/// The future is boxed so that this crate compiles the HTTP server.
+pub fn serve(
+    listener: TcpListener,
+    router: Router,
+    stall_timeout: Duration,
+    stop: CancellationToken,
+) -> BoxFuture<'static, io::Result<()>> {
+    let listener = listener.tap_io(move |connection| {
+        if let Err(error) = configure_socket(connection, stall_timeout) {
             debug!("could not set the stall timeout of a connection: {error}");
         }
-    })
+    });
+    let service = router.into_make_service_with_connect_info::<SocketAddr>();
+    Box::pin(axum::serve(listener, service).with_graceful_shutdown(stop.cancelled_owned()).into_future())
 }
 
 #[cfg(target_os = "linux")]
-fn configure_socket(connection: &TcpStream, timeout: Duration) -> std::io::Result<()> {
+fn configure_socket(connection: &TcpStream, timeout: Duration) -> io::Result<()> {
     let socket = socket2::SockRef::from(connection);
     socket.set_tcp_nodelay(true)?;
     socket.set_tcp_user_timeout(Some(timeout))
@@ -24,6 +37,6 @@ fn configure_socket(connection: &TcpStream, timeout: Duration) -> std::io::Resul
 
 /// Relies on the system's default timeouts, because `TCP_USER_TIMEOUT` is specific to Linux.
 #[cfg(not(target_os = "linux"))]
-fn configure_socket(connection: &TcpStream, _timeout: Duration) -> std::io::Result<()> {
+fn configure_socket(connection: &TcpStream, _timeout: Duration) -> io::Result<()> {
     connection.set_nodelay(true)
 }

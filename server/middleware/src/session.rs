@@ -1,15 +1,10 @@
 //! Authenticates requests by session cookie or API token. The cookie holds only a random ID, and session data stays on the server.
 
-use std::{
-    net::{IpAddr, SocketAddr},
-    sync::Arc,
-};
+use std::net::{IpAddr, SocketAddr};
 
 use axum::{
-    extract::{ConnectInfo, Request, State},
+    extract::{ConnectInfo, Request},
     http::{Extensions, HeaderMap, header},
-    middleware::Next,
-    response::Response,
 };
 use menagerie_core::{config::SessionConfig, context::RequestContext};
 use menagerie_routes as routes;
@@ -17,8 +12,10 @@ use menagerie_service::account::{Accounts, USER_KEY, User, Visitor, WebSessions}
 use tower_sessions::{Session, SessionManagerLayer, cookie::SameSite};
 use tracing::warn;
 
+use crate::RequestId;
+
 /// The name of the session cookie.
-pub const COOKIE: &str = "menagerie_session";
+const COOKIE: &str = "menagerie_session";
 
 /// Builds the session layer. The cookie lasts until the browser closes, and the server decides when the session expires.
 pub fn layer(accounts: &Accounts) -> SessionManagerLayer<WebSessions> {
@@ -37,22 +34,19 @@ pub struct InvalidToken;
 /// Adds the [`Visitor`] to the request, and the [`RequestContext`] if it is authenticated.
 ///
 /// An unreadable session or an invalid token leaves the request unauthenticated.
-pub async fn authenticate(State(accounts): State<Arc<Accounts>>, session: Session, mut request: Request, next: Next) -> Response {
+pub async fn authenticate(accounts: &Accounts, request: &mut Request) {
     let visitor = visitor(request.headers(), request.extensions(), accounts.session_config());
-    let secret = bearer_token(&request).map(str::to_owned);
-    match secret {
-        Some(secret) => match accounts.authenticate_token(&secret, &visitor).await {
+    if let Some(secret) = bearer_token(request.uri().path(), request.headers()) {
+        match accounts.authenticate_token(secret, &visitor).await {
             Ok(cx) => drop(request.extensions_mut().insert(cx)),
             Err(_) => drop(request.extensions_mut().insert(InvalidToken)),
-        },
-        None => {
-            if let Some(cx) = authenticate_cookie(&accounts, &session, &visitor).await {
-                request.extensions_mut().insert(cx);
-            }
         }
+    } else if let Some(session) = request.extensions().get::<Session>()
+        && let Some(cx) = authenticate_cookie(accounts, session, &visitor).await
+    {
+        request.extensions_mut().insert(cx);
     }
     request.extensions_mut().insert(visitor);
-    next.run(request).await
 }
 
 async fn authenticate_cookie(accounts: &Accounts, session: &Session, visitor: &Visitor) -> Option<RequestContext> {
@@ -66,8 +60,8 @@ async fn authenticate_cookie(accounts: &Accounts, session: &Session, visitor: &V
 }
 
 /// Returns the bearer token of a REST request. Pages and their event streams don't accept tokens.
-fn bearer_token(request: &Request) -> Option<&str> {
-    let text = request.headers().get(header::AUTHORIZATION).filter(|_| request.uri().path().starts_with("/api/"))?.to_str().ok()?;
+fn bearer_token<'a>(path: &str, headers: &'a HeaderMap) -> Option<&'a str> {
+    let text = headers.get(header::AUTHORIZATION).filter(|_| path.starts_with("/api/"))?.to_str().ok()?;
     let (scheme, secret) = text.split_once(' ')?;
     scheme.eq_ignore_ascii_case("bearer").then(|| secret.trim())
 }
@@ -80,11 +74,10 @@ pub fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
 }
 
 fn visitor(headers: &HeaderMap, extensions: &Extensions, config: &SessionConfig) -> Visitor {
-    let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
     let peer = extensions.get::<ConnectInfo<SocketAddr>>().map(|ConnectInfo(address)| address.ip());
     let forwarded = if config.trust_forwarded_for { forwarded_ip(headers) } else { None };
     let origin = forwarded.or(peer).map_or_else(|| "unknown".to_owned(), |address| address.to_canonical().to_string());
-    Visitor { origin, request_id: text("x-request-id").unwrap_or_default().to_owned() }
+    Visitor { origin, request_id: extensions.get::<RequestId>().map(|id| id.0.clone()).unwrap_or_default() }
 }
 
 /// Returns the address that the trusted proxy added: the last one in the last `X-Forwarded-For` header. The client can forge earlier ones.

@@ -2,7 +2,7 @@
 //!
 //! Query strings aren't logged, because they contain user input. Metrics are labelled by route pattern, never by the requested path.
 
-use std::{sync::Arc, time::Instant};
+use std::{panic::AssertUnwindSafe, sync::Arc, time::Instant};
 
 use axum::{
     extract::{MatchedPath, Request, State},
@@ -10,16 +10,24 @@ use axum::{
     middleware::Next,
     response::Response,
 };
-use menagerie_core::context::RequestContext;
+use futures::FutureExt;
+use menagerie_api::problem;
 use menagerie_service::Services;
 use tracing::{debug, error, info};
-use uuid::Uuid;
+use uuid::Builder;
+
+use crate::guard;
 
 /// The header that carries the request ID.
-pub const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
+const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
+/// The ID of a request, as an extension of it.
 #[derive(Clone, Debug)]
 pub struct RequestId(pub String);
+
+/// The account that sent a request, as an extension of its response.
+#[derive(Clone)]
+pub struct Actor(pub String);
 
 /// The route label of requests that match no pattern: unknown URLs and static assets.
 const NO_ROUTE: &str = "(none)";
@@ -28,17 +36,18 @@ const NO_ROUTE: &str = "(none)";
 /// disk.
 const HEALTH_PATHS: [&str; 2] = ["/healthz", "/readyz"];
 
-/// Assigns a request ID, sets the common response headers, and logs and counts the request.
+/// Assigns a request ID, sets the common response headers, and logs and counts the request, also if its handler panics.
 pub async fn trace_request(State(services): State<Arc<Services>>, mut request: Request, next: Next) -> Response {
-    let id = Uuid::now_v7().simple().to_string();
+    // `Uuid::now_v7` takes a global lock and makes a system call.
+    let id = Builder::from_unix_timestamp_millis(services.clock.now().ms().cast_unsigned(), &rand::random()).into_uuid();
+    let id = id.simple().to_string();
     let method = request.method().clone();
-    let path = request.uri().path().to_owned();
+    let uri = request.uri().clone();
     let value = HeaderValue::from_str(&id).unwrap_or_else(|_| HeaderValue::from_static(""));
-    request.headers_mut().insert(REQUEST_ID, value.clone());
     request.extensions_mut().insert(RequestId(id.clone()));
     let route = request.extensions().get::<MatchedPath>().cloned();
     let started = Instant::now();
-    let mut response = next.run(request).await;
+    let mut response = AssertUnwindSafe(guard::run_within_limits(request, next)).catch_unwind().await.unwrap_or_else(problem::handle_panic);
     let headers = response.headers_mut();
     headers.insert(REQUEST_ID, value);
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
@@ -49,8 +58,9 @@ pub async fn trace_request(State(services): State<Arc<Services>>, mut request: R
     let elapsed = started.elapsed();
     services.metrics.record_request(method.as_str(), route.as_ref().map_or(NO_ROUTE, MatchedPath::as_str), status.as_u16(), elapsed);
     let ms = elapsed.as_secs_f64() * 1000.0;
-    let actor = response.extensions().get::<RequestContext>().map_or("", |cx| cx.actor.as_str());
-    let is_quiet = status == StatusCode::TOO_MANY_REQUESTS || HEALTH_PATHS.contains(&path.as_str());
+    let actor = response.extensions().get::<Actor>().map_or("", |actor| actor.0.as_str());
+    let path = uri.path();
+    let is_quiet = status == StatusCode::TOO_MANY_REQUESTS || HEALTH_PATHS.contains(&path);
     if is_quiet {
         debug!(request.id = %id, http.method = %method, http.path = %path, http.status = status.as_u16(), ms, actor, "request");
     } else if status.is_server_error() {

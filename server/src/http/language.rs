@@ -5,7 +5,7 @@ use axum::{
     http::{HeaderMap, HeaderValue, Uri, header},
     response::{IntoResponse, Redirect, Response},
 };
-use menagerie_middleware::session::cookie;
+use menagerie_middleware::cookie;
 use menagerie_model::{Language, language::COOKIE};
 use menagerie_routes as routes;
 use serde::Deserialize;

@@ -15,7 +15,7 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_middleware::session::cookie;
+use menagerie_middleware::cookie;
 use menagerie_model::access::{GroupRuleForm, GroupRuleId};
 use menagerie_routes as routes;
 use menagerie_service::{

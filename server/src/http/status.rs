@@ -10,7 +10,7 @@ use axum::{
 };
 use menagerie_api::problem;
 use menagerie_core::context::RequestContext;
-use menagerie_middleware::trace::RequestId;
+use menagerie_middleware::RequestId;
 use menagerie_model::{EnsembleName, ensemble::status_link::StatusLinkForm};
 use menagerie_routes as routes;
 use menagerie_service::Services;

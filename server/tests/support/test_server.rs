@@ -156,13 +156,7 @@ impl TestServer {
         let listener = TcpListener::bind(config.listen).await.expect("a free port");
         let app = server::build(config, &tasks, &stop).expect("the server starts");
         let url = format!("http://{}", listener.local_addr().expect("an address"));
-        let router = app.router.clone();
-        let stopped = stop.clone();
-        tokio::spawn(async move {
-            axum::serve(menagerie_middleware::listener::with_stall_timeout(listener, stall_timeout), http::make_service(router))
-                .with_graceful_shutdown(stopped.cancelled_owned())
-                .await
-        });
+        tokio::spawn(menagerie_middleware::serve(listener, app.router.clone(), stall_timeout, stop.clone()));
         let jar = Arc::new(Jar::default());
         let client = client_builder().cookie_provider(jar.clone()).redirect(Policy::none()).build().expect("a client");
         let started = Self { app, url, client, jar, stop };
