@@ -21,7 +21,6 @@ use k8s_openapi::{
     api::{
         apps::v1::StatefulSet,
         core::v1::{PersistentVolumeClaim, Service},
-        discovery::v1::EndpointSlice,
     },
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
 };
@@ -44,7 +43,7 @@ pub(crate) use recognise::COMMANDS;
 pub use recognise::{Container, candidate_evidence, is_opted_out, recognise};
 pub use stateful_set::{POD_NAME, client_port, has_client_service, volume_from_claim};
 
-use super::{mark, owners::OwnerObject, pod::Pod};
+use super::{endpoint_slice::EndpointSlice, mark, owners::OwnerObject, pod::Pod};
 
 /// Reads one operator's custom resource, and knows which of its fields to change.
 pub trait Driver: Sync {
@@ -196,9 +195,8 @@ pub fn created_at(meta: &ObjectMeta) -> Option<Timestamp> {
 }
 
 /// Returns whether the slice routes to one of the pods.
-pub fn routes_to(slice: &EndpointSlice, pods: &[Arc<Pod>]) -> bool {
-    let targets = slice.endpoints.iter().filter_map(|endpoint| endpoint.target_ref.as_ref());
-    targets.into_iter().any(|target| target.uid.is_some() && pods.iter().any(|pod| pod.metadata.uid == target.uid))
+pub(crate) fn routes_to(slice: &EndpointSlice, pods: &[Arc<Pod>]) -> bool {
+    slice.targets().any(|target| target.uid.is_some() && pods.iter().any(|pod| pod.metadata.uid == target.uid))
 }
 
 /// Returns the stopped state. Under an operator, the custom resource decides: a StatefulSet scaled to zero is an accident unless the

@@ -19,6 +19,7 @@ mod connect;
 mod contexts;
 mod custom;
 pub mod driver;
+mod endpoint_slice;
 mod event_log;
 mod flags;
 mod gather;

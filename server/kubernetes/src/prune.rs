@@ -12,7 +12,6 @@ use k8s_openapi::{
         core::v1::{
             Namespace, PersistentVolumeClaim, PersistentVolumeClaimSpec, PersistentVolumeClaimStatus, Secret, Service, ServiceSpec,
         },
-        discovery::v1::{Endpoint, EndpointSlice},
         policy::v1::{PodDisruptionBudget, PodDisruptionBudgetSpec, PodDisruptionBudgetStatus},
         storage::v1::StorageClass,
     },
@@ -123,19 +122,6 @@ impl Watched for PodDisruptionBudget {
             ..PodDisruptionBudgetStatus::default()
         });
         PodDisruptionBudget { metadata: prune_metadata(self.metadata), spec, status }
-    }
-}
-
-impl Watched for EndpointSlice {
-    /// Accepts only slices of pods, whose `targetRef` names the pod.
-    fn is_relevant(&self) -> bool {
-        self.endpoints.iter().any(|endpoint| endpoint.target_ref.is_some())
-    }
-
-    fn pruned(self) -> Self {
-        let target_only = |endpoint: Endpoint| Endpoint { target_ref: endpoint.target_ref, ..Endpoint::default() };
-        let endpoints = self.endpoints.into_iter().map(target_only).collect();
-        EndpointSlice { metadata: prune_metadata(self.metadata), address_type: self.address_type, endpoints, ports: self.ports }
     }
 }
 

@@ -7,7 +7,6 @@ use k8s_openapi::{
     api::{
         apps::v1::StatefulSet,
         core::v1::{Event as CoreEvent, Namespace, PersistentVolumeClaim, Service},
-        discovery::v1::EndpointSlice,
         policy::v1::PodDisruptionBudget,
         storage::v1::StorageClass,
     },
@@ -25,6 +24,7 @@ use parking_lot::RwLock;
 use super::{
     changes::Changes,
     driver::workload_name,
+    endpoint_slice::EndpointSlice,
     event_log::{EventLog, Stem, strip_ordinal},
     index::ObjectIndex,
     node::Node,
@@ -198,41 +198,29 @@ impl ObjectCache {
         );
     }
 
-    /// Returns whether every kind is synced or forbidden. StatefulSets and pods must be synced.
-    pub(super) fn is_synced(&self) -> bool {
-        self.statuses().iter().all(|status| status.ready || status.forbidden.is_some())
-            && self.essential_statuses().iter().all(|status| status.ready)
-            && self.owners.is_synced()
-    }
-
-    /// Returns the earliest failure that may have left the cache stale. A forbidden kind counts only if it is essential.
-    pub(super) fn failing_since(&self) -> Option<Timestamp> {
-        let others = self.statuses().into_iter().chain(self.owners.statuses()).filter(|status| status.forbidden.is_none());
-        others.chain(self.essential_statuses()).filter_map(|status| status.failing_since).min()
-    }
-
-    /// Returns the read permissions that the API server has denied.
-    pub(super) fn forbidden(&self) -> Vec<Permission> {
-        self.statuses().into_iter().chain(self.owners.statuses()).filter_map(|status| status.forbidden).collect()
-    }
-
-    fn essential_statuses(&self) -> [WatchStatus; 2] {
-        [self.stateful_sets.watcher.status(), self.pods.watcher.status()]
-    }
-
-    fn statuses(&self) -> [WatchStatus; 10] {
-        [
-            self.stateful_sets.watcher.status(),
-            self.pods.watcher.status(),
-            self.services.watcher.status(),
-            self.claims.watcher.status(),
-            self.budgets.watcher.status(),
-            self.slices.watcher.status(),
-            self.namespaces.watcher.status(),
-            self.storage_classes.watcher.status(),
-            self.nodes.watcher.status(),
-            self.event_watcher.status(),
-        ]
+    /// Sums up the watches. Every list of the fleet asks for this, so each is read once.
+    pub(super) fn status(&self) -> CacheStatus {
+        let essential = [&self.stateful_sets.watcher, &self.pods.watcher].map(|watcher| (watcher.status(), true));
+        let others = [
+            &self.services.watcher,
+            &self.claims.watcher,
+            &self.budgets.watcher,
+            &self.slices.watcher,
+            &self.namespaces.watcher,
+            &self.storage_classes.watcher,
+            &self.nodes.watcher,
+            &self.event_watcher,
+        ];
+        let mut total = CacheStatus { is_synced: self.owners.is_discovered(), failing_since: None, forbidden: Vec::new() };
+        let others = others.into_iter().map(Watcher::status).chain(self.owners.statuses());
+        for (status, is_essential) in essential.into_iter().chain(others.map(|status| (status, false))) {
+            if is_essential || status.forbidden.is_none() {
+                total.is_synced &= status.ready;
+                total.failing_since = total.failing_since.into_iter().chain(status.failing_since).min();
+            }
+            total.forbidden.extend(status.forbidden);
+        }
+        total
     }
 
     /// Marks the names of the object and its owners as changed, since any of them may be the ensemble's. An extra name costs one lookup.
@@ -287,7 +275,7 @@ impl ObjectCache {
     /// Marks the StatefulSets whose pods are endpoints of the slice.
     fn touch_targets(&self, changes: &Changes, slice: &EndpointSlice) {
         let namespace = slice.metadata.namespace.as_deref().unwrap_or_default();
-        let pods = slice.endpoints.iter().filter_map(|endpoint| endpoint.target_ref.as_ref()?.name.as_deref());
+        let pods = slice.targets().filter_map(|target| target.name.as_deref());
         pods.filter_map(strip_ordinal).for_each(|set| self.touch_set(changes, namespace, set));
     }
 }

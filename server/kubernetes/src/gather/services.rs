@@ -7,7 +7,7 @@ use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::Service};
 use crate::{
     Cluster, driver,
     pod::Pod,
-    reflect::{Labels, selects, service_selector},
+    reflect::{selects, service_selector},
 };
 
 impl Cluster {
@@ -25,8 +25,7 @@ impl Cluster {
         }
         let slices = self.objects.slices.in_namespace(namespace);
         let routing = slices.iter().filter(|slice| driver::routes_to(slice, pods));
-        let name = |labels: &Labels| labels.get("kubernetes.io/service-name").cloned();
-        let names = routing.filter_map(|slice| slice.metadata.labels.as_ref().and_then(name));
+        let names = routing.filter_map(|slice| slice.service.clone());
         let known: Vec<_> = services.iter().filter_map(|service| service.metadata.name.clone()).collect();
         services.extend(names.filter(|name| !known.contains(name)).filter_map(|name| self.objects.services.find(namespace, &name)));
         (services, pod_services)
