@@ -122,13 +122,16 @@ impl Cluster {
 
     /// Returns readiness, reachability and missing permissions. The caller fills in the number of ensembles.
     pub fn state(&self) -> ClusterState {
+        let cache = self.objects.status();
+        let heartbeat = self.heartbeat.lock().unreachable_since;
+        let forward = self.needs_forward() && self.is_port_forward_denied();
         ClusterState {
             name: self.name.clone(),
             ensembles: 0,
-            unreachable_since: self.unreachable_since(),
+            unreachable_since: heartbeat.into_iter().chain(cache.failing_since).min(),
             no_access: self.access.failure(),
-            ready: self.objects.is_synced(),
-            forbidden: self.forbidden(),
+            ready: cache.is_synced,
+            forbidden: cache.forbidden.into_iter().chain(forward.then_some(PORT_FORWARD)).collect(),
         }
     }
 
@@ -139,14 +142,12 @@ impl Cluster {
 
     /// Returns the permissions that are needed for observation but missing.
     pub fn forbidden(&self) -> Vec<Permission> {
-        let forward = self.needs_forward() && self.is_port_forward_denied();
-        self.objects.forbidden().into_iter().chain(forward.then_some(PORT_FORWARD)).collect()
+        self.state().forbidden
     }
 
     /// Returns the time since which the caches may be stale.
     pub fn unreachable_since(&self) -> Option<Timestamp> {
-        let heartbeat = self.heartbeat.lock().unreachable_since;
-        [heartbeat, self.objects.failing_since()].into_iter().flatten().min()
+        self.state().unreachable_since
     }
 
     /// Returns the usable namespaces. A configured namespace is included even without permission to read its object.

@@ -97,9 +97,13 @@ impl Owners {
         );
     }
 
+    pub(super) fn is_discovered(&self) -> bool {
+        self.served.borrow().is_some()
+    }
+
     /// Returns whether discovery has run and every served kind is either synced or forbidden.
     pub(super) fn is_synced(&self) -> bool {
-        self.served.borrow().is_some() && self.statuses().iter().all(|status| status.ready || status.forbidden.is_some())
+        self.is_discovered() && self.statuses().iter().all(|status| status.ready || status.forbidden.is_some())
     }
 
     /// Returns whether this driver's CRD is installed.
@@ -119,6 +123,9 @@ impl Owners {
 
     /// Returns the watch status of each served kind.
     pub(super) fn statuses(&self) -> Vec<WatchStatus> {
+        if self.served.borrow().as_ref().is_none_or(|served| served.is_empty()) {
+            return Vec::new();
+        }
         let all = [
             (kind_name::<Middleware>(), self.middlewares.status()),
             (kind_name::<Pravega>(), self.pravega.status()),

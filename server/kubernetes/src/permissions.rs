@@ -47,7 +47,7 @@ struct Missing {
 impl Permissions {
     /// Refreshes the cache until the future is dropped. A failed check keeps the previous result.
     pub(super) async fn run(&self, cluster: &Cluster) {
-        while !cluster.objects.is_synced() {
+        while !cluster.objects.status().is_synced {
             tokio::time::sleep(SYNC_POLL_INTERVAL).await;
         }
         loop {

@@ -156,6 +156,15 @@ pub(super) struct ObjectCache {
     event_watcher: Watcher,
 }
 
+/// The health of all watches of a cluster. A forbidden kind makes the cache neither unsynced nor stale, except for StatefulSets and pods.
+pub(super) struct CacheStatus {
+    pub is_synced: bool,
+    /// The earliest failure that may have left the cache stale.
+    pub failing_since: Option<Timestamp>,
+    /// The read permissions that the API server has denied.
+    pub forbidden: Vec<Permission>,
+}
+
 impl ObjectCache {
     /// Watches every kind until the future is dropped. A forbidden kind doesn't affect the others.
     pub(super) async fn watch(&self, context: &WatchContext<'_>) {
