@@ -14,7 +14,7 @@ mod poll;
 mod recorded;
 mod schedule;
 
-use std::{sync::Arc, time::Duration};
+use std::{collections::VecDeque, sync::Arc, time::Duration};
 
 use keep_alive::ConnectionBudget;
 use menagerie_core::{clock::Clock, config::ProbeConfig};
@@ -24,7 +24,6 @@ use open::{Certificates, Connector};
 use poll::{Poll, Report};
 use schedule::PollSchedule;
 use tokio::{
-    sync::Semaphore,
     task::JoinSet,
     time::{Instant, MissedTickBehavior, interval, sleep_until},
 };
@@ -58,27 +57,28 @@ pub struct Prober {
 /// The state shared by all polls.
 struct Shared {
     prober: Prober,
-    permits: Semaphore,
     budget: ConnectionBudget,
 }
 
 impl Prober {
     /// Polls members until cancelled.
     pub async fn run(self, stop: CancellationToken) {
-        let shared = Arc::new(Shared {
-            permits: Semaphore::new(self.config.concurrency),
-            budget: ConnectionBudget::from_file_limit(),
-            prober: self,
-        });
+        let shared = Arc::new(Shared { budget: ConnectionBudget::from_file_limit(), prober: self });
         let prober = &shared.prober;
         let mut schedule = PollSchedule::new(&prober.config);
         let mut delays = DelayMonitor::new(Duration::from_millis(prober.config.srvr_interval_ms));
         let mut polls = JoinSet::new();
+        // At startup all members are due at once, and a task for each would take megabytes.
+        let mut waiting = VecDeque::new();
         let mut changes = prober.state.statuses.watch();
         let mut tick = interval(TICK);
         tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let mut checked_at = Instant::now();
         loop {
+            let free = prober.config.concurrency.saturating_sub(polls.len());
+            for poll in waiting.drain(..free.min(waiting.len())) {
+                polls.spawn(run_poll(shared.clone(), poll));
+            }
             let next_change = async {
                 sleep_until(checked_at + MIN_CHECK_INTERVAL).await;
                 changes.changed().await
@@ -103,9 +103,8 @@ impl Prober {
             checked_at = now;
             schedule.update(&prober.state.all_observed(), &prober.state.poll_requests.take(), now);
             prober.state.poll_requests.take_viewed().iter().for_each(|name| schedule.mark_viewed(name, now));
-            for poll in schedule.due(now) {
-                polls.spawn(run_poll(shared.clone(), poll));
-            }
+            waiting.shrink_to_fit();
+            waiting.extend(schedule.due(now));
         }
     }
 
@@ -118,12 +117,10 @@ impl Prober {
     }
 }
 
-/// Runs a poll once a permit is free. Returns its report and how late it started.
+/// Runs a poll. Returns its report and how late it started.
 async fn run_poll(shared: Arc<Shared>, poll: Poll) -> (Report, Duration) {
-    // The semaphore is never closed. Without a permit, the poll would merely exceed the limit by one.
-    let _permit = shared.permits.acquire().await;
     let delay = poll.due_at.elapsed();
-    // Allocate the future only once the poll starts: it is large, and hundreds of polls may be waiting for a permit.
+    // The future is large, and spawning would copy it several times.
     (Box::pin(poll.run(&shared.prober, &shared.budget)).await, delay)
 }
 

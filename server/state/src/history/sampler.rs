@@ -1,7 +1,7 @@
 //! Samples the metrics of one ensemble into one-minute series. It reads existing probe results and never polls.
 
 use menagerie_model::{
-    EnsembleStatus, Member, Timestamp,
+    EnsembleStatus, Member, MyId, Timestamp,
     ensemble::{
         member::{Mntr, Observation},
         series::{Metric, ROLES, Series},
@@ -9,10 +9,22 @@ use menagerie_model::{
     timestamp::MINUTE,
 };
 
+const POINTS: usize = (MINUTE / Sampler::STEP_MS) as usize;
+
 /// A buffer for the current minute.
 #[derive(Debug, Default)]
 pub struct Sampler {
-    minute: Option<Series>,
+    /// The start of the minute, once there is a sample.
+    from: Option<Timestamp>,
+    members: Vec<MemberPeaks>,
+}
+
+/// One member's peaks by metric and point. A [`Series`] would take three times the memory, in one allocation per line.
+#[derive(Debug)]
+struct MemberPeaks {
+    myid: MyId,
+    peaks: [[u32; POINTS]; Metric::ALL.len()],
+    is_measured: [[bool; POINTS]; Metric::ALL.len()],
 }
 
 impl Sampler {
@@ -21,13 +33,17 @@ impl Sampler {
 
     /// Samples `status`, and returns the previous minute once it is complete. Ignores `mntr` responses older than `stale_before`.
     pub fn sample(&mut self, status: &EnsembleStatus, now: Timestamp, stale_before: Timestamp) -> Option<Series> {
-        let completed = self.minute.take_if(|minute| !minute.span().contains(&now));
-        let minute = self.minute.get_or_insert_with(|| Series::new(now.floor(MINUTE), MINUTE, Self::STEP_MS));
+        let from = now.floor(MINUTE);
+        let completed = self.from.replace(from).filter(|previous| *previous != from).map(|previous| self.take_series(previous));
+        let point = ((now.ms() - from.ms()) / Self::STEP_MS) as usize;
+        self.members.reserve_exact(status.members.len().saturating_sub(self.members.len()));
         for member in &status.members {
             let mntr = member.mntr.as_ref().filter(|response| member.current_srvr().is_some() && response.at >= stale_before);
-            for metric in Metric::ALL {
+            let recorded = self.member(member.myid);
+            for (index, metric) in Metric::ALL.into_iter().enumerate() {
                 if let Some(value) = metric_value(metric, member, mntr) {
-                    minute.record(metric, member.myid, now, u32::try_from(value).unwrap_or(u32::MAX));
+                    recorded.peaks[index][point] = recorded.peaks[index][point].max(u32::try_from(value).unwrap_or(u32::MAX));
+                    recorded.is_measured[index][point] = true;
                 }
             }
         }
@@ -35,8 +51,28 @@ impl Sampler {
     }
 
     /// Returns the last, possibly incomplete minute.
-    pub fn finish(self) -> Option<Series> {
-        self.minute
+    pub fn finish(mut self) -> Option<Series> {
+        Some(self.take_series(self.from?))
+    }
+
+    fn member(&mut self, myid: MyId) -> &mut MemberPeaks {
+        let index = self.members.iter().position(|member| member.myid == myid).unwrap_or_else(|| {
+            self.members.push(MemberPeaks { myid, peaks: Default::default(), is_measured: Default::default() });
+            self.members.len() - 1
+        });
+        &mut self.members[index]
+    }
+
+    fn take_series(&mut self, from: Timestamp) -> Series {
+        let mut series = Series::new(from, MINUTE, Self::STEP_MS);
+        for member in self.members.drain(..) {
+            for (index, metric) in Metric::ALL.into_iter().enumerate() {
+                for point in (0..POINTS).filter(|point| member.is_measured[index][*point]) {
+                    series.record(metric, member.myid, series.at(point), member.peaks[index][point]);
+                }
+            }
+        }
+        series
     }
 }
 

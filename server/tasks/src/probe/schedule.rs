@@ -108,7 +108,7 @@ impl EnsembleSchedule {
             let Some(facts) = running_pod(member) else { continue };
             match self.members.get_mut(&member.pod) {
                 None => {
-                    self.members.insert(member.pod.clone(), Box::new(MemberSchedule::new(observed, index, facts, now)));
+                    self.members.insert(member.pod.clone(), Box::new(MemberSchedule::new(observed, index, now)));
                 }
                 Some(schedule) => schedule.update(observed, index, facts, poll_now, now),
             }

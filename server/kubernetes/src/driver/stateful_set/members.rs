@@ -65,7 +65,9 @@ pub(super) fn members(
             names: names(objects, spec, format!("{name}-{ordinal}")),
         })
     };
-    ordinals.into_iter().filter_map(member).collect()
+    let mut members = Vec::with_capacity(ordinals.len());
+    members.extend(ordinals.into_iter().filter_map(member));
+    members
 }
 
 /// Returns the pod's name and the Services that reach only this pod, either by its label or because it is the only replica.

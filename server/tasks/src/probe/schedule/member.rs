@@ -22,7 +22,6 @@ const MAX_CONF_ATTEMPTS: u8 = 5;
 pub struct MemberSchedule {
     observed: Arc<ObservedEnsemble>,
     index: usize,
-    facts: PodFacts,
     /// The mode in the last response. A role change makes `mntr` due immediately.
     mode: Option<Mode>,
     srvr_at: Instant,
@@ -44,13 +43,10 @@ pub fn running_pod(member: &ObservedMember) -> Option<&PodFacts> {
 
 impl MemberSchedule {
     /// Creates a schedule whose first poll is due immediately.
-    pub fn new(observed: &Arc<ObservedEnsemble>, index: usize, facts: &PodFacts, now: Instant) -> Self {
-        let observed = observed.clone();
-        let facts = facts.clone();
+    pub fn new(observed: &Arc<ObservedEnsemble>, index: usize, now: Instant) -> Self {
         Self {
-            observed,
+            observed: observed.clone(),
             index,
-            facts,
             mode: None,
             srvr_at: now,
             mntr_at: now,
@@ -65,12 +61,11 @@ impl MemberSchedule {
 
     /// Updates the schedule from the observed ensemble. A changed pod is polled immediately, or right after a poll that is in progress.
     pub fn update(&mut self, observed: &Arc<ObservedEnsemble>, index: usize, facts: &PodFacts, poll_now: bool, now: Instant) {
-        if (&self.facts.uid, self.facts.restarts) != (&facts.uid, facts.restarts) {
+        if !self.is_same_container(&facts.uid, facts.restarts) {
             self.connection = None;
             self.conf_attempts_left = MAX_CONF_ATTEMPTS;
         }
-        if poll_now || self.facts != *facts {
-            self.facts.clone_from(facts);
+        if poll_now || self.facts() != Some(facts) {
             self.srvr_at = now;
             self.needs_repoll = self.busy_since.is_some();
         }
@@ -79,6 +74,14 @@ impl MemberSchedule {
         }
         self.observed = observed.clone();
         self.index = index;
+    }
+
+    fn facts(&self) -> Option<&PodFacts> {
+        self.observed.members.get(self.index)?.facts.as_ref()
+    }
+
+    fn is_same_container(&self, pod_uid: &str, restarts: u32) -> bool {
+        self.facts().is_some_and(|facts| facts.uid == pod_uid && facts.restarts == restarts)
     }
 
     /// Makes the next commands due at their usual times, or now if those have passed.
@@ -97,9 +100,9 @@ impl MemberSchedule {
     pub fn finish(&mut self, report: Report, srvr_after: Duration, mntr_after: Duration, slack: Slack, now: Instant) {
         self.busy_since = None;
         // Only a ready pod's response stays valid for more than four intervals.
-        let allows_slack = report.was_routine && self.facts.ready && !self.needs_repoll;
+        let allows_slack = report.was_routine && self.facts().is_some_and(|facts| facts.ready) && !self.needs_repoll;
         let poll = report.poll;
-        if (&poll.uid, poll.restarts) == (&self.facts.uid, self.facts.restarts) {
+        if self.is_same_container(&poll.uid, poll.restarts) {
             self.connection = poll.connection;
             self.conf_attempts_left = if report.has_conf { 0 } else { self.conf_attempts_left.saturating_sub(poll.conf.into()) };
         }
@@ -138,15 +141,16 @@ impl MemberSchedule {
         }
         self.busy_since = Some(now);
         let member = self.observed.members.get(self.index)?;
+        let facts = member.facts.as_ref()?;
         Some(Poll {
             name: self.observed.name.clone(),
-            uid: self.facts.uid.clone(),
-            restarts: self.facts.restarts,
+            uid: facts.uid.clone(),
+            restarts: facts.restarts,
             is_leader: matches!(self.mode, Some(Mode::Leader | Mode::Standalone)),
             target: PodPort {
                 namespace: self.observed.name.namespace.clone(),
                 pod: member.pod.clone(),
-                ip: self.facts.ip.clone(),
+                ip: facts.ip.clone(),
                 port: self.observed.client_port,
             },
             admin_port: self.observed.admin_port,
