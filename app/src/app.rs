@@ -33,8 +33,9 @@ pub fn App() -> impl IntoView {
             .ssr_mode(SsrMode::Async)
             .child(routes(table::ENSEMBLE, &table::in_frame()));
         let with_layout =
-            NestedRoute::new(Pattern(""), || erased(Layout())).ssr_mode(SsrMode::Async).child((routes("", table::WITH_LAYOUT), frame));
-        NestedRoute::new(Base, || erased(Outlet())).ssr_mode(SsrMode::Async).child((routes("", table::PUBLIC), with_layout))
+            NestedRoute::new(Base, || erased(Layout())).ssr_mode(SsrMode::Async).child((routes("", table::WITH_LAYOUT), frame));
+        let public = NestedRoute::new(Base, || erased(Outlet())).ssr_mode(SsrMode::Async).child(routes("", table::PUBLIC));
+        (public, with_layout)
     };
     view! {
         <Router>

@@ -31,7 +31,7 @@ use crate::{
     server_fns::{PageResource, RawError},
     state,
     state::{Connection, use_announcer, use_clock, use_live, use_path},
-    ui::{Icon, IconName, Note, RenderCache, Shape, erased, reactive, render_cached, suspended},
+    ui::{Icon, IconName, Note, RenderCache, Shape, reactive, render_cached},
 };
 
 /// The logo and product name.
@@ -80,7 +80,8 @@ fn search_link() -> impl IntoView {
 pub fn Layout() -> impl IntoView {
     let text = &messages().shell;
     state::listen_for_shortcuts();
-    let path = use_path();
+    let path = state::provide_path();
+    // The server reads it from memory without waiting, so the layout needs no suspense boundary.
     let viewer = server_fns::page_resource(move || path.get(), |_| server_fns::get_viewer());
     let menu = NodeRef::<leptos::html::Details>::new();
     Effect::new(move |previous: Option<String>| {
@@ -156,15 +157,12 @@ fn Banners(viewer: PageResource<Viewer, RawError>) -> impl IntoView {
             view! { <Note shape=Shape::Unknown title detail=text.stale_detail/> }
         })
     });
-    let warnings = suspended(move || async move {
-        let rendered = viewer.await.ok();
-        erased(reactive(move || {
-            let viewer = live.viewer().or_else(|| rendered.clone())?;
-            let is_fleet = path.try_with(|path| path == "/").unwrap_or_default();
-            let read_only = (!viewer.can_record).then(|| read_only(&viewer.database_fault.unwrap_or_default()));
-            let unreadable = (!viewer.unreadable_rows.is_empty()).then(|| unreadable(&viewer.unreadable_rows));
-            Some((read_only, unreadable, viewer.cordoned.into_iter().filter(|_| is_fleet).map(cordoned).collect_view()))
-        }))
+    let warnings = reactive(move || {
+        let viewer = live.viewer().or_else(|| viewer.latest()?.ok())?;
+        let is_fleet = path.try_with(|path| path == "/").unwrap_or_default();
+        let read_only = (!viewer.can_record).then(|| read_only(&viewer.database_fault.unwrap_or_default()));
+        let unreadable = (!viewer.unreadable_rows.is_empty()).then(|| unreadable(&viewer.unreadable_rows));
+        Some((read_only, unreadable, viewer.cordoned.into_iter().filter(|_| is_fleet).map(cordoned).collect_view()))
     });
     (stale, warnings)
 }

@@ -18,7 +18,7 @@ use crate::{
     i18n::{language, messages},
     server_fns::{PageResource, RawError},
     state::{Theme, use_clock, use_live, use_path, use_theme},
-    ui::{Icon, IconName, Mark, RenderCache, Shape, erased, reactive, render_cached, suspended},
+    ui::{Icon, IconName, Mark, RenderCache, Shape, reactive, render_cached},
 };
 
 /// Server-rendered navigation HTML by path, language and theme. Every page contains it twice.
@@ -27,16 +27,9 @@ static CACHE: RenderCache<(String, Language, Theme), Viewer> = RenderCache::new(
 #[component]
 pub fn Nav(viewer: PageResource<Viewer, RawError>) -> impl IntoView {
     let cache_key = (use_path().get_untracked(), language(), use_theme().get_untracked());
-    suspended(move || {
-        let cache_key = cache_key.clone();
-        async move {
-            erased(
-                viewer
-                    .await
-                    .ok()
-                    .map(|viewer| render_cached(&CACHE, cache_key, viewer, |viewer| view! { <NavContent viewer=viewer.clone()/> })),
-            )
-        }
+    reactive(move || {
+        let viewer = viewer.latest()?.ok()?;
+        Some(render_cached(&CACHE, cache_key.clone(), viewer, |viewer| view! { <NavContent viewer=viewer.clone()/> }))
     })
 }
 

@@ -11,7 +11,7 @@ use std::{
 
 use futures::future::BoxFuture;
 use leptos::{
-    prelude::{FromServerFnError, Resource, ServerFnErrorErr},
+    prelude::{FromServerFnError, Get, Resource, ServerFnErrorErr},
     server::codee::{Decoder, Encoder},
 };
 use menagerie_model::error::AppError;
@@ -66,6 +66,12 @@ impl<T, E> PageResource<T, E> {
     /// Fetches the data again, although the source is unchanged.
     pub fn refetch(&self) {
         self.resource.refetch();
+    }
+
+    /// Returns the last result and tracks it, or `None` before the first. The server doesn't wait, so the fetch must not either.
+    pub fn latest(&self) -> Option<Result<T, E>> {
+        // Read through the resource itself, this would warn about the missing suspense boundary.
+        (*self.resource).try_get().flatten().map(|payload| (self.read)(&payload))
     }
 }
 

@@ -44,8 +44,17 @@ pub fn use_operation_id() -> Memo<OperationId> {
     Memo::new(move |_| OperationId(params.with(|p| p.get("id").unwrap_or_default())))
 }
 
-/// Returns the current path without the base path.
+#[derive(Clone, Copy)]
+struct CurrentPath(Memo<String>);
+
+/// Provides the current path, without the base path, to the layout and its pages.
+pub fn provide_path() -> Memo<String> {
+    let pathname = use_location().pathname;
+    let path = Memo::new(move |_| pathname.with(|path| routes::strip_base(path).to_owned()));
+    provide_context(CurrentPath(path));
+    path
+}
+
 pub fn use_path() -> Memo<String> {
-    let path = use_location().pathname;
-    Memo::new(move |_| path.with(|path| routes::strip_base(path).to_owned()))
+    use_context().map_or_else(provide_path, |CurrentPath(path)| path)
 }
