@@ -10,7 +10,7 @@ use std::{
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, OperationId, Shared, Verb,
+    EnsembleName, EnsembleStatus, Language, OperationId, Shared, Verb,
     access::Scope,
     bulk::BulkAction,
     fleet::{ClusterState, FleetPage, FleetQuery, FleetRow},
@@ -21,8 +21,17 @@ pub use self::cache::ResponseCache;
 pub(super) use self::cache::{CacheKey, Inputs};
 use super::Services;
 
-/// Recently built fleet pages, keyed by the query and by whether the caller may create and may change ensembles.
-pub type PageCache = ResponseCache<(FleetQuery, bool, bool), Shared<FleetPage>>;
+/// Recently built fleet pages.
+pub type PageCache = ResponseCache<PageKey, Shared<FleetPage>>;
+
+/// What a fleet page depends on, apart from the caller's scopes.
+#[derive(PartialEq, Eq, Hash)]
+pub struct PageKey {
+    query: FleetQuery,
+    language: Option<Language>,
+    can_create: bool,
+    can_change: bool,
+}
 
 /// A request for one page of the list: the ensembles after a name, ordered by name.
 pub struct PageRequest<'a> {
@@ -44,22 +53,22 @@ pub struct FleetChanges {
 pub type VisibleEnsembles = BTreeMap<EnsembleName, Option<OperationId>>;
 
 impl Services {
-    /// Returns one page of the fleet.
-    pub fn list_fleet(&self, cx: &RequestContext, query: &FleetQuery) -> Result<Shared<FleetPage>> {
+    /// Returns one page of the fleet. With a `language`, the rows have no text in the others.
+    pub fn list_fleet(&self, cx: &RequestContext, query: &FleetQuery, language: Option<Language>) -> Result<Shared<FleetPage>> {
         let rights = cx.rights();
         let scopes = rights.scopes(Verb::View);
         let inputs = self.fleet_inputs(&scopes);
         let can_change = BulkAction::KINDS.iter().any(|action| rights.may_somewhere(action.descriptor().verb));
-        let cache_key = CacheKey { scopes, request: (query.clone(), rights.may_somewhere(Verb::Create), can_change) };
-        Ok(self.page_cache.get(cache_key, inputs, |CacheKey { scopes, request: (query, can_create, can_change) }, inputs| {
-            let page = menagerie_state::fleet::page(
-                &self.visible_statuses(scopes),
-                query,
-                inputs.open.as_deref(),
-                inputs.clusters.clone(),
-                inputs.now,
-            );
-            Shared::new(FleetPage { has_role: !scopes.is_empty(), can_create: *can_create, can_change: *can_change, ..page })
+        let request = PageKey { query: query.clone(), language, can_create: rights.may_somewhere(Verb::Create), can_change };
+        Ok(self.page_cache.get(CacheKey { scopes, request }, inputs, |CacheKey { scopes, request }, inputs| {
+            let statuses = self.visible_statuses(scopes);
+            let mut page = menagerie_state::fleet::page(&statuses, query, inputs.open.as_deref(), inputs.clusters.clone(), inputs.now);
+            for (other, summary) in page.rows.iter_mut().flat_map(|row| Language::ALL.into_iter().zip(&mut row.summary)) {
+                if language.is_some_and(|language| language != other) {
+                    summary.clear();
+                }
+            }
+            Shared::new(FleetPage { has_role: !scopes.is_empty(), can_create: request.can_create, can_change, ..page })
         }))
     }
 

@@ -59,13 +59,14 @@ pub fn page_routes() -> &'static [AxumRouteListing] {
 
 fn backend_for(state: &AppState, request: &Request) -> BackendHandle {
     let cx = request.extensions().get::<RequestContext>().cloned();
+    let language = language::from_headers(request.headers());
     let secret = request.extensions().get::<OneTimeSecret>().cloned();
     let policy_page = request.extensions().get::<SubmittedPage>().cloned();
     let review = request.extensions().get::<CheckedUpload>().cloned();
     let import = request.extensions().get::<ImportPreview>().cloned();
     let rejected_form = request.extensions().get::<RejectedForm>().cloned();
     BackendHandle(cx.map(|cx| {
-        Arc::new(UserBackend { services: state.services.clone(), cx, policy_page, secret, review, import, rejected_form })
+        Arc::new(UserBackend { services: state.services.clone(), cx, language, policy_page, secret, review, import, rejected_form })
             as Arc<dyn app::server_fns::Backend>
     }))
 }

@@ -31,7 +31,7 @@ async fn hidden_ensembles_are_not_listed_or_counted() {
     shared_ensemble_path(&server).await;
     let mei = signed_in_user(&server, "mei", "viewer", &format!("test/{}", shared.namespace)).await;
     let no_role = signed_in_user(&server, "li", "", "").await;
-    let fleet = server.app.services.list_fleet(&actor::admin("admin"), &FleetQuery::default()).unwrap();
+    let fleet = server.app.services.list_fleet(&actor::admin("admin"), &FleetQuery::default(), None).unwrap();
     assert!(fleet.tally.all >= 1);
     let scoped_fleet: serde_json::Value = mei.get("/ui/list_fleet?query%5Bq%5D=").await.json().await.unwrap();
     assert_eq!(

@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use menagerie_api::problem;
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
+    EnsembleName, EnsemblePage, Language, MyId, OperationId, Shared, Viewer,
     access::{
         AccessExplanation, AccessQuery, CredentialsPage, OidcPage, OidcQuery, OneTimeSecret, RolesPage, SessionsPage, TokensPage,
         UsersPage, UsersQuery,
@@ -89,6 +89,7 @@ const RETRY_DELAY: Duration = Duration::from_millis(500);
 pub struct UserBackend {
     pub services: Arc<Services>,
     pub cx: RequestContext,
+    pub language: Language,
     /// The response to a policy form that this request submitted.
     pub policy_page: Option<SubmittedPage>,
     /// A secret that this request created.
@@ -129,7 +130,7 @@ impl Backend for UserBackend {
         self.map_error(self.services.get_viewer(&self.cx))
     }
     async fn list_fleet(&self, query: FleetQuery) -> Result<Shared<FleetPage>, AppError> {
-        self.map_error(self.services.list_fleet(&self.cx, &query))
+        self.map_error(self.services.list_fleet(&self.cx, &query, Some(self.language)))
     }
     async fn get_ensemble(&self, name: EnsembleName) -> Result<EnsemblePage, AppError> {
         self.map_error(self.services.get_ensemble(&self.cx, &name).await)
