@@ -17,12 +17,15 @@ use axum::{
 };
 use feed::{EnsembleFeed, LayoutFeed};
 use fleet::FleetFeed;
+pub use fleet::RecentUpdates;
 use menagerie_api::problem;
 use menagerie_core::context::RequestContext;
 use menagerie_model::{EnsembleName, OperationId, Verb, fleet::FleetQuery, operation::page::OperationQuery, znode::ZnodeQuery};
 use menagerie_service::Services;
 use operation::{OperationFeed, OperationsFeed};
 use znode::ZnodeFeed;
+
+use super::AppState;
 
 /// Streams only the data of the layout that all pages share.
 pub(crate) async fn layout(State(services): State<Arc<Services>>, Extension(cx): Extension<RequestContext>) -> Response {
@@ -31,11 +34,11 @@ pub(crate) async fn layout(State(services): State<Arc<Services>>, Extension(cx):
 
 /// Streams the fleet page for a query.
 pub(crate) async fn fleet(
-    State(services): State<Arc<Services>>,
+    State(state): State<AppState>,
     Extension(cx): Extension<RequestContext>,
     Query(query): Query<FleetQuery>,
 ) -> Response {
-    feed::stream(services.clone(), cx.clone(), FleetFeed::new(services, cx, query))
+    feed::stream(state.services.clone(), cx.clone(), FleetFeed::new(state, cx, query))
 }
 
 /// Streams one ensemble. Waits for an unknown ensemble to appear, because a replica that has just started knows none.

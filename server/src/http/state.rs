@@ -8,7 +8,7 @@ use leptos::config::LeptosOptions;
 use menagerie_core::config::CargoLeptos;
 use menagerie_service::{Services, account::Accounts};
 
-use super::assets;
+use super::{assets, events::RecentUpdates};
 
 /// The services and the Leptos options. Every router layer clones it for every request, so it is a single `Arc`.
 #[derive(Clone)]
@@ -24,6 +24,8 @@ pub struct AppStateInner {
     pub scripts: Scripts,
     /// The port of `cargo leptos watch`, if that started the server.
     pub reload_port: Option<u16>,
+    /// The updates that the streams of the fleet page share.
+    pub fleet_updates: RecentUpdates,
 }
 
 impl Deref for AppState {
@@ -58,6 +60,6 @@ impl AppState {
         let leptos = LeptosOptions::builder().output_name("menagerie").site_addr(services.config.listen).build();
         let scripts = assets::find_scripts(services.config.site_root.as_deref());
         let reload_port = CargoLeptos::from_environment().and_then(|leptos| leptos.reload_port);
-        Self(Arc::new(AppStateInner { services, leptos, scripts, reload_port }))
+        Self(Arc::new(AppStateInner { services, leptos, scripts, reload_port, fleet_updates: RecentUpdates::default() }))
     }
 }
