@@ -29,7 +29,11 @@ use self::{
     limits::RateLimits,
     trace::{Actor, trace_request},
 };
-pub use self::{listener::serve, session::cookie, trace::RequestId};
+pub use self::{
+    listener::serve,
+    session::{authenticate, cookie, session_layer},
+    trace::RequestId,
+};
 
 /// Adds the middleware to routes. All routes that it wraps share one rate limit.
 pub struct Middleware {
@@ -73,7 +77,7 @@ impl Middleware {
             DefaultBodyLimit::max(BODY_LIMIT),
             from_fn_with_state(self.services.clone(), trace_request),
             CompressionLayer::new(),
-            session::layer(&self.services.accounts),
+            session_layer(&self.services.accounts),
             from_fn_with_state(Arc::new(admission), admit),
         ))
     }
@@ -82,7 +86,7 @@ impl Middleware {
 /// Authenticates a request, and passes it on unless it exceeds the rate limit, is forged, or lacks a required sign-in.
 async fn admit(State(admission): State<Arc<Admission>>, mut request: Request, next: Next) -> Response {
     let accounts = &admission.services.accounts;
-    session::authenticate(accounts, &mut request).await;
+    authenticate(accounts, &mut request).await;
     let actor = request.extensions().get::<RequestContext>().map(|cx| Actor(cx.actor.clone()));
     let remaining = admission.limits.check(&request);
     let mut response = match &remaining {

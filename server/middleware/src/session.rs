@@ -18,7 +18,7 @@ use crate::RequestId;
 const COOKIE: &str = "menagerie_session";
 
 /// Builds the session layer. The cookie lasts until the browser closes, and the server decides when the session expires.
-pub fn layer(accounts: &Accounts) -> SessionManagerLayer<WebSessions> {
+pub fn session_layer(accounts: &Accounts) -> SessionManagerLayer<WebSessions> {
     SessionManagerLayer::new(accounts.sessions().clone())
         .with_name(COOKIE)
         .with_http_only(true)

@@ -4,7 +4,8 @@ use std::{net::SocketAddr, sync::Arc};
 
 use axum::{
     Extension, Router,
-    middleware::from_fn_with_state,
+    extract::{Request, State},
+    middleware::map_request_with_state,
     routing::{get, post},
 };
 use menagerie_core::{
@@ -12,12 +13,18 @@ use menagerie_core::{
     config::{FirstAdminConfig, SessionConfig},
     context::{Denials, RequestContext},
 };
+use menagerie_middleware::{authenticate, session_layer};
 use menagerie_service::account::Accounts;
 use menagerie_store::Store;
 use reqwest::{Client, Response, header, redirect::Policy};
-use server::http::{session, sign_in};
+use server::http::sign_in;
 
 pub const PASSWORD: &str = "correct horse battery staple";
+
+async fn authenticated(State(accounts): State<Arc<Accounts>>, mut request: Request) -> Request {
+    authenticate(&accounts, &mut request).await;
+    request
+}
 
 /// A running sign-in server and its accounts.
 pub struct SignInServer {
@@ -37,8 +44,8 @@ impl SignInServer {
             .route("/login", post(sign_in::sign_in))
             .route("/logout", post(sign_in::sign_out))
             .route("/me", get(me))
-            .layer(from_fn_with_state(accounts.clone(), session::authenticate))
-            .layer(session::layer(&accounts))
+            .layer(map_request_with_state(accounts.clone(), authenticated))
+            .layer(session_layer(&accounts))
             .with_state(accounts.clone());
         let listener = tokio::net::TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());

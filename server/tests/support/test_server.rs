@@ -9,7 +9,7 @@ use menagerie_core::{
 };
 use menagerie_model::EnsembleStatus;
 use reqwest::{Client, ClientBuilder, Response, StatusCode, cookie::Jar, redirect::Policy};
-use server::{Server, http};
+use server::Server;
 use tokio::net::TcpListener;
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
