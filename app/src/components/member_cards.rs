@@ -78,7 +78,7 @@ fn serving_details(member: &Member) -> impl IntoView + use<> {
 fn outage_details(member: &Member, now: Timestamp) -> impl IntoView + use<> {
     let text = &messages().ensemble;
     let since = member.since.map(|at| view! { <TimeOfDay at now/> });
-    let phase = member.facts.as_ref().map_or(text.no_pod.to_owned(), text.phase);
+    let phase = member.facts.as_deref().map_or(text.no_pod.to_owned(), text.phase);
     view! {
         <dt>{text.since}</dt>
         <dd>{since.map_or(Either::Left(view! { <Dash/> }), Either::Right)}</dd>

@@ -225,7 +225,8 @@ const MAX_CRASH_LOG_LINES: usize = 6;
 #[component]
 fn CrashLog(state: PageState) -> impl IntoView {
     let crash = |member: &Member| {
-        let facts = member.facts.as_ref().filter(|facts| facts.exit_code.is_some() && !facts.terminating && !member.state.is_serving())?;
+        let facts =
+            member.facts.as_deref().filter(|facts| facts.exit_code.is_some() && !facts.terminating && !member.state.is_serving())?;
         Some((member.pod.clone(), facts.restarts, facts.reason.clone()))
     };
     let name = state.with_untracked(|page| page.status.name.clone());

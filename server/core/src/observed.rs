@@ -127,7 +127,7 @@ pub struct ObservedMember {
     /// Whether the ordinal is below `spec.replicas`.
     pub is_desired: bool,
     pub peer_type: PeerType,
-    pub facts: Option<PodFacts>,
+    pub facts: Option<Arc<PodFacts>>,
     pub volume: Option<Volume>,
     pub mounts: Mounts,
     /// The names that may refer to this member in the server list.
@@ -190,7 +190,7 @@ pub struct ProbeState {
     pub mode: Option<Mode>,
     /// The last response while serving. Retained when the member stops responding.
     pub srvr: Option<Observation<Srvr>>,
-    pub mntr: Option<Observation<Mntr>>,
+    pub mntr: Option<Arc<Observation<Mntr>>>,
     pub mismatches: Option<DigestMismatches>,
     /// The number of voters that the member reports, and since when.
     pub quorum_size: Option<(u16, Timestamp)>,
@@ -257,7 +257,7 @@ impl ProbeState {
         self.mismatches = mntr.value.digest_mismatches.map(|count| DigestMismatches::update(self.mismatches, count, zxid));
         let since = |size| self.quorum_size.filter(|(reported, _)| *reported == size).map_or(mntr.at, |(_, since)| since);
         self.quorum_size = mntr.value.quorum_size.filter(|size| *size > 0).map(|size| (size, since(size)));
-        self.mntr = Some(mntr);
+        self.mntr = Some(Arc::new(mntr));
     }
 
     /// Resets the state if it belongs to another pod with the same name.

@@ -98,7 +98,7 @@ impl Cluster {
             }
         }
         let member = request.observed.members.iter().find(|member| member.pod == pod);
-        if let Some(facts) = member.and_then(|member| member.facts.as_ref()).filter(|_| request.uses_current_template) {
+        if let Some(facts) = member.and_then(|member| member.facts.as_deref()).filter(|_| request.uses_current_template) {
             preflight.change = self.template_change(request.observed, &set.stateful_set, pod, facts).await;
         }
         preflight

@@ -71,7 +71,7 @@ fn member_differs(before: &Member, after: &Member) -> bool {
         != (&after.myid, &after.pod, &after.peer_type, &after.state, &after.since, &after.voter_state)
         || (facts, volume, storage) != (&after.facts, &after.volume, &after.storage)
         || observation_differs(srvr.as_ref(), after.srvr.as_ref(), srvr_differs)
-        || observation_differs(mntr.as_ref(), after.mntr.as_ref(), mntr_differs)
+        || observation_differs(mntr.as_deref(), after.mntr.as_deref(), mntr_differs)
 }
 
 fn observation_differs<T>(before: Option<&Observation<T>>, after: Option<&Observation<T>>, differs: fn(&T, &T) -> bool) -> bool {

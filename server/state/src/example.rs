@@ -1,5 +1,7 @@
 //! A builder of ensemble statuses for this crate's tests.
 
+use std::sync::Arc;
+
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, Maintenance, Member, MemberState, Quorum, QuorumBar, Timestamp, VoterState, Zxid,
     ensemble::{
@@ -65,7 +67,7 @@ fn member(name: &str, myid: u8, at: Timestamp) -> Member {
         behind: Some(0),
         srvr: Some(Observation { value: srvr, at, from: Source::Srvr }),
         mntr: None,
-        facts: Some(PodFacts { uid: format!("p{myid}"), phase: "Running".into(), ready: true, ..PodFacts::default() }),
+        facts: Some(Arc::new(PodFacts { uid: format!("p{myid}"), phase: "Running".into(), ready: true, ..PodFacts::default() })),
         volume: None,
         storage: Default::default(),
         diagnostics: Default::default(),
@@ -109,7 +111,7 @@ impl StatusBuilder {
     }
 
     pub fn on_node(self, node: &str) -> Self {
-        self.with(|s| s.members.iter_mut().filter_map(|m| m.facts.as_mut()).for_each(|f| f.node = Some(node.into())))
+        self.with(|s| s.members.iter_mut().filter_map(|m| m.facts.as_mut().map(Arc::make_mut)).for_each(|f| f.node = Some(node.into())))
     }
 
     pub fn zxid(self, zxid: u64) -> Self {

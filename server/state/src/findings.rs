@@ -105,7 +105,7 @@ fn check_member(view: &MemberView<'_>, has_leader: bool, now: Timestamp) -> Opti
     let votes = member.votes();
     let since = member.since;
     match member.state {
-        MemberState::Down => Some(Finding::MemberDown { myid, pod, votes, since, cause: projection::down_cause(member.facts.as_ref()) }),
+        MemberState::Down => Some(Finding::MemberDown { myid, pod, votes, since, cause: projection::down_cause(member.facts.as_deref()) }),
         MemberState::NotServing if has_leader && fails_to_rejoin(member, now) => {
             let ready = member.facts.as_ref().is_some_and(|facts| facts.ready);
             Some(Finding::MemberCannotJoin { myid, pod, votes, since, ready })

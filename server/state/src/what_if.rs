@@ -107,7 +107,7 @@ mod tests {
         let mut status = fixture.status();
         for member in &mut status.members {
             member.storage = Storage { data: storage.clone(), log: storage.clone(), other_claims: Vec::new() };
-            member.facts.iter_mut().for_each(|facts| facts.node = Some(format!("n{}", member.myid.min(3))));
+            member.facts.iter_mut().map(Arc::make_mut).for_each(|facts| facts.node = Some(format!("n{}", member.myid.min(3))));
         }
         let node_info =
             [("n1", "east"), ("n2", "east"), ("n3", "west")].map(|(node, zone)| (node.into(), (Some(zone.into()), node == "n2")));

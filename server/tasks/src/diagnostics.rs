@@ -68,7 +68,7 @@ fn may_be_near_limit(member: &Member) -> bool {
 async fn poll_member(services: &Services, name: &EnsembleName, member: &Member, last_poll: Option<LastPoll>) -> Option<(String, LastPoll)> {
     let cluster = services.clusters.find(&name.cluster)?;
     let observed = services.state.observed(name)?;
-    let facts = member.facts.as_ref()?;
+    let facts = member.facts.as_deref()?;
     let meter = Meter::default();
     let open = async |port: Option<u16>| {
         let target = PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip: facts.ip.clone(), port: port? };

@@ -35,7 +35,7 @@ async fn bundle_serves_and_reapplying_changes_nothing() {
     env.cluster.apply_bundle(&name, &spec(3), false).await.unwrap();
     assert_eq!(read_password(&env).await.expose_secret(), password.expose_secret());
     let pod_uids = |observed: &menagerie_core::observed::ObservedEnsemble| {
-        observed.members.iter().map(|m| m.facts.clone().unwrap().uid).collect::<Vec<_>>()
+        observed.members.iter().map(|m| m.facts.as_ref().unwrap().uid.clone()).collect::<Vec<_>>()
     };
     let second = env.observe("zk-new").unwrap();
     assert_eq!(pod_uids(&first), pod_uids(&second));

@@ -40,7 +40,7 @@ async fn hand_written_ensemble_is_discovered_and_tracked() {
     });
     assert_eq!(shared.await, [("zk-hand".to_owned(), "zk-twin".to_owned())]);
 
-    let old_uid = observed.members[0].facts.clone().unwrap().uid;
+    let old_uid = observed.members[0].facts.as_ref().unwrap().uid.clone();
     env.pods().delete("zk-hand-0", &DeleteParams::default().grace_period(0)).await.unwrap();
     env.wait_for("the old pod to disappear", async || {
         env.observe("zk-hand").filter(|s| s.members[0].facts.as_ref().is_none_or(|f| f.uid != old_uid))

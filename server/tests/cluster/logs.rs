@@ -64,7 +64,7 @@ async fn logs_are_merged_searched_explained_and_masked() {
     assert!(file.lines().filter(|line| line.contains("filler 2")).eq(entries.iter().rev()));
     assert!(file.contains("password=[masked]") && !file.contains("hunter2") && file.contains("not in the peer list"));
 
-    let address = format!("{}:2181", status().unwrap().members[0].facts.clone().unwrap().ip.unwrap());
+    let address = format!("{}:2181", status().unwrap().members[0].facts.as_ref().unwrap().ip.clone().unwrap());
     // A server counts a connection a moment after accepting it, so a burst may exceed the limit.
     let mut connections = Vec::new();
     let recent = format!("pod=zk-0&level=warn&since={}", server.app.services.clock.now().rfc3339());

@@ -62,12 +62,12 @@ async fn stale_writes_and_takeovers_are_conflicts() {
     let observed =
         env.wait_for("the ensemble's pod", async || env.observe_with_pods("zk-one").filter(|observed| !observed.members.is_empty())).await;
     let pod = observed.members[0].pod.clone();
-    let uid = observed.members[0].facts.clone().unwrap().uid;
+    let uid = observed.members[0].facts.as_ref().unwrap().uid.clone();
     let other_uid = "00000000-0000-0000-0000-000000000000";
     assert_eq!(cluster.delete_pod(&env.namespace, &pod, other_uid, false).await.unwrap(), DeleteOutcome::Replaced);
     assert_eq!(cluster.delete_pod(&env.namespace, "zk-one-7", other_uid, false).await.unwrap(), DeleteOutcome::Absent);
     assert_eq!(cluster.delete_pod(&env.namespace, &pod, &uid, true).await.unwrap(), DeleteOutcome::Marked);
-    assert_eq!(env.observe("zk-one").unwrap().members[0].facts.clone().unwrap().uid, uid, "a dry run deleted the pod");
+    assert_eq!(env.observe("zk-one").unwrap().members[0].facts.as_ref().unwrap().uid, uid, "a dry run deleted the pod");
     env.remove().await;
 }
 

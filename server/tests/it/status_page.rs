@@ -62,7 +62,7 @@ async fn what_if_uses_real_pods_and_respects_scope() {
     };
     wait_for_loss(format!("pods={namespace}/zk-1"), "margin").await;
     let name = EnsembleName::new("test", namespace, "zk");
-    let node = server.app.services.status_of(&name).unwrap().members[0].facts.clone().unwrap().node.unwrap();
+    let node = server.app.services.status_of(&name).unwrap().members[0].facts.as_ref().unwrap().node.clone().unwrap();
     wait_for_loss(format!("nodes={node}"), "quorum").await;
     assert_eq!(outsider.get(&format!("/what-if?nodes={node}")).await.1, json!({"affected": [], "unmatched": [node]}));
     assert!(server.get(&format!("/what-if?nodes={node}")).await.text().await.unwrap().contains(&ensemble));

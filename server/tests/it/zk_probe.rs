@@ -146,7 +146,7 @@ fn observed_ensemble(proxies: &[MemberProxy]) -> ObservedEnsemble {
             pod: format!("zk-{ordinal}"),
             is_desired: true,
             peer_type: PeerType::Participant,
-            facts: Some(facts),
+            facts: Some(Arc::new(facts)),
             volume: None,
             mounts: Default::default(),
             names: Default::default(),

@@ -17,7 +17,7 @@ pub const REPLACE: ReplaceMessages = ReplaceMessages {
 
 fn member(member: &Member) -> String {
     let state = (HEALTH.member)(member.state);
-    let pod = member.facts.as_ref().map_or_else(|| ENSEMBLE.no_pod.to_owned(), ENSEMBLE.phase);
+    let pod = member.facts.as_deref().map_or_else(|| ENSEMBLE.no_pod.to_owned(), ENSEMBLE.phase);
     let node = member.facts.as_ref().and_then(|facts| facts.node.as_ref()).map_or(String::new(), |node| format!(", on {node}"));
     format!("{state}; pod: {pod}{node}")
 }

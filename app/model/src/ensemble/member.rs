@@ -1,5 +1,7 @@
 //! A member of an ensemble: its configured role, its reported state, the status of its pod, and when each was observed.
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -167,7 +169,7 @@ pub struct Timing {
 pub const UNSCHEDULABLE: &str = "Unschedulable";
 
 /// The status of a member's pod.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PodFacts {
     /// The pod's unique id; a new one means a new pod under the same name.
     pub uid: String,
@@ -251,9 +253,9 @@ pub struct Member {
     /// The last complete `srvr` response. Retained, with its time, if the member stops responding.
     pub srvr: Option<Observation<Srvr>>,
     /// The last complete `mntr` or `monitor` response.
-    pub mntr: Option<Observation<Mntr>>,
+    pub mntr: Option<Arc<Observation<Mntr>>>,
     /// The pod's status, if the pod exists.
-    pub facts: Option<PodFacts>,
+    pub facts: Option<Arc<PodFacts>>,
     /// The data volume, if any.
     pub volume: Option<Volume>,
     /// Where the data and the transaction log are stored, and whether they outlive the pod.

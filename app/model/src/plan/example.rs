@@ -6,6 +6,8 @@ mod members;
 mod owner;
 mod plans;
 
+use std::sync::Arc;
+
 pub use labels::step_labels;
 
 use super::{LastKnownGood, Pace, PlanContext};
@@ -88,7 +90,7 @@ fn member(myid: MyId) -> Member {
         behind: Some(0),
         srvr: None,
         mntr: None,
-        facts: Some(PodFacts { uid: format!("pod{myid}"), phase: "Running".into(), ready: true, ..PodFacts::default() }),
+        facts: Some(Arc::new(PodFacts { uid: format!("pod{myid}"), phase: "Running".into(), ready: true, ..PodFacts::default() })),
         volume: Some(Volume {
             claim: format!("data-orders-{}", myid - 1),
             phase: "Bound".into(),

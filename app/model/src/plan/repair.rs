@@ -136,7 +136,7 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, object: &str, imag
         [text("status:"), text("  conditions:")].into_iter().chain(conditions).chain([DiffLine::Removed("  targetVersion".into())]);
     sim.record_write(format!("{title}, status"), status.collect());
     for member in stuck_members(cx) {
-        let Some(facts) = member.facts.as_ref().filter(|facts| facts.image.as_deref() != Some(image)) else { continue };
+        let Some(facts) = member.facts.as_deref().filter(|facts| facts.image.as_deref() != Some(image)) else { continue };
         let step = Step::RestartMember { myid: member.myid, pod: member.pod.clone(), uid: facts.uid.clone(), leads: false };
         sim.restart(step, member.myid, rejoin_s(cx) + cx.pace.steady_s);
         sim.record_write(

@@ -82,7 +82,7 @@ fn cells(page: &EnsemblePage, member: &Member) -> impl IntoView + use<> {
     let sample = member.srvr.as_ref();
     // An unreachable member's last response is used only for its age, because its figures are stale.
     let srvr = sample.map(|sample| &sample.value).filter(|_| member.state.is_serving());
-    let facts = member.facts.as_ref();
+    let facts = member.facts.as_deref();
     let age = sample.map(|sample| view! { <span title=(text.source_note)(sample.from, sample.at)><Age at=sample.at now/></span> });
     let is_out = !member.state.is_serving();
     let since = member.since.filter(|_| is_out).map(|at| view! { <span class="why">{text.since} " " <TimeOfDay at now/></span> });

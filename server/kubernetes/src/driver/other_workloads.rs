@@ -159,7 +159,7 @@ fn members(workload: &Workload, container: Option<&Container>) -> Vec<ObservedMe
         pod: name.to_owned(),
         is_desired: true,
         peer_type: PeerType::Participant,
-        facts: Some(pod_facts::from_pod(pod, container.map(|container| container.name.as_str()), &[])),
+        facts: Some(Arc::new(pod_facts::from_pod(pod, container.map(|container| container.name.as_str()), &[]))),
         volume: None,
         mounts: container.map(|container| stateful_set::pod_mounts(pod, container, &workload.claims)).unwrap_or_default(),
         names: HostNames { host: name.to_owned(), services: pod_services(workload, pod) },

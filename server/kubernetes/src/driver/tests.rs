@@ -170,7 +170,7 @@ fn pending_pod_reports_scheduling_or_mount_error() {
         let mut objects = plain();
         Arc::make_mut(&mut objects.sets[0].pods[0]).status = serde_json::from_value(status).unwrap();
         objects.sets[0].events = events.into_iter().map(Arc::new).collect();
-        let facts = observe_fixture(&objects).unwrap().members[0].facts.clone().unwrap();
+        let facts = observe_fixture(&objects).unwrap().members[0].facts.as_deref().cloned().unwrap();
         (facts.reason.unwrap_or_default(), facts.message.unwrap_or_default())
     };
     let unschedulable = serde_json::json!({"phase": "Pending", "conditions": [{"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "0/1 nodes are available"}]});

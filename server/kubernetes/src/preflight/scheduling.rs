@@ -100,6 +100,8 @@ fn to_node_terms(selector_terms: &[NodeSelectorTerm]) -> NodeTerms {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::Arc;
+
     use menagerie_model::ensemble::member::{PeerType, PodFacts};
     use serde_json::json;
 
@@ -112,7 +114,7 @@ mod tests {
             pod: format!("zk-{ordinal}"),
             is_desired: true,
             peer_type: PeerType::Participant,
-            facts: Some(PodFacts { ready, node: Some(node.into()), ..PodFacts::default() }),
+            facts: Some(Arc::new(PodFacts { ready, node: Some(node.into()), ..PodFacts::default() })),
             volume: None,
             mounts: Default::default(),
             names: Default::default(),

@@ -70,7 +70,7 @@ enum Missing {
 fn check_pods(views: &[MemberView<'_>]) -> Vec<Finding> {
     let mut by_cause: BTreeMap<Missing, Vec<MyId>> = BTreeMap::new();
     let down = views.iter().map(|view| &view.member).filter(|member| member.state == MemberState::Down);
-    for (member, missing) in down.filter_map(|member| Some((member.myid, find_missing(member.facts.as_ref()?)?))) {
+    for (member, missing) in down.filter_map(|member| Some((member.myid, find_missing(member.facts.as_deref()?)?))) {
         by_cause.entry(missing).or_default().push(member);
     }
     let finding = |(missing, members)| match missing {

@@ -72,7 +72,7 @@ impl Recorder {
 }
 
 fn snapshot_member(member: &Member, before: Option<&PastState>) -> PastMember {
-    let facts = member.facts.as_ref();
+    let facts = member.facts.as_deref();
     let before = before.and_then(|before| before.members.iter().find(|old| old.myid == member.myid));
     PastMember {
         myid: member.myid,

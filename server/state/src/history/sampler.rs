@@ -38,7 +38,7 @@ impl Sampler {
         let point = ((now.ms() - from.ms()) / Self::STEP_MS) as usize;
         self.members.reserve_exact(status.members.len().saturating_sub(self.members.len()));
         for member in &status.members {
-            let mntr = member.mntr.as_ref().filter(|response| member.current_srvr().is_some() && response.at >= stale_before);
+            let mntr = member.mntr.as_deref().filter(|response| member.current_srvr().is_some() && response.at >= stale_before);
             let recorded = self.member(member.myid);
             for (index, metric) in Metric::ALL.into_iter().enumerate() {
                 if let Some(value) = metric_value(metric, member, mntr) {

@@ -36,7 +36,7 @@ fn orders(health: Health, maintenance: Option<Maintenance>) -> Arc<EnsembleStatu
     let mntr = Mntr { data_size: Some((1 << 20) - 400 * 300), open_fds: Some(250), load, ..Mntr::default() };
     let mut status = ensemble("orders").voters(3).leader(1).mntr(1, mntr, Source::Mntr).status();
     status.members[0].behind = Some(0);
-    status.members[0].mntr.as_mut().unwrap().value.load.latency = Some(25);
+    status.members[0].mntr.as_mut().map(Arc::make_mut).unwrap().value.load.latency = Some(25);
     status.members[0].diagnostics = Diagnostics {
         clock_offset_s: Some(-2),
         connections: Some(ConnectionUsage { total: 1, busiest: 1, limit: 60 }),

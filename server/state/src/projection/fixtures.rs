@@ -2,6 +2,8 @@
 
 #![expect(clippy::unwrap_used, reason = "only tests use these fixtures")]
 
+use std::sync::Arc;
+
 use menagerie_core::observed::{
     CommittedConfig, CrashLog, Mode, ObservedEnsemble, ObservedMember, ProbeOutcome, Probes, ReportedConfig, Startup,
 };
@@ -130,7 +132,7 @@ impl EnsembleFixture {
             pod,
             is_desired,
             peer_type: PeerType::Participant,
-            facts: Some(facts),
+            facts: Some(Arc::new(facts)),
             volume: None,
             mounts: Default::default(),
             names: Default::default(),
@@ -184,7 +186,7 @@ impl EnsembleFixture {
     }
 
     pub fn edit_pod(mut self, myid: MyId, change: impl FnOnce(&mut PodFacts)) -> Self {
-        if let Some(facts) = &mut self.member_mut(myid).facts {
+        if let Some(facts) = self.member_mut(myid).facts.as_mut().map(Arc::make_mut) {
             change(facts);
         }
         self
@@ -240,7 +242,7 @@ impl EnsembleFixture {
         let pod = self.pod(myid);
         let at = self.now;
         let value = Mntr { quorum_size: Some(size), ..Mntr::default() };
-        self.probes.entry(pod).or_default().mntr = Some(Observation { value, at, from: Source::Mntr });
+        self.probes.entry(pod).or_default().mntr = Some(Arc::new(Observation { value, at, from: Source::Mntr }));
         self
     }
 
@@ -381,6 +383,6 @@ impl EnsembleFixture {
     }
 
     fn facts(&self, myid: MyId) -> Option<&PodFacts> {
-        self.observed.members.iter().find(|m| m.myid == myid)?.facts.as_ref()
+        self.observed.members.iter().find(|m| m.myid == myid)?.facts.as_deref()
     }
 }

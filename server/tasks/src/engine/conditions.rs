@@ -39,7 +39,7 @@ pub(super) fn restart_checks(
 ) -> Vec<Check> {
     let Some(member) = snapshot.member(myid) else { return vec![check(Condition::NewPodReady, false, "no pod", snapshot.at)] };
     vec![
-        new_pod_ready(snapshot, member.facts.as_ref(), old_uid),
+        new_pod_ready(snapshot, member.facts.as_deref(), old_uid),
         member_serving(snapshot, member),
         synced_except(snapshot, expected.down),
         zxid_reached(snapshot, member, target_zxid),

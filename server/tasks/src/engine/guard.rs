@@ -150,7 +150,7 @@ impl FreshnessCheck {
     /// Returns whether every serving member has confirmed its state since the check started and since the last pod change.
     fn is_fresh(&mut self, run: &Run<'_>, snapshot: &Snapshot) -> bool {
         let pod = |member: &menagerie_model::Member| {
-            let facts = member.facts.as_ref();
+            let facts = member.facts.as_deref();
             (member.pod.clone(), facts.map(|facts| facts.uid.clone()), facts.is_some_and(|facts| facts.terminating))
         };
         let pods: Vec<_> = snapshot.status.members.iter().map(pod).collect();

@@ -110,7 +110,7 @@ impl Run<'_> {
 /// Returns whether the member's pod is terminating, or its replacement is pending or starting, as after a drain.
 pub(super) fn is_being_replaced(member: &Member) -> bool {
     let is_in_transition = |pod: &PodFacts| pod.terminating || pod.phase == "Pending" && pod.reason.is_none();
-    member.state == MemberState::Starting || member.facts.as_ref().is_some_and(is_in_transition)
+    member.state == MemberState::Starting || member.facts.as_deref().is_some_and(is_in_transition)
 }
 
 /// Returns whether to stop waiting for a voter that is down. `since` tracks when it stopped showing signs of recovery.
@@ -122,6 +122,8 @@ fn should_give_up(member: &Member, since: &mut Option<Instant>, deadline: Instan
 
 #[cfg(test)]
 mod tests {
+    use std::sync::Arc;
+
     use MemberState::{Down, Follower, NotServing, Starting, Unknown};
 
     use super::{super::conditions::tests::snapshot, *};
@@ -131,7 +133,7 @@ mod tests {
         let member = snapshot().status.members[2].clone();
         let started_at = Instant::now();
         let mut since = None;
-        let seconds = phases.iter().flat_map(|(seconds, state, pod)| (0..*seconds).map(move |_| (*state, Some((*pod).clone()))));
+        let seconds = phases.iter().flat_map(|(seconds, state, pod)| (0..*seconds).map(move |_| (*state, Some(Arc::new((*pod).clone())))));
         let at = |second| started_at + Duration::from_secs(second);
         (0..).zip(seconds).find_map(|(second, (state, facts))| {
             should_give_up(&Member { state, facts, ..member.clone() }, &mut since, at(300), at(second)).then_some(second)

@@ -66,7 +66,7 @@ async fn old_objects_exist(run: &mut Run<'_>, lost: &LostMember) -> Result<bool,
 }
 
 fn pod_uid(snapshot: &Snapshot, myid: MyId) -> Option<String> {
-    snapshot.member(myid).and_then(|member| member.facts.as_ref()).map(|facts| facts.uid.clone())
+    snapshot.member(myid).and_then(|member| member.facts.as_deref()).map(|facts| facts.uid.clone())
 }
 
 async fn claim_exists(run: &mut Run<'_>, lost: &LostMember) -> Result<bool, Halt> {

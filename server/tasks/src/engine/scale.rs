@@ -81,7 +81,7 @@ pub(super) fn all_joined(snapshot: &Snapshot, myids: &[MyId]) -> Vec<Check> {
 /// Checks that a joining member has a running pod, is serving, is counted by the leader, and has the data.
 pub(super) fn joined(snapshot: &Snapshot, myid: MyId) -> Vec<Check> {
     let Some(member) = snapshot.member(myid) else { return vec![check(Condition::PodsStarted, false, "none", snapshot.at)] };
-    let facts = member.facts.as_ref();
+    let facts = member.facts.as_deref();
     let phase = facts.map_or_else(|| "none".to_owned(), |facts| facts.reason.clone().unwrap_or_else(|| facts.phase.clone()));
     // A member on a draining node still responds, but would take its vote with it.
     let is_running = facts.is_some_and(|facts| facts.phase == "Running" && !facts.terminating);

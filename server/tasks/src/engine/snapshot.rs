@@ -32,7 +32,7 @@ impl Snapshot {
     }
 
     pub fn pod(&self, pod: &str) -> Option<&PodFacts> {
-        self.status.members.iter().find(|member| member.pod == pod).and_then(|member| member.facts.as_ref())
+        self.status.members.iter().find(|member| member.pod == pod).and_then(|member| member.facts.as_deref())
     }
 
     /// Returns the leader, or `None` if there is none or two members claim to lead.
@@ -45,7 +45,7 @@ impl Snapshot {
     pub fn leader_counts(&self) -> LeaderCounts<'_> {
         let voters = self.status.members.iter().filter(|member| member.votes());
         let changed_at = voters.filter_map(|voter| voter.since).max();
-        match self.leader().map(|leader| leader.mntr.as_ref()) {
+        match self.leader().map(|leader| leader.mntr.as_deref()) {
             Some(Some(observation)) if changed_at.is_none_or(|changed| observation.at >= changed) => {
                 LeaderCounts::Current(&observation.value)
             }

@@ -74,7 +74,7 @@ impl Run<'_> {
 
 fn find_pull_failure(snapshot: &Snapshot, image: &str) -> Option<(String, String)> {
     snapshot.status.members.iter().find_map(|member| {
-        let facts = member.facts.as_ref().filter(|facts| facts.image.as_deref() == Some(image) && !facts.terminating)?;
+        let facts = member.facts.as_deref().filter(|facts| facts.image.as_deref() == Some(image) && !facts.terminating)?;
         let reason = facts.reason.as_ref().filter(|reason| PULL_FAILURES.contains(&reason.as_str()))?;
         Some((member.pod.clone(), reason.clone()))
     })

@@ -79,7 +79,7 @@ async fn restart_heals_non_serving_member_first() {
     wait_until_healthy(services, &name).await;
     let members = || services.state.statuses.find(&name).expect("the ensemble is known").status.members.clone();
     let follower = members().into_iter().find(|member| member.state == MemberState::Follower).expect("a follower");
-    let _partition = RejectConnections::new(follower.facts.and_then(|facts| facts.ip).as_deref().expect("a pod IP"), 2888);
+    let _partition = RejectConnections::new(follower.facts.as_ref().and_then(|facts| facts.ip.as_deref()).expect("a pod IP"), 2888);
     let state = || members().into_iter().find(|member| member.myid == follower.myid).map(|member| member.state);
     wait_until("the follower does not serve", 60, async || state() == Some(MemberState::NotServing)).await;
 

@@ -1,5 +1,7 @@
 //! Builder methods for the last known good template, image and settings, and for later changes that failed.
 
+use std::sync::Arc;
+
 use super::{Example, NOW};
 use crate::{Member, MyId, Timestamp, action::setting::SettingChange};
 
@@ -14,7 +16,7 @@ impl Example {
     pub fn with_revision(mut self, revision: &str) -> Self {
         self.last_good.newest = Some(revision.into());
         let set_revision = |m: &mut Member| {
-            if let Some(facts) = &mut m.facts {
+            if let Some(facts) = m.facts.as_mut().map(Arc::make_mut) {
                 facts.revision = Some(revision.into());
                 facts.image = Some(format!("docker.io/library/zookeeper:{revision}"));
             }
@@ -35,7 +37,7 @@ impl Example {
         this.update_members(
             |m| m.myid == myid,
             |m| {
-                if let Some(facts) = &mut m.facts {
+                if let Some(facts) = m.facts.as_mut().map(Arc::make_mut) {
                     facts.revision = Some(revision.into());
                     facts.image = Some(format!("docker.io/library/zookeeper:{revision}"));
                     facts.reason = Some("ImagePullBackOff".into());
@@ -72,7 +74,7 @@ impl Example {
 
     fn started(self, filter: impl Fn(&Member) -> bool, at: Timestamp) -> Self {
         self.update_members(filter, |m| {
-            if let Some(facts) = &mut m.facts {
+            if let Some(facts) = m.facts.as_mut().map(Arc::make_mut) {
                 facts.started_at = Some(at);
             }
         })

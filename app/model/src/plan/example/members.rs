@@ -1,5 +1,7 @@
 //! Builder methods for the members' state, placement and storage.
 
+use std::sync::Arc;
+
 use super::{Example, NOW};
 use crate::{
     MemberState, MyId, VoterState, Votes, Zxid,
@@ -34,7 +36,7 @@ impl Example {
             |m| m.myid == myid,
             |m| {
                 m.voter_state = VoterState::Syncing;
-                m.facts.as_mut().unwrap().terminating = true;
+                m.facts.as_mut().map(Arc::make_mut).unwrap().terminating = true;
             },
         )
         .recompute()
@@ -79,7 +81,7 @@ impl Example {
         self.down(myid).update_members(
             |m| m.myid == myid,
             |m| {
-                if let Some(facts) = &mut m.facts {
+                if let Some(facts) = m.facts.as_mut().map(Arc::make_mut) {
                     facts.ready = false;
                     facts.phase = "Pending".into();
                     facts.reason = Some("Unschedulable".into());
@@ -93,7 +95,7 @@ impl Example {
         self.update_members(
             |_| true,
             |m| {
-                if let Some(facts) = &mut m.facts {
+                if let Some(facts) = m.facts.as_mut().map(Arc::make_mut) {
                     facts.node = Some(format!("node{}", m.myid % nodes));
                 }
             },

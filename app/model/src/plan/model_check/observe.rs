@@ -1,5 +1,7 @@
 //! Converts a world into the ensemble status that plans use.
 
+use std::sync::Arc;
+
 use super::{
     super::example::{Example, ensemble},
     server::{Data, Disk, Pod, Server, Template},
@@ -81,7 +83,7 @@ fn apply_server(example: Example, world: &World, ordinal: usize, server: Server)
                     member.state = MemberState::Down;
                     member.voter_state = VoterState::Down;
                 }
-                Some(facts) => facts.revision = Some(revision(server.template).into()),
+                Some(facts) => Arc::make_mut(facts).revision = Some(revision(server.template).into()),
                 None => {}
             }
             if server.pod == Pod::Starting {

@@ -59,7 +59,7 @@ pub(super) fn members(
             pod: format!("{name}-{ordinal}"),
             is_desired: desired.contains(&ordinal),
             peer_type: layout::peer_type(container, myid),
-            facts: pod.map(|pod| pod_facts::from_pod(pod, container.map(|c| c.name.as_str()), &objects.events)),
+            facts: pod.map(|pod| Arc::new(pod_facts::from_pod(pod, container.map(|c| c.name.as_str()), &objects.events))),
             volume,
             mounts,
             names: names(objects, spec, format!("{name}-{ordinal}")),

@@ -69,8 +69,8 @@ fn member(myid: MyId) -> Member {
         voter_state: VoterState::Follower,
         behind: None,
         srvr: Some(Observation { value: srvr, at: NOW, from: Source::Srvr }),
-        mntr: (myid == 1).then_some(Observation { value: counts, at: NOW, from: Source::Mntr }),
-        facts: Some(PodFacts { uid: format!("new{myid}"), phase: "Running".into(), ready: true, ..PodFacts::default() }),
+        mntr: (myid == 1).then_some(Arc::new(Observation { value: counts, at: NOW, from: Source::Mntr })),
+        facts: Some(Arc::new(PodFacts { uid: format!("new{myid}"), phase: "Running".into(), ready: true, ..PodFacts::default() })),
         volume: None,
         storage: Default::default(),
         diagnostics: Default::default(),
@@ -154,8 +154,11 @@ fn restarted_member_passes_all_checks() {
 
 #[test]
 fn old_or_unready_pod_fails_pod_check() {
-    assert_eq!(unmet(&snapshot_with(|s| s.members[2].facts.as_mut().unwrap().uid = "old".into())), [Condition::NewPodReady]);
-    assert_eq!(unmet(&snapshot_with(|s| s.members[2].facts.as_mut().unwrap().ready = false)), [Condition::NewPodReady]);
+    assert_eq!(
+        unmet(&snapshot_with(|s| s.members[2].facts.as_mut().map(Arc::make_mut).unwrap().uid = "old".into())),
+        [Condition::NewPodReady]
+    );
+    assert_eq!(unmet(&snapshot_with(|s| s.members[2].facts.as_mut().map(Arc::make_mut).unwrap().ready = false)), [Condition::NewPodReady]);
     assert!(unmet(&snapshot_with(|s| s.members[2].facts = None)).contains(&Condition::NewPodReady));
 }
 
@@ -171,9 +174,9 @@ fn ready_pod_fails_checks_until_serving() {
 
 #[test]
 fn sync_check_needs_fresh_and_full_leader_count() {
-    let counts = |s: &mut EnsembleStatus| s.members[0].mntr.as_mut().unwrap().value.synced_voters = Some(1);
+    let counts = |s: &mut EnsembleStatus| s.members[0].mntr.as_mut().map(Arc::make_mut).unwrap().value.synced_voters = Some(1);
     assert_eq!(unmet(&snapshot_with(counts)), [Condition::SyncedWithLeader]);
-    let stale_mntr = |s: &mut EnsembleStatus| s.members[0].mntr.as_mut().unwrap().at = NOW.plus_ms(-2_000);
+    let stale_mntr = |s: &mut EnsembleStatus| s.members[0].mntr.as_mut().map(Arc::make_mut).unwrap().at = NOW.plus_ms(-2_000);
     assert_eq!(unmet(&snapshot_with(stale_mntr)), [Condition::SyncedWithLeader]);
 }
 
@@ -181,7 +184,7 @@ fn sync_check_needs_fresh_and_full_leader_count() {
 fn voter_down_at_planning_is_not_awaited() {
     let second_down = snapshot_with(|s| {
         s.members[1].state = MemberState::Down;
-        s.members[0].mntr.as_mut().unwrap().value.synced_voters = Some(1);
+        s.members[0].mntr.as_mut().map(Arc::make_mut).unwrap().value.synced_voters = Some(1);
         s.quorum.serving = 2;
     });
     assert_eq!(unmet(&second_down), [Condition::SyncedWithLeader]);

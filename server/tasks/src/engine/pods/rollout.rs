@@ -85,7 +85,7 @@ impl PodTracker {
     async fn refresh(&mut self, run: &mut Run<'_>, object: &PodObject, snapshot: &Snapshot) -> Result<(), Halt> {
         let changes = changes(run);
         for member in &snapshot.status.members {
-            let Some(facts) = member.facts.as_ref().filter(|facts| !self.has_new_values.contains_key(&facts.uid)) else { continue };
+            let Some(facts) = member.facts.as_deref().filter(|facts| !self.has_new_values.contains_key(&facts.uid)) else { continue };
             if let Some(values) = pod_values(run, object, &member.pod, &facts.uid).await? {
                 self.has_new_values.insert(facts.uid.clone(), all_applied(&changes, &values));
             }
@@ -103,7 +103,7 @@ impl PodTracker {
     /// Each is deleted only once.
     async fn handle_stuck_pods(&mut self, run: &mut Run<'_>, snapshot: &Snapshot) -> Result<(), Halt> {
         let unschedulable =
-            |member: &&Member| member.facts.as_ref().and_then(unschedulable_message).map(|message| (member.pod.clone(), message));
+            |member: &&Member| member.facts.as_deref().and_then(unschedulable_message).map(|message| (member.pod.clone(), message));
         let pending = snapshot.status.members.iter().filter(|member| self.is_new(member)).find_map(|member| unschedulable(&member));
         run.check_scheduling_timeout(snapshot.at, pending)?;
         let Some((pod, uid)) = self.next_stuck_pod(snapshot) else { return Ok(()) };
@@ -119,7 +119,7 @@ impl PodTracker {
     /// Returns the name and UID of an old pod that has blocked the rollout for too long, unless the deletion limit is reached.
     fn next_stuck_pod(&mut self, snapshot: &Snapshot) -> Option<(String, String)> {
         let stuck = snapshot.status.members.iter().find_map(|member| {
-            let facts = member.facts.as_ref()?;
+            let facts = member.facts.as_deref()?;
             let is_old = self.has_new_values.get(&facts.uid) == Some(&false) && !self.deleted.contains(&facts.uid);
             let is_blocking = unschedulable_message(facts).is_some() || is_failing_on_old_revision(snapshot, member);
             (is_old && is_blocking).then(|| (member.pod.clone(), facts.uid.clone()))

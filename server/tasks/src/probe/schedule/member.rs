@@ -38,7 +38,7 @@ pub struct MemberSchedule {
 
 /// Returns the facts of the member's pod if it is running, and so can be polled.
 pub fn running_pod(member: &ObservedMember) -> Option<&PodFacts> {
-    member.facts.as_ref().filter(|facts| facts.phase == "Running")
+    member.facts.as_deref().filter(|facts| facts.phase == "Running")
 }
 
 impl MemberSchedule {
@@ -77,7 +77,7 @@ impl MemberSchedule {
     }
 
     fn facts(&self) -> Option<&PodFacts> {
-        self.observed.members.get(self.index)?.facts.as_ref()
+        self.observed.members.get(self.index)?.facts.as_deref()
     }
 
     fn is_same_container(&self, pod_uid: &str, restarts: u32) -> bool {
@@ -141,7 +141,7 @@ impl MemberSchedule {
         }
         self.busy_since = Some(now);
         let member = self.observed.members.get(self.index)?;
-        let facts = member.facts.as_ref()?;
+        let facts = member.facts.as_deref()?;
         Some(Poll {
             name: self.observed.name.clone(),
             uid: facts.uid.clone(),

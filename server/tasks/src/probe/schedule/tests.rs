@@ -1,3 +1,5 @@
+use std::sync::Arc;
+
 use menagerie_core::observed::{Mode, ObservedMember};
 use menagerie_model::{
     Timestamp,
@@ -19,7 +21,7 @@ fn ensemble(name: &str, uids: &[&str]) -> Arc<ObservedEnsemble> {
         pod: format!("{name}-{ordinal}"),
         is_desired: true,
         peer_type: PeerType::Participant,
-        facts: Some(PodFacts { uid: (*uid).into(), phase: "Running".into(), ready: true, ..PodFacts::default() }),
+        facts: Some(Arc::new(PodFacts { uid: (*uid).into(), phase: "Running".into(), ready: true, ..PodFacts::default() })),
         volume: None,
         mounts: Default::default(),
         names: Default::default(),
@@ -198,7 +200,7 @@ fn conf_is_requested_once_per_server_start() {
             schedule.finish(report(poll, Some(Mode::Follower)), INTERVAL, now);
         }
         assert_eq!(conf_requests, 1);
-        Arc::make_mut(&mut orders[0]).members[0].facts.as_mut().unwrap().restarts += 1;
+        Arc::make_mut(&mut orders[0]).members[0].facts.as_mut().map(Arc::make_mut).unwrap().restarts += 1;
     }
 }
 
