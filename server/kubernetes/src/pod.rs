@@ -4,7 +4,10 @@
 use std::borrow::Cow;
 
 use k8s_openapi::{
-    api::core::v1::{Container as KubeContainer, ContainerPort, ContainerState, EnvVar, Pod as KubePod, Volume as KubeVolume},
+    api::core::v1::{
+        Container as KubeContainer, ContainerPort, ContainerStateRunning, ContainerStateTerminated, ContainerStateWaiting, EnvVar,
+        Pod as KubePod, Volume as KubeVolume,
+    },
     apimachinery::pkg::apis::meta::v1::{ObjectMeta, OwnerReference, Time},
 };
 use kube::{Resource, core::NamespaceResourceScope};
@@ -184,6 +187,14 @@ pub struct ContainerStatus {
     pub restart_count: i32,
     pub state: Option<Box<ContainerState>>,
     pub last_state: Option<Box<ContainerState>>,
+}
+
+/// Nearly all containers are running, so the other two states are boxed.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+pub struct ContainerState {
+    pub running: Option<ContainerStateRunning>,
+    pub waiting: Option<Box<ContainerStateWaiting>>,
+    pub terminated: Option<Box<ContainerStateTerminated>>,
 }
 
 impl Resource for Pod {

@@ -3,10 +3,7 @@
 
 use std::sync::Arc;
 
-use k8s_openapi::{
-    api::core::v1::{ContainerState, ContainerStateTerminated},
-    apimachinery::pkg::apis::meta::v1::Time,
-};
+use k8s_openapi::{api::core::v1::ContainerStateTerminated, apimachinery::pkg::apis::meta::v1::Time};
 use menagerie_model::{
     Timestamp,
     ensemble::{
@@ -15,7 +12,7 @@ use menagerie_model::{
     },
 };
 
-use crate::pod::{ContainerStatus, Pod, PodStatus};
+use crate::pod::{ContainerState, ContainerStatus, Pod, PodStatus};
 
 /// Reasons of events that explain why a container can't be created.
 const MOUNT_EVENTS: [&str; 4] = ["FailedMount", "FailedAttachVolume", "FailedCreatePodSandBox", "FailedMapVolume"];
@@ -64,7 +61,7 @@ fn not_ready_reason(pod: &Pod, status: &PodStatus, events: &[Arc<KubeEvent>]) ->
     containers()
         .find_map(waiting_reason)
         .or_else(|| scheduling_reason(status))
-        .or_else(|| containers().find_map(|c| c.state.as_ref()?.terminated.as_ref().filter(|t| t.exit_code != 0).map(termination_reason)))
+        .or_else(|| containers().find_map(|c| c.state.as_ref()?.terminated.as_deref().filter(|t| t.exit_code != 0).map(termination_reason)))
         .or_else(|| mount_reason(pod, events))
         .or_else(|| Some((status.reason.clone().filter(|r| !r.is_empty())?, status.message.clone())))
         .or_else(|| containers().find_map(|c| last_termination(c).map(termination_reason)))
@@ -94,16 +91,16 @@ fn mount_reason(pod: &Pod, events: &[Arc<KubeEvent>]) -> Option<Reason> {
 }
 
 fn last_termination(container: &ContainerStatus) -> Option<&ContainerStateTerminated> {
-    container.last_state.as_ref()?.terminated.as_ref()
+    container.last_state.as_ref()?.terminated.as_deref()
 }
 
 fn exit_code(container: &ContainerStatus) -> Option<i32> {
-    let terminated = container.state.as_ref().and_then(|state| state.terminated.as_ref());
+    let terminated = container.state.as_ref().and_then(|state| state.terminated.as_deref());
     terminated.or_else(|| last_termination(container)).map(|termination| termination.exit_code)
 }
 
 fn oom_killed_at(container: &ContainerStatus) -> Option<Timestamp> {
-    let termination = container.state.as_ref().and_then(|state| state.terminated.as_ref()).or_else(|| last_termination(container))?;
+    let termination = container.state.as_ref().and_then(|state| state.terminated.as_deref()).or_else(|| last_termination(container))?;
     let at = termination.finished_at.as_ref().filter(|_| termination.reason.as_deref() == Some("OOMKilled"))?;
     Some(Timestamp::from_ms(at.0.as_millisecond()))
 }

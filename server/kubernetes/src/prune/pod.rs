@@ -1,11 +1,11 @@
 //! Prunes pods for the cache. Pods outside a StatefulSet are cached only if they run ZooKeeper, or might.
 
-use k8s_openapi::api::core::v1::{ContainerState, ContainerStateTerminated};
+use k8s_openapi::api::core::v1::ContainerStateTerminated;
 
 use super::{Watched, prune_metadata};
 use crate::{
     driver,
-    pod::{ContainerStatus, Pod, PodSpec, VolumeKind},
+    pod::{ContainerState, ContainerStatus, Pod, PodSpec, VolumeKind},
 };
 
 /// The limit on a termination message, which can hold pages of log output.
@@ -25,7 +25,7 @@ impl Watched for Pod {
             revision = self.metadata.labels.take().and_then(|mut labels| labels.remove(REVISION));
             self.spec.containers.iter_mut().for_each(|container| container.server = None);
         }
-        self.status.conditions.retain(|condition| condition.type_ == "PodScheduled" || condition.type_ == "Ready");
+        self.status.conditions.retain(|condition| condition.type_ == "PodScheduled" && condition.status == "False");
         drop_read_only_volumes(&mut self.spec);
         self.status.container_statuses.iter_mut().chain(&mut self.status.init_container_statuses).for_each(prune_status);
         Pod { metadata: prune_metadata(self.metadata), revision, ..self }
@@ -43,7 +43,7 @@ fn drop_read_only_volumes(spec: &mut PodSpec) {
 fn prune_status(status: &mut ContainerStatus) {
     for state in [&mut status.state, &mut status.last_state] {
         *state = state.take().filter(|state| **state != ContainerState::default());
-        if let Some(terminated) = state.as_mut().and_then(|state| state.terminated.as_mut()) {
+        if let Some(terminated) = state.as_mut().and_then(|state| state.terminated.as_deref_mut()) {
             let message = terminated.message.take().map(|message| message.chars().take(MAX_MESSAGE_CHARS).collect());
             *terminated = ContainerStateTerminated { message, container_id: None, ..std::mem::take(terminated) };
         }
