@@ -42,7 +42,8 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
 /// Beyond these limits, the outbox drops its oldest entries.
 const MAX_ROWS: usize = 30_000;
 const MAX_MINUTES: usize = 60_000;
-const BATCH_SIZE: usize = 200;
+/// Each pooled connection keeps a buffer as large as its largest statement.
+const BATCH_SIZE: usize = 50;
 
 /// Records history until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
