@@ -71,6 +71,7 @@ pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> R
         state,
         client_cache: Default::default(),
         page_cache: Default::default(),
+        list_cache: Default::default(),
         count_cache: Default::default(),
         started_at: clock.now(),
         stop: stop.clone(),

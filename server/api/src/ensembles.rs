@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::{
     Extension, Json,
     body::Bytes,
-    extract::State,
+    extract::{RawQuery, State},
     http::{HeaderValue, header},
     response::{IntoResponse, Response},
 };
@@ -14,10 +14,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{EnsembleName, Health, ensemble::driver::DriverKind, error::AppError, fleet::FleetQuery};
-use menagerie_service::{
-    Services,
-    fleet::{PageRequest, ResponseCache},
-};
+use menagerie_service::{Services, fleet::PageRequest};
 use menagerie_wire::{Ensemble, EnsembleRow, KubeEvent, Member, Page};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
@@ -30,11 +27,8 @@ use crate::problem::ApiError;
 
 const CURSOR_KIND: &str = "ensembles";
 
-/// A cache of recently serialised pages of the ensemble list.
-pub(super) type PageCache = Arc<ResponseCache<Filters, Bytes>>;
-
 /// Filters for the ensemble list.
-#[derive(Clone, Default, PartialEq, Eq, Hash, Deserialize, Serialize, IntoParams)]
+#[derive(Default, Deserialize, Serialize, IntoParams)]
 #[serde(deny_unknown_fields, default)]
 #[into_params(parameter_in = Query)]
 pub struct Filters {
@@ -111,18 +105,18 @@ pub(super) fn page_size(requested: Option<u16>, default: u16, max: u16) -> Resul
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
-    Extension(cache): Extension<PageCache>,
+    RawQuery(query): RawQuery,
     ApiQuery(filters): ApiQuery<Filters>,
 ) -> Result<Response, ApiError> {
     let limit = page_size(filters.limit, 100, 500)?;
     let after: Option<EnsembleName> = cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?;
     let page_request = PageRequest { query: &filters.to_query()?, after: after.as_ref(), limit: limit + 1 };
-    let body = services.list_ensembles(&cx, &cache, filters.clone(), page_request, |rows, total| {
+    let body = services.list_ensembles(&cx, query.unwrap_or_default(), page_request, |rows, total| {
         let page: Page<EnsembleRow> =
             Page::from_rows(rows, limit, |row| cursor::encode(CURSOR_KIND, &filters, &row.name)).with_total(total as u64);
         Bytes::from(serde_json::to_vec(&page).unwrap_or_default())
     });
-    Ok(([(header::CONTENT_TYPE, "application/json")], body).into_response())
+    Ok(([(header::CONTENT_TYPE, HeaderValue::from_static("application/json"))], body).into_response())
 }
 
 /// The path parameters that identify an ensemble.

@@ -58,7 +58,7 @@ mod znodes;
 use std::sync::{Arc, OnceLock};
 
 use axum::{
-    Extension, Router,
+    Router,
     extract::DefaultBodyLimit,
     http::header,
     middleware::{from_fn, from_fn_with_state},
@@ -259,7 +259,7 @@ pub fn router(state: &Arc<Services>) -> Router<Arc<Services>> {
     route::router(endpoints())
         .merge(znodes)
         .method_not_allowed_fallback(async || problem::problem(&menagerie_model::error::AppError::NoMethod))
-        .layer((Extension(ensembles::PageCache::default()), from_fn_with_state(state.clone(), idempotency::deduplicate)))
+        .layer(from_fn_with_state(state.clone(), idempotency::deduplicate))
 }
 
 /// Returns the routes of the OpenAPI document and its viewer. They are public, because they reveal nothing about any ensemble.

@@ -4,10 +4,10 @@ mod cache;
 
 use std::{
     collections::{BTreeMap, HashMap},
-    hash::Hash,
     sync::Arc,
 };
 
+use bytes::Bytes;
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Language, OperationId, Shared, Verb,
@@ -23,6 +23,9 @@ use super::Services;
 
 /// Recently built fleet pages.
 pub type PageCache = ResponseCache<PageKey, Shared<FleetPage>>;
+
+/// Recently serialised pages of the REST list, by query string.
+pub type ListCache = ResponseCache<String, Bytes>;
 
 /// What a fleet page depends on, apart from the caller's scopes.
 #[derive(PartialEq, Eq, Hash)]
@@ -73,21 +76,15 @@ impl Services {
     }
 
     /// Passes one page of the list and the total number of matches to `respond`, and caches the result. `key` must identify the page.
-    pub fn list_ensembles<K, V>(
+    pub fn list_ensembles(
         &self,
         cx: &RequestContext,
-        cache: &ResponseCache<K, V>,
-        key: K,
+        key: String,
         page: PageRequest<'_>,
-        respond: impl FnOnce(Vec<FleetRow>, usize) -> V,
-    ) -> V
-    where
-        K: Eq + Hash,
-        V: Clone,
-    {
+        respond: impl FnOnce(Vec<FleetRow>, usize) -> Bytes,
+    ) -> Bytes {
         let scopes = cx.rights().scopes(Verb::View);
-        let inputs = self.fleet_inputs(&scopes);
-        cache.get(CacheKey { scopes, request: key }, inputs, |cache_key, inputs| {
+        self.list_cache.get(CacheKey { scopes, request: key }, self.row_inputs(), |cache_key, inputs| {
             let sees_all = cache_key.scopes.contains(&Scope::Everything);
             let (rows, matched) = self.state.statuses.with_rows(|rows| {
                 let statuses = rows.map(|row| &row.status).filter(|status| sees_all || covers(&cache_key.scopes, &status.name));
@@ -99,10 +96,15 @@ impl Services {
 
     /// Returns the current inputs of a response about these scopes.
     pub(super) fn fleet_inputs(&self, scopes: &[Scope]) -> Inputs {
+        Inputs { clusters: self.cluster_states(scopes), ..self.row_inputs() }
+    }
+
+    /// Returns the current inputs of a response that says nothing about clusters.
+    fn row_inputs(&self) -> Inputs {
         Inputs {
             changed: self.state.statuses.changed(),
             open: self.open_operations.borrow().clone(),
-            clusters: self.cluster_states(scopes),
+            clusters: Vec::new(),
             now: self.clock.now(),
         }
     }

@@ -94,6 +94,8 @@ pub struct Components {
     pub state: Arc<FleetState>,
     /// Recently built fleet pages.
     pub page_cache: fleet::PageCache,
+    /// Recent pages of the REST list.
+    pub list_cache: fleet::ListCache,
     /// Recently computed counts for the frame of every page.
     pub count_cache: viewer::CountCache,
     /// The members' recent reports about their clients.
