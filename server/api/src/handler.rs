@@ -13,6 +13,8 @@ use axum::{
 };
 use futures::future::BoxFuture;
 
+use crate::problem;
+
 type ResponseFuture = BoxFuture<'static, Response>;
 
 #[derive(Clone)]
@@ -21,6 +23,16 @@ pub(super) struct BoxedHandler<S>(Arc<dyn Fn(Request, S) -> ResponseFuture + Sen
 impl<S> BoxedHandler<S> {
     pub(super) fn new<T>(handler: impl Handler<T, S>) -> Self {
         Self(Arc::new(move |request, state| Box::pin(handler.clone().call(request, state))))
+    }
+}
+
+impl<S: 'static> BoxedHandler<S> {
+    /// Runs the handler in the language that the request selects, and converts its errors.
+    pub(super) fn localized(self) -> Self {
+        Self(Arc::new(move |request, state| {
+            let scope = problem::HandlerScope::of(&request);
+            Box::pin(scope.apply((self.0)(request, state)))
+        }))
     }
 }
 

@@ -64,12 +64,13 @@ use axum::{
     middleware::{from_fn, from_fn_with_state},
     routing::get,
 };
+use menagerie_model::error::AppError;
 use menagerie_service::Services;
 use utoipa::openapi::OpenApi;
 pub use znode_records::parse_record;
 
 use self::route::{Endpoint, route};
-use crate::body_limit::ZNODE_LIMIT;
+use crate::{body_limit::ZNODE_LIMIT, handler::BoxedHandler};
 
 /// A header that disables proxy buffering. Without it, nginx holds events back until its buffer is full.
 pub const NO_BUFFERING: [(header::HeaderName, &str); 1] = [(header::HeaderName::from_static("x-accel-buffering"), "no")];
@@ -79,7 +80,7 @@ const ROOT: &str = "/api/v1";
 
 /// Returns the endpoints that have the default body limit.
 fn endpoints() -> Vec<Endpoint> {
-    let reads = [
+    vec![
         route!(access::me),
         route!(clusters::list),
         route!(clusters::get_create_options),
@@ -130,8 +131,6 @@ fn endpoints() -> Vec<Endpoint> {
         route!(audit::verify),
         route!(audit_export::export_csv),
         route!(audit_export::export_json_lines),
-    ];
-    let writes = [
         route!(requests::approve),
         route!(requests::decline),
         route!(requests::withdraw),
@@ -198,8 +197,6 @@ fn endpoints() -> Vec<Endpoint> {
         route!(credentials::confirm),
         route!(sessions::list),
         route!(sessions::end),
-    ];
-    let alerts = [
         route!(alerts::list),
         route!(alerts::list_resolved),
         route!(alerts::acknowledge),
@@ -224,8 +221,7 @@ fn endpoints() -> Vec<Endpoint> {
         route!(status_links::create),
         route!(status_links::revoke),
         route!(what_if::get),
-    ];
-    reads.into_iter().chain(writes).chain(alerts).collect()
+    ]
 }
 
 /// Returns the endpoints that accept a znode's data.
@@ -255,11 +251,13 @@ pub fn document() -> OpenApi {
 
 /// Returns the routes under `/api/v1` that require authentication.
 pub fn router(state: &Arc<Services>) -> Router<Arc<Services>> {
+    let (reads, writes): (Vec<_>, Vec<_>) = endpoints().into_iter().partition(Endpoint::is_read);
     let znodes = route::router(znode_endpoints()).layer((DefaultBodyLimit::max(ZNODE_LIMIT), from_fn(body_limit::limit_values)));
-    route::router(endpoints())
-        .merge(znodes)
-        .method_not_allowed_fallback(async || problem::problem(&menagerie_model::error::AppError::NoMethod))
-        .layer(from_fn_with_state(state.clone(), idempotency::deduplicate))
+    let writes = route::router(writes).merge(znodes).layer(from_fn_with_state(state.clone(), idempotency::deduplicate));
+    // Reads have no idempotency key, so they do without that layer.
+    let reads = reads.into_iter().map(|read| Endpoint { handler: read.handler.localized(), ..read }).collect();
+    let no_method = BoxedHandler::new(async || problem::problem(&AppError::NoMethod)).localized();
+    route::router(reads).merge(writes).method_not_allowed_fallback(no_method)
 }
 
 /// Returns the routes of the OpenAPI document and its viewer. They are public, because they reveal nothing about any ensemble.

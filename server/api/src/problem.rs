@@ -8,6 +8,7 @@ use axum::{
     middleware::Next,
     response::{IntoResponse, Response},
 };
+use futures::FutureExt;
 use menagerie_core::{
     context::RequestContext,
     error::{Error, panic_message},
@@ -72,7 +73,7 @@ pub fn handle_panic(cause: Box<dyn Any + Send + 'static>) -> Response {
     problem(&AppError::Internal { request_id: String::new() })
 }
 
-/// An error returned by a handler. [`map_errors`] logs it with the request ID.
+/// An error returned by a handler. [`map_error`] logs it with the request ID.
 pub struct ApiError(Error);
 
 impl From<InvalidField> for ApiError {
@@ -95,19 +96,35 @@ impl IntoResponse for ApiError {
     }
 }
 
-/// Runs the handler and [`map_errors`] in the language that the request selects.
+/// Runs the remaining layers and the handler in the request's [`HandlerScope`].
 pub(crate) async fn localize(request: Request, next: Next) -> Response {
-    let selected = request.headers().get(language::HEADER).and_then(|value| value.to_str().ok()).map(Language::from_accept_language);
-    language::scope(selected.unwrap_or_default(), map_errors(request, next)).await
+    HandlerScope::of(&request).apply(next.run(request)).await
+}
+
+/// The language that a request selects, and the ID under which its errors are logged.
+pub(crate) struct HandlerScope {
+    language: Language,
+    request_id: String,
+}
+
+impl HandlerScope {
+    pub(crate) fn of(request: &Request) -> Self {
+        let selected = request.headers().get(language::HEADER).and_then(|value| value.to_str().ok()).map(Language::from_accept_language);
+        let request_id = request.extensions().get::<RequestContext>().map(|cx| cx.request_id.clone());
+        Self { language: selected.unwrap_or_default(), request_id: request_id.unwrap_or_default() }
+    }
+
+    /// Runs a handler's future and [`map_error`] in the language.
+    pub(crate) fn apply(self, response: impl Future<Output = Response>) -> impl Future<Output = Response> {
+        language::scope(self.language, response.map(move |response| map_error(response, &self.request_id)))
+    }
 }
 
 /// Converts an [`ApiError`] to a problem response and logs it with the request ID.
-async fn map_errors(request: Request, next: Next) -> Response {
-    let request_id = request.extensions().get::<RequestContext>().map(|cx| cx.request_id.clone()).unwrap_or_default();
-    let mut response = next.run(request).await;
+fn map_error(mut response: Response, request_id: &str) -> Response {
     let slot = response.extensions_mut().remove::<Arc<Mutex<Option<Error>>>>();
     match slot.and_then(|slot| slot.lock().take()) {
-        Some(error) => problem(&log(error, &request_id)),
+        Some(error) => problem(&log(error, request_id)),
         None => response,
     }
 }

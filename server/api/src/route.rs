@@ -22,6 +22,12 @@ pub(super) struct Endpoint {
     pub document: fn() -> OpenApi,
 }
 
+impl Endpoint {
+    pub(super) fn is_read(&self) -> bool {
+        self.methods == [HttpMethod::Get]
+    }
+}
+
 /// Builds the [`Endpoint`] of a handler.
 macro_rules! route {
     ($module:ident::$handler:ident) => {{

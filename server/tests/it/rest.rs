@@ -165,5 +165,6 @@ async fn invalid_request_error_names_field() {
     assert_eq!(send("POST", "application/json", "{".into()).await, "bad_parameter");
     assert_eq!(send("POST", "application/json", format!("\"{}\"", "x".repeat(70_000))).await, "too_large");
     assert_eq!(send("PUT", "application/json", "{}".into()).await, "no_method");
+    assert_eq!(admin.request("PUT", "/people").send().await.unwrap().headers()["allow"], "GET,HEAD,POST");
     assert_eq!(admin.get("/nothing").await.1["kind"], "no_page");
 }
