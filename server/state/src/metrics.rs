@@ -8,7 +8,7 @@ mod chart;
 mod members;
 mod snapshot;
 
-use std::{sync::Mutex, time::Duration};
+use std::{borrow::Cow, sync::Mutex, time::Duration};
 
 use menagerie_model::{action::ActionKind, operation::OperationState};
 use prometheus_client::{
@@ -19,6 +19,8 @@ use snapshot::StateGauges;
 pub use snapshot::{LastBackup, Snapshot};
 
 type Labels<const N: usize> = [(&'static str, String); N];
+/// Most labels of a request are constants, which needn't be copied.
+type RequestLabels<const N: usize> = [(&'static str, Cow<'static, str>); N];
 type Counters<const N: usize> = Family<Labels<N>, Counter>;
 type Gauges<const N: usize> = Family<Labels<N>, Gauge>;
 type Histograms<const N: usize> = Family<Labels<N>, Histogram>;
@@ -29,8 +31,8 @@ const BUCKETS: [f64; 7] = [0.005, 0.02, 0.1, 0.5, 1.0, 2.5, 10.0];
 /// The metrics of one process.
 #[derive(Debug)]
 pub struct Metrics {
-    requests: Counters<3>,
-    request_seconds: Histograms<2>,
+    requests: Family<RequestLabels<3>, Counter>,
+    request_seconds: Family<RequestLabels<2>, Histogram>,
     probes_sent: Counters<1>,
     probes_failed: Counters<1>,
     probe_seconds: Histograms<1>,
@@ -83,10 +85,11 @@ impl Metrics {
     pub fn record_request(&self, method: &str, route: &str, status: u16, duration: Duration) {
         let method =
             ["GET", "POST", "HEAD", "DELETE", "PUT", "PATCH", "OPTIONS"].into_iter().find(|known| *known == method).unwrap_or("other");
-        let method = ("method", method.to_owned());
-        let route = ("route", route.to_owned());
+        let method = ("method", Cow::Borrowed(method));
+        let route = ("route", Cow::Owned(route.to_owned()));
+        let class = ["0xx", "1xx", "2xx", "3xx", "4xx", "5xx"].get(usize::from(status / 100)).unwrap_or(&"other");
         self.request_seconds.get_or_create(&[method.clone(), route.clone()]).observe(duration.as_secs_f64());
-        self.requests.get_or_create(&[method, route, ("class", format!("{}xx", status / 100))]).inc();
+        self.requests.get_or_create(&[method, route, ("class", Cow::Borrowed(class))]).inc();
     }
 
     pub fn record_probe(&self, command: &'static str, succeeded: bool, duration: Duration) {

@@ -46,7 +46,8 @@ impl Accounts {
         let mut last_refresh = self.last_miss_refresh.lock().await;
         if last_refresh.is_none_or(|last_refresh| last_refresh < arrived_at) {
             *last_refresh = Some(Instant::now());
-            let _ = self.refresh().await;
+            // Unboxed, this rare future would be part of every request's.
+            let _ = Box::pin(self.refresh()).await;
         }
     }
 
