@@ -7,7 +7,6 @@ use std::time::Duration;
 use axum::{
     extract::Request,
     http::{HeaderValue, Method, header},
-    middleware::Next,
     response::{IntoResponse, Redirect, Response},
 };
 use futures::StreamExt as _;
@@ -42,21 +41,16 @@ fn is_api_path(path: &str) -> bool {
 /// The time limit for a GET request. Calls to Kubernetes, Postgres and members have shorter timeouts of their own.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Runs a request unless its body is too large. Fails a GET request whose response doesn't start in time, and logs its path.
-pub async fn run_within_limits(request: Request, next: Next) -> Response {
-    if is_too_large(&request) {
-        reject_body(request).await
-    } else if request.method() == Method::GET {
-        run_with_timeout(RESPONSE_TIMEOUT, request, next).await
-    } else {
-        next.run(request).await
-    }
+/// Returns the time within which a request's response must start. Only GET requests have such a limit.
+pub fn time_limit(method: &Method) -> Option<Duration> {
+    (method == Method::GET).then_some(RESPONSE_TIMEOUT)
 }
 
-async fn run_with_timeout(limit: Duration, request: Request, next: Next) -> Response {
-    let uri = request.uri().clone();
-    timeout(limit, next.run(request)).await.unwrap_or_else(|_| {
-        error!(path = uri.path(), "no response within {limit:?}: this is a bug in Menagerie");
+/// Awaits a response. Fails the request and logs its path if the response doesn't start in time.
+pub async fn respond_within(limit: Option<Duration>, path: &str, response: impl Future<Output = Response>) -> Response {
+    let Some(limit) = limit else { return response.await };
+    timeout(limit, response).await.unwrap_or_else(|_| {
+        error!(path, "no response within {limit:?}: this is a bug in Menagerie");
         problem(&AppError::Internal { request_id: String::new() })
     })
 }
@@ -65,12 +59,12 @@ async fn run_with_timeout(limit: Duration, request: Request, next: Next) -> Resp
 const BODY_DRAIN_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Returns whether `Content-Length` exceeds the limit. A body without that header is limited while it is read.
-fn is_too_large(request: &Request) -> bool {
+pub fn is_too_large(request: &Request) -> bool {
     let length = request.headers().get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<usize>().ok());
     length.is_some_and(|length| length > menagerie_api::body_limit::body_limit(request.uri().path()))
 }
 
-async fn reject_body(request: Request) -> Response {
+pub async fn reject_body(request: Request) -> Response {
     let mut body = request.into_body().into_data_stream();
     drop(timeout(BODY_DRAIN_TIMEOUT, async { while body.next().await.is_some_and(|chunk| chunk.is_ok()) {} }).await);
     problem(&AppError::TooLarge)
@@ -108,8 +102,7 @@ fn is_same_origin(public_origin: &str, request: &Request) -> bool {
 mod tests {
     use std::future::pending;
 
-    use axum::{Router, body::Body, http::StatusCode, middleware::from_fn, routing::get};
-    use tower::ServiceExt as _;
+    use axum::{body::Body, http::StatusCode};
 
     use super::*;
 
@@ -124,9 +117,7 @@ mod tests {
 
     #[tokio::test]
     async fn hanging_request_times_out_with_error() {
-        let short_timeout = from_fn(|request, next| run_with_timeout(Duration::from_millis(10), request, next));
-        let hanging = Router::new().route("/", get(pending::<StatusCode>)).layer(short_timeout);
-        let response = hanging.oneshot(Request::new(Body::empty())).await.unwrap();
+        let response = respond_within(Some(Duration::from_millis(10)), "/", pending()).await;
         assert_eq!(response.status(), StatusCode::INTERNAL_SERVER_ERROR);
     }
 }

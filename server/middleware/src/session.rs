@@ -42,7 +42,7 @@ pub async fn authenticate(accounts: &Accounts, request: &mut Request) {
             Err(_) => drop(request.extensions_mut().insert(InvalidToken)),
         }
     } else if let Some(session) = request.extensions().get::<Session>()
-        && let Some(cx) = authenticate_cookie(accounts, session, &visitor).await
+        && let Some(cx) = Box::pin(authenticate_cookie(accounts, session, &visitor)).await
     {
         request.extensions_mut().insert(cx);
     }
@@ -57,6 +57,11 @@ async fn authenticate_cookie(accounts: &Accounts, session: &Session, visitor: &V
             None
         }
     }
+}
+
+/// Returns whether [`authenticate`] goes by a token, valid or not, and so needs no session.
+pub fn has_bearer_token(request: &Request) -> bool {
+    bearer_token(request.uri().path(), request.headers()).is_some()
 }
 
 /// Returns the bearer token of a REST request. Pages and their event streams don't accept tokens.

@@ -2,19 +2,19 @@
 //!
 //! Query strings aren't logged, because they contain user input. Metrics are labelled by route pattern, never by the requested path.
 
-use std::{panic::AssertUnwindSafe, sync::Arc, time::Instant};
+use std::{convert::Infallible, panic::AssertUnwindSafe, pin::pin, sync::Arc, time::Instant};
 
 use axum::{
-    extract::{MatchedPath, Request, State},
+    extract::{MatchedPath, Request},
     http::{HeaderName, HeaderValue, StatusCode, header},
-    middleware::Next,
-    response::Response,
+    response::{IntoResponse, Response},
 };
 use futures::FutureExt;
 use menagerie_api::problem;
 use menagerie_service::Services;
+use tower::{Service, ServiceExt};
 use tracing::{debug, error, info};
-use uuid::Builder;
+use uuid::{Builder, Uuid};
 
 use crate::guard;
 
@@ -37,17 +37,26 @@ const NO_ROUTE: &str = "(none)";
 const HEALTH_PATHS: [&str; 2] = ["/healthz", "/readyz"];
 
 /// Assigns a request ID, sets the common response headers, and logs and counts the request, also if its handler panics.
-pub async fn trace_request(State(services): State<Arc<Services>>, mut request: Request, next: Next) -> Response {
+pub async fn trace_request<S>(services: Arc<Services>, mut request: Request, inner: S) -> Result<Response, Infallible>
+where
+    S: Service<Request, Response: IntoResponse, Error = Infallible>,
+{
     // `Uuid::now_v7` takes a global lock and makes a system call.
     let id = Builder::from_unix_timestamp_millis(services.clock.now().ms().cast_unsigned(), &rand::random()).into_uuid();
-    let id = id.simple().to_string();
+    let id = id.simple().encode_lower(&mut Uuid::encode_buffer()).to_owned();
     let method = request.method().clone();
     let uri = request.uri().clone();
     let value = HeaderValue::from_str(&id).unwrap_or_else(|_| HeaderValue::from_static(""));
     request.extensions_mut().insert(RequestId(id.clone()));
     let route = request.extensions().get::<MatchedPath>().cloned();
     let started = Instant::now();
-    let mut response = AssertUnwindSafe(guard::run_within_limits(request, next)).catch_unwind().await.unwrap_or_else(problem::handle_panic);
+    let mut response = if guard::is_too_large(&request) {
+        Box::pin(guard::reject_body(request)).await
+    } else {
+        let limit = guard::time_limit(&method);
+        let handled = pin!(AssertUnwindSafe(inner.oneshot(request).map(IntoResponse::into_response)).catch_unwind());
+        guard::respond_within(limit, uri.path(), handled.map(|result| result.unwrap_or_else(problem::handle_panic))).await
+    };
     let headers = response.headers_mut();
     headers.insert(REQUEST_ID, value);
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
@@ -68,5 +77,5 @@ pub async fn trace_request(State(services): State<Arc<Services>>, mut request: R
     } else {
         info!(request.id = %id, http.method = %method, http.path = %path, http.status = status.as_u16(), ms, actor, "request");
     }
-    response
+    Ok(response)
 }
