@@ -8,6 +8,7 @@ mod panics;
 use std::{net::SocketAddr, process::ExitCode, sync::Arc, time::Duration};
 
 use menagerie_core::config::{Config, LogConfig, LogFormat};
+use menagerie_middleware::{JsonLog, LogGuard};
 use menagerie_service::Services;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::{net::TcpListener, signal::unix};
@@ -30,7 +31,7 @@ pub(crate) async fn run_with<F: Future<Output = ()> + Send + 'static>(
     config: Config,
     on_listening: impl FnOnce(Arc<Services>, SocketAddr) -> F,
 ) -> ExitCode {
-    init_logging(&config.log);
+    let _log_guard = init_logging(&config.log);
     raise_file_limit();
     menagerie_routes::set_base(&config.base_path());
     // Choose the rustls provider explicitly, in case a dependency enables a second one.
@@ -105,24 +106,30 @@ async fn serve_metrics(listener: TcpListener, services: Arc<Services>, stop: Can
     }
 }
 
-fn init_logging(config: &LogConfig) {
+fn init_logging(config: &LogConfig) -> Option<LogGuard> {
     let (filter, filter_error) = match EnvFilter::try_new(log_filter::with_moved_modules(&config.filter)) {
         Ok(filter) => (filter, None),
         Err(filter_error) => (EnvFilter::new("info"), Some(filter_error)),
     };
-    let subscriber = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr);
     // The session layer opens an empty span for each request, at the default level.
     let without_session_span = filter_fn(|metadata| !(metadata.is_span() && metadata.target() == "tower_sessions::service"));
-    match config.format {
+    let subscriber = tracing_subscriber::registry().with(filter).with(without_session_span);
+    let guard = match config.format {
         LogFormat::Json => {
-            subscriber.json().flatten_event(true).with_current_span(false).with_span_list(false).finish().with(without_session_span).init();
+            let (log, guard) = JsonLog::to_stderr();
+            subscriber.with(log).init();
+            Some(guard)
         }
-        LogFormat::Text => subscriber.finish().with(without_session_span).init(),
-    }
+        LogFormat::Text => {
+            subscriber.with(tracing_subscriber::fmt::layer().with_writer(std::io::stderr)).init();
+            None
+        }
+    };
     if let Some(filter_error) = filter_error {
         warn!("configuration key `log.filter`: {filter_error}; falling back to `info`");
     }
     panics::install_hook();
+    guard
 }
 
 async fn wait_for_signal(stop: CancellationToken) {

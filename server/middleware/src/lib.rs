@@ -6,6 +6,7 @@
 //! plain functions, called from one layer. No public function is generic, because only this crate is optimized for speed.
 
 mod guard;
+mod json_log;
 mod limits;
 mod listener;
 mod session;
@@ -29,6 +30,7 @@ use tower_http::compression::Compression;
 use tower_sessions::SessionManagerLayer;
 
 pub use self::{
+    json_log::{JsonLog, LogGuard},
     listener::serve,
     session::{authenticate, cookie, session_layer},
     trace::RequestId,

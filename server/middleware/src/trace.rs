@@ -18,6 +18,9 @@ use uuid::{Builder, Uuid};
 
 use crate::guard;
 
+/// The target of the log line of each request.
+pub const LOG_TARGET: &str = module_path!();
+
 /// The header that carries the request ID.
 const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
