@@ -16,7 +16,7 @@ use menagerie_model::{
 };
 use menagerie_service::Services;
 use serde::Serialize;
-use tokio::time::{Instant, sleep, sleep_until};
+use tokio::time::{Instant, sleep_until};
 
 /// The minimum time between two changes sent to a browser.
 ///
@@ -24,7 +24,7 @@ use tokio::time::{Instant, sleep, sleep_until};
 /// many streams show is built once for all of them.
 const MIN_CHANGE_INTERVAL: Duration = Duration::from_millis(50);
 /// The time between heartbeats while there are no updates.
-const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(2);
+pub(super) const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(2);
 /// The lifetime of a stream. The browser then reconnects, and its session is checked again.
 const STREAM_LIFETIME: Duration = Duration::from_secs(300);
 
@@ -33,8 +33,10 @@ pub(super) trait Feed: Send + 'static {
     /// The payload of an update.
     type Page: Serialize + Send;
 
-    /// How often to poll without a notification. Counter changes send no notification.
-    const POLL_INTERVAL: Duration = HEARTBEAT_INTERVAL;
+    /// Returns when to poll without a notification. Counter changes send no notification.
+    fn next_poll(&self) -> Instant {
+        Instant::now() + HEARTBEAT_INTERVAL
+    }
 
     /// Handles a change of permissions. A feed that sends diffs forgets what it sent, so that its next update is a snapshot.
     fn reset(&mut self);
@@ -78,11 +80,12 @@ pub(super) fn stream<F: Feed>(services: Arc<Services>, cx: RequestContext, mut f
                 Some(update) => update,
                 None if last_sent.elapsed() >= HEARTBEAT_INTERVAL => LiveUpdate::Heartbeat,
                 None => {
+                    let next_poll = feed.next_poll().min(last_sent + HEARTBEAT_INTERVAL);
                     woken = tokio::select! {
                         _ = statuses.changed() => true,
                         _ = operations.changed() => true,
                         _ = access.changed() => { access.mark_changed(); false }
-                        () = sleep(F::POLL_INTERVAL) => false,
+                        () = sleep_until(next_poll) => false,
                         () = services.stop.cancelled() => false,
                     };
                     if woken {

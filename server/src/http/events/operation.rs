@@ -9,8 +9,12 @@ use menagerie_model::{
     operation::page::{OperationPage, OperationQuery, OperationsPage},
 };
 use menagerie_service::Services;
+use tokio::time::Instant;
 
 use super::feed::Feed;
+
+/// Evidence of a running step is written to Postgres, maybe by another replica, so no notification announces it.
+const POLL_INTERVAL: Duration = Duration::from_millis(700);
 
 /// The feed of one operation's page.
 pub(super) struct OperationFeed {
@@ -29,8 +33,9 @@ impl OperationFeed {
 impl Feed for OperationFeed {
     type Page = OperationPage;
 
-    // Evidence of a running step is written to Postgres, maybe by another replica.
-    const POLL_INTERVAL: Duration = Duration::from_millis(700);
+    fn next_poll(&self) -> Instant {
+        Instant::now() + POLL_INTERVAL
+    }
 
     fn reset(&mut self) {}
 
