@@ -11,12 +11,36 @@ use super::state::{Row, Summary};
 use crate::{
     components::{OperationChip, QuorumBarView},
     i18n::{language, messages},
-    state::use_live,
-    ui::{Age, Badge, Dash, Number, Shape, memo, reactive},
+    ui::{Age, Badge, Dash, Number, Shape},
 };
 
+/// Renders a row, or takes its HTML from an earlier page. When a page is rendered again, few of its rows have changed.
+#[cfg(feature = "ssr")]
 #[component]
 pub fn RowView(row: Row, summary: RwSignal<Summary>, is_selectable: bool) -> impl IntoView {
+    use menagerie_i18n::time::Span;
+    use menagerie_model::{EnsembleName, Language};
+
+    use crate::ui::{RenderCache, render_cached};
+
+    /// Each entry takes about 2 kB.
+    static CACHE: RenderCache<(EnsembleName, Language, bool), (FleetRow, String)> = RenderCache::with_capacity(1_000);
+    let now = summary.with_untracked(|fleet| fleet.now);
+    let row = row.row.get_untracked();
+    // Nothing else in a row depends on the time.
+    let age = (messages().time.span)(Span::between(row.since, now));
+    let key = (row.name.clone(), language(), is_selectable);
+    render_cached(&CACHE, key, (row, age), |(row, _)| cells(row, false, !row.needs_attention(), is_selectable, now))
+}
+
+#[cfg(not(feature = "ssr"))]
+#[component]
+pub fn RowView(row: Row, summary: RwSignal<Summary>, is_selectable: bool) -> impl IntoView {
+    use crate::{
+        state::use_live,
+        ui::{memo, reactive},
+    };
+
     let live = use_live();
     let loaded_at = summary.with_untracked(|fleet| fleet.now);
     // A row that starts without problems shows later ones within its current height, so the rows below don't shift.
