@@ -30,54 +30,45 @@ use crate::{
     server_fns,
     server_fns::{PageResource, RawError},
     state,
-    state::{Connection, use_announcer, use_clock, use_live, use_path},
-    ui::{Icon, IconName, Note, RenderCache, Shape, reactive, render_cached},
+    state::{Connection, Theme, use_announcer, use_clock, use_live, use_path, use_theme},
+    ui::{Icon, IconName, Note, RenderCache, Shape, erased, reactive, render_cached},
 };
+
+/// HTML by user name, path, language and theme.
+type ViewerCache = RenderCache<(String, String, Language, Theme), Viewer>;
 
 /// The logo and product name.
 #[component]
 pub fn Brand() -> impl IntoView {
-    static CACHE: RenderCache<Language, ()> = RenderCache::new();
-    render_cached(&CACHE, language(), (), |()| {
-        view! {
-            <a class="brand" href=routes::fleet(&FleetQuery::default()).to_string()>
-                <svg viewBox="0 0 32 32" aria-hidden="true">
-                    <rect width="32" height="32" rx="8" fill="var(--ink)"></rect>
-                    <path fill="var(--on-ink)" d="M5 13.8 7.75 10.8 10.5 13.8V26.5H5zM13.25 8.6 16 5.4 18.75 8.6V26.5H13.25zM21.5 13.8 24.25 10.8 27 13.8V26.5H21.5zM3 17.2H29V20.1H3z"></path>
-                </svg>
-                <span>{messages().shell.product}</span>
-            </a>
-        }
-    })
+    view! {
+        <a class="brand" href=routes::fleet(&FleetQuery::default()).to_string()>
+            <svg viewBox="0 0 32 32" aria-hidden="true">
+                <rect width="32" height="32" rx="8" fill="var(--ink)"></rect>
+                <path fill="var(--on-ink)" d="M5 13.8 7.75 10.8 10.5 13.8V26.5H5zM13.25 8.6 16 5.4 18.75 8.6V26.5H13.25zM21.5 13.8 24.25 10.8 27 13.8V26.5H21.5zM3 17.2H29V20.1H3z"></path>
+            </svg>
+            <span>{messages().shell.product}</span>
+        </a>
+    }
 }
 
-fn menu_button() -> impl IntoView {
-    static CACHE: RenderCache<Language, ()> = RenderCache::new();
-    render_cached(&CACHE, language(), (), |()| {
-        view! {
-            <summary class="btn plain icon s" aria-label=messages().shell.menu>
-                <Icon name=IconName::Menu/>
-            </summary>
-        }
-    })
-}
-
-fn search_link() -> impl IntoView {
-    static CACHE: RenderCache<Language, ()> = RenderCache::new();
-    render_cached(&CACHE, language(), (), |()| {
-        view! {
-            <a class="jump" data-go="search" href=routes::search().to_string()>
-                <Icon name=IconName::Search/>
-                <span>{messages().search.title}</span>
-                <kbd>"Ctrl K"</kbd>
-            </a>
-        }
-    })
+/// Caches a part of the layout that depends only on the page's path, the language, the theme and the viewer.
+fn cached_for_viewer<V: IntoView + 'static>(
+    cache: &'static ViewerCache,
+    viewer: PageResource<Viewer, RawError>,
+    view: impl FnOnce() -> V,
+) -> AnyView {
+    // The browser has no cache, and must not track the viewer here.
+    let viewer = if cfg!(feature = "ssr") { viewer.latest().and_then(Result::ok) } else { None };
+    let Some(viewer) = viewer else { return erased(view()) };
+    let key = (viewer.name.clone(), use_path().get_untracked(), language(), use_theme().get_untracked());
+    erased(render_cached(cache, key, viewer, |_| view()))
 }
 
 /// The layout of every page that needs a sign-in.
 #[component]
 pub fn Layout() -> impl IntoView {
+    static SIDEBAR: ViewerCache = RenderCache::new();
+    static TOP_BAR: ViewerCache = RenderCache::new();
     let text = &messages().shell;
     state::listen_for_shortcuts();
     let path = state::provide_path();
@@ -100,25 +91,43 @@ pub fn Layout() -> impl IntoView {
             openings.update(|count| *count += 1);
         }
     };
-    view! {
-        <a class="skip" href="#main" rel="external">{text.skip}</a>
-        <div class="app">
+    let sidebar = move || {
+        view! {
             <aside class="side" aria-label=text.product>
                 <Brand/>
                 <Nav viewer/>
             </aside>
+        }
+    };
+    let top_bar = move || {
+        view! {
+            <header class="top">
+                <details class="burger" node_ref=menu>
+                    <summary class="btn plain icon s" aria-label=text.menu>
+                        <Icon name=IconName::Menu/>
+                    </summary>
+                    <div>
+                        <Nav viewer/>
+                    </div>
+                </details>
+                <Breadcrumbs/>
+                <span class="opens-palette" on:click=open_palette>
+                    <a class="jump" data-go="search" href=routes::search().to_string()>
+                        <Icon name=IconName::Search/>
+                        <span>{messages().search.title}</span>
+                        <kbd>"Ctrl K"</kbd>
+                    </a>
+                </span>
+                <LiveIndicator/>
+            </header>
+        }
+    };
+    view! {
+        <a class="skip" href="#main" rel="external">{text.skip}</a>
+        <div class="app">
+            {cached_for_viewer(&SIDEBAR, viewer, sidebar)}
             <div class="main">
-                <header class="top">
-                    <details class="burger" node_ref=menu>
-                        {menu_button()}
-                        <div>
-                            <Nav viewer/>
-                        </div>
-                    </details>
-                    <Breadcrumbs/>
-                    <span class="opens-palette" on:click=open_palette>{search_link()}</span>
-                    <LiveIndicator/>
-                </header>
+                {cached_for_viewer(&TOP_BAR, viewer, top_bar)}
                 <main class="page" id="main" tabindex="-1">
                     <Banners viewer/>
                     <Outlet/>

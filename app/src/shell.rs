@@ -7,7 +7,12 @@ use leptos_axum::ResponseOptions;
 use leptos_meta::MetaTags;
 use menagerie_routes as routes;
 
-use crate::{App, i18n::language, state};
+use crate::{
+    App,
+    i18n::language,
+    state,
+    ui::{RenderCache, render_cached},
+};
 
 /// The SVG sprite that defines each icon once.
 const SPRITE: &str = concat!(r#"<svg hidden="">"#, include_str!("shell/sprite.svg"), "</svg>");
@@ -30,15 +35,11 @@ pub fn shell(scripts: Scripts, reload_port: Option<u16>) -> impl IntoView {
         let options = LeptosOptions::builder().output_name("menagerie").reload_port(u32::from(port)).build();
         view! { <AutoReload options/> }
     });
-    let asset_url = |path| routes::from_path(path).to_string();
     view! {
         <!DOCTYPE html>
         <html lang=language().tag() data-theme=state::request_theme().key() data-base=routes::base() data-company=state::oidc_name()>
             <head>
-                <meta charset="utf-8"/>
-                <meta name="viewport" content="width=device-width, initial-scale=1"/>
-                <link rel="icon" href=asset_url("/mark.svg") type="image/svg+xml"/>
-                <link rel="stylesheet" href=asset_url("/pkg/menagerie.css")/>
+                {common_head()}
                 {(scripts != Scripts::None).then(|| view! { <Hydration is_split={scripts == Scripts::Split}/> })}
                 {auto_reload}
                 <MetaTags/>
@@ -49,6 +50,20 @@ pub fn shell(scripts: Scripts, reload_port: Option<u16>) -> impl IntoView {
             </body>
         </html>
     }
+}
+
+/// Renders the part of the head that all pages share. The head isn't hydrated, so several elements can be cached together.
+fn common_head() -> impl IntoView {
+    static CACHE: RenderCache<&str, ()> = RenderCache::new();
+    let asset_url = |path| routes::from_path(path).to_string();
+    render_cached(&CACHE, routes::base(), (), |()| {
+        view! {
+            <meta charset="utf-8"/>
+            <meta name="viewport" content="width=device-width, initial-scale=1"/>
+            <link rel="icon" href=asset_url("/mark.svg") type="image/svg+xml"/>
+            <link rel="stylesheet" href=asset_url("/pkg/menagerie.css")/>
+        }
+    })
 }
 
 /// Loads the bundle in parallel with the document, and starts hydration. Leptos' own component isn't used, because its file names depend on
