@@ -3,9 +3,9 @@
 //! A table of 100 rows has thousands of elements, and each is built as a value before it is written. That is most of the cost of a page.
 
 #[cfg(not(feature = "ssr"))]
-pub use browser::{RenderCache, render_cached};
+pub use browser::{RenderCache, render_cached, render_cached as render_cached_fragment};
 #[cfg(feature = "ssr")]
-pub use server::{RenderCache, render_cached};
+pub use server::{RenderCache, render_cached, render_cached_fragment};
 
 /// The browser caches nothing, because views track their signals.
 #[cfg(not(feature = "ssr"))]
@@ -32,19 +32,32 @@ mod browser {
 mod server {
     use std::{collections::BTreeMap, sync::Arc};
 
-    use leptos::{prelude::RenderHtml, tachys::html::InertElement};
+    use leptos::{
+        prelude::{RenderHtml, use_context},
+        tachys::html::InertElement,
+    };
     use parking_lot::Mutex;
 
-    /// The cache is cleared when it reaches this size. A page of 100 rows is about 100 kB, and this many are rarely in use at once.
+    use crate::fragments::Fragments;
+
+    /// The default capacity. A page of 100 rows is about 100 kB, and this many are rarely in use at once.
     const MAX_ENTRIES: usize = 32;
 
     /// HTML fragments by key, each with the data that it was rendered from.
-    pub struct RenderCache<K, S>(Mutex<BTreeMap<K, (S, Arc<str>)>>);
+    pub struct RenderCache<K, S> {
+        entries: Mutex<BTreeMap<K, (S, Arc<str>)>>,
+        capacity: usize,
+    }
 
     impl<K: Ord, S: Eq> RenderCache<K, S> {
         /// Creates an empty cache.
         pub const fn new() -> Self {
-            Self(Mutex::new(BTreeMap::new()))
+            Self::with_capacity(MAX_ENTRIES)
+        }
+
+        /// Creates a cache that is cleared when it would exceed `capacity` entries.
+        pub const fn with_capacity(capacity: usize) -> Self {
+            Self { entries: Mutex::new(BTreeMap::new()), capacity }
         }
 
         /// Returns the cached HTML if its data is unchanged, and renders it otherwise. Concurrent callers may both render, so neither has
@@ -57,7 +70,7 @@ mod server {
             }
             let html: Arc<str> = render(&data).into();
             self.with_entries(|entries| {
-                if entries.len() >= MAX_ENTRIES {
+                if entries.len() >= self.capacity && !entries.contains_key(&key) {
                     entries.clear();
                 }
                 entries.insert(key, (data, html.clone()));
@@ -66,14 +79,14 @@ mod server {
         }
 
         fn with_entries<T>(&self, f: impl FnOnce(&mut BTreeMap<K, (S, Arc<str>)>) -> T) -> T {
-            f(&mut self.0.lock())
+            f(&mut self.entries.lock())
         }
     }
 
     /// Renders the view to HTML, or takes it from the cache.
     ///
-    /// The view must be a single element that awaits nothing. Equal `key` and `data` must produce equal HTML, so together they have to
-    /// cover every input, including the language.
+    /// The view must await nothing, and be a single element if it is hydrated. Equal `key` and `data` must produce equal HTML, so
+    /// together they have to cover every input, including the language.
     pub fn render_cached<K: Ord, S: Eq, V: RenderHtml>(
         cache: &'static RenderCache<K, S>,
         key: K,
@@ -81,6 +94,20 @@ mod server {
         view: impl FnOnce(&S) -> V,
     ) -> InertElement {
         InertElement::new(cache.get_or_render(key, data, |data| view(data).to_html()).to_string())
+    }
+
+    /// Like [`render_cached`], for a large view that isn't inside another cached one. Its HTML is sent without being copied.
+    pub fn render_cached_fragment<K: Ord, S: Eq, V: RenderHtml>(
+        cache: &'static RenderCache<K, S>,
+        key: K,
+        data: S,
+        view: impl FnOnce(&S) -> V,
+    ) -> InertElement {
+        let html = cache.get_or_render(key, data, |data| view(data).to_html());
+        InertElement::new(match use_context::<Fragments>() {
+            Some(fragments) => fragments.add(html),
+            None => html.to_string(),
+        })
     }
 
     #[cfg(test)]
