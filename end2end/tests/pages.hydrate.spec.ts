@@ -69,11 +69,12 @@ const pages = {
 };
 
 // A page is opened once in each language, and looked at in both ways then: between them, every width and scheme is hydrated and laid out anew.
-// Axe, which takes longest, reads the first way of each. SHOTS=yes keeps pictures of all. In Chinese `make test` opens the first four.
+// Axe, which takes longest, reads the first way of each. SHOTS=yes adds the other two ways and keeps pictures of all. In Chinese `make test` opens the first four.
 const looks = {
   'en-US': [{ colorScheme: 'light', width: 1440 }, { colorScheme: 'dark', width: 390 }],
   'zh-CN': [{ colorScheme: 'dark', width: 390 }, { colorScheme: 'light', width: 1440 }],
 } as const;
+const otherWays = process.env.SHOTS ? ([{ colorScheme: 'dark', width: 1440 }, { colorScheme: 'light', width: 390 }] as const) : [];
 
 for (const [locale, ways] of Object.entries(looks))
   test.describe(locale, () => {
@@ -95,11 +96,12 @@ for (const [locale, ways] of Object.entries(looks))
         complaints.length = 0;
         await page.goto(address);
         await hydrated(page);
-        for (const { colorScheme, width } of ways) {
+        for (const way of [...ways, ...otherWays]) {
+          const { colorScheme, width } = way;
           await page.emulateMedia({ colorScheme });
           await page.setViewportSize({ width, height: 900 });
           expect(await page.evaluate(() => document.documentElement.scrollWidth), `${width} wide`).toBeLessThanOrEqual(width);
-          if (width === ways[0].width) expect(await serious(page)).toEqual([]);
+          if (way === ways[0]) expect(await serious(page)).toEqual([]);
           if (process.env.SHOTS) await page.screenshot({ path: `test-results/shots/${name}-${width}-${colorScheme}-${locale}.png`, fullPage: true });
         }
         expect(complaints).toEqual([]);
