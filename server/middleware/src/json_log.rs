@@ -1,7 +1,8 @@
 //! Writes the log as JSON lines, in the format of tracing-subscriber's flattened JSON.
 //!
-//! That formatter checks each piece of a line for UTF-8 and writes each line separately, which took a sixth of the time of a REST request.
-//! Here a request's line waits in a buffer for a moment. Server errors and all other lines are written at once, after those before them.
+//! It replaces tracing-subscriber's formatter, which checks each piece of a line for UTF-8 and makes a system call for each line.
+//!
+//! A request's line waits in a buffer for a moment. Server errors and all other lines are written at once, after those before them.
 
 use std::{
     io::{self, Write},

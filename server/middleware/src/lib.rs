@@ -49,7 +49,7 @@ pub struct Middleware {
     limits: Arc<RateLimits>,
 }
 
-/// What a request is checked against.
+/// The services and settings that decide whether a request is admitted.
 struct Admission {
     services: Arc<Services>,
     limits: Arc<RateLimits>,

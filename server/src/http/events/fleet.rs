@@ -66,7 +66,7 @@ impl RecentUpdates {
     }
 }
 
-/// What a browser has been sent.
+/// The pages that a browser has received, from which its next update is computed.
 #[derive(Default)]
 struct Sent {
     /// The page that it shows, apart from counters.
