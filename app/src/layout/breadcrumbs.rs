@@ -2,7 +2,7 @@
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
-    EnsembleName, Language,
+    EnsembleName,
     action::ActionKind,
     fleet::{FleetQuery, object_action::ObjectAction},
     operation::page::OperationQuery,
@@ -14,9 +14,9 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::{has_page_catalogue, language, messages},
+    i18n::{has_page_catalogue, messages},
     state::use_path,
-    ui::{RenderCache, reactive, render_cached},
+    ui::reactive,
 };
 
 /// A breadcrumb's label and URL. The current page has no URL.
@@ -25,21 +25,18 @@ struct Crumb(String, Option<String>);
 
 #[component]
 pub fn Breadcrumbs() -> impl IntoView {
-    static CACHE: RenderCache<(String, Language), ()> = RenderCache::new();
     let path = use_path();
-    render_cached(&CACHE, (path.get_untracked(), language()), (), move |()| {
-        let items = reactive(move || {
-            path.with(|path| crumbs_for(if has_page_catalogue() { path } else { nearest_entry_page(path) }))
-                .into_iter()
-                .map(crumb)
-                .collect_view()
-        });
-        view! {
-            <nav class="crumbs" aria-label=messages().shell.breadcrumbs>
-                <ol>{items}</ol>
-            </nav>
-        }
-    })
+    let items = reactive(move || {
+        path.with(|path| crumbs_for(if has_page_catalogue() { path } else { nearest_entry_page(path) }))
+            .into_iter()
+            .map(crumb)
+            .collect_view()
+    });
+    view! {
+        <nav class="crumbs" aria-label=messages().shell.breadcrumbs>
+            <ol>{items}</ol>
+        </nav>
+    }
 }
 
 /// Returns the overview of the path's ensemble, or else the fleet. Their breadcrumbs need only the messages of the main bundle.

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
 use menagerie_model::{
-    Language, Timestamp, Verb, Viewer,
+    Timestamp, Verb, Viewer,
     access::UsersQuery,
     audit::AuditQuery,
     fleet::{ClusterState, FleetQuery},
@@ -15,22 +15,15 @@ use menagerie_routes as routes;
 
 use super::{language_switch::LanguageSwitch, theme_switch::ThemeSwitch};
 use crate::{
-    i18n::{language, messages},
+    i18n::messages,
     server_fns::{PageResource, RawError},
-    state::{Theme, use_clock, use_live, use_path, use_theme},
-    ui::{Icon, IconName, Mark, RenderCache, Shape, reactive, render_cached},
+    state::{use_clock, use_live, use_path},
+    ui::{Icon, IconName, Mark, Shape, reactive},
 };
-
-/// Server-rendered navigation HTML by path, language and theme. Every page contains it twice.
-static CACHE: RenderCache<(String, Language, Theme), Viewer> = RenderCache::new();
 
 #[component]
 pub fn Nav(viewer: PageResource<Viewer, RawError>) -> impl IntoView {
-    let cache_key = (use_path().get_untracked(), language(), use_theme().get_untracked());
-    reactive(move || {
-        let viewer = viewer.latest()?.ok()?;
-        Some(render_cached(&CACHE, cache_key.clone(), viewer, |viewer| view! { <NavContent viewer=viewer.clone()/> }))
-    })
+    reactive(move || viewer.latest()?.ok().map(|viewer| view! { <NavContent viewer/> }))
 }
 
 #[component]
