@@ -2,19 +2,20 @@
 //!
 //! Unauthenticated page requests are redirected to the sign-in page, and other requests get 401.
 
-use std::time::Duration;
+use std::{convert::Infallible, panic::AssertUnwindSafe, pin::pin, time::Duration};
 
 use axum::{
     extract::Request,
     http::{HeaderValue, Method, header},
     response::{IntoResponse, Redirect, Response},
 };
-use futures::StreamExt as _;
-use menagerie_api::problem::problem;
+use futures::{FutureExt as _, StreamExt as _};
+use menagerie_api::problem::{handle_panic, problem};
 use menagerie_core::context::RequestContext;
 use menagerie_model::error::AppError;
 use menagerie_service::account::Accounts;
 use tokio::time::timeout;
+use tower::{Service, ServiceExt as _};
 use tracing::error;
 
 use super::session::InvalidToken;
@@ -39,18 +40,23 @@ fn is_api_path(path: &str) -> bool {
 }
 
 /// The time limit for a GET request. Calls to Kubernetes, Postgres and members have shorter timeouts of their own.
-const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
+pub const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Returns the time within which a request's response must start. Only GET requests have such a limit.
-pub fn time_limit(method: &Method) -> Option<Duration> {
-    (method == Method::GET).then_some(RESPONSE_TIMEOUT)
-}
-
-/// Awaits a response. Fails the request and logs its path if the response doesn't start in time.
-pub async fn respond_within(limit: Option<Duration>, path: &str, response: impl Future<Output = Response>) -> Response {
-    let Some(limit) = limit else { return response.await };
-    timeout(limit, response).await.unwrap_or_else(|_| {
-        error!(path, "no response within {limit:?}: this is a bug in Menagerie");
+/// Calls `inner` unless the body is too large. A panic becomes an error response, and so does a GET request whose response doesn't start
+/// within `time_limit`.
+pub async fn call_within_limits<S>(request: Request, inner: S, time_limit: Duration) -> Response
+where
+    S: Service<Request, Response: IntoResponse, Error = Infallible>,
+{
+    if is_too_large(&request) {
+        return Box::pin(reject_body(request)).await;
+    }
+    let timed_uri = (request.method() == Method::GET).then(|| request.uri().clone());
+    let handled = AssertUnwindSafe(inner.oneshot(request).map(IntoResponse::into_response)).catch_unwind();
+    let response = pin!(handled.map(|result| result.unwrap_or_else(handle_panic)));
+    let Some(uri) = timed_uri else { return response.await };
+    timeout(time_limit, response).await.unwrap_or_else(|_| {
+        error!(path = uri.path(), "no response within {time_limit:?}: this is a bug in Menagerie");
         problem(&AppError::Internal { request_id: String::new() })
     })
 }
@@ -59,12 +65,12 @@ pub async fn respond_within(limit: Option<Duration>, path: &str, response: impl 
 const BODY_DRAIN_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Returns whether `Content-Length` exceeds the limit. A body without that header is limited while it is read.
-pub fn is_too_large(request: &Request) -> bool {
+fn is_too_large(request: &Request) -> bool {
     let length = request.headers().get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<usize>().ok());
     length.is_some_and(|length| length > menagerie_api::body_limit::body_limit(request.uri().path()))
 }
 
-pub async fn reject_body(request: Request) -> Response {
+async fn reject_body(request: Request) -> Response {
     let mut body = request.into_body().into_data_stream();
     drop(timeout(BODY_DRAIN_TIMEOUT, async { while body.next().await.is_some_and(|chunk| chunk.is_ok()) {} }).await);
     problem(&AppError::TooLarge)
@@ -100,9 +106,9 @@ fn is_same_origin(public_origin: &str, request: &Request) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use std::future::pending;
-
     use axum::{body::Body, http::StatusCode};
+    use tokio::time::sleep;
+    use tower::service_fn;
 
     use super::*;
 
@@ -115,9 +121,22 @@ mod tests {
         assert!(!is_allowed("https://elsewhere.example") && !is_allowed("null"));
     }
 
+    const TIME_LIMIT: Duration = Duration::from_millis(5);
+
+    async fn status_of_slow_handler(method: Method, duration: Duration) -> StatusCode {
+        let handler = service_fn(|_: Request| sleep(duration).map(|()| Ok(StatusCode::OK)));
+        call_within_limits(Request::builder().method(method).body(Body::empty()).unwrap(), handler, TIME_LIMIT).await.status()
+    }
+
     #[tokio::test]
-    async fn hanging_request_times_out_with_error() {
-        let response = respond_within(Some(Duration::from_millis(10)), "/", pending()).await;
-        assert_eq!(response.status(), StatusCode::INTERNAL_SERVER_ERROR);
+    async fn slow_read_times_out_with_error() {
+        assert_eq!(status_of_slow_handler(Method::GET, Duration::from_secs(600)).await, StatusCode::INTERNAL_SERVER_ERROR);
+    }
+
+    #[tokio::test]
+    async fn slow_change_is_not_cancelled() {
+        for method in [Method::POST, Method::PUT, Method::PATCH, Method::DELETE] {
+            assert_eq!(status_of_slow_handler(method, 4 * TIME_LIMIT).await, StatusCode::OK);
+        }
     }
 }

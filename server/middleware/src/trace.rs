@@ -2,17 +2,15 @@
 //!
 //! Query strings aren't logged, because they contain user input. Metrics are labelled by route pattern, never by the requested path.
 
-use std::{convert::Infallible, panic::AssertUnwindSafe, pin::pin, sync::Arc, time::Instant};
+use std::{convert::Infallible, sync::Arc, time::Instant};
 
 use axum::{
     extract::{MatchedPath, Request},
     http::{HeaderName, HeaderValue, StatusCode, header},
     response::{IntoResponse, Response},
 };
-use futures::FutureExt;
-use menagerie_api::problem;
 use menagerie_service::Services;
-use tower::{Service, ServiceExt};
+use tower::Service;
 use tracing::{debug, error, info};
 use uuid::{Builder, Uuid};
 
@@ -53,13 +51,7 @@ where
     request.extensions_mut().insert(RequestId(id.clone()));
     let route = request.extensions().get::<MatchedPath>().cloned();
     let started = Instant::now();
-    let mut response = if guard::is_too_large(&request) {
-        Box::pin(guard::reject_body(request)).await
-    } else {
-        let limit = guard::time_limit(&method);
-        let handled = pin!(AssertUnwindSafe(inner.oneshot(request).map(IntoResponse::into_response)).catch_unwind());
-        guard::respond_within(limit, uri.path(), handled.map(|result| result.unwrap_or_else(problem::handle_panic))).await
-    };
+    let mut response = guard::call_within_limits(request, inner, guard::RESPONSE_TIMEOUT).await;
     let headers = response.headers_mut();
     headers.insert(REQUEST_ID, value);
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
