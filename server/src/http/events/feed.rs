@@ -24,7 +24,7 @@ use tokio::time::{Instant, sleep_until};
 /// many streams show is built once for all of them.
 const MIN_CHANGE_INTERVAL: Duration = Duration::from_millis(50);
 /// The time between heartbeats while there are no updates.
-pub(super) const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(2);
+const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(2);
 /// The lifetime of a stream. The browser then reconnects, and its session is checked again.
 const STREAM_LIFETIME: Duration = Duration::from_secs(300);
 

@@ -11,8 +11,10 @@ use menagerie_model::{
 use menagerie_service::{Services, znode::ZnodeSubscription};
 use tokio::time::{Instant, timeout};
 
-use super::feed::{Feed, HEARTBEAT_INTERVAL};
+use super::feed::Feed;
 
+/// How often the watches are checked for changes.
+const POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// Keeps an unresponsive ensemble from delaying heartbeats.
 const READ_TIMEOUT: Duration = Duration::from_secs(2);
 
@@ -43,7 +45,7 @@ impl Feed for ZnodeFeed {
         let result =
             self.cx.authorize_at(Verb::ZnodeRead, &self.name, &self.subscription.path).and_then(|()| self.services.status_of(&self.name));
         let Ok(status) = result else { return self.sent.take().map(|_| LiveUpdate::Gone) };
-        if self.polled_at.is_none_or(|polled_at| polled_at.elapsed() >= HEARTBEAT_INTERVAL) {
+        if self.polled_at.is_none_or(|polled_at| polled_at.elapsed() >= POLL_INTERVAL) {
             // Keep the last known state while no member responds.
             if let Ok(Ok(current)) = timeout(READ_TIMEOUT, self.services.poll_znode(&self.cx, &self.name, &mut self.subscription)).await {
                 (self.current, self.changes) = current;
