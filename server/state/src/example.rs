@@ -111,7 +111,7 @@ impl StatusBuilder {
     }
 
     pub fn on_node(self, node: &str) -> Self {
-        self.with(|s| s.members.iter_mut().filter_map(|m| m.facts.as_mut().map(Arc::make_mut)).for_each(|f| f.node = Some(node.into())))
+        self.with(|s| s.members.iter_mut().filter_map(Member::facts_mut).for_each(|f| f.node = Some(node.into())))
     }
 
     pub fn zxid(self, zxid: u64) -> Self {

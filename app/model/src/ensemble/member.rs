@@ -278,6 +278,11 @@ impl Member {
         self.state.is_serving() && !self.facts.as_ref().is_some_and(|facts| facts.terminating)
     }
 
+    /// Returns the pod's status for a change. Other statuses that share it keep their copy.
+    pub fn facts_mut(&mut self) -> Option<&mut PodFacts> {
+        self.facts.as_mut().map(Arc::make_mut)
+    }
+
     /// Returns the `srvr` response if the member is serving or read-only.
     pub fn current_srvr(&self) -> Option<&Observation<Srvr>> {
         self.srvr.as_ref().filter(|_| self.state.is_serving() || self.state == MemberState::ReadOnly)

@@ -1,5 +1,3 @@
-use std::sync::Arc;
-
 use super::*;
 use crate::{
     Votes,
@@ -109,7 +107,7 @@ fn scale_down_must_retain_durable_copy() {
 #[test]
 fn pending_or_stopped_members_risk_no_data() {
     let mut pending = stored_in(1, &StorageLocation::Pod);
-    pending.status.members[0].facts.as_mut().map(Arc::make_mut).unwrap().phase = "Pending".into();
+    pending.status.members[0].facts_mut().unwrap().phase = "Pending".into();
     assert_eq!(outcome(&pending.delete(false)), '-');
     assert_eq!(outcome(&stored_in(3, &StorageLocation::Unknown).stopped(true).delete(false)), '-');
 }

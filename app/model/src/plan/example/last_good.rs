@@ -1,7 +1,5 @@
 //! Builder methods for the last known good template, image and settings, and for later changes that failed.
 
-use std::sync::Arc;
-
 use super::{Example, NOW};
 use crate::{Member, MyId, Timestamp, action::setting::SettingChange};
 
@@ -16,7 +14,7 @@ impl Example {
     pub fn with_revision(mut self, revision: &str) -> Self {
         self.last_good.newest = Some(revision.into());
         let set_revision = |m: &mut Member| {
-            if let Some(facts) = m.facts.as_mut().map(Arc::make_mut) {
+            if let Some(facts) = m.facts_mut() {
                 facts.revision = Some(revision.into());
                 facts.image = Some(format!("docker.io/library/zookeeper:{revision}"));
             }
@@ -37,7 +35,7 @@ impl Example {
         this.update_members(
             |m| m.myid == myid,
             |m| {
-                if let Some(facts) = m.facts.as_mut().map(Arc::make_mut) {
+                if let Some(facts) = m.facts_mut() {
                     facts.revision = Some(revision.into());
                     facts.image = Some(format!("docker.io/library/zookeeper:{revision}"));
                     facts.reason = Some("ImagePullBackOff".into());
@@ -74,7 +72,7 @@ impl Example {
 
     fn started(self, filter: impl Fn(&Member) -> bool, at: Timestamp) -> Self {
         self.update_members(filter, |m| {
-            if let Some(facts) = m.facts.as_mut().map(Arc::make_mut) {
+            if let Some(facts) = m.facts_mut() {
                 facts.started_at = Some(at);
             }
         })

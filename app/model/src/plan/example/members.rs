@@ -1,7 +1,5 @@
 //! Builder methods for the members' state, placement and storage.
 
-use std::sync::Arc;
-
 use super::{Example, NOW};
 use crate::{
     MemberState, MyId, VoterState, Votes, Zxid,
@@ -36,7 +34,7 @@ impl Example {
             |m| m.myid == myid,
             |m| {
                 m.voter_state = VoterState::Syncing;
-                m.facts.as_mut().map(Arc::make_mut).unwrap().terminating = true;
+                m.facts_mut().unwrap().terminating = true;
             },
         )
         .recompute()
@@ -81,7 +79,7 @@ impl Example {
         self.down(myid).update_members(
             |m| m.myid == myid,
             |m| {
-                if let Some(facts) = m.facts.as_mut().map(Arc::make_mut) {
+                if let Some(facts) = m.facts_mut() {
                     facts.ready = false;
                     facts.phase = "Pending".into();
                     facts.reason = Some("Unschedulable".into());
@@ -95,8 +93,9 @@ impl Example {
         self.update_members(
             |_| true,
             |m| {
-                if let Some(facts) = m.facts.as_mut().map(Arc::make_mut) {
-                    facts.node = Some(format!("node{}", m.myid % nodes));
+                let node = format!("node{}", m.myid % nodes);
+                if let Some(facts) = m.facts_mut() {
+                    facts.node = Some(node);
                 }
             },
         )

@@ -1,7 +1,5 @@
 mod samples;
 
-use std::sync::Arc;
-
 use super::*;
 use crate::{
     Timestamp,
@@ -144,9 +142,7 @@ fn member_that_a_new_template_broke_keeps_its_volume() {
     let offers_replacement = |revision: &str| {
         let example = ensemble(3).on_delete().with_recorded_revision("proven").with_newest_revision(revision).down(3).update_members(
             |_| true,
-            |member| {
-                member.facts.as_mut().map(Arc::make_mut).unwrap().revision = Some(if member.myid == 3 { revision } else { "proven" }.into())
-            },
+            |member| member.facts_mut().unwrap().revision = Some(if member.myid == 3 { revision } else { "proven" }.into()),
         );
         example.status.findings.iter().any(|finding| offered(&example, finding).contains(&Remedy::ReplaceMember(3)))
     };

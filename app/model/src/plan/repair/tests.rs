@@ -1,5 +1,3 @@
-use std::sync::Arc;
-
 use super::*;
 use crate::{
     MemberState,
@@ -24,13 +22,13 @@ fn failed() -> OperatorProblem {
 fn half_upgraded() -> Example {
     let mut example = ensemble(3).run_by_pravega();
     for member in &mut example.status.members {
-        if let Some(facts) = member.facts.as_mut().map(Arc::make_mut) {
+        if let Some(facts) = member.facts_mut() {
             facts.image = Some(GOOD_IMAGE.into());
         }
     }
     let stuck = &mut example.status.members[2];
     stuck.state = MemberState::Down;
-    if let Some(facts) = stuck.facts.as_mut().map(Arc::make_mut) {
+    if let Some(facts) = stuck.facts_mut() {
         facts.image = Some(BAD_IMAGE.into());
         facts.reason = Some("ImagePullBackOff".into());
         facts.ready = false;
@@ -52,7 +50,7 @@ fn running_upgrade_is_repairable_only_when_stuck() {
     let upgrading = || OperatorProblem::Upgrading { object: object(), to: None };
     assert_eq!(half_upgraded().with_problem(upgrading()).repair().blocker(), None);
     let mut starting = half_upgraded().with_problem(upgrading());
-    if let Some(facts) = starting.status.members[2].facts.as_mut().map(Arc::make_mut) {
+    if let Some(facts) = starting.status.members[2].facts_mut() {
         facts.reason = Some("ContainerCreating".into());
     }
     assert_eq!(starting.repair().blocker(), Some(&GuardFact::NothingToRepair));
@@ -67,7 +65,7 @@ fn each_blocker_is_reported() {
     single.status.members.drain(..2);
     assert!(single.repair().guards.contains(&Guard::blocks(GuardFact::PreviousImage { image: None })), "no member is serving");
     let mut mixed = half_upgraded().with_problem(failed());
-    if let Some(facts) = mixed.status.members[1].facts.as_mut().map(Arc::make_mut) {
+    if let Some(facts) = mixed.status.members[1].facts_mut() {
         facts.image = Some("zookeeper:3.7.2".into());
     }
     assert!(mixed.repair().guards.contains(&Guard::blocks(GuardFact::PreviousImage { image: None })), "the image is ambiguous");
@@ -86,7 +84,7 @@ fn stuck_pod_is_repairable_without_operator_problem() {
 fn timed_out_upgrade_resumes_with_new_image() {
     let mut slow = half_upgraded().with_problem(failed());
     slow.status.image = Some(BAD_IMAGE.into());
-    if let Some(facts) = slow.status.members[2].facts.as_mut().map(Arc::make_mut) {
+    if let Some(facts) = slow.status.members[2].facts_mut() {
         facts.reason = Some("ContainerCreating".into());
     }
     assert_eq!(step_labels(&slow.repair()), [&format!("back to {BAD_IMAGE}"), "clear ZookeeperCluster orders", "await 3"]);
@@ -97,7 +95,7 @@ fn failing_image_is_rolled_back_in_any_pod_state() {
     for (reason, restarts) in [(Some("ImagePullBackOff"), 0), (Some("ErrImagePull"), 0), (Some("CrashLoopBackOff"), 2), (None, 2)] {
         let mut stuck = half_upgraded().with_problem(failed());
         stuck.status.image = Some(BAD_IMAGE.into());
-        if let Some(facts) = stuck.status.members[2].facts.as_mut().map(Arc::make_mut) {
+        if let Some(facts) = stuck.status.members[2].facts_mut() {
             facts.reason = reason.map(str::to_owned);
             facts.restarts = restarts;
         }

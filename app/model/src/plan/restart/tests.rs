@@ -1,5 +1,3 @@
-use std::sync::Arc;
-
 use crate::{
     MyId, OperationId, Permission, VoterState, Votes,
     ensemble::finding::{DownCause, Finding},
@@ -176,7 +174,7 @@ fn fingerprint_ignores_only_volatile_fields() {
     assert_eq!(fingerprint(&new_counters), base);
 
     let mut new_pod = ensemble(3);
-    new_pod.status.members[1].facts.as_mut().map(Arc::make_mut).unwrap().uid = "other".into();
+    new_pod.status.members[1].facts_mut().unwrap().uid = "other".into();
     let mut new_object = ensemble(3);
     new_object.status.uid = "other".into();
     for changed in [new_pod, new_object, ensemble(3).led_by(2), ensemble(3).down(3)] {

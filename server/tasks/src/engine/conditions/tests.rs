@@ -154,11 +154,8 @@ fn restarted_member_passes_all_checks() {
 
 #[test]
 fn old_or_unready_pod_fails_pod_check() {
-    assert_eq!(
-        unmet(&snapshot_with(|s| s.members[2].facts.as_mut().map(Arc::make_mut).unwrap().uid = "old".into())),
-        [Condition::NewPodReady]
-    );
-    assert_eq!(unmet(&snapshot_with(|s| s.members[2].facts.as_mut().map(Arc::make_mut).unwrap().ready = false)), [Condition::NewPodReady]);
+    assert_eq!(unmet(&snapshot_with(|s| s.members[2].facts_mut().unwrap().uid = "old".into())), [Condition::NewPodReady]);
+    assert_eq!(unmet(&snapshot_with(|s| s.members[2].facts_mut().unwrap().ready = false)), [Condition::NewPodReady]);
     assert!(unmet(&snapshot_with(|s| s.members[2].facts = None)).contains(&Condition::NewPodReady));
 }
 

@@ -1,5 +1,3 @@
-use std::sync::Arc;
-
 use crate::{
     MemberState,
     action::setting::{SettingChange, SettingKey},
@@ -87,7 +85,7 @@ fn deleting_volume_requires_quorum_of_others() {
 fn unavailable_image_means_never_ran() {
     for (reason, expected) in [("ImagePullBackOff", true), ("ErrImageNeverPull", true), ("CrashLoopBackOff", false)] {
         let mut example = ensemble(1).with_revision("a").down(1);
-        example.status.members[0].facts.as_mut().map(Arc::make_mut).unwrap().reason = Some(reason.into());
+        example.status.members[0].facts_mut().unwrap().reason = Some(reason.into());
         assert_eq!(super::never_ran(&example.context()), expected, "{reason}");
     }
 }
