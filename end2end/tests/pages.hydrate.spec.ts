@@ -66,7 +66,27 @@ const pages = {
   policy: '/policies/show?scope=alpha/orders',
   'policy editor': '/policies/edit?scope=alpha/orders',
   sessions: '/access/sessions',
+  'sign in': '/login',
+  replace: '/ensembles/beta/inventory/zk-inventory/replace?member=3',
+  'package update': '/ensembles/beta/ledger/zk-ledger/package',
+  'package removal': '/packages/beta/zookeeper-1.3.1-0.1.0/remove',
+  'operator removal': '/packages/beta/operators/middleware-operator/zk-operator/remove',
+  'ensemble operations': '/ensembles/beta/shop/zk-shop/operations',
+  'ensemble audit': '/ensembles/beta/shop/zk-shop/audit',
+  bulk: '/bulk?e=alpha/orders/zk-orders&e=beta/shop/zk-shop',
+  requests: '/requests',
+  request: '/requests/FIRST',
+  operation: '/operations/FIRST',
 };
+
+/** Replaces a final `FIRST` in an address by the ID of the first row in that list. */
+async function resolveAddress(page: Page, address: string): Promise<string> {
+  if (!address.endsWith('/FIRST')) return address;
+  const list = address.slice(0, -'/FIRST'.length);
+  await page.goto(list);
+  await hydrated(page);
+  return page.locator(`main a[href^="${list}/"]`).first().evaluate((link: HTMLAnchorElement) => link.href);
+}
 
 // A page is opened once in each language, and looked at in both ways then: between them, every width and scheme is hydrated and laid out anew.
 // Axe, which takes longest, reads the first way of each. SHOTS=yes adds the other two ways and keeps pictures of all. In Chinese `make test` opens the first four.
@@ -94,7 +114,7 @@ for (const [locale, ways] of Object.entries(looks))
     for (const [index, [name, address]] of Object.entries(pages).entries())
       test(name, { tag: locale === 'zh-CN' && index >= 4 ? '@long' : [] }, async () => {
         complaints.length = 0;
-        await page.goto(address);
+        await page.goto(await resolveAddress(page, address));
         await hydrated(page);
         for (const way of [...ways, ...otherWays]) {
           const { colorScheme, width } = way;
