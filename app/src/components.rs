@@ -1,5 +1,6 @@
 //! Domain components shared by several pages. They render the model's types and don't depend on any page.
 
+mod binding;
 mod blocked_action;
 pub mod chart_geometry;
 mod counters_behind;
@@ -31,6 +32,7 @@ mod time_bar;
 mod verdict;
 mod zxid;
 
+pub use binding::describe_binding;
 pub use blocked_action::blocked_action;
 pub use counters_behind::counters_behind;
 pub use differences::Differences;

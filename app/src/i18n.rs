@@ -5,7 +5,7 @@ mod loaded;
 #[cfg(test)]
 mod tests;
 
-use menagerie_i18n::Messages;
+use menagerie_i18n::{Messages, punctuation::Punctuation};
 use menagerie_model::Language;
 
 #[cfg(not(feature = "ssr"))]
@@ -30,6 +30,11 @@ pub fn language() -> Language {
 /// Returns the messages in the current language.
 pub fn messages() -> &'static Messages {
     Messages::for_language(language())
+}
+
+/// Returns the separators of the current language.
+pub fn punctuation() -> &'static Punctuation {
+    &messages().shell.punctuation
 }
 
 /// Returns `true`: the server has all messages compiled in.

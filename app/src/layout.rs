@@ -26,7 +26,7 @@ use self::{
     shortcuts::{ShortcutDialog, ShortcutHints},
 };
 use crate::{
-    i18n::{language, messages},
+    i18n::{language, messages, punctuation},
     server_fns,
     server_fns::{PageResource, RawError},
     state,
@@ -178,7 +178,7 @@ fn Banners(viewer: PageResource<Viewer, RawError>) -> impl IntoView {
 
 fn read_only(reason: &str) -> impl IntoView + use<> {
     let text = &messages().shell;
-    let detail = format!("{} {reason}", text.read_only_detail).trim_end().to_owned();
+    let detail = punctuation().join(&[text.read_only_detail, reason]);
     view! { <Note shape=Shape::Warn title=text.read_only detail/> }
 }
 

@@ -49,6 +49,7 @@ pub mod policy;
 pub mod policy_editor;
 pub mod problem;
 pub mod publish;
+pub mod punctuation;
 pub mod quorum_bar;
 pub mod receivers;
 pub mod replace;

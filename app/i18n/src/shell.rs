@@ -3,13 +3,14 @@
 use menagerie_model::{Permission, Timestamp, access::Role, fleet::ClusterState, kubernetes::no_access::NoAccess};
 use menagerie_routes::PageKind;
 
-use super::time::Span;
+use super::{punctuation::Punctuation, time::Span};
 
 /// Key sequences, each with its description.
 pub type Shortcuts = &'static [(&'static [&'static str], &'static str)];
 
 pub struct ShellMessages {
     pub product: &'static str,
+    pub punctuation: Punctuation,
     pub title: fn(&str) -> String,
     pub skip: &'static str,
     pub main: &'static str,

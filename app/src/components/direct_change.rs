@@ -10,7 +10,7 @@ use menagerie_model::{
 
 use super::diff_line;
 use crate::{
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Note, Panel, Shape},
 };
 
@@ -75,7 +75,7 @@ fn write_entry(write: WritePreview) -> impl IntoView {
         DataPreview::Diff(lines) => diff(text.data, &path, lines),
         DataPreview::Hashed { bytes: 0, .. } => view! { <p class="soft">{text.no_data}</p> }.into_any(),
         DataPreview::Hashed { bytes, sha256 } => {
-            view! { <p class="soft">{(text.hashed)(&size(bytes))}" "<span class="mono">{sha256}</span></p> }.into_any()
+            view! { <p class="soft">{(text.hashed)(&size(bytes))}{punctuation().space}<span class="mono">{sha256}</span></p> }.into_any()
         }
         DataPreview::Hidden { bytes } => view! { <p class="soft">{(text.hidden)(&size(bytes))}</p> }.into_any(),
     });

@@ -7,7 +7,7 @@ use menagerie_routes as routes;
 
 use super::SearchRow;
 use crate::{
-    i18n::messages,
+    i18n::{messages, punctuation},
     server_fns,
     state::recent,
     ui::{erased, reactive},
@@ -108,7 +108,7 @@ async fn fetch_rows(term: String, origin: SearchOrigin) -> Result<Vec<SearchRow>
     let mut rows: Vec<_> = others.map(SearchRow::from_recent).collect();
     let hits = server_fns::search(term, origin).await.map_err(|error| {
         let problem = (messages().problem.describe)(&error);
-        format!("{} {}", problem.message, problem.advice)
+        punctuation().join(&[problem.message, problem.advice])
     })?;
     rows.extend(SearchRow::from_hits(hits, &history));
     if rows.is_empty() { Err(format!("{} · {}", text.no_match, text.no_match_detail)) } else { Ok(rows) }

@@ -21,7 +21,7 @@ use self::{
 };
 use crate::{
     components::{PolicyChecks, QuorumBarView},
-    i18n::messages,
+    i18n::{messages, punctuation},
     state::use_clock,
     ui::{Ago, FormErrorNote, Icon, IconName, Mark, Note, Panel, Shape, erased},
 };
@@ -132,9 +132,9 @@ fn guard_row(guard: Guard) -> impl IntoView {
             <span data-s=shape.key()><Mark shape/></span>
             <p>
                 <b>{(text.guard)(&guard.fact)}</b>
-                " "
+                {punctuation().space}
                 <span class="soft">{(text.guard_note)(&guard.fact)}</span>
-                {running.map(|href| view! { " " <a href=href>{text.running}</a> })}
+                {running.map(|href| view! { {punctuation().space} <a href=href>{text.running}</a> })}
             </p>
         </li>
     }

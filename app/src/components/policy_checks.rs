@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use menagerie_model::policy::{CheckResult, PolicyCheck, PolicyDecision};
 
 use crate::{
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Mark, Panel, Shape},
 };
 
@@ -30,7 +30,7 @@ fn check_row(check: PolicyCheck) -> impl IntoView {
     view! {
         <li>
             <span data-s=shape.key()><Mark shape/></span>
-            <p><b>{(text.check)(&check)}</b> " " <span class="soft">{(text.check_note)(&check)}</span></p>
+            <p><b>{(text.check)(&check)}</b> {punctuation().space} <span class="soft">{(text.check_note)(&check)}</span></p>
         </li>
     }
 }

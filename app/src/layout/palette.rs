@@ -13,7 +13,7 @@ use menagerie_routes as routes;
 
 use crate::{
     components::{PaletteState, palette_results},
-    i18n::{load_page_catalogue, messages},
+    i18n::{load_page_catalogue, messages, punctuation},
     on_demand::on_demand,
     ui::{erased, reactive},
 };
@@ -98,5 +98,7 @@ fn loading(_: PaletteState) -> AnyView {
 
 fn not_loaded(_: PaletteState) -> AnyView {
     let text = &messages().shell;
-    erased(view! { <p role="alert">{text.not_loaded_detail}" "<a rel="external" href=routes::search().to_string()>{text.retry}</a></p> })
+    erased(
+        view! { <p role="alert">{text.not_loaded_detail}{punctuation().space}<a rel="external" href=routes::search().to_string()>{text.retry}</a></p> },
+    )
 }

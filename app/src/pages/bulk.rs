@@ -17,7 +17,7 @@ use menagerie_routes::FormError;
 use self::form::ChangeForm;
 use crate::{
     components::{BulkPlanView, PageTitle, PolicyChecks, ReasonField, SubmitFields, submit_label},
-    i18n::messages,
+    i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_form_error},
     ui::{FormErrorNote, Loaded, Mark, Shape, erased},
@@ -75,7 +75,7 @@ fn summary(plan: &BulkPlan, query: &BulkQuery) -> AnyView {
         }
         None => {
             let has_warnings = plan.plans().any(|plan| plan.verdict == PlanVerdict::Warned);
-            let detail = format!("{} {}", (text.order)(plan.concurrency), (text.estimate)(u64::from(plan.estimate_s()) * 1000));
+            let detail = punctuation().join(&[(text.order)(plan.concurrency), (text.estimate)(u64::from(plan.estimate_s()) * 1000)]);
             (if has_warnings { PlanVerdict::Warned } else { PlanVerdict::Allowed }, change_title(plan), detail)
         }
     };

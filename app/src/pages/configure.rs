@@ -16,7 +16,7 @@ use self::fields::{Fields, RestartTiming};
 use super::create::ErrorSummary;
 use crate::{
     components::{PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
-    i18n::messages,
+    i18n::{messages, punctuation},
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
     ui::{FormErrorNote, Loaded, Panel},
@@ -77,7 +77,7 @@ fn EditForm(page: ConfigurePage, form_error: FormError) -> impl IntoView {
                     <Panel id="facts" title=text.configure.facts note=text.configure.facts_note>
                         <div class="body stack soft">
                             <p>{page.object.map(|object| (text.configure.stored_in)(&object))}</p>
-                            <p>{text.configure.read_at_start} " " {text.configure.empty_hint}</p>
+                            <p>{text.configure.read_at_start} {punctuation().space} {text.configure.empty_hint}</p>
                             {(ignored > 0).then(|| view! { <p>{(text.configure.ignored)(ignored)}</p> })}
                         </div>
                     </Panel>

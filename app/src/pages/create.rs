@@ -25,7 +25,7 @@ pub(super) use self::{errors::ErrorSummary, form::field_error};
 use self::{form::FormFields, sizes::healthy_bar};
 use crate::{
     components::{LargeQuorumBar, PageTitle, PlanForm, PlanView, provide_submit_input},
-    i18n::messages,
+    i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
     ui::{Empty, FormErrorNote, IconName, Loaded, Panel},
@@ -136,7 +136,7 @@ fn size_totals(key: &'static str, form: &CreateForm) -> AnyView {
     let totals = SizeError::check(&form.members).ok().map(|n| {
         view! {
             <figure class="tl"><LargeQuorumBar bar=healthy_bar(n)/></figure>
-            <p><strong>{(text.fault_tolerance)(n)}</strong> " " <span class="soft">{(text.write_cost)(n)}</span></p>
+            <p><strong>{(text.fault_tolerance)(n)}</strong> {punctuation().space} <span class="soft">{(text.write_cost)(n)}</span></p>
             <dl class="kv num">
                 <dt>{text.cpu}</dt>
                 <dd>{(text.times)(n, &form.cpu)}</dd>

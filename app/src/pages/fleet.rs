@@ -24,7 +24,7 @@ use self::{
 };
 use crate::{
     components::{Forbidden, PageTitle},
-    i18n::{language, messages},
+    i18n::{language, messages, punctuation},
     server_fns,
     state::{subscribe, use_announcer, use_clock, use_live, use_query},
     ui::{Age, Badge, Icon, IconName, Loaded, RenderCache, Shape, reactive, render_cached_fragment},
@@ -150,17 +150,18 @@ fn Header(summary: Memo<Summary>, can_create: bool) -> impl IntoView {
     let reading = reactive(move || (text.reading)(&summary.get().clusters));
     let outages = Memo::new(move |_| {
         summary.with(|fleet| {
-            fleet.clusters.iter().filter_map(|cluster| (text.unreachable)(cluster, clock.now(fleet.now))).collect::<Vec<_>>().join(" ")
+            let outages = fleet.clusters.iter().filter_map(|cluster| (text.unreachable)(cluster, clock.now(fleet.now)));
+            punctuation().join(&outages.collect::<Vec<_>>())
         })
     });
-    let unknown = reactive(move || summary.get().operations_unknown.then(|| view! { " " {text.operations_unknown} }));
+    let unknown = reactive(move || summary.get().operations_unknown.then(|| view! { {punctuation().space} {text.operations_unknown} }));
     view! {
         <header class="stack tight">
             <div class="row">
                 <h1>{reactive(move || (text.headline)(&summary.get().tally))}</h1>
                 {can_create.then(create_button)}
             </div>
-            <p class="soft">{reading} " " {reactive(move || outages.get())} {unknown}</p>
+            <p class="soft">{reading} {punctuation().space} {reactive(move || outages.get())} {unknown}</p>
         </header>
     }
 }

@@ -6,7 +6,7 @@ use menagerie_routes::FormError;
 
 use crate::{
     components::PageTitle,
-    i18n::messages,
+    i18n::{messages, punctuation},
     layout::{Brand, LanguageSwitch},
     state::{oidc_name, use_form_error},
     ui::FormErrorNote,
@@ -60,6 +60,6 @@ fn oidc_logout_note(form_error: &FormError) -> Option<impl IntoView + use<>> {
     let name = oidc_name().filter(|_| !form_error.signed_out_of.is_empty())?;
     let logout_url = routes::logout_oidc().to_string();
     Some(
-        view! { <p class="soft" role="status">{(text.signed_out)(&name)} " " <a rel="external" href=logout_url>{(text.oidc_sign_out)(&name)}</a></p> },
+        view! { <p class="soft" role="status">{(text.signed_out)(&name)} {punctuation().space} <a rel="external" href=logout_url>{(text.oidc_sign_out)(&name)}</a></p> },
     )
 }

@@ -14,7 +14,7 @@ use menagerie_routes as routes;
 
 use crate::{
     components::PageTitle,
-    i18n::messages,
+    i18n::{messages, punctuation},
     server_fns,
     state::subscribe_layout,
     ui::{Ago, Loaded, Panel},
@@ -86,7 +86,7 @@ fn hidden_row(row: HiddenRow) -> impl IntoView {
         <li>
             <div>
                 <strong>{row.name.to_string()}</strong>
-                <p class="soft">{(text.hidden_reason)(row.is_labelled)} " " <span class="mono">{row.image}</span></p>
+                <p class="soft">{(text.hidden_reason)(row.is_labelled)} {punctuation().space} <span class="mono">{row.image}</span></p>
             </div>
             <div class="row">{show}</div>
         </li>

@@ -19,7 +19,7 @@ use menagerie_routes as routes;
 use self::{details::Details, header::Header, steps::Steps};
 use crate::{
     components::{MemberCards, PageTitle, VerdictPanel},
-    i18n::messages,
+    i18n::{messages, punctuation},
     server_fns,
     state::{subscribe, use_announcer, use_form_error, use_live, use_operation_id},
     ui::{FormErrorNote, Loaded, Shape, reactive},
@@ -112,7 +112,9 @@ fn Verdict(state: PageState) -> impl IntoView {
                 .recovery
                 .map(|action| (routes::action(&operation.row.ensemble, action).to_string(), (messages().plan.action_title)(action)));
             let explanation = move || {
-                let quorum = quorum.clone().map(|quorum| view! { <p class="next"><strong>{text.quorum}</strong> " " {quorum}</p> });
+                let quorum = quorum
+                    .clone()
+                    .map(|quorum| view! { <p class="next"><strong>{text.quorum}</strong> {punctuation().space} {quorum}</p> });
                 let stall_note = stall_note.clone().map(|stall_note| view! { <p class="next">{stall_note}</p> });
                 let faults = faults.clone().map(|(faults, href)| view! { <p class="next">{faults}<a href=href>{text.to_remedies}</a></p> });
                 let remedy = remedy.clone().map(|(href, label)| view! { <p class="next"><a class="btn primary" href=href>{label}</a></p> });

@@ -31,7 +31,7 @@ use self::{
 };
 use crate::{
     components::{BulkPlanView, DirectChangePreview, PageTitle, PlanPreview, PolicyChecks, request_state},
-    i18n::messages,
+    i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_form_error, use_interval},
     ui::{FormErrorNote, Loaded, Mark, Note, Shape, erased},
@@ -143,7 +143,7 @@ fn status(request: &ChangeRequest) -> AnyView {
             <div>
                 <h2 id="state"><Mark shape/>{label}</h2>
                 {cause}
-                <p class="soft">{(text.outlook)(request)} " " {is_open_role.then_some(text.role_note)}</p>
+                <p class="soft">{(text.outlook)(request)} {punctuation().space} {is_open_role.then_some(text.role_note)}</p>
             </div>
             {operation.map(|href| view! { <a class="btn primary" href=href>{text.open_operation}</a> })}
         </section>
@@ -153,6 +153,6 @@ fn status(request: &ChangeRequest) -> AnyView {
 fn new_warning(ensemble: Option<EnsembleName>, fact: GuardFact) -> impl IntoView {
     let text = &messages().plan;
     let prefix = ensemble.map(|name| format!("{name} · ")).unwrap_or_default();
-    let detail = format!("{prefix}{} {}", (text.guard)(&fact), (text.guard_note)(&fact));
+    let detail = prefix + &punctuation().join(&[(text.guard)(&fact), (text.guard_note)(&fact)]);
     view! { <Note shape=Shape::Warn title=messages().request.new_warning detail/> }
 }

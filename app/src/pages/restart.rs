@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     components::{PageTitle, PlanForm, PlanView, provide_submit_input},
-    i18n::messages,
+    i18n::{messages, punctuation},
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
     ui::{Icon, IconName, Loaded, reactive},
@@ -75,7 +75,7 @@ fn MethodChoice(name: EnsembleName, driver: DriverKind, by: RestartBy, methods: 
         let cards = methods.into_iter().map(|method| view! { <MethodOption method driver selected=by/> }).collect_view();
         view! {
             <details class="command" open=by != RestartBy::Menagerie>
-                <summary><Icon name=IconName::Right/>{text.method} ": " {selected}</summary>
+                <summary><Icon name=IconName::Right/>{text.method} {punctuation().colon} {selected}</summary>
                 <form class="stack" method="get" action=routes::restart(&name).to_string()>
                     <fieldset>
                         <legend class="vh">{text.method}</legend>

@@ -10,7 +10,7 @@ use menagerie_routes as routes;
 
 use super::access::{SecretNote, Tabs};
 use crate::{
-    components::PageTitle,
+    components::{PageTitle, describe_binding},
     i18n::messages,
     pages::access::role_choices,
     server_fns,
@@ -131,7 +131,7 @@ fn Row(token: TokenRow, now: Timestamp) -> impl IntoView {
         None => Either::Right(text.access.never),
     };
     let (shape, expiry) = describe_expiry(&token, now);
-    let permissions = format!("{}, {}", (text.shell.role)(token.limit.role), (text.access.binding_scope)(&token.limit));
+    let permissions = describe_binding(&token.limit);
     view! {
         <tr>
             <th scope="row">{token.name.clone()} <span class="why mono">{format!("{}…", token.hint)} " · " {token.account_name.clone()}</span></th>

@@ -5,7 +5,7 @@ use menagerie_model::access::{AccessExplanation, AccessQuery, RoleMatch};
 use menagerie_routes as routes;
 
 use crate::{
-    components::PageTitle,
+    components::{PageTitle, describe_binding},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_query},
@@ -34,7 +34,7 @@ fn Body(explanation: AccessExplanation) -> impl IntoView {
     let empty = bindings.is_empty().then(|| view! { <p class="body soft">{text.no_role}</p> });
     let rows = bindings.into_iter().map(|(binding, role_match)| {
         let shape = if role_match == RoleMatch::Grants { Shape::Ok } else { Shape::Stopped };
-        let role = format!("{}, {}", (messages().shell.role)(binding.role), (messages().access.binding_scope)(&binding));
+        let role = describe_binding(&binding);
         view! {
             <li>
                 <div>

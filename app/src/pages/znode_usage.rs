@@ -21,7 +21,7 @@ use menagerie_routes as routes;
 use self::treemap::treemap;
 use crate::{
     components::{PageTitle, figures},
-    i18n::messages,
+    i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_query},
     ui::{Icon, IconName, Loaded, Note, Panel, Shape, erased, reactive},
@@ -136,7 +136,7 @@ fn Branches(page: UsagePage, by: Measure) -> impl IntoView {
                 <tbody>{row(&page.now.total, text.total.into_any())}{page.now.branches.iter().map(|branch| row(branch, link(branch))).collect_view()}</tbody>
             </table>
         </section>
-        <p class="dim">{format!("{} {sampled} {since}", text.bytes_note)}</p>
+        <p class="dim">{punctuation().join(&[text.bytes_note, &sampled, &since])}</p>
     }
 }
 

@@ -2,7 +2,10 @@ use menagerie_model::{Permission, access::Role};
 use menagerie_routes::PageKind;
 
 use super::{
-    super::shell::{ClusterStatus, ShellMessages, Unavailable, is_current},
+    super::{
+        punctuation::Punctuation,
+        shell::{ClusterStatus, ShellMessages, Unavailable, is_current},
+    },
     access::ACCESS,
     alerts::ALERTS,
     finding::FINDINGS,
@@ -14,6 +17,7 @@ use super::{
 
 pub const SHELL: ShellMessages = ShellMessages {
     product: "Menagerie",
+    punctuation: Punctuation::CHINESE,
     title: |page| format!("{page} · Menagerie"),
     skip: "跳到正文",
     main: "主导航",

@@ -10,7 +10,7 @@ use menagerie_model::{
 use super::list_url;
 use crate::{
     components::KnownNames,
-    i18n::messages,
+    i18n::{messages, punctuation},
     state::use_frame,
     ui::{Icon, IconName},
 };
@@ -44,7 +44,7 @@ pub fn Filters(query: AuditQuery) -> impl IntoView {
 
 #[component]
 fn FilterSelect(name: &'static str, label: &'static str, selected: String, options: Vec<(&'static str, &'static str)>) -> impl IntoView {
-    let any = format!("{label}: {}", messages().audit.filter.any);
+    let any = [label, messages().audit.filter.any].join(punctuation().colon);
     let options = options
         .into_iter()
         .map(|(value, option_label)| view! { <option value=value selected=value == selected>{option_label}</option> })

@@ -10,7 +10,8 @@ use menagerie_routes as routes;
 
 use super::list_url;
 use crate::{
-    i18n::messages,
+    components::describe_binding,
+    i18n::{messages, punctuation},
     ui::{Badge, Dash, Shape},
 };
 
@@ -61,9 +62,7 @@ fn describe_target(event: &AuditEvent) -> Option<String> {
         return Some(format!("{}/{}{}", name.namespace, name.name, znode.unwrap_or_default()));
     }
     let target = target?;
-    let binding = target
-        .binding
-        .map(|binding| format!(": {}, {}", (messages().shell.role)(binding.role), (messages().access.binding_scope)(&binding)));
+    let binding = target.binding.map(|binding| format!("{}{}", punctuation().colon, describe_binding(&binding)));
     Some(format!("{}{}", target.subject, binding.unwrap_or_default()))
 }
 

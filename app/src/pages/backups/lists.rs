@@ -11,7 +11,7 @@ use menagerie_routes::ListQuery;
 use super::restore::restore_url;
 use crate::{
     components::{counters_behind, paginate},
-    i18n::messages,
+    i18n::{messages, punctuation},
     state::use_query,
     ui::{Ago, Badge, Empty, IconName, Note, Panel, Shape, reactive},
 };
@@ -72,7 +72,8 @@ fn restore_row(page: &BackupsPage, restore: &Restore, address: Option<String>) -
         routes::compare_znodes(&page.ensemble, &CompareQuery { with: restore.into.to_string(), ..CompareQuery::default() }).to_string();
     let is_done = restore.state == BackupState::Done;
     let switch_hint = address.filter(|_| restore.is_identical() && restore.into != page.ensemble);
-    let switch_hint = switch_hint.map(|address| view! { <p class="soft">{text.switch_hint}" "<span class="mono">{address}</span></p> });
+    let switch_hint =
+        switch_hint.map(|address| view! { <p class="soft">{text.switch_hint}{punctuation().space}<span class="mono">{address}</span></p> });
     let compare = (is_done && restore.into != page.ensemble).then(|| view! { <a class="btn s" href=compare>{text.compare}</a> });
     view! {
         <li>

@@ -8,7 +8,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::messages,
+    i18n::{messages, punctuation},
     state::use_form_error,
     ui::{CopyButton, Field, Panel},
 };
@@ -43,7 +43,7 @@ pub fn AddCluster(input: ClusterConnection) -> impl IntoView {
 pub fn EditCluster(input: ClusterConnection) -> impl IntoView {
     let text = &messages().clusters;
     let name = input.name.clone();
-    let title = format!("{}: {name}", text.edit);
+    let title = format!("{}{}{name}", text.edit, punctuation().colon);
     view! {
         <Panel id="edit" title>
             <div class="body"><ConnectionForm input is_new=false/></div>

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use menagerie_model::form_field::InvalidField;
 
 use crate::{
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Mark, Shape},
 };
 
@@ -22,7 +22,7 @@ pub fn ErrorSummary(errors: Vec<InvalidField>) -> impl IntoView {
     (!errors.is_empty()).then(|| {
         let title = (text.create.errors)(errors.len() as u64);
         let links = errors.into_iter().map(|InvalidField { field, error }| {
-            let message = format!("{}: {}", (text.problem.field)(field), (text.problem.field_error)(field, &error));
+            let message = format!("{}{}{}", (text.problem.field)(field), punctuation().colon, (text.problem.field_error)(field, &error));
             view! { <li><a href=format!("#{}", field.key()) rel="external">{message}</a></li> }
         });
         view! {

@@ -11,7 +11,7 @@ use menagerie_routes as routes;
 
 use super::PageState;
 use crate::{
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Ago, Mark, Panel, Shape, TimeOfDay, reactive},
 };
 
@@ -25,7 +25,7 @@ pub fn About(state: PageState) -> impl IntoView {
             let hide = page.can_hide.then(|| view! { <br/> <a href=hide>{messages().objects.hide_link}</a> });
             let replaced = status.members.iter().filter_map(|member| member.facts.as_ref()?.replaced_at).min();
             let replaced = replaced
-                .map(|at| view! { <dt>{text.next_restart}</dt><dd><TimeOfDay at now=page.now/> ", " {text.next_restart_note}</dd> });
+                .map(|at| view! { <dt>{text.next_restart}</dt><dd><TimeOfDay at now=page.now/> {punctuation().comma} {text.next_restart_note}</dd> });
             let backups = page
                 .backups
                 .clone()
@@ -72,7 +72,7 @@ fn LastBackup(name: EnsembleName, backups: BackupSummary, now: Timestamp) -> imp
         let file = routes::backup(&name, last.at).to_string();
         let file = backups.can_download.then(|| view! { " " <a rel="external" download="" href=file>{text.download}</a> });
         let mark = (!last.is_complete()).then(|| view! { <Mark shape=Shape::Warn/> " " });
-        view! { {mark} <Ago at=last.at now/> ", " {(text.backup_text)(&last)} {file} }
+        view! { {mark} <Ago at=last.at now/> {punctuation().comma} {(text.backup_text)(&last)} {file} }
     });
     let failed = backups.failed.and_then(|failed| if let BackupState::Failed { reason } = failed.state { Some(reason) } else { None });
     let failed = failed.map(|reason| view! { <br/> <Mark shape=Shape::Warn/> " " {(text.backup_failed)(&reason)} });

@@ -7,7 +7,7 @@ use menagerie_routes as routes;
 use super::PageState;
 use crate::{
     components::{VerdictPanel, remedy_buttons},
-    i18n::{language, messages},
+    i18n::{language, messages, punctuation},
     ui::{Icon, IconName, Shape, reactive},
 };
 
@@ -84,7 +84,7 @@ fn blocked_actions(page: &EnsemblePage) -> impl IntoView + use<> {
     let blocked = blocked.collect::<Vec<String>>().join(messages().finding.fact_separator);
     let explain_link = page.missing_verbs().next().map(|verb| {
         let href = routes::explain_access(verb, &page.status.name.to_string()).to_string();
-        view! { " " <a href=href>{messages().excerpts.explain_access}</a> }
+        view! { {punctuation().space} <a href=href>{messages().excerpts.explain_access}</a> }
     });
     (!blocked.is_empty()).then(|| view! { <p class="blk" id="blocked"><Icon name=IconName::Lock/><span>{blocked}{explain_link}</span></p> })
 }

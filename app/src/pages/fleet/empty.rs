@@ -8,7 +8,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Empty, IconName, erased},
 };
 
@@ -27,7 +27,7 @@ pub fn EmptyFleet(page: FleetPage, query: FleetQuery) -> impl IntoView {
     let is_queried = |name: &str| query.cluster == name || (query.cluster.is_empty() && page.tally.all == 0);
     let outages =
         page.clusters.iter().filter(|cluster| is_queried(&cluster.name)).filter_map(|cluster| (text.unreachable)(cluster, page.now));
-    let outages = outages.collect::<Vec<_>>().join(" ");
+    let outages = punctuation().join(&outages.collect::<Vec<_>>());
     if !outages.is_empty() {
         return empty(IconName::Fleet, text.no_data, outages, (page.tally.all > 0).then(|| links([clear_link])));
     }

@@ -12,7 +12,7 @@ use super::{
     state::{PageState, Row},
 };
 use crate::{
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Pager, reactive},
 };
 
@@ -133,7 +133,7 @@ fn Footer(state: PageState, query: FleetQuery, page: u32, refetch: Callback<()>)
             ev.prevent_default();
             refetch.run(());
         };
-        view! { <span>{note} " " <a href=current_url.clone() on:click=sort>{text.re_sort}</a></span> }
+        view! { <span>{note} {punctuation().space} <a href=current_url.clone() on:click=sort>{text.re_sort}</a></span> }
     };
     view! { <Pager summary=(text.range)((offset + 1).into(), (offset + count).into(), matched.into()) previous next middle/> }
 }

@@ -7,7 +7,7 @@ use menagerie_routes as routes;
 use super::PageState;
 use crate::{
     components::EnsembleTitle,
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Ago, Dash, Panel, reactive},
 };
 
@@ -43,7 +43,7 @@ fn RequestDetails(state: PageState) -> impl IntoView {
             view! {
                 <dl class="kv">
                     <dt>{text.requested_by}</dt>
-                    <dd>{row.requested_by.clone()} ", " <Ago at=row.requested_at now/></dd>
+                    <dd>{row.requested_by.clone()} {punctuation().comma} <Ago at=row.requested_at now/></dd>
                     <dt>{text.reason}</dt>
                     <dd>{operation.reason.clone()}</dd>
                     <dt>{text.ensemble}</dt>

@@ -12,7 +12,7 @@ use menagerie_model::{
 
 use super::PageState;
 use crate::{
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Elapsed, Icon, IconName, Mark, Panel, Shape, reactive},
 };
 
@@ -48,7 +48,7 @@ fn row(record: &StepRecord, estimate_s: u16, now: Timestamp) -> impl IntoView + 
     view! {
         <li data-s=tone>
             <span class="mk">{state_icon(record.state)}</span>
-            <span class="what">{(messages().plan.step)(&record.step)}<span class="vh">", " {(messages().operation.step_state)(record)}</span></span>
+            <span class="what">{(messages().plan.step)(&record.step)}<span class="vh">{punctuation().comma} {(messages().operation.step_state)(record)}</span></span>
             <span class="t">{duration(record, estimate_s, now)}</span>
             <div class="sub">{detail}</div>
         </li>

@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     components::PageTitle,
-    i18n::messages,
+    i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
     ui::{Ago, Empty, FormErrorNote, IconName, Loaded, erased, reactive},
@@ -58,7 +58,7 @@ fn body(PolicyPage { scope, own, wider, can_change, now }: PolicyPage, reason: &
     let heading = (text.policy_of)(&scope.to_string());
     erased(view! {
         <header class="row"><h1>{heading}</h1><span class="row end">{edit}</span></header>
-        <p class="soft">{text.intro} " " {(!can_change).then_some(text.read_only)}</p>
+        <p class="soft">{text.intro} {punctuation().space} {(!can_change).then_some(text.read_only)}</p>
         {own}
         {wider.collect_view()}
         {delete}

@@ -8,7 +8,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Note, Shape, textarea_text},
 };
 
@@ -42,7 +42,7 @@ pub fn Decide(
                         <textarea class="in" id="reason" name="reason" rows="2" required="" maxlength="500" aria-describedby="reason-note" on:input:target=move |ev| comment.set(ev.target().value())>
                             {textarea_text(&comment.get_untracked())}
                         </textarea>
-                        <p class="hint" id="reason-note">{hints.join(" ")}</p>
+                        <p class="hint" id="reason-note">{punctuation().join(&hints)}</p>
                     </div>
                     {accepts_warnings.then(|| view! { <p><b>{text.accepts_warnings}</b></p> })}
                     <div class="row">{buttons}</div>

@@ -10,7 +10,7 @@ use menagerie_model::{
 };
 
 use crate::{
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Ago, Panel, erased},
 };
 
@@ -35,7 +35,7 @@ pub fn Details(request: ChangeRequest, now: Timestamp) -> impl IntoView {
     let list = erased(view! {
         <dl class="kv">
             <dt>{text.requested_by}</dt>
-            <dd>{request.requested_by} ", " <Ago at=request.requested_at now/></dd>
+            <dd>{request.requested_by} {punctuation().comma} <Ago at=request.requested_at now/></dd>
             {entry(text.reason, request.reason)}
             {start}
             {concurrency}
@@ -93,5 +93,5 @@ fn entry(label: &'static str, value: String) -> impl IntoView {
 fn decision_entry(label: &'static str, decision: Decision, now: Timestamp) -> impl IntoView {
     let Decision { by, at, comment } = decision;
     let comment = (!comment.is_empty()).then(|| view! { <p class="soft">{comment}</p> });
-    view! { <dt>{label}</dt><dd>{by} ", " <Ago at now/>{comment}</dd> }
+    view! { <dt>{label}</dt><dd>{by} {punctuation().comma} <Ago at now/>{comment}</dd> }
 }

@@ -11,7 +11,7 @@ use crate::{
         chart_geometry::{axis_max, member_paths, step_path},
         time_labels,
     },
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::reactive,
 };
 
@@ -30,7 +30,7 @@ pub(super) fn Charts(timeline: PageState) -> impl IntoView {
             {members.map(|myid| view! { <MemberName myid/> }).collect_view()}
             {(!page.yesterday.is_empty()).then(|| legend_item("yesterday", text.yesterday))}
             {markers.map(|(marker, class)| legend_item(class, text.markers[marker as usize])).collect_view()}
-            <span>{(text.peaks)(&(messages().time.span)(Span::from_secs(page.series.step_ms / 1_000)))} " " {mntr_hint}</span>
+            <span>{(text.peaks)(&(messages().time.span)(Span::from_secs(page.series.step_ms / 1_000)))} {punctuation().space} {mntr_hint}</span>
             {page.marked_since.map(|since| view! { <span>{(text.marked_since)(&page.window.format(since))}</span> })}
         </p>
     }

@@ -17,7 +17,7 @@ use menagerie_routes as routes;
 use super::{PageState, entries::entry_list};
 use crate::{
     components::{MemberCell, MemberName, QuorumBarView},
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Dash, Mark, Panel, Shape},
 };
 
@@ -58,7 +58,7 @@ fn State(state: PastState, series: Series, at: Timestamp) -> impl IntoView {
         <p class="row was">
             <span class="state" data-s=shape.key()><Mark shape/>{text.health.status_label(state.health, state.maintenance)}</span>
             <QuorumBarView bar=state.quorum_bar medium=true/>
-            <span class="soft">{findings.join(" ")}</span>
+            <span class="soft">{punctuation().join(&findings)}</span>
         </p>
         <div class="scroll" tabindex="0" role="group" aria-labelledby="then">
             <table class="tbl">

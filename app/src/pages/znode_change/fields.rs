@@ -11,7 +11,7 @@ use menagerie_model::{
 
 use super::InvalidField;
 use crate::{
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Choice, Field, erased},
 };
 
@@ -56,7 +56,7 @@ pub fn action_fields(page: &ZnodeChangePage, invalid: &InvalidField, acl_control
     let ZnodeChangePage { path, form, .. } = page;
     let acl = |hint: &'static str| {
         acl_control(&form.acl, hint).unwrap_or_else(|| {
-            let hint = format!("{hint} {}", text.acl_hint);
+            let hint = punctuation().join(&[hint, text.acl_hint]);
             erased(view! { <Field name="acl" label=text.acl value=form.acl.clone() hint rows=4 error=error_for(FieldName::Acl)/> })
         })
     };

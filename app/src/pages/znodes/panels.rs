@@ -15,7 +15,7 @@ use menagerie_routes as routes;
 
 use crate::{
     components::ZxidText,
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Ago, Dash, Icon, IconName, Mark, Note, Panel, Shape},
 };
 
@@ -231,7 +231,7 @@ pub fn Changes(name: EnsembleName, changes: Vec<ZnodeChangeRecord>, now: Timesta
                     <strong>{(text.change_label)(change.action, change.result)}</strong>
                     " "
                     <a class="mono" href=href data-noscroll="">{escape_invisible(change.path.as_str())}</a>
-                    <p class="soft">{(text.by)(&change.actor)}", "<Ago at=change.at now/></p>
+                    <p class="soft">{(text.by)(&change.actor)}{punctuation().comma}<Ago at=change.at now/></p>
                 </div>
                 {undo}
                 {change.undone.then(|| view! { <span class="tag">{text.undone}</span> })}
