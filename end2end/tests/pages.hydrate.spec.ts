@@ -116,6 +116,7 @@ for (const [locale, ways] of Object.entries(looks))
         complaints.length = 0;
         await page.goto(await resolveAddress(page, address));
         await hydrated(page);
+        expect(await page.getByRole('main').innerText(), 'a printed backtick, or a space after a full-width mark').not.toMatch(/`|[。，：；] \S/);
         for (const way of [...ways, ...otherWays]) {
           const { colorScheme, width } = way;
           await page.emulateMedia({ colorScheme });

@@ -137,7 +137,7 @@ const TOKENS: TokenMessages = TokenMessages {
 const OIDC: OidcMessages = OidcMessages {
     title: "Company sign-in",
     none: "No company sign-in is set up",
-    none_detail: "Menagerie works with any OpenID Connect provider. Configure it under `oidc`.",
+    none_detail: "Menagerie works with any OpenID Connect provider. Set it up in the section oidc of the configuration.",
     provider: |name, issuer, claim| format!("{name} signs people in at {issuer}. Groups are read from the claim {claim}."),
     failure: |name| format!("The last sign-in with {name} failed."),
     rules: "Groups and roles",

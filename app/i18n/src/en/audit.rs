@@ -172,7 +172,7 @@ fn chain(result: &ChainStatus) -> (String, String) {
             "The records before it are intact. Compare with a backup of the database.".into(),
         ),
         ChainStatus::TooLong => {
-            ("The audit is too long to verify here.".into(), "Run `menagerie audit verify` with the configuration of the server.".into())
+            ("The audit is too long to verify here.".into(), "Run menagerie audit verify with the configuration of the server.".into())
         }
     }
 }

@@ -32,7 +32,7 @@ pub const CLUSTERS: ClusterMessages = ClusterMessages {
     remove: "Remove the cluster",
     remove_detail: "Its ensembles keep running, without alerts or backups. Roles and policies stay with the cluster's name. To revoke the token, delete the Secret menagerie-token in that cluster.",
     no_key: "Tokens can't be stored.",
-    no_key_detail: "Set `encryption_key_file` in Menagerie's configuration.",
+    no_key_detail: "Set encryption_key_file in Menagerie's configuration.",
     error: |error| match error {
         ConnectionError::InConfigurationFile => "The configuration file has a cluster of this name. Change it in that file.".into(),
         ConnectionError::Exists => "A cluster of this name exists. Edit it, or choose another name.".into(),
@@ -51,7 +51,7 @@ pub const CLUSTERS: ClusterMessages = ClusterMessages {
         ConnectionError::NotKubernetes => "The response isn't that of a working Kubernetes API server. Check the port and the path.".into(),
         ConnectionError::TokenRefused => "The API server refuses it. It may have expired or belong to another cluster.".into(),
         ConnectionError::Forbidden(permission) => {
-            format!("It lacks the permission `{permission}`. Apply the manifest, or enter the namespace that it is limited to.")
+            format!("It lacks the permission {permission}. Apply the manifest, or enter the namespace that it is limited to.")
         }
     },
 };

@@ -145,7 +145,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         }
         AppError::SignInInsecure => pair(
             "Signing in requires HTTPS.",
-            "Browsers don't keep the session over plain HTTP. Open Menagerie by https://, or by `kubectl port-forward` on localhost. For a trial without TLS, set session.secure_cookie = false.",
+            "Browsers don't keep the session over plain HTTP. Open Menagerie by https://, or by kubectl port-forward on localhost. For a trial without TLS, set session.secure_cookie = false.",
         ),
         AppError::OidcUnavailable => pair(
             "Company sign-in is not working at the moment.",
@@ -393,10 +393,10 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::Onboarding(error) => super::onboarding::error(error),
         FieldError::NoColon => "“:” is not allowed in a name.".into(),
         FieldError::PathNotAllowed => "A credential is for whole ensembles. Leave out the path.".into(),
-        FieldError::NoEncryptionKey => "Menagerie has no key to encrypt it with. Set `encryption_key_file` in its configuration.".into(),
+        FieldError::NoEncryptionKey => "Menagerie has no key to encrypt it with. Set encryption_key_file in its configuration.".into(),
         FieldError::Pem(cause) => match cause {
             PemError::NoAuthority => "The CA's certificate is missing. Paste it as PEM, with its BEGIN and END lines.",
-            PemError::EncryptedKey => "The key has a password. Remove it first, for example with `openssl pkey`.",
+            PemError::EncryptedKey => "The key has a password. Remove it first, for example with openssl pkey.",
             PemError::BadKey => "The key can't be read. It must be a PEM key of type RSA, EC or Ed25519.",
             PemError::OtherKey => "The client certificate for this key is missing.",
         }
@@ -408,7 +408,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::NotADuration => "Enter a duration from 1m to 365d, such as 30m, 2h or 7d.".into(),
         FieldError::AlreadyGranted => "You already have these permissions, and they don't expire.".into(),
         FieldError::NotGranted => "You don't have permission there.".into(),
-        FieldError::OtherNamespace { only } => format!("On this cluster, Menagerie manages only the namespace `{only}`."),
+        FieldError::OtherNamespace { only } => format!("On this cluster, Menagerie manages only the namespace {only}."),
         FieldError::NoNode { fit } => node::fit(fit),
         FieldError::TooFewTopologyDomains { members, available, zones } => node::anti_affinity(*members, Some(*available), *zones),
         FieldError::LeftBehind { namespace, objects } => format!(

@@ -56,7 +56,7 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
         }
         ReceiverError::NoTopic => "Choose at least one.".into(),
         ReceiverError::UnsupportedTopic { kind, topic } => {
-            format!("A receiver of kind `{}` can't take `{}`. Use a webhook.", kind.as_str(), topic.key())
+            format!("A receiver of kind {} can't take {}. Use a webhook.", kind.as_str(), topic.key())
         }
         ReceiverError::NotAUrl => "Enter a URL such as https://hooks.example.com/path.".into(),
         ReceiverError::NotAHost => "Enter a name, *.domain or IP address, with an optional port and without a scheme or path.".into(),
@@ -68,7 +68,7 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
         }
         ReceiverError::HttpsRequired => "Use https. Plain HTTP is only for hosts that are marked as internal.".into(),
         ReceiverError::UnusedSecret => "This kind has no secret apart from its URL. Leave it empty.".into(),
-        ReceiverError::NotBase64 => "The part after `whsec_` must be Base64.".into(),
+        ReceiverError::NotBase64 => "The part after whsec_ must be Base64.".into(),
     },
     notice: |kind| match kind {
         NoticeKind::Requested => "Approval needed",

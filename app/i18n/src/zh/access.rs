@@ -137,7 +137,7 @@ const TOKENS: TokenMessages = TokenMessages {
 const OIDC: OidcMessages = OidcMessages {
     title: "公司登录",
     none: "尚未配置公司登录",
-    none_detail: "Menagerie 支持任何 OpenID Connect 提供方。请在配置中设置 `oidc` 下的各项。",
+    none_detail: "Menagerie 支持任何 OpenID Connect 提供方。请在配置中设置 oidc 下的各项。",
     provider: |name, issuer, claim| format!("通过 {name} 登录：{issuer}。组取自声明 {claim}。"),
     failure: |name| format!("上一次使用 {name} 登录失败。"),
     rules: "组与角色",

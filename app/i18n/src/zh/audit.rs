@@ -170,7 +170,7 @@ fn chain(result: &ChainStatus) -> (String, String) {
         ChainStatus::Broken { number } => {
             (format!("第 {} 条记录缺失或被篡改。", thousands(number.unsigned_abs())), "此前的记录完好。请与数据库备份对照。".into())
         }
-        ChainStatus::TooLong => ("审计记录过多，无法在页面上校验。".into(), "请使用服务器的配置运行 `menagerie audit verify`。".into()),
+        ChainStatus::TooLong => ("审计记录过多，无法在页面上校验。".into(), "请使用服务器的配置运行 menagerie audit verify。".into()),
     }
 }
 

@@ -32,7 +32,7 @@ pub const CLUSTERS: ClusterMessages = ClusterMessages {
     remove: "移除此 Kubernetes 集群",
     remove_detail: "其中的 ZooKeeper 集群会继续运行，但不再有告警和备份。角色和策略仍保留在此名称下。如需吊销令牌，请在该 Kubernetes 集群中删除 Secret menagerie-token。",
     no_key: "无法保存令牌。",
-    no_key_detail: "请在 Menagerie 的配置中设置 `encryption_key_file`。",
+    no_key_detail: "请在 Menagerie 的配置中设置 encryption_key_file。",
     error: |error| match error {
         ConnectionError::InConfigurationFile => "配置文件中已有同名 Kubernetes 集群，请在该文件中修改。".into(),
         ConnectionError::Exists => "已有同名 Kubernetes 集群。请编辑该 Kubernetes 集群，或换一个名称。".into(),
@@ -46,6 +46,6 @@ pub const CLUSTERS: ClusterMessages = ClusterMessages {
         ConnectionError::UntrustedCertificate => "服务器证书由其他 CA 签发、与主机名不符或已过期。".into(),
         ConnectionError::NotKubernetes => "响应并非来自正常工作的 Kubernetes API 服务器。请检查端口和路径。".into(),
         ConnectionError::TokenRefused => "API 服务器拒绝了此令牌。它可能已过期，或属于其他 Kubernetes 集群。".into(),
-        ConnectionError::Forbidden(permission) => format!("它缺少权限 `{permission}`。请应用清单，或填写它所限定的命名空间。"),
+        ConnectionError::Forbidden(permission) => format!("它缺少权限 {permission}。请应用清单，或填写它所限定的命名空间。"),
     },
 };

@@ -141,7 +141,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::Forbidden { verb: Verb::Admin } => pair("仅限管理员使用。", "请让管理员代为操作，或授予你该角色。"), AppError::Forbidden { verb } => (format!("你的角色没有“{}”权限。", verb_label(*verb)), "管理员可以绑定允许的角色。".into()),
         AppError::SignInInsecure => pair(
             "登录需要 HTTPS。",
-            "浏览器不会通过明文 HTTP 保存会话。请用 https:// 打开 Menagerie，或通过 `kubectl port-forward` 在 localhost 上打开。若只是试用且没有 TLS，请设置 session.secure_cookie = false。",
+            "浏览器不会通过明文 HTTP 保存会话。请用 https:// 打开 Menagerie，或通过 kubectl port-forward 在 localhost 上打开。若只是试用且没有 TLS，请设置 session.secure_cookie = false。",
         ),
         AppError::OidcUnavailable => pair("该登录方式目前不可用。", "原因见 Menagerie 的日志。仍可用密码登录。"),
         AppError::OidcRefused { message } => ("登录被拒绝。".into(), message.clone()),
@@ -360,10 +360,10 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::Onboarding(error) => super::onboarding::error(error),
         FieldError::NoColon => "名称中不能有“:”。".into(),
         FieldError::PathNotAllowed => "凭据适用于整个集群。请去掉路径。".into(),
-        FieldError::NoEncryptionKey => "Menagerie 没有用于加密的密钥。请在配置中设置 `encryption_key_file`。".into(),
+        FieldError::NoEncryptionKey => "Menagerie 没有用于加密的密钥。请在配置中设置 encryption_key_file。".into(),
         FieldError::Pem(cause) => match cause {
             PemError::NoAuthority => "缺少 CA 证书。请以 PEM 格式粘贴，包括 BEGIN 和 END 行。",
-            PemError::EncryptedKey => "私钥带有密码。请先移除，例如使用 `openssl pkey`。",
+            PemError::EncryptedKey => "私钥带有密码。请先移除，例如使用 openssl pkey。",
             PemError::BadKey => "无法读取私钥。必须是 RSA、EC 或 Ed25519 类型的 PEM 私钥。",
             PemError::OtherKey => "缺少与此私钥对应的客户端证书。",
         }
@@ -375,7 +375,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::NotADuration => "请输入 1m 到 365d 之间的时长，例如 30m、2h 或 7d。".into(),
         FieldError::AlreadyGranted => "你已长期拥有这些权限。".into(),
         FieldError::NotGranted => "你的角色不覆盖那里。".into(),
-        FieldError::OtherNamespace { only } => format!("Menagerie 在该 Kubernetes 集群中只管理命名空间 `{only}`。"),
+        FieldError::OtherNamespace { only } => format!("Menagerie 在该 Kubernetes 集群中只管理命名空间 {only}。"),
         FieldError::NoNode { fit } => node::fit(fit),
         FieldError::TooFewTopologyDomains { members, available, zones } => node::anti_affinity(*members, Some(*available), *zones),
         FieldError::LeftBehind { namespace, objects } => format!(

@@ -54,7 +54,7 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
         }
         ReceiverError::NoTopic => "请至少选择一项。".into(),
         ReceiverError::UnsupportedTopic { kind, topic } => {
-            format!("`{}` 类型的接收方不支持 `{}`。请使用 Webhook。", kind.as_str(), topic.key())
+            format!("{} 类型的接收方不支持 {}。请使用 Webhook。", kind.as_str(), topic.key())
         }
         ReceiverError::NotAUrl => "请输入 URL，例如 https://hooks.example.com/path。".into(),
         ReceiverError::NotAHost => "请输入主机名、*.域名或 IP 地址，可带端口，不含协议和路径。".into(),
@@ -62,7 +62,7 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
         ReceiverError::AddressNotAllowed => "私有地址和回环地址须标记为内部主机。链路本地地址、元数据地址和保留地址一律不允许。".into(),
         ReceiverError::HttpsRequired => "请使用 https。只有内部主机才能使用明文 HTTP。".into(),
         ReceiverError::UnusedSecret => "该类型除 URL 外不需要密钥。请留空。".into(),
-        ReceiverError::NotBase64 => "`whsec_` 之后的部分必须是 Base64。".into(),
+        ReceiverError::NotBase64 => "whsec_ 之后的部分必须是 Base64。".into(),
     },
     notice: |kind| match kind {
         NoticeKind::Requested => "待审批",
