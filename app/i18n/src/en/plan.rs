@@ -16,9 +16,11 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Delete { volumes: false } => ("Delete".into(), String::new()),
         Intent::Delete { volumes: true } => ("Delete".into(), "with its volumes".into()),
         Intent::Configure { changes, .. } if changes.is_empty() => ("Configure".into(), String::new()),
-        Intent::Configure { changes, .. } => ("Configure".into(), count(changes.len() as u64, "setting", "settings")),
-        Intent::PodTemplate { changes } if changes.is_empty() => ("Pod template".into(), String::new()),
-        Intent::PodTemplate { changes } => ("Pod template".into(), count(changes.len() as u64, "field", "fields")),
+        Intent::Configure { changes, .. } => (format!("Change {} of", count(changes.len() as u64, "setting", "settings")), String::new()),
+        Intent::PodTemplate { changes } if changes.is_empty() => ("Change the pod template of".into(), String::new()),
+        Intent::PodTemplate { changes } => {
+            (format!("Change {} in the pod template of", count(changes.len() as u64, "field", "fields")), String::new())
+        }
         Intent::Stop => ("Stop".into(), String::new()),
         Intent::Repair => ("Repair".into(), String::new()),
         Intent::Replace { myid } => (format!("Replace member {myid} of"), String::new()),
