@@ -8,7 +8,7 @@ pub fn guard(fact: &GuardFact) -> String {
     match fact {
         GuardFact::IsStopped { stopped: true } => "It is stopped.".into(),
         GuardFact::IsStopped { stopped: false } => "It is not stopped.".into(),
-        GuardFact::StopUnsupported { driver } => format!("Menagerie can't stop {}.", ensemble_kind(*driver)),
+        GuardFact::StopUnsupported { driver } => format!("Menagerie can't stop or start {}.", ensemble_kind(*driver)),
         GuardFact::OutageUntilStart => "The ensemble is unavailable until the next start.".into(),
         GuardFact::DataInPods { pods } => {
             format!("{} without a volume: {}.", count(pods.len() as u64, "member is", "members are"), pods.join(", "))

@@ -73,8 +73,8 @@ pub const PLAN: PlanMessages = PlanMessages {
     cancel: "取消",
     leave: |intent| if has_form(intent) { "返回" } else { "取消" },
     blocked: |action, name| format!("被阻止：{} {}/{}", action_noun(action), name.namespace, name.name),
-    blocked_note: "检查未通过，暂时无法执行。此页仅显示计划内容。",
-    blocked_empty: "检查未通过，暂时无法执行。",
+    blocked_note: "检查未通过，无法执行。此页仅显示计划内容。",
+    blocked_empty: "检查未通过，无法执行。",
     changed: "计划之后集群已变化",
     changed_note: |now| match now {
         Some(now) => format!("现在：{now}。请重新生成计划后再确认。"),

@@ -8,7 +8,7 @@ pub fn guard(fact: &GuardFact) -> String {
     match fact {
         GuardFact::IsStopped { stopped: true } => "它已停止。".into(),
         GuardFact::IsStopped { stopped: false } => "它没有停止。".into(),
-        GuardFact::StopUnsupported { driver } => format!("Menagerie 无法停止{}。", ensemble_kind(*driver)),
+        GuardFact::StopUnsupported { driver } => format!("Menagerie 无法停止或启动{}。", ensemble_kind(*driver)),
         GuardFact::OutageUntilStart => "再次启动之前没有任何服务。".into(),
         GuardFact::DataInPods { pods } => format!("{}没有卷：{}。", count(pods.len() as u64, "个成员"), pods.join("、")),
         GuardFact::VolumesDeletedOnScale { object } => format!("{object} 会删除不再需要的成员的卷。"),
