@@ -81,7 +81,7 @@ fn hint(field: &CurrentPodField) -> String {
 const fn meaning(key: PodKey) -> &'static str {
     match key {
         PodKey::Cpu => "E.g. 500m or 2.",
-        PodKey::Memory => "E.g. 1Gi.",
+        PodKey::Memory => "E.g. 1Gi. A new value sets both.",
         PodKey::HeapMb => "At most three quarters of the memory.",
         PodKey::NodeSelector => "key=value, one per line. Pods run only on nodes with all of these labels.",
         PodKey::Tolerations => "One taint per line, as in kubectl: key=value:NoSchedule, key:NoExecute, or * for all.",

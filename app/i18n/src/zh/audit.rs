@@ -128,7 +128,7 @@ pub const AUDIT: AuditMessages = AuditMessages {
         reason: "原因",
         from: "来自",
     },
-    count: |listed, total| format!("{}，共 {}", thousands(listed), count(total, "个事件")),
+    count: |listed, total| format!("显示 {} 个，共 {}", thousands(listed), count(total, "个事件")),
     older: "更早",
     newest: "最新",
     empty: "还没有记录",

@@ -79,7 +79,7 @@ fn hint(field: &CurrentPodField) -> String {
 const fn meaning(key: PodKey) -> &'static str {
     match key {
         PodKey::Cpu => "按 Kubernetes 的写法：500m 或 2。",
-        PodKey::Memory => "按 Kubernetes 的写法：1Gi。",
+        PodKey::Memory => "例如 1Gi。新值同时用于两者。",
         PodKey::HeapMb => "最多为内存的四分之三。",
         PodKey::NodeSelector => "每行一个 key=value。只使用带有全部这些标签的节点。",
         PodKey::Tolerations => "按 kubectl 的污点写法，每行一个：key=value:NoSchedule、key:NoExecute，或 * 表示全部。",
