@@ -12,7 +12,7 @@ use menagerie_model::{
 use super::InvalidField;
 use crate::{
     i18n::{messages, punctuation},
-    ui::{Choice, Field, erased},
+    ui::{Choice, Field, Icon, IconName, erased},
 };
 
 #[component]
@@ -95,8 +95,8 @@ pub fn action_fields(page: &ZnodeChangePage, invalid: &InvalidField, acl_control
             EitherOf7::A(view! {
                 <Field name="name" label=text.name value=form.name.clone() hint=(text.name_hint)(path.as_str()) error=error_for(FieldName::Name)/>
                 {data()}
-                <details open=is_open>
-                    <summary>{text.options}</summary>
+                <details class="submit-option" open=is_open>
+                    <summary><Icon name=IconName::Right/>{text.options}</summary>
                     <div class="stack">
                 <Field name="mode" label=text.mode value=form.mode.clone() choices=modes.to_vec() error=error_for(FieldName::Mode)/>
                 <Field name="ttl" label=text.ttl value=form.ttl.clone() hint=text.ttl_hint error=error_for(FieldName::Ttl)/>
