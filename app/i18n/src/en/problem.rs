@@ -174,15 +174,15 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         ),
         AppError::ApprovalRequired => pair(
             "Not started: a policy requires the approval of a second person.",
-            "File the change as a request. With REST, send it again with `?request=true`.",
+            "File the change as a request. With REST, send it again with ?request=true.",
         ),
         AppError::OutsideWindow { until: Some(until) } => (
             format!("Not started: maintenance windows and freezes next allow this change at {}.", until.format_utc()),
-            "Schedule it for the next window, or declare an emergency. With REST, add `?startAt=window` or `?emergency=REASON`.".into(),
+            "Schedule it for the next window, or declare an emergency. With REST, add ?startAt=window or ?emergency=REASON.".into(),
         ),
         AppError::OutsideWindow { until: None } => pair(
             "Not started: the change fits into no maintenance window within a year.",
-            "Ask the policy's contact for a window, or declare an emergency. With REST, add `?emergency=REASON`.",
+            "Ask the policy's contact for a window, or declare an emergency. With REST, add ?emergency=REASON.",
         ),
         AppError::NoRequest { .. } => pair("Request not found.", "Check the address. Your roles decide which requests you can see."),
         AppError::WrongRequestState { state } => match state {

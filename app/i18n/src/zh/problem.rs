@@ -161,14 +161,14 @@ fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::NoEnsemble { name } => {
             (format!("{} 上没有集群 {}/{}。", name.cluster, name.namespace, name.name), "它已被删除，或地址输入有误。".into())
         }
-        AppError::ApprovalRequired => pair("没有开始：策略要求由另一人批准。", "请以申请的方式提交。使用 REST 时，请加上 `?request=true` 重新发送。"),
+        AppError::ApprovalRequired => pair("没有开始：策略要求由另一人批准。", "请以申请的方式提交。使用 REST 时，请加上 ?request=true 重新发送。"),
         AppError::OutsideWindow { until: Some(until) } => (
             format!("没有开始：按维护窗口和冻结期，此变更最早可在 {} 开始。", until.format_utc()),
-            "请预约下一个窗口，或声明紧急情况。使用 REST 时，请加上 `?startAt=window` 或 `?emergency=REASON`。".into(),
+            "请预约下一个窗口，或声明紧急情况。使用 REST 时，请加上 ?startAt=window 或 ?emergency=REASON。".into(),
         ),
         AppError::OutsideWindow { until: None } => pair(
             "没有开始：一年内没有能容纳此变更的维护窗口。",
-            "请向策略联系人申请窗口，或声明紧急情况。使用 REST 时，请加上 `?emergency=REASON`。",
+            "请向策略联系人申请窗口，或声明紧急情况。使用 REST 时，请加上 ?emergency=REASON。",
         ),
         AppError::NoRequest { .. } => pair("找不到该申请。", "请检查地址。能看到哪些申请取决于你的角色。"),
         AppError::WrongRequestState { state } => match state {
