@@ -54,6 +54,9 @@ pub fn command_note(purpose: Purpose) -> String {
         Purpose::ListImages => {
             "Changes nothing. No configured version has the fix; an administrator can add one to versions in Menagerie's configuration."
         }
+        Purpose::DescribeOwner => {
+            "Changes nothing. No edit is known to be safe here: its rollout might cost data or the quorum. Back up before you change the definition."
+        }
         _ if purpose.is_write() => "If Helm or Git manages the object, make the change there too.",
         _ => "Changes nothing.",
     };

@@ -50,6 +50,7 @@ pub fn command_note(purpose: Purpose) -> String {
             "请先备份：成员可能在不检查法定人数的情况下重启。如果对象由 Helm 或 Git 管理，请在那里修改。"
         }
         Purpose::ListImages => "不做任何更改。已配置的版本都不含该修复；管理员可以在 Menagerie 配置的 versions 中添加。",
+        Purpose::DescribeOwner => "不做任何更改。这里没有已知安全的修改：其滚动发布可能导致数据或法定人数丢失。修改定义之前请先备份。",
         _ if purpose.is_write() => "如果对象由 Helm 或 Git 管理，也请在那里修改。",
         _ => "不做任何更改。",
     };
