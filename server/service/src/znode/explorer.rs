@@ -1,6 +1,6 @@
 //! The reads of the znode explorer. An open page repeats them every few seconds, so each reads only what the page lacks.
 
-use std::sync::Arc;
+use std::{ops::Range, sync::Arc};
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
@@ -22,6 +22,8 @@ use super::{DEEP_PATH_LEVELS, ZnodeAccessError, child_table, first_readable, lev
 use crate::Services;
 
 const WINDOW_ROWS: usize = CHILDREN_PAGE_SIZE as usize;
+/// The rows of the window at the top of a branch that has more than one. A page renders at most 88, and each costs the ensemble a request.
+const FIRST_WINDOW_ROWS: usize = 100;
 /// The rows of a window that precede the requested one. Most follow it, because a page asks for the first that it shows.
 const ROWS_BEFORE: usize = 60;
 /// The limit for the names in one window. Only names of more than 5 kB reach it.
@@ -174,11 +176,12 @@ impl Services {
         };
         let unlisted = levels::unlisted_level(path, stat.num_children.unsigned_abs());
         let Some(names) = self.child_names(name, &session, path, &stat, is_exact).await? else { return Ok(unlisted) };
-        let offset = window_start(&names, window);
-        if names.range(offset..offset + WINDOW_ROWS).map(str::len).sum::<usize>() > MAX_WINDOW_BYTES {
+        let rows = window_rows(&names, window);
+        let offset = rows.start;
+        if names.range(rows.clone()).map(str::len).sum::<usize>() > MAX_WINDOW_BYTES {
             return Ok(unlisted);
         }
-        let shown: Vec<String> = names.range(offset..offset + WINDOW_ROWS).map(str::to_owned).collect();
+        let shown: Vec<String> = names.range(rows).map(str::to_owned).collect();
         let children = session.children(path, &shown).await?;
         Ok(ChildrenPage { path: path.clone(), children, total: names.len() as u32, offset: offset as u32, is_listed: true })
     }
@@ -203,20 +206,34 @@ impl Services {
     }
 }
 
-fn window_start(names: &NameList, window: &WindowQuery) -> usize {
+fn window_rows(names: &NameList, window: &WindowQuery) -> Range<usize> {
+    if window.name.is_empty() && window.index == 0 && names.len() > WINDOW_ROWS {
+        return 0..FIRST_WINDOW_ROWS;
+    }
     let index = if window.name.is_empty() { window.index as usize } else { names.partition_point(|name| name < window.name.as_str()) };
-    index.saturating_sub(ROWS_BEFORE).min(names.len().saturating_sub(WINDOW_ROWS))
+    let start = index.saturating_sub(ROWS_BEFORE).min(names.len().saturating_sub(WINDOW_ROWS));
+    start..start + WINDOW_ROWS
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    fn rows(children: usize, name: &str, index: u32) -> Range<usize> {
+        let names: NameList = (0..children).map(|n| format!("n-{n:03}")).collect();
+        window_rows(&names, &WindowQuery { path: String::new(), name: name.into(), index })
+    }
+
     #[test]
     fn window_surrounds_name_or_index_and_stays_full() {
-        let names: NameList = (0..1_000).map(|n| format!("n-{n:03}")).collect();
-        for (name, index, start) in [("", 0, 0), ("", 500, 440), ("", u32::MAX, 800), ("n-300", 7, 240), ("n-3", 7, 240), ("z", 0, 800)] {
-            assert_eq!(window_start(&names, &WindowQuery { path: String::new(), name: name.into(), index }), start, "{name} {index}");
+        for (name, index, start) in [("", 1, 0), ("", 500, 440), ("", u32::MAX, 800), ("n-300", 7, 240), ("n-3", 7, 240), ("z", 0, 800)] {
+            assert_eq!(rows(1_000, name, index), start..start + 200, "{name} {index}");
         }
+    }
+
+    #[test]
+    fn first_window_is_short_unless_it_can_hold_the_whole_branch() {
+        assert_eq!(rows(201, "", 0), 0..100);
+        assert_eq!(rows(200, "", 0), 0..200);
     }
 }
