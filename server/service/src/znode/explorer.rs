@@ -102,24 +102,30 @@ impl Services {
     ) -> Result<ExplorerPage, ZnodeAccessError> {
         let session = self.session(cx, name, path).await?;
         let stat = session.stat(path).await?;
-        let mut levels = Vec::new();
-        let mut detail = ZnodeDetail::Unchanged;
+        let mut page = None;
         if options.revision != revision(&stat) {
             let readable = cx.rights().paths(Verb::ZnodeRead, name);
-            let mut page = self.read_page(cx, name, path, query, &readable, !options.has_tree).await?;
+            let page = page.insert(self.read_page(cx, name, path, query, &readable, !options.has_tree).await?);
             if options.has_tree {
                 page.levels.push(self.read_branch(cx, name, path, &WindowQuery::default(), false).await?);
             }
-            let mut page = self.add_context(cx, name, page, options.is_refresh).await;
-            levels = std::mem::take(&mut page.levels);
-            detail = ZnodeDetail::Found(Box::new(page));
         }
         let read_at = self.clock.now();
-        let table = match self.child_names(name, &session, path, &stat, false).await? {
-            Some(names) => child_table::read(&session, path, &names, query, options.is_refresh, read_at).await?,
-            None => Some(child_table::unlisted(&stat)),
+        let names = self.child_names(name, &session, path, &stat, false).await?;
+        let table = async {
+            match &names {
+                Some(names) => child_table::read(&session, path, names, query, options.is_refresh, read_at).await,
+                None => Ok(Some(child_table::unlisted(&stat))),
+            }
         };
-        Ok(ExplorerPage { query: query.clone(), path: path.clone(), levels, detail, table, read_at })
+        let detail = async {
+            let Some(page) = page else { return (Vec::new(), ZnodeDetail::Unchanged) };
+            let mut page = self.add_context(cx, name, page, options.is_refresh).await;
+            (std::mem::take(&mut page.levels), ZnodeDetail::Found(Box::new(page)))
+        };
+        // One waits for ZooKeeper, the other mostly for Postgres.
+        let (table, (levels, detail)) = tokio::join!(table, detail);
+        Ok(ExplorerPage { query: query.clone(), path: path.clone(), levels, detail, table: table?, read_at })
     }
 
     /// Adds the available actions, past changes, bookmarks, and the clients that hold or wait for the znode.
