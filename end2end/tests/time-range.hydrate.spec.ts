@@ -18,7 +18,7 @@ test('a dragged range follows to the other tabs', async ({ page }) => {
   await page.mouse.down();
   await page.mouse.move(x + (width * 60.5) / 180, y + 80, { steps: 3 });
   await page.mouse.up();
-  const dragged = '2026-01-05 10:00:00 – 2026-01-05 11:00:00';
+  const dragged = '2026-01-05 10:00:00 – 11:00:00';
   await expect(page.getByTitle('Custom range')).toHaveText(dragged);
   for (const tab of ['timeline', 'alerts', 'logs']) {
     await page.locator(`.tabs a[href*="zk-orders/${tab}"]`).click();
@@ -46,7 +46,7 @@ test.describe('in Berlin', () => {
     await page.getByTitle('Time zone').click();
     await expect(page.locator('#zones option[value="Asia/Tokyo"]')).toHaveCount(1);
     await page.getByRole('link', { name: 'Europe/Berlin (this browser)' }).click();
-    await expect(page.getByTitle('Custom range')).toHaveText('2025-10-26 02:30:00 UTC+2 – 2025-10-26 02:30:00 UTC+1');
+    await expect(page.getByTitle('Custom range')).toHaveText('2025-10-26 02:30:00 UTC+2 – 02:30:00 UTC+1');
   });
 });
 
@@ -63,7 +63,7 @@ test.describe('without scripts', () => {
     await page.getByTitle('Time zone').click();
     await page.fill('#tz', 'asia/tokyo');
     await page.getByRole('button', { name: 'Set time zone' }).click();
-    await expect(page.getByTitle('Custom range')).toHaveText('2026-01-05 18:00:00 – 2026-01-05 19:00:00');
+    await expect(page.getByTitle('Custom range')).toHaveText('2026-01-05 18:00:00 – 19:00:00');
     await expect(page.getByLabel('Level')).toHaveValue('error');
   });
 });
