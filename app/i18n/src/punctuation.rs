@@ -2,7 +2,7 @@
 
 /// A language's separators, each with the space that follows it. Full-width marks have their space built in.
 pub struct Punctuation {
-    /// What follows the mark that ends a sentence or a label.
+    /// The space after a sentence or a label, if the language has one.
     pub space: Option<&'static str>,
     pub comma: &'static str,
     pub colon: &'static str,

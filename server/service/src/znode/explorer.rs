@@ -22,7 +22,7 @@ use super::{DEEP_PATH_LEVELS, ZnodeAccessError, child_table, first_readable, lev
 use crate::Services;
 
 const WINDOW_ROWS: usize = CHILDREN_PAGE_SIZE as usize;
-/// The rows of the window at the top of a branch that has more than one. A page renders at most 88, and each costs the ensemble a request.
+/// The size of the first window in a branch of more than `WINDOW_ROWS` children. It must cover the 88 rows that a page renders.
 const FIRST_WINDOW_ROWS: usize = 100;
 /// The rows of a window that precede the requested one. Most follow it, because a page asks for the first that it shows.
 const ROWS_BEFORE: usize = 60;
