@@ -10,13 +10,16 @@ mod files;
 mod load;
 mod reload;
 
-use std::sync::Arc;
+use std::{sync::Arc, time::Duration};
 
 use http::{Request, Response, StatusCode};
 use kube::{Client, client::Body};
 use menagerie_core::config::ClusterConfig;
 use menagerie_model::kubernetes::no_access::NoAccess;
-use tokio::sync::watch;
+use tokio::{
+    sync::{Notify, watch},
+    time::sleep,
+};
 use tokio_util::task::AbortOnDropHandle;
 use tower::BoxError;
 use tracing::{info, warn};
@@ -24,6 +27,11 @@ use tracing::{info, warn};
 use self::connection::Connection;
 pub(crate) use self::load::apply_client_defaults;
 use crate::added::TokenAccess;
+
+/// The wait for a response's headers. The API server itself gives up after a minute.
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(70);
+/// The same for a watch, whose headers come at once. A busy API server queues it for at most this long.
+const WATCH_RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// Access to a configured cluster, with whichever credentials are current.
 pub(super) struct Access {
@@ -34,9 +42,12 @@ pub(super) struct Access {
 }
 
 /// State shared between the client and the reload task.
+#[derive(Default)]
 struct Shared {
     cluster: String,
     state: watch::Sender<State>,
+    /// Notified at every response.
+    responded: Notify,
 }
 
 #[derive(Default)]
@@ -52,6 +63,11 @@ struct State {
 #[error("no access to the cluster: {0}")]
 pub(super) struct AccessError(NoAccess);
 
+/// The error for a request that stays unanswered while others are answered.
+#[derive(Debug, thiserror::Error)]
+#[error("no response on this connection to the API server")]
+pub(super) struct DeadConnection;
+
 impl Access {
     /// Starts connecting in the background. Must be called within a Tokio runtime.
     pub(super) fn new(config: ClusterConfig) -> Self {
@@ -66,10 +82,10 @@ impl Access {
     fn start<F: Future<Output = ()> + Send + 'static>(cluster: String, reload: impl FnOnce(Arc<Shared>) -> F) -> Self {
         // This fails if a provider is already installed, which is fine.
         drop(rustls::crypto::ring::default_provider().install_default());
-        let shared = Arc::new(Shared { cluster, state: watch::Sender::default() });
+        let shared = Arc::new(Shared { cluster, ..Shared::default() });
         let service = tower::service_fn({
             let shared = shared.clone();
-            move |request| shared.clone().send(request)
+            move |request| shared.clone().send(response_timeout(&request), request)
         });
         let reloader = tokio::spawn(reload(shared.clone()));
         Self { client: Client::new(service, "default"), shared, _reloader: AbortOnDropHandle::new(reloader) }
@@ -87,11 +103,23 @@ impl Access {
 }
 
 impl Shared {
-    async fn send(self: Arc<Self>, request: Request<Body>) -> Result<Response<Body>, BoxError> {
+    /// After `time_limit`, the request fails as soon as another one is answered. While none is, it may be waiting for the exec plugin, and
+    /// each retry would start another process.
+    async fn send(self: Arc<Self>, time_limit: Duration, request: Request<Body>) -> Result<Response<Body>, BoxError> {
         let connection = self.state.subscribe().wait_for(|state| state.connection.is_some()).await?.connection.clone();
         let Some(Ok(connection)) = connection else { return Err(AccessError(self.failure().unwrap_or(NoAccess::Refused)).into()) };
-        match connection.send(request).await? {
+        let overtaken = async {
+            sleep(time_limit).await;
+            self.responded.notified().await;
+        };
+        let result = tokio::select! {
+            biased;
+            result = connection.send(request) => result?,
+            () = overtaken => return Err(DeadConnection.into()),
+        };
+        match result {
             Ok(response) => {
+                self.responded.notify_waiters();
                 self.set_auth_error((response.status() == StatusCode::UNAUTHORIZED).then_some(NoAccess::Refused));
                 Ok(response)
             }
@@ -139,5 +167,42 @@ impl Shared {
             Some(failure) => warn!(cluster.name = self.cluster, error = %failure, "no access to the cluster"),
             None => info!(cluster.name = self.cluster, "access to the cluster restored"),
         }
+    }
+}
+
+/// kube's watcher has no timeout for its requests, so on a dead connection it would wait forever.
+fn response_timeout<B>(request: &Request<B>) -> Duration {
+    let is_watch = request.uri().query().is_some_and(|query| query.split('&').any(|parameter| parameter == "watch=true"));
+    if is_watch { WATCH_RESPONSE_TIMEOUT } else { RESPONSE_TIMEOUT }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{future::pending, pin::pin};
+
+    use kube::api::{ListParams, WatchParams};
+    use tokio::time::timeout;
+
+    use super::*;
+
+    #[test]
+    fn only_watches_get_the_short_timeout() {
+        let pods = kube::core::Request::new("/api/v1/pods");
+        assert_eq!(response_timeout(&pods.watch(&WatchParams::default(), "7").unwrap()), WATCH_RESPONSE_TIMEOUT);
+        assert_eq!(response_timeout(&pods.list(&ListParams::default().labels("watch=true")).unwrap()), RESPONSE_TIMEOUT);
+    }
+
+    #[tokio::test]
+    async fn late_request_fails_only_when_another_is_answered() {
+        let server = tower::service_fn(|request: Request<Body>| async move {
+            if request.uri() == "/dead" { pending().await } else { Ok::<_, BoxError>(Response::new(Body::empty())) }
+        });
+        let shared = Arc::<Shared>::default();
+        shared.set_connection(Ok(Connection { client: Client::new(server, "default"), exec_runtime: None }));
+        let send = |path, time_limit| shared.clone().send(time_limit, Request::get(path).body(Body::empty()).unwrap());
+        let mut late = pin!(send("/dead", Duration::ZERO));
+        assert!(timeout(Duration::from_millis(50), &mut late).await.is_err());
+        assert!(send("/version", RESPONSE_TIMEOUT).await.is_ok());
+        assert!(late.await.is_err_and(|error| error.is::<DeadConnection>()));
     }
 }

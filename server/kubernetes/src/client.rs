@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use futures::future::BoxFuture;
+use futures::{StreamExt, future::BoxFuture, stream::FuturesUnordered};
 use kube::Client;
 use menagerie_core::{
     clock::Clock,
@@ -32,6 +32,8 @@ const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(5);
 const HEARTBEAT_TIMEOUT: Duration = Duration::from_secs(5);
 /// One late response from a busy API server doesn't make it unreachable.
 const MAX_MISSED_HEARTBEATS: u32 = 2;
+/// The time between the requests that look for a live connection.
+const CONNECTION_SEARCH_INTERVAL: Duration = Duration::from_millis(50);
 
 pub struct Cluster {
     name: String,
@@ -192,13 +194,31 @@ impl Cluster {
     async fn run_heartbeat(&self, clock: Clock) {
         loop {
             let sent_at = clock.now();
-            let response = tokio::time::timeout(HEARTBEAT_TIMEOUT, self.client.apiserver_version()).await;
-            // An API error also proves that the server is reachable.
-            let alive = matches!(response, Ok(Ok(_) | Err(kube::Error::Api(_))));
+            let has_missed_one = self.heartbeat.lock().missed == 1;
+            let ping = async { if has_missed_one { self.ping_each_connection().await } else { self.ping().await } };
+            let alive = tokio::time::timeout(HEARTBEAT_TIMEOUT, ping).await.unwrap_or(false);
             if self.heartbeat.lock().record(alive, sent_at) {
                 self.changes.touch_everything();
             }
             tokio::time::sleep(HEARTBEAT_INTERVAL).await;
+        }
+    }
+
+    /// Returns whether the API server responded. An API error also proves that it is reachable.
+    async fn ping(&self) -> bool {
+        matches!(self.client.apiserver_version().await, Ok(_) | Err(kube::Error::Api(_)))
+    }
+
+    /// Sends more and more pings until one ends, and closes the connections of the others.
+    ///
+    /// A gateway may have dropped all connections silently. Each ping takes one from kube's pool, which can't be emptied otherwise.
+    async fn ping_each_connection(&self) -> bool {
+        let mut pings = FuturesUnordered::new();
+        loop {
+            pings.push(self.ping());
+            if let Ok(Some(alive)) = tokio::time::timeout(CONNECTION_SEARCH_INTERVAL, pings.next()).await {
+                return alive;
+            }
         }
     }
 }

@@ -14,14 +14,15 @@ use serde::de::DeserializeOwned;
 use tokio::sync::watch;
 use tracing::{info, warn};
 
-use super::access::AccessError;
+use super::access::{AccessError, DeadConnection};
 
 /// A cap on kube's backoff, which grows to 30 s. Users shouldn't wait that long to see a recovered cluster.
 const MAX_RETRY_DELAY: Duration = Duration::from_secs(5);
 /// The delay before a broken watch is restarted. It counts as failing only if the restart fails too.
 const FIRST_RETRY_DELAY: Duration = Duration::from_millis(200);
-/// The lifetime of one watch request. Gateways drop connections silently, so a watch that is idle for this long is restarted.
-const WATCH_TIMEOUT_SECS: u32 = 50;
+/// The lifetime of one watch request. Gateways drop connections silently, so kube restarts a watch that is idle for 5 s
+/// longer. A restart on another dead connection fails 20 s later, when the cache is a minute old.
+const WATCH_TIMEOUT_SECS: u32 = 35;
 
 /// The health of a watch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -133,16 +134,16 @@ impl Watcher {
             status.forbidden = (failure == FailureKind::Forbidden).then(|| denied_permission::<K>(error));
         });
         // Missing cluster access is logged elsewhere, once for all kinds.
-        if is_first && !has_no_access(error) {
+        if is_first && !is_caused_by::<AccessError>(error) {
             let chain = error.to_string();
             warn!(cluster.name = cluster, kind = %K::kind(&()), error = %chain, "could not watch {}", K::plural(&()));
         }
     }
 }
 
-fn has_no_access(error: &watcher::Error) -> bool {
+fn is_caused_by<E: std::error::Error + 'static>(error: &watcher::Error) -> bool {
     let (watcher::Error::InitialListFailed(error) | watcher::Error::WatchStartFailed(error)) = error else { return false };
-    matches!(error, kube::Error::Service(error) if error.is::<AccessError>())
+    matches!(error, kube::Error::Service(error) if error.is::<E>())
 }
 
 /// Returns the denied permission. The initial list is either a `list` or the start of a `watch`.
@@ -156,6 +157,8 @@ enum FailureKind {
     Expired,
     NoStreamingLists,
     Forbidden,
+    /// The request has already waited, so it counts as failing at once.
+    Stalled,
     Other,
 }
 
@@ -166,6 +169,7 @@ impl FailureKind {
             watcher::Error::InitialListFailed(kube::Error::Api(status))
             | watcher::Error::WatchStartFailed(kube::Error::Api(status))
             | watcher::Error::WatchFailed(kube::Error::Api(status)) => status,
+            _ if is_caused_by::<DeadConnection>(error) => return FailureKind::Stalled,
             _ => return FailureKind::Other,
         };
         match status.code {

@@ -3,6 +3,7 @@
 
 use std::{path::PathBuf, sync::Arc, time::Duration};
 
+use futures::future::try_join_all;
 use menagerie_core::config::Route;
 use menagerie_kubernetes::Cluster;
 use tempfile::NamedTempFile;
@@ -60,6 +61,8 @@ async fn stalled_watches_restart_within_a_minute() {
     let (proxy, cluster, _watch_task, _kubeconfig) = watch_through_proxy().await;
     wait_for_replicas(&env, &cluster, 0).await;
     env.wait_for("readiness", async || cluster.state().ready.then_some(())).await;
+    // A burst of requests leaves idle connections in the client's pool, which a restarted watch must not get stuck on.
+    try_join_all((0..40).map(|_| cluster.fetch_replicas(&env.namespace, "zk-opted"))).await.unwrap();
     proxy.blackhole_connections();
     let stalled_at = Instant::now();
     env.apply(&OPTED_IN.replace("zk-opted", "zk-later")).await;

@@ -31,7 +31,7 @@ pub(super) async fn load_config(config: &ClusterConfig, files: &mut WatchedFiles
 /// Applies the settings that every client needs, wherever its credentials come from.
 pub(crate) fn apply_client_defaults(client_config: &mut Config) {
     client_config.connect_timeout = Some(CONNECT_TIMEOUT);
-    // Watches and port-forwards are long-lived. Every other call sets its own timeout.
+    // Watches and port-forwards are long-lived, so only the wait for a response's headers is limited.
     client_config.read_timeout = None;
     // Callers decide whether to retry: an eviction that a PodDisruptionBudget refused must not be repeated automatically.
     client_config.default_retry = false;
