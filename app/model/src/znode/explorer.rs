@@ -8,6 +8,8 @@ use crate::Timestamp;
 
 /// The number of rows on one page of the table of children.
 pub const TABLE_PAGE_SIZE: u32 = 50;
+/// The size of the first window in a branch that doesn't fit into one. It covers the rows that a tree renders.
+pub const FIRST_WINDOW_ROWS: u32 = 100;
 /// The number of branches that one request reads. Further ones are ignored.
 pub const MAX_WINDOWS: usize = 16;
 

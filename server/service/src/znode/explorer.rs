@@ -8,7 +8,7 @@ use menagerie_model::{
     znode::{
         CHILDREN_PAGE_SIZE, ChildrenPage, Stat, ZnodePath, ZnodeQuery,
         change::ZnodeAction,
-        explorer::{ExplorerOptions, ExplorerPage, MAX_WINDOWS, WindowQuery, ZnodeDetail, revision},
+        explorer::{ExplorerOptions, ExplorerPage, FIRST_WINDOW_ROWS, MAX_WINDOWS, WindowQuery, ZnodeDetail, revision},
         page::ZnodePage,
     },
 };
@@ -22,8 +22,6 @@ use super::{DEEP_PATH_LEVELS, ZnodeAccessError, child_table, first_readable, lev
 use crate::Services;
 
 const WINDOW_ROWS: usize = CHILDREN_PAGE_SIZE as usize;
-/// The size of the first window in a branch of more than `WINDOW_ROWS` children. It must cover the 88 rows that a page renders.
-const FIRST_WINDOW_ROWS: usize = 100;
 /// The rows of a window that precede the requested one. Most follow it, because a page asks for the first that it shows.
 const ROWS_BEFORE: usize = 60;
 /// The limit for the names in one window. Only names of more than 5 kB reach it.
@@ -214,7 +212,7 @@ impl Services {
 
 fn window_rows(names: &NameList, window: &WindowQuery) -> Range<usize> {
     if window.name.is_empty() && window.index == 0 && names.len() > WINDOW_ROWS {
-        return 0..FIRST_WINDOW_ROWS;
+        return 0..FIRST_WINDOW_ROWS as usize;
     }
     let index = if window.name.is_empty() { window.index as usize } else { names.partition_point(|name| name < window.name.as_str()) };
     let start = index.saturating_sub(ROWS_BEFORE).min(names.len().saturating_sub(WINDOW_ROWS));

@@ -7,7 +7,7 @@ use menagerie_model::{
     EnsembleName,
     znode::{
         ChildrenPage, ZnodePath,
-        explorer::{MAX_WINDOWS, WindowQuery},
+        explorer::{FIRST_WINDOW_ROWS, MAX_WINDOWS, WindowQuery},
     },
 };
 
@@ -25,6 +25,7 @@ const ROW_PX: i64 = 28;
 /// The rows that are rendered above the first visible one, and from that one on. The style sheet shows at most 60.
 const ROWS_ABOVE: u32 = 16;
 const ROWS_BELOW: u32 = 72;
+const _: () = assert!(ROWS_ABOVE + ROWS_BELOW <= FIRST_WINDOW_ROWS, "opening a branch would take a second request");
 /// The rendered rows move in steps of this many, so that most frames of a scroll render nothing.
 const ROWS_STEP: u32 = 8;
 /// Browsers limit an element's height. In a taller tree, the scroll bar covers this much around the position.
