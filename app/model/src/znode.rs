@@ -149,6 +149,14 @@ pub struct Child {
     pub ephemeral: bool,
 }
 
+impl Child {
+    /// Creates a child from its stat, if that could be read.
+    pub fn new(name: String, stat: Option<&Stat>) -> Self {
+        let (num_children, version) = stat.map(|stat| (stat.num_children, stat.version)).unzip();
+        Self { name, num_children, version, ephemeral: stat.is_some_and(Stat::is_ephemeral) }
+    }
+}
+
 /// One page of a znode's children, sorted by name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChildrenPage {

@@ -61,6 +61,13 @@ pub enum StatResult {
     NotFound,
 }
 
+impl StatResult {
+    /// Returns the stat, if it could be read.
+    pub fn ok(self) -> Option<Stat> {
+        if let Self::Stat(stat) = self { Some(stat) } else { None }
+    }
+}
+
 impl Session {
     /// Reads a znode's stat. ZooKeeper 3.9.4 requires READ permission for this; older servers require none.
     pub async fn stat(&self, path: &ZnodePath) -> Result<Stat, ReadError> {
@@ -97,13 +104,7 @@ impl Session {
     pub async fn children(&self, parent: &ZnodePath, names: &[String]) -> Result<Vec<Child>, ReadError> {
         let paths: Vec<ZnodePath> = names.iter().map(|name| parent.child(name)).collect();
         let stats = self.stats(&paths).await?;
-        let child = |(name, result): (&String, StatResult)| {
-            let stat = if let StatResult::Stat(stat) = result { Some(stat) } else { None };
-            let num_children = stat.as_ref().map(|stat| stat.num_children);
-            let version = stat.as_ref().map(|stat| stat.version);
-            Child { name: name.clone(), num_children, version, ephemeral: stat.is_some_and(|stat| stat.is_ephemeral()) }
-        };
-        Ok(names.iter().zip(stats).map(child).collect())
+        Ok(names.iter().zip(stats).map(|(name, result)| Child::new(name.clone(), result.ok().as_ref())).collect())
     }
 
     /// Counts a znode and its descendants. Returns `None` if the server doesn't support this, or the request fails.

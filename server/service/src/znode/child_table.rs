@@ -28,10 +28,13 @@ const SORT_TIMEOUT: Duration = Duration::from_secs(15);
 const BATCH_SIZE: usize = 2_048;
 
 /// Reads the page that the query selects. Returns `None` for a refresh that would have to sort too many children.
+///
+/// `known` are rows that the same request has already read, sorted by name.
 pub(super) async fn read(
     session: &Session,
     parent: &ZnodePath,
     names: &NameList,
+    known: &[ChildRow],
     query: &ZnodeQuery,
     is_refresh: bool,
     now: Timestamp,
@@ -50,11 +53,25 @@ pub(super) async fn read(
             Err(_) => (page(matching, offset), TableState::Unsorted),
         },
     };
-    let paths: Vec<ZnodePath> =
-        indexes.into_iter().flat_map(|index| names.range(index..index + 1)).map(|name| parent.child(name)).collect();
-    let stats = session.stats(&paths).await?;
-    let rows = paths.iter().zip(stats).map(|(path, result)| ChildRow { name: path.name().to_owned(), stat: into_stat(result) }).collect();
+    let shown: Vec<&str> = indexes.into_iter().flat_map(|index| names.range(index..index + 1)).collect();
+    let rows = read_rows(session, parent, &shown, known).await?;
     Ok(Some(ChildTable { rows, total: total as u32, offset: offset as u32, state }))
+}
+
+/// Returns a row for each name. Each costs the ensemble one request, unless it is in `known`, which is sorted by name.
+pub(super) async fn read_rows(
+    session: &Session,
+    parent: &ZnodePath,
+    names: &[&str],
+    known: &[ChildRow],
+) -> Result<Vec<ChildRow>, ReadError> {
+    let find = |name: &str| known.binary_search_by(|row| row.name.as_str().cmp(name)).ok().map(|index| &known[index]);
+    let missing: Vec<ZnodePath> = names.iter().filter(|name| find(name).is_none()).map(|name| parent.child(name)).collect();
+    let mut stats = session.stats(&missing).await?.into_iter();
+    let row = |name: &&str| {
+        find(name).cloned().unwrap_or_else(|| ChildRow { name: (*name).to_owned(), stat: stats.next().and_then(StatResult::ok) })
+    };
+    Ok(names.iter().map(row).collect())
 }
 
 pub(super) const fn unlisted(parent: &Stat) -> ChildTable {
@@ -80,7 +97,7 @@ async fn sort(
         }
         let paths: Vec<ZnodePath> = names.range(start..matching.end.min(start + BATCH_SIZE)).map(|name| parent.child(name)).collect();
         for (index, result) in (start as u32..).zip(session.stats_in_bulk(&paths).await?) {
-            let value = into_stat(result).and_then(|stat| sort_value(&stat, order.column));
+            let value = result.ok().and_then(|stat| sort_value(&stat, order.column));
             keys.push((value.is_none(), value.map_or(0, |value| if order.is_descending { !value } else { value }), index));
         }
     }
@@ -97,8 +114,4 @@ fn sort_value(stat: &Stat, column: ChildColumn) -> Option<u64> {
         ChildColumn::Modified => u64::try_from(stat.mtime.ms()).ok().filter(|ms| *ms > 0),
         ChildColumn::Owner => u64::from_str_radix(stat.ephemeral_owner.as_ref()?.trim_start_matches("0x"), 16).ok(),
     }
-}
-
-fn into_stat(result: StatResult) -> Option<Stat> {
-    if let StatResult::Stat(stat) = result { Some(stat) } else { None }
 }

@@ -6,9 +6,9 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
     znode::{
-        CHILDREN_PAGE_SIZE, ChildrenPage, Stat, ZnodePath, ZnodeQuery,
+        CHILDREN_PAGE_SIZE, Child, ChildrenPage, Stat, ZnodePath, ZnodeQuery,
         change::ZnodeAction,
-        explorer::{ExplorerOptions, ExplorerPage, FIRST_WINDOW_ROWS, MAX_WINDOWS, WindowQuery, ZnodeDetail, revision},
+        explorer::{ChildRow, ExplorerOptions, ExplorerPage, FIRST_WINDOW_ROWS, MAX_WINDOWS, WindowQuery, ZnodeDetail, revision},
         page::ZnodePage,
     },
 };
@@ -103,38 +103,51 @@ impl Services {
         let mut page = None;
         if options.revision != revision(&stat) {
             let readable = cx.rights().paths(Verb::ZnodeRead, name);
-            let page = page.insert(self.read_page(cx, name, path, query, &readable, !options.has_tree).await?);
-            if options.has_tree {
-                page.levels.push(self.read_branch(cx, name, path, &WindowQuery::default(), false).await?);
-            }
+            page = Some(self.read_page(cx, name, path, query, &readable, !options.has_tree).await?);
         }
         let read_at = self.clock.now();
+        let needs_branch = options.has_tree && page.is_some();
+        // The page's stat is the newer one, and its revision must not be ahead of the names.
+        let stat = page.as_ref().map_or(stat, |page| page.stat.clone());
         let names = self.child_names(name, &session, path, &stat, false).await?;
-        let table = async {
-            match &names {
-                Some(names) => child_table::read(&session, path, names, query, options.is_refresh, read_at).await,
-                None => Ok(Some(child_table::unlisted(&stat))),
-            }
+        let children = async {
+            let Some(names) = &names else {
+                let branch = needs_branch.then(|| levels::unlisted_level(path, stat.num_children.unsigned_abs()));
+                return Ok((branch, Some(child_table::unlisted(&stat))));
+            };
+            let window = if needs_branch { Some(read_window(&session, path, names, &WindowQuery::default()).await?) } else { None };
+            let (branch, rows) = window.unzip();
+            let table = child_table::read(&session, path, names, &rows.unwrap_or_default(), query, options.is_refresh, read_at).await?;
+            Ok::<_, ReadError>((branch, table))
         };
         let detail = async {
             let Some(page) = page else { return (Vec::new(), ZnodeDetail::Unchanged) };
-            let mut page = self.add_context(cx, name, page, options.is_refresh).await;
+            let mut page = self.add_context(cx, name, page, names.as_deref(), options.is_refresh).await;
             (std::mem::take(&mut page.levels), ZnodeDetail::Found(Box::new(page)))
         };
         // One waits for ZooKeeper, the other mostly for Postgres.
-        let (table, (levels, detail)) = tokio::join!(table, detail);
-        Ok(ExplorerPage { query: query.clone(), path: path.clone(), levels, detail, table: table?, read_at })
+        let (children, (mut levels, detail)) = tokio::join!(children, detail);
+        let (branch, table) = children?;
+        levels.extend(branch);
+        Ok(ExplorerPage { query: query.clone(), path: path.clone(), levels, detail, table, read_at })
     }
 
     /// Adds the available actions, past changes, bookmarks, and the clients that hold or wait for the znode.
-    async fn add_context(&self, cx: &RequestContext, name: &EnsembleName, page: ZnodePage, is_refresh: bool) -> ZnodePage {
+    async fn add_context(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        page: ZnodePage,
+        children: Option<&NameList>,
+        is_refresh: bool,
+    ) -> ZnodePage {
         let mut actions = self.allowed_znode_actions(cx, name, &page.path);
         actions.retain(|action| *action != ZnodeAction::Clear || page.stat.num_children > 0);
         let (bookmarks, changes, ephemeral_owner, queue) = tokio::join!(
             self.bookmarks(cx, name),
             self.try_list_znode_changes(cx, name, &page.path),
             self.find_ephemeral_owner(cx, name, &page.stat, is_refresh),
-            self.queue(cx, name, &page, is_refresh)
+            self.queue(cx, name, &page, children, is_refresh)
         );
         ZnodePage { actions, changes, ephemeral_owner, queue, bookmarks, ..page }
     }
@@ -178,16 +191,10 @@ impl Services {
             Err(ReadError::NoAuth) => return Ok(levels::unlisted_level(path, 0)),
             stat => stat?,
         };
-        let unlisted = levels::unlisted_level(path, stat.num_children.unsigned_abs());
-        let Some(names) = self.child_names(name, &session, path, &stat, is_exact).await? else { return Ok(unlisted) };
-        let rows = window_rows(&names, window);
-        let offset = rows.start;
-        if names.range(rows.clone()).map(str::len).sum::<usize>() > MAX_WINDOW_BYTES {
-            return Ok(unlisted);
-        }
-        let shown: Vec<String> = names.range(rows).map(str::to_owned).collect();
-        let children = session.children(path, &shown).await?;
-        Ok(ChildrenPage { path: path.clone(), children, total: names.len() as u32, offset: offset as u32, is_listed: true })
+        Ok(match self.child_names(name, &session, path, &stat, is_exact).await? {
+            Some(names) => read_window(&session, path, &names, window).await?.0,
+            None => levels::unlisted_level(path, stat.num_children.unsigned_abs()),
+        })
     }
 
     /// Returns `None` if the list is too long, or an ACL hides it.
@@ -208,6 +215,25 @@ impl Services {
             names => names,
         }
     }
+}
+
+/// Reads a window of a branch. Also returns the children with their whole stats, for the table.
+async fn read_window(
+    session: &Session,
+    path: &ZnodePath,
+    names: &NameList,
+    window: &WindowQuery,
+) -> Result<(ChildrenPage, Vec<ChildRow>), ReadError> {
+    let total = names.len() as u32;
+    let indexes = window_rows(names, window);
+    let offset = indexes.start as u32;
+    let shown: Vec<&str> = names.range(indexes).collect();
+    if shown.iter().map(|name| name.len()).sum::<usize>() > MAX_WINDOW_BYTES {
+        return Ok((levels::unlisted_level(path, total), Vec::new()));
+    }
+    let rows = child_table::read_rows(session, path, &shown, &[]).await?;
+    let children = rows.iter().map(|row| Child::new(row.name.clone(), row.stat.as_ref())).collect();
+    Ok((ChildrenPage { path: path.clone(), children, total, offset, is_listed: true }, rows))
 }
 
 fn window_rows(names: &NameList, window: &WindowQuery) -> Range<usize> {

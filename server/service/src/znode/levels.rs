@@ -95,7 +95,7 @@ pub(super) async fn list(
 pub(super) fn traversal_level(path: &ZnodePath, readable_roots: &[ZnodePath]) -> ChildrenPage {
     let child_towards = |root: &ZnodePath| root.ancestry().into_iter().find(|ancestor| ancestor.parent().as_ref() == Some(path));
     let names: BTreeSet<String> = readable_roots.iter().filter_map(child_towards).map(|ancestor| ancestor.name().to_owned()).collect();
-    let children: Vec<Child> = names.into_iter().map(|name| Child { name, num_children: None, version: None, ephemeral: false }).collect();
+    let children: Vec<Child> = names.into_iter().map(|name| Child::new(name, None)).collect();
     ChildrenPage { path: path.clone(), total: children.len() as u32, children, offset: 0, is_listed: true }
 }
 

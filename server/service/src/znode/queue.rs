@@ -13,7 +13,7 @@ use menagerie_model::{
         page::{Queue, QueueEntry, QueueKind, ZnodePage},
     },
 };
-use menagerie_zookeeper::znodes::StatResult;
+use menagerie_zookeeper::{name_list::NameList, znodes::StatResult};
 
 use crate::Services;
 
@@ -25,9 +25,17 @@ const SEQUENCE_DIGITS: usize = 10;
 const MAX_SHOWN_ENTRIES: usize = 10;
 
 impl Services {
-    /// Returns the holder and the waiters of a lock or election, or `None` if the znode is neither.
-    pub(super) async fn queue(&self, cx: &RequestContext, name: &EnsembleName, page: &ZnodePage, is_refresh: bool) -> Option<Queue> {
-        parse_entry(&page.levels.last()?.children.first()?.name)?;
+    /// Returns the holder and the waiters of a lock or election, or `None` if the znode is neither. `children` may be some seconds
+    /// old, so they only decide whether to look.
+    pub(super) async fn queue(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        page: &ZnodePage,
+        children: Option<&NameList>,
+        is_refresh: bool,
+    ) -> Option<Queue> {
+        parse_entry(children?.iter().next()?)?;
         let session = self.session(cx, name, &page.path).await.ok()?;
         let names = self.child_names(name, &session, &page.path, &page.stat, !is_refresh).await.ok()??;
         let (kind, order) = first_in_order(names.iter())?;

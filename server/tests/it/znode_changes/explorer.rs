@@ -1,5 +1,7 @@
 //! The reads of the znode explorer.
 
+use menagerie_model::znode::explorer::ExplorerPage;
+
 use super::*;
 
 /// Returns the URL of a page's read on the fixture's ensemble.
@@ -32,6 +34,27 @@ async fn table_sorts_all_children_but_not_at_each_refresh() {
     assert!(table(refresh).await.is_null());
     assert!(table(&format!("{refresh}&query[prefix]=n0")).await.is_null());
     assert_eq!(table(&format!("{refresh}&query[prefix]=n09")).await["rows"][0]["name"], "n0987");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn table_has_each_childs_stat_inside_and_outside_the_branchs_window() {
+    let fixture = Fixture::new("window").await;
+    let client = fixture.zk_client().await;
+    let mut writes = client.new_multi_writer();
+    for n in 0..250 {
+        writes
+            .add_create(&fixture.path(&format!("/n{n:03}")), &vec![b'x'; n], &CreateMode::Persistent.with_acls(Acls::anyone_all()))
+            .unwrap();
+    }
+    writes.commit().await.unwrap();
+    // After a write of its own, Menagerie's session sees all earlier ones.
+    fixture.apply("write", json!({ "path": fixture.path("/n000"), "version": 0, "text": "" })).await;
+    let arguments = format!("query[path]={}&query[sort]=-name&query[offset]=125&options[has_tree]=true", fixture.root);
+    let response = fixture.server.get(&read_url(&fixture, "get_znode", &arguments)).await;
+    let page: ExplorerPage = response.error_for_status().unwrap().json().await.unwrap();
+    assert_eq!(page.levels.iter().map(|level| (level.children.len(), level.total)).collect::<Vec<_>>(), [(100, 250)]);
+    let sizes: Vec<_> = page.table.unwrap().rows.into_iter().map(|row| (row.name, row.stat.unwrap().data_length)).collect();
+    assert_eq!(sizes, (75..125).rev().map(|n| (format!("n{n:03}"), n)).collect::<Vec<_>>());
 }
 
 #[tokio::test(flavor = "multi_thread")]
