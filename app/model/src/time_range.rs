@@ -177,8 +177,17 @@ impl TimeWindow {
 
     /// Formats the time of a row: `15:02:17`, with the date unless it is today.
     pub fn format(&self, at: Timestamp) -> String {
-        let is_today = self.zone.wall_time(at).floor(DAY) == self.zone.wall_time(self.now).floor(DAY);
-        self.format_part(at, if is_today { 11..19 } else { 0..19 }) + &self.offset_suffix(at, at, at)
+        self.format_relative_to(at, self.now)
+    }
+
+    /// Formats a period. Its end has a date unless it is on the day of its start.
+    pub fn format_range(&self, from: Timestamp, to: Timestamp) -> String {
+        format!("{} – {}", self.format(from), self.format_relative_to(to, from))
+    }
+
+    fn format_relative_to(&self, at: Timestamp, reference: Timestamp) -> String {
+        let is_same_day = self.zone.wall_time(at).floor(DAY) == self.zone.wall_time(reference).floor(DAY);
+        self.format_part(at, if is_same_day { 11..19 } else { 0..19 }) + &self.offset_suffix(at, at, at)
     }
 
     /// Formats a label of the time axis, as precisely as the span needs.

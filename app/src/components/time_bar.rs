@@ -6,7 +6,7 @@ use leptos::{
 };
 use menagerie_model::{
     Timestamp,
-    time_range::{RANGES, TimeError, TimeQuery, TimeWindow},
+    time_range::{RANGES, TimeError, TimeQuery},
 };
 use menagerie_routes::Href;
 
@@ -71,8 +71,7 @@ fn range_menu(axis: &TimeAxis) -> AnyView {
             </div>
         }
     };
-    // The end has a date unless it is on the day of the start.
-    let summary = format!("{} – {}", window.format(window.from), TimeWindow { now: window.from, ..TimeWindow::clone(window) }.format(end));
+    let summary = window.format_range(window.from, end);
     erased(view! {
         <details class="facet" name="facet">
             <summary class="btn" title=text.custom_range>{summary}<Icon name=IconName::Down/></summary>
