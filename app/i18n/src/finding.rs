@@ -8,6 +8,8 @@ use menagerie_model::{
     plan::remedy::{Purpose, Remedy},
 };
 
+use crate::punctuation::Punctuation;
+
 pub struct FindingMessages {
     pub title: &'static str,
     pub open: fn(u64) -> String,
@@ -16,7 +18,7 @@ pub struct FindingMessages {
     pub unknown: &'static str,
     /// The problem and its evidence, as a full sentence.
     pub fact: fn(&Finding, Timestamp) -> String,
-    pub fact_separator: &'static str,
+    pub(crate) punctuation: Punctuation,
     /// The recommended action. Empty if none is needed.
     pub advice: fn(&Finding) -> &'static str,
     pub advice_label: &'static str,
@@ -65,12 +67,12 @@ impl FindingMessages {
             (_, Some(version)) => (self.upgrade_advice)(version),
             _ => (self.advice)(finding).to_owned(),
         };
-        if advice.is_empty() { advice } else { format!("{}{}{advice}", self.advice_label, self.fact_separator) }
+        if advice.is_empty() { advice } else { self.punctuation.join(&[self.advice_label, &advice]) }
     }
 
     /// Joins the sentences of several findings.
     pub fn join_facts(&self, findings: &[&Finding], now: Timestamp) -> String {
-        findings.iter().map(|finding| (self.fact)(finding, now)).collect::<Vec<_>>().join(self.fact_separator)
+        self.punctuation.join(&findings.iter().map(|finding| (self.fact)(finding, now)).collect::<Vec<_>>())
     }
 }
 

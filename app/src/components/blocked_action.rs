@@ -10,7 +10,7 @@ use menagerie_routes as routes;
 
 use super::remedy_buttons;
 use crate::{
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Note, Shape, erased},
 };
 
@@ -20,7 +20,7 @@ pub fn blocked_action(name: &EnsembleName, action: ActionKind, fact: &GuardFact,
     let reason = (text.plan.guard)(fact);
     let note = (text.plan.guard_note)(fact);
     let (title, detail) = if fact.is_permanent() {
-        ((text.ensemble.unsupported)(&[action]), [reason, note].join(text.finding.fact_separator))
+        ((text.ensemble.unsupported)(&[action]), punctuation().join(&[reason, note]))
     } else {
         ((text.ensemble.blocked)(&[action], &reason), note)
     };

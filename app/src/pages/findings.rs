@@ -10,7 +10,7 @@ use menagerie_routes as routes;
 
 use crate::{
     components::{PageTitle, finding_shape, remedy_buttons},
-    i18n::messages,
+    i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_form_error},
     ui::{Empty, FormErrorNote, IconName, Loaded, Mark, Panel, reactive},
@@ -79,7 +79,7 @@ fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
 fn finding_row(item: FindingRow, group_advice: &str, now: Timestamp) -> impl IntoView + use<> {
     let text = &messages().finding;
     let advice = text.advice_for(&item.finding, &item.remedies);
-    let specific_advice = (advice != group_advice).then(|| format!("{}{advice}", text.fact_separator));
+    let specific_advice = (advice != group_advice).then(|| format!("{}{advice}", punctuation().space.unwrap_or_default()));
     view! {
         <li>
             <div>

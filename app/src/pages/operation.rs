@@ -135,7 +135,7 @@ fn faults(page: &OperationPage) -> Option<String> {
     let text = &messages().finding;
     let status = page.status.as_ref().filter(|_| page.operation.row.state.is_open())?;
     let causes: Vec<&Finding> = status.findings.iter().filter(|finding| finding.is_root_cause()).collect();
-    (!causes.is_empty()).then(|| text.join_facts(&causes, page.now) + text.fact_separator)
+    (!causes.is_empty()).then(|| text.join_facts(&causes, page.now) + punctuation().space.unwrap_or_default())
 }
 
 /// Returns the operator problem that keeps a running operation waiting, if there is one.

@@ -10,7 +10,7 @@ use super::{
     release, remedy, risk, server_fault, stop,
     time::TIME,
 };
-use crate::number::thousands;
+use crate::{number::thousands, punctuation::Punctuation};
 
 pub const FINDINGS: FindingMessages = FindingMessages {
     title: "Findings",
@@ -22,7 +22,7 @@ pub const FINDINGS: FindingMessages = FindingMessages {
     none: "No problems found.",
     unknown: "Unknown while the members can't be reached.",
     fact,
-    fact_separator: " ",
+    punctuation: Punctuation::ENGLISH,
     advice,
     advice_label: "Do:",
     repair_advice: "restore what the healthy members run; restarting them would spread the failed change.",

@@ -10,7 +10,7 @@ use super::{
     release, remedy, risk, server_fault, stop,
     time::TIME,
 };
-use crate::number::thousands;
+use crate::{number::thousands, punctuation::Punctuation};
 
 pub const FINDINGS: FindingMessages = FindingMessages {
     title: "问题",
@@ -22,7 +22,7 @@ pub const FINDINGS: FindingMessages = FindingMessages {
     none: "一切正常。",
     unknown: "在无法联系成员期间未知。",
     fact,
-    fact_separator: "",
+    punctuation: Punctuation::CHINESE,
     advice,
     advice_label: "处理：",
     repair_advice: "恢复正常成员所运行的内容；重启它们会让失败的变更扩散。",

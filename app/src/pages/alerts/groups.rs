@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     components::zoned_time,
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Pager, erased},
 };
 
@@ -76,7 +76,7 @@ impl Cause<'_> {
     fn render(self, state: &ListState, grouping: Grouping) -> AnyView {
         let is_shared = self.rows.len() > 1 && self.rows.windows(2).all(|pair| pair[0].2 == pair[1].2);
         let fact = self.rows.first().map(|row| row.2.clone()).filter(|fact| is_shared && !fact.is_empty());
-        let advice = self.advice.map(|advice| format!("{}{}{advice}", messages().finding.advice_label, messages().finding.fact_separator));
+        let advice = self.advice.map(|advice| punctuation().join(&[messages().finding.advice_label, advice]));
         let sentences = fact.into_iter().chain(advice).map(|sentence| view! { <p class="soft">{sentence}</p> }).collect_view();
         let rows = self.rows.into_iter().map(|(row, myid, fact)| alert_row(state, row, grouping, myid, (!is_shared).then_some(fact)));
         erased(view! { {sentences}<ul class="others">{rows.collect_view()}</ul> })

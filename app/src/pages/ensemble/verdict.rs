@@ -52,12 +52,12 @@ fn shows_cause(page: &EnsemblePage) -> bool {
 fn next_step(page: &EnsemblePage) -> impl IntoView + use<> {
     let text = &messages().health;
     let finding_text = &messages().finding;
-    let separator = finding_text.fact_separator;
+    let separator = punctuation().space.unwrap_or_default();
     let status = &page.status;
     let verdict = (messages().verdict)(status, page.now);
     let leading = page.leading_finding().filter(|_| shows_cause(page));
     let fact = leading.map(|(finding, _)| (finding_text.fact)(finding, page.now)).unwrap_or_default();
-    let detail = [verdict.detail, fact].join(separator);
+    let detail = punctuation().join(&[verdict.detail, fact]);
     // The status knows no alerts, so its advice would be that no action is needed.
     let has_only_alerts = page.alerts > 0 && status.health == Health::Healthy && page.leading_finding().is_none();
     let sentence = |label: &'static str, content: String| {
@@ -81,7 +81,7 @@ fn blocked_actions(page: &EnsemblePage) -> impl IntoView + use<> {
         BlockerKind::NotGranted(_) => (messages().ensemble.not_granted)(&actions),
         BlockerKind::Temporary => (messages().ensemble.blocked)(&actions, language().select(&blocker.reasons).as_str()),
     });
-    let blocked = blocked.collect::<Vec<String>>().join(messages().finding.fact_separator);
+    let blocked = punctuation().join(&blocked.collect::<Vec<String>>());
     let explain_link = page.missing_verbs().next().map(|verb| {
         let href = routes::explain_access(verb, &page.status.name.to_string()).to_string();
         view! { {punctuation().space} <a href=href>{messages().excerpts.explain_access}</a> }
