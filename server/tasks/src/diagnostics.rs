@@ -37,22 +37,24 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut last_polls: HashMap<String, LastPoll> = HashMap::new();
     while !interval.is_zero() && stop.run_until_cancelled(sleep(POLL_INTERVAL.min(interval))).await.is_some() {
         let previous = std::mem::take(&mut last_polls);
-        let mut polls = Vec::new();
+        let mut due = Vec::new();
         for status in services.state.statuses.statuses() {
-            for (index, member) in status.members.iter().enumerate() {
+            let name = Arc::new(status.name.clone());
+            for member in &status.members {
                 let Some(uid) = member.facts.as_ref().map(|facts| facts.uid.clone()) else { continue };
                 let last_poll = previous.get(&uid).copied();
                 last_polls.extend(last_poll.map(|last_poll| (uid.clone(), last_poll)));
                 // A TLS-only member without an AdminServer is never seen serving, but its certificate still expires.
                 let is_reachable = member.state.is_serving() || services.state.is_tls_only(&status.name, &member.pod, &uid);
                 if is_reachable && last_poll.is_none_or(|last_poll| last_poll.at.elapsed() >= interval || may_be_near_limit(member)) {
-                    let services = services.clone();
-                    let status = status.clone();
-                    polls.push(async move { poll_member(&services, &status.name, &status.members[index], last_poll).await });
+                    due.push((name.clone(), uid, last_poll));
                 }
             }
         }
-        let results = stream::iter(polls).buffer_unordered(MAX_CONCURRENT_POLLS).collect::<Vec<_>>();
+        // A whole fleet is due at once. A future and a status for each waiting member would take megabytes.
+        let services = &services;
+        let polls = stream::iter(due).map(|(name, uid, last_poll)| async move { poll_member(services, &name, &uid, last_poll).await });
+        let results = polls.buffer_unordered(MAX_CONCURRENT_POLLS).collect::<Vec<_>>();
         last_polls.extend(stop.run_until_cancelled(results).await.into_iter().flatten().flatten());
     }
 }
@@ -65,7 +67,9 @@ fn may_be_near_limit(member: &Member) -> bool {
     member.diagnostics.connections.zip(member.clients()).is_some_and(is_near)
 }
 
-async fn poll_member(services: &Services, name: &EnsembleName, member: &Member, last_poll: Option<LastPoll>) -> Option<(String, LastPoll)> {
+async fn poll_member(services: &Services, name: &EnsembleName, uid: &str, last_poll: Option<LastPoll>) -> Option<(String, LastPoll)> {
+    let status = services.state.statuses.find(name)?.status;
+    let member = status.members.iter().find(|member| member.facts.as_ref().is_some_and(|facts| facts.uid == uid))?;
     let cluster = services.clusters.find(&name.cluster)?;
     let observed = services.state.observed(name)?;
     let facts = member.facts.as_deref()?;
