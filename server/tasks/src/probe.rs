@@ -103,7 +103,9 @@ impl Prober {
             checked_at = now;
             schedule.update(&prober.state.all_observed(), &prober.state.poll_requests.take(), now);
             prober.state.poll_requests.take_viewed().iter().for_each(|name| schedule.mark_viewed(name, now));
-            waiting.shrink_to_fit();
+            if waiting.is_empty() {
+                waiting.shrink_to_fit();
+            }
             waiting.extend(schedule.due(now));
         }
     }
