@@ -20,6 +20,8 @@ pub struct Size {
     pub link_bits_per_s: u32,
     /// The length of one round of load, in seconds.
     pub load_s: u16,
+    /// The number of runs for each side of a comparison. With five, the ratios of one build differed by a third.
+    pub load_rounds: usize,
     /// The time after which every ensemble's configuration has been read and the memory used at startup is released.
     pub settle: Duration,
     /// How long the idle server is measured. History is written once a minute.
@@ -37,6 +39,7 @@ const FULL: Size = Size {
     past_requests: 100_000,
     link_bits_per_s: 1_600_000,
     load_s: 4,
+    load_rounds: 15,
     settle: Duration::from_secs(150),
     idle: Duration::from_secs(60),
 };
@@ -53,6 +56,7 @@ const SMOKE: Size = Size {
     past_requests: 500,
     link_bits_per_s: 1_000_000_000,
     load_s: 1,
+    load_rounds: 5,
     settle: Duration::ZERO,
     idle: Duration::from_secs(3),
 };

@@ -27,7 +27,6 @@ use super::{
 use crate::{BenchResult, fleet::Ensemble, size::size};
 
 const ROWS: u16 = 100;
-const ROUNDS: usize = 5;
 const CONNECTIONS: u16 = 16;
 /// Enough for the API server to saturate both cores.
 const CONNECTIONS_TO_API_SERVER: u16 = 4;
@@ -74,7 +73,7 @@ async fn compare(server: &str, path: &str, header: &str, response: Response) -> 
     load::run(&server, 1).await?;
     let mut server_runs = Vec::new();
     let mut baseline_runs = Vec::new();
-    for _ in 0..ROUNDS {
+    for _ in 0..size().load_rounds {
         baseline_runs.push(load::run(&memory, size().load_s).await?);
         server_runs.push(load::run(&server, size().load_s).await?);
     }
