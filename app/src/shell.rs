@@ -17,8 +17,11 @@ use crate::{
 /// The SVG sprite that defines each icon once.
 const SPRITE: &str = concat!(r#"<svg hidden="">"#, include_str!("shell/sprite.svg"), "</svg>");
 
+/// The module that loads the bundle.
+const SCRIPT: &str = "/pkg/menagerie.js";
+
 /// The kind of WebAssembly bundle that the server has.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scripts {
     /// No bundle. Pages work, but don't update live.
     None,
@@ -39,8 +42,8 @@ pub fn shell(scripts: Scripts, reload_port: Option<u16>) -> impl IntoView {
         <!DOCTYPE html>
         <html lang=language().tag() data-theme=state::request_theme().key() data-base=routes::base() data-company=state::oidc_name()>
             <head>
-                {common_head()}
-                {(scripts != Scripts::None).then(|| view! { <Hydration is_split={scripts == Scripts::Split}/> })}
+                {common_head(scripts)}
+                {(scripts != Scripts::None).then(start_script)}
                 {auto_reload}
                 <MetaTags/>
             </head>
@@ -52,39 +55,45 @@ pub fn shell(scripts: Scripts, reload_port: Option<u16>) -> impl IntoView {
     }
 }
 
-/// Renders the part of the head that all pages share. The head isn't hydrated, so several elements can be cached together.
-fn common_head() -> impl IntoView {
-    static CACHE: RenderCache<&str, ()> = RenderCache::new();
-    let asset_url = |path| routes::from_path(path).to_string();
-    render_cached(&CACHE, routes::base(), (), |()| {
+/// Renders the part of the head that needs no nonce. The head isn't hydrated, so several elements can be cached together.
+fn common_head(scripts: Scripts) -> impl IntoView {
+    static CACHE: RenderCache<(&str, Scripts, Vec<String>), ()> = RenderCache::new();
+    let parts = with_context(|request: &http::request::Parts| parts_to_preload(request.uri.path()));
+    let parts = parts.filter(|_| scripts == Scripts::Split).unwrap_or_default();
+    render_cached(&CACHE, (routes::base(), scripts, parts.clone()), (), move |()| {
         view! {
             <meta charset="utf-8"/>
             <meta name="viewport" content="width=device-width, initial-scale=1"/>
             <link rel="icon" href=asset_url("/mark.svg") type="image/svg+xml"/>
             <link rel="stylesheet" href=asset_url("/pkg/menagerie.css")/>
+            {(scripts != Scripts::None).then(|| preloads(scripts, &parts))}
         }
     })
 }
 
-/// Loads the bundle in parallel with the document, and starts hydration. Leptos' own component isn't used, because its file names depend on
-/// how its crate was compiled.
-#[component]
-fn Hydration(is_split: bool) -> impl IntoView {
-    let [script, parts, wasm] =
-        ["/pkg/menagerie.js", "/pkg/parts.js", "/pkg/menagerie.wasm"].map(|path| routes::from_path(path).to_string());
-    let files = with_context(|request: &http::request::Parts| parts_to_preload(request.uri.path())).filter(|_| is_split);
-    let preloads = files.into_iter().flatten().map(|file| {
-        let href = routes::from_path(&format!("/pkg/{file}.wasm")).to_string();
+/// Loads the bundle in parallel with the document.
+fn preloads(scripts: Scripts, parts: &[String]) -> impl IntoView + use<> {
+    let preload = |file: &str| {
+        let href = asset_url(&format!("/pkg/{file}.wasm"));
         view! { <link rel="preload" href=href r#as="fetch" r#type="application/wasm" crossorigin="anonymous"/> }
-    });
-    let start = format!("import start, {{ hydrate }} from '{script}'; start({{ module_or_path: '{wasm}' }}).then(hydrate);");
+    };
     view! {
-        <link rel="modulepreload" href=script nonce=use_nonce()/>
-        {is_split.then(|| view! { <link rel="modulepreload" href=parts nonce=use_nonce()/> })}
-        <link rel="preload" href=wasm r#as="fetch" r#type="application/wasm" crossorigin="anonymous"/>
-        {preloads.collect_view()}
-        <script type="module" nonce=use_nonce()>{start}</script>
+        <link rel="modulepreload" href=asset_url(SCRIPT)/>
+        {(scripts == Scripts::Split).then(|| view! { <link rel="modulepreload" href=asset_url("/pkg/parts.js")/> })}
+        {preload("menagerie")}
+        {parts.iter().map(|file| preload(file)).collect_view()}
     }
+}
+
+/// Starts hydration. Leptos' own component isn't used, because its file names depend on how its crate was compiled.
+fn start_script() -> impl IntoView {
+    let [script, wasm] = [SCRIPT, "/pkg/menagerie.wasm"].map(routes::from_path);
+    let start = format!("import start, {{ hydrate }} from '{script}'; start({{ module_or_path: '{wasm}' }}).then(hydrate);");
+    view! { <script type="module" nonce=use_nonce()>{start}</script> }
+}
+
+fn asset_url(path: &str) -> String {
+    routes::from_path(path).to_string()
 }
 
 /// Returns the file stems of the parts that the page at `path` would otherwise request one after another.
