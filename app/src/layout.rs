@@ -8,6 +8,9 @@ mod progress;
 mod shortcuts;
 mod theme_switch;
 
+use std::sync::Arc;
+
+use futures::TryFutureExt;
 use leptos::{either::EitherOf3, ev::MouseEvent, prelude::*};
 use leptos_router::components::Outlet;
 use menagerie_i18n::time::Span;
@@ -35,7 +38,9 @@ use crate::{
 };
 
 /// HTML by user name, path, language and theme.
-type ViewerCache = RenderCache<(String, String, Language, Theme), Viewer>;
+type ViewerCache = RenderCache<(String, String, Language, Theme), Arc<Viewer>>;
+/// Several parts of the layout read the viewer, and each read clones the value.
+type ViewerResource = PageResource<Arc<Viewer>, RawError>;
 
 /// The logo and product name.
 #[component]
@@ -52,11 +57,7 @@ pub fn Brand() -> impl IntoView {
 }
 
 /// Caches a part of the layout that depends only on the page's path, the language, the theme and the viewer.
-fn cached_for_viewer<V: IntoView + 'static>(
-    cache: &'static ViewerCache,
-    viewer: PageResource<Viewer, RawError>,
-    view: impl FnOnce() -> V,
-) -> AnyView {
+fn cached_for_viewer<V: IntoView + 'static>(cache: &'static ViewerCache, viewer: ViewerResource, view: impl FnOnce() -> V) -> AnyView {
     // The browser has no cache, and must not track the viewer here.
     let viewer = if cfg!(feature = "ssr") { viewer.latest().and_then(Result::ok) } else { None };
     let Some(viewer) = viewer else { return erased(view()) };
@@ -73,7 +74,7 @@ pub fn Layout() -> impl IntoView {
     state::listen_for_shortcuts();
     let path = state::provide_path();
     // The server reads it from memory without waiting, so the layout needs no suspense boundary.
-    let viewer = server_fns::page_resource(move || path.get(), |_| server_fns::get_viewer());
+    let viewer = server_fns::page_resource(move || path.get(), |_| server_fns::get_viewer().map_ok(Arc::new));
     let menu = NodeRef::<leptos::html::Details>::new();
     Effect::new(move |previous: Option<String>| {
         let path = path.get();
@@ -155,7 +156,7 @@ fn LiveRegions() -> impl IntoView {
 /// Warnings about a lost event stream, an unreachable database, unreadable stored rows and, on the fleet page, cordoned nodes that run
 /// members.
 #[component]
-fn Banners(viewer: PageResource<Viewer, RawError>) -> impl IntoView {
+fn Banners(viewer: ViewerResource) -> impl IntoView {
     let text = &messages().shell;
     let live = use_live();
     let clock = use_clock();
@@ -167,11 +168,11 @@ fn Banners(viewer: PageResource<Viewer, RawError>) -> impl IntoView {
         })
     });
     let warnings = reactive(move || {
-        let viewer = live.viewer().or_else(|| viewer.latest()?.ok())?;
+        let viewer = live.viewer().map(Arc::new).or_else(|| viewer.latest()?.ok())?;
         let is_fleet = path.try_with(|path| path == "/").unwrap_or_default();
-        let read_only = (!viewer.can_record).then(|| read_only(&viewer.database_fault.unwrap_or_default()));
+        let read_only = (!viewer.can_record).then(|| read_only(viewer.database_fault.as_deref().unwrap_or_default()));
         let unreadable = (!viewer.unreadable_rows.is_empty()).then(|| unreadable(&viewer.unreadable_rows));
-        Some((read_only, unreadable, viewer.cordoned.into_iter().filter(|_| is_fleet).map(cordoned).collect_view()))
+        Some((read_only, unreadable, viewer.cordoned.iter().filter(|_| is_fleet).cloned().map(cordoned).collect_view()))
     });
     (stale, warnings)
 }

@@ -1,6 +1,8 @@
 //! The navigation: pages, clusters and the user menu. It appears in the sidebar, and in a menu in narrow windows. The event stream updates
 //! its counts and clusters.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
 use menagerie_model::{
@@ -13,17 +15,16 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
-use super::{language_switch::LanguageSwitch, theme_switch::ThemeSwitch};
+use super::{ViewerResource, language_switch::LanguageSwitch, theme_switch::ThemeSwitch};
 use crate::{
     i18n::messages,
-    server_fns::{PageResource, RawError},
     state::{use_clock, use_live, use_path},
     ui::{Icon, IconName, Mark, Shape, reactive},
 };
 
 #[component]
-pub fn Nav(viewer: PageResource<Viewer, RawError>) -> impl IntoView {
-    reactive(move || viewer.latest()?.ok().map(|viewer| view! { <NavContent viewer/> }))
+pub fn Nav(viewer: ViewerResource) -> impl IntoView {
+    reactive(move || viewer.latest()?.ok().map(Arc::unwrap_or_clone).map(|viewer| view! { <NavContent viewer/> }))
 }
 
 #[component]
