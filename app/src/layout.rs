@@ -70,6 +70,7 @@ fn cached_for_viewer<V: IntoView + 'static>(cache: &'static ViewerCache, viewer:
 pub fn Layout() -> impl IntoView {
     static SIDEBAR: ViewerCache = RenderCache::new();
     static TOP_BAR: ViewerCache = RenderCache::new();
+    static SKIP_LINK: RenderCache<Language, ()> = RenderCache::new();
     let text = &messages().shell;
     state::listen_for_shortcuts();
     let path = state::provide_path();
@@ -124,7 +125,7 @@ pub fn Layout() -> impl IntoView {
         }
     };
     view! {
-        <a class="skip" href="#main" rel="external">{text.skip}</a>
+        {render_cached(&SKIP_LINK, language(), (), move |()| view! { <a class="skip" href="#main" rel="external">{text.skip}</a> })}
         <div class="app">
             {cached_for_viewer(&SIDEBAR, viewer, sidebar)}
             <div class="main">
@@ -146,11 +147,18 @@ pub fn Layout() -> impl IntoView {
 /// ARIA live regions that announce changes to screen readers.
 #[component]
 fn LiveRegions() -> impl IntoView {
+    // The server announces nothing, so its HTML is always the same.
+    static CACHE: RenderCache<&str, ()> = RenderCache::new();
     let announcer = use_announcer();
-    view! {
-        <p class="vh" aria-live="polite">{reactive(move || announcer.polite())}</p>
-        <p class="vh" role="alert">{reactive(move || announcer.urgent())}</p>
-    }
+    (
+        render_cached(
+            &CACHE,
+            "polite",
+            (),
+            move |()| view! { <p class="vh" aria-live="polite">{reactive(move || announcer.polite())}</p> },
+        ),
+        render_cached(&CACHE, "urgent", (), move |()| view! { <p class="vh" role="alert">{reactive(move || announcer.urgent())}</p> }),
+    )
 }
 
 /// Warnings about a lost event stream, an unreachable database, unreadable stored rows and, on the fleet page, cordoned nodes that run

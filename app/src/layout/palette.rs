@@ -15,7 +15,7 @@ use crate::{
     components::{PaletteState, palette_results},
     i18n::{load_page_catalogue, messages, punctuation},
     on_demand::on_demand,
-    ui::{erased, reactive},
+    ui::{erased, memo, reactive},
 };
 
 type RenderFn = fn(PaletteState) -> AnyView;
@@ -30,8 +30,8 @@ on_demand! {
 /// Opens each time that `openings` grows. Renders nothing before that.
 #[component]
 pub fn Palette(openings: RwSignal<u32>) -> impl IntoView {
-    let is_used = Memo::new(move |_| openings.get() > 0);
-    reactive(move || is_used.get().then(|| dialog(PaletteState::new(openings))))
+    let is_used = memo(move || openings.get() > 0);
+    reactive(move || is_used().then(|| dialog(PaletteState::new(openings))))
 }
 
 fn dialog(state: PaletteState) -> impl IntoView {
