@@ -16,6 +16,7 @@ mod delete;
 mod destinations;
 mod direct_change;
 mod ensemble;
+mod expand_volumes;
 mod finding;
 mod fleet;
 mod guard;
@@ -140,6 +141,7 @@ pub static PAGES: PageMessages = PageMessages {
     problem: problem::PROBLEMS,
     publish: publish::PUBLISH,
     replace: replace::REPLACE,
+    expand_volumes: expand_volumes::EXPAND_VOLUMES,
     request: request::REQUEST,
     restart: restart::RESTART,
     upgrade: upgrade::UPGRADE,

@@ -28,6 +28,7 @@ pub mod destinations;
 pub mod direct_change;
 mod en;
 pub mod ensemble;
+pub mod expand_volumes;
 pub mod finding;
 pub mod fleet;
 pub mod health;
@@ -164,6 +165,7 @@ pub struct PageMessages {
     pub restart: restart::RestartMessages,
     pub publish: publish::PublishMessages,
     pub replace: replace::ReplaceMessages,
+    pub expand_volumes: expand_volumes::ExpandVolumesMessages,
     pub upgrade: upgrade::UpgradeMessages,
     pub znode_change: znode_change::ZnodeChangeMessages,
     pub znode_compare: znode_compare::ZnodeCompareMessages,

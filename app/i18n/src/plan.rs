@@ -196,6 +196,7 @@ pub(crate) enum Impact {
     Stop,
     Repair,
     Replace,
+    ExpandVolumes,
     Start,
     SaveOnly,
     BriefOutage { seconds: u16 },
@@ -214,6 +215,7 @@ impl Impact {
             Intent::Stop => Self::Stop,
             Intent::Repair => Self::Repair,
             Intent::Replace { .. } => Self::Replace,
+            Intent::ExpandVolumes { .. } => Self::ExpandVolumes,
             Intent::Start => Self::Start,
             Intent::Configure { later: true, .. } => Self::SaveOnly,
             _ => plan.guards.iter().find_map(Self::from_outage).unwrap_or_else(|| Self::without_outage(plan)),
@@ -238,12 +240,12 @@ impl Impact {
 }
 
 pub(crate) fn has_form(intent: &Intent) -> bool {
-    matches!(intent, Intent::Create(_) | Intent::Configure { .. } | Intent::PodTemplate { .. })
+    matches!(intent, Intent::Create(_) | Intent::Configure { .. } | Intent::PodTemplate { .. } | Intent::ExpandVolumes { .. })
 }
 
 pub(crate) fn has_form_input(intent: &Intent) -> bool {
     match intent {
-        Intent::Create(_) => true,
+        Intent::Create(_) | Intent::ExpandVolumes { .. } => true,
         Intent::Configure { changes, .. } => !changes.is_empty(),
         Intent::PodTemplate { changes } => !changes.is_empty(),
         _ => false,

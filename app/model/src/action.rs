@@ -1,6 +1,7 @@
 //! The actions that a user can request, with their forms and validation.
 
 pub mod create;
+pub mod expand_volumes;
 pub mod forms;
 pub mod pod_template;
 pub mod setting;
@@ -38,15 +39,18 @@ pub enum ActionKind {
     Repair,
     /// Rebuilds a member that is permanently lost.
     Replace,
+    /// Makes the members' volumes larger.
+    ExpandVolumes,
 }
 
 impl ActionKind {
-    pub const ALL: [ActionKind; 11] = [
+    pub const ALL: [ActionKind; 12] = [
         ActionKind::Create,
         ActionKind::Scale,
         ActionKind::Restart,
         ActionKind::Configure,
         ActionKind::PodTemplate,
+        ActionKind::ExpandVolumes,
         ActionKind::Upgrade,
         ActionKind::Stop,
         ActionKind::Start,
@@ -56,7 +60,7 @@ impl ActionKind {
     ];
 
     /// The actions on an existing ensemble, in the order that its page and the REST API list them.
-    pub const MENU: [ActionKind; 10] = [
+    pub const MENU: [ActionKind; 11] = [
         ActionKind::Repair,
         ActionKind::Replace,
         ActionKind::Scale,
@@ -64,6 +68,7 @@ impl ActionKind {
         ActionKind::Upgrade,
         ActionKind::Configure,
         ActionKind::PodTemplate,
+        ActionKind::ExpandVolumes,
         ActionKind::Stop,
         ActionKind::Start,
         ActionKind::Delete,
@@ -100,7 +105,14 @@ impl ActionKind {
             },
             // A user who may remove members with their volumes may also rebuild one.
             Self::Replace => Descriptor { deletes_data: true, ..Descriptor::new("replace", Verb::Scale, AuditAction::Replace) },
+            // A user who may add members with their volumes may also add storage.
+            Self::ExpandVolumes => Descriptor::new("expand-volumes", Verb::Scale, AuditAction::ExpandVolumes),
         }
+    }
+
+    /// Returns whether the action writes to the object that users declare, rather than only to its pods and claims.
+    pub const fn writes_declared_object(self) -> bool {
+        !matches!(self, Self::Restart | Self::Replace | Self::ExpandVolumes)
     }
 
     /// Returns the key used in query strings, responses and the database.

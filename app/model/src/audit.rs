@@ -73,6 +73,8 @@ pub enum AuditAction {
     Repair,
     /// Replace a lost member.
     Replace,
+    /// Make the members' volumes larger.
+    ExpandVolumes,
     /// Publish an OpenSaola package.
     PublishPackage,
     EnablePackage,
@@ -147,7 +149,7 @@ pub enum AuditAction {
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [AuditAction; 81] = [
+    pub const ALL: [AuditAction; 82] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
         AuditAction::Create,
@@ -186,6 +188,7 @@ impl AuditAction {
         AuditAction::Start,
         AuditAction::Repair,
         AuditAction::Replace,
+        AuditAction::ExpandVolumes,
         AuditAction::PublishPackage,
         AuditAction::EnablePackage,
         AuditAction::DisablePackage,

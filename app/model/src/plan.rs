@@ -7,6 +7,7 @@ pub mod data_loss;
 pub mod delete;
 #[cfg(test)]
 mod example;
+pub mod expand_volumes;
 mod fingerprint;
 mod guard;
 mod guards;

@@ -1,4 +1,4 @@
-# Permissions to create, scale, restart, configure, upgrade, repair, stop, start and delete ensembles, and to replace members.
+# Permissions to create, scale, restart, configure, upgrade, repair, stop, start and delete ensembles, replace members and expand volumes.
 # Every write is planned, confirmed and recorded first. Every delete is conditional on the observed UID, and every size change on the
 # resourceVersion. Each rule names the operations that need it.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -8,6 +8,7 @@ metadata:
 rules:
   # Restart, configure, pod template, upgrade and repair: delete pods one at a time, for the StatefulSet to recreate.
   # Replace: delete the lost member's pod.
+  # Expand volumes: delete a pod that crashed on a full disk.
   - apiGroups: [""]
     resources: [pods]
     verbs: [delete]
@@ -33,9 +34,10 @@ rules:
   # Scale: delete a volume left by a former member, using the UID read just before.
   # Delete: delete the ensemble's volumes, if requested.
   # Replace: delete the lost member's volume, using the UID in the plan.
+  # Expand volumes: set the requested storage, using the resourceVersion read just before.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
-    verbs: [get, delete]
+    verbs: [get, patch, delete]
   # Create and delete: the members' supporting objects. Server-side apply needs `patch`, plus `create` for new objects.
   # `get` ensures that Menagerie never adopts or deletes an object of the same name that it didn't create.
   # Configure: patch the changed lines of a ConfigMap that Menagerie created, using the resourceVersion read just before. ConfigMaps created

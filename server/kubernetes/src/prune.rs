@@ -139,7 +139,12 @@ impl Watched for Namespace {
 
 impl Watched for StorageClass {
     fn pruned(self) -> Self {
-        StorageClass { metadata: prune_metadata(self.metadata), provisioner: self.provisioner, ..StorageClass::default() }
+        StorageClass {
+            metadata: prune_metadata(self.metadata),
+            provisioner: self.provisioner,
+            allow_volume_expansion: self.allow_volume_expansion,
+            ..StorageClass::default()
+        }
     }
 }
 

@@ -5,6 +5,7 @@
 mod delete;
 mod error;
 mod evict;
+mod expand;
 mod image;
 mod lease;
 mod operator;
@@ -22,6 +23,7 @@ use std::time::Duration;
 
 pub use error::WriteError;
 pub use evict::EvictOutcome;
+pub use expand::Expansion;
 pub use image::{ImageTarget, LiveImage};
 use k8s_openapi::api::{
     apps::v1::StatefulSet,

@@ -2,6 +2,7 @@
 
 mod abilities;
 mod dry_run;
+mod expand_volumes;
 mod inputs;
 mod preflight;
 mod remedies;
@@ -76,6 +77,9 @@ impl Services {
             Intent::Start => Ok(plan::start::plan(&context)),
             Intent::Repair => Ok(plan::repair::plan(&context, &inputs.rollback)),
             Intent::Replace { myid } => Ok(plan::replace::plan(&context, *myid, &inputs.resources)),
+            Intent::ExpandVolumes { volume, storage } => {
+                Ok(plan::expand_volumes::plan(&context, *volume, storage, &self.member_claims(&status), &inputs.quotas))
+            }
             Intent::Delete { volumes } => Ok(plan::delete::plan(&context, *volumes)),
             Intent::Configure { changes, later } => Ok(plan::configure::plan(&context, changes, *later)),
             Intent::PodTemplate { changes } => Ok(plan::pod_template::plan(&context, changes, self.nodes(&name.cluster).as_deref())),
@@ -99,6 +103,7 @@ impl Services {
             Intent::Start => plan::start::blocker(context),
             Intent::Repair => plan::repair::blocker(context),
             Intent::Replace { myid } => plan::replace::blocker(context, *myid),
+            Intent::ExpandVolumes { .. } => plan::expand_volumes::blocker(context, &self.member_claims(context.status)),
             Intent::Delete { volumes } => plan::delete::plan(context, *volumes).blocker().cloned(),
             Intent::Configure { changes, later } => plan::configure::plan(context, changes, *later).blocker().cloned(),
             Intent::PodTemplate { changes } => {

@@ -54,7 +54,7 @@ pub(super) fn detect(
     let is_recent = |at: Timestamp, ms| at.plus_ms(ms) > now;
     let is_expected_outage = status.quorum.voters - status.quorum.serving <= 1 || is_recent(status.since, ELECTION_GRACE_MS);
     if let Some(operation) = operation {
-        let maintenance = from_action(operation.action);
+        let maintenance = from_action(operation.action)?;
         return (operation.state == OperationState::Running && (is_expected_outage || maintenance.affects_all_members()))
             .then_some(maintenance);
     }
@@ -66,8 +66,8 @@ pub(super) fn detect(
     (observed.rolling_out && is_expected_outage && is_recent(status.since, STARTUP_GRACE_MS)).then_some(Maintenance::Restarting)
 }
 
-const fn from_action(action: ActionKind) -> Maintenance {
-    match action {
+const fn from_action(action: ActionKind) -> Option<Maintenance> {
+    Some(match action {
         ActionKind::Create => Maintenance::Creating,
         ActionKind::Start => Maintenance::Starting,
         ActionKind::Stop => Maintenance::Stopping,
@@ -77,7 +77,9 @@ const fn from_action(action: ActionKind) -> Maintenance {
         ActionKind::Scale => Maintenance::Scaling,
         ActionKind::Repair | ActionKind::Replace => Maintenance::Repairing,
         ActionKind::Configure | ActionKind::PodTemplate => Maintenance::Changing,
-    }
+        // It stops no member, so it explains no outage.
+        ActionKind::ExpandVolumes => return None,
+    })
 }
 
 /// Returns whether a finding is one that no plan causes and that waiting won't resolve.

@@ -8,6 +8,7 @@ mod create;
 mod data_loss;
 mod delete;
 mod eviction;
+mod expand_volumes;
 mod guard;
 mod halt;
 mod heartbeat;

@@ -19,6 +19,7 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::Stop => "Stop",
         AuditAction::Repair => "Repair",
         AuditAction::Replace => "Replace member",
+        AuditAction::ExpandVolumes => "Expand volumes",
         AuditAction::Start => "Start",
         AuditAction::Delete => "Delete",
         AuditAction::Configure => "Configure",

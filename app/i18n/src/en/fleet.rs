@@ -170,6 +170,7 @@ fn running(operation: &OperationRow) -> String {
         (ActionKind::Stop, _) => "Stop".into(),
         (ActionKind::Repair, _) => "Repair".into(),
         (ActionKind::Replace, _) => "Replace member".into(),
+        (ActionKind::ExpandVolumes, _) => "Expand volumes".into(),
         (ActionKind::Start, _) => "Start".into(),
         (ActionKind::Delete, _) => "Delete".into(),
         (ActionKind::Configure, _) => "Configure".into(),

@@ -7,7 +7,7 @@ use menagerie_model::{
 
 use super::{
     super::operation::{Headline, Margin, OperationColumnMessages, OperationMessages, current_step_number, elapsed_ms},
-    count, data_at_risk,
+    count, data_at_risk, expand_volumes,
     fleet::FLEET,
     guard::GUARDS,
     owner,
@@ -109,6 +109,7 @@ fn summary(row: &OperationRow) -> String {
         ActionKind::Start => "Started",
         ActionKind::Repair => "Repaired",
         ActionKind::Replace => "Member replaced",
+        ActionKind::ExpandVolumes => "Volumes expanded",
     };
     match (row.action, row.sizes) {
         (ActionKind::Scale, Some((from, to))) => format!("{done} from {from} to {to} by {by}"),
@@ -119,8 +120,9 @@ fn summary(row: &OperationRow) -> String {
 fn step_result(step: &Step, took: &str) -> String {
     match step {
         Step::Recheck => "All checks passed".into(),
-        Step::RestartMember { .. } => format!("Back and in sync after {took}"),
+        Step::RestartMember { .. } | Step::RecoverMembers { .. } => format!("Back and in sync after {took}"),
         Step::ReplaceMember { .. } => format!("Replaced and in sync after {took}"),
+        Step::ExpandClaims { .. } => format!("Expanded after {took}"),
         Step::StartMember { .. } => format!("Started and in sync after {took}"),
         Step::GiveVote { .. } | Step::GrowByOwner { .. } => format!("Voting after {took}"),
         Step::TakeVote { .. } => format!("No longer voting after {took}"),
@@ -186,6 +188,7 @@ const fn condition(condition: Condition) -> &'static str {
         Condition::VotingView => "Expected voters",
         Condition::PodGone => "Pod gone",
         Condition::VolumeGone => "Volume gone",
+        Condition::VolumesExpanded => "Volumes expanded",
         Condition::SizeWritten => "Replicas set",
         Condition::OwnerCaughtUp => "The operator has caught up",
         Condition::ObjectGone => "Object gone",
@@ -254,6 +257,9 @@ fn failure(failure: &FailureReason) -> String {
         FailureReason::KubernetesRefused { message } => format!("Kubernetes rejected the request: “{}”.", message.trim_end_matches('.')),
         FailureReason::Conflict { object } => format!("{object} was changed after the plan was made. Refresh the plan."),
         FailureReason::ReconfigRefused { error } => format!("ZooKeeper rejected the reconfig: {error}."),
+        FailureReason::TimedOut { condition: Condition::VolumesExpanded, after_s } => {
+            expand_volumes::timed_out(&(TIME.duration)(u64::from(*after_s) * 1000))
+        }
         FailureReason::TimedOut { condition: unmet, after_s } => {
             format!("Timed out: “{}” was not met within {}.", condition(*unmet), (TIME.duration)(u64::from(*after_s) * 1000))
         }

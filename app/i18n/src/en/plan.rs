@@ -1,10 +1,10 @@
 use menagerie_model::{
     Timestamp,
-    action::{ActionKind, pod_template::PodTemplateSource, setting::SettingsSource},
+    action::{ActionKind, expand_volumes::VolumeRole, pod_template::PodTemplateSource, setting::SettingsSource},
     plan::{Guard, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
 };
 
-use super::{count, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
+use super::{count, expand_volumes, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
 use crate::plan::{Impact, PlanMessages, can_pause, count_guards, estimate_ms, has_form, has_form_input, is_stateful_set, leaderless_ms};
 
 pub const PLAN: PlanMessages = PlanMessages {
@@ -24,6 +24,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Stop => ("Stop".into(), String::new()),
         Intent::Repair => ("Repair".into(), String::new()),
         Intent::Replace { myid } => (format!("Replace member {myid} of"), String::new()),
+        Intent::ExpandVolumes { volume: VolumeRole::Data, storage } => ("Expand the data volumes of".into(), format!("to {storage}")),
+        Intent::ExpandVolumes { volume: VolumeRole::Log, storage } => ("Expand the log volumes of".into(), format!("to {storage}")),
         Intent::Start => ("Start".into(), String::new()),
         Intent::Create(spec) => ("Create".into(), format!("with {}", count(spec.members, "voter", "voters"))),
     },
@@ -35,6 +37,7 @@ pub const PLAN: PlanMessages = PlanMessages {
         ActionKind::Stop => "Stop",
         ActionKind::Repair => "Repair",
         ActionKind::Replace => "Replace member",
+        ActionKind::ExpandVolumes => "Expand volumes",
         ActionKind::Start => "Start",
         ActionKind::Upgrade => "Upgrade",
         ActionKind::Configure => "Configure",
@@ -76,6 +79,7 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Stop => "Stop every member".into(),
         Intent::Repair => "Repair".into(),
         Intent::Replace { myid } => format!("Replace member {myid}"),
+        Intent::ExpandVolumes { storage, .. } => format!("Expand to {storage}"),
         Intent::Start => "Start every member".into(),
         Intent::PodTemplate { .. } => "Change the pod template".into(),
         Intent::Configure { later: false, .. } => "Save settings and restart".into(),
@@ -120,6 +124,7 @@ const fn action_noun(action: ActionKind) -> &'static str {
         ActionKind::Stop => "stop",
         ActionKind::Repair => "repair",
         ActionKind::Replace => "member replacement",
+        ActionKind::ExpandVolumes => "volume expansion",
         ActionKind::Start => "start",
         ActionKind::Upgrade => "upgrade",
         ActionKind::Configure => "configuration change",
@@ -160,6 +165,7 @@ fn detail(plan: &Plan) -> String {
                 .to_owned()
         }
         Impact::Replace => "The healthy members are not touched; they copy their data to the new one.".to_owned(),
+        Impact::ExpandVolumes => "No serving member is restarted.".to_owned(),
         Impact::Start => "Clients are served again once a leader is elected.".to_owned(),
         Impact::SaveOnly => "No member is restarted.".to_owned(),
         Impact::BriefOutage { seconds } => format!("All clients are disconnected for about {seconds} s. {IN_PROGRESS}"),
@@ -215,6 +221,8 @@ fn step(step: &Step) -> String {
         | Step::RestoreSettings { .. }
         | Step::ReplacePods { .. } => repair::step(step),
         Step::ReplaceMember { lost } => replace::step(lost),
+        Step::ExpandClaims { claims, storage } => format!("Expand {} to {storage}", count(claims.len() as u64, "volume", "volumes")),
+        Step::RecoverMembers { pods } => expand_volumes::recover_step(pods),
         Step::TriggerRestart { trigger, .. } => restart::step(trigger),
         Step::AwaitRestart { pods, .. } => format!("Wait until {} restarted", count(pods.len() as u64, "member has", "members have")),
     }
@@ -270,6 +278,8 @@ fn step_note(step: &Step) -> String {
         | Step::RestoreSettings { .. }
         | Step::ReplacePods { .. } => repair::step_note(step).into(),
         Step::ReplaceMember { .. } => replace::STEP_NOTE.into(),
+        Step::ExpandClaims { .. } => expand_volumes::EXPAND_NOTE.into(),
+        Step::RecoverMembers { .. } => expand_volumes::RECOVER_NOTE.into(),
         Step::TriggerRestart { trigger, .. } => restart::step_note(trigger).into(),
         Step::AwaitRestart { .. } => restart::AWAIT_NOTE.into(),
         Step::AwaitRollout { .. } => "Its operator replaces one pod at a time, highest number first, regardless of the leader.".into(),

@@ -19,6 +19,7 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::Stop => "停止",
         AuditAction::Repair => "修复",
         AuditAction::Replace => "替换成员",
+        AuditAction::ExpandVolumes => "卷扩容",
         AuditAction::Start => "启动",
         AuditAction::Delete => "删除",
         AuditAction::Configure => "修改配置",

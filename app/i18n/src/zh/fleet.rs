@@ -162,6 +162,7 @@ fn running(operation: &OperationRow) -> String {
         (ActionKind::Stop, _) => "停止".into(),
         (ActionKind::Repair, _) => "修复".into(),
         (ActionKind::Replace, _) => "替换成员".into(),
+        (ActionKind::ExpandVolumes, _) => "卷扩容".into(),
         (ActionKind::Start, _) => "启动".into(),
         (ActionKind::Delete, _) => "删除".into(),
         (ActionKind::Configure, _) => "修改配置".into(),

@@ -7,7 +7,7 @@ use menagerie_model::{
 };
 
 use super::{
-    configure, count, data_at_risk,
+    configure, count, data_at_risk, expand_volumes,
     finding::down_cause,
     list, node,
     owner::OWNER,
@@ -44,6 +44,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::SeveralObjects { objects } => format!("它的成员分属 {}。", list(objects)),
         GuardFact::PodsShared { programs } => format!("它的 Pod 中还运行着 {}。", list(programs)),
         GuardFact::Setting(risk) => configure::risk(risk),
+        GuardFact::Expansion(fact) => expand_volumes::guard(fact),
         GuardFact::DeployedBy { deployer, .. } => format!("它由 {deployer} 部署。"),
         GuardFact::ManagedByOther { kind, name } => format!("它由 {kind} {name} 管理。"),
         GuardFact::ServerListFormat { understood: true } => "Menagerie 了解其成员列表的写法。".into(),
@@ -175,6 +176,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::SeveralObjects { .. } => "Menagerie 一次只删除一个对象。请用 kubectl 删除它们，然后再删除卷。".into(),
         GuardFact::PodsShared { .. } => "它们会随成员一起停止。".into(),
         GuardFact::Setting(risk) => configure::risk_note(risk).into(),
+        GuardFact::Expansion(fact) => expand_volumes::guard_note(fact).into(),
         GuardFact::DeployedBy { deployer, is_deletion } => deployer_note(deployer.kind, *is_deletion).into(),
         GuardFact::ManagedByOther { .. } => "它会撤销 Menagerie 的写入。请在那里修改。".into(),
         GuardFact::ServerListFormat { understood: false } => {

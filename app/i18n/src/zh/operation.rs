@@ -6,7 +6,7 @@ use menagerie_model::{
 
 use super::{
     super::operation::{Headline, Margin, OperationColumnMessages, OperationMessages, current_step_number, elapsed_ms},
-    count, data_at_risk,
+    count, data_at_risk, expand_volumes,
     fleet::FLEET,
     guard::GUARDS,
     owner,
@@ -94,8 +94,9 @@ pub const OPERATION: OperationMessages = OperationMessages {
 fn step_result(step: &Step, took: &str) -> String {
     match step {
         Step::Recheck => "所有检查均已通过".into(),
-        Step::RestartMember { .. } => format!("{took}后恢复服务并完成同步"),
+        Step::RestartMember { .. } | Step::RecoverMembers { .. } => format!("{took}后恢复服务并完成同步"),
         Step::ReplaceMember { .. } => format!("{took}后完成替换和同步"),
+        Step::ExpandClaims { .. } => format!("{took}后完成扩容"),
         Step::StartMember { .. } => format!("{took}后启动并完成同步"),
         Step::GiveVote { .. } | Step::GrowByOwner { .. } => format!("{took}后参与投票"),
         Step::TakeVote { .. } => format!("{took}后不再参与投票"),
@@ -159,6 +160,7 @@ const fn condition(condition: Condition) -> &'static str {
         Condition::VotingView => "投票视图符合要求",
         Condition::PodGone => "Pod 已消失",
         Condition::VolumeGone => "卷已消失",
+        Condition::VolumesExpanded => "卷已扩容",
         Condition::SizeWritten => "数量已写入",
         Condition::OwnerCaughtUp => "Operator 已跟上",
         Condition::ObjectGone => "对象已消失",
@@ -226,6 +228,9 @@ fn failure(failure: &FailureReason) -> String {
         FailureReason::KubernetesRefused { message } => format!("Kubernetes 拒绝了：“{}”。", message.trim_end_matches('.')),
         FailureReason::Conflict { object } => format!("计划之后 {object} 被别人修改了。请重新计划。"),
         FailureReason::ReconfigRefused { error } => format!("ZooKeeper 拒绝了 reconfig：{error}。"),
+        FailureReason::TimedOut { condition: Condition::VolumesExpanded, after_s } => {
+            expand_volumes::timed_out(&(TIME.duration)(u64::from(*after_s) * 1000))
+        }
         FailureReason::TimedOut { condition: unmet, after_s } => {
             format!("“{}”没有在 {} 内满足。", condition(*unmet), (TIME.duration)(u64::from(*after_s) * 1000))
         }

@@ -1,10 +1,10 @@
 use menagerie_model::{
     Timestamp,
-    action::{ActionKind, pod_template::PodTemplateSource, setting::SettingsSource},
+    action::{ActionKind, expand_volumes::VolumeRole, pod_template::PodTemplateSource, setting::SettingsSource},
     plan::{Guard, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
 };
 
-use super::{count, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
+use super::{count, expand_volumes, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
 use crate::plan::{Impact, PlanMessages, can_pause, count_guards, estimate_ms, has_form, has_form_input, is_stateful_set, leaderless_ms};
 
 pub const PLAN: PlanMessages = PlanMessages {
@@ -22,6 +22,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Stop => ("停止".into(), String::new()),
         Intent::Repair => ("修复".into(), String::new()),
         Intent::Replace { myid } => ("替换".into(), format!("的成员 {myid}")),
+        Intent::ExpandVolumes { volume: VolumeRole::Data, storage } => ("扩容".into(), format!("的数据卷到 {storage}")),
+        Intent::ExpandVolumes { volume: VolumeRole::Log, storage } => ("扩容".into(), format!("的日志卷到 {storage}")),
         Intent::Start => ("启动".into(), String::new()),
         Intent::Create(spec) => ("创建".into(), format!("并配置 {}", count(spec.members, "个投票成员"))),
     },
@@ -62,6 +64,7 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Stop => "停止所有成员".into(),
         Intent::Repair => "修复".into(),
         Intent::Replace { myid } => format!("替换成员 {myid}"),
+        Intent::ExpandVolumes { storage, .. } => format!("扩容到 {storage}"),
         Intent::Start => "启动所有成员".into(),
         Intent::PodTemplate { .. } => "修改 Pod 模板".into(),
         Intent::Configure { later: false, .. } => "写入配置并重启".into(),
@@ -106,6 +109,7 @@ const fn action_noun(action: ActionKind) -> &'static str {
         ActionKind::Stop => "停止",
         ActionKind::Repair => "修复",
         ActionKind::Replace => "替换成员",
+        ActionKind::ExpandVolumes => "卷扩容",
         ActionKind::Start => "启动",
         ActionKind::Upgrade => "升级",
         ActionKind::Configure => "修改配置",
@@ -143,6 +147,7 @@ fn detail(plan: &Plan) -> String {
         Impact::Stop => "所有成员结束，启动之前没有任何服务。不会丢失数据。".to_owned(),
         Impact::Repair => "恢复正常成员所运行的内容，只替换没有服务的 Pod。正常的成员不受影响。".to_owned(),
         Impact::Replace => "正常的成员不受影响，它们会把数据复制给新成员。".to_owned(),
+        Impact::ExpandVolumes => "不会重启正在服务的成员。".to_owned(),
         Impact::Start => "选出 Leader 后客户端恢复服务。".to_owned(),
         Impact::SaveOnly => "不影响任何成员。".to_owned(),
         Impact::BriefOutage { seconds } => format!("所有客户端将断开约 {seconds} 秒。{IN_PROGRESS}"),
@@ -193,6 +198,8 @@ fn step(step: &Step) -> String {
         | Step::RestoreSettings { .. }
         | Step::ReplacePods { .. } => repair::step(step),
         Step::ReplaceMember { lost } => replace::step(lost),
+        Step::ExpandClaims { claims, storage } => format!("将 {}扩容到 {storage}", count(claims.len() as u64, "个卷")),
+        Step::RecoverMembers { pods } => expand_volumes::recover_step(pods),
         Step::TriggerRestart { trigger, .. } => restart::step(trigger),
         Step::AwaitRestart { pods, .. } => format!("等待{}重启完毕", count(pods.len() as u64, "个成员")),
     }
@@ -247,6 +254,8 @@ fn step_note(step: &Step) -> String {
         | Step::RestoreSettings { .. }
         | Step::ReplacePods { .. } => repair::step_note(step).into(),
         Step::ReplaceMember { .. } => replace::STEP_NOTE.into(),
+Step::ExpandClaims { .. } => expand_volumes::EXPAND_NOTE.into(),
+Step::RecoverMembers { .. } => expand_volumes::RECOVER_NOTE.into(),
         Step::TriggerRestart { trigger, .. } => restart::step_note(trigger).into(),
         Step::AwaitRestart { .. } => restart::AWAIT_NOTE.into(),
         Step::AwaitRollout { .. } => "其 Operator 一次替换一个 Pod，从编号最大的开始，不考虑谁是 Leader。Menagerie 观察 Pod 和成员。".into(),

@@ -92,4 +92,6 @@ pub enum Condition {
     TriggerRemoved,
     /// The operator is acting on the change. Only listed while unmet.
     OwnerActs,
+    /// Every claim reports at least the requested capacity.
+    VolumesExpanded,
 }

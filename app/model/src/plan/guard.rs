@@ -2,7 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{TriggerBlocker, Unverified, configure::SettingRisk, data_loss::DataAtRisk, scale::StaticListRisk, upgrade::VersionChange};
+use super::{
+    TriggerBlocker, Unverified, configure::SettingRisk, data_loss::DataAtRisk, expand_volumes::ExpansionFact, scale::StaticListRisk,
+    upgrade::VersionChange,
+};
 use crate::{
     MyId, OperationId, Permission, ServerFault,
     access::Verb,
@@ -522,6 +525,7 @@ pub enum GuardFact {
     CannotPause,
     /// A policy refuses the change.
     Policy(Box<PolicyCheck>),
+    Expansion(ExpansionFact),
 }
 
 impl GuardFact {
@@ -537,6 +541,7 @@ impl GuardFact {
                 | Self::StopUnsupported { .. }
                 | Self::SeveralObjects { .. }
                 | Self::ListsStatic { .. }
+                | Self::Expansion(ExpansionFact::NoClaims { .. } | ExpansionFact::ClassForbids { .. })
         )
     }
 }

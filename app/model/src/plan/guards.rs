@@ -41,16 +41,15 @@ pub(super) fn managed_by_other(cx: &PlanContext<'_>) -> Option<Guard> {
     cx.is_foreign().then(|| Guard::blocks(GuardFact::ManagedByOther { kind, name }))
 }
 
-/// Blocks if a parent object would revert the write, as a SolrCloud does for its `ZookeeperCluster`. Members can still be restarted or
-/// replaced.
+/// Blocks if a parent object would revert the write, as a SolrCloud does for its `ZookeeperCluster`.
 pub(super) fn reverted_by_parent(cx: &PlanContext<'_>, action: ActionKind) -> Option<Guard> {
-    let parent = cx.status.unwatched_owner().filter(|_| !matches!(action, ActionKind::Restart | ActionKind::Replace))?;
+    let parent = cx.status.unwatched_owner().filter(|_| action.writes_declared_object())?;
     Some(Guard::blocks(GuardFact::ManagedByOther { kind: parent.kind.clone(), name: parent.name.clone() }))
 }
 
 /// Warns if the object's source still has the old state. It doesn't block, because labels stay behind when a tool lets go of an object.
 pub(super) fn undone_by_deployer(cx: &PlanContext<'_>, action: ActionKind) -> Option<Guard> {
-    let deployer = cx.status.deployer.as_deref().filter(|_| !matches!(action, ActionKind::Restart | ActionKind::Replace))?;
+    let deployer = cx.status.deployer.as_deref().filter(|_| action.writes_declared_object())?;
     Some(Guard::warns(GuardFact::DeployedBy { deployer: deployer.clone(), is_deletion: action == ActionKind::Delete }))
 }
 

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::RestartBy;
 use crate::{
     MyId,
-    action::{ActionKind, create::CreateSpec, pod_template::PodChange, setting::SettingChange},
+    action::{ActionKind, create::CreateSpec, expand_volumes::VolumeRole, pod_template::PodChange, setting::SettingChange},
 };
 
 /// A requested change, before any checks.
@@ -54,6 +54,11 @@ pub enum Intent {
     Replace {
         myid: MyId,
     },
+    /// Expand one volume of every member to at least `storage`.
+    ExpandVolumes {
+        volume: VolumeRole,
+        storage: String,
+    },
 }
 
 impl Intent {
@@ -81,6 +86,7 @@ impl Intent {
             Intent::Start => ActionKind::Start,
             Intent::Repair => ActionKind::Repair,
             Intent::Replace { .. } => ActionKind::Replace,
+            Intent::ExpandVolumes { .. } => ActionKind::ExpandVolumes,
         }
     }
 }

@@ -102,6 +102,15 @@ impl QuorumSimulation {
         self.elect();
     }
 
+    /// Adds a step after which these members serve again. If that restores the quorum, a leader is elected.
+    pub fn recover(&mut self, step: Step, myids: &[MyId], estimate_s: u16) {
+        self.push(step, estimate_s);
+        myids.iter().for_each(|myid| self.set(*myid, VoterState::Follower));
+        if !self.members.values().any(|member| member.state == VoterState::Leader) && self.quorum_bar().quorum().has_majority() {
+            self.elect();
+        }
+    }
+
     pub fn remove_all(&mut self, step: Step, estimate_s: u16) {
         self.members.clear();
         self.push(step, estimate_s);

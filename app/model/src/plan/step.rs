@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{LostMember, PlannedPod, RestartTrigger};
+use super::{LostMember, PlannedPod, RestartTrigger, expand_volumes::GrowingClaim};
 use crate::{
     MyId, QuorumBar,
     action::{
@@ -101,6 +101,10 @@ pub enum Step {
     TriggerRestart { trigger: RestartTrigger, pods: Vec<PlannedPod> },
     /// Wait until each of these pods has been recreated and all members serve again.
     AwaitRestart { object: String, pods: Vec<PlannedPod> },
+    /// Request this size for the claims, and wait until each reports it as its capacity.
+    ExpandClaims { claims: Vec<GrowingClaim>, storage: String },
+    /// Wait until these members, whose disks were full, are in sync. Delete a crashed pod if that is safe, to skip its back-off.
+    RecoverMembers { pods: Vec<PlannedPod> },
 }
 
 impl Step {

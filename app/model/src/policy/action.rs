@@ -73,7 +73,8 @@ impl From<ActionKind> for PolicyAction {
     fn from(action: ActionKind) -> Self {
         match action {
             ActionKind::Create => Self::Create,
-            ActionKind::Scale => Self::Scale,
+            // With a rule of its own, expansion would be free under every stored policy that restricts growth.
+            ActionKind::Scale | ActionKind::ExpandVolumes => Self::Scale,
             ActionKind::Restart => Self::Restart,
             ActionKind::Delete => Self::Delete,
             ActionKind::Upgrade => Self::Upgrade,

@@ -23,6 +23,8 @@ pub struct ProposedChange<'a> {
     pub(super) restarts_members: bool,
     pub(super) size: Option<SizeChange>,
     pub(super) pods: &'a [PodChange],
+    /// Replaces the limits of `actions`.
+    time_limits: Option<TimeLimits>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,6 +34,8 @@ pub(super) enum SizeChange {
     GrowsTo(EnsembleSize),
     /// Fewer members. Below every allowed preset, that gives up the redundancy that they promise.
     ShrinksTo(u16),
+    /// The new size of each volume.
+    VolumesGrowTo(Quantity),
 }
 
 impl<'a> ProposedChange<'a> {
@@ -69,6 +73,9 @@ impl<'a> ProposedChange<'a> {
             Intent::PodTemplate { changes } => Self { size: growth(current.with_changes(changes)), pods: changes, ..change },
             Intent::Upgrade { version, .. } => Self { version: Some(version), ..change },
             Intent::Configure { later, .. } => Self { restarts_members: !later, ..change },
+            Intent::ExpandVolumes { storage, .. } => {
+                Self { size: Quantity::parse(storage).map(SizeChange::VolumesGrowTo), time_limits: Some(TimeLimits::Freezes), ..change }
+            }
             Intent::Restart { .. }
             | Intent::RestartMember { .. }
             | Intent::Delete { .. }
@@ -86,11 +93,14 @@ impl<'a> ProposedChange<'a> {
         if matches!(plan.intent, Intent::Scale { .. }) {
             change.restarts_members = plan.steps.iter().any(|planned| matches!(planned.step, Step::RestartMember { .. }));
         }
+        if plan.steps.iter().any(|planned| matches!(planned.step, Step::RecoverMembers { .. })) {
+            change.time_limits = Some(TimeLimits::None);
+        }
         change
     }
 
     pub fn time_limits(&self) -> TimeLimits {
-        self.actions.iter().map(|action| action.time_limits()).max().unwrap_or(TimeLimits::None)
+        self.time_limits.or_else(|| self.actions.iter().map(|action| action.time_limits()).max()).unwrap_or(TimeLimits::None)
     }
 }
 
@@ -138,8 +148,10 @@ impl From<Preset> for EnsembleSize {
 /// Returns the preset with the same amounts, however they are written. The heap is part of the memory, so it may differ.
 fn preset_of(spec: &CreateSpec) -> Option<Preset> {
     let size = EnsembleSize::new(spec.members, Some(&spec.cpu), Some(&spec.memory)).with_changes(&spec.pods);
-    Preset::ALL.into_iter().find(|&preset| {
-        let [.., storage] = preset.sizes();
-        size == EnsembleSize::from(preset) && Quantity::parse(&spec.storage) == Quantity::parse(storage)
-    })
+    Preset::ALL.into_iter().find(|&preset| size == EnsembleSize::from(preset) && Quantity::parse(&spec.storage) == preset_storage(preset))
+}
+
+pub(super) fn preset_storage(preset: Preset) -> Option<Quantity> {
+    let [.., storage] = preset.sizes();
+    Quantity::parse(storage)
 }

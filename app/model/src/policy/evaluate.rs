@@ -1,6 +1,9 @@
 //! Checks a change against the rules that depend neither on the time nor on the scope's use.
 
-use super::{CheckResult, EnsembleSize, Policy, PolicyAction, PolicyCheck, PolicyFact, ProposedChange, Rule, change::SizeChange};
+use super::{
+    CheckResult, EnsembleSize, Policy, PolicyAction, PolicyCheck, PolicyFact, ProposedChange, Rule,
+    change::{SizeChange, preset_storage},
+};
 use crate::action::pod_template::PodChange;
 
 impl Policy {
@@ -35,7 +38,8 @@ impl Policy {
             SizeChange::New(Some(preset)) => Some(self.check(passes_if(allowed.contains(&preset)), PolicyFact::Preset { preset, allowed })),
             SizeChange::GrowsTo(size) if allowed.iter().any(|&preset| !size.exceeds(preset.into())) => None,
             SizeChange::ShrinksTo(members) if allowed.iter().any(|&preset| EnsembleSize::from(preset).members <= members) => None,
-            SizeChange::New(None) | SizeChange::GrowsTo(_) | SizeChange::ShrinksTo(_) => {
+            SizeChange::VolumesGrowTo(size) if allowed.iter().any(|&preset| Some(size) <= preset_storage(preset)) => None,
+            SizeChange::New(None) | SizeChange::GrowsTo(_) | SizeChange::ShrinksTo(_) | SizeChange::VolumesGrowTo(_) => {
                 Some(self.check(rule.into(), PolicyFact::CustomSize { allowed }))
             }
         }

@@ -163,6 +163,13 @@ const REPLACE_BY_OWNER: &[Permission] = &[
     Permission::new("delete", "", "pods"),
 ];
 
+/// Raises the claims' requests, and recreates a pod that crashed on a full disk.
+const EXPAND_VOLUMES: &[Permission] = &[
+    Permission::new("get", "", "persistentvolumeclaims"),
+    Permission::new("patch", "", "persistentvolumeclaims"),
+    Permission::new("delete", "", "pods"),
+];
+
 /// Restores the previous tag, fixes the resource's status, and replaces the pod that can't start.
 const REPAIR_PRAVEGA: &[Permission] = &[
     Permission::new("get", PRAVEGA, "zookeeperclusters"),
@@ -279,6 +286,7 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::Replace, DriverKind::StatefulSet) => REPLACE,
         (ActionKind::Replace, DriverKind::Foreign) => &[],
         (ActionKind::Replace, _) => REPLACE_BY_OWNER,
+        (ActionKind::ExpandVolumes, _) => EXPAND_VOLUMES,
         (ActionKind::Stop | ActionKind::Start, DriverKind::StatefulSet) => STOP,
         (ActionKind::Stop | ActionKind::Start, DriverKind::Stackable) => SCALE_STACKABLE,
         (ActionKind::Stop | ActionKind::Start, _) => &[],

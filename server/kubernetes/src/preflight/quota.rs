@@ -1,4 +1,4 @@
-//! Reads a namespace's quotas on pod resources.
+//! Reads a namespace's quotas on pod resources and storage.
 
 use k8s_openapi::api::core::v1::ResourceQuota;
 use kube::{Api, api::ListParams};
@@ -9,17 +9,34 @@ use crate::{Cluster, write::with_timeout};
 
 impl Cluster {
     pub(super) async fn quotas(&self, namespace: &str) -> Vec<QuotaUsage> {
+        self.list_quotas(namespace).await.into_iter().flat_map(pod_usage).collect()
+    }
+
+    /// Returns the quotas on all storage, and on that of one StorageClass.
+    pub async fn storage_quotas(&self, namespace: &str) -> Vec<QuotaUsage> {
+        self.list_quotas(namespace)
+            .await
+            .into_iter()
+            .flat_map(|quota| usage(quota, |resource| resource.ends_with("requests.storage")))
+            .collect()
+    }
+
+    async fn list_quotas(&self, namespace: &str) -> Vec<ResourceQuota> {
         if !self.missing_permissions(&[LIST_QUOTAS], namespace).is_empty() {
             return Vec::new();
         }
         let quotas: Api<ResourceQuota> = Api::namespaced(self.client.clone(), namespace);
         let list = ok_or_log(with_timeout("the quotas".into(), quotas.list(&ListParams::default())).await);
-        list.into_iter().flatten().flat_map(pod_usage).collect()
+        list.into_iter().flatten().collect()
     }
 }
 
-/// Returns a quota's usage of pod resources. Skips scoped quotas, because it is unknown which pods they count.
 fn pod_usage(quota: ResourceQuota) -> Vec<QuotaUsage> {
+    usage(quota, is_pod_resource)
+}
+
+/// Returns a quota's usage of the wanted resources. Skips scoped quotas, because it is unknown which objects they count.
+fn usage(quota: ResourceQuota, is_wanted: fn(&str) -> bool) -> Vec<QuotaUsage> {
     let spec = quota.spec.unwrap_or_default();
     if spec.scope_selector.is_some() || spec.scopes.is_some_and(|scopes| !scopes.is_empty()) {
         return Vec::new();
@@ -27,8 +44,8 @@ fn pod_usage(quota: ResourceQuota) -> Vec<QuotaUsage> {
     let name = quota.metadata.name.unwrap_or_default();
     let status = quota.status.unwrap_or_default();
     let used = status.used.unwrap_or_default();
-    let pod_limits = status.hard.unwrap_or_default().into_iter().filter(|(resource, _)| is_pod_resource(resource));
-    pod_limits
+    let limits = status.hard.unwrap_or_default().into_iter().filter(|(resource, _)| is_wanted(resource));
+    limits
         .map(|(resource, hard)| {
             let used = used.get(&resource).map(|used| used.0.clone()).unwrap_or_default();
             QuotaUsage { quota: name.clone(), resource, used, hard: hard.0 }

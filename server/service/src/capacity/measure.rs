@@ -8,7 +8,7 @@ use menagerie_model::{
     capacity::{Allocation, Allocations},
     ensemble::member::Volume,
     kubernetes::quantity::Quantity,
-    plan::{Intent, Plan},
+    plan::{Intent, Plan, Step},
 };
 
 use crate::Services;
@@ -35,6 +35,7 @@ impl Services {
     pub(super) fn grown_allocation(&self, plan: &Plan) -> Option<Allocation> {
         let (members, changes) = match &plan.intent {
             Intent::Create(spec) => return Some(self.new_allocation(&plan.ensemble, spec)),
+            Intent::ExpandVolumes { .. } => return self.expanded_allocation(plan),
             Intent::Scale { to } => (Some(*to), [].as_slice()),
             Intent::PodTemplate { changes } => (None, changes.as_slice()),
             // A stopped ensemble counts in full, and no ceiling may stand in the way of a recovery.
@@ -53,6 +54,15 @@ impl Services {
         let members = members.unwrap_or_else(|| member_count(&observed));
         let target = Allocation::new(members, &observed.requirements.clone().with_changes(changes), self.storage_at(&observed, members));
         (current.union(target) != current).then_some(target)
+    }
+
+    fn expanded_allocation(&self, plan: &Plan) -> Option<Allocation> {
+        let Step::ExpandClaims { claims, storage } = &plan.steps.first()?.step else { return None };
+        let name = &plan.ensemble;
+        let wanted = Quantity::parse(storage)?.units();
+        let added = claims.iter().map(|claim| wanted.saturating_sub(self.claimed_bytes(name, &claim.name))).fold(0, u64::saturating_add);
+        let current = self.current_allocation(&*self.state.observed(name)?);
+        (added > 0).then(|| Allocation { storage_bytes: current.storage_bytes.saturating_add(added), ..current })
     }
 
     /// Reused volumes keep their size, whatever the spec asks for.
@@ -81,9 +91,12 @@ impl Services {
     }
 
     fn member_storage(&self, name: &EnsembleName, member: &ObservedMember) -> u64 {
-        let find = |claim: &String| self.clusters.find(&name.cluster)?.cached_volume(&name.namespace, claim);
-        let others: Vec<Volume> = member.mounts.other_claims.iter().filter_map(find).collect();
-        total_bytes(member.volume.iter().chain(&others))
+        let data = member.volume.as_ref().map_or(0, |volume| self.claimed_bytes(name, &volume.claim).max(total_bytes([volume])));
+        member.mounts.other_claims.iter().map(|claim| self.claimed_bytes(name, claim)).fold(data, u64::saturating_add)
+    }
+
+    fn claimed_bytes(&self, name: &EnsembleName, claim: &str) -> u64 {
+        self.clusters.find(&name.cluster).and_then(|cluster| cluster.claimed_bytes(&name.namespace, claim)).unwrap_or_default()
     }
 }
 

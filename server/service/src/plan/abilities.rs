@@ -65,6 +65,7 @@ impl Services {
             ActionKind::PodTemplate => plan::pod_template::blocker(context),
             ActionKind::Delete => plan::delete::blocker(context),
             ActionKind::Replace => plan::replace::blocker(context, plan::replace::candidate(context)?),
+            ActionKind::ExpandVolumes => plan::expand_volumes::blocker(context, &self.member_claims(context.status)),
             _ => self.intent_blocker(context, action.descriptor().simple?.intent),
         }
     }

@@ -1,5 +1,6 @@
 //! Dry-runs a plan's first write, so that permission, admission and field ownership errors appear before confirmation.
 
+use futures::future::try_join_all;
 use menagerie_core::error::Result;
 use menagerie_kubernetes::{ImageTarget, RestartRequest, StopCommand, StopTarget, WriteError};
 use menagerie_model::{
@@ -11,6 +12,7 @@ use menagerie_model::{
     plan::{
         Guard, GuardFact, Intent, Plan, RestartTrigger, Step,
         configure::{SettingRisk, check_timing},
+        expand_volumes::GrowingClaim,
     },
 };
 
@@ -39,6 +41,7 @@ impl Services {
             Step::ReplacePods { pods } => pods.first().map(|planned| FirstWrite::Pod(planned.pod.clone(), planned.uid.clone())),
             Step::ReplaceMember { lost } => lost.uid.clone().map(|uid| FirstWrite::Pod(lost.pod.clone(), uid)),
             Step::TriggerRestart { trigger, .. } => Some(FirstWrite::Trigger(trigger.clone())),
+            Step::ExpandClaims { claims, storage } => Some(FirstWrite::Claims(claims.clone(), storage.clone())),
             Step::StartAll { members, .. } => Some(FirstWrite::Stop(StopCommand::Start { members: *members })),
             _ => None,
         });
@@ -91,6 +94,10 @@ impl Services {
                 Some(target) => cluster.set_stop_state(&name.namespace, &target, &command, &plan.observed_version, true).await,
                 None => return Ok(()),
             },
+            // Claims can differ in their StorageClass, so each is tried.
+            Some(FirstWrite::Claims(claims, storage)) => {
+                try_join_all(claims.iter().map(|claim| cluster.expand_claim(&name.namespace, claim, &storage, true))).await.map(drop)
+            }
             Some(FirstWrite::Trigger(trigger)) => {
                 // No operation has this ID, so no object is named after it.
                 let request = RestartRequest { id: "plan".into(), at: plan.planned_at };
@@ -119,6 +126,7 @@ enum FirstWrite {
     PodTemplate(PodObject),
     Stop(StopCommand),
     Trigger(RestartTrigger),
+    Claims(Vec<GrowingClaim>, String),
 }
 
 fn setting_changes(intent: &Intent) -> &[SettingChange] {

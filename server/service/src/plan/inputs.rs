@@ -1,5 +1,5 @@
-//! Fetches the planning inputs that are not in memory: the previous template and settings for a repair, and a member's resources for a
-//! replacement.
+//! Fetches the planning inputs that are not in memory: the previous template and settings for a repair, a member's resources for a
+//! replacement, and the quotas for an expansion.
 
 use menagerie_core::error::{Error, Result};
 use menagerie_kubernetes::WriteError;
@@ -12,7 +12,9 @@ use menagerie_model::{
     error::AppError,
     operation::OperationState,
     plan::{
-        Intent, repair,
+        Intent,
+        preflight::QuotaUsage,
+        repair,
         repair::RollbackTarget,
         replace,
         replace::{MemberResources, PlannedClaim},
@@ -28,6 +30,7 @@ const MAX_SEARCHED_OPERATIONS: u32 = 20;
 pub(super) struct PlanInputs {
     pub rollback: RollbackTarget,
     pub resources: MemberResources,
+    pub quotas: Vec<QuotaUsage>,
 }
 
 impl Services {
@@ -36,6 +39,10 @@ impl Services {
         match intent {
             Intent::Repair => Ok(PlanInputs { rollback: self.rollback_target(name).await?, ..PlanInputs::default() }),
             Intent::Replace { myid } => Ok(PlanInputs { resources: self.member_resources(name, *myid).await?, ..PlanInputs::default() }),
+            Intent::ExpandVolumes { .. } => {
+                self.status_of(name)?;
+                Ok(PlanInputs { quotas: self.cluster(&name.cluster)?.storage_quotas(&name.namespace).await, ..PlanInputs::default() })
+            }
             _ => Ok(PlanInputs::default()),
         }
     }

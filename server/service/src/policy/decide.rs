@@ -64,6 +64,12 @@ impl Services {
         Ok(calendar::timing(&self.covering_policies(name).await?, limits, estimate_s, at))
     }
 
+    /// Like [`Self::policy_timing`]. A plan's steps can lift the limits of its action.
+    pub(crate) async fn plan_timing(&self, plan: &Plan, at: Timestamp) -> Result<Timing> {
+        let limits = ProposedChange::from_plan(plan, EnsembleSize::default()).time_limits();
+        Ok(calendar::timing(&self.covering_policies(&plan.ensemble).await?, limits, plan.estimate_s(), at))
+    }
+
     async fn evaluate_policies(
         &self,
         name: &EnsembleName,

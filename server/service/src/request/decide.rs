@@ -126,7 +126,7 @@ impl Services {
         let Some(decision) = review.decision.as_ref().filter(|_| request.emergency.is_none()) else { return Ok(()) };
         let start = request.start.time().map(|at| at.max(self.clock.now()));
         ensure_schedulable(match (start, &review.plan, &request.subject) {
-            (Some(at), Some(plan), _) => self.policy_timing(&plan.ensemble, &[plan.intent.action().into()], plan.estimate_s(), at).await?,
+            (Some(at), Some(plan), _) => self.plan_timing(plan, at).await?,
             (Some(at), _, Subject::Direct(change)) => self.direct_timing(change, at).await?,
             _ if decision.timing() == Timing::NoOpening => Timing::NoOpening,
             _ => Timing::Open,

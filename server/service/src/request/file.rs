@@ -23,7 +23,7 @@ use crate::{Services, operation::validate_reason};
 impl Services {
     pub(crate) async fn file_operation(&self, cx: &RequestContext, plan: &Plan, reason: &str) -> Result<RequestId> {
         if let Some(at) = cx.submit.start.time() {
-            ensure_schedulable(self.policy_timing(&plan.ensemble, &[plan.intent.action().into()], plan.estimate_s(), at).await?)?;
+            ensure_schedulable(self.plan_timing(plan, at).await?)?;
         }
         let mut stored = self.pending_request(cx, Subject::from_plan(plan), reason).await?;
         let mut effect = None;

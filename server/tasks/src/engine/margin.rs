@@ -44,7 +44,9 @@ impl ToleratedOutage {
             Step::StopAll { .. } | Step::StartAll { .. } => ToleratedOutage::All,
             Step::StartMember { myid, .. } => ToleratedOutage::One(*myid),
             // These steps only touch members that aren't serving.
-            Step::RestoreTemplate { .. } | Step::RestoreSettings { .. } | Step::ReplacePods { .. } => ToleratedOutage::All,
+            Step::RestoreTemplate { .. } | Step::RestoreSettings { .. } | Step::ReplacePods { .. } | Step::RecoverMembers { .. } => {
+                ToleratedOutage::All
+            }
             Step::ReplaceMember { lost } => ToleratedOutage::One(lost.myid),
             Step::RestartMember { myid, .. } | Step::GrowByOwner { myid, .. } | Step::ShrinkByOwner { myid, .. } => {
                 ToleratedOutage::One(*myid)

@@ -17,8 +17,8 @@ use tokio_util::sync::CancellationToken;
 use tracing::warn;
 
 use super::{
-    cluster_lease, create, data_loss, delete, halt::Halt, operator_scale, pods, repair, replace, restart, rollback, rollout, scale,
-    settings, stop, trigger, upgrade, votes,
+    cluster_lease, create, data_loss, delete, expand_volumes, halt::Halt, operator_scale, pods, repair, replace, restart, rollback,
+    rollout, scale, settings, stop, trigger, upgrade, votes,
 };
 
 /// The delay between attempts to reach Postgres. The heartbeat decides when the outage has lasted too long.
@@ -123,21 +123,23 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Ends a step that is only waiting for members, if an abort was requested. That leaves the ensemble as the step's timeout would.
+    /// Ends a step that is only waiting for members or volumes, if an abort was requested. That leaves the ensemble as the step's timeout would.
     ///
     /// A wait for an operator's rollout continues, because the operator would continue too, and the next operation must not overlap it.
     pub async fn check_abort(&mut self) -> Result<(), Halt> {
         let record = &self.progress.steps[self.step_index];
-        let waits_for_members = matches!(
+        let only_waits = matches!(
             record.step,
             Step::RestartMember { .. }
                 | Step::ReplaceMember { .. }
+                | Step::ExpandClaims { .. }
+                | Step::RecoverMembers { .. }
                 | Step::StartMember { .. }
                 | Step::StartAll { .. }
                 | Step::AwaitServing { .. }
                 | Step::Watch { .. }
         );
-        let can_abort = waits_for_members && record.state == StepState::Running && self.plan.can_pause_after(self.step_index);
+        let can_abort = only_waits && record.state == StepState::Running && self.plan.can_pause_after(self.step_index);
         if can_abort && self.abort_checked_at.elapsed() >= ABORT_CHECK_INTERVAL {
             self.abort_checked_at = Instant::now();
             if self.save().await? == Some(ControlRequest::Abort) {
@@ -186,6 +188,8 @@ impl<'a> Run<'a> {
             Step::RestoreSettings { object, changes } => rollback::restore_settings(self, &object, &changes).await,
             Step::ReplacePods { pods } => rollback::replace_pods(self, &pods).await,
             Step::ReplaceMember { lost } => replace::replace_member(self, &lost).await,
+            Step::ExpandClaims { claims, storage } => expand_volumes::expand_claims(self, &claims, &storage).await,
+            Step::RecoverMembers { pods } => expand_volumes::recover_members(self, &pods).await,
             Step::TriggerRestart { trigger, pods } => trigger::trigger(self, &trigger, &pods).await,
             Step::AwaitRestart { pods, .. } => trigger::await_restart(self, &pods).await,
             Step::AwaitRollout { version, .. } => rollout::await_rollout(self, &version).await,

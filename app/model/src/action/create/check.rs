@@ -29,7 +29,7 @@ const MAX_HEAP_SHARE: (u64, u64) = (3, 4);
 /// The minimum with which a server of an empty ensemble starts and responds in time.
 pub(crate) const MIN_CPU: (&str, Quantity) = ("20m", Quantity::from_milli(20));
 pub(crate) const MIN_MEMORY: (&str, Quantity) = ("192Mi", Quantity::from_mib(192));
-const MIN_STORAGE: (&str, Quantity) = ("64Mi", Quantity::from_mib(64));
+pub const MIN_STORAGE: (&str, Quantity) = ("64Mi", Quantity::from_mib(64));
 pub(crate) const MIN_HEAP_MB: u32 = 64;
 
 /// Validates the form against the cluster's options.
@@ -188,7 +188,7 @@ fn check_volumes(text: &str, driver: Option<DriverKind>) -> Result<VolumePolicy,
     VolumePolicy::from_key(value).filter(fits).ok_or_else(|| not_offered(value))
 }
 
-fn check_quantity(text: &str, (min_text, min): (&str, Quantity)) -> Result<(String, Quantity), FieldError> {
+pub fn check_quantity(text: &str, (min_text, min): (&str, Quantity)) -> Result<(String, Quantity), FieldError> {
     let text = required(text)?;
     let quantity = Quantity::parse(text).ok_or_else(|| FieldError::NotAQuantity { value: text.to_owned() })?;
     if quantity < min { Err(FieldError::TooSmall { min: min_text.to_owned() }) } else { Ok((text.to_owned(), quantity)) }

@@ -36,6 +36,8 @@ pub fn step_labels(plan: &Plan) -> Vec<String> {
         Step::RestoreSettings { changes, .. } => format!("{} settings back", changes.len()),
         Step::ReplacePods { pods } => format!("replace {} pods", pods.len()),
         Step::ReplaceMember { lost } => format!("replace {}", lost.myid),
+        Step::ExpandClaims { claims, .. } => format!("expand {} claims", claims.len()),
+        Step::RecoverMembers { pods } => format!("recover {} pods", pods.len()),
         Step::TriggerRestart { trigger, .. } => format!("trigger {}", trigger.object()),
         Step::AwaitRestart { object, pods } => format!("await {} of {object}", pods.len()),
     };

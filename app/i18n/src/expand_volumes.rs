@@ -1,0 +1,16 @@
+//! Messages of the page that expands volumes.
+
+use menagerie_model::action::expand_volumes::VolumeRole;
+
+/// Supplements the messages that all plan pages share.
+pub struct ExpandVolumesMessages {
+    pub role: fn(VolumeRole) -> &'static str,
+    /// The headings for a claim's name, capacity and StorageClass.
+    pub columns: [&'static str; 3],
+    /// Stands for the capacity of a claim that can't grow now.
+    pub unavailable: &'static str,
+    /// A capacity, and the larger size that was requested.
+    pub growing: fn(&str, &str) -> String,
+    pub size: &'static str,
+    pub size_hint: &'static str,
+}

@@ -1,0 +1,179 @@
+//! Plans the expansion of the members' volumes.
+//!
+//! No serving member is touched, so the plan needs neither a quorum nor a known state: a full disk may have cost both. It writes to the
+//! claims under every operator, because none passes a new size on to existing claims, or reverts one.
+
+#[cfg(test)]
+mod tests;
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    DiffLine, Guard, GuardFact, Intent, Plan, PlanContext, PlannedPod, Step, guards, preflight::QuotaUsage, replace::log_claim,
+    restart::rejoin_s, simulation::QuorumSimulation,
+};
+use crate::{
+    Member, MemberState, MyId, ServerFault,
+    action::expand_volumes::{ClaimState, VolumeRole},
+    ensemble::finding::Finding,
+    kubernetes::quantity::Quantity,
+};
+
+/// The kubelet grows a file system at its next sync of the pod, by default once a minute.
+const EXPANSION_S: u16 = 90;
+
+/// A result of checking an expansion.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ExpansionFact {
+    /// No member has a claim for this volume.
+    NoClaims { volume: VolumeRole },
+    /// The claims have no StorageClass, or one without `allowVolumeExpansion`.
+    ClassForbids { class: Option<String> },
+    /// No volume is smaller than `storage`.
+    NothingToGrow { storage: String },
+    /// These claims aren't bound, or are being deleted.
+    ClaimsSkipped { claims: Vec<String> },
+    /// The claims together need more than a ResourceQuota has left.
+    QuotaTooSmall { quota: String, needed_bytes: u64, free_bytes: u64 },
+    /// A volume can't shrink again.
+    Irreversible { added_bytes: u64 },
+    /// New claims still get the size in the StatefulSet's template.
+    TemplateKept,
+}
+
+/// A claim to expand, as it was at planning time.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GrowingClaim {
+    pub name: String,
+    pub uid: String,
+    pub requested: String,
+}
+
+impl GrowingClaim {
+    /// Returns whether the claim's `current` request must be set to `storage`.
+    ///
+    /// Lowering a request is the way out of an expansion that the provider can't fulfil, but only a request that the plan showed is lowered.
+    pub fn needs_write(&self, current: &str, storage: &str) -> bool {
+        let [current, planned, wanted] = [current, &self.requested, storage].map(Quantity::parse);
+        current < wanted || (current > wanted && current == planned)
+    }
+}
+
+/// Returns the names of a member's claims for data and transaction log.
+pub fn claims_of(member: &Member) -> impl Iterator<Item = (VolumeRole, &String)> {
+    let data = member.volume.as_ref().map(|volume| (VolumeRole::Data, &volume.claim));
+    data.into_iter().chain(log_claim(member).map(|claim| (VolumeRole::Log, claim)))
+}
+
+/// Plans the expansion of those `claims` that hold `volume` and are smaller than `storage`.
+pub fn plan(cx: &PlanContext<'_>, volume: VolumeRole, storage: &str, claims: &[ClaimState], quotas: &[QuotaUsage]) -> Plan {
+    let intent = Intent::ExpandVolumes { volume, storage: storage.to_owned() };
+    let claims: Vec<&ClaimState> = claims.iter().filter(|claim| claim.role == volume).collect();
+    let growing: Vec<&ClaimState> = claims.iter().copied().filter(|claim| claim.is_below(storage)).collect();
+    let mut guards = preconditions(cx);
+    let mut sim = QuorumSimulation::new(cx);
+    let skipped: Vec<String> = claims.iter().filter(|claim| claim.capacity.is_none()).map(|claim| claim.name.clone()).collect();
+    if !skipped.is_empty() {
+        guards.push(warns(ExpansionFact::ClaimsSkipped { claims: skipped }));
+    }
+    if claims.is_empty() {
+        guards.push(blocks(ExpansionFact::NoClaims { volume }));
+    } else if growing.is_empty() {
+        guards.push(blocks(ExpansionFact::NothingToGrow { storage: storage.to_owned() }));
+    } else {
+        guards.extend(growing.iter().find_map(|claim| check_class(claim)));
+        guards.extend(quotas.iter().filter_map(|quota| check_quota(quota, &growing, storage)));
+        let added_bytes = growth_bytes(growing.iter().filter_map(|claim| claim.capacity.as_deref()), storage);
+        guards.extend([warns(ExpansionFact::Irreversible { added_bytes }), warns(ExpansionFact::TemplateKept)]);
+        simulate_expansion(&mut sim, cx, &growing, storage);
+        simulate_recovery(&mut sim, cx, &growing);
+    }
+    Plan::new(cx, intent, guards, sim.finish())
+}
+
+/// Returns the reason why no volume can grow, whatever the size.
+pub fn blocker(cx: &PlanContext<'_>, claims: &[ClaimState]) -> Option<GuardFact> {
+    let unsupported = match claims.first() {
+        None => Some(blocks(ExpansionFact::NoClaims { volume: VolumeRole::Data })),
+        Some(first) => check_class(first).filter(|_| claims.iter().all(|claim| check_class(claim).is_some())),
+    };
+    Guard::first_blocker(preconditions(cx).into_iter().chain(unsupported))
+}
+
+/// Returns whether deleting the pod only ends its back-off: its server is down, and a new pod has the same data and template.
+pub fn can_skip_back_off(cx: &PlanContext<'_>, member: &Member) -> bool {
+    let has_newest_template = member.facts.as_ref().is_some_and(|facts| facts.revision.is_some() && facts.revision == cx.last_good.newest);
+    member.state == MemberState::Down && member.storage.is_durable() == Some(true) && has_newest_template && cx.colocated.is_empty()
+}
+
+/// Returns the bytes that it takes to bring each of `sizes` up to `storage`.
+pub fn growth_bytes<'a>(sizes: impl Iterator<Item = &'a str>, storage: &str) -> u64 {
+    sizes.map(|size| bytes(storage).saturating_sub(bytes(size))).fold(0, u64::saturating_add)
+}
+
+fn bytes(size: &str) -> u64 {
+    Quantity::parse(size).map_or(0, Quantity::units)
+}
+
+fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
+    // A file system grows only while a pod has it mounted.
+    let stopped = cx.is_stopped().then_some(Guard::blocks(GuardFact::IsStopped { stopped: true }));
+    let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
+    [guards::managed_by_other(cx), permissions, stopped, guards::no_other_operation(cx)].into_iter().flatten().collect()
+}
+
+/// Leaves an unreadable class to the dry run.
+fn check_class(claim: &ClaimState) -> Option<Guard> {
+    (claim.allows_expansion == Some(false)).then(|| blocks(ExpansionFact::ClassForbids { class: claim.storage_class.clone() }))
+}
+
+/// Adds up the claims, because a dry run checks each one alone.
+fn check_quota(quota: &QuotaUsage, claims: &[&ClaimState], storage: &str) -> Option<Guard> {
+    let class = quota.resource.strip_suffix(".storageclass.storage.k8s.io/requests.storage");
+    let counted = claims.iter().filter(|claim| class.is_none() || class == claim.storage_class.as_deref());
+    let needed_bytes = growth_bytes(counted.map(|claim| claim.requested.as_str()), storage);
+    let free_bytes = bytes(&quota.hard).saturating_sub(bytes(&quota.used));
+    (needed_bytes > free_bytes).then(|| blocks(ExpansionFact::QuotaTooSmall { quota: quota.quota.clone(), needed_bytes, free_bytes }))
+}
+
+fn simulate_expansion(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, growing: &[&ClaimState], storage: &str) {
+    let planned =
+        |claim: &&ClaimState| GrowingClaim { name: claim.name.clone(), uid: claim.uid.clone(), requested: claim.requested.clone() };
+    let claims: Vec<GrowingClaim> = growing.iter().map(planned).collect();
+    sim.push(Step::ExpandClaims { claims: claims.clone(), storage: storage.to_owned() }, EXPANSION_S);
+    for claim in claims.iter().filter(|claim| claim.needs_write(&claim.requested, storage)) {
+        let line = |size: &str| format!("spec.resources.requests.storage: {size}");
+        let lines = vec![DiffLine::Removed(line(&claim.requested)), DiffLine::Added(line(storage))];
+        sim.record_write(format!("PersistentVolumeClaim {}/{}", cx.status.name.namespace, claim.name), lines);
+    }
+}
+
+fn simulate_recovery(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, growing: &[&ClaimState]) {
+    let is_cured = |member: &Member| {
+        has_full_disk(cx, member.myid) && claims_of(member).any(|(_, name)| growing.iter().any(|claim| claim.name == *name))
+    };
+    let planned = |member: &Member| Some(PlannedPod { pod: member.pod.clone(), uid: member.facts.as_ref()?.uid.clone() });
+    let pods: Vec<PlannedPod> = cx.status.members.iter().filter(|member| is_cured(member)).filter_map(planned).collect();
+    if pods.is_empty() {
+        return;
+    }
+    let awaits_quorum = |member: &Member| cx.leader().is_none() && member.state == MemberState::NotServing;
+    let back: Vec<MyId> =
+        cx.status.members.iter().filter(|member| is_cured(member) || awaits_quorum(member)).map(|member| member.myid).collect();
+    sim.recover(Step::RecoverMembers { pods }, &back, rejoin_s(cx) + cx.pace.steady_s);
+}
+
+fn has_full_disk(cx: &PlanContext<'_>, myid: MyId) -> bool {
+    let is_full =
+        |finding: &Finding| matches!(finding, Finding::Faulty { members, fault: ServerFault::DiskFull { .. } } if members.contains(&myid));
+    cx.status.findings.iter().any(is_full)
+}
+
+const fn blocks(fact: ExpansionFact) -> Guard {
+    Guard::blocks(GuardFact::Expansion(fact))
+}
+
+const fn warns(fact: ExpansionFact) -> Guard {
+    Guard::warns(GuardFact::Expansion(fact))
+}

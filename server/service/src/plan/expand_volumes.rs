@@ -1,0 +1,71 @@
+//! The form and the request for expanding an ensemble's volumes.
+
+use menagerie_core::{context::RequestContext, error::Result, observed::ObservedEnsemble};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Member, OperationId,
+    action::{
+        ActionKind,
+        expand_volumes::{ClaimState, ExpandForm, ExpandPage},
+    },
+    form_field::InvalidField,
+    plan::{Intent, Plan, expand_volumes},
+    request::Submitted,
+};
+
+use crate::{Services, operation::invalid};
+
+const ACTION: ActionKind = ActionKind::ExpandVolumes;
+
+impl Services {
+    /// Loads the form. For a review, adds its error or its plan.
+    pub async fn get_expand_volumes(&self, cx: &RequestContext, name: &EnsembleName, form: ExpandForm) -> Result<ExpandPage> {
+        cx.authorize(ACTION.descriptor().verb, name)?;
+        let claims = self.member_claims(&*self.status_of(name)?);
+        let mut page = ExpandPage { name: name.clone(), claims, form, error: None, blocked_by: None, plan: None, now: self.clock.now() };
+        match page.form.to_intent() {
+            _ if page.form.review.is_empty() => page.blocked_by = self.form_blocker(name, ACTION),
+            Ok(intent) => page.plan = Some(self.plan(cx, name, &intent).await?),
+            Err(error) => page.error = Some(error),
+        }
+        Ok(page)
+    }
+
+    /// Plans the expansion, or fails with the form's error.
+    pub async fn plan_expand_volumes(&self, cx: &RequestContext, name: &EnsembleName, form: &ExpandForm) -> Result<Plan> {
+        self.plan(cx, name, &parse_form(cx, name, form)?).await
+    }
+
+    /// Requests the expansion that was reviewed with this fingerprint.
+    pub async fn request_expand_volumes(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: &ExpandForm,
+        reason: &str,
+        fingerprint: Option<&str>,
+    ) -> Result<Submitted<OperationId>> {
+        match parse_form(cx, name, form) {
+            Ok(intent) => self.request(cx, name, intent, reason, fingerprint).await,
+            Err(error) => self.audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
+        }
+    }
+
+    /// Applies [`expand_volumes::can_skip_back_off`] to a running operation's view of the ensemble.
+    pub fn can_skip_back_off(&self, status: &EnsembleStatus, observed: &ObservedEnsemble, member: &Member) -> bool {
+        expand_volumes::can_skip_back_off(&self.plan_context(status, observed, None, &[]), member)
+    }
+
+    pub(super) fn member_claims(&self, status: &EnsembleStatus) -> Vec<ClaimState> {
+        let Some(cluster) = self.clusters.find(&status.name.cluster) else { return Vec::new() };
+        let members = status.members.iter().filter(|member| !status.is_scaled_away(member));
+        members
+            .flat_map(expand_volumes::claims_of)
+            .filter_map(|(role, claim)| cluster.claim_state(&status.name.namespace, claim, role))
+            .collect()
+    }
+}
+
+fn parse_form(cx: &RequestContext, name: &EnsembleName, form: &ExpandForm) -> Result<Intent> {
+    cx.authorize(ACTION.descriptor().verb, name)?;
+    form.to_intent().map_err(|InvalidField { field, error }| invalid(field, error))
+}
