@@ -1,4 +1,4 @@
-//! Endpoints that create, scale, restart, upgrade, repair, stop, start or delete an ensemble, or replace a member.
+//! Endpoints that create, scale, restart, upgrade, repair, stop, start or delete an ensemble, replace a member or expand volumes.
 //!
 //! Each returns the plan with `dryRun=true`, and otherwise starts an operation or files a change request.
 
@@ -13,11 +13,12 @@ use axum::{
 use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::{
     EnsembleName,
+    action::expand_volumes::{ExpandForm, VolumeRole},
     error::AppError,
     plan::{Intent, RestartBy},
 };
 use menagerie_service::Services;
-use menagerie_wire::{Confirm, Delete, NewEnsemble, Operation, Plan, ReplaceMember, Restart, ScaleTo, UpgradeTo};
+use menagerie_wire::{Confirm, Delete, ExpandVolumes, NewEnsemble, Operation, Plan, ReplaceMember, Restart, ScaleTo, UpgradeTo};
 
 use super::{
     change_options::{ChangeParams, check_if_match},
@@ -127,6 +128,29 @@ pub(super) async fn replace(
 ) -> Result<Response, ApiError> {
     let intent = Intent::Replace { myid: replace.member };
     plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: replace.reason, plan: replace.plan }).await
+}
+
+/// Expands the members' volumes while they are in use, and brings back members whose disks were full.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/expand-volumes", tag = "ensembles", operation_id = "expandVolumes",
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ExpandVolumes,
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
+pub(super) async fn expand_volumes(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
+    headers: HeaderMap,
+    ApiJson(body): ApiJson<ExpandVolumes>,
+) -> Result<Response, ApiError> {
+    let name = path.into();
+    check_if_match(&services, &cx, &name, &headers).await?;
+    let cx = params.apply(cx)?;
+    let form = ExpandForm::for_review(if body.log { VolumeRole::Log } else { VolumeRole::Data }, &body.storage);
+    if params.dry_run {
+        return Ok(Json(Plan::from(services.plan_expand_volumes(&cx, &name, &form).await?)).into_response());
+    }
+    let submitted = services.request_expand_volumes(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
+    respond_submitted(&services, &cx, submitted).await
 }
 
 /// Stops all members and keeps their volumes. The ensemble serves no clients until it is started again.

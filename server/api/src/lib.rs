@@ -146,6 +146,7 @@ fn endpoints() -> Vec<Endpoint> {
         route!(actions::upgrade),
         route!(actions::repair),
         route!(actions::replace),
+        route!(actions::expand_volumes),
         route!(actions::stop),
         route!(actions::start),
         route!(settings::configure),

@@ -26,6 +26,8 @@ pub enum Change {
     Repair(Repair),
     /// Replace a lost member.
     Replace(Replace),
+    /// Expand the members' volumes.
+    ExpandVolumes(ExpandVolumes),
     /// Change settings.
     Configure(Configure),
     /// Change the pod template.
@@ -138,6 +140,20 @@ pub struct Replace {
     pub ensemble: String,
     /// The member's `myid`.
     pub member: u8,
+    #[command(flatten)]
+    pub confirm: Confirm,
+}
+
+/// Arguments of `expand-volumes`.
+#[derive(Args, Debug)]
+pub struct ExpandVolumes {
+    /// `cluster/namespace/name`.
+    pub ensemble: String,
+    /// The new size of each volume, such as `20Gi`.
+    pub storage: String,
+    /// Expand the separate volumes of the transaction log instead of the data volumes.
+    #[arg(long)]
+    pub log: bool,
     #[command(flatten)]
     pub confirm: Confirm,
 }

@@ -28,7 +28,7 @@ mod znode;
 use std::path::PathBuf;
 
 pub use bulk::Bulk;
-pub use change::{Change, Configure, Confirm, Delete, PodTemplate, Repair, Replace, Restart, Scale, Start, Stop, Upgrade};
+pub use change::{Change, Configure, Confirm, Delete, ExpandVolumes, PodTemplate, Repair, Replace, Restart, Scale, Start, Stop, Upgrade};
 use clap::{Args, Subcommand, ValueEnum};
 pub use clusters::Clusters;
 pub use create::Create;
@@ -104,6 +104,8 @@ pub enum ClientCommand {
     Repair(Repair),
     /// Replace a permanently lost member. The new member syncs its data from the others.
     Replace(Replace),
+    /// Expand the members' volumes while they are in use.
+    ExpandVolumes(ExpandVolumes),
     /// Change settings and restart the members, leader last.
     Configure(Configure),
     /// Manage OpenSaola packages.

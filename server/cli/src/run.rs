@@ -83,6 +83,10 @@ impl ClientCommand {
                 let body = |reason, plan| wire::ReplaceMember { member: args.member, reason, plan };
                 actions.submit(&args.ensemble, "replace", &args.confirm, body).await
             }
+            Self::ExpandVolumes(args) | Self::Plan(Change::ExpandVolumes(args)) => {
+                let body = |reason, plan| wire::ExpandVolumes { storage: args.storage.clone(), log: args.log, reason, plan };
+                actions.submit(&args.ensemble, "expand-volumes", &args.confirm, body).await
+            }
             Self::Configure(args) | Self::Plan(Change::Configure(args)) => {
                 let body = |reason, plan| wire::Configure { settings: setting_values(args), later: args.later, reason, plan };
                 actions.submit(&args.ensemble, "configure", &args.confirm, body).await

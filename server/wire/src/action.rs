@@ -50,6 +50,23 @@ pub struct ReplaceMember {
     pub plan: Option<String>,
 }
 
+/// A request to expand one volume of every member.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"storage": "20Gi", "log": false, "reason": "INC-212: the disks are full", "plan": "3f1c9a"}))]
+pub struct ExpandVolumes {
+    /// The new size of each volume, as a Kubernetes quantity. Larger volumes stay as they are.
+    #[schema(example = "20Gi")]
+    pub storage: String,
+    /// Expand the separate volumes of the transaction log instead of the data volumes.
+    #[serde(default)]
+    pub log: bool,
+    #[serde(default)]
+    #[schema(example = "INC-212: the disks are full", nullable = false)]
+    pub reason: String,
+    pub plan: Option<String>,
+}
+
 /// A request to restart all members, or one.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

@@ -56,8 +56,8 @@ mod znode_usage;
 
 pub use access::{Binding, Me, NewToken, Secret, Token};
 pub use action::{
-    ChangePodTemplate, Configure, Confirm, Delete, FieldValue, NewEnsemble, ReplaceMember, Restart, RestartStrategy, ScaleTo, SettingValue,
-    UpgradeTo,
+    ChangePodTemplate, Configure, Confirm, Delete, ExpandVolumes, FieldValue, NewEnsemble, ReplaceMember, Restart, RestartStrategy,
+    ScaleTo, SettingValue, UpgradeTo,
 };
 pub use alert::{Alert, AlertRule, Mute, NewMute, NewThreshold, Threshold};
 pub use audit::{AuditChain, AuditEvent};
