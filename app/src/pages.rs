@@ -14,6 +14,7 @@ mod create;
 mod credentials;
 mod delete;
 mod ensemble;
+mod expand_volumes;
 mod findings;
 mod fleet;
 mod lazy;

@@ -14,6 +14,7 @@ use menagerie_model::{
     action::{
         ActionKind,
         create::CreateForm,
+        expand_volumes::{ExpandForm, ExpandPage},
         forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
         pod_template::PodForm,
         setting::ConfigureForm,
@@ -180,6 +181,8 @@ reads! {
     "plan_simple_action" => fn plan_simple_action(name: EnsembleName, action: ActionKind) -> Result<Plan, AppError>;
     /// Plans replacing a lost member.
     "plan_replace" => fn plan_replace(name: EnsembleName, myid: MyId) -> Result<Plan, AppError>;
+    /// Loads the form that expands volumes, with its plan on review.
+    "get_expand_volumes" => fn get_expand_volumes(name: EnsembleName, form: ExpandForm) -> Result<ExpandPage, AppError>;
     /// Plans scaling an ensemble.
     "plan_scale" => fn plan_scale(name: EnsembleName, to: u16) -> Result<Plan, AppError>;
     /// Plans a version change. The image comes from Menagerie's configuration.

@@ -19,7 +19,7 @@ pub struct PodTemplateMessages {
     /// The heading of the volume, which is read-only.
     pub volume: &'static str,
     pub volume_text: fn(&CurrentVolume) -> String,
-    pub volume_note: fn(PodTemplateSource) -> &'static str,
+    pub volume_note: &'static str,
     /// A field's label. Its `hint` gives its purpose, or the reason that it cannot be changed.
     pub label: fn(PodKey) -> &'static str,
     pub hint: fn(&CurrentPodField) -> String,

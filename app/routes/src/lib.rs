@@ -42,7 +42,7 @@ pub use history::{logs, logs_file, logs_in, timeline, timeline_in};
 pub use list::ListQuery;
 use menagerie_model::{
     EnsembleName, MyId, OperationId,
-    action::{ActionKind, create::CreateForm, pod_template::PodForm, setting::ConfigureForm},
+    action::{ActionKind, create::CreateForm, expand_volumes::ExpandForm, pod_template::PodForm, setting::ConfigureForm},
     audit::AuditQuery,
     error::AppError,
     fleet::{FleetQuery, object_action::ObjectAction},
@@ -173,6 +173,12 @@ pub fn delete(name: &EnsembleName, volumes: bool) -> Href {
 /// Links to the deletion plan that the user chose. Without a choice, the page follows the ensemble's volume policy.
 pub fn delete_choice(name: &EnsembleName, volumes: bool) -> Href {
     Href(format!("{}?volumes={}", action_path(name, ActionKind::Delete), if volumes { DELETE_VOLUMES } else { "keep" }))
+}
+
+/// Links to the form that expands volumes, or to its plan.
+pub fn expand_volumes(name: &EnsembleName, form: &ExpandForm) -> Href {
+    let pairs = [("volume", form.volume.key().to_owned()), ("storage", form.storage.clone()), ("review", form.review.clone())];
+    Href(format!("{}?{}", action_path(name, ActionKind::ExpandVolumes), query::encode_pairs(&pairs)))
 }
 
 /// Links to the plan for replacing a lost member, or to the choice of member.

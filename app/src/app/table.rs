@@ -29,6 +29,7 @@ const IN_FRAME: &[(&str, Page)] = &[
     ("/upgrade", Page::Upgrade),
     ("/configure", Page::Configure),
     ("/pod-template", Page::PodTemplate),
+    ("/expand-volumes", Page::ExpandVolumes),
     ("/package", Page::PackageUpdate),
     ("/manifest", Page::Manifest),
     ("/clients", Page::Clients),

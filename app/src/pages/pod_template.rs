@@ -91,7 +91,6 @@ fn Notes(object: Option<PodObject>, volume: CurrentVolume) -> impl IntoView {
     object.map(|object| {
         let source = (text.stored_in)(&object);
         let restarts = (text.restarts)(object.source);
-        let volume_note = (text.volume_note)(object.source);
         view! {
             <Panel id="facts" title=text.facts note=text.facts_note>
                 <div class="body stack soft">
@@ -103,7 +102,7 @@ fn Notes(object: Option<PodObject>, volume: CurrentVolume) -> impl IntoView {
             <Panel id="volume" title=text.volume>
                 <div class="body stack soft">
                     <p>{(text.volume_text)(&volume)}</p>
-                    <p>{volume_note}</p>
+                    <p>{text.volume_note}</p>
                 </div>
             </Panel>
         }

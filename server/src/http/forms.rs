@@ -22,7 +22,13 @@ use menagerie_api::{problem, problem::problem};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, OperationId,
-    action::{SimpleAction, create::CreateForm, pod_template::PodForm, setting::ConfigureForm},
+    action::{
+        SimpleAction,
+        create::CreateForm,
+        expand_volumes::{ExpandForm, VolumeRole},
+        pod_template::PodForm,
+        setting::ConfigureForm,
+    },
     bulk_page::BulkQuery,
     error::AppError,
     operation::ControlRequest,
@@ -118,6 +124,29 @@ pub(crate) async fn replace(
         services.request_with_confirmation(&cx, &name, Intent::Replace { myid }, &form.typed, &form.reason, Some(&form.fingerprint)).await
     };
     submit_change(&cx, &submit, change, |kind| routes::replace(&name, Some(myid)).with_problem(kind, &form.reason)).await
+}
+
+/// The confirmation form for expanding volumes.
+#[derive(Deserialize)]
+pub struct ConfirmExpansion {
+    #[serde(default)]
+    storage: String,
+    #[serde(default)]
+    volume: VolumeRole,
+    #[serde(flatten)]
+    form: ConfirmForm,
+}
+
+pub(crate) async fn expand_volumes(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): EnsemblePath,
+    WithSubmit(ConfirmExpansion { storage, volume, form }, submit): WithSubmit<ConfirmExpansion>,
+) -> Response {
+    let input = ExpandForm::for_review(volume, &storage);
+    let change =
+        async |cx: RequestContext| services.request_expand_volumes(&cx, &name, &input, &form.reason, Some(&form.fingerprint)).await;
+    submit_change(&cx, &submit, change, |kind| routes::expand_volumes(&name, &input).with_problem(kind, &form.reason)).await
 }
 
 /// Confirms a deletion. The user must type the ensemble's name.

@@ -73,6 +73,7 @@ fn every_link_matches_a_page_route() {
         replace(&name(), None),
         configure(&name()),
         pod_template(&name()),
+        expand_volumes(&name(), &Default::default()),
         create(&CreateForm::default()),
         operations(&OperationQuery::default()),
         bulk_of(&[name().to_string()]),

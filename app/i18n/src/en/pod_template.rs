@@ -22,11 +22,7 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     log: "Log",
     volume: "Volume",
     volume_text,
-    volume_note: |source| match source {
-        PodTemplateSource::StatefulSet => "Kubernetes can't change the volumes of an existing StatefulSet.",
-        PodTemplateSource::OpenSaola | PodTemplateSource::Pravega => "Its operator ignores changes to size and class.",
-        PodTemplateSource::Stackable => "Kubernetes can't change the volumes of an existing StatefulSet, so the operator would fail.",
-    },
+    volume_note: "To make the volumes larger, choose Expand volumes under More. Their StorageClass can't be changed.",
     label,
     hint,
     choice,

@@ -22,11 +22,7 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     log: "日志",
     volume: "卷",
     volume_text,
-    volume_note: |source| match source {
-        PodTemplateSource::StatefulSet => "Kubernetes 不允许 StatefulSet 修改它已申请的卷。",
-        PodTemplateSource::OpenSaola | PodTemplateSource::Pravega => "其 Operator 接受别的大小或存储类，却什么也不做：卷保持原样。",
-        PodTemplateSource::Stackable => "StatefulSet 不能修改它已申请的卷，Operator 会失败。",
-    },
+    volume_note: "如需增大卷，请在“更多”中选择“卷扩容”。卷的 StorageClass 无法修改。",
     label,
     hint,
     choice,

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsemblePage, EnsembleStatus, MyId,
-    action::{pod_template::PodForm, setting::ConfigureForm},
+    action::{expand_volumes::ExpandForm, pod_template::PodForm, setting::ConfigureForm},
     ensemble::page::ActionButton,
     error::AppError,
     operation::OperationRow,
@@ -90,6 +90,9 @@ fn recheck(plan: StoredValue<Plan>, is_outdated: RwSignal<bool>) {
             }
             Intent::Delete { volumes } => server_fns::plan_delete(name, volumes).await,
             Intent::Replace { myid } => server_fns::plan_replace(name, myid).await,
+            Intent::ExpandVolumes { volume, storage } => server_fns::get_expand_volumes(name, ExpandForm::for_review(volume, &storage))
+                .await
+                .and_then(|page| require_plan(page.plan)),
             Intent::Upgrade { version, .. } => server_fns::plan_upgrade(name, version).await,
             Intent::Restart { by } => server_fns::get_restart(name, by, None).await.map(|page| page.plan),
             Intent::RestartMember { myid } => server_fns::get_restart(name, Default::default(), Some(myid)).await.map(|page| page.plan),

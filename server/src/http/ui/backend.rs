@@ -15,6 +15,7 @@ use menagerie_model::{
     action::{
         ActionKind,
         create::CreateForm,
+        expand_volumes::{ExpandForm, ExpandPage},
         forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
         pod_template::PodForm,
         setting::ConfigureForm,
@@ -286,6 +287,10 @@ impl Backend for UserBackend {
         let action = action.descriptor().simple.ok_or(AppError::NoPage)?;
         self.map_error(self.services.plan(&self.cx, &name, action.intent).await)
     }
+    async fn get_expand_volumes(&self, name: EnsembleName, form: ExpandForm) -> Result<ExpandPage, AppError> {
+        self.map_error(self.services.get_expand_volumes(&self.cx, &name, form).await)
+    }
+
     async fn plan_replace(&self, name: EnsembleName, myid: MyId) -> Result<Plan, AppError> {
         self.map_error(self.services.plan(&self.cx, &name, &Intent::Replace { myid }).await)
     }

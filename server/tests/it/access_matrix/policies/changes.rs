@@ -15,7 +15,8 @@ pub enum Stage {
     Stopped,
     /// Its member can't start from a new template.
     Broken,
-    /// The change needs three members or OpenSaola. Its plan shows the policy, but submitting it ends with this problem.
+    /// The change needs three members, OpenSaola or expandable volumes. Its plan shows the policy, but submitting it ends with this
+    /// problem.
     Blocked(&'static str),
 }
 use Stage::{Blocked, Broken, Empty, Managed, Running, Stopped, WithZnodes};
@@ -182,6 +183,14 @@ pub const CHANGES: &[Change] = &[
         plans: &["/ensembles/{e}/repair", "/ui/plan_simple_action?{n}&action=repair"],
         form: ("/ensembles/{e}/repair", "typed=zk"),
         rest: Some(("/api/v1/ensembles/{e}/repair", r#"{"reason":"x"}"#)),
+    },
+    Change {
+        action: Action::Scale,
+        verb: Verb::Scale,
+        stage: Blocked("blocked"),
+        plans: &["/ensembles/{e}/expand-volumes?storage=1Gi&review=yes", "/ui/get_expand_volumes?{n}&form[storage]=1Gi&form[review]=yes"],
+        form: ("/ensembles/{e}/expand-volumes", "storage=1Gi"),
+        rest: Some(("/api/v1/ensembles/{e}/expand-volumes", r#"{"storage":"1Gi","reason":"x"}"#)),
     },
     Change {
         action: Action::Replace,
