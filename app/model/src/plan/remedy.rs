@@ -106,6 +106,10 @@ fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         Finding::MemberDown { myid, .. } | Finding::ZnodeCountDiffers { myid, .. } | Finding::DigestDiffers { myid, .. } => {
             replace::candidate(cx).filter(|candidate| candidate == myid).map(Remedy::ReplaceMember).into_iter().collect()
         }
+        Finding::Faulty { members, fault: ServerFault::DiskFull { .. } } => {
+            action(ActionKind::ExpandVolumes).into_iter().chain(members.iter().copied().map(Remedy::ReplaceMember)).collect()
+        }
+        Finding::VolumeFills { .. } => action(ActionKind::ExpandVolumes),
         Finding::Faulty { members, fault } if fault.is_fixed_by_replacing() => members.iter().copied().map(Remedy::ReplaceMember).collect(),
         Finding::MemberCannotJoin { myid, .. } | Finding::VolumeDeleted { myid, last: false, .. } => vec![Remedy::RestartMember(*myid)],
         Finding::ZxidRollover { .. } => cx.leader().map(Remedy::RestartMember).into_iter().collect(),

@@ -28,6 +28,7 @@ pub fn for_alert(cx: &PlanContext<'_>, alert: &Alert, versions: &[VersionOffer],
     let action = match alert.rule {
         Rule::Cpu | Rule::Memory | Rule::Heap => Some(Remedy::Action(ActionKind::PodTemplate)),
         Rule::Connections => Some(Remedy::Action(ActionKind::Configure)),
+        Rule::Volume | Rule::VolumeFills => Some(Remedy::Action(ActionKind::ExpandVolumes)),
         Rule::Epoch => cx.leader().map(Remedy::RestartMember),
         _ => None,
     };

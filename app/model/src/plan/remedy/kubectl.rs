@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 use super::{Purpose, Remedy};
 use crate::{
     Health, Member, MyId,
+    action::expand_volumes::doubled,
     ensemble::driver::{DriverKind, Layer, RolloutBlocker},
-    kubernetes::quantity::Quantity,
     plan::{PlanContext, replace::log_claim},
 };
 
@@ -66,8 +66,8 @@ impl Kubectl<'_> {
         let patch = |member: &Member| {
             // With a second claim for the transaction log, it is unknown which one is full.
             let volume = member.volume.as_ref().filter(|volume| !volume.deleting && log_claim(member).is_none())?;
-            let gib = Quantity::parse(volume.size.as_deref()?)?.mib().div_ceil(512).max(1);
-            let patch = json!({ "spec": { "resources": { "requests": { "storage": format!("{gib}Gi") } } } });
+            let storage = doubled(volume.size.as_deref()?)?;
+            let patch = json!({ "spec": { "resources": { "requests": { "storage": storage } } } });
             Some(self.line(&["patch", &format!("persistentvolumeclaim/{}", volume.claim), "--type=merge", "--patch", &patch.to_string()]))
         };
         let lines: Option<Vec<String>> = self.0.status.members.iter().filter(|member| members.contains(&member.myid)).map(patch).collect();

@@ -81,7 +81,8 @@ fn full_disk_offers_replacement_and_expansion() {
         let patch = r#"'{"spec":{"resources":{"requests":{"storage":"SIZE"}}}}'"#.replace("SIZE", doubled);
         let line = format!("{PREFIX}patch persistentvolumeclaim/data-orders-2 --type=merge --patch {patch}");
         let expected = [Remedy::ReplaceMember(3), Remedy::Logs("orders-2".into()), Remedy::Command(Purpose::ExpandVolume, line)];
-        assert_eq!(offered(&example, &finding), expected);
+        assert_eq!(for_finding(&example.context(), &finding, &[], &|remedy| !matches!(remedy, Remedy::Action(_))), expected);
+        assert_eq!(offered(&example, &finding), [Remedy::Action(ActionKind::ExpandVolumes), Remedy::Logs("orders-2".into())]);
     }
     assert_eq!(fallback(&ensemble(3), &finding).0, Purpose::CheckDisk, "the size is unknown");
 }
@@ -188,7 +189,7 @@ fn alert_follows_the_current_finding_not_the_stored_one() {
 #[test]
 fn volume_alert_expands_only_a_volume_that_is_still_too_full() {
     let stored = alert(Rule::Volume, Evidence::Number { pod: "orders-0".into(), value: 80, limit: 70 });
-    let command = |third: f64| {
+    let command = |third: f64, is_available: bool| {
         let example = ensemble(3).update_members(
             |_| true,
             |member| {
@@ -196,8 +197,9 @@ fn volume_alert_expands_only_a_volume_that_is_still_too_full() {
                 member.diagnostics.usage.volume = Some(if member.myid == 3 { third } else { 0.4 });
             },
         );
-        for_alert(&example.context(), &stored, &[], &|_| true).remove(0)
+        for_alert(&example.context(), &stored, &[], &|_| is_available).remove(0)
     };
-    assert!(matches!(command(0.8), Remedy::Command(Purpose::ExpandVolume, line) if line.contains("data-orders-2")));
-    assert!(matches!(command(0.65), Remedy::Command(Purpose::DescribePods, _)));
+    assert_eq!(command(0.8, true), Remedy::Action(ActionKind::ExpandVolumes));
+    assert!(matches!(command(0.8, false), Remedy::Command(Purpose::ExpandVolume, line) if line.contains("data-orders-2")));
+    assert!(matches!(command(0.65, true), Remedy::Command(Purpose::DescribePods, _)));
 }
