@@ -50,7 +50,7 @@ use crate::{
 /// A version whose image is on no node and in no registry.
 const MISSING_VERSION: &str = "3.9.99";
 
-fn form(ensemble: &TestEnsemble) -> CreateForm {
+pub fn form(ensemble: &TestEnsemble) -> CreateForm {
     let name = ensemble.name();
     CreateForm {
         driver: "pravega".into(),

@@ -23,6 +23,7 @@ mod logs;
 mod operation_api_outage;
 mod operation_configure;
 mod operation_data_loss;
+mod operation_expand_volumes;
 mod operation_late_start;
 mod operation_lease;
 mod operation_pod_template;

@@ -28,6 +28,7 @@ mod credentials;
 mod credentials_tls;
 mod endpoints;
 mod environments;
+mod expand_volumes;
 mod forbidden;
 mod group_roles;
 mod helm_release;

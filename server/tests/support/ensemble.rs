@@ -47,6 +47,8 @@ pub struct EnsembleOptions {
     pub files: Vec<(&'static str, String)>,
     /// Whether the transaction log has a volume of its own, as in the Docker image. Only on a node.
     pub has_log_volume: bool,
+    /// Whether the claims' StorageClass allows expansion.
+    pub has_expandable_volumes: bool,
     /// Whether a PodDisruptionBudget allows only one unavailable pod.
     pub has_disruption_budget: bool,
     /// How long a server keeps serving after its pod starts terminating.
@@ -115,6 +117,9 @@ impl TestEnsemble {
             self.create::<PodDisruptionBudget>(json!({"metadata": meta("zk-budget"), "spec": spec})).await;
         }
         let mut set = stateful_set(&labels, members);
+        if options.has_expandable_volumes {
+            set["volumeClaimTemplates"][0]["spec"]["storageClassName"] = json!(self.expandable_class().await);
+        }
         let pod = &mut set["template"]["spec"];
         pod["terminationGracePeriodSeconds"] = json!(options.pre_stop_delay_s + 10);
         pod["containers"][0]["volumeMounts"].as_array_mut().expect("mounts").extend(loopback::data_mount(&self.namespace));

@@ -40,4 +40,5 @@ pub mod sign_in_server;
 pub mod stalled_client;
 pub mod test_server;
 pub mod users;
+pub mod volumes;
 pub mod writer;
