@@ -67,6 +67,7 @@ pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> R
         metrics: Arc::new(Metrics::default()),
         open_operations: state.operations.clone(),
         database_error: watch::Sender::new(None),
+        recreations: watch::Sender::default(),
         operations_wake: Notify::new(),
         state,
         client_cache: Default::default(),

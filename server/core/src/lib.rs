@@ -11,4 +11,5 @@ pub mod context;
 pub mod error;
 pub mod import_file;
 pub mod observed;
+pub mod recreation;
 pub mod time_zone;

@@ -38,6 +38,7 @@ pub const MAX_EVENTS: usize = 20;
 pub struct ObservedEnsemble {
     pub name: EnsembleName,
     /// The UID of the topmost object that a driver recognises. `resource_version` and `created_at` are from the same object.
+    /// If Menagerie has recreated that object, the UID and `created_at` stay those of the first one.
     pub uid: String,
     pub resource_version: String,
     pub created_at: Option<Timestamp>,

@@ -15,7 +15,7 @@ use menagerie_model::{
     ensemble::driver::DriverKind,
     fleet::ClusterState,
 };
-use parking_lot::Mutex;
+use parking_lot::{Mutex, RwLock};
 use tokio::sync::watch;
 
 use super::{
@@ -48,6 +48,7 @@ pub struct Cluster {
     pub(super) objects: ObjectCache,
     pub(super) transports: TransportCache,
     pub(super) candidates: Candidates,
+    pub(super) recreated: RwLock<super::recreated::Recreated>,
     pub(super) permissions: Permissions,
     pub(super) pods_by_address: super::client_pod::PodsByAddress,
     pub(super) changes: Changes,
@@ -92,6 +93,7 @@ impl Cluster {
             objects: ObjectCache::default(),
             transports: TransportCache::default(),
             candidates: Candidates::default(),
+            recreated: RwLock::default(),
             permissions: Permissions::default(),
             pods_by_address: Default::default(),
             changes: Changes::default(),

@@ -56,7 +56,7 @@ impl Cluster {
             .into_iter()
             .filter(|owner| self.objects.owners.ancestors(&owner.metadata).is_empty());
         let owned = owners.map(|owner| self.tree_under(owner));
-        let plain = self.objects.stateful_sets.find(namespace, name).filter(|set| self.objects.owners.for_stateful_set(set).is_empty());
+        let plain = self.stateful_set(namespace, name).filter(|set| self.objects.owners.for_stateful_set(set).is_empty());
         let trees = owned.chain(plain.map(|set| (Vec::new(), vec![set])));
         trees.filter_map(|tree| self.observe_tree(tree, now)).chain(self.other_workloads_named(namespace, name, now)).collect()
     }
@@ -65,7 +65,7 @@ impl Cluster {
     fn owner_trees(&self) -> Vec<OwnerTree> {
         let mut by_top: HashMap<String, OwnerTree> = HashMap::new();
         let mut trees = Vec::new();
-        for set in self.objects.stateful_sets.all() {
+        for set in self.all_stateful_sets() {
             let owners = self.objects.owners.for_stateful_set(&set);
             match owners.first().and_then(|top| top.metadata.uid.clone()) {
                 Some(uid) => by_top.entry(uid).or_insert_with(|| (owners, Vec::new())).1.push(set),
@@ -114,7 +114,8 @@ impl Cluster {
         let name = self.display_name(kind, top.namespace.as_deref()?, top.name.as_deref()?);
         let related = self.related_objects(&owners, &sets);
         let sets = sets.into_iter().filter_map(|set| self.gather(set)).collect();
-        driver::observe(self.name(), &EnsembleObjects { name, owners, related, is_confirmed, sets }, now)
+        let observed = driver::observe(self.name(), &EnsembleObjects { name, owners, related, is_confirmed, sets }, now)?;
+        Some(ObservedEnsemble { uid: self.ensemble_uid(&observed.uid), ..observed })
     }
 
     /// Returns the object's name. If a kind with higher precedence already uses it, appends the driver after a separator that no Kubernetes
@@ -142,7 +143,8 @@ impl Cluster {
         let templates = spec.volume_claim_templates.iter().flatten().filter_map(|claim| claim.metadata.name.as_deref());
         let stems: Vec<String> = templates.map(|template| format!("{template}-{name}")).collect();
 
-        let pods = self.objects.pods.numbered(&namespace, &name, end);
+        let mut pods = self.objects.pods.numbered(&namespace, &name, end);
+        self.attach_to_stand_in(&stateful_set, &mut pods);
         let mut claims: Vec<_> = stems.iter().flat_map(|stem| self.objects.claims.numbered(&namespace, stem, end)).collect();
         let named_claims = self.named_claims(spec, &namespace, &pods);
         claims.extend(named_claims.into_iter().filter(|claim| !stems.iter().any(|stem| is_from_template(claim, stem))));

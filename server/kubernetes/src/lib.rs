@@ -37,6 +37,7 @@ mod platform;
 mod pod;
 mod preflight;
 mod prune;
+mod recreated;
 mod reflect;
 mod template_diff;
 mod watcher;

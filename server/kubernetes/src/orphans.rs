@@ -35,7 +35,7 @@ impl Cluster {
             }
         }
         let is_gone = |namespace: &str, base: &str| {
-            self.objects.stateful_sets.find(namespace, base).is_none() && self.objects.owners.find_by_name(namespace, base).is_empty()
+            self.stateful_set(namespace, base).is_none() && self.objects.owners.find_by_name(namespace, base).is_empty()
         };
         let by_owner = by_owner.into_iter().filter(|((namespace, base, _), _)| is_gone(namespace, base));
         by_owner

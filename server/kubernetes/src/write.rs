@@ -82,12 +82,12 @@ impl Cluster {
         Ok(live.and_then(|claim| claim.metadata.uid))
     }
 
-    /// Fetches a StatefulSet's UID, resource version and `spec.replicas`.
+    /// Fetches a StatefulSet's resource version and `spec.replicas`, with its ensemble's UID.
     pub async fn fetch_replicas(&self, namespace: &str, name: &str) -> Result<Option<LiveReplicas>, WriteError> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let set = with_timeout(format!("StatefulSet {name}"), sets.get_opt(name)).await?;
         Ok(set.map(|set| LiveReplicas {
-            uid: set.metadata.uid.unwrap_or_default(),
+            uid: self.ensemble_uid(&set.metadata.uid.unwrap_or_default()),
             resource_version: set.metadata.resource_version.unwrap_or_default(),
             replicas: set.spec.and_then(|spec| spec.replicas).and_then(|replicas| u16::try_from(replicas).ok()).unwrap_or(1),
         }))

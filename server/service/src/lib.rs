@@ -48,7 +48,7 @@ pub mod znode;
 
 use std::{borrow::Borrow, ops::Deref, sync::Arc};
 
-use menagerie_core::{clock::Clock, config::Config};
+use menagerie_core::{clock::Clock, config::Config, recreation::Recreation};
 use menagerie_integrations::archive::Archive;
 use menagerie_kubernetes::Clusters;
 use menagerie_model::Timestamp;
@@ -123,6 +123,8 @@ pub struct Components {
     pub open_operations: watch::Sender<OpenOperations>,
     /// The reason why Postgres is unusable, if known.
     pub database_error: watch::Sender<Option<String>>,
+    /// The StatefulSets that Menagerie has recreated, for clusters that are added later.
+    pub recreations: watch::Sender<Vec<Recreation>>,
     /// Wakes `menagerie_tasks::open_operations` and the engine when an operation is requested, changes or ends.
     pub operations_wake: Notify,
     /// This replica's start time.

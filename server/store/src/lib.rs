@@ -29,6 +29,7 @@ mod operation;
 mod platform_action;
 mod policy;
 mod receiver;
+mod recreation;
 mod request;
 mod restore;
 mod scopes;

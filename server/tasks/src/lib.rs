@@ -24,6 +24,7 @@ pub mod open_snapshots;
 pub mod pod_usage;
 pub mod prepare;
 pub mod probe;
+pub mod recreations;
 pub mod requests;
 pub mod sweep;
 pub mod usage;
@@ -70,12 +71,14 @@ pub fn start(services: &Arc<Services>, denials: mpsc::Receiver<Denial>, tasks: &
 /// Migrates the schema, then runs the tasks that need it. A failure to create the first administrator doesn't block operations.
 async fn run_database_tasks(services: Arc<Services>, stop: CancellationToken) {
     prepare::migrate_schema(&services, &stop).await;
+    recreations::load(&services, &stop).await;
     committed_config::load_saved(&services).await;
     tokio::join!(
         prepare::ensure_first_admin(&services, &stop),
         added_clusters::run(services.clone(), stop.clone()),
         engine::run(services.clone(), stop.clone()),
         open_operations::run(services.clone(), stop.clone()),
+        recreations::run(services.clone(), stop.clone()),
         actions::run(services.clone(), stop.clone()),
         requests::run(services.clone(), stop.clone()),
         events::run(services.clone(), stop.clone()),

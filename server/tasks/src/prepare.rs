@@ -49,7 +49,7 @@ const LOG_REPEAT_INTERVAL: Duration = Duration::from_mins(10);
 
 /// Retries until `attempt` succeeds or `stop` is cancelled. Logs each distinct cause, because a server that is reachable again may still
 /// refuse.
-async fn retry<F: Future<Output = Result<()>>>(stop: &CancellationToken, attempt: impl Fn() -> F) {
+pub(crate) async fn retry<F: Future<Output = Result<()>>>(stop: &CancellationToken, attempt: impl Fn() -> F) {
     let mut logged_at: HashMap<String, Instant> = HashMap::new();
     while let Err(error) = attempt().await {
         let cause = error.chain();

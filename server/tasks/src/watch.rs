@@ -27,6 +27,7 @@ const RESYNC_PAUSE: Duration = Duration::from_millis(5);
 /// Watches one cluster until cancelled.
 pub(crate) async fn run(services: Arc<Services>, cluster: Arc<Cluster>, stop: CancellationToken) {
     services.state.await_pods(cluster.name(), services.clock.now());
+    cluster.set_recreations(&services.recreations.borrow());
     tokio::select! {
         () = stop.cancelled() => {}
         () = cluster.watch(services.clock) => {}
@@ -50,7 +51,7 @@ async fn process_changes(services: &Services, cluster: &Cluster) {
     }
 }
 
-fn sync_all(services: &Services, cluster: &Cluster) {
+pub(crate) fn sync_all(services: &Services, cluster: &Cluster) {
     let now = services.clock.now();
     let unreachable_since = cluster.unreachable_since();
     let is_listing_pods = cluster.is_listing_pods();

@@ -30,7 +30,7 @@ pub struct Evidence {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct EnsembleStatus {
     pub name: EnsembleName,
-    /// The UID of the topmost object that a driver recognises.
+    /// The UID of the topmost object that a driver recognises. It stays the same if Menagerie recreates that object.
     pub uid: String,
     /// The observed resource version of that object. It lets Kubernetes reject a planned change if the object was modified since.
     pub resource_version: String,

@@ -26,7 +26,7 @@ impl Cluster {
         let namespace = &name.namespace;
         let base = &name.name;
         let services = [format!("{base}-headless"), format!("{base}-client")];
-        let set = self.objects.stateful_sets.find(namespace, base).map(|_| format!("StatefulSet {base}"));
+        let set = self.stateful_set(namespace, base).map(|_| format!("StatefulSet {base}"));
         let owner = self.objects.owners.find_by_name(namespace, base).first().map(|owner| format!("{} {base}", owner.kind));
         set.or(owner)
             .or_else(|| services.into_iter().find(|s| self.objects.services.find(namespace, s).is_some()).map(|s| format!("Service {s}")))

@@ -22,7 +22,7 @@ use super::config_map;
 use crate::{Cluster, WriteError, mark, write::with_timeout};
 
 impl Cluster {
-    /// Sets the marker on the ensemble whose StatefulSet has this UID, and upgrades the start script for members that join later.
+    /// Sets the marker on the ensemble with this UID, and upgrades the start script for members that join later.
     ///
     /// Idempotent. Objects that Menagerie didn't create are left unchanged.
     pub async fn mark_formed(&self, name: &EnsembleName, uid: &str) -> Result<(), WriteError> {
@@ -33,7 +33,7 @@ impl Cluster {
         let description = format!("ConfigMap {map}");
         let ConfigMap { data, metadata, .. } = with_timeout(description.clone(), maps.get_opt(&map)).await?.unwrap_or_default();
         let data = data.unwrap_or_default();
-        let current = require_owned(description, Some(metadata), None)?;
+        let current = require_owned(description, Some(metadata))?;
         let mut patch = json!({"data": {config_map::FORMED_KEY: "yes"}});
         if let Some(upgraded) = data.get(config_map::SCRIPT_KEY).and_then(|script| config_map::upgrade_script(script)) {
             patch["data"][config_map::SCRIPT_KEY] = upgraded.into();
@@ -53,7 +53,7 @@ impl Cluster {
     ) -> Result<ObjectMeta, WriteError> {
         let description = format!("{} {object}", K::kind(&()));
         let existing = with_timeout(description.clone(), self.namespaced_api::<K>(name).get_metadata_opt(object)).await?;
-        require_owned(description, existing.map(|existing| existing.metadata), Some(uid))
+        require_owned(description, existing.map(|existing| existing.metadata).filter(|meta| self.is_ensemble(meta, uid)))
     }
 
     /// Patches an object. The patch includes the UID, so it fails if the object was recreated.
@@ -75,7 +75,6 @@ impl Cluster {
     }
 }
 
-fn require_owned(description: String, existing: Option<ObjectMeta>, uid: Option<&str>) -> Result<ObjectMeta, WriteError> {
-    let is_owned = |meta: &ObjectMeta| mark::is_managed(meta) && uid.is_none_or(|uid| meta.uid.as_deref() == Some(uid));
-    existing.filter(is_owned).ok_or(WriteError::NotFound { object: description })
+fn require_owned(description: String, existing: Option<ObjectMeta>) -> Result<ObjectMeta, WriteError> {
+    existing.filter(mark::is_managed).ok_or(WriteError::NotFound { object: description })
 }

@@ -24,7 +24,7 @@ impl Cluster {
 
     fn observe_workloads(&self, pods: Vec<Arc<Pod>>, now: Timestamp, include: impl Fn(&str) -> bool) -> Vec<ObservedEnsemble> {
         let mut by_workload: BTreeMap<(String, String), Vec<Arc<Pod>>> = BTreeMap::new();
-        for pod in pods.into_iter().filter(|pod| !pod.is_in_stateful_set()) {
+        for pod in pods.into_iter().filter(|pod| !pod.is_in_stateful_set() && !self.awaits_adoption(pod)) {
             if let (Some(namespace), Some(name)) = (pod.metadata.namespace.clone(), driver::workload_name(&pod)) {
                 by_workload.entry((namespace, name)).or_default().push(pod);
             }

@@ -61,5 +61,5 @@ fn has_cluster_ip(service: &Service) -> bool {
 fn is_another_ensemble(set: &StatefulSet, other: &StatefulSet) -> bool {
     let owner = |set: &StatefulSet| set.metadata.owner_references.as_ref()?.first().map(|owner| owner.uid.clone());
     let has_same_owner = owner(set).is_some() && owner(set) == owner(other);
-    other.metadata.uid != set.metadata.uid && !has_same_owner && driver::recognise(other).is_some()
+    other.metadata.name != set.metadata.name && !has_same_owner && driver::recognise(other).is_some()
 }

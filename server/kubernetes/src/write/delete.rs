@@ -23,9 +23,12 @@ use crate::{Cluster, MANAGE_NETWORK_POLICY, manifest::resource, mark};
 const MAX_ORDINALS: u16 = 256;
 
 impl Cluster {
-    /// Deletes the object if it has this UID. Kubernetes garbage-collects its dependents.
+    /// Deletes the topmost object of the ensemble with this UID. Kubernetes garbage-collects its dependents.
     pub async fn delete_object(&self, namespace: &str, object: &ObjectRef, uid: &str, dry_run: bool) -> Result<DeleteOutcome, WriteError> {
         let api = self.dynamic_api(namespace, object)?;
+        // A recreated StatefulSet has another UID than its ensemble.
+        let live = with_timeout(display_name(object), api.get_metadata_opt(&object.name)).await?.map(|live| live.metadata);
+        let uid = live.as_ref().filter(|meta| self.is_ensemble(meta, uid)).and_then(|meta| meta.uid.as_deref()).unwrap_or(uid);
         delete_by_uid(&api, display_name(object), &object.name, uid, dry_run, Some(propagation(object))).await
     }
 
@@ -33,7 +36,7 @@ impl Cluster {
     pub async fn remove_finalizer(&self, namespace: &str, object: &ObjectRef, uid: &str, finalizer: &str) -> Result<(), WriteError> {
         let api = self.dynamic_api(namespace, object)?;
         let live = with_timeout(display_name(object), api.get_metadata_opt(&object.name)).await?;
-        let Some(meta) = live.map(|live| live.metadata).filter(|meta| meta.uid.as_deref() == Some(uid)) else { return Ok(()) };
+        let Some(meta) = live.map(|live| live.metadata).filter(|meta| self.is_ensemble(meta, uid)) else { return Ok(()) };
         let finalizers = meta.finalizers.unwrap_or_default();
         let remaining: Vec<&String> = finalizers.iter().filter(|name| *name != finalizer).collect();
         if remaining.len() == finalizers.len() {
@@ -48,7 +51,7 @@ impl Cluster {
     pub async fn pending_finalizers(&self, namespace: &str, object: &ObjectRef, uid: &str) -> Result<Option<Vec<String>>, WriteError> {
         let api = self.dynamic_api(namespace, object)?;
         let live = with_timeout(display_name(object), api.get_metadata_opt(&object.name)).await?;
-        let metadata = live.map(|live| live.metadata).filter(|meta| meta.uid.as_deref() == Some(uid));
+        let metadata = live.map(|live| live.metadata).filter(|meta| self.is_ensemble(meta, uid));
         Ok(metadata.map(|meta| meta.finalizers.unwrap_or_default()))
     }
 

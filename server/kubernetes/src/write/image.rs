@@ -63,7 +63,7 @@ impl Cluster {
     /// Checks whether the object already declares `image`. Returns `None` if it doesn't exist.
     pub async fn fetch_image(&self, namespace: &str, target: &ImageTarget, image: &str) -> Result<Option<LiveImage>, WriteError> {
         let to_live = |meta: kube::core::ObjectMeta, is_written| LiveImage {
-            uid: meta.uid.unwrap_or_default(),
+            uid: self.ensemble_uid(&meta.uid.unwrap_or_default()),
             resource_version: meta.resource_version.unwrap_or_default(),
             is_written,
         };

@@ -93,7 +93,11 @@ impl Cluster {
     }
 
     async fn update_lease(&self, namespace: &str, set: &str, id: &str, holder: Option<LeaseHolder<'_>>) -> Result<LeaseState, WriteError> {
-        let Some(lease) = self.fetch_lease(namespace, set).await? else { return Ok(LeaseState::Free) };
+        let Some(mut lease) = self.fetch_lease(namespace, set).await? else { return Ok(LeaseState::Free) };
+        // Recreating the StatefulSet orphans the Lease.
+        if holder.is_none() && lease.metadata.owner_references.is_none() {
+            lease.metadata.owner_references = self.lease_owners(namespace, set);
+        }
         let state = state_for(&lease, id);
         if state == LeaseState::Acquired {
             let api: Api<Lease> = Api::namespaced(self.client.clone(), namespace);
@@ -117,12 +121,20 @@ impl Cluster {
 
     /// Builds a Lease that is garbage-collected with its StatefulSet.
     fn new_lease(&self, namespace: &str, set: &str, holder: LeaseHolder<'_>) -> Lease {
-        let uid = self.objects.stateful_sets.find(namespace, set).and_then(|set| set.metadata.uid.clone());
-        let owner =
-            |uid| OwnerReference { api_version: "apps/v1".into(), kind: "StatefulSet".into(), name: set.into(), uid, ..Default::default() };
         let metadata =
-            ObjectMeta { name: Some(lease_name(set)), owner_references: uid.map(|uid| vec![owner(uid)]), ..ObjectMeta::default() };
+            ObjectMeta { name: Some(lease_name(set)), owner_references: self.lease_owners(namespace, set), ..ObjectMeta::default() };
         with_holder(Lease { metadata, spec: None }, Some(holder))
+    }
+
+    fn lease_owners(&self, namespace: &str, set: &str) -> Option<Vec<OwnerReference>> {
+        let uid = self.objects.stateful_sets.find(namespace, set)?.metadata.uid.clone()?;
+        Some(vec![OwnerReference {
+            api_version: "apps/v1".into(),
+            kind: "StatefulSet".into(),
+            name: set.into(),
+            uid,
+            ..Default::default()
+        }])
     }
 }
 

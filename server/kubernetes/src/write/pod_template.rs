@@ -49,7 +49,8 @@ impl Cluster {
             let metadata = set.metadata.clone();
             let is_effective = read::is_effective(&set);
             let body = serde_json::to_value(&set).unwrap_or_default();
-            return Ok(Some(live_template(object, metadata, body, is_effective, unsupported)));
+            let live = live_template(object, metadata, body, is_effective, unsupported);
+            return Ok(Some(LivePodTemplate { uid: self.ensemble_uid(&live.uid), ..live }));
         }
         let owner = with_timeout(object.title(), self.pod_template_api(namespace, object.source).get_opt(&object.name)).await?;
         Ok(owner.map(|owner| live_template(object, owner.metadata, owner.data, true, Vec::new())))

@@ -1,0 +1,17 @@
+//! The record that keeps an ensemble's identity when Menagerie recreates its StatefulSet.
+
+use menagerie_model::{EnsembleName, OperationId, Timestamp};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Recreation {
+    pub operation: OperationId,
+    pub ensemble: EnsembleName,
+    /// The UID of the ensemble's first StatefulSet, to which its backups, credentials and requests are bound.
+    pub ensemble_uid: String,
+    /// The creation time of that StatefulSet.
+    pub created_at: Timestamp,
+    /// The old StatefulSet, until the new one has adopted the pods or the operation has ended.
+    pub manifest: Option<serde_json::Value>,
+    /// `None` until the new StatefulSet exists.
+    pub new_uid: Option<String>,
+}
