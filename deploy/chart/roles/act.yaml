@@ -24,6 +24,7 @@ rules:
   # Configure: record when the settings were written.
   # Restart by Kubernetes: annotate the pod template.
   # Create and delete: the StatefulSet itself.
+  # Expand volumes: recreate one of Menagerie's own with a larger claim template.
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get, patch, create, delete]

@@ -29,7 +29,7 @@ use super::{
 };
 
 /// The number of ordinals that can belong to members, whose IDs go up to 255.
-const MAX_ORDINALS: u16 = 256;
+pub(crate) const MAX_ORDINALS: u16 = 256;
 
 /// A chain of owners, topmost first, and the StatefulSets below it.
 type OwnerTree = (Vec<OwnerObject>, Vec<Arc<StatefulSet>>);

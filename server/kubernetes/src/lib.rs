@@ -56,7 +56,7 @@ pub use permissions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permi
 pub use platform::PackageStatus;
 pub use preflight::PreflightRequest;
 pub use write::{
-    DeleteOutcome, EarlierTemplate, EvictOutcome, Expansion, ImageTarget, LeaseHolder, LeaseState, LiveImage, LiveOperator, LivePackage,
-    LivePodTemplate, LiveReplicas, LiveSettings, LiveSize, LiveStopState, LiveTrigger, RestartRequest, StopCommand, StopTarget, WriteError,
-    lease_name,
+    DeleteOutcome, EarlierTemplate, EvictOutcome, Expansion, FullStatefulSet, ImageTarget, LeaseHolder, LeaseState, LiveImage,
+    LiveOperator, LivePackage, LivePodTemplate, LiveReplicas, LiveSettings, LiveSize, LiveStopState, LiveTrigger, RestartRequest,
+    StopCommand, StopTarget, WriteError, lease_name,
 };

@@ -78,7 +78,7 @@ impl Services {
             Intent::Repair => Ok(plan::repair::plan(&context, &inputs.rollback)),
             Intent::Replace { myid } => Ok(plan::replace::plan(&context, *myid, &inputs.resources)),
             Intent::ExpandVolumes { volume, storage } => {
-                Ok(plan::expand_volumes::plan(&context, *volume, storage, &self.member_claims(&status), &inputs.quotas))
+                Ok(plan::expand_volumes::plan(&context, *volume, storage, &self.member_claims(&status), &inputs.expansion))
             }
             Intent::Delete { volumes } => Ok(plan::delete::plan(&context, *volumes)),
             Intent::Configure { changes, later } => Ok(plan::configure::plan(&context, changes, *later)),

@@ -18,6 +18,7 @@ mod operator_scale;
 mod outcome;
 mod pods;
 mod preflight;
+mod recreate;
 mod repair;
 mod replace;
 mod restart;

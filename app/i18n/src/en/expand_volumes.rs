@@ -21,6 +21,7 @@ pub const EXPAND_VOLUMES: ExpandVolumesMessages = ExpandVolumesMessages {
 };
 
 pub const EXPAND_NOTE: &str = "All at once, while they are in use. Done when Kubernetes reports the new capacity for each.";
+pub const RECREATE_NOTE: &str = "A claim template can't be edited. The pods and volumes stay, and this step can't be interrupted.";
 pub const RECOVER_NOTE: &str = "A crashed pod is recreated if that is safe. Otherwise Kubernetes restarts it within five minutes.";
 
 pub fn recover_step(pods: &[PlannedPod]) -> String {
@@ -47,6 +48,9 @@ pub fn guard(fact: &ExpansionFact) -> String {
             format!("The volumes need {} more, but ResourceQuota {quota} has only {} left.", size(needed_bytes), size(free_bytes))
         }
         ExpansionFact::Irreversible { added_bytes } => format!("This adds {} in total, and can't be undone.", size(added_bytes)),
+        ExpansionFact::TemplateRefused { message } => {
+            format!("The claim template keeps its size, because the StatefulSet can't be recreated ({message}).")
+        }
         ExpansionFact::TemplateKept => "The StatefulSet's claim template keeps its size.".into(),
     }
 }
@@ -60,6 +64,8 @@ pub const fn guard_note(fact: &ExpansionFact) -> &'static str {
         ExpansionFact::NothingToGrow { .. } | ExpansionFact::Irreversible { .. } => "Kubernetes can't shrink a volume.",
         ExpansionFact::ClaimsSkipped { .. } => "Expand the volumes again once every member has one.",
         ExpansionFact::QuotaTooSmall { .. } => "Choose a smaller size, or have the quota raised.",
-        ExpansionFact::TemplateKept => "A member that is added or replaced later gets that size. Expand the volumes again then.",
+        ExpansionFact::TemplateKept | ExpansionFact::TemplateRefused { .. } => {
+            "A member that is added or replaced later gets that size. Expand the volumes again then."
+        }
     }
 }

@@ -223,6 +223,7 @@ fn step(step: &Step) -> String {
         Step::ReplaceMember { lost } => replace::step(lost),
         Step::ExpandClaims { claims, storage } => format!("Expand {} to {storage}", count(claims.len() as u64, "volume", "volumes")),
         Step::RecoverMembers { pods } => expand_volumes::recover_step(pods),
+        Step::RecreateStatefulSet { storage, .. } => format!("Recreate the StatefulSet, so that new members get {storage}"),
         Step::TriggerRestart { trigger, .. } => restart::step(trigger),
         Step::AwaitRestart { pods, .. } => format!("Wait until {} restarted", count(pods.len() as u64, "member has", "members have")),
     }
@@ -280,6 +281,7 @@ fn step_note(step: &Step) -> String {
         Step::ReplaceMember { .. } => replace::STEP_NOTE.into(),
         Step::ExpandClaims { .. } => expand_volumes::EXPAND_NOTE.into(),
         Step::RecoverMembers { .. } => expand_volumes::RECOVER_NOTE.into(),
+        Step::RecreateStatefulSet { .. } => expand_volumes::RECREATE_NOTE.into(),
         Step::TriggerRestart { trigger, .. } => restart::step_note(trigger).into(),
         Step::AwaitRestart { .. } => restart::AWAIT_NOTE.into(),
         Step::AwaitRollout { .. } => "Its operator replaces one pod at a time, highest number first, regardless of the leader.".into(),

@@ -21,6 +21,7 @@ pub const EXPAND_VOLUMES: ExpandVolumesMessages = ExpandVolumesMessages {
 };
 
 pub const EXPAND_NOTE: &str = "在使用中同时扩容。Kubernetes 报告每个卷的新容量后即完成。";
+pub const RECREATE_NOTE: &str = "卷声明模板无法直接修改。Pod 和卷保持不变，此步骤无法中断。";
 pub const RECOVER_NOTE: &str = "已崩溃的 Pod 会在安全时重建，否则由 Kubernetes 在五分钟内重启。";
 
 pub fn recover_step(pods: &[PlannedPod]) -> String {
@@ -47,6 +48,7 @@ pub fn guard(fact: &ExpansionFact) -> String {
             format!("这些卷还需要 {}，但 ResourceQuota {quota} 只剩 {}。", size(needed_bytes), size(free_bytes))
         }
         ExpansionFact::Irreversible { added_bytes } => format!("总共增加 {}，且无法撤销。", size(added_bytes)),
+        ExpansionFact::TemplateRefused { message } => format!("无法重建 StatefulSet（{message}），因此卷声明模板保持原有容量。"),
         ExpansionFact::TemplateKept => "StatefulSet 的卷声明模板保持原有容量。".into(),
     }
 }
@@ -58,6 +60,6 @@ pub const fn guard_note(fact: &ExpansionFact) -> &'static str {
         ExpansionFact::NothingToGrow { .. } | ExpansionFact::Irreversible { .. } => "Kubernetes 无法缩小卷。",
         ExpansionFact::ClaimsSkipped { .. } => "待每个成员都有卷之后再次扩容。",
         ExpansionFact::QuotaTooSmall { .. } => "请选择较小的容量，或提高配额。",
-        ExpansionFact::TemplateKept => "之后新增或替换的成员仍使用该容量，届时请再次扩容。",
+        ExpansionFact::TemplateKept | ExpansionFact::TemplateRefused { .. } => "之后新增或替换的成员仍使用该容量，届时请再次扩容。",
     }
 }

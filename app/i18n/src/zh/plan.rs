@@ -200,6 +200,7 @@ fn step(step: &Step) -> String {
         Step::ReplaceMember { lost } => replace::step(lost),
         Step::ExpandClaims { claims, storage } => format!("将 {}扩容到 {storage}", count(claims.len() as u64, "个卷")),
         Step::RecoverMembers { pods } => expand_volumes::recover_step(pods),
+        Step::RecreateStatefulSet { storage, .. } => format!("重建 StatefulSet，使新成员获得 {storage}"),
         Step::TriggerRestart { trigger, .. } => restart::step(trigger),
         Step::AwaitRestart { pods, .. } => format!("等待{}重启完毕", count(pods.len() as u64, "个成员")),
     }
@@ -256,6 +257,7 @@ fn step_note(step: &Step) -> String {
         Step::ReplaceMember { .. } => replace::STEP_NOTE.into(),
 Step::ExpandClaims { .. } => expand_volumes::EXPAND_NOTE.into(),
 Step::RecoverMembers { .. } => expand_volumes::RECOVER_NOTE.into(),
+Step::RecreateStatefulSet { .. } => expand_volumes::RECREATE_NOTE.into(),
         Step::TriggerRestart { trigger, .. } => restart::step_note(trigger).into(),
         Step::AwaitRestart { .. } => restart::AWAIT_NOTE.into(),
         Step::AwaitRollout { .. } => "其 Operator 一次替换一个 Pod，从编号最大的开始，不考虑谁是 Leader。Menagerie 观察 Pod 和成员。".into(),

@@ -94,4 +94,6 @@ pub enum Condition {
     OwnerActs,
     /// Every claim reports at least the requested capacity.
     VolumesExpanded,
+    /// A recreated StatefulSet exists and owns the pods.
+    PodsAdopted,
 }

@@ -15,12 +15,15 @@ use super::{
 use crate::{
     Member, MemberState, MyId, ServerFault,
     action::expand_volumes::{ClaimState, VolumeRole},
-    ensemble::finding::Finding,
+    ensemble::{driver::ScalingMethod, finding::Finding},
     kubernetes::quantity::Quantity,
 };
 
 /// The kubelet grows a file system at its next sync of the pod, by default once a minute.
 const EXPANSION_S: u16 = 90;
+const RECREATION_S: u16 = 10;
+/// The claim template of Menagerie's own StatefulSets.
+pub const DATA_TEMPLATE: &str = "data";
 
 /// A result of checking an expansion.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,6 +43,28 @@ pub enum ExpansionFact {
     Irreversible { added_bytes: u64 },
     /// New claims still get the size in the StatefulSet's template.
     TemplateKept,
+    /// The template keeps its size, because Kubernetes would refuse to recreate the StatefulSet.
+    TemplateRefused { message: String },
+}
+
+/// The facts that aren't cached, and are read at planning time.
+#[derive(Clone, Debug, Default)]
+pub struct ExpansionInputs {
+    pub quotas: Vec<QuotaUsage>,
+    pub template: TemplateState,
+}
+
+/// The claim template, compared with the new size.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum TemplateState {
+    /// It isn't Menagerie's to change.
+    #[default]
+    Unmanaged,
+    LargeEnough,
+    /// It has this size, and can grow.
+    Smaller(String),
+    /// The dry run of the recreation failed with this message.
+    Refused(String),
 }
 
 /// A claim to expand, as it was at planning time.
@@ -66,8 +91,15 @@ pub fn claims_of(member: &Member) -> impl Iterator<Item = (VolumeRole, &String)>
     data.into_iter().chain(log_claim(member).map(|claim| (VolumeRole::Log, claim)))
 }
 
+/// Returns whether Menagerie may recreate the StatefulSet. Any other owner would go on applying the old template, which Kubernetes
+/// refuses. Only `OnDelete` rules out that the new object restarts pods.
+pub fn manages_template(cx: &PlanContext<'_>, volume: VolumeRole) -> bool {
+    let is_own = cx.status.scaling == ScalingMethod::Menagerie && cx.status.deployer.is_none() && cx.status.unwatched_owner().is_none();
+    is_own && volume == VolumeRole::Data && cx.update_strategy == "OnDelete"
+}
+
 /// Plans the expansion of those `claims` that hold `volume` and are smaller than `storage`.
-pub fn plan(cx: &PlanContext<'_>, volume: VolumeRole, storage: &str, claims: &[ClaimState], quotas: &[QuotaUsage]) -> Plan {
+pub fn plan(cx: &PlanContext<'_>, volume: VolumeRole, storage: &str, claims: &[ClaimState], inputs: &ExpansionInputs) -> Plan {
     let intent = Intent::ExpandVolumes { volume, storage: storage.to_owned() };
     let claims: Vec<&ClaimState> = claims.iter().filter(|claim| claim.role == volume).collect();
     let growing: Vec<&ClaimState> = claims.iter().copied().filter(|claim| claim.is_below(storage)).collect();
@@ -80,14 +112,24 @@ pub fn plan(cx: &PlanContext<'_>, volume: VolumeRole, storage: &str, claims: &[C
     if claims.is_empty() {
         guards.push(blocks(ExpansionFact::NoClaims { volume }));
     } else if growing.is_empty() {
-        guards.push(blocks(ExpansionFact::NothingToGrow { storage: storage.to_owned() }));
+        // The template alone may catch up with claims that were expanded earlier.
+        if !matches!(inputs.template, TemplateState::Smaller(_)) || claims.iter().all(|claim| claim.capacity.is_none()) {
+            guards.push(blocks(ExpansionFact::NothingToGrow { storage: storage.to_owned() }));
+        }
     } else {
         guards.extend(growing.iter().find_map(|claim| check_class(claim)));
-        guards.extend(quotas.iter().filter_map(|quota| check_quota(quota, &growing, storage)));
+        guards.extend(inputs.quotas.iter().filter_map(|quota| check_quota(quota, &growing, storage)));
         let added_bytes = growth_bytes(growing.iter().filter_map(|claim| claim.capacity.as_deref()), storage);
-        guards.extend([warns(ExpansionFact::Irreversible { added_bytes }), warns(ExpansionFact::TemplateKept)]);
+        guards.push(warns(ExpansionFact::Irreversible { added_bytes }));
         simulate_expansion(&mut sim, cx, &growing, storage);
         simulate_recovery(&mut sim, cx, &growing);
+    }
+    match &inputs.template {
+        TemplateState::Unmanaged if !growing.is_empty() => guards.push(warns(ExpansionFact::TemplateKept)),
+        TemplateState::Unmanaged | TemplateState::LargeEnough => {}
+        TemplateState::Refused(message) => guards.push(warns(ExpansionFact::TemplateRefused { message: message.clone() })),
+        // Last, so that the template never gets a size that the provider has rejected.
+        TemplateState::Smaller(size) => simulate_recreation(&mut sim, cx, size, storage),
     }
     Plan::new(cx, intent, guards, sim.finish())
 }
@@ -162,6 +204,13 @@ fn simulate_recovery(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, growing: 
     let back: Vec<MyId> =
         cx.status.members.iter().filter(|member| is_cured(member) || awaits_quorum(member)).map(|member| member.myid).collect();
     sim.recover(Step::RecoverMembers { pods }, &back, rejoin_s(cx) + cx.pace.steady_s);
+}
+
+fn simulate_recreation(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, before: &str, storage: &str) {
+    sim.push(Step::RecreateStatefulSet { template: DATA_TEMPLATE.into(), storage: storage.to_owned() }, RECREATION_S);
+    let line = |size: &str| format!("spec.volumeClaimTemplates[{DATA_TEMPLATE}].spec.resources.requests.storage: {size}");
+    let lines = vec![DiffLine::Removed(line(before)), DiffLine::Added(line(storage))];
+    sim.record_write(format!("StatefulSet {}/{}", cx.status.name.namespace, cx.stateful_set), lines);
 }
 
 fn has_full_disk(cx: &PlanContext<'_>, myid: MyId) -> bool {

@@ -105,6 +105,8 @@ pub enum Step {
     ExpandClaims { claims: Vec<GrowingClaim>, storage: String },
     /// Wait until these members, whose disks were full, are in sync. Delete a crashed pod if that is safe, to skip its back-off.
     RecoverMembers { pods: Vec<PlannedPod> },
+    /// Delete the StatefulSet without its pods, create it with this size in a claim template, and wait until it has adopted them.
+    RecreateStatefulSet { template: String, storage: String },
 }
 
 impl Step {

@@ -1,14 +1,19 @@
 //! The form and the request for expanding an ensemble's volumes.
 
 use menagerie_core::{context::RequestContext, error::Result, observed::ObservedEnsemble};
+use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Member, OperationId,
     action::{
         ActionKind,
-        expand_volumes::{ClaimState, ExpandForm, ExpandPage},
+        expand_volumes::{ClaimState, ExpandForm, ExpandPage, VolumeRole},
     },
     form_field::InvalidField,
-    plan::{Intent, Plan, expand_volumes},
+    kubernetes::quantity::Quantity,
+    plan::{
+        Intent, Plan,
+        expand_volumes::{self, DATA_TEMPLATE, ExpansionInputs, TemplateState},
+    },
     request::Submitted,
 };
 
@@ -55,6 +60,17 @@ impl Services {
         expand_volumes::can_skip_back_off(&self.plan_context(status, observed, None, &[]), member)
     }
 
+    pub(super) async fn expansion_inputs(&self, name: &EnsembleName, volume: VolumeRole, storage: &str) -> Result<ExpansionInputs> {
+        let (status, observed) = self.ensemble_state(name)?;
+        let cluster = self.cluster(&name.cluster)?;
+        let template = if expand_volumes::manages_template(&self.plan_context(&status, &observed, None, &[]), volume) {
+            check_template(&cluster, name, storage).await.unwrap_or_else(|error| TemplateState::Refused(error.to_string()))
+        } else {
+            TemplateState::Unmanaged
+        };
+        Ok(ExpansionInputs { quotas: cluster.storage_quotas(&name.namespace).await, template })
+    }
+
     pub(super) fn member_claims(&self, status: &EnsembleStatus) -> Vec<ClaimState> {
         let Some(cluster) = self.clusters.find(&status.name.cluster) else { return Vec::new() };
         let members = status.members.iter().filter(|member| !status.is_scaled_away(member));
@@ -68,4 +84,14 @@ impl Services {
 fn parse_form(cx: &RequestContext, name: &EnsembleName, form: &ExpandForm) -> Result<Intent> {
     cx.authorize(ACTION.descriptor().verb, name)?;
     form.to_intent().map_err(|InvalidField { field, error }| invalid(field, error))
+}
+
+async fn check_template(cluster: &Cluster, name: &EnsembleName, storage: &str) -> Result<TemplateState, WriteError> {
+    let Some(set) = cluster.fetch_stateful_set(&name.namespace, &name.name).await? else { return Ok(TemplateState::Unmanaged) };
+    let Some(size) = set.template_size(DATA_TEMPLATE).map(str::to_owned) else { return Ok(TemplateState::Unmanaged) };
+    if Quantity::parse(&size) >= Quantity::parse(storage) {
+        return Ok(TemplateState::LargeEnough);
+    }
+    cluster.check_recreation(&set.with_template_size(DATA_TEMPLATE, storage)).await?;
+    Ok(TemplateState::Smaller(size))
 }

@@ -1,5 +1,5 @@
 //! Fetches the planning inputs that are not in memory: the previous template and settings for a repair, a member's resources for a
-//! replacement, and the quotas for an expansion.
+//! replacement, and quotas and the claim template for an expansion.
 
 use menagerie_core::error::{Error, Result};
 use menagerie_kubernetes::WriteError;
@@ -13,7 +13,7 @@ use menagerie_model::{
     operation::OperationState,
     plan::{
         Intent,
-        preflight::QuotaUsage,
+        expand_volumes::ExpansionInputs,
         repair,
         repair::RollbackTarget,
         replace,
@@ -30,7 +30,7 @@ const MAX_SEARCHED_OPERATIONS: u32 = 20;
 pub(super) struct PlanInputs {
     pub rollback: RollbackTarget,
     pub resources: MemberResources,
-    pub quotas: Vec<QuotaUsage>,
+    pub expansion: ExpansionInputs,
 }
 
 impl Services {
@@ -39,9 +39,8 @@ impl Services {
         match intent {
             Intent::Repair => Ok(PlanInputs { rollback: self.rollback_target(name).await?, ..PlanInputs::default() }),
             Intent::Replace { myid } => Ok(PlanInputs { resources: self.member_resources(name, *myid).await?, ..PlanInputs::default() }),
-            Intent::ExpandVolumes { .. } => {
-                self.status_of(name)?;
-                Ok(PlanInputs { quotas: self.cluster(&name.cluster)?.storage_quotas(&name.namespace).await, ..PlanInputs::default() })
+            Intent::ExpandVolumes { volume, storage } => {
+                Ok(PlanInputs { expansion: self.expansion_inputs(name, *volume, storage).await?, ..PlanInputs::default() })
             }
             _ => Ok(PlanInputs::default()),
         }

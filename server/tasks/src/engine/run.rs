@@ -17,8 +17,11 @@ use tokio_util::sync::CancellationToken;
 use tracing::warn;
 
 use super::{
-    cluster_lease, create, data_loss, delete, expand_volumes, halt::Halt, operator_scale, pods, repair, replace, restart, rollback,
-    rollout, scale, settings, stop, trigger, upgrade, votes,
+    cluster_lease, create, data_loss, delete, expand_volumes,
+    halt::Halt,
+    operator_scale, pods,
+    recreate::{self, TemplateSize},
+    repair, replace, restart, rollback, rollout, scale, settings, stop, trigger, upgrade, votes,
 };
 
 /// The delay between attempts to reach Postgres. The heartbeat decides when the outage has lasted too long.
@@ -101,7 +104,10 @@ impl<'a> Run<'a> {
             if let Err(halt) = self.handle_control_request().await {
                 return halt;
             }
-            if !has_cluster_lease && let Err(halt) = cluster_lease::acquire(self).await {
+            if !has_cluster_lease
+                && !self.must_finish_step()
+                && let Err(halt) = cluster_lease::acquire(self).await
+            {
                 return halt;
             }
             has_cluster_lease = true;
@@ -112,10 +118,16 @@ impl<'a> Run<'a> {
         Halt::Succeeded
     }
 
+    /// Returns whether an earlier engine may have left the pods without their StatefulSet. Nothing may end the operation then.
+    fn must_finish_step(&self) -> bool {
+        let record = &self.progress.steps[self.step_index];
+        matches!(record.step, Step::RecreateStatefulSet { .. }) && record.state == StepState::Running
+    }
+
     /// Saves the progress and honours a pause or abort request, unless that would leave the ensemble with two voters.
     async fn handle_control_request(&mut self) -> Result<(), Halt> {
         let request = self.save().await?;
-        let can_stop = self.step_index == 0 || self.plan.can_pause_after(self.step_index - 1);
+        let can_stop = !self.must_finish_step() && (self.step_index == 0 || self.plan.can_pause_after(self.step_index - 1));
         match request {
             Some(ControlRequest::Pause) if can_stop => Err(Halt::Paused),
             Some(ControlRequest::Abort) if can_stop => Err(Halt::Aborted),
@@ -190,6 +202,9 @@ impl<'a> Run<'a> {
             Step::ReplaceMember { lost } => replace::replace_member(self, &lost).await,
             Step::ExpandClaims { claims, storage } => expand_volumes::expand_claims(self, &claims, &storage).await,
             Step::RecoverMembers { pods } => expand_volumes::recover_members(self, &pods).await,
+            Step::RecreateStatefulSet { template, storage } => {
+                recreate::recreate(self, TemplateSize { template: &template, storage: &storage }).await
+            }
             Step::TriggerRestart { trigger, pods } => trigger::trigger(self, &trigger, &pods).await,
             Step::AwaitRestart { pods, .. } => trigger::await_restart(self, &pods).await,
             Step::AwaitRollout { version, .. } => rollout::await_rollout(self, &version).await,

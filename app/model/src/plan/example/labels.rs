@@ -38,6 +38,7 @@ pub fn step_labels(plan: &Plan) -> Vec<String> {
         Step::ReplaceMember { lost } => format!("replace {}", lost.myid),
         Step::ExpandClaims { claims, .. } => format!("expand {} claims", claims.len()),
         Step::RecoverMembers { pods } => format!("recover {} pods", pods.len()),
+        Step::RecreateStatefulSet { .. } => "recreate".into(),
         Step::TriggerRestart { trigger, .. } => format!("trigger {}", trigger.object()),
         Step::AwaitRestart { object, pods } => format!("await {} of {object}", pods.len()),
     };

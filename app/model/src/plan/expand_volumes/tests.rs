@@ -23,7 +23,7 @@ fn claims(sizes: [&str; 3]) -> Vec<ClaimState> {
 }
 
 fn expand(example: &Example, claims: &[ClaimState]) -> Plan {
-    plan(&example.context(), VolumeRole::Data, "2Gi", claims, &[])
+    plan(&example.context(), VolumeRole::Data, "2Gi", claims, &ExpansionInputs::default())
 }
 
 fn full(members: &[MyId]) -> Example {
@@ -67,7 +67,13 @@ fn quota_must_hold_all_claims_of_its_class() {
         [(all(), "5Gi", true), (all(), "6Gi", false), (class("fast"), "5Gi", true), (class("slow"), "1Gi", false)]
     {
         let quota = [QuotaUsage { quota: "team".into(), resource, used: "3Gi".into(), hard: hard.into() }];
-        let plan = plan(&ensemble(3).context(), VolumeRole::Data, "2Gi", &claims(["1Gi"; 3]), &quota);
+        let plan = plan(
+            &ensemble(3).context(),
+            VolumeRole::Data,
+            "2Gi",
+            &claims(["1Gi"; 3]),
+            &ExpansionInputs { quotas: quota.to_vec(), ..ExpansionInputs::default() },
+        );
         assert_eq!(plan.blocker().is_some(), is_blocked, "{quota:?}");
     }
 }
@@ -129,4 +135,28 @@ fn proposal_evens_out_the_volumes_before_it_doubles_them() {
     assert_eq!(proposed_size(&claims(["10Gi", "2Gi", "10Gi"]), VolumeRole::Data).unwrap(), "10Gi");
     assert_eq!(proposed_size(&claims(["10Gi"; 3]), VolumeRole::Data).unwrap(), "20Gi");
     assert_eq!(proposed_size(&claims(["10Gi"; 3]), VolumeRole::Log), None);
+}
+
+#[test]
+fn template_grows_last_and_never_holds_up_the_claims() {
+    let smaller = || TemplateState::Smaller("1Gi".into());
+    let cases = [
+        (smaller(), "1Gi", &["expand 3 claims", "recover 1 pods", "recreate"][..]),
+        (smaller(), "2Gi", &["recreate"]),
+        (TemplateState::Refused("denied".into()), "1Gi", &["expand 3 claims", "recover 1 pods"]),
+    ];
+    for (template, size, steps) in cases {
+        let plan = plan(&full(&[3]).context(), VolumeRole::Data, "2Gi", &claims([size; 3]), &ExpansionInputs { quotas: vec![], template });
+        assert_eq!(plan.blocker(), None);
+        assert_eq!(step_labels(&plan), steps);
+    }
+}
+
+#[test]
+fn only_own_stateful_sets_are_recreated() {
+    let is_managed = |example: Example| manages_template(&example.context(), VolumeRole::Data);
+    assert!(is_managed(ensemble(3).on_delete()));
+    assert!(!is_managed(ensemble(3)));
+    assert!(!is_managed(ensemble(3).on_delete().third_party()));
+    assert!(!is_managed(ensemble(3).on_delete().run_by_pravega()));
 }

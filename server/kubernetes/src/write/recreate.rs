@@ -1,0 +1,143 @@
+//! Deletes a StatefulSet without its pods and creates it again, which is the only way to change a claim template.
+
+use k8s_openapi::{
+    api::apps::v1::{StatefulSet, StatefulSetPersistentVolumeClaimRetentionPolicy},
+    apimachinery::pkg::{api::resource::Quantity, apis::meta::v1::ObjectMeta},
+};
+use kube::{
+    Api, ResourceExt,
+    api::{DeleteParams, Patch, PatchParams, PostParams, Preconditions},
+};
+use menagerie_model::OperationId;
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::{WriteError, with_timeout};
+use crate::{Cluster, claims, gather::MAX_ORDINALS, mark};
+
+/// A StatefulSet with all its fields.
+#[derive(Clone, Debug)]
+pub struct FullStatefulSet(Box<StatefulSet>);
+
+impl FullStatefulSet {
+    pub fn from_json(manifest: &Value) -> Option<Self> {
+        Box::deserialize(manifest).ok().map(Self)
+    }
+
+    pub fn to_json(&self) -> Value {
+        json!(self.0)
+    }
+
+    pub fn uid(&self) -> String {
+        self.0.uid().unwrap_or_default()
+    }
+
+    pub fn is_terminating(&self) -> bool {
+        self.0.metadata.deletion_timestamp.is_some()
+    }
+
+    pub fn was_created_by(&self, operation: &OperationId) -> bool {
+        self.0.annotations().get(mark::RECREATED_BY) == Some(&operation.0)
+    }
+
+    /// Returns whether the controller has seen the latest spec.
+    pub fn is_observed(&self) -> bool {
+        is_observed(&self.0)
+    }
+
+    /// Returns whether the controller makes the StatefulSet the owner of its claims.
+    pub fn owns_claims(&self) -> bool {
+        self.retention().is_some_and(|policy| policy.when_deleted.as_deref() == Some("Delete"))
+    }
+
+    pub fn template_size(&self, template: &str) -> Option<&str> {
+        claims::requested(self.0.spec.as_ref()?.volume_claim_templates.as_ref()?.iter().find(|claim| claim.name_any() == template)?)
+    }
+
+    #[must_use]
+    pub fn with_retention_of(mut self, other: &Self) -> Self {
+        self.0.spec.get_or_insert_default().persistent_volume_claim_retention_policy = other.retention().cloned();
+        self
+    }
+
+    #[must_use]
+    pub fn with_template_size(mut self, template: &str, storage: &str) -> Self {
+        let templates = self.0.spec.get_or_insert_default().volume_claim_templates.iter_mut().flatten();
+        for claim in templates.filter(|claim| claim.name_any() == template) {
+            let resources = claim.spec.get_or_insert_default().resources.get_or_insert_default();
+            resources.requests.get_or_insert_default().insert("storage".into(), Quantity(storage.into()));
+        }
+        self
+    }
+
+    fn retention(&self) -> Option<&StatefulSetPersistentVolumeClaimRetentionPolicy> {
+        self.0.spec.as_ref()?.persistent_volume_claim_retention_policy.as_ref()
+    }
+
+    fn title(&self) -> String {
+        format!("StatefulSet {}", self.0.name_any())
+    }
+}
+
+impl Cluster {
+    pub async fn fetch_stateful_set(&self, namespace: &str, name: &str) -> Result<Option<FullStatefulSet>, WriteError> {
+        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
+        Ok(with_timeout(format!("StatefulSet {name}"), sets.get_opt(name)).await?.map(|set| FullStatefulSet(Box::new(set))))
+    }
+
+    /// Checks that the StatefulSet could be deleted, and then created as `set`.
+    pub async fn check_recreation(&self, set: &FullStatefulSet) -> Result<(), WriteError> {
+        if let Some(finalizer) = set.0.finalizers().first() {
+            return Err(WriteError::Refused { object: set.title(), message: format!("finalizer {finalizer}") });
+        }
+        self.orphan_pods(set, true).await?;
+        match self.create_successor(set, &OperationId("plan".into()), true).await {
+            // The API server notices that the name is taken only after admission.
+            Ok(_) | Err(WriteError::Conflict { .. }) => Ok(()),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Sets whether the claims are deleted with the StatefulSet.
+    pub async fn set_owns_claims(&self, set: &FullStatefulSet, owns_claims: bool) -> Result<(), WriteError> {
+        let policy = json!({"whenDeleted": if owns_claims { "Delete" } else { "Retain" }});
+        let patch = json!({"metadata": {"uid": set.uid()}, "spec": {"persistentVolumeClaimRetentionPolicy": policy}});
+        let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        with_timeout(set.title(), self.api_of(set).patch_metadata(&set.0.name_any(), &params, &Patch::Merge(&patch))).await.map(drop)
+    }
+
+    /// Deletes the StatefulSet, and keeps everything that it owns. Does nothing if it has changed since it was read.
+    pub async fn orphan_pods(&self, set: &FullStatefulSet, dry_run: bool) -> Result<(), WriteError> {
+        let preconditions = Preconditions { uid: Some(set.uid()), resource_version: set.0.resource_version() };
+        let params = DeleteParams { dry_run, preconditions: Some(preconditions), ..DeleteParams::orphan() };
+        match with_timeout(set.title(), self.api_of(set).delete(&set.0.name_any(), &params)).await {
+            Ok(_) | Err(WriteError::Conflict { .. }) => Ok(()),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Creates a StatefulSet like `set`, and returns its UID.
+    pub async fn create_successor(&self, set: &FullStatefulSet, operation: &OperationId, dry_run: bool) -> Result<String, WriteError> {
+        let ObjectMeta { name, labels, annotations, owner_references, .. } = set.0.metadata.clone();
+        let metadata = ObjectMeta { name, labels, annotations, owner_references, ..ObjectMeta::default() };
+        let mut successor = StatefulSet { metadata, spec: set.0.spec.clone(), status: None };
+        successor.annotations_mut().insert(mark::RECREATED_BY.into(), operation.0.clone());
+        let params = PostParams { dry_run, field_manager: Some(mark::MANAGER.into()) };
+        Ok(with_timeout(set.title(), self.api_of(set).create(&params, &successor)).await?.uid().unwrap_or_default())
+    }
+
+    /// Returns whether the caches show the StatefulSet with this UID as the owner of all its pods.
+    pub fn has_adopted_pods(&self, namespace: &str, name: &str, uid: &str) -> bool {
+        let pods = self.objects.pods.numbered(namespace, name, MAX_ORDINALS);
+        self.objects.stateful_sets.find(namespace, name).is_some_and(|set| set.metadata.uid.as_deref() == Some(uid) && is_observed(&set))
+            && pods.iter().all(|pod| pod.controller().is_some_and(|owner| owner.uid == uid))
+    }
+
+    fn api_of(&self, set: &FullStatefulSet) -> Api<StatefulSet> {
+        Api::namespaced(self.client.clone(), &set.0.namespace().unwrap_or_default())
+    }
+}
+
+fn is_observed(set: &StatefulSet) -> bool {
+    set.status.as_ref().and_then(|status| status.observed_generation) >= set.metadata.generation
+}
