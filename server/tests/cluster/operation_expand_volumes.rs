@@ -1,7 +1,11 @@
 //! Expanding the volumes of real pods.
 
 use menagerie_model::{
-    action::{create::CreateForm, expand_volumes::VolumeRole},
+    action::{
+        create::CreateForm,
+        expand_volumes::VolumeRole,
+        pod_template::{PodChange, PodKey},
+    },
     plan::{Intent, Step},
 };
 
@@ -12,7 +16,10 @@ use crate::{
         creation::{create_from_form, form},
         ensemble::{EnsembleOptions, TestEnsemble},
         node,
-        operations::{assert_succeeded, describe_operation, start_operation, wait_for_end, wait_for_plan, wait_until, wait_until_healthy},
+        operations::{
+            assert_succeeded, describe_operation, scale_and_wait, start_operation, wait_for_end, wait_for_plan, wait_until,
+            wait_until_healthy,
+        },
         postgres::TestDatabase,
         test_server::{TestServer, config, test_cluster},
         volumes::expand_to,
@@ -116,4 +123,29 @@ async fn pravega_keeps_an_expanded_claim() {
     let id = start_operation(services, &name, Intent::RESTART).await.unwrap();
     assert_succeeded(&wait_for_end(services, &id, 180).await);
     assert_eq!(ensemble.requested_storage(CLAIMS[0]).await, "2Gi");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn recreated_stateful_set_can_be_changed_scaled_and_deleted() {
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let name = ensemble.name();
+    let form = CreateForm { storage_class: ensemble.expandable_class().await, version: "3.8.6".into(), ..form(&name, 1) };
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let services = &server.app.services;
+    assert_succeeded(&create_from_form(services, &form, "StatefulSet").await);
+    let id = start_operation(services, &name, expand_to("200Mi")).await.unwrap();
+    ensemble.finish_expansion(&CLAIMS[..1], "200Mi").await;
+    assert_succeeded(&wait_for_end(services, &id, 60).await);
+
+    let run = async |intent| assert_succeeded(&wait_for_end(services, &start_operation(services, &name, intent).await.unwrap(), 180).await);
+    run(Intent::Upgrade { version: "3.9.4".into(), image: String::new() }).await;
+    run(Intent::PodTemplate { changes: vec![PodChange { key: PodKey::HeapMb, before: Some("96".into()), after: Some("100".into()) }] })
+        .await;
+    run(Intent::Stop).await;
+    run(Intent::Start).await;
+    scale_and_wait(services, &name, 3).await;
+    assert_eq!(ensemble.requested_storage(CLAIMS[2]).await, "200Mi");
+    run(Intent::Delete { volumes: true }).await;
+    assert!(ensemble.stateful_sets().get_opt("zk").await.unwrap().is_none());
 }

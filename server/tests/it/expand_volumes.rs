@@ -1,5 +1,7 @@
 //! Expanding volumes, against a real API server.
 
+mod recreation;
+
 use std::sync::Arc;
 
 use menagerie_model::{
@@ -29,7 +31,7 @@ struct Fixture {
     ensemble: TestEnsemble,
     services: Arc<Services>,
     server: TestServer,
-    _database: TestDatabase,
+    database: TestDatabase,
 }
 
 impl Fixture {
@@ -39,7 +41,7 @@ impl Fixture {
         let (server, database) = signed_in_to(ensemble.cluster()).await;
         let services = server.app.services.clone();
         wait_until_healthy(&services, &ensemble.name()).await;
-        Self { ensemble, services, server, _database: database }
+        Self { ensemble, services, server, database }
     }
 
     /// Starts an expansion, and waits until the claim has the request.
