@@ -1,10 +1,10 @@
 //! Messages of the page that expands volumes.
 
-use menagerie_model::action::expand_volumes::VolumeRole;
+use menagerie_model::action::expand_volumes::VolumePurpose;
 
 /// Supplements the messages that all plan pages share.
 pub struct ExpandVolumesMessages {
-    pub role: fn(VolumeRole) -> &'static str,
+    pub purpose: fn(VolumePurpose) -> &'static str,
     /// The headings for a claim's name, capacity and StorageClass.
     pub columns: [&'static str; 3],
     /// Stands for the capacity of a claim that can't grow now.

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use menagerie_model::action::{
     ActionKind,
-    expand_volumes::{ClaimState, ExpandForm, ExpandPage, VolumeRole, proposed_size},
+    expand_volumes::{ClaimState, ExpandForm, ExpandPage, VolumePurpose, proposed_size},
 };
 use menagerie_routes as routes;
 
@@ -51,22 +51,22 @@ fn size_form(page: ExpandPage) -> AnyView {
     let plan_text = &messages().plan;
     let ExpandPage { name, claims, form, error, .. } = page;
     let volume = form.volume;
-    let role_link = |role: VolumeRole| {
-        let href = routes::expand_volumes(&name, &ExpandForm { volume: role, ..ExpandForm::default() }).to_string();
-        view! { <a class="btn s" href=href aria-current=(role == volume).then_some("true")>{(text.role)(role)}</a> }
+    let purpose_link = |purpose: VolumePurpose| {
+        let href = routes::expand_volumes(&name, &ExpandForm { volume: purpose, ..ExpandForm::default() }).to_string();
+        view! { <a class="btn s" href=href aria-current=(purpose == volume).then_some("true")>{(text.purpose)(purpose)}</a> }
     };
-    let roles = claims.iter().any(|claim| claim.role != volume).then(|| {
-        let links = VolumeRole::ALL.into_iter().map(role_link).collect_view();
+    let purposes = claims.iter().any(|claim| claim.purpose != volume).then(|| {
+        let links = VolumePurpose::ALL.into_iter().map(purpose_link).collect_view();
         view! { <div class="row"><span class="join">{links}</span></div> }
     });
     let value = if form.storage.is_empty() && error.is_none() { proposed_size(&claims, volume).unwrap_or_default() } else { form.storage };
     let error = error.map(|invalid| (messages().problem.field_error)(invalid.field, &invalid.error));
     let headings = text.columns.into_iter().map(|heading| view! { <th scope="col">{heading}</th> }).collect_view();
-    let rows = claims.into_iter().filter(|claim| claim.role == volume).map(claim_row).collect_view();
+    let rows = claims.into_iter().filter(|claim| claim.purpose == volume).map(claim_row).collect_view();
     erased(view! {
         <h2 class="page-title">{(plan_text.action_title)(ACTION)}</h2>
-        {roles}
-        <Panel id="volumes" title=(text.role)(volume)>
+        {purposes}
+        <Panel id="volumes" title=(text.purpose)(volume)>
             <table class="tbl claims" aria-labelledby="volumes">
                 <thead><tr>{headings}</tr></thead>
                 <tbody>{rows}</tbody>

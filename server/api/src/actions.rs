@@ -13,7 +13,7 @@ use axum::{
 use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::{
     EnsembleName,
-    action::expand_volumes::{ExpandForm, VolumeRole},
+    action::expand_volumes::{ExpandForm, VolumePurpose},
     error::AppError,
     plan::{Intent, RestartBy},
 };
@@ -145,7 +145,7 @@ pub(super) async fn expand_volumes(
     let name = path.into();
     check_if_match(&services, &cx, &name, &headers).await?;
     let cx = params.apply(cx)?;
-    let form = ExpandForm::for_review(if body.log { VolumeRole::Log } else { VolumeRole::Data }, &body.storage);
+    let form = ExpandForm::for_review(if body.log { VolumePurpose::Log } else { VolumePurpose::Data }, &body.storage);
     if params.dry_run {
         return Ok(Json(Plan::from(services.plan_expand_volumes(&cx, &name, &form).await?)).into_response());
     }

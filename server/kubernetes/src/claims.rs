@@ -2,7 +2,7 @@
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use menagerie_model::{
-    action::expand_volumes::{ClaimState, VolumeRole},
+    action::expand_volumes::{ClaimState, VolumePurpose},
     kubernetes::quantity::Quantity,
 };
 
@@ -15,14 +15,14 @@ impl Cluster {
         [requested(&claim), capacity(&claim)].into_iter().flatten().filter_map(Quantity::parse).max().map(Quantity::units)
     }
 
-    pub fn claim_state(&self, namespace: &str, name: &str, role: VolumeRole) -> Option<ClaimState> {
+    pub fn claim_state(&self, namespace: &str, name: &str, purpose: VolumePurpose) -> Option<ClaimState> {
         let claim = self.objects.claims.find(namespace, name)?;
         let storage_class = claim.spec.as_ref()?.storage_class_name.clone().filter(|class| !class.is_empty());
         let is_bound = claim.status.as_ref().is_some_and(|status| status.phase.as_deref() == Some("Bound"));
         Some(ClaimState {
             name: name.to_owned(),
             uid: claim.metadata.uid.clone()?,
-            role,
+            purpose,
             requested: requested(&claim)?.to_owned(),
             capacity: capacity(&claim).filter(|_| is_bound && claim.metadata.deletion_timestamp.is_none()).map(str::to_owned),
             allows_expansion: storage_class.as_deref().map_or(Some(false), |class| self.allows_expansion(class)),

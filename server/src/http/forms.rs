@@ -25,7 +25,7 @@ use menagerie_model::{
     action::{
         SimpleAction,
         create::CreateForm,
-        expand_volumes::{ExpandForm, VolumeRole},
+        expand_volumes::{ExpandForm, VolumePurpose},
         pod_template::PodForm,
         setting::ConfigureForm,
     },
@@ -132,7 +132,7 @@ pub struct ConfirmExpansion {
     #[serde(default)]
     storage: String,
     #[serde(default)]
-    volume: VolumeRole,
+    volume: VolumePurpose,
     #[serde(flatten)]
     form: ConfirmForm,
 }

@@ -3,7 +3,7 @@
 use menagerie_model::{
     action::{
         create::CreateForm,
-        expand_volumes::VolumeRole,
+        expand_volumes::VolumePurpose,
         pod_template::{PodChange, PodKey},
     },
     plan::{Intent, Step},
@@ -100,7 +100,7 @@ async fn log_volume_grows_alone() {
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     let services = &server.app.services;
     wait_until_healthy(services, &ensemble.name()).await;
-    let intent = Intent::ExpandVolumes { volume: VolumeRole::Log, storage: "1Gi".into() };
+    let intent = Intent::ExpandVolumes { volume: VolumePurpose::Log, storage: "1Gi".into() };
     let id = start_operation(services, &ensemble.name(), intent).await.unwrap();
     ensemble.finish_expansion(&["log-zk-0"], "1Gi").await;
     assert_succeeded(&wait_for_end(services, &id, 60).await);

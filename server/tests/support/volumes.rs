@@ -5,13 +5,13 @@ use kube::{
     Api,
     api::{Patch, PatchParams},
 };
-use menagerie_model::{action::expand_volumes::VolumeRole, plan::Intent};
+use menagerie_model::{action::expand_volumes::VolumePurpose, plan::Intent};
 use serde_json::{Value, json};
 
 use super::{ensemble::TestEnsemble, operations::wait_until};
 
 pub fn expand_to(storage: &str) -> Intent {
-    Intent::ExpandVolumes { volume: VolumeRole::Data, storage: storage.into() }
+    Intent::ExpandVolumes { volume: VolumePurpose::Data, storage: storage.into() }
 }
 
 impl TestEnsemble {

@@ -1,7 +1,7 @@
 //! English messages about expanding volumes.
 
 use menagerie_model::{
-    action::expand_volumes::VolumeRole,
+    action::expand_volumes::VolumePurpose,
     capacity::Resource,
     plan::{PlannedPod, expand_volumes::ExpansionFact},
 };
@@ -9,9 +9,9 @@ use menagerie_model::{
 use crate::expand_volumes::ExpandVolumesMessages;
 
 pub const EXPAND_VOLUMES: ExpandVolumesMessages = ExpandVolumesMessages {
-    role: |role| match role {
-        VolumeRole::Data => "Data volumes",
-        VolumeRole::Log => "Transaction log volumes",
+    purpose: |purpose| match purpose {
+        VolumePurpose::Data => "Data volumes",
+        VolumePurpose::Log => "Transaction log volumes",
     },
     columns: ["Claim", "Capacity", "StorageClass"],
     unavailable: "not bound, or being deleted",
@@ -38,8 +38,8 @@ pub fn timed_out(after: &str) -> String {
 pub fn guard(fact: &ExpansionFact) -> String {
     let size = |bytes: &u64| Resource::Storage.format(*bytes);
     match fact {
-        ExpansionFact::NoClaims { volume: VolumeRole::Data } => "No member has a volume from a claim template.".into(),
-        ExpansionFact::NoClaims { volume: VolumeRole::Log } => "The transaction log has no volume of its own.".into(),
+        ExpansionFact::NoClaims { volume: VolumePurpose::Data } => "No member has a volume from a claim template.".into(),
+        ExpansionFact::NoClaims { volume: VolumePurpose::Log } => "The transaction log has no volume of its own.".into(),
         ExpansionFact::ClassForbids { class: Some(class) } => format!("StorageClass {class} doesn't allow volume expansion."),
         ExpansionFact::ClassForbids { class: None } => "Kubernetes can't expand a volume without a StorageClass.".into(),
         ExpansionFact::NothingToGrow { storage } => format!("No volume is smaller than {storage}."),

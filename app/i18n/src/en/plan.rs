@@ -1,6 +1,6 @@
 use menagerie_model::{
     Timestamp,
-    action::{ActionKind, expand_volumes::VolumeRole, pod_template::PodTemplateSource, setting::SettingsSource},
+    action::{ActionKind, expand_volumes::VolumePurpose, pod_template::PodTemplateSource, setting::SettingsSource},
     plan::{Guard, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
 };
 
@@ -24,8 +24,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Stop => ("Stop".into(), String::new()),
         Intent::Repair => ("Repair".into(), String::new()),
         Intent::Replace { myid } => (format!("Replace member {myid} of"), String::new()),
-        Intent::ExpandVolumes { volume: VolumeRole::Data, storage } => ("Expand the data volumes of".into(), format!("to {storage}")),
-        Intent::ExpandVolumes { volume: VolumeRole::Log, storage } => ("Expand the log volumes of".into(), format!("to {storage}")),
+        Intent::ExpandVolumes { volume: VolumePurpose::Data, storage } => ("Expand the data volumes of".into(), format!("to {storage}")),
+        Intent::ExpandVolumes { volume: VolumePurpose::Log, storage } => ("Expand the log volumes of".into(), format!("to {storage}")),
         Intent::Start => ("Start".into(), String::new()),
         Intent::Create(spec) => ("Create".into(), format!("with {}", count(spec.members, "voter", "voters"))),
     },

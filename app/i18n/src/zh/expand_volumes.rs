@@ -1,7 +1,7 @@
 //! Chinese messages about expanding volumes.
 
 use menagerie_model::{
-    action::expand_volumes::VolumeRole,
+    action::expand_volumes::VolumePurpose,
     capacity::Resource,
     plan::{PlannedPod, expand_volumes::ExpansionFact},
 };
@@ -9,9 +9,9 @@ use menagerie_model::{
 use crate::expand_volumes::ExpandVolumesMessages;
 
 pub const EXPAND_VOLUMES: ExpandVolumesMessages = ExpandVolumesMessages {
-    role: |role| match role {
-        VolumeRole::Data => "数据卷",
-        VolumeRole::Log => "事务日志卷",
+    purpose: |purpose| match purpose {
+        VolumePurpose::Data => "数据卷",
+        VolumePurpose::Log => "事务日志卷",
     },
     columns: ["卷声明", "容量", "存储类"],
     unavailable: "未绑定或正在删除",
@@ -38,8 +38,8 @@ pub fn timed_out(after: &str) -> String {
 pub fn guard(fact: &ExpansionFact) -> String {
     let size = |bytes: &u64| Resource::Storage.format(*bytes);
     match fact {
-        ExpansionFact::NoClaims { volume: VolumeRole::Data } => "没有成员使用由卷声明模板创建的卷。".into(),
-        ExpansionFact::NoClaims { volume: VolumeRole::Log } => "事务日志没有单独的卷。".into(),
+        ExpansionFact::NoClaims { volume: VolumePurpose::Data } => "没有成员使用由卷声明模板创建的卷。".into(),
+        ExpansionFact::NoClaims { volume: VolumePurpose::Log } => "事务日志没有单独的卷。".into(),
         ExpansionFact::ClassForbids { class: Some(class) } => format!("StorageClass {class} 不允许卷扩容。"),
         ExpansionFact::ClassForbids { class: None } => "Kubernetes 无法扩容没有 StorageClass 的卷。".into(),
         ExpansionFact::NothingToGrow { storage } => format!("没有小于 {storage} 的卷。"),

@@ -1,6 +1,6 @@
 use menagerie_model::{
     Timestamp,
-    action::{ActionKind, expand_volumes::VolumeRole, pod_template::PodTemplateSource, setting::SettingsSource},
+    action::{ActionKind, expand_volumes::VolumePurpose, pod_template::PodTemplateSource, setting::SettingsSource},
     plan::{Guard, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
 };
 
@@ -22,8 +22,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Stop => ("停止".into(), String::new()),
         Intent::Repair => ("修复".into(), String::new()),
         Intent::Replace { myid } => ("替换".into(), format!("的成员 {myid}")),
-        Intent::ExpandVolumes { volume: VolumeRole::Data, storage } => ("扩容".into(), format!("的数据卷到 {storage}")),
-        Intent::ExpandVolumes { volume: VolumeRole::Log, storage } => ("扩容".into(), format!("的日志卷到 {storage}")),
+        Intent::ExpandVolumes { volume: VolumePurpose::Data, storage } => ("扩容".into(), format!("的数据卷到 {storage}")),
+        Intent::ExpandVolumes { volume: VolumePurpose::Log, storage } => ("扩容".into(), format!("的日志卷到 {storage}")),
         Intent::Start => ("启动".into(), String::new()),
         Intent::Create(spec) => ("创建".into(), format!("并配置 {}", count(spec.members, "个投票成员"))),
     },

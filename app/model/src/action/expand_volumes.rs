@@ -13,14 +13,14 @@ use crate::{
 /// One of a member's volumes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum VolumeRole {
+pub enum VolumePurpose {
     #[default]
     Data,
     /// The transaction log, if it has a claim of its own.
     Log,
 }
 
-impl VolumeRole {
+impl VolumePurpose {
     pub const ALL: [Self; 2] = [Self::Data, Self::Log];
 
     pub const fn key(self) -> &'static str {
@@ -36,7 +36,7 @@ impl VolumeRole {
 pub struct ClaimState {
     pub name: String,
     pub uid: String,
-    pub role: VolumeRole,
+    pub purpose: VolumePurpose,
     pub requested: String,
     /// `None` if the claim isn't bound, or is being deleted.
     pub capacity: Option<String>,
@@ -58,8 +58,8 @@ impl ClaimState {
 }
 
 /// Proposes the largest size if a volume is below it, as a new member's may be, and otherwise twice that size.
-pub fn proposed_size(claims: &[ClaimState], role: VolumeRole) -> Option<String> {
-    let claims = || claims.iter().filter(|claim| claim.role == role);
+pub fn proposed_size(claims: &[ClaimState], purpose: VolumePurpose) -> Option<String> {
+    let claims = || claims.iter().filter(|claim| claim.purpose == purpose);
     let largest = claims().filter_map(|claim| claim.capacity.as_deref()).max_by_key(|capacity| Quantity::parse(capacity))?;
     if claims().any(|claim| claim.is_below(largest)) { Some(largest.to_owned()) } else { doubled(largest) }
 }
@@ -75,13 +75,13 @@ pub fn doubled(size: &str) -> Option<String> {
 pub struct ExpandForm {
     /// The new size of each volume.
     pub storage: String,
-    pub volume: VolumeRole,
+    pub volume: VolumePurpose,
     /// Asks for the plan unless it is empty.
     pub review: String,
 }
 
 impl ExpandForm {
-    pub fn for_review(volume: VolumeRole, storage: &str) -> Self {
+    pub fn for_review(volume: VolumePurpose, storage: &str) -> Self {
         Self { storage: storage.to_owned(), volume, review: "yes".into() }
     }
 
@@ -111,8 +111,8 @@ mod tests {
 
     #[test]
     fn size_must_be_a_quantity_with_a_plausible_unit() {
-        let check = |storage| ExpandForm::for_review(VolumeRole::Log, storage).to_intent().map_err(|invalid| invalid.error);
-        assert_eq!(check(" 1.5Ti "), Ok(Intent::ExpandVolumes { volume: VolumeRole::Log, storage: "1.5Ti".into() }));
+        let check = |storage| ExpandForm::for_review(VolumePurpose::Log, storage).to_intent().map_err(|invalid| invalid.error);
+        assert_eq!(check(" 1.5Ti "), Ok(Intent::ExpandVolumes { volume: VolumePurpose::Log, storage: "1.5Ti".into() }));
         assert_eq!(check(""), Err(FieldError::Missing));
         assert_eq!(check("20 GB"), Err(FieldError::NotAQuantity { value: "20 GB".into() }));
         for storage in ["20", "500m"] {

@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     Member, MemberState, MyId, ServerFault,
-    action::expand_volumes::{ClaimState, VolumeRole},
+    action::expand_volumes::{ClaimState, VolumePurpose},
     ensemble::{driver::ScalingMethod, finding::Finding},
     kubernetes::quantity::Quantity,
 };
@@ -30,7 +30,7 @@ pub const DATA_TEMPLATE: &str = "data";
 #[serde(rename_all = "snake_case")]
 pub enum ExpansionFact {
     /// No member has a claim for this volume.
-    NoClaims { volume: VolumeRole },
+    NoClaims { volume: VolumePurpose },
     /// The claims have no StorageClass, or one without `allowVolumeExpansion`.
     ClassForbids { class: Option<String> },
     /// No volume is smaller than `storage`.
@@ -86,22 +86,22 @@ impl GrowingClaim {
 }
 
 /// Returns the names of a member's claims for data and transaction log.
-pub fn claims_of(member: &Member) -> impl Iterator<Item = (VolumeRole, &String)> {
-    let data = member.volume.as_ref().map(|volume| (VolumeRole::Data, &volume.claim));
-    data.into_iter().chain(log_claim(member).map(|claim| (VolumeRole::Log, claim)))
+pub fn claims_of(member: &Member) -> impl Iterator<Item = (VolumePurpose, &String)> {
+    let data = member.volume.as_ref().map(|volume| (VolumePurpose::Data, &volume.claim));
+    data.into_iter().chain(log_claim(member).map(|claim| (VolumePurpose::Log, claim)))
 }
 
 /// Returns whether Menagerie may recreate the StatefulSet. Any other owner would go on applying the old template, which Kubernetes
 /// refuses. Only `OnDelete` rules out that the new object restarts pods.
-pub fn manages_template(cx: &PlanContext<'_>, volume: VolumeRole) -> bool {
+pub fn manages_template(cx: &PlanContext<'_>, volume: VolumePurpose) -> bool {
     let is_own = cx.status.scaling == ScalingMethod::Menagerie && cx.status.deployer.is_none() && cx.status.unwatched_owner().is_none();
-    is_own && volume == VolumeRole::Data && cx.update_strategy == "OnDelete"
+    is_own && volume == VolumePurpose::Data && cx.update_strategy == "OnDelete"
 }
 
 /// Plans the expansion of those `claims` that hold `volume` and are smaller than `storage`.
-pub fn plan(cx: &PlanContext<'_>, volume: VolumeRole, storage: &str, claims: &[ClaimState], inputs: &ExpansionInputs) -> Plan {
+pub fn plan(cx: &PlanContext<'_>, volume: VolumePurpose, storage: &str, claims: &[ClaimState], inputs: &ExpansionInputs) -> Plan {
     let intent = Intent::ExpandVolumes { volume, storage: storage.to_owned() };
-    let claims: Vec<&ClaimState> = claims.iter().filter(|claim| claim.role == volume).collect();
+    let claims: Vec<&ClaimState> = claims.iter().filter(|claim| claim.purpose == volume).collect();
     let growing: Vec<&ClaimState> = claims.iter().copied().filter(|claim| claim.is_below(storage)).collect();
     let mut guards = preconditions(cx);
     let mut sim = QuorumSimulation::new(cx);
@@ -137,7 +137,7 @@ pub fn plan(cx: &PlanContext<'_>, volume: VolumeRole, storage: &str, claims: &[C
 /// Returns the reason why no volume can grow, whatever the size.
 pub fn blocker(cx: &PlanContext<'_>, claims: &[ClaimState]) -> Option<GuardFact> {
     let unsupported = match claims.first() {
-        None => Some(blocks(ExpansionFact::NoClaims { volume: VolumeRole::Data })),
+        None => Some(blocks(ExpansionFact::NoClaims { volume: VolumePurpose::Data })),
         Some(first) => check_class(first).filter(|_| claims.iter().all(|claim| check_class(claim).is_some())),
     };
     Guard::first_blocker(preconditions(cx).into_iter().chain(unsupported))

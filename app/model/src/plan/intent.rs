@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::RestartBy;
 use crate::{
     MyId,
-    action::{ActionKind, create::CreateSpec, expand_volumes::VolumeRole, pod_template::PodChange, setting::SettingChange},
+    action::{ActionKind, create::CreateSpec, expand_volumes::VolumePurpose, pod_template::PodChange, setting::SettingChange},
 };
 
 /// A requested change, before any checks.
@@ -56,7 +56,7 @@ pub enum Intent {
     },
     /// Expand one volume of every member to at least `storage`.
     ExpandVolumes {
-        volume: VolumeRole,
+        volume: VolumePurpose,
         storage: String,
     },
 }

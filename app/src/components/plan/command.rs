@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::expand_volumes::VolumeRole,
+    action::expand_volumes::VolumePurpose,
     ensemble::driver::DriverKind,
     plan::{Intent, Plan, RestartBy},
     policy::Timing,
@@ -43,7 +43,7 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
     let mut body = match &plan.intent {
         Intent::Restart { by } if *by != RestartBy::Menagerie => into_object(json!({ "by": by.key() })),
         Intent::Replace { myid } | Intent::RestartMember { myid } => into_object(json!({ "member": myid })),
-        Intent::ExpandVolumes { volume, storage } => into_object(json!({ "storage": storage, "log": *volume == VolumeRole::Log })),
+        Intent::ExpandVolumes { volume, storage } => into_object(json!({ "storage": storage, "log": *volume == VolumePurpose::Log })),
         Intent::Upgrade { version, .. } => into_object(json!({ "version": version })),
         Intent::Scale { to } => into_object(json!({ "members": to })),
         Intent::Delete { volumes } => into_object(json!({ "volumes": volumes })),

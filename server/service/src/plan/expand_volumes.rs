@@ -6,7 +6,7 @@ use menagerie_model::{
     EnsembleName, EnsembleStatus, Member, OperationId,
     action::{
         ActionKind,
-        expand_volumes::{ClaimState, ExpandForm, ExpandPage, VolumeRole},
+        expand_volumes::{ClaimState, ExpandForm, ExpandPage, VolumePurpose},
     },
     form_field::InvalidField,
     kubernetes::quantity::Quantity,
@@ -60,7 +60,7 @@ impl Services {
         expand_volumes::can_skip_back_off(&self.plan_context(status, observed, None, &[]), member)
     }
 
-    pub(super) async fn expansion_inputs(&self, name: &EnsembleName, volume: VolumeRole, storage: &str) -> Result<ExpansionInputs> {
+    pub(super) async fn expansion_inputs(&self, name: &EnsembleName, volume: VolumePurpose, storage: &str) -> Result<ExpansionInputs> {
         let (status, observed) = self.ensemble_state(name)?;
         let cluster = self.cluster(&name.cluster)?;
         let template = if expand_volumes::manages_template(&self.plan_context(&status, &observed, None, &[]), volume) {
@@ -76,7 +76,7 @@ impl Services {
         let members = status.members.iter().filter(|member| !status.is_scaled_away(member));
         members
             .flat_map(expand_volumes::claims_of)
-            .filter_map(|(role, claim)| cluster.claim_state(&status.name.namespace, claim, role))
+            .filter_map(|(purpose, claim)| cluster.claim_state(&status.name.namespace, claim, purpose))
             .collect()
     }
 }

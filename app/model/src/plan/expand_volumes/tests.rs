@@ -13,7 +13,7 @@ fn claims(sizes: [&str; 3]) -> Vec<ClaimState> {
     let claim = |(ordinal, size): (usize, &str)| ClaimState {
         name: format!("data-orders-{ordinal}"),
         uid: ordinal.to_string(),
-        role: VolumeRole::Data,
+        purpose: VolumePurpose::Data,
         requested: size.into(),
         capacity: Some(size.into()),
         storage_class: Some("fast".into()),
@@ -23,7 +23,7 @@ fn claims(sizes: [&str; 3]) -> Vec<ClaimState> {
 }
 
 fn expand(example: &Example, claims: &[ClaimState]) -> Plan {
-    plan(&example.context(), VolumeRole::Data, "2Gi", claims, &ExpansionInputs::default())
+    plan(&example.context(), VolumePurpose::Data, "2Gi", claims, &ExpansionInputs::default())
 }
 
 fn full(members: &[MyId]) -> Example {
@@ -69,7 +69,7 @@ fn quota_must_hold_all_claims_of_its_class() {
         let quota = [QuotaUsage { quota: "team".into(), resource, used: "3Gi".into(), hard: hard.into() }];
         let plan = plan(
             &ensemble(3).context(),
-            VolumeRole::Data,
+            VolumePurpose::Data,
             "2Gi",
             &claims(["1Gi"; 3]),
             &ExpansionInputs { quotas: quota.to_vec(), ..ExpansionInputs::default() },
@@ -132,9 +132,9 @@ fn request_is_lowered_only_as_planned() {
 
 #[test]
 fn proposal_evens_out_the_volumes_before_it_doubles_them() {
-    assert_eq!(proposed_size(&claims(["10Gi", "2Gi", "10Gi"]), VolumeRole::Data).unwrap(), "10Gi");
-    assert_eq!(proposed_size(&claims(["10Gi"; 3]), VolumeRole::Data).unwrap(), "20Gi");
-    assert_eq!(proposed_size(&claims(["10Gi"; 3]), VolumeRole::Log), None);
+    assert_eq!(proposed_size(&claims(["10Gi", "2Gi", "10Gi"]), VolumePurpose::Data).unwrap(), "10Gi");
+    assert_eq!(proposed_size(&claims(["10Gi"; 3]), VolumePurpose::Data).unwrap(), "20Gi");
+    assert_eq!(proposed_size(&claims(["10Gi"; 3]), VolumePurpose::Log), None);
 }
 
 #[test]
@@ -146,7 +146,8 @@ fn template_grows_last_and_never_holds_up_the_claims() {
         (TemplateState::Refused("denied".into()), "1Gi", &["expand 3 claims", "recover 1 pods"]),
     ];
     for (template, size, steps) in cases {
-        let plan = plan(&full(&[3]).context(), VolumeRole::Data, "2Gi", &claims([size; 3]), &ExpansionInputs { quotas: vec![], template });
+        let plan =
+            plan(&full(&[3]).context(), VolumePurpose::Data, "2Gi", &claims([size; 3]), &ExpansionInputs { quotas: vec![], template });
         assert_eq!(plan.blocker(), None);
         assert_eq!(step_labels(&plan), steps);
     }
@@ -154,7 +155,7 @@ fn template_grows_last_and_never_holds_up_the_claims() {
 
 #[test]
 fn only_own_stateful_sets_are_recreated() {
-    let is_managed = |example: Example| manages_template(&example.context(), VolumeRole::Data);
+    let is_managed = |example: Example| manages_template(&example.context(), VolumePurpose::Data);
     assert!(is_managed(ensemble(3).on_delete()));
     assert!(!is_managed(ensemble(3)));
     assert!(!is_managed(ensemble(3).on_delete().third_party()));
