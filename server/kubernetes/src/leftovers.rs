@@ -17,7 +17,7 @@ impl Cluster {
     pub fn leftovers(&self, name: &EnsembleName) -> Vec<String> {
         let namespace = &name.namespace;
         let base = &name.name;
-        if self.stateful_set(namespace, base).is_some() || !self.objects.owners.find_by_name(namespace, base).is_empty() {
+        if !self.is_deleted(namespace, base) {
             return Vec::new();
         }
         let services = [format!("{base}-headless"), format!("{base}-client")];

@@ -10,7 +10,7 @@ use kube::{
 use menagerie_model::{EnsembleName, Timestamp, action::create::RetainedVolumes};
 use serde_json::json;
 
-use super::{Cluster, WriteError, driver, leftovers::INSTANCE, mark, write::with_timeout};
+use super::{Cluster, WriteError, driver, gather::MAX_ORDINALS, leftovers::INSTANCE, mark, pod::Pod, write::with_timeout};
 
 /// An ensemble's namespace and name, and whether an operator created its volumes.
 type OwnerKey = (String, String, bool);
@@ -34,15 +34,20 @@ impl Cluster {
                 by_owner.entry(key).or_default().push((ordinal, claim));
             }
         }
-        let is_gone = |namespace: &str, base: &str| {
-            self.stateful_set(namespace, base).is_none() && self.objects.owners.find_by_name(namespace, base).is_empty()
-        };
-        let by_owner = by_owner.into_iter().filter(|((namespace, base, _), _)| is_gone(namespace, base));
+        let by_owner = by_owner.into_iter().filter(|((namespace, base, _), _)| self.is_deleted(namespace, base));
         by_owner
             .map(|((namespace, base, by_operator), claims)| {
                 summarise_claims(EnsembleName::new(self.name(), namespace, base), by_operator, claims)
             })
             .collect()
+    }
+
+    /// Returns whether no ensemble of this name is left. After `kubectl delete --cascade=orphan`, its pods still run on their volumes.
+    pub(crate) fn is_deleted(&self, namespace: &str, name: &str) -> bool {
+        let is_orphan = |pod: &Arc<Pod>| pod.controller().is_none() && pod.metadata.deletion_timestamp.is_none();
+        self.stateful_set(namespace, name).is_none()
+            && self.objects.owners.find_by_name(namespace, name).is_empty()
+            && !self.objects.pods.numbered(namespace, name, MAX_ORDINALS).iter().any(is_orphan)
     }
 
     pub fn retained_volumes_for(&self, name: &EnsembleName) -> Option<RetainedVolumes> {

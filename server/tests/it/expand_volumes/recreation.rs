@@ -154,3 +154,17 @@ async fn recreation_survives_a_refusal_a_kill_and_an_abort_while_the_stateful_se
     assert_eq!(ensemble.pod_uids().await, pods);
     assert_eq!(Some(services.status_of(&name).unwrap().uid.clone()), before.uid());
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn volume_of_an_orphaned_pod_is_not_offered_for_removal() {
+    let Fixture { ensemble, services, .. } = &Fixture::start(true).await;
+    let labels = json!({"metadata": {"labels": {"app.kubernetes.io/managed-by": "menagerie"}}});
+    ensemble.claims().patch(CLAIM, &PatchParams::default(), &Patch::Merge(labels)).await.unwrap();
+    ensemble.stateful_sets().delete("zk", &DeleteParams::orphan()).await.unwrap();
+    let names = || services.state.all_observed().iter().map(|observed| observed.name.name.clone()).collect::<Vec<_>>();
+    wait_until("only the pod is listed", 30, async || names() == ["zk-0"]).await;
+    let cluster = services.clusters.find("test").unwrap();
+    assert!(cluster.retained_volumes().is_empty());
+    ensemble.pods().delete("zk-0", &DeleteParams::default()).await.unwrap();
+    wait_until("the volume is left over", 30, async || cluster.retained_volumes().len() == 1).await;
+}
