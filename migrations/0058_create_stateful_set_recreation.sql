@@ -10,6 +10,8 @@ create table stateful_set_recreation (
     created_at timestamptz not null,
     -- The old object, until the new one has adopted the pods.
     manifest jsonb,
+    -- Set just before Menagerie sends the deletion. An earlier deletion was someone else's, and is not undone.
+    is_deleting boolean not null,
     new_uid text unique,
     check (manifest is not null or new_uid is not null)
 );

@@ -12,6 +12,8 @@ pub struct Recreation {
     pub created_at: Timestamp,
     /// The old StatefulSet, until the new one has adopted the pods or the operation has ended.
     pub manifest: Option<serde_json::Value>,
+    /// Whether Menagerie may have sent the deletion.
+    pub is_deleting: bool,
     /// `None` until the new StatefulSet exists.
     pub new_uid: Option<String>,
 }

@@ -54,8 +54,8 @@ pub fn settings_before(meta: &ObjectMeta) -> Vec<SettingChange> {
 /// made.
 pub const RESTART: &str = "menagerie.dev/restart";
 
-/// The annotation with the operation that recreated a StatefulSet. It shows an engine that its predecessor got that far.
-pub const RECREATED_BY: &str = "menagerie.dev/recreated-by";
+/// The annotation with a random value by which an engine recognizes the StatefulSet that its predecessor created.
+pub const RECREATION: &str = "menagerie.dev/recreation";
 
 /// Annotations on a stopped StatefulSet: its member count, and when and by whom it was stopped. Starting removes them.
 pub const STOPPED_MEMBERS: &str = "menagerie.dev/stopped-members";

@@ -8,7 +8,6 @@ use kube::{
     Api, ResourceExt,
     api::{DeleteParams, Patch, PatchParams, PostParams, Preconditions},
 };
-use menagerie_model::OperationId;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -36,8 +35,19 @@ impl FullStatefulSet {
         self.0.metadata.deletion_timestamp.is_some()
     }
 
-    pub fn was_created_by(&self, operation: &OperationId) -> bool {
-        self.0.annotations().get(mark::RECREATED_BY) == Some(&operation.0)
+    pub fn finalizers(&self) -> &[String] {
+        self.0.finalizers()
+    }
+
+    /// Returns the value of the annotation that marks a recreation.
+    pub fn token(&self) -> Option<&String> {
+        self.0.annotations().get(mark::RECREATION)
+    }
+
+    #[must_use]
+    pub fn with_token(mut self, token: String) -> Self {
+        self.0.annotations_mut().insert(mark::RECREATION.into(), token);
+        self
     }
 
     /// Returns whether the controller has seen the latest spec.
@@ -87,11 +97,8 @@ impl Cluster {
 
     /// Checks that the StatefulSet could be deleted, and then created as `set`.
     pub async fn check_recreation(&self, set: &FullStatefulSet) -> Result<(), WriteError> {
-        if let Some(finalizer) = set.0.finalizers().first() {
-            return Err(WriteError::Refused { object: set.title(), message: format!("finalizer {finalizer}") });
-        }
         self.orphan_pods(set, true).await?;
-        match self.create_successor(set, &OperationId("plan".into()), true).await {
+        match self.create_successor(set, true).await {
             // The API server notices that the name is taken only after admission.
             Ok(_) | Err(WriteError::Conflict { .. }) => Ok(()),
             Err(error) => Err(error),
@@ -108,6 +115,10 @@ impl Cluster {
 
     /// Deletes the StatefulSet, and keeps everything that it owns. Does nothing if it has changed since it was read.
     pub async fn orphan_pods(&self, set: &FullStatefulSet, dry_run: bool) -> Result<(), WriteError> {
+        // It could keep the StatefulSet terminating for good.
+        if let Some(finalizer) = set.finalizers().first() {
+            return Err(WriteError::Refused { object: set.title(), message: format!("finalizer {finalizer}") });
+        }
         let preconditions = Preconditions { uid: Some(set.uid()), resource_version: set.0.resource_version() };
         let params = DeleteParams { dry_run, preconditions: Some(preconditions), ..DeleteParams::orphan() };
         match with_timeout(set.title(), self.api_of(set).delete(&set.0.name_any(), &params)).await {
@@ -117,11 +128,10 @@ impl Cluster {
     }
 
     /// Creates a StatefulSet like `set`, and returns its UID.
-    pub async fn create_successor(&self, set: &FullStatefulSet, operation: &OperationId, dry_run: bool) -> Result<String, WriteError> {
+    pub async fn create_successor(&self, set: &FullStatefulSet, dry_run: bool) -> Result<String, WriteError> {
         let ObjectMeta { name, labels, annotations, owner_references, .. } = set.0.metadata.clone();
         let metadata = ObjectMeta { name, labels, annotations, owner_references, ..ObjectMeta::default() };
-        let mut successor = StatefulSet { metadata, spec: set.0.spec.clone(), status: None };
-        successor.annotations_mut().insert(mark::RECREATED_BY.into(), operation.0.clone());
+        let successor = StatefulSet { metadata, spec: set.0.spec.clone(), status: None };
         let params = PostParams { dry_run, field_manager: Some(mark::MANAGER.into()) };
         Ok(with_timeout(set.title(), self.api_of(set).create(&params, &successor)).await?.uid().unwrap_or_default())
     }

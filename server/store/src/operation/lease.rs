@@ -21,12 +21,12 @@ impl Store {
     /// An operation needs an engine if it is queued, running with an expired or released lease, or paused with a request to continue or
     /// abort. Leasing clears a continue request, and leaves an abort request for the engine.
     ///
-    /// Operations outside `clusters` are left to a replica that knows their cluster, unless an abort was requested. An operation that this
-    /// version can't read is left unchanged, for a replica that can.
+    /// Operations outside `clusters` are left to a replica that knows their cluster, unless an abort was requested and no StatefulSet
+    /// is being recreated. An operation that this version can't read is left unchanged, for a replica that can.
     pub async fn lease_next(&self, holder: &str, now: Timestamp, ttl: Duration, clusters: &[String]) -> Result<Option<Operation>> {
         let waiting = sqlx::query_scalar!(
             "select id from operation
-             where (cluster = any($1) or wish = 'abort')
+             where (cluster = any($1) or wish = 'abort' and id not in (select r.operation from stateful_set_recreation r))
                and (state = 'queued'
                  or state = 'running' and (lease_until is null or lease_until < now())
                  or state = 'paused' and wish in ('continue', 'abort'))
@@ -47,7 +47,8 @@ impl Store {
                      trouble = null, wish = nullif(wish, 'continue')
                  where id = (
                     select id from operation
-                    where id = $5 and (cluster = any($4) or wish = 'abort')
+                    where id = $5
+                      and (cluster = any($4) or wish = 'abort' and id not in (select r.operation from stateful_set_recreation r))
                       and (state = 'queued'
                         or state = 'running' and (lease_until is null or lease_until < now())
                         or state = 'paused' and wish in ('continue', 'abort'))

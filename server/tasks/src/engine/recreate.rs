@@ -13,6 +13,7 @@ use menagerie_core::recreation::Recreation;
 use menagerie_kubernetes::{FullStatefulSet, WriteError};
 use menagerie_model::operation::{Condition, FailureReason};
 use tracing::warn;
+use uuid::Uuid;
 
 use super::{
     conditions::check,
@@ -83,7 +84,8 @@ async fn begin(run: &mut Run<'_>, size: TemplateSize<'_>) -> Result<Recreation, 
         ensemble: name,
         ensemble_uid: run.plan.uid.clone(),
         created_at,
-        manifest: Some(set.to_json()),
+        manifest: Some(set.with_token(Uuid::now_v7().to_string()).to_json()),
+        is_deleting: false,
         new_uid: None,
     };
     save(run, &record).await?;
@@ -96,23 +98,30 @@ async fn begin(run: &mut Run<'_>, size: TemplateSize<'_>) -> Result<Recreation, 
 async fn replace(run: &mut Run<'_>, record: &mut Recreation, size: TemplateSize<'_>) -> Result<String, Halt> {
     let cluster = run.cluster()?;
     let mut saved = record.manifest.as_ref().and_then(FullStatefulSet::from_json).ok_or(GONE)?;
+    let token = saved.token().cloned().ok_or(GONE)?;
     loop {
         let result = match cluster.fetch_stateful_set(&run.name.namespace, &run.name.name).await {
-            Ok(Some(live)) if live.was_created_by(&run.id) => return Ok(live.uid()),
+            Ok(Some(live)) if live.token() == Some(&token) => return Ok(live.uid()),
             Ok(Some(live)) if live.uid() != saved.uid() => return Err(GONE),
-            Ok(Some(live)) if live.is_terminating() => Ok(()),
+            // Someone else has deleted it.
+            Ok(live) if !record.is_deleting && live.as_ref().is_none_or(FullStatefulSet::is_terminating) => return Err(GONE),
+            Ok(Some(live)) if live.is_terminating() => {
+                report(run, false, format!("terminating, finalizers: {}", live.finalizers().join(", "))).await?;
+                Ok(())
+            }
             Ok(Some(live)) => {
                 // Edits by others are kept. The retention policy is the one field that this step has changed.
-                saved = size.apply(live.clone()).with_retention_of(&saved);
+                saved = size.apply(live.clone()).with_retention_of(&saved).with_token(token.clone());
                 record.manifest = Some(saved.to_json());
+                record.is_deleting |= !live.owns_claims() && live.is_observed();
                 save(run, record).await?;
-                if let Err(halt) = advance_deletion(run, &live).await {
+                if let Err(halt) = advance_deletion(run, &live, record.is_deleting).await {
                     restore_retention(run, &saved).await?;
                     return Err(halt);
                 }
                 Ok(())
             }
-            Ok(None) => match cluster.create_successor(&saved, &run.id, false).await {
+            Ok(None) => match cluster.create_successor(&saved, false).await {
                 Ok(uid) => return Ok(uid),
                 // The namespace was deleted.
                 Err(WriteError::NotFound { .. }) => return Err(GONE),
@@ -129,9 +138,12 @@ async fn replace(run: &mut Run<'_>, record: &mut Recreation, size: TemplateSize<
 }
 
 /// Makes the next write on the way to the deletion. Fails only if that is known not to have happened.
-async fn advance_deletion(run: &Run<'_>, live: &FullStatefulSet) -> Result<(), Halt> {
+async fn advance_deletion(run: &Run<'_>, live: &FullStatefulSet, is_deleting: bool) -> Result<(), Halt> {
     let cluster = run.cluster()?;
-    run.check_deadline(Condition::PodsAdopted)?;
+    // A deletion that got no response may still be applied.
+    if !is_deleting {
+        run.check_deadline(Condition::PodsAdopted)?;
+    }
     let result = if live.owns_claims() {
         cluster.set_owns_claims(live, false).await
     } else if live.is_observed() {
@@ -145,14 +157,16 @@ async fn advance_deletion(run: &Run<'_>, live: &FullStatefulSet) -> Result<(), H
     }
 }
 
-/// A failure only means that a later deletion keeps the volumes.
-async fn restore_retention(run: &Run<'_>, saved: &FullStatefulSet) -> Result<(), Halt> {
-    if saved.owns_claims()
-        && let Err(error) = run.cluster()?.set_owns_claims(saved, true).await
-    {
-        warn!(operation.id = %run.id, %error, "could not restore the retention policy of `{}`", run.name);
+async fn restore_retention(run: &mut Run<'_>, saved: &FullStatefulSet) -> Result<(), Halt> {
+    if !saved.owns_claims() {
+        return Ok(());
     }
-    Ok(())
+    let cluster = run.cluster()?;
+    run.renew_deadline();
+    match run.with_retry(|| cluster.set_owns_claims(saved, true)).await {
+        Err(Halt::Failed(_)) => report(run, false, "whenDeleted: Delete not restored".into()).await,
+        result => result,
+    }
 }
 
 /// Waits until this replica has read the record.

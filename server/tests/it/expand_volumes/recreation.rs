@@ -7,7 +7,7 @@ use kube::{
 };
 use menagerie_model::{
     ensemble::status_link::StatusLinkForm,
-    operation::ControlRequest,
+    operation::{ControlRequest, FailureReason},
     plan::{GuardFact, Step, expand_volumes::ExpansionFact},
 };
 use serde_json::{Value, json};
@@ -17,6 +17,7 @@ use super::{CLAIM, Fixture};
 use crate::support::{
     ensemble::TestEnsemble,
     operations::{admin, assert_succeeded, wait_for_end, wait_for_plan, wait_until, wait_until_healthy},
+    postgres::TestDatabase,
     process::ServerProcess,
     test_server::{TestServer, config},
     volumes::expand_to,
@@ -61,6 +62,16 @@ async fn assert_only_template_changed(ensemble: &TestEnsemble, before: &Stateful
     assert_eq!(after.labels(), before.labels());
     assert_eq!(after.annotations()["example.com/team"], "orders");
     wait_until_claim_is_owned(ensemble).await;
+}
+
+/// Lets the claim grow, and holds the engine between its dry run and the deletion until the connection is closed.
+async fn hold_before_deletion(ensemble: &TestEnsemble, database: &TestDatabase) -> PgConnection {
+    let mut lock = PgConnection::connect(&database.url()).await.unwrap();
+    sqlx::raw_sql("begin; lock table stateful_set_recreation in share mode").execute(&mut lock).await.unwrap();
+    ensemble.finish_expansion(&[CLAIM], "1Gi").await;
+    let is_waiting = "select exists (select from pg_locks where not granted and pg_backend_pid() = any(pg_blocking_pids(pid)))";
+    wait_until("the engine saves the manifest", 60, async || sqlx::query_scalar(is_waiting).fetch_one(&mut lock).await.unwrap()).await;
+    lock
 }
 
 /// Makes admission refuse new StatefulSets until the quota `none` is deleted.
@@ -124,13 +135,8 @@ async fn recreation_survives_a_refusal_a_kill_and_an_abort_while_the_stateful_se
     let pods = ensemble.pod_uids().await;
     drop(server);
 
-    // The lock holds the engine between its dry run and the deletion.
-    let mut lock = PgConnection::connect(&database.url()).await.unwrap();
-    sqlx::raw_sql("begin; lock table stateful_set_recreation in share mode").execute(&mut lock).await.unwrap();
     let victim = ServerProcess::start(&database.url(), &ensemble.cluster());
-    ensemble.finish_expansion(&[CLAIM], "1Gi").await;
-    let is_waiting = "select exists (select from pg_locks where not granted and pg_backend_pid() = any(pg_blocking_pids(pid)))";
-    wait_until("the engine saves the manifest", 60, async || sqlx::query_scalar(is_waiting).fetch_one(&mut lock).await.unwrap()).await;
+    let lock = hold_before_deletion(&ensemble, &database).await;
     let quotas = forbid_stateful_sets(&ensemble).await;
     lock.close().await.unwrap();
     let shows_refusal = async || {
@@ -167,4 +173,35 @@ async fn volume_of_an_orphaned_pod_is_not_offered_for_removal() {
     assert!(cluster.retained_volumes().is_empty());
     ensemble.pods().delete("zk-0", &DeleteParams::default()).await.unwrap();
     wait_until("the volume is left over", 30, async || cluster.retained_volumes().len() == 1).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn deletion_by_someone_else_is_not_undone() {
+    let fixture = own_ensemble().await;
+    let Fixture { ensemble, services, database, .. } = &fixture;
+    let id = fixture.request("1Gi").await;
+    let lock = hold_before_deletion(ensemble, database).await;
+    ensemble.stateful_sets().delete("zk", &DeleteParams::background()).await.unwrap();
+    lock.close().await.unwrap();
+    assert_eq!(wait_for_end(services, &id, 60).await.failure, Some(FailureReason::EnsembleGone));
+    assert!(ensemble.stateful_sets().get_opt("zk").await.unwrap().is_none());
+    wait_until("the ensemble is no longer listed", 30, async || services.state.observed(&ensemble.name()).is_none()).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn late_finalizer_fails_the_step_and_leaves_the_stateful_set_as_it_was() {
+    let fixture = own_ensemble().await;
+    let Fixture { ensemble, services, database, .. } = &fixture;
+    let set_finalizers = async |names: &[&str]| {
+        let patch = Patch::Merge(json!({"metadata": {"finalizers": names}}));
+        ensemble.stateful_sets().patch("zk", &PatchParams::default(), &patch).await.unwrap()
+    };
+    let id = fixture.request("1Gi").await;
+    let lock = hold_before_deletion(ensemble, database).await;
+    let before = set_finalizers(&["example.com/backup"]).await;
+    lock.close().await.unwrap();
+    let failure = wait_for_end(services, &id, 60).await.failure;
+    set_finalizers(&[]).await;
+    assert_eq!(failure, Some(FailureReason::KubernetesRefused { message: "finalizer example.com/backup".into() }));
+    assert_only_template_changed(ensemble, &before, "100Mi").await;
 }
