@@ -1,13 +1,16 @@
 //! Expanding the volumes of real pods.
 
 use menagerie_model::{
+    EnsembleName,
     action::{
-        create::CreateForm,
+        create::{CreateForm, VersionOffer},
         expand_volumes::VolumePurpose,
         pod_template::{PodChange, PodKey},
     },
     plan::{Intent, Step},
 };
+use menagerie_service::Services;
+use zookeeper_client::{Acls, Client, CreateMode};
 
 use crate::{
     driver_pravega,
@@ -33,8 +36,9 @@ const CLAIMS: [&str; 3] = ["data-zk-0", "data-zk-1", "data-zk-2"];
 struct FullDisk(String);
 
 impl FullDisk {
-    async fn mount(ensemble: &TestEnsemble, claim: &str) -> Self {
-        let volume = ensemble.claims().get(claim).await.unwrap().spec.unwrap().volume_name.unwrap();
+    /// Also deletes the pod, because only a new one sees the mount.
+    async fn mount(ensemble: &TestEnsemble, pod: &str) -> Self {
+        let volume = ensemble.claims().get(&format!("data-{pod}")).await.unwrap().spec.unwrap().volume_name.unwrap();
         let output = node::script("kubectl").args(["get", "pv", &volume, "-o", "jsonpath={.spec.hostPath.path}"]).output().unwrap();
         let disk = Self(String::from_utf8(output.stdout).unwrap());
         assert!(disk.0.contains("hostpath"), "{}", disk.0);
@@ -42,6 +46,7 @@ impl FullDisk {
             "full=$(mktemp -d); mount -t tmpfs -o size=2m,mode=0777 none $full; cp -a --sparse=always $0/. $full; mount --bind $full $0
              umount $full; dd if=/dev/zero of=$0/dump bs=4k || true"
         ));
+        ensemble.pods().delete(pod, &Default::default()).await.unwrap();
         disk
     }
 
@@ -60,6 +65,14 @@ impl Drop for FullDisk {
     }
 }
 
+async fn wait_until_cure_is_planned(services: &Services, name: &EnsembleName, members: usize) {
+    let is_planned = async || {
+        let plan = wait_for_plan(services, name, &expand_to("200Mi")).await;
+        plan.steps.iter().any(|planned| matches!(&planned.step, Step::RecoverMembers { pods } if pods.len() == members))
+    };
+    wait_until("the full disks are found", 60, is_planned).await;
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn expansion_cures_a_full_disk_during_a_freeze() {
     let database = TestDatabase::new().await;
@@ -69,13 +82,8 @@ async fn expansion_cures_a_full_disk_during_a_freeze() {
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     let services = &server.app.services;
     assert_succeeded(&create_from_form(services, &form, "StatefulSet").await);
-    let disk = FullDisk::mount(&ensemble, CLAIMS[2]).await;
-    ensemble.pods().delete("zk-2", &Default::default()).await.unwrap();
-    let plans_cure = async || {
-        let plan = wait_for_plan(services, &name, &expand_to("200Mi")).await;
-        plan.steps.iter().any(|planned| matches!(planned.step, Step::RecoverMembers { .. }))
-    };
-    wait_until("the full disk is found", 60, plans_cure).await;
+    let disk = FullDisk::mount(&ensemble, "zk-2").await;
+    wait_until_cure_is_planned(services, &name, 1).await;
     let writer = Writer::start(&ensemble.client_address().await).await;
     let pods = ensemble.pod_uids().await;
     freeze(services, &name).await;
@@ -90,6 +98,28 @@ async fn expansion_cures_a_full_disk_during_a_freeze() {
     assert!(String::from_utf8_lossy(&srvr.stdout).contains("Mode: follower"), "{srvr:?}");
     assert_eq!(ensemble.pod_uids().await[..2], pods[..2]);
     writer.assert_undisturbed();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn expansion_restores_a_quorum_that_full_disks_have_cost() {
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let name = ensemble.name();
+    let form = CreateForm { storage_class: ensemble.expandable_class().await, ..form(&name, 3) };
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let services = &server.app.services;
+    assert_succeeded(&create_from_form(services, &form, "StatefulSet").await);
+    let address = ensemble.client_address().await;
+    let client = Client::connect(&address).await.unwrap();
+    client.create("/kept", b"before", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+    let disks = [FullDisk::mount(&ensemble, "zk-1").await, FullDisk::mount(&ensemble, "zk-2").await];
+    wait_until_cure_is_planned(services, &name, 2).await;
+
+    let id = start_operation(services, &name, expand_to("200Mi")).await.unwrap();
+    disks.iter().for_each(FullDisk::grow);
+    ensemble.finish_expansion(&CLAIMS, "200Mi").await;
+    assert_succeeded(&wait_for_end(services, &id, 120).await);
+    assert_eq!(Client::connect(&address).await.unwrap().get_data("/kept").await.unwrap().0, b"before");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -131,7 +161,13 @@ async fn recreated_stateful_set_can_be_changed_scaled_and_deleted() {
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let name = ensemble.name();
     let form = CreateForm { storage_class: ensemble.expandable_class().await, version: "3.8.6".into(), ..form(&name, 1) };
-    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let mut config = config(&database.url(), vec![ensemble.cluster()]);
+    config.versions.push(VersionOffer {
+        version: "3.8.6".into(),
+        image: config.versions[0].image.replace("3.9.4", "3.8.6"),
+        ..config.versions[0].clone()
+    });
+    let server = TestServer::start(config).await;
     let services = &server.app.services;
     assert_succeeded(&create_from_form(services, &form, "StatefulSet").await);
     let id = start_operation(services, &name, expand_to("200Mi")).await.unwrap();
