@@ -50,6 +50,8 @@ const pages = {
   configured: '/ensembles/alpha/events/zk-events/configure?syncLimit=7&maxClientCnxns=&review=yes',
   'pod template': '/ensembles/alpha/events/zk-events/pod-template',
   'pod template reviewed': '/ensembles/alpha/events/zk-events/pod-template?labels=team%3Devents&review=yes',
+  'expand volumes': '/ensembles/alpha/events/zk-events/expand-volumes?storage=20GB&review=yes',
+  'expand volumes reviewed': '/ensembles/alpha/events/zk-events/expand-volumes?storage=1Ti&review=yes',
   create: '/create',
   operations: '/operations',
   audit: '/audit',
