@@ -15,6 +15,7 @@ mod monitor;
 mod node;
 mod proxy;
 mod replica;
+mod resizer;
 mod rest;
 mod rng;
 mod runner;
@@ -43,6 +44,7 @@ async fn main() -> ChaosResult<ExitCode> {
     let harness = Harness::start(args).await?;
     tokio::select! {
         result = run(&harness) => result?,
+        result = resizer::run(harness.clone()) => result?,
         () = log_host_pressure(harness.clone()) => {}
         _ = tokio::signal::ctrl_c() => println!("interrupted"),
     }

@@ -14,6 +14,8 @@ pub enum Action {
     Configure(u16),
     /// Sets the heap size in MB, through the pod template.
     Heap(u16),
+    /// Expands the volumes to this many MiB.
+    ExpandVolumes(u16),
     Upgrade(&'static str),
     Repair,
     /// Replaces the lost member with this `myid`.
@@ -34,6 +36,7 @@ impl Action {
             Self::Scale(_) => "scale",
             Self::Configure(_) => "configure",
             Self::Heap(_) => "pod-template",
+            Self::ExpandVolumes(_) => "expand-volumes",
             Self::Upgrade(_) => "upgrade",
             Self::Repair => "repair",
             Self::Replace(_) => "replace",
@@ -58,6 +61,7 @@ impl Action {
             Self::Scale(members) => json!({ "members": members }),
             Self::Configure(connections) => json!({ "settings": { "maxClientCnxns": connections.to_string() } }),
             Self::Heap(mb) => json!({ "fields": { "heapMb": mb.to_string() } }),
+            Self::ExpandVolumes(mib) => json!({ "storage": format!("{mib}Mi") }),
             Self::Upgrade(version) => json!({ "version": version }),
             Self::Repair | Self::Stop | Self::Start => json!({}),
             Self::Replace(member) => json!({ "member": member }),

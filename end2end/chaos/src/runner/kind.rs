@@ -62,6 +62,7 @@ impl Kind {
             (if is_managed { 7 } else { 1 }, Action::Scale(size.unwrap_or(3))),
             (if is_managed { 4 } else { 1 }, Action::Configure(60 + rng.below(100) as u16)),
             (3, Action::Heap(96 + 4 * rng.below(5) as u16)),
+            (if is_own { 6 } else { 2 }, Action::ExpandVolumes(101 + rng.below(10_000) as u16)),
             (if is_own || is_pravega { 4 } else { 1 }, Action::Upgrade(if runner.version == "3.9.4" { "3.8.6" } else { "3.9.4" })),
             (weight_if(is_own || is_pravega, 3), Action::Upgrade(UNPULLABLE_VERSION)),
             (1, Action::Repair),
