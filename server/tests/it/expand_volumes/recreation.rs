@@ -109,7 +109,8 @@ async fn recreated_ensemble_keeps_its_identity_but_a_copy_does_not() {
     copy.metadata.resource_version = None;
     ensemble.stateful_sets().delete("zk", &DeleteParams::background()).await.unwrap();
     let copy = ensemble.stateful_sets().create(&PostParams::default(), &copy).await.unwrap();
-    wait_until("the copy is another ensemble", 30, async || identity().map(|(uid, _)| uid) == copy.uid()).await;
+    let listed_uid = || services.status_of(&name).ok().map(|status| status.uid.clone());
+    wait_until("the copy is another ensemble", 30, async || listed_uid() == copy.uid()).await;
     assert_eq!(services.list_status_links(&admin(), &name).await.unwrap(), []);
 }
 
