@@ -2,7 +2,7 @@
 
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
-use futures::{FutureExt, future::join_all};
+use futures::FutureExt;
 use menagerie_core::{
     clock::Clock,
     config::ProbeConfig,
@@ -19,7 +19,6 @@ use menagerie_model::{
 };
 use menagerie_state::FleetState;
 use menagerie_tasks::probe::{Prober, open::Connector};
-use menagerie_zookeeper::admin_server;
 use tokio::{
     net::TcpStream,
     time::{sleep, timeout},
@@ -43,25 +42,20 @@ struct Fixture {
 
 impl Fixture {
     async fn start(subnet: u8) -> Self {
-        Self::start_with(subnet, false).await
+        Self::start_with(subnet, false, 500).await
     }
 
     /// Starts the proxies and the prober. If `with_admin` is set, the AdminServers are proxied too.
-    async fn start_with(subnet: u8, with_admin: bool) -> Self {
+    async fn start_with(subnet: u8, with_admin: bool, timeout_ms: u64) -> Self {
         let servers = Members::shared().await.addresses.clone();
         let proxies = start_proxies(subnet, &servers).await;
         let admin_servers: Vec<SocketAddr> = servers.iter().map(|server| SocketAddr::new(server.ip(), 8080)).collect();
         let admin_proxies = if with_admin { start_proxies(subnet, &admin_servers).await } else { vec![] };
-        if with_admin {
-            join_all(admin_servers.iter().copied().map(warm_up_admin_server)).await;
-        }
         let state = Arc::new(FleetState::default());
         let observed =
             ObservedEnsemble { admin_port: admin_proxies.first().map(|proxy| proxy.address.port()), ..observed_ensemble(&proxies) };
         let name = observed.name.clone();
         state.observe(observed, None, Clock.now());
-        // An AdminServer that times out once is skipped for a minute, so allow it enough time on a busy machine.
-        let timeout_ms = if with_admin { 3_000 } else { 500 };
         let config = ProbeConfig {
             srvr_interval_ms: 200,
             mntr_interval_ms: 1_000,
@@ -85,7 +79,7 @@ impl Fixture {
 
     async fn wait_until(&self, description: &str, condition: impl Fn(&EnsembleStatus) -> bool) -> Arc<EnsembleStatus> {
         let mut last = None;
-        for _ in 0..1_500 {
+        for _ in 0..6_000 {
             last = self.state.statuses.find(&self.name).map(|row| row.status);
             if let Some(status) = last.as_ref().filter(|status| condition(status)) {
                 return status.clone();
@@ -103,13 +97,6 @@ impl Fixture {
     fn close(&mut self, index: usize) -> SocketAddr {
         self.proxies[index].take().unwrap().address
     }
-}
-
-/// Sends the probe's commands once. An AdminServer loads classes for its first responses, which can outlast the probe's timeout.
-async fn warm_up_admin_server(server: SocketAddr) {
-    let limit = Duration::from_secs(60);
-    admin_server::server_stats(TcpStream::connect(server).await.unwrap(), limit).await.unwrap();
-    admin_server::monitor(TcpStream::connect(server).await.unwrap(), limit).await.unwrap();
 }
 
 /// Starts one proxy for each server, all on the same port.
@@ -261,7 +248,8 @@ async fn idle_member_is_polled_at_configured_rate() {
 /// Each request to the client port adds a line to ZooKeeper's log.
 #[tokio::test(flavor = "multi_thread")]
 async fn probe_prefers_admin_server_over_client_port() {
-    let fixture = Fixture::start_with(15, true).await;
+    // An AdminServer that times out once is skipped for a minute, so no request may time out here.
+    let fixture = Fixture::start_with(15, true, 120_000).await;
     fixture
         .wait_until("all members are serving and fully polled", |status| status.health == Health::Healthy && status.data_size.is_some())
         .await;
@@ -288,8 +276,14 @@ async fn probe_prefers_admin_server_over_client_port() {
         assert!(opened.0 <= 2 && opened.1 <= 1, "{opened:?} connections to the client port and the AdminServer");
         fixture.admin_proxies[0].close_connections();
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn probe_falls_back_to_client_port_when_admin_server_hangs() {
+    let fixture = Fixture::start_with(16, true, 3_000).await;
     fixture.admin_proxies[0].set_mode(Mode::Hang);
-    wait_for_count(&client_connections, client_connections() + 5).await;
-    let status = fixture.state.statuses.find(&fixture.name).expect("the ensemble has a status").status;
-    assert_eq!(status.health, Health::Healthy, "{:?}", status.findings);
+    fixture.wait_until("the AdminServer is tried", |_| fixture.admin_proxies[0].connections().0 > 0).await;
+    let before = fixture.proxy(0).connections().0;
+    let is_polled = |status: &EnsembleStatus| status.health == Health::Healthy && fixture.proxy(0).connections().0 >= before + 10;
+    fixture.wait_until("the client port is polled instead", is_polled).await;
 }

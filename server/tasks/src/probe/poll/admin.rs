@@ -24,7 +24,7 @@ impl ActivePoll<'_> {
 
     /// Runs a command, and keeps the connection only if the response was read completely.
     ///
-    /// Reconnects if the server has closed the idle connection, since that says nothing about its health.
+    /// Reconnects if the kept connection was closed, also within a response, since that says nothing about the server's health.
     pub(super) async fn query_admin<T>(&mut self, command: AdminCommand<T>) -> Option<T> {
         if let Some(mut connection) = self.poll.connection.take() {
             match command(&mut self.meter.track_reused(&mut connection.stream), self.request_timeout).await {
@@ -32,7 +32,7 @@ impl ActivePoll<'_> {
                     self.poll.connection = Some(connection);
                     return Some(response);
                 }
-                Err(AdminError::Http(_)) => {}
+                Err(AdminError::Http(_) | AdminError::Body(_)) => {}
                 Err(_) => return None,
             }
         }
