@@ -78,7 +78,7 @@ impl PlanContext<'_> {
 
     /// Returns the spare volumes with this member's ordinal.
     pub(super) fn spare_volumes_of(&self, myid: MyId) -> impl Iterator<Item = &Volume> {
-        let ordinal = u16::from(myid.saturating_sub(1));
+        let ordinal = self.status.position(myid).saturating_sub(1);
         self.status.spare_volumes.iter().map(|spare| &spare.volume).filter(move |volume| claim_ordinal(&volume.claim) == Some(ordinal))
     }
 

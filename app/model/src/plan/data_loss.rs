@@ -111,7 +111,8 @@ pub(super) fn check_replaced_pods<'a>(cx: &PlanContext<'_>, members: impl Iterat
 /// Scaling down deletes the volumes of the removed members, so if a durable copy exists, a remaining member must have one. The Stackable
 /// operator also restarts all members whenever the size changes.
 pub(super) fn check_scaling(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
-    let (staying, leaving): (Vec<&Member>, Vec<&Member>) = cx.status.members.iter().partition(|member| u16::from(member.myid) <= to);
+    let (staying, leaving): (Vec<&Member>, Vec<&Member>) =
+        cx.status.members.iter().partition(|member| cx.status.position(member.myid) <= to);
     let has_durable_copy = |members: &[&Member]| members.iter().any(|member| member.storage.is_durable() == Some(true));
     let mut checks = if cx.status.driver == DriverKind::Stackable { guards(cx, Termination::RollingOnReady) } else { Vec::new() };
     if has_durable_copy(&leaving) && !has_durable_copy(&staying) {

@@ -87,7 +87,7 @@ fn check_template_source(cx: &PlanContext<'_>, object: Option<&PodObject>) -> Gu
 fn tolerated_voters(cx: &PlanContext<'_>, object: Option<&PodObject>) -> Vec<MyId> {
     let down: Vec<&Member> = cx.voters().filter(|voter| !voter.state.is_serving()).collect();
     let has_pod = |voter: &&Member| voter.facts.is_some();
-    let is_within_replicas = |voter: &&Member| u16::from(voter.myid) <= cx.status.replicas;
+    let is_within_replicas = |voter: &&Member| cx.status.position(voter.myid) <= cx.status.replicas;
     let are_tolerated = match object.map(|object| object.source) {
         // Kubernetes doesn't wait for a member that was scaled away, and no template brings it back.
         Some(PodTemplateSource::Pravega | PodTemplateSource::OpenSaola) if cx.leader().is_some() => {

@@ -32,7 +32,7 @@ fn is_caused_by_down_voter(cx: &PlanContext<'_>, fact: &GuardFact) -> bool {
         GuardFact::NoRollout { running: true } => true,
         GuardFact::OneLeader { leader: None } => cx.voters().count() == 1,
         GuardFact::SizeUnsettled { declared, replicas, voters, .. } => {
-            let excess = cx.voters().filter(|voter| u16::from(voter.myid) > *replicas).count();
+            let excess = cx.voters().filter(|voter| cx.status.position(voter.myid) > *replicas).count();
             declared == replicas && usize::from(*voters) == usize::from(*replicas) + excess
         }
         _ => false,

@@ -119,7 +119,7 @@ fn check_owner_limits(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
 
 /// Returns whether exactly the first `to` members exist and vote.
 fn is_settled_at(cx: &PlanContext<'_>, to: u16) -> bool {
-    let mut voters: Vec<u16> = cx.voters().map(|voter| u16::from(voter.myid)).collect();
+    let mut voters: Vec<u16> = cx.voters().map(|voter| cx.status.position(voter.myid)).collect();
     voters.sort_unstable();
     cx.status.replicas == to && voters.iter().copied().eq(1..=to)
 }

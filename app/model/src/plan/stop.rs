@@ -95,8 +95,8 @@ fn members_to_start(cx: &PlanContext<'_>) -> u16 {
     if cx.size.is_some() {
         return replicas;
     }
-    let will_rejoin = |myid: &u16| {
-        let voter = cx.voters().find(|voter| u16::from(voter.myid) == *myid);
+    let will_rejoin = |position: &u16| {
+        let voter = cx.voters().find(|voter| cx.status.position(voter.myid) == *position);
         voter.is_some_and(|voter| voter.volume.iter().chain(cx.spare_volumes_of(voter.myid)).any(|volume| !volume.deleting))
     };
     (replicas + 1..).take_while(will_rejoin).last().unwrap_or(replicas)

@@ -23,10 +23,11 @@ impl Services {
     pub(super) async fn dry_run(&self, plan: &mut Plan) -> Result<()> {
         let cluster = self.cluster(&plan.ensemble.cluster)?;
         let name = &plan.ensemble;
+        let status = self.status_of(name)?;
         let first = plan.steps.iter().find_map(|planned| match &planned.step {
             Step::RestartMember { pod, uid, .. } => Some(FirstWrite::Pod(pod.clone(), uid.clone())),
-            Step::StartMember { myid, .. } => Some(FirstWrite::Replicas(u16::from(*myid))),
-            Step::StopMember { myid, .. } => Some(FirstWrite::Replicas(u16::from(*myid).saturating_sub(1))),
+            Step::StartMember { myid, .. } => Some(FirstWrite::Replicas(status.position(*myid))),
+            Step::StopMember { myid, .. } => Some(FirstWrite::Replicas(status.position(*myid).saturating_sub(1))),
             Step::GrowByOwner { members, .. } | Step::ShrinkByOwner { members, .. } => Some(FirstWrite::OwnerSize(*members)),
             Step::DeleteObject { object, .. } => Some(FirstWrite::Delete(object.clone())),
             Step::WriteImage { image, .. } => Some(FirstWrite::Image(image.clone())),

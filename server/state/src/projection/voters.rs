@@ -55,7 +55,10 @@ fn absent(myid: MyId, observed: &ObservedEnsemble, reported: &ReportedConfig) ->
     let external = reported.host(myid).and_then(|host| external_pod_name(host, stateful_set));
     match external {
         Some(pod) => Member { pod: pod.to_owned(), state: MemberState::Unknown, ..member::absent(myid, stateful_set) },
-        None => member::absent(myid, stateful_set),
+        None => match reported.host(myid).filter(|host| is_pod_of(stateful_set, host)).and_then(|host| host.split('.').next()) {
+            Some(pod) => Member { pod: pod.to_owned(), ..member::absent(myid, stateful_set) },
+            None => member::absent(myid, stateful_set),
+        },
     }
 }
 

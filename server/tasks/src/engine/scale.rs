@@ -29,7 +29,7 @@ const MAX_ATTEMPTS: usize = 8;
 ///
 /// A member that was stopped outside Menagerie still has its vote, and rejoins as a voter.
 pub(super) async fn start_member(run: &mut Run<'_>, myid: MyId) -> Result<(), Halt> {
-    let replicas = u16::from(myid);
+    let replicas = run.await_snapshot().await?.status.position(myid);
     await_guards(run).await?;
     replace::ensure_formed(run).await?;
     write_replicas(run, replicas - 1, replicas, |current| current >= replicas).await?;
@@ -38,7 +38,7 @@ pub(super) async fn start_member(run: &mut Run<'_>, myid: MyId) -> Result<(), Ha
 
 /// Stops the highest member, after making sure that it no longer votes.
 pub(super) async fn stop_member(run: &mut Run<'_>, myid: MyId, pod: &str) -> Result<(), Halt> {
-    let replicas = u16::from(myid);
+    let replicas = run.await_snapshot().await?.status.position(myid);
     data_loss::record_watermark(run, Some(myid)).await?;
     votes::demote_remaining(run, vec![myid]).await?;
     write_replicas(run, replicas, replicas - 1, |current| current < replicas).await?;

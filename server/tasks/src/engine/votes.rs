@@ -170,10 +170,11 @@ fn voting_view_check(config: &EnsembleConfig, run: &Run<'_>) -> Check {
 
 /// Builds a joining member's `server.N` line from that of an existing member. Their hosts differ only in the pod name.
 fn server_line(config: &EnsembleConfig, ensemble: &str, myid: MyId) -> Option<String> {
-    let host = |myid: MyId| format!("{ensemble}-{}.", myid.saturating_sub(1));
-    let rest = config.servers.iter().find_map(|server| server.address.strip_prefix(&host(server.myid)))?;
-    let rest = rest.replacen(":observer", ":participant", 1);
-    Some(format!("server.{myid}={}{rest}", host(myid)))
+    config.servers.iter().find_map(|server| {
+        let (ordinal, rest) = server.address.strip_prefix(ensemble)?.strip_prefix('-')?.split_once('.')?;
+        let ordinal = (u16::from(ordinal.parse::<u8>().ok()?) + u16::from(myid)).checked_sub(server.myid.into())?;
+        Some(format!("server.{myid}={ensemble}-{ordinal}.{}", rest.replacen(":observer", ":participant", 1)))
+    })
 }
 
 /// The credentials for changing the configuration.

@@ -101,6 +101,17 @@ impl Run<'_> {
         Ok(snapshot)
     }
 
+    /// Waits until the ensemble is known, and takes a snapshot.
+    pub async fn await_snapshot(&mut self) -> Result<Snapshot, Halt> {
+        loop {
+            if let Some(snapshot) = self.snapshot().await? {
+                return Ok(snapshot);
+            }
+            self.check_deadline(Condition::GuardsPass)?;
+            self.tick().await?;
+        }
+    }
+
     /// Saves the current step's latest checks. An unchanged check keeps the time at which it was first seen.
     pub async fn save_checks(&mut self, mut checks: Vec<Check>) -> Result<(), Halt> {
         for check in &mut checks {

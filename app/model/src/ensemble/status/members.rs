@@ -1,7 +1,10 @@
 //! Identifies particular members: the leader, members that were scaled away, and the one whose data has diverged.
 
 use super::EnsembleStatus;
-use crate::{Member, MyId, ensemble::finding::Finding};
+use crate::{
+    Member, MyId,
+    ensemble::{driver::ScalingMethod, finding::Finding},
+};
 
 impl EnsembleStatus {
     /// Returns the leader, or `None` while several members claim to lead.
@@ -14,7 +17,23 @@ impl EnsembleStatus {
     /// Returns whether the member has no pod and is beyond the desired size. Either the ensemble was scaled down outside Menagerie, or an
     /// operator left a voter in the configuration.
     pub fn is_scaled_away(&self, member: &Member) -> bool {
-        member.facts.is_none() && u16::from(member.myid) > self.replicas
+        member.facts.is_none() && self.position(member.myid) > self.replicas
+    }
+
+    /// Returns the member's ordinal plus one, which is the smallest size that includes it.
+    pub fn position(&self, myid: MyId) -> u16 {
+        (u16::from(myid) + 1).saturating_sub(self.first_id())
+    }
+
+    /// The inverse of [`Self::position`].
+    pub fn id_at(&self, position: u16) -> Option<MyId> {
+        MyId::try_from(position.checked_sub(1)?.checked_add(self.first_id())?).ok()
+    }
+
+    /// Returns the server ID of ordinal 0. An adopted ensemble keeps the IDs that it had.
+    fn first_id(&self) -> u16 {
+        let first = self.members.iter().find(|member| self.scaling == ScalingMethod::Menagerie && member.pod.ends_with("-0"));
+        first.map_or(1, |member| member.myid.into())
     }
 
     /// Returns the only voter whose data differs, if the others form a quorum without it.

@@ -14,14 +14,15 @@ pub fn fixed_by_scaling(status: &EnsembleStatus, to: u16) -> Vec<MyId> {
     let down = || status.members.iter().filter(|member| member.votes() && !member.state.is_serving());
     // No member serves without a quorum. The running ones resume once enough others are back.
     let awaits_quorum = |member: &Member| member.state == MemberState::NotServing && down().any(|other| will_rejoin(status, other, to));
-    let is_fixed =
-        |member: &&Member| u16::from(member.myid) > to || status.is_scaled_away(member) || status.leader.is_none() && awaits_quorum(member);
+    let is_fixed = |member: &&Member| {
+        status.position(member.myid) > to || status.is_scaled_away(member) || status.leader.is_none() && awaits_quorum(member)
+    };
     down().filter(is_fixed).map(|member| member.myid).collect()
 }
 
 /// Returns whether a member that was scaled away rejoins at size `to`. In Menagerie's own StatefulSets it still has its vote and data.
 fn will_rejoin(status: &EnsembleStatus, member: &Member, to: u16) -> bool {
-    status.scaling == ScalingMethod::Menagerie && status.is_scaled_away(member) && u16::from(member.myid) <= to
+    status.scaling == ScalingMethod::Menagerie && status.is_scaled_away(member) && status.position(member.myid) <= to
 }
 
 /// Returns the voters that an operator removed but that were killed before giving up their vote. Nothing else removes those votes.
@@ -29,7 +30,7 @@ pub(super) fn orphaned_votes(cx: &PlanContext<'_>) -> Vec<MyId> {
     let Some(declared) = cx.size.and_then(|size| size.declared).filter(|declared| *declared == cx.status.replicas) else {
         return Vec::new();
     };
-    let is_orphaned = |voter: &&Member| u16::from(voter.myid) > declared && voter.facts.is_none();
+    let is_orphaned = |voter: &&Member| cx.status.position(voter.myid) > declared && voter.facts.is_none();
     cx.voters().filter(is_orphaned).map(|voter| voter.myid).collect()
 }
 
@@ -48,7 +49,7 @@ pub(super) fn relax_guards(cx: &PlanContext<'_>, to: u16, guards: &mut Vec<Guard
     });
     for guard in guards {
         if let GuardFact::VoterRestartsFirst { myid } = guard.fact {
-            guard.fact = GuardFact::VoterFixedByScaling { myid, stays: u16::from(myid) <= to };
+            guard.fact = GuardFact::VoterFixedByScaling { myid, stays: cx.status.position(myid) <= to };
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The steps of scaling, and the reasons for their order.
 
 use super::{
-    super::{DiffLine, PlanContext, Step, context::claim_ordinal, simulation::QuorumSimulation},
+    super::{DiffLine, PlanContext, Step, context::claim_ordinal, replace, simulation::QuorumSimulation},
     HANDOVER_S, find_member, recovery,
 };
 use crate::MyId;
@@ -19,7 +19,7 @@ const DELETE_S: u16 = 2;
 ///
 /// A server that starts on one fails with "My id N not in the peer list". A member that still has its vote keeps its claim.
 pub(super) fn stale_claims(cx: &PlanContext<'_>, to: u16) -> Vec<String> {
-    let will_rejoin = |ordinal: u16| cx.size.is_none() && cx.voters().any(|voter| u16::from(voter.myid) == ordinal + 1);
+    let will_rejoin = |ordinal: u16| cx.size.is_none() && cx.voters().any(|voter| cx.status.position(voter.myid) == ordinal + 1);
     let would_be_reused = |ordinal: u16| (cx.status.replicas..to).contains(&ordinal) && !will_rejoin(ordinal);
     cx.spare_claims().filter(|claim| claim_ordinal(claim).is_some_and(would_be_reused)).cloned().collect()
 }
@@ -43,8 +43,8 @@ pub(super) fn remove_orphaned_votes(sim: &mut QuorumSimulation, cx: &PlanContext
 /// The number of voters stays odd, and an operation that stops halfway leaves the original voters.
 pub(super) fn grow(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, to: u16) {
     let is_voter = |myid: MyId| find_member(cx, myid).is_some_and(|member| member.votes());
-    let all = (1..=to).filter_map(|id| MyId::try_from(id).ok());
-    for myid in all.clone().filter(|myid| !is_voter(*myid) || u16::from(*myid) > cx.status.replicas) {
+    let all = (1..=to).filter_map(|position| cx.status.id_at(position));
+    for myid in all.clone().filter(|myid| !is_voter(*myid) || cx.status.position(*myid) > cx.status.replicas) {
         start(sim, cx, myid);
     }
     let joiners: Vec<MyId> = all.filter(|myid| !is_voter(*myid)).collect();
@@ -56,7 +56,7 @@ pub(super) fn grow(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, to: u16) {
 
 /// Removes all votes in one `reconfig`, then each member's pod and volume. Goes from the highest ordinal down, as a StatefulSet does.
 pub(super) fn shrink(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, to: u16) {
-    let mut leaving: Vec<MyId> = cx.status.members.iter().map(|member| member.myid).filter(|myid| u16::from(*myid) > to).collect();
+    let mut leaving: Vec<MyId> = cx.status.members.iter().map(|member| member.myid).filter(|myid| cx.status.position(*myid) > to).collect();
     leaving.sort_unstable_by(|a, b| b.cmp(a));
     let voters: Vec<MyId> = leaving.iter().copied().filter(|myid| find_member(cx, *myid).is_some_and(|member| member.votes())).collect();
     take_votes(sim, cx, &voters);
@@ -67,7 +67,7 @@ pub(super) fn shrink(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, to: u16) 
 
 /// Adds a step that starts a member. If an interrupted operation left it running without a vote, the step only waits for it.
 fn start(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, myid: MyId) {
-    let replicas = u16::from(myid);
+    let replicas = cx.status.position(myid);
     sim.start(Step::StartMember { myid, pod: pod_name(cx, myid) }, myid, JOIN_S);
     if replicas > cx.status.replicas {
         write_replicas(sim, cx, replicas - 1, replicas);
@@ -85,7 +85,7 @@ fn take_votes(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, voters: &[MyId])
 /// Adds steps that stop a member and delete its volumes. A member that was scaled away externally has no pod, and its volume is a spare
 /// one.
 fn stop(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, myid: MyId) {
-    let replicas = u16::from(myid);
+    let replicas = cx.status.position(myid);
     let existing = find_member(cx, myid);
     if replicas <= cx.status.replicas || existing.is_some_and(|member| member.facts.is_some()) {
         sim.stop(Step::StopMember { myid, pod: pod_name(cx, myid) }, myid, STOP_S);
@@ -96,7 +96,9 @@ fn stop(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, myid: MyId) {
         write_replicas(sim, cx, replicas, replicas - 1);
     }
     let volumes = existing.and_then(|member| member.volume.as_ref()).into_iter().chain(cx.spare_volumes_of(myid));
-    delete_volumes(sim, cx, volumes.map(|volume| volume.claim.clone()).collect());
+    let mut claims: Vec<String> = volumes.map(|volume| volume.claim.clone()).collect();
+    claims.extend(existing.and_then(replace::log_claim).filter(|log| !claims.contains(log)).cloned());
+    delete_volumes(sim, cx, claims);
 }
 
 fn delete_volume(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, claim: String) {
@@ -118,5 +120,5 @@ fn write_replicas(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, from: u16, t
 
 /// Returns the name that the StatefulSet gives the member's pod.
 fn pod_name(cx: &PlanContext<'_>, myid: MyId) -> String {
-    format!("{}-{}", cx.stateful_set, myid.saturating_sub(1))
+    format!("{}-{}", cx.stateful_set, cx.status.position(myid).saturating_sub(1))
 }

@@ -5,7 +5,7 @@ use crate::{
     MyId,
     action::size::{SIZES, SizeError},
     plan::{
-        GuardFact, GuardOutcome, Plan, PlanVerdict,
+        GuardFact, GuardOutcome, Plan, PlanVerdict, Step,
         example::{Example, ensemble, step_labels},
     },
 };
@@ -134,4 +134,24 @@ fn steps_keep_quorum_and_skip_intermediate_sizes() {
 fn only_valid_scale_down_needs_typed_name() {
     let now = ensemble(5).status.quorum_bar;
     assert_eq!([0, 1, 2, 3, 5, 7].map(|to| super::needs_typed_name(&now, to)), [false, true, false, true, false, false]);
+}
+
+#[test]
+fn scaling_follows_ids_that_start_elsewhere() {
+    let renumbered = |voters, first: u8| {
+        let mut example = ensemble(voters);
+        example.status.members.iter_mut().for_each(|member| member.myid = member.myid - 1 + first);
+        example
+    };
+    for first in [0, 11] {
+        let has = |plan: &Plan, step: Step| plan.steps.iter().any(|planned| planned.step == step);
+        let grow = renumbered(3, first).scale(5);
+        assert!(has(&grow, Step::StartMember { myid: first + 3, pod: "orders-3".into() }));
+        assert!(has(&grow, Step::GiveVote { myid: first + 3, others: vec![first + 4] }));
+        let shrink = renumbered(5, first).scale(3);
+        assert!(has(&shrink, Step::TakeVote { myid: first + 4, leads: false, others: vec![first + 3] }));
+        assert!(has(&shrink, Step::DeleteVolume { claim: "data-orders-3".into() }));
+        assert!(!has(&shrink, Step::DeleteVolume { claim: "data-orders-2".into() }));
+        assert!(renumbered(3, first).scale(3).blocker().is_some());
+    }
 }

@@ -1,7 +1,6 @@
 //! Deletes the volume of a removed member. This is the one irreversible step, so everything is checked again first.
 
 use menagerie_model::{
-    MyId,
     operation::{Condition, FailureReason, StepRecord},
     plan::{GuardFact, Intent, Step, claim_ordinal},
 };
@@ -62,7 +61,8 @@ async fn ensure_redundant(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
         return Ok(());
     }
     await_guards(run).await?;
-    let myid = claim_ordinal(claim).and_then(|ordinal| MyId::try_from(ordinal + 1).ok());
+    let status = run.await_snapshot().await?.status;
+    let myid = claim_ordinal(claim).and_then(|ordinal| status.id_at(ordinal + 1));
     let blocked = |fact| Err(Halt::Blocked(FailureReason::GuardFailed { fact }));
     let leader_znodes = run.snapshot().await?.and_then(|snapshot| snapshot.leader().and_then(serving_srvr).map(|srvr| srvr.znodes));
     let Some(leader_znodes) = leader_znodes else { return blocked(GuardFact::OneLeader { leader: None }) };
@@ -100,7 +100,7 @@ mod tests {
 
     #[test]
     fn znode_count_at_stop_is_found_by_claim() {
-        let record = |myid: MyId, watermark| StepRecord {
+        let record = |myid: u8, watermark| StepRecord {
             step: Step::StopMember { myid, pod: format!("zk-{}", myid - 1) },
             state: StepState::Done,
             started_at: None,
