@@ -6,7 +6,7 @@
 
 use super::{DiffLine, Guard, GuardFact, GuardOutcome, Intent, Plan, PlanContext, Step, guards, simulation::QuorumSimulation, stop};
 use crate::{
-    MyId, Quorum, VoterState,
+    Member, MyId, Quorum, VoterState,
     ensemble::{operator_problem::OperatorProblem, stopped::Stopped},
 };
 
@@ -81,9 +81,14 @@ fn check_member_count(stopped: &Stopped) -> Guard {
 ///
 /// Blocks unless a majority has its data, because empty members could outvote the rest.
 fn check_missing_volumes(cx: &PlanContext<'_>, stopped: &Stopped) -> Option<Guard> {
-    let has_volume = |myid: &MyId| cx.status.members.iter().any(|member| member.myid == *myid && member.volume.is_some());
-    let myids = cx.status.members.iter().map(|member| member.myid).filter(|myid| u16::from(*myid) <= stopped.members);
-    let members: Vec<MyId> = myids.filter(|myid| !has_volume(myid)).collect();
+    // Snapshots without their transaction log are out of date.
+    let has_volumes = |member: &Member| {
+        let exists =
+            |claim: &String| member.volume.iter().any(|volume| volume.claim == *claim) || member.storage.other_claims.contains(claim);
+        member.volume.is_some() && member.storage.active_claims().all(exists)
+    };
+    let starting = cx.status.members.iter().filter(|member| cx.status.position(member.myid) <= stopped.members);
+    let members: Vec<MyId> = starting.filter(|member| !has_volumes(member)).map(|member| member.myid).collect();
     let with_data = Quorum { voters: stopped.members, serving: stopped.members.saturating_sub(members.len() as u16) };
     let fact = || GuardFact::VolumesMissing { members: members.clone() };
     (!members.is_empty()).then(|| if with_data.has_majority() { Guard::warns(fact()) } else { Guard::blocks(fact()) })

@@ -51,3 +51,13 @@ fn stackable_start_leaves_replicas_unchanged() {
     assert_eq!(step_labels(&plan), ["start 3 of ZookeeperCluster orders", "await 3", "watch"]);
     assert!(plan.writes.iter().all(|write| !format!("{:?}", write.lines).contains("replicas")), "{:?}", plan.writes);
 }
+
+#[test]
+fn start_is_blocked_without_the_log_claims_whatever_the_ids() {
+    let mut example = ensemble(3).stopped(true);
+    for member in &mut example.status.members {
+        member.myid += 10;
+        member.storage.log = crate::ensemble::storage::StorageLocation::Claim { claim: format!("log-{}", member.pod), deleting: false };
+    }
+    assert_eq!(example.start().blocker(), Some(&GuardFact::VolumesMissing { members: vec![11, 12, 13] }));
+}
