@@ -1,5 +1,6 @@
 //! The actions that a user can request, with their forms and validation.
 
+pub mod adoption;
 pub mod create;
 pub mod expand_volumes;
 pub mod forms;
@@ -41,10 +42,14 @@ pub enum ActionKind {
     Replace,
     /// Makes the members' volumes larger.
     ExpandVolumes,
+    /// Makes a StatefulSet one of Menagerie's own.
+    Adopt,
+    /// Takes an unfinished adoption back.
+    UndoAdoption,
 }
 
 impl ActionKind {
-    pub const ALL: [ActionKind; 12] = [
+    pub const ALL: [ActionKind; 14] = [
         ActionKind::Create,
         ActionKind::Scale,
         ActionKind::Restart,
@@ -56,11 +61,13 @@ impl ActionKind {
         ActionKind::Start,
         ActionKind::Repair,
         ActionKind::Replace,
+        ActionKind::Adopt,
+        ActionKind::UndoAdoption,
         ActionKind::Delete,
     ];
 
     /// The actions on an existing ensemble, in the order that its page and the REST API list them.
-    pub const MENU: [ActionKind; 11] = [
+    pub const MENU: [ActionKind; 13] = [
         ActionKind::Repair,
         ActionKind::Replace,
         ActionKind::Scale,
@@ -71,6 +78,8 @@ impl ActionKind {
         ActionKind::ExpandVolumes,
         ActionKind::Stop,
         ActionKind::Start,
+        ActionKind::Adopt,
+        ActionKind::UndoAdoption,
         ActionKind::Delete,
     ];
 
@@ -107,12 +116,26 @@ impl ActionKind {
             Self::Replace => Descriptor { deletes_data: true, ..Descriptor::new("replace", Verb::Scale, AuditAction::Replace) },
             // A user who may add members with their volumes may also add storage.
             Self::ExpandVolumes => Descriptor::new("expand-volumes", Verb::Scale, AuditAction::ExpandVolumes),
+            // Menagerie gains a super-user, and with it every znode that ACLs have kept from it.
+            Self::Adopt => Descriptor {
+                simple: Some(SimpleAction { intent: &Intent::Adopt, needs_typed_name: true }),
+                ..Descriptor::new("adopt", Verb::Admin, AuditAction::Adopt)
+            },
+            // As with a repair, the operator on call must be able to end an outage.
+            Self::UndoAdoption => Descriptor {
+                simple: Some(SimpleAction { intent: &Intent::UndoAdoption, needs_typed_name: false }),
+                ..Descriptor::new("undo-adoption", Verb::Upgrade, AuditAction::UndoAdoption)
+            },
         }
     }
 
     /// Returns whether the action writes to the object that users declare, rather than only to its pods and claims.
     pub const fn writes_declared_object(self) -> bool {
         !matches!(self, Self::Restart | Self::Replace | Self::ExpandVolumes)
+    }
+
+    pub const fn is_adoption(self) -> bool {
+        matches!(self, Self::Adopt | Self::UndoAdoption)
     }
 
     /// Returns the key used in query strings, responses and the database.

@@ -75,6 +75,8 @@ pub enum AuditAction {
     Replace,
     /// Make the members' volumes larger.
     ExpandVolumes,
+    Adopt,
+    UndoAdoption,
     /// Publish an OpenSaola package.
     PublishPackage,
     EnablePackage,
@@ -149,7 +151,7 @@ pub enum AuditAction {
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [AuditAction; 82] = [
+    pub const ALL: [AuditAction; 84] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
         AuditAction::Create,
@@ -189,6 +191,8 @@ impl AuditAction {
         AuditAction::Repair,
         AuditAction::Replace,
         AuditAction::ExpandVolumes,
+        AuditAction::Adopt,
+        AuditAction::UndoAdoption,
         AuditAction::PublishPackage,
         AuditAction::EnablePackage,
         AuditAction::DisablePackage,

@@ -1,5 +1,6 @@
 //! Plans, which preview an operation: its guards, its steps with the quorum at each, and its writes.
 
+pub mod adopt;
 pub mod configure;
 mod context;
 pub mod create;
@@ -44,7 +45,7 @@ pub use trigger::{PlannedPod, RestartBy, RestartTrigger, TriggerBlocker, is_shel
 
 use crate::{
     EnsembleName, Member, QuorumBar, Timestamp,
-    action::ActionKind,
+    action::{ActionKind, adoption::AdoptionStep},
     policy::{CheckResult, PolicyDecision},
 };
 
@@ -97,6 +98,7 @@ impl Plan {
     fn new(cx: &PlanContext<'_>, intent: Intent, mut guards: Vec<Guard>, simulated: simulation::SimulatedPlan) -> Self {
         guards.extend(guards::reverted_by_parent(cx, intent.action()));
         guards.extend(guards::undone_by_deployer(cx, intent.action()));
+        guards.extend(adopt::check_unfinished(cx, intent.action()));
         guards.extend(guards::pods_shared(cx, &simulated.steps));
         guards.extend(guards::release_loses_writes(cx, &simulated.steps).filter(|guard| !guards.contains(guard)));
         guards.sort_by_key(|guard| guard.outcome);
@@ -175,6 +177,12 @@ impl Plan {
     pub fn can_pause_after(&self, step: usize) -> bool {
         // Once triggered, the owner continues the restart whether or not Menagerie watches it.
         if self.steps.get(step).is_some_and(|planned| matches!(planned.step, Step::TriggerRestart { .. })) {
+            return false;
+        }
+        // With `OrderedReady`, Menagerie's template couldn't start after the loss of all pods: none is Ready without a quorum.
+        if self.steps.get(step + 1).is_some_and(|next| matches!(next.step, Step::Adoption(AdoptionStep::Recreate { .. })))
+            && self.intent == Intent::Adopt
+        {
             return false;
         }
         let began_at_two = self.now.voters.len() == 2;

@@ -11,6 +11,7 @@ use std::{collections::HashMap, sync::Arc};
 
 use menagerie_model::{
     EnsembleName, MyId, ServerFault, Timestamp, Zxid,
+    action::adoption::Adoption,
     ensemble::{
         deployer::Deployer,
         diagnostics::{Diagnostics, RunningSettings},
@@ -306,6 +307,8 @@ pub struct Startup {
     pub tls_candidates: Vec<u16>,
     /// The voters listed in an environment variable, if all of them are pods of the ensemble's only StatefulSet.
     pub listed_voters: Vec<MyId>,
+    /// Set while members may start either in their original way or in Menagerie's.
+    pub adoption: Option<Box<Adoption>>,
 }
 
 impl Startup {
@@ -318,6 +321,7 @@ impl Startup {
             snapshots_open: self.snapshots_open || other.snapshots_open,
             secure_port: self.secure_port.or(other.secure_port),
             listed_voters: Vec::new(),
+            adoption: None,
             tls_candidates: if self.tls_candidates.is_empty() { other.tls_candidates } else { self.tls_candidates },
         }
     }

@@ -171,6 +171,8 @@ fn running(operation: &OperationRow) -> String {
         (ActionKind::Repair, _) => "Repair".into(),
         (ActionKind::Replace, _) => "Replace member".into(),
         (ActionKind::ExpandVolumes, _) => "Expand volumes".into(),
+        (ActionKind::Adopt, _) => "Adopt".into(),
+        (ActionKind::UndoAdoption, _) => "Undo adoption".into(),
         (ActionKind::Start, _) => "Start".into(),
         (ActionKind::Delete, _) => "Delete".into(),
         (ActionKind::Configure, _) => "Configure".into(),

@@ -110,6 +110,8 @@ fn summary(row: &OperationRow) -> String {
         ActionKind::Repair => "Repaired",
         ActionKind::Replace => "Member replaced",
         ActionKind::ExpandVolumes => "Volumes expanded",
+        ActionKind::Adopt => "Adopted",
+        ActionKind::UndoAdoption => "Adoption undone",
     };
     match (row.action, row.sizes) {
         (ActionKind::Scale, Some((from, to))) => format!("{done} from {from} to {to} by {by}"),
@@ -124,6 +126,7 @@ fn step_result(step: &Step, took: &str) -> String {
         Step::ReplaceMember { .. } => format!("Replaced and in sync after {took}"),
         Step::ExpandClaims { .. } => format!("Expanded after {took}"),
         Step::RecreateStatefulSet { .. } => format!("Recreated after {took}"),
+        Step::Adoption(_) => format!("Done after {took}"),
         Step::StartMember { .. } => format!("Started and in sync after {took}"),
         Step::GiveVote { .. } | Step::GrowByOwner { .. } => format!("Voting after {took}"),
         Step::TakeVote { .. } => format!("No longer voting after {took}"),
@@ -191,6 +194,7 @@ const fn condition(condition: Condition) -> &'static str {
         Condition::VolumeGone => "Volume gone",
         Condition::VolumesExpanded => "Volumes expanded",
         Condition::PodsAdopted => "New StatefulSet owns the pods",
+        Condition::BackedUp => "Complete backup",
         Condition::SizeWritten => "Replicas set",
         Condition::OwnerCaughtUp => "The operator has caught up",
         Condition::ObjectGone => "Object gone",

@@ -4,7 +4,7 @@ use menagerie_model::{
     plan::{Guard, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
 };
 
-use super::{count, expand_volumes, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
+use super::{adoption, count, expand_volumes, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
 use crate::plan::{Impact, PlanMessages, can_pause, count_guards, estimate_ms, has_form, has_form_input, is_stateful_set, leaderless_ms};
 
 pub const PLAN: PlanMessages = PlanMessages {
@@ -23,6 +23,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         }
         Intent::Stop => ("Stop".into(), String::new()),
         Intent::Repair => ("Repair".into(), String::new()),
+        Intent::Adopt => ("Adopt".into(), String::new()),
+        Intent::UndoAdoption => ("Undo the adoption of".into(), String::new()),
         Intent::Replace { myid } => (format!("Replace member {myid} of"), String::new()),
         Intent::ExpandVolumes { volume: VolumePurpose::Data, storage } => ("Expand the data volumes of".into(), format!("to {storage}")),
         Intent::ExpandVolumes { volume: VolumePurpose::Log, storage } => ("Expand the log volumes of".into(), format!("to {storage}")),
@@ -36,6 +38,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         ActionKind::Delete => "Delete",
         ActionKind::Stop => "Stop",
         ActionKind::Repair => "Repair",
+        ActionKind::Adopt => "Adopt",
+        ActionKind::UndoAdoption => "Undo adoption",
         ActionKind::Replace => "Replace member",
         ActionKind::ExpandVolumes => "Expand volumes",
         ActionKind::Start => "Start",
@@ -78,6 +82,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Upgrade { version, .. } => format!("Upgrade to {version}"),
         Intent::Stop => "Stop every member".into(),
         Intent::Repair => "Repair".into(),
+        Intent::Adopt => "Adopt the ensemble".into(),
+        Intent::UndoAdoption => "Undo adoption".into(),
         Intent::Replace { myid } => format!("Replace member {myid}"),
         Intent::ExpandVolumes { storage, .. } => format!("Expand to {storage}"),
         Intent::Start => "Start every member".into(),
@@ -123,6 +129,8 @@ const fn action_noun(action: ActionKind) -> &'static str {
         ActionKind::Delete => "deletion",
         ActionKind::Stop => "stop",
         ActionKind::Repair => "repair",
+        ActionKind::Adopt => "adoption",
+        ActionKind::UndoAdoption => "undoing the adoption",
         ActionKind::Replace => "member replacement",
         ActionKind::ExpandVolumes => "volume expansion",
         ActionKind::Start => "start",
@@ -224,6 +232,7 @@ fn step(step: &Step) -> String {
         Step::ExpandClaims { claims, storage } => format!("Expand {} to {storage}", count(claims.len() as u64, "volume", "volumes")),
         Step::RecoverMembers { pods } => expand_volumes::recover_step(pods),
         Step::RecreateStatefulSet { storage, .. } => format!("Recreate the StatefulSet, so that new members get {storage}"),
+        Step::Adoption(step) => adoption::step(step).into(),
         Step::TriggerRestart { trigger, .. } => restart::step(trigger),
         Step::AwaitRestart { pods, .. } => format!("Wait until {} restarted", count(pods.len() as u64, "member has", "members have")),
     }
@@ -282,6 +291,7 @@ fn step_note(step: &Step) -> String {
         Step::ExpandClaims { .. } => expand_volumes::EXPAND_NOTE.into(),
         Step::RecoverMembers { .. } => expand_volumes::RECOVER_NOTE.into(),
         Step::RecreateStatefulSet { .. } => expand_volumes::RECREATE_NOTE.into(),
+        Step::Adoption(step) => adoption::step_note(step).into(),
         Step::TriggerRestart { trigger, .. } => restart::step_note(trigger).into(),
         Step::AwaitRestart { .. } => restart::AWAIT_NOTE.into(),
         Step::AwaitRollout { .. } => "Its operator replaces one pod at a time, highest number first, regardless of the leader.".into(),

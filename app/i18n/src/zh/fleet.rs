@@ -163,6 +163,8 @@ fn running(operation: &OperationRow) -> String {
         (ActionKind::Repair, _) => "修复".into(),
         (ActionKind::Replace, _) => "替换成员".into(),
         (ActionKind::ExpandVolumes, _) => "卷扩容".into(),
+        (ActionKind::Adopt, _) => "接管".into(),
+        (ActionKind::UndoAdoption, _) => "撤销接管".into(),
         (ActionKind::Start, _) => "启动".into(),
         (ActionKind::Delete, _) => "删除".into(),
         (ActionKind::Configure, _) => "修改配置".into(),

@@ -7,7 +7,7 @@ use menagerie_model::{
 };
 
 use super::{
-    configure, count, data_at_risk, expand_volumes,
+    adoption, configure, count, data_at_risk, expand_volumes,
     finding::down_cause,
     list, node,
     owner::OWNER,
@@ -45,6 +45,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::PodsShared { programs } => format!("它的 Pod 中还运行着 {}。", list(programs)),
         GuardFact::Setting(risk) => configure::risk(risk),
         GuardFact::Expansion(fact) => expand_volumes::guard(fact),
+        GuardFact::Adoption(fact) => adoption::guard(fact),
         GuardFact::DeployedBy { deployer, .. } => format!("它由 {deployer} 部署。"),
         GuardFact::ManagedByOther { kind, name } => format!("它由 {kind} {name} 管理。"),
         GuardFact::ServerListFormat { understood: true } => "Menagerie 了解其成员列表的写法。".into(),
@@ -177,10 +178,11 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::PodsShared { .. } => "它们会随成员一起停止。".into(),
         GuardFact::Setting(risk) => configure::risk_note(risk).into(),
         GuardFact::Expansion(fact) => expand_volumes::guard_note(fact).into(),
+        GuardFact::Adoption(fact) => adoption::guard_note(fact),
         GuardFact::DeployedBy { deployer, is_deletion } => deployer_note(deployer.kind, *is_deletion).into(),
         GuardFact::ManagedByOther { .. } => "它会撤销 Menagerie 的写入。请在那里修改。".into(),
         GuardFact::ServerListFormat { understood: false } => {
-            "只增加副本数，会启动没有列表提到的成员。请在定义它的地方扩缩容，例如它的 Helm chart。".into()
+            "只增加副本数，会启动没有列表提到的成员。请先接管它，或在定义它的地方扩缩容，例如它的 Helm chart。".into()
         }
         GuardFact::WritesPause { .. } | GuardFact::SingleMemberOutage => {
             "客户端会重新连接并保持会话。进行中的请求会失败，其中的写入可能已经执行。".into()

@@ -4,7 +4,7 @@ use menagerie_model::{
     plan::{Guard, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
 };
 
-use super::{count, expand_volumes, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
+use super::{adoption, count, expand_volumes, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
 use crate::plan::{Impact, PlanMessages, can_pause, count_guards, estimate_ms, has_form, has_form_input, is_stateful_set, leaderless_ms};
 
 pub const PLAN: PlanMessages = PlanMessages {
@@ -21,6 +21,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::PodTemplate { changes } => ("修改".into(), format!("的 {}", count(changes.len() as u64, "个 Pod 模板字段"))),
         Intent::Stop => ("停止".into(), String::new()),
         Intent::Repair => ("修复".into(), String::new()),
+        Intent::Adopt => ("接管".into(), String::new()),
+        Intent::UndoAdoption => ("撤销接管".into(), String::new()),
         Intent::Replace { myid } => ("替换".into(), format!("的成员 {myid}")),
         Intent::ExpandVolumes { volume: VolumePurpose::Data, storage } => ("扩容".into(), format!("的数据卷到 {storage}")),
         Intent::ExpandVolumes { volume: VolumePurpose::Log, storage } => ("扩容".into(), format!("的日志卷到 {storage}")),
@@ -63,6 +65,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Upgrade { version, .. } => format!("升级到 {version}"),
         Intent::Stop => "停止所有成员".into(),
         Intent::Repair => "修复".into(),
+        Intent::Adopt => "接管集群".into(),
+        Intent::UndoAdoption => "撤销接管".into(),
         Intent::Replace { myid } => format!("替换成员 {myid}"),
         Intent::ExpandVolumes { storage, .. } => format!("扩容到 {storage}"),
         Intent::Start => "启动所有成员".into(),
@@ -108,6 +112,8 @@ const fn action_noun(action: ActionKind) -> &'static str {
         ActionKind::Delete => "删除",
         ActionKind::Stop => "停止",
         ActionKind::Repair => "修复",
+        ActionKind::Adopt => "接管",
+        ActionKind::UndoAdoption => "撤销接管",
         ActionKind::Replace => "替换成员",
         ActionKind::ExpandVolumes => "卷扩容",
         ActionKind::Start => "启动",
@@ -201,6 +207,7 @@ fn step(step: &Step) -> String {
         Step::ExpandClaims { claims, storage } => format!("将 {}扩容到 {storage}", count(claims.len() as u64, "个卷")),
         Step::RecoverMembers { pods } => expand_volumes::recover_step(pods),
         Step::RecreateStatefulSet { storage, .. } => format!("重建 StatefulSet，使新成员获得 {storage}"),
+        Step::Adoption(step) => adoption::step(step).into(),
         Step::TriggerRestart { trigger, .. } => restart::step(trigger),
         Step::AwaitRestart { pods, .. } => format!("等待{}重启完毕", count(pods.len() as u64, "个成员")),
     }
@@ -255,9 +262,10 @@ fn step_note(step: &Step) -> String {
         | Step::RestoreSettings { .. }
         | Step::ReplacePods { .. } => repair::step_note(step).into(),
         Step::ReplaceMember { .. } => replace::STEP_NOTE.into(),
-Step::ExpandClaims { .. } => expand_volumes::EXPAND_NOTE.into(),
-Step::RecoverMembers { .. } => expand_volumes::RECOVER_NOTE.into(),
-Step::RecreateStatefulSet { .. } => expand_volumes::RECREATE_NOTE.into(),
+        Step::ExpandClaims { .. } => expand_volumes::EXPAND_NOTE.into(),
+        Step::RecoverMembers { .. } => expand_volumes::RECOVER_NOTE.into(),
+        Step::RecreateStatefulSet { .. } => expand_volumes::RECREATE_NOTE.into(),
+        Step::Adoption(step) => adoption::step_note(step).into(),
         Step::TriggerRestart { trigger, .. } => restart::step_note(trigger).into(),
         Step::AwaitRestart { .. } => restart::AWAIT_NOTE.into(),
         Step::AwaitRollout { .. } => "其 Operator 一次替换一个 Pod，从编号最大的开始，不考虑谁是 Leader。Menagerie 观察 Pod 和成员。".into(),

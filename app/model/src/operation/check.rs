@@ -96,4 +96,6 @@ pub enum Condition {
     VolumesExpanded,
     /// A recreated StatefulSet exists and owns the pods.
     PodsAdopted,
+    /// A complete backup has been written and read back.
+    BackedUp,
 }

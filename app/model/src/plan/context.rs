@@ -3,6 +3,7 @@
 use super::LastKnownGood;
 use crate::{
     EnsembleStatus, MyId, OperationId, Permission, Timestamp,
+    action::adoption::Adoption,
     ensemble::{
         driver::{DriverKind, Membership, OwnerSize, RolloutBlocker},
         member::{Member, Volume},
@@ -36,6 +37,7 @@ pub struct PlanContext<'a> {
     /// Set while the ensemble is deliberately stopped.
     pub stopped: Option<&'a Stopped>,
     pub last_good: &'a LastKnownGood,
+    pub adoption: Option<&'a Adoption>,
     /// `RollingUpdate` or `OnDelete`.
     pub update_strategy: &'a str,
     /// The reason why Kubernetes wouldn't replace the pods one at a time by itself, if any.

@@ -116,7 +116,7 @@ fn simulate(cx: &PlanContext<'_>, volumes: bool, claims: &[String]) -> QuorumSim
     }
     sim.remove_all(Step::DeleteObject { object, stateful_sets: stateful_sets(cx) }, TERMINATE_S);
     sim.record_write(title, vec![DiffLine::Removed(format!("uid: {}", cx.status.uid))]);
-    if cx.status.scaling == ScalingMethod::Menagerie {
+    if cx.status.scaling == ScalingMethod::Menagerie || cx.adoption.is_some() {
         sim.push(Step::DeleteAuxiliary { secret: volumes }, CLEANUP_S);
         let kinds = ["ConfigMap", "Service", "PodDisruptionBudget"].into_iter().chain(volumes.then_some("Secret"));
         sim.record_write(format!("{namespace}/{}", cx.status.name.name), kinds.map(|kind| DiffLine::Removed(kind.to_owned())).collect());

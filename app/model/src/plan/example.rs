@@ -13,6 +13,7 @@ pub use labels::step_labels;
 use super::{LastKnownGood, Pace, PlanContext};
 use crate::{
     EnsembleName, EnsembleStatus, Health, Member, MemberState, MyId, OperationId, Permission, Quorum, QuorumBar, Timestamp, VoterState,
+    action::adoption::{Adoption, AdoptionStage},
     ensemble::{
         driver::{DriverKind, Layer, Membership, OwnerSize, RolloutBlocker, ScalingMethod},
         finding::Finding,
@@ -70,6 +71,7 @@ pub fn ensemble(voters: MyId) -> Example {
         orphaned_finalizer: None,
         stopped: None,
         last_good: LastKnownGood::default(),
+        adoption: None,
         update_strategy: "RollingUpdate",
         rollout_blocker: None,
         membership: Membership { grace_s: Some(90), restarts_on_list_change: true },
@@ -120,6 +122,7 @@ pub struct Example {
     orphaned_finalizer: Option<&'static str>,
     stopped: Option<Stopped>,
     last_good: LastKnownGood,
+    adoption: Option<Adoption>,
     update_strategy: &'static str,
     rollout_blocker: Option<RolloutBlocker>,
     membership: Membership,
@@ -129,6 +132,11 @@ pub struct Example {
 }
 
 impl Example {
+    pub fn adopting(mut self, stage: AdoptionStage, original_revision: &str) -> Self {
+        self.adoption = Some(Adoption { stage, original_revision: original_revision.into(), moves_log: false });
+        self
+    }
+
     pub fn with_finding(mut self, finding: Finding) -> Self {
         self.status.findings.push(finding);
         self
@@ -166,6 +174,7 @@ impl Example {
 
     pub fn context(&self) -> PlanContext<'_> {
         PlanContext {
+            adoption: self.adoption.as_ref(),
             status: &self.status,
             stateful_set: &self.status.name.name,
             requirements: &self.requirements,

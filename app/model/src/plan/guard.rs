@@ -9,7 +9,7 @@ use super::{
 use crate::{
     MyId, OperationId, Permission, ServerFault,
     access::Verb,
-    action::{create::VolumePolicy, setting::SettingKey, size::SizeError},
+    action::{adoption::AdoptionFact, create::VolumePolicy, setting::SettingKey, size::SizeError},
     ensemble::{deployer::Deployer, driver::DriverKind, finding::DownCause, operator_problem::OperatorProblem},
     kubernetes::node::NodeFit,
     policy::PolicyCheck,
@@ -526,6 +526,7 @@ pub enum GuardFact {
     /// A policy refuses the change.
     Policy(Box<PolicyCheck>),
     Expansion(ExpansionFact),
+    Adoption(AdoptionFact),
 }
 
 impl GuardFact {
@@ -541,6 +542,7 @@ impl GuardFact {
                 | Self::StopUnsupported { .. }
                 | Self::SeveralObjects { .. }
                 | Self::ListsStatic { .. }
+                | Self::Adoption(AdoptionFact::NotAdoptable)
                 | Self::Expansion(ExpansionFact::NoClaims { .. } | ExpansionFact::ClassForbids { .. })
         )
     }

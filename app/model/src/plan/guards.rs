@@ -49,7 +49,7 @@ pub(super) fn reverted_by_parent(cx: &PlanContext<'_>, action: ActionKind) -> Op
 
 /// Warns if the object's source still has the old state. It doesn't block, because labels stay behind when a tool lets go of an object.
 pub(super) fn undone_by_deployer(cx: &PlanContext<'_>, action: ActionKind) -> Option<Guard> {
-    let deployer = cx.status.deployer.as_deref().filter(|_| action.writes_declared_object())?;
+    let deployer = cx.status.deployer.as_deref().filter(|_| action.writes_declared_object() && !action.is_adoption())?;
     Some(Guard::warns(GuardFact::DeployedBy { deployer: deployer.clone(), is_deletion: action == ActionKind::Delete }))
 }
 

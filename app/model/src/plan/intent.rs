@@ -59,6 +59,10 @@ pub enum Intent {
         volume: VolumePurpose,
         storage: String,
     },
+    /// Make a StatefulSet one of Menagerie's own, or continue doing so.
+    Adopt,
+    /// Take an unfinished adoption back.
+    UndoAdoption,
 }
 
 impl Intent {
@@ -87,6 +91,8 @@ impl Intent {
             Intent::Repair => ActionKind::Repair,
             Intent::Replace { .. } => ActionKind::Replace,
             Intent::ExpandVolumes { .. } => ActionKind::ExpandVolumes,
+            Intent::Adopt => ActionKind::Adopt,
+            Intent::UndoAdoption => ActionKind::UndoAdoption,
         }
     }
 }

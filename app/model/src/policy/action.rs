@@ -77,12 +77,12 @@ impl From<ActionKind> for PolicyAction {
             ActionKind::Scale | ActionKind::ExpandVolumes => Self::Scale,
             ActionKind::Restart => Self::Restart,
             ActionKind::Delete => Self::Delete,
-            ActionKind::Upgrade => Self::Upgrade,
+            ActionKind::Upgrade | ActionKind::Adopt => Self::Upgrade,
             ActionKind::Configure => Self::Configure,
             ActionKind::PodTemplate => Self::PodTemplate,
             ActionKind::Stop => Self::Stop,
             ActionKind::Start => Self::Start,
-            ActionKind::Repair => Self::Repair,
+            ActionKind::Repair | ActionKind::UndoAdoption => Self::Repair,
             ActionKind::Replace => Self::Replace,
         }
     }

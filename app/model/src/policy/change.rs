@@ -4,12 +4,13 @@ use super::{PolicyAction, TimeLimits};
 use crate::{
     Verb,
     action::{
+        adoption::AdoptionFact,
         create::{CreateSpec, Preset},
         pod_template::{PodChange, PodKey},
     },
     direct_change::Effect,
     kubernetes::quantity::Quantity,
-    plan::{Intent, Plan, Step},
+    plan::{GuardFact, Intent, Plan, Step},
 };
 
 /// The effects of a change that policies have rules for.
@@ -76,12 +77,14 @@ impl<'a> ProposedChange<'a> {
             Intent::ExpandVolumes { storage, .. } => {
                 Self { size: Quantity::parse(storage).map(SizeChange::VolumesGrowTo), time_limits: Some(TimeLimits::Freezes), ..change }
             }
+            Intent::Adopt => Self::new(&[PolicyAction::Upgrade, PolicyAction::Configure, PolicyAction::PodTemplate], None),
             Intent::Restart { .. }
             | Intent::RestartMember { .. }
             | Intent::Delete { .. }
             | Intent::Stop
             | Intent::Start
             | Intent::Repair
+            | Intent::UndoAdoption
             | Intent::Replace { .. } => change,
         }
     }
@@ -90,7 +93,12 @@ impl<'a> ProposedChange<'a> {
     pub fn from_plan(plan: &'a Plan, current: EnsembleSize) -> Self {
         let mut change = Self::from_intent(&plan.intent, current);
         change.estimate_s = plan.estimate_s();
-        if matches!(plan.intent, Intent::Scale { .. }) {
+        for guard in &plan.guards {
+            if let GuardFact::Adoption(AdoptionFact::VersionChanges { to, .. }) = &guard.fact {
+                change.version = Some(to);
+            }
+        }
+        if matches!(plan.intent, Intent::Scale { .. } | Intent::UndoAdoption) {
             change.restarts_members = plan.steps.iter().any(|planned| matches!(planned.step, Step::RestartMember { .. }));
         }
         if plan.steps.iter().any(|planned| matches!(planned.step, Step::RecoverMembers { .. })) {

@@ -46,7 +46,12 @@ fn result(policy: &Policy, members: u16, intent: &Intent) -> CheckResult {
 #[test]
 fn actions_share_keys_with_operations() {
     for kind in ActionKind::ALL {
-        let expected = if kind == ActionKind::ExpandVolumes { "scale" } else { kind.key() };
+        let expected = match kind {
+            ActionKind::ExpandVolumes => "scale",
+            ActionKind::Adopt => "upgrade",
+            ActionKind::UndoAdoption => "repair",
+            _ => kind.key(),
+        };
         assert_eq!(PolicyAction::from(kind).key(), expected);
         assert!(PolicyAction::ALL.contains(&kind.into()));
     }
