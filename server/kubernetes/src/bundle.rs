@@ -3,6 +3,7 @@
 //! This is deterministic except for the super-user's password, which is generated once. A release that changes the members' layout must
 //! increase `BUNDLE_VERSION` and keep supporting earlier bundles.
 
+pub(crate) mod adopted;
 mod apply;
 pub(crate) mod config_map;
 mod formed;
@@ -11,7 +12,7 @@ mod policy;
 mod pravega;
 mod secret;
 mod stackable;
-mod stateful_set;
+pub(crate) mod stateful_set;
 
 use std::collections::BTreeMap;
 
@@ -31,6 +32,7 @@ use menagerie_model::{
     ensemble::driver::{DriverKind, ScalingMethod},
     plan::{DiffLine, Write},
 };
+use serde::Serialize;
 use serde_json::{Value, json};
 
 use self::policy::PollSource;
@@ -90,9 +92,9 @@ pub(super) fn build_objects(ensemble: &EnsembleName, spec: &CreateSpec, target: 
     }
     let objects = [
         bundle.namespaced::<ConfigMap>(&bundle.config_map_name(), config_map::body(spec.reuses_volumes)),
-        bundle.namespaced::<Service>(&bundle.headless_service(), headless_service_body(&bundle)),
+        bundle.namespaced::<Service>(&bundle.headless_service(), headless_service_body(&bundle.selector())),
         bundle.namespaced::<Service>(&bundle.client_service(), client_service_body(&bundle)),
-        bundle.namespaced::<PodDisruptionBudget>(&ensemble.name, budget_body(&bundle)),
+        bundle.namespaced::<PodDisruptionBudget>(&ensemble.name, budget_body(&bundle.selector())),
     ];
     let policy = (spec.network_policy && !target.is_policy_forbidden)
         .then(|| bundle.namespaced::<NetworkPolicy>(&ensemble.name, policy::body(&bundle, &target.poller)));
@@ -196,11 +198,11 @@ fn build_object<K: Resource<DynamicType = ()>>(name: &str, namespace: String, me
 /// Builds the headless Service for peer discovery.
 ///
 /// Members must find each other before any of them serves, so addresses that are not ready are published.
-fn headless_service_body(bundle: &Bundle) -> Value {
+fn headless_service_body(selector: &impl Serialize) -> Value {
     json!({"spec": {
         "clusterIP": "None",
         "publishNotReadyAddresses": true,
-        "selector": bundle.selector(),
+        "selector": selector,
         "ports": [
             {"name": "client", "port": 2181, "targetPort": "client"},
             {"name": "follower", "port": 2888, "targetPort": "follower"},
@@ -218,8 +220,8 @@ fn client_service_body(bundle: &Bundle) -> Value {
 }
 
 /// Builds the PodDisruptionBudget, which lets node drains evict one member at a time.
-fn budget_body(bundle: &Bundle) -> Value {
-    json!({"spec": {"maxUnavailable": 1, "selector": {"matchLabels": bundle.selector()}}})
+fn budget_body(selector: &impl Serialize) -> Value {
+    json!({"spec": {"maxUnavailable": 1, "selector": {"matchLabels": selector}}})
 }
 
 #[cfg(test)]

@@ -41,6 +41,7 @@ pub use other_workloads::{
 };
 pub(crate) use recognise::COMMANDS;
 pub use recognise::{Container, candidate_evidence, is_opted_out, recognise};
+pub(crate) use stateful_set::server_container;
 pub use stateful_set::{POD_NAME, client_port, has_client_service, volume_from_claim};
 
 use super::{deployer, endpoint_slice::EndpointSlice, mark, owners::OwnerObject, pod::Pod};

@@ -3,6 +3,9 @@
 
 /// The heap in MiB, for the start script of ensembles that Menagerie creates.
 pub const HEAP_MB_VAR: &str = "HEAP_MB";
+/// The directories of an adopted ensemble, for the same script.
+pub const DATA_DIR_VAR: &str = "DATA_DIR";
+pub const LOG_DIR_VAR: &str = "DATA_LOG_DIR";
 /// Variables read by `zkServer.sh` or the JVM. A heap size in them overrides the script's.
 pub const JVM_FLAG_VARS: [&str; 3] = ["SERVER_JVMFLAGS", "JVMFLAGS", "_JAVA_OPTIONS"];
 /// Flags that the JVM applies before those of the script.
@@ -29,6 +32,19 @@ pub fn keep_relevant(value: &str) -> String {
 /// Extracts `512m` from `-Xmx512m`.
 pub fn parse_heap(word: &str) -> Option<&str> {
     word.trim_matches(['"', '\'']).strip_prefix("-Xmx")
+}
+
+/// Converts `512m`, `2g`, `524288k` or a number of bytes to MiB.
+pub fn parse_mib(amount: &str) -> Option<u32> {
+    let number = amount.trim_end_matches(|unit: char| unit.is_ascii_alphabetic());
+    let bytes = match amount[number.len()..].to_ascii_lowercase().as_str() {
+        "" => 1,
+        "k" => 1 << 10,
+        "m" => 1 << 20,
+        "g" => 1 << 30,
+        _ => return None,
+    };
+    u32::try_from(number.parse::<u64>().ok()?.checked_mul(bytes)? >> 20).ok()
 }
 
 /// Splits `-Dzookeeper.skipACL=yes` or `skipACL=yes` into key and value, for known keys only.

@@ -1,7 +1,10 @@
 //! The names, labels and annotations that mark Menagerie's objects. No other module spells them out.
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
-use menagerie_model::{Timestamp, action::setting::SettingChange};
+use menagerie_model::{
+    Timestamp,
+    action::{adoption::Adoption, setting::SettingChange},
+};
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
 /// The field manager of every write.
@@ -15,7 +18,30 @@ pub const BUNDLE: &str = "menagerie.dev/bundle";
 /// The current bundle version.
 pub const BUNDLE_VERSION: &str = "2";
 /// In version 1, only a ConfigMap records whether the ensemble has served, and the probes are scripts.
-const SUPPORTED_BUNDLES: [&str; 2] = ["1", BUNDLE_VERSION];
+const SUPPORTED_BUNDLES: [&str; 3] = ["1", BUNDLE_VERSION, ADOPTED_BUNDLE];
+/// The version of adopted ensembles, with their own IDs and directories. Releases that assume the usual ones don't manage it.
+pub const ADOPTED_BUNDLE: &str = "2-adopted";
+
+/// Annotations during an adoption: its stage, the template revision before it, and whether the transaction logs have moved.
+pub const ADOPTION: &str = "menagerie.dev/adoption";
+pub const ORIGINAL_REVISION: &str = "menagerie.dev/original-revision";
+pub const MOVES_LOG: &str = "menagerie.dev/moves-log";
+/// The StatefulSet's spec before its adoption, and Menagerie's template. They may hold secrets, so they have a prefix that the cache drops.
+pub const ORIGINAL_SPEC: &str = "adoption.menagerie.dev/original-spec";
+pub const CONVERTED_TEMPLATE: &str = "adoption.menagerie.dev/converted-template";
+
+pub fn adoption(meta: &ObjectMeta) -> Option<Adoption> {
+    let annotations = meta.annotations.as_ref()?;
+    Some(Adoption {
+        stage: annotations.get(ADOPTION)?.parse().ok()?,
+        original_revision: annotations.get(ORIGINAL_REVISION)?.clone(),
+        moves_log: annotations.contains_key(MOVES_LOG),
+    })
+}
+
+pub fn is_adopted(meta: &ObjectMeta) -> bool {
+    meta.annotations.as_ref().and_then(|annotations| annotations.get(BUNDLE)).is_some_and(|version| version == ADOPTED_BUNDLE)
+}
 
 /// The annotation on a managed StatefulSet whose ensemble has served. From then on, a member with an empty volume joins and never
 /// bootstraps a new ensemble.

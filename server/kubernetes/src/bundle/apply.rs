@@ -47,7 +47,9 @@ impl Cluster {
             self.ensure_namespace(object, dry_run).await?;
         }
         if needs_secret(spec) {
-            self.ensure_secret(&Bundle { ensemble: name, spec }, dry_run).await?;
+            let body = secret::body(&secret::generate_password());
+            self.ensure_secret(&Bundle { ensemble: name, spec }.namespaced::<Secret>(&mark::super_secret(&name.name), body), dry_run)
+                .await?;
         }
         let mut uid = String::new();
         for object in rest {
@@ -57,11 +59,13 @@ impl Cluster {
     }
 
     /// Returns whether Menagerie's Secret for an ensemble of this name exists, which shows that the volumes belong to that ensemble.
+    ///
+    /// Those of an adopted ensemble don't count: a new one would look in other directories, and could miss the transaction logs.
     pub async fn owns_volumes(&self, name: &EnsembleName) -> Result<bool, WriteError> {
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), &name.namespace);
         let secret = mark::super_secret(&name.name);
         let existing = with_timeout(format!("Secret {secret}"), secrets.get_metadata_opt(&secret)).await?;
-        Ok(existing.is_some_and(|secret| mark::is_managed(&secret.metadata)))
+        Ok(existing.is_some_and(|secret| mark::is_managed(&secret.metadata) && !mark::is_adopted(&secret.metadata)))
     }
 
     /// Reads the super-user's password of an ensemble created by Menagerie.
@@ -89,7 +93,7 @@ impl Cluster {
     }
 
     /// Returns whether the namespace assigns user IDs to pods. One that doesn't exist yet is assumed to be like `default`.
-    fn assigns_uids(&self, namespace: &str) -> bool {
+    pub(crate) fn assigns_uids(&self, namespace: &str) -> bool {
         let namespaces = self.objects.namespaces.all();
         let find = |name: &str| namespaces.iter().find(|object| object.metadata.name.as_deref() == Some(name));
         let annotations = find(namespace).or_else(|| find("default")).and_then(|object| object.metadata.annotations.as_ref());
@@ -97,7 +101,7 @@ impl Cluster {
     }
 
     /// Applies an object and returns its UID.
-    async fn apply(&self, object: &BundleObject, dry_run: bool) -> Result<String, WriteError> {
+    pub(super) async fn apply(&self, object: &BundleObject, dry_run: bool) -> Result<String, WriteError> {
         let api = self.api(object);
         if let Some(existing) = with_timeout(object.display_name(), api.get_metadata_opt(&object.name)).await? {
             check_ownership(object, &existing.metadata)?;
@@ -118,13 +122,12 @@ impl Cluster {
     }
 
     /// Creates the Secret if it is missing. It is never replaced, because running members have the digest of the first password.
-    async fn ensure_secret(&self, bundle: &Bundle<'_>, dry_run: bool) -> Result<(), WriteError> {
-        let object = bundle.namespaced::<Secret>(&mark::super_secret(&bundle.ensemble.name), secret::body(&secret::generate_password()));
-        let api = self.api(&object);
+    pub(super) async fn ensure_secret(&self, object: &BundleObject, dry_run: bool) -> Result<(), WriteError> {
+        let api = self.api(object);
         if let Some(existing) = with_timeout(object.display_name(), api.get_metadata_opt(&object.name)).await? {
-            return check_ownership(&object, &existing.metadata);
+            return check_ownership(object, &existing.metadata);
         }
-        self.create(&object, dry_run).await
+        self.create(object, dry_run).await
     }
 
     async fn create(&self, object: &BundleObject, dry_run: bool) -> Result<(), WriteError> {
@@ -134,7 +137,7 @@ impl Cluster {
         with_timeout(object.display_name(), self.api(object).create(&params, &body)).await.map(drop)
     }
 
-    fn api(&self, object: &BundleObject) -> Api<DynamicObject> {
+    pub(super) fn api(&self, object: &BundleObject) -> Api<DynamicObject> {
         match object.namespace.as_str() {
             "" => Api::all_with(self.client.clone(), &object.resource),
             namespace => Api::namespaced_with(self.client.clone(), namespace, &object.resource),

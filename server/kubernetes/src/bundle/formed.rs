@@ -70,7 +70,7 @@ impl Cluster {
         with_timeout(description, self.namespaced_api::<K>(name).patch_metadata(object, &params, &Patch::Merge(&patch))).await.map(drop)
     }
 
-    fn namespaced_api<K: Resource<DynamicType = ()>>(&self, name: &EnsembleName) -> Api<DynamicObject> {
+    pub(crate) fn namespaced_api<K: Resource<DynamicType = ()>>(&self, name: &EnsembleName) -> Api<DynamicObject> {
         Api::namespaced_with(self.client.clone(), &name.namespace, &ApiResource::erase::<K>(&()))
     }
 }

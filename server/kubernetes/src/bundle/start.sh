@@ -4,12 +4,13 @@
 set -euo pipefail
 
 ordinal=${HOSTNAME##*-}
-myid=$((ordinal + 1))
-data=/data
+first_id=${MYID_OFFSET:-1}
+myid=$((ordinal + first_id))
+data=${DATA_DIR:-/data}
 conf=$data/conf
 
-host() { echo "$SET_NAME-$1.$SET_NAME-headless.$NAMESPACE.svc"; }
-line() { echo "server.$(($1 + 1))=$(host "$1"):2888:3888:$2;2181"; }
+host() { echo "$SET_NAME-$1.${HEADLESS_SERVICE:-$SET_NAME-headless}.$NAMESPACE.svc"; }
+line() { echo "server.$(($1 + first_id))=$(host "$1"):2888:3888:$2;2181"; }
 
 # Succeeds if the name resolves. Opening a UDP socket sends nothing, so only DNS can delay it. A timeout means no: cluster DNS answers the
 # names that it has at once, and forwards the others to servers that may be silent.
@@ -54,6 +55,10 @@ remembered_list() {
   if ! grep -q "^server\.$myid=" "$1"; then line "$ordinal" observer; fi
 }
 
+# An adopted ensemble has a script that sets these, and that exits if the volume isn't the expected one.
+adoption='' extra_settings='' jvm_flags=()
+if [[ -f /config/adopted.sh ]]; then . /config/adopted.sh; fi
+
 mkdir -p "$conf"
 echo "$myid" >"$data/myid"
 await_own_name
@@ -65,6 +70,8 @@ else
   list=$conf/zoo.cfg.dynamic
   if [[ $dynamic =~ \.dynamic\.[0-9a-f]+$ && -s $dynamic ]]; then
     remembered_list "$dynamic" >"$list"
+  elif [[ -n $adoption ]]; then
+    original_list >"$list"
   elif [[ ! -s /config/formed ]] && ((ordinal < INITIAL_SIZE)); then
     first_list >"$list"
   else
@@ -76,6 +83,7 @@ else
 fi
 
 cat /config/zoo.cfg >"$conf/zoo.cfg.new"
+printf %s "$extra_settings" >>"$conf/zoo.cfg.new"
 echo "dynamicConfigFile=$dynamic" >>"$conf/zoo.cfg.new"
 mv "$conf/zoo.cfg.new" "$conf/zoo.cfg"
 
@@ -90,6 +98,6 @@ max_buffer=$(sed -n 's/^[[:space:]]*jute\.maxbuffer[[:space:]]*[=:][[:space:]]*\
 exec java ${max_buffer:+"-Djute.maxbuffer=$max_buffer"} "-Xmx${HEAP_MB}m" -XX:+ExitOnOutOfMemoryError "-DLOG_LEVEL=${LOG_LEVEL:-INFO}" \
   -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=1 \
   -Dzookeeper.leaderConnectDelayDuringRetryMs=1000 \
-  -Dzookeeper.db.autocreate=false \
+  "${jvm_flags[@]}" -Dzookeeper.db.autocreate=false \
   "-Dzookeeper.DigestAuthenticationProvider.superDigest=$SUPER_DIGEST" \
   -cp "$jars/config" Probes "$conf/zoo.cfg"

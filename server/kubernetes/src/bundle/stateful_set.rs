@@ -2,6 +2,7 @@
 //!
 //! Pods start in parallel, because none is ready until a majority runs. The readiness probe requires serving; the liveness probe doesn't.
 
+use menagerie_model::EnsembleName;
 use serde_json::{Value, json};
 
 use super::{Bundle, secret::DIGEST_KEY};
@@ -56,17 +57,27 @@ fn security_context(assigns_uids: bool) -> Value {
 
 fn container(bundle: &Bundle) -> Value {
     let spec = bundle.spec;
+    let mut container = server_container(bundle.ensemble, &spec.image, spec.members, spec.heap_mb);
+    container["resources"] = json!({"requests": {"cpu": spec.cpu, "memory": spec.memory}, "limits": {"memory": spec.memory}});
+    container["securityContext"] = json!({"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}});
+    container["volumeMounts"] =
+        json!([{"name": "data", "mountPath": "/data"}, {"name": "config", "mountPath": "/config", "readOnly": true}]);
+    container
+}
+
+/// Builds the fields that the start script needs, in new and adopted ensembles alike.
+pub(crate) fn server_container(ensemble: &EnsembleName, image: &str, members: u16, heap_mb: u32) -> Value {
     json!({
         "name": "zookeeper",
-        "image": spec.image,
+        "image": image,
         "imagePullPolicy": "IfNotPresent",
         "command": ["bash", "/config/start.sh"],
         "env": [
-            {"name": "SET_NAME", "value": bundle.ensemble.name},
-            {"name": "NAMESPACE", "value": bundle.ensemble.namespace},
-            {"name": "INITIAL_SIZE", "value": spec.members.to_string()},
-            {"name": HEAP_MB_VAR, "value": spec.heap_mb.to_string()},
-            {"name": "SUPER_DIGEST", "valueFrom": {"secretKeyRef": {"name": mark::super_secret(&bundle.ensemble.name), "key": DIGEST_KEY}}},
+            {"name": "SET_NAME", "value": ensemble.name},
+            {"name": "NAMESPACE", "value": ensemble.namespace},
+            {"name": "INITIAL_SIZE", "value": members.to_string()},
+            {"name": HEAP_MB_VAR, "value": heap_mb.to_string()},
+            {"name": "SUPER_DIGEST", "valueFrom": {"secretKeyRef": {"name": mark::super_secret(&ensemble.name), "key": DIGEST_KEY}}},
         ],
         "ports": [
             {"name": "client", "containerPort": 2181},
@@ -80,12 +91,9 @@ fn container(bundle: &Bundle) -> Value {
         "startupProbe": probe("alive", 2, 1800),
         "readinessProbe": probe("serving", 4, 2),
         "livenessProbe": probe("alive", 10, 6),
-        "resources": {
-            "requests": {"cpu": spec.cpu, "memory": spec.memory},
-            "limits": {"memory": spec.memory},
-        },
-        "securityContext": {"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}},
-        "volumeMounts": [{"name": "data", "mountPath": "/data"}, {"name": "config", "mountPath": "/config", "readOnly": true}],
+        // Services keep routing to a deleted pod for a moment. A connection to an address that is gone by then hangs until the client's
+        // timeout, which can cost its session.
+        "lifecycle": {"preStop": {"exec": {"command": ["sleep", "2"]}}},
     })
 }
 

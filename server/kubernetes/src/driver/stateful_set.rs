@@ -166,7 +166,7 @@ fn summarise_set(objects: &StatefulSetObjects, driver: DriverKind) -> Option<Sum
 }
 
 /// Returns the container with evidence of ZooKeeper. Falls back to the first one, for a StatefulSet recognised only by its custom resource.
-fn server_container(set: &StatefulSet) -> Option<&Container> {
+pub(crate) fn server_container(set: &StatefulSet) -> Option<&Container> {
     let containers = set.spec.as_ref()?.template.spec.as_ref().map(|pod| &pod.containers)?;
     recognise(set).or_else(|| candidate_evidence(set)).and_then(|(_, container)| container).or(containers.first())
 }

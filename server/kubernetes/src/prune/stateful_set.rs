@@ -23,7 +23,7 @@ use crate::{
 };
 
 /// Variables whose values are cached: members, IDs, ports, directories and the heap. No known image puts secrets in them.
-const SAFE_VARS: [&str; 10] = [
+const SAFE_VARS: [&str; 12] = [
     "ZOO_SERVERS",
     "ZOO_MY_ID",
     "MYID_OFFSET",
@@ -32,6 +32,8 @@ const SAFE_VARS: [&str; 10] = [
     "ZOO_DATA_DIR",
     "ZOO_DATA_LOG_DIR",
     flags::HEAP_MB_VAR,
+    flags::DATA_DIR_VAR,
+    flags::LOG_DIR_VAR,
     "ZOO_HEAP_SIZE",
     HEAP_VAR,
 ];

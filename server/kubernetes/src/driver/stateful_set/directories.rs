@@ -5,6 +5,7 @@ use menagerie_core::observed::Directories;
 use menagerie_model::{ensemble::driver::DriverKind, kubernetes::image::split};
 
 use super::{Container, layout::variable};
+use crate::flags;
 
 /// The variables that set the directories in the official image and Bitnami's.
 const DATA_DIR_VAR: &str = "ZOO_DATA_DIR";
@@ -82,7 +83,10 @@ pub(super) fn infer(container: &Container, driver: DriverKind, is_managed: bool)
     match driver {
         DriverKind::Pravega | DriverKind::OpenSaola => return Some(Directories::single("/data")),
         DriverKind::Stackable => return Some(Directories::single("/stackable/data")),
-        _ if is_managed => return Some(Directories::single("/data")),
+        _ if is_managed => {
+            let data = variable(container, flags::DATA_DIR_VAR).unwrap_or("/data");
+            return Some(Directories::new(data, variable(container, flags::LOG_DIR_VAR).unwrap_or(data)));
+        }
         DriverKind::StatefulSet | DriverKind::Foreign => {}
     }
     let image = known_image(container)?;

@@ -29,7 +29,9 @@ pub fn startup(objects: &EnsembleObjects) -> Startup {
 fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, container: &Container) -> Startup {
     if mark::is_managed(&set.stateful_set.metadata) {
         let heap_mb = variable(container, flags::HEAP_MB_VAR).and_then(|heap_mb| heap_mb.parse().ok());
-        return Startup { heap_mb, heap_above_limit: above_limit(container, heap_mb), ..Startup::default() };
+        let mut settings = variable(container, "JVMFLAGS").unwrap_or_default().split_whitespace().filter_map(flags::parse_setting);
+        let acls_skipped = settings.any(|setting| setting == (flags::SKIP_ACL, "yes")).then_some(SkippedBy::Settings);
+        return Startup { heap_mb, acls_skipped, heap_above_limit: above_limit(container, heap_mb), ..Startup::default() };
     }
     let operator = objects.owners.last().filter(|owner| owner.driver == DriverKind::Pravega);
     let is_official_config = directories::uses_official_config(container);
@@ -54,6 +56,7 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
         secure_port: secure_port(container),
         listed_voters: listed_voters(container, set.stateful_set.metadata.name.as_deref().unwrap_or_default()),
         tls_candidates: tls_candidates(container, configured_port),
+        adoption: mark::adoption(&set.stateful_set.metadata).map(Box::new),
     }
 }
 
@@ -76,22 +79,9 @@ fn has_literal_env(container: &Container) -> bool {
 fn heap_mb(container: &Container) -> Option<u32> {
     let numbers = HEAP_VARS.iter().filter_map(|name| variable(container, name)).map(|heap_mb| heap_mb.parse().ok());
     let flags = flags::JVM_FLAG_VARS.iter().filter_map(|name| variable(container, name)).flat_map(str::split_whitespace);
-    let mut sizes: Vec<Option<u32>> = numbers.chain(flags.filter_map(flags::parse_heap).map(parse_mib)).collect();
+    let mut sizes: Vec<Option<u32>> = numbers.chain(flags.filter_map(flags::parse_heap).map(flags::parse_mib)).collect();
     sizes.dedup();
     if let [only] = sizes[..] { only } else { None }
-}
-
-/// Converts `512m`, `2g`, `524288k` or a number of bytes to MiB.
-fn parse_mib(amount: &str) -> Option<u32> {
-    let number = amount.trim_end_matches(|unit: char| unit.is_ascii_alphabetic());
-    let bytes = match amount[number.len()..].to_ascii_lowercase().as_str() {
-        "" => 1,
-        "k" => 1 << 10,
-        "m" => 1 << 20,
-        "g" => 1 << 30,
-        _ => return None,
-    };
-    u32::try_from(number.parse::<u64>().ok()?.checked_mul(bytes)? >> 20).ok()
 }
 
 /// Returns whether ACL checks are off. The pravega operator (v0.2.15) always writes `skipACL=yes`; the fork takes the value from the
