@@ -1,4 +1,4 @@
-# Permissions to create, scale, restart, configure, upgrade, repair, stop, start and delete ensembles, replace members and expand volumes.
+# Permissions to create, adopt, scale, restart, configure, upgrade, repair, stop, start and delete ensembles, replace members and expand volumes.
 # Every write is planned, confirmed and recorded first. Every delete is conditional on the observed UID, and every size change on the
 # resourceVersion. Each rule names the operations that need it.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -25,6 +25,7 @@ rules:
   # Restart by Kubernetes: annotate the pod template.
   # Create and delete: the StatefulSet itself.
   # Expand volumes: recreate one of Menagerie's own with a larger claim template.
+  # Adopt: replace the pod template, and recreate the StatefulSet if it starts its pods in order.
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get, patch, create, delete]
@@ -49,6 +50,10 @@ rules:
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, patch, create, delete]
+  # Adopt: check that `helm uninstall` will keep the pods' ServiceAccount.
+  - apiGroups: [""]
+    resources: [serviceaccounts]
+    verbs: [get]
   # Create and delete: the optional NetworkPolicy that restricts access to the members' ports.
   # Without this rule a new ensemble has no NetworkPolicy, and its plan says so.
   - apiGroups: [networking.k8s.io]

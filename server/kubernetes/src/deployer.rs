@@ -14,6 +14,17 @@ const ARGO_INSTANCE: &str = "argocd.argoproj.io/instance";
 
 /// The annotations that [`recognize`] reads, and that the cache must therefore keep.
 pub(crate) const ANNOTATIONS: [&str; 3] = [HELM_RELEASE_NAME, HELM_RELEASE_NAMESPACE, ARGO_TRACKING_ID];
+/// With those and `app.kubernetes.io/managed-by`, the labels to remove from an object that has left its deployer.
+pub(crate) const LABELS: [&str; 8] = [
+    ARGO_INSTANCE,
+    "helm.toolkit.fluxcd.io/name",
+    "helm.toolkit.fluxcd.io/namespace",
+    "kustomize.toolkit.fluxcd.io/name",
+    "kustomize.toolkit.fluxcd.io/namespace",
+    "helm.sh/chart",
+    "heritage",
+    "chart",
+];
 
 /// Returns what the object is deployed from. Argo CD and Flux come before Helm, which they run themselves.
 ///

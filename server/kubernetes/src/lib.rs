@@ -7,6 +7,7 @@
 
 mod access;
 pub mod added;
+pub mod adoption;
 mod bundle;
 mod candidates;
 mod changes;

@@ -15,6 +15,7 @@ use serde_json::Value;
 use super::{
     Cluster,
     custom::{Custom, Middleware, Pravega, Stackable, redact_secrets},
+    mark,
     write::{WriteError, with_timeout},
 };
 
@@ -63,6 +64,8 @@ fn redact(mut value: Value) -> Value {
         metadata.remove("managedFields");
         if let Some(annotations) = metadata.get_mut("annotations").and_then(Value::as_object_mut) {
             annotations.remove(LAST_APPLIED);
+            annotations.remove(mark::ORIGINAL_SPEC);
+            annotations.remove(mark::CONVERTED_TEMPLATE);
         }
     }
     value

@@ -5,7 +5,7 @@
 
 mod image;
 mod quota;
-mod references;
+pub(crate) mod references;
 mod resized;
 mod revision;
 mod scheduling;

@@ -316,7 +316,7 @@ pub(super) fn service_selector(service: &Service) -> Option<&Labels> {
     service.spec.as_ref()?.selector.as_ref()
 }
 
-fn service_selects(service: &Service, set: &StatefulSet) -> bool {
+pub(super) fn service_selects(service: &Service, set: &StatefulSet) -> bool {
     service_selector(service).is_some_and(|selector| selects(selector, set))
 }
 

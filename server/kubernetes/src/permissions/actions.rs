@@ -170,6 +170,32 @@ const EXPAND_VOLUMES: &[Permission] = &[
     Permission::new("delete", "", "pods"),
 ];
 
+/// Reads what the pods refer to, adds Menagerie's objects, rewrites or recreates the StatefulSet, and restarts the members.
+/// The way back has the same list, so that no adoption begins that couldn't be undone.
+const ADOPT: &[Permission] = &[
+    Permission::new("get", "apps", "statefulsets"),
+    Permission::new("patch", "apps", "statefulsets"),
+    Permission::new("create", "apps", "statefulsets"),
+    Permission::new("delete", "apps", "statefulsets"),
+    Permission::new("get", "", "configmaps"),
+    Permission::new("patch", "", "configmaps"),
+    Permission::new("create", "", "configmaps"),
+    Permission::new("delete", "", "configmaps"),
+    Permission::new("get", "", "services"),
+    Permission::new("patch", "", "services"),
+    Permission::new("create", "", "services"),
+    Permission::new("delete", "", "services"),
+    Permission::new("get", "policy", "poddisruptionbudgets"),
+    Permission::new("patch", "policy", "poddisruptionbudgets"),
+    Permission::new("create", "policy", "poddisruptionbudgets"),
+    Permission::new("delete", "policy", "poddisruptionbudgets"),
+    Permission::new("get", "", "secrets"),
+    Permission::new("create", "", "secrets"),
+    Permission::new("delete", "", "secrets"),
+    Permission::new("get", "", "serviceaccounts"),
+    Permission::new("delete", "", "pods"),
+];
+
 /// Restores the previous tag, fixes the resource's status, and replaces the pod that can't start.
 const REPAIR_PRAVEGA: &[Permission] = &[
     Permission::new("get", PRAVEGA, "zookeeperclusters"),
@@ -287,6 +313,8 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::Replace, DriverKind::Foreign) => &[],
         (ActionKind::Replace, _) => REPLACE_BY_OWNER,
         (ActionKind::ExpandVolumes, _) => EXPAND_VOLUMES,
+        (ActionKind::Adopt | ActionKind::UndoAdoption, DriverKind::StatefulSet) => ADOPT,
+        (ActionKind::Adopt | ActionKind::UndoAdoption, _) => &[],
         (ActionKind::Stop | ActionKind::Start, DriverKind::StatefulSet) => STOP,
         (ActionKind::Stop | ActionKind::Start, DriverKind::Stackable) => SCALE_STACKABLE,
         (ActionKind::Stop | ActionKind::Start, _) => &[],

@@ -53,7 +53,7 @@ impl Cluster {
 }
 
 /// Returns the names of the required Secrets and ConfigMaps.
-fn required_references(pod: &PodSpec) -> (BTreeSet<String>, BTreeSet<String>) {
+pub(crate) fn required_references(pod: &PodSpec) -> (BTreeSet<String>, BTreeSet<String>) {
     let mut secrets = BTreeSet::new();
     let mut maps = BTreeSet::new();
     let mut add = |is_secret: bool, name: Option<&String>, optional: Option<bool>| {

@@ -52,7 +52,7 @@ impl Cluster {
         }
     }
 
-    fn count_budgets(&self, namespace: &str, set: &str) -> usize {
+    pub(crate) fn count_budgets(&self, namespace: &str, set: &str) -> usize {
         let Some(set) = self.objects.stateful_sets.find(namespace, set) else { return 0 };
         self.objects.budgets.in_namespace(namespace).iter().filter(|budget| budget_covers(budget, &set)).count()
     }

@@ -8,11 +8,12 @@ use kube::{
     Api, ResourceExt,
     api::{DeleteParams, Patch, PatchParams, PostParams, Preconditions},
 };
+use menagerie_model::action::adoption::PodManagement;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{WriteError, with_timeout};
-use crate::{Cluster, claims, gather::MAX_ORDINALS, mark};
+use crate::{Cluster, adoption, claims, gather::MAX_ORDINALS, mark};
 
 /// A StatefulSet with all its fields.
 #[derive(Clone, Debug)]
@@ -76,6 +77,22 @@ impl FullStatefulSet {
         for claim in templates.filter(|claim| claim.name_any() == template) {
             let resources = claim.spec.get_or_insert_default().resources.get_or_insert_default();
             resources.requests.get_or_insert_default().insert("storage".into(), Quantity(storage.into()));
+        }
+        self
+    }
+
+    #[must_use]
+    pub fn with_pod_management(mut self, to: &PodManagement) -> Self {
+        let spec = self.0.spec.get_or_insert_default();
+        spec.pod_management_policy = Some(to.policy.clone());
+        spec.service_name = Some(to.service.clone());
+        // A pod gets its DNS name when it is created, so one from before this change must count as outdated.
+        let server =
+            spec.template.spec.iter_mut().flat_map(|pod| &mut pod.containers).filter(|container| adoption::is_converted(container));
+        for variable in
+            server.flat_map(|container| container.env.iter_mut().flatten()).filter(|variable| variable.name == adoption::SERVICE_VAR)
+        {
+            variable.value = Some(to.service.clone());
         }
         self
     }
