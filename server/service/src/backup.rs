@@ -195,7 +195,7 @@ impl Services {
         self.archive.as_deref().ok_or_else(|| blocked(BackupBlocker::Off))
     }
 
-    fn is_backed_up(&self, name: &EnsembleName) -> bool {
+    pub(crate) fn is_backed_up(&self, name: &EnsembleName) -> bool {
         self.archive.is_some() && self.config.backup.ensembles.iter().any(|scope| scope.covers(name))
     }
 }

@@ -120,7 +120,10 @@ impl Services {
     /// Requests that an open operation pause, continue or abort. This takes effect between two steps.
     pub async fn control_operation(&self, cx: &RequestContext, id: &OperationId, control: ControlRequest) -> Result<()> {
         let operation = self.visible_operation(cx, id).await?;
-        cx.authorize(operation.row.action.descriptor().verb, &operation.row.ensemble)?;
+        // An adoption must end before it can be undone.
+        let precedes_undo = (operation.row.action, control) == (ActionKind::Adopt, ControlRequest::Abort);
+        let kind = if precedes_undo { ActionKind::UndoAdoption } else { operation.row.action };
+        cx.authorize(kind.descriptor().verb, &operation.row.ensemble)?;
         let action = match control {
             ControlRequest::Pause => AuditAction::Pause,
             ControlRequest::Continue => AuditAction::Continue,

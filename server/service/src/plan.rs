@@ -1,6 +1,7 @@
 //! Plans changes without writing anything: runs the pure planner on the latest status, then a Kubernetes dry run of the first write.
 
 mod abilities;
+mod adopt;
 mod dry_run;
 mod expand_volumes;
 mod inputs;
@@ -74,6 +75,8 @@ impl Services {
             Intent::Upgrade { version, .. } => Ok(plan::upgrade::plan(&context, &self.upgrade_target(&status, version))),
             Intent::Scale { to } => Ok(plan::scale::plan(&context, *to)),
             Intent::Stop => Ok(plan::stop::plan(&context)),
+            Intent::Adopt => Ok(plan::adopt::plan(&context, &inputs.adoption)),
+            Intent::UndoAdoption => Ok(plan::adopt::plan_undo(&context, &inputs.adoption)),
             Intent::Start => Ok(plan::start::plan(&context)),
             Intent::Repair => Ok(plan::repair::plan(&context, &inputs.rollback)),
             Intent::Replace { myid } => Ok(plan::replace::plan(&context, *myid, &inputs.resources)),
@@ -100,6 +103,8 @@ impl Services {
             Intent::Upgrade { .. } => plan::upgrade::blocker(context),
             Intent::Scale { to } => plan::scale::blocker_for_size(context, *to),
             Intent::Stop => plan::stop::blocker(context),
+            Intent::Adopt => plan::adopt::blocker(context),
+            Intent::UndoAdoption => plan::adopt::undo_blocker(context),
             Intent::Start => plan::start::blocker(context),
             Intent::Repair => plan::repair::blocker(context),
             Intent::Replace { myid } => plan::replace::blocker(context, *myid),
@@ -185,6 +190,7 @@ impl Services {
             orphaned_finalizer: observed.stale_finalizer.as_deref(),
             stopped: observed.stopped.as_ref(),
             last_good: &observed.last_known_good,
+            adoption: observed.startup.adoption.as_deref(),
             update_strategy: &observed.update_strategy,
             rollout_blocker: observed.rollout_blocker.as_ref(),
             membership: observed.membership,

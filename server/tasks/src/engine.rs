@@ -2,6 +2,7 @@
 //!
 //! It never decides which steps an operation has. It changes nothing without a stored record, or without holding the lease.
 
+mod adopt;
 mod cluster_lease;
 mod conditions;
 mod create;

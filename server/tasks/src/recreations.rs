@@ -40,7 +40,11 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
 }
 
 fn may_be_recreating(services: &Services) -> bool {
-    services.open_operations.borrow().as_ref().is_none_or(|open| open.values().any(|row| row.action == ActionKind::ExpandVolumes))
+    services
+        .open_operations
+        .borrow()
+        .as_ref()
+        .is_none_or(|open| open.values().any(|row| row.action == ActionKind::ExpandVolumes || row.action.is_adoption()))
 }
 
 async fn refresh(services: &Services) -> Result<()> {

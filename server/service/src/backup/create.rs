@@ -66,6 +66,24 @@ impl Services {
         Ok(backup)
     }
 
+    /// Takes a backup for an operation, and waits for it.
+    ///
+    /// Doesn't wait for a running backup, which may be the one that a killed engine has left.
+    pub async fn back_up_for_operation(&self, name: &EnsembleName) -> Result<Backup> {
+        let uid = self.status_of(name)?.uid.clone();
+        let claim = loop {
+            let at = self.clock.now().floor_to_second();
+            let claim = BackupClaim { name: name.clone(), uid: uid.clone(), slot_ms: at.ms(), at };
+            let is_free = self.store.backups(name).await?.iter().all(|backup| backup.at != at);
+            if is_free && self.store.begin_backup(&claim, at.plus_ms(-STALE_AFTER_MS)).await? {
+                break claim;
+            }
+            tokio::time::sleep(Duration::from_secs(1)).await;
+        };
+        self.create_backup(&claim).await?;
+        self.store.backups(name).await?.into_iter().find(|backup| backup.at == claim.at).ok_or_else(|| blocked(BackupBlocker::NoBackup))
+    }
+
     /// Tries to claim a backup. Only one may run per ensemble, to limit the load, and only one may start per second, because that names the
     /// file.
     async fn claim_backup(&self, claim: &BackupClaim) -> Result<bool> {

@@ -45,6 +45,8 @@ impl Services {
             | Intent::Delete { .. }
             | Intent::Upgrade { .. }
             | Intent::Configure { .. }
+            | Intent::Adopt
+            | Intent::UndoAdoption
             | Intent::Stop => {
                 return None;
             }

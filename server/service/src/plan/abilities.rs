@@ -29,6 +29,8 @@ impl Services {
         // Offer Repair and Replace only when needed, since they would otherwise alarm users.
         let is_listed = |action: &ActionKind| match action {
             ActionKind::Repair => plan::repair::is_needed(&context),
+            ActionKind::Adopt => plan::adopt::is_adoptable(status),
+            ActionKind::UndoAdoption => plan::adopt::can_undo(&context),
             ActionKind::Replace => running.is_none() && plan::replace::candidate(&context).is_some(),
             _ => ActionKind::MENU.contains(action),
         };
@@ -72,6 +74,7 @@ impl Services {
 
     /// Returns the action that recovers from a failed change, if it is needed and not blocked.
     pub fn recovery_action(&self, status: &EnsembleStatus) -> Option<ActionKind> {
-        self.ability(status, ActionKind::Repair).filter(|repair| repair.blocked_by.is_none()).map(|repair| repair.action)
+        let offered = self.abilities_among(status, &[ActionKind::Repair, ActionKind::UndoAdoption]);
+        offered.into_iter().find(|ability| ability.blocked_by.is_none()).map(|ability| ability.action)
     }
 }

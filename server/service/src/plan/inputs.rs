@@ -1,5 +1,5 @@
 //! Fetches the planning inputs that are not in memory: the previous template and settings for a repair, a member's resources for a
-//! replacement, and quotas and the claim template for an expansion.
+//! replacement, quotas and the claim template for an expansion, and the whole layout for an adoption.
 
 use menagerie_core::error::{Error, Result};
 use menagerie_kubernetes::WriteError;
@@ -13,6 +13,7 @@ use menagerie_model::{
     operation::OperationState,
     plan::{
         Intent,
+        adopt::AdoptionInputs,
         expand_volumes::ExpansionInputs,
         repair,
         repair::RollbackTarget,
@@ -31,6 +32,7 @@ pub(super) struct PlanInputs {
     pub rollback: RollbackTarget,
     pub resources: MemberResources,
     pub expansion: ExpansionInputs,
+    pub adoption: AdoptionInputs,
 }
 
 impl Services {
@@ -41,6 +43,9 @@ impl Services {
             Intent::Replace { myid } => Ok(PlanInputs { resources: self.member_resources(name, *myid).await?, ..PlanInputs::default() }),
             Intent::ExpandVolumes { volume, storage } => {
                 Ok(PlanInputs { expansion: self.expansion_inputs(name, *volume, storage).await?, ..PlanInputs::default() })
+            }
+            Intent::Adopt | Intent::UndoAdoption => {
+                Ok(PlanInputs { adoption: self.adoption_inputs(name, intent).await?, ..PlanInputs::default() })
             }
             _ => Ok(PlanInputs::default()),
         }

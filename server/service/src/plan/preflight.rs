@@ -1,5 +1,7 @@
 //! Checks that the pods which a plan deletes can be recreated. Runs once for the plan, and again in the engine before each pod.
 
+use std::collections::HashSet;
+
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_kubernetes::{LeaseState, PreflightRequest};
 use menagerie_model::{
@@ -80,7 +82,10 @@ impl Services {
 
     /// Returns what would stop one pod from being recreated. Call this just before deleting it.
     pub async fn preflight_blocker(&self, observed: &ObservedEnsemble, intent: &Intent, pod: &str) -> Option<GuardFact> {
-        let preflight = self.run_preflight(observed, intent, &[pod.to_owned()]).await?;
+        // By now an adoption has written its template, which is meant to differ from the pod's.
+        let is_adoption = intent.action().is_adoption();
+        let mut preflight = self.run_preflight(observed, if is_adoption { &Intent::RESTART } else { intent }, &[pod.to_owned()]).await?;
+        preflight.owns_template |= is_adoption;
         Guard::first_blocker(plan::preflight::guards(&preflight))
     }
 
@@ -105,14 +110,15 @@ impl Services {
 
 /// Returns whether the plan itself defines the new pods, in which case its other guards cover them.
 const fn writes_template(intent: &Intent) -> bool {
-    matches!(intent, Intent::Upgrade { .. } | Intent::PodTemplate { .. } | Intent::Repair)
+    matches!(intent, Intent::Upgrade { .. } | Intent::PodTemplate { .. } | Intent::Repair | Intent::Adopt | Intent::UndoAdoption)
 }
 
 /// Returns the pods to be replaced, in order: those that Menagerie deletes or, if the owner replaces them, all from the highest ordinal
 /// down.
 fn pods_to_replace(plan: &Plan, status: &EnsembleStatus) -> Vec<String> {
     let deleted = |step: &Step| if let Step::RestartMember { pod, .. } = step { Some(pod.clone()) } else { None };
-    let pods: Vec<String> = plan.steps.iter().filter_map(|planned| deleted(&planned.step)).collect();
+    let mut seen = HashSet::new();
+    let pods: Vec<String> = plan.steps.iter().filter_map(|planned| deleted(&planned.step)).filter(|pod| seen.insert(pod.clone())).collect();
     let is_by_owner = |step: &Step| matches!(step, Step::TriggerRestart { .. } | Step::AwaitPods { .. } | Step::AwaitRollout { .. });
     if pods.is_empty() && plan.steps.iter().any(|planned| is_by_owner(&planned.step)) {
         // A member that fails to start goes first, or the others would wait for it.

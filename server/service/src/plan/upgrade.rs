@@ -38,7 +38,7 @@ impl Services {
         Target { version: version.to_owned(), image, image_seen }
     }
 
-    fn offered_versions<'a>(&'a self, status: &'a EnsembleStatus) -> impl Iterator<Item = &'a VersionOffer> {
+    pub(super) fn offered_versions<'a>(&'a self, status: &'a EnsembleStatus) -> impl Iterator<Item = &'a VersionOffer> {
         self.config.versions.iter().filter(|offer| offer.driver == status.driver)
     }
 

@@ -1,4 +1,4 @@
-//! Recreates a StatefulSet with a larger claim template, while its pods keep running.
+//! Recreates a StatefulSet to change immutable fields, while its pods keep running.
 //!
 //! # Invariants
 //!
@@ -11,7 +11,10 @@ use std::time::Duration;
 
 use menagerie_core::recreation::Recreation;
 use menagerie_kubernetes::{FullStatefulSet, WriteError};
-use menagerie_model::operation::{Condition, FailureReason};
+use menagerie_model::{
+    action::adoption::PodManagement,
+    operation::{Condition, FailureReason},
+};
 use tracing::warn;
 use uuid::Uuid;
 
@@ -28,27 +31,30 @@ const GONE: Halt = Halt::Failed(FailureReason::EnsembleGone);
 
 /// The change to the StatefulSet.
 #[derive(Clone, Copy)]
-pub(super) struct TemplateSize<'a> {
-    pub template: &'a str,
-    pub storage: &'a str,
+pub(super) enum Change<'a> {
+    TemplateSize { template: &'a str, storage: &'a str },
+    PodManagement(&'a PodManagement),
 }
 
-impl TemplateSize<'_> {
+impl Change<'_> {
     fn apply(self, set: FullStatefulSet) -> FullStatefulSet {
-        set.with_template_size(self.template, self.storage)
+        match self {
+            Self::TemplateSize { template, storage } => set.with_template_size(template, storage),
+            Self::PodManagement(to) => set.with_pod_management(to),
+        }
     }
 }
 
-pub(super) async fn recreate(run: &mut Run<'_>, size: TemplateSize<'_>) -> Result<(), Halt> {
+pub(super) async fn recreate(run: &mut Run<'_>, change: Change<'_>) -> Result<(), Halt> {
     let store = &run.services.store;
     let saved = with_postgres(run, || store.recreations()).await?.into_iter().find(|record| record.operation == run.id);
     let mut record = match saved {
         Some(record) => record,
-        None => begin(run, size).await?,
+        None => begin(run, change).await?,
     };
     let uid = match record.new_uid.clone() {
         Some(uid) => uid,
-        None => replace(run, &mut record, size).await?,
+        None => replace(run, &mut record, change).await?,
     };
     record.new_uid = Some(uid.clone());
     save(run, &record).await?;
@@ -66,18 +72,12 @@ pub(super) async fn recreate(run: &mut Run<'_>, size: TemplateSize<'_>) -> Resul
 }
 
 /// Checks that the recreation would be accepted, and announces it to all replicas.
-async fn begin(run: &mut Run<'_>, size: TemplateSize<'_>) -> Result<Recreation, Halt> {
-    let created_at = loop {
-        match run.snapshot().await? {
-            Some(snapshot) => break snapshot.observed.created_at.ok_or(GONE)?,
-            None => run.check_deadline(Condition::GuardsPass)?,
-        }
-        run.tick().await?;
-    };
+async fn begin(run: &mut Run<'_>, change: Change<'_>) -> Result<Recreation, Halt> {
+    let created_at = run.await_snapshot().await?.observed.created_at.ok_or(GONE)?;
     let cluster = run.cluster()?;
     let name = run.name.clone();
     let live = run.with_retry(|| cluster.fetch_stateful_set(&name.namespace, &name.name)).await?;
-    let set = size.apply(live.filter(|live| cluster.ensemble_uid(&live.uid()) == run.plan.uid && !live.is_terminating()).ok_or(GONE)?);
+    let set = change.apply(live.filter(|live| cluster.ensemble_uid(&live.uid()) == run.plan.uid && !live.is_terminating()).ok_or(GONE)?);
     run.with_retry(|| cluster.check_recreation(&set)).await?;
     let record = Recreation {
         operation: run.id.clone(),
@@ -95,7 +95,7 @@ async fn begin(run: &mut Run<'_>, size: TemplateSize<'_>) -> Result<Recreation, 
 }
 
 /// Drives the StatefulSet from any state to its successor, and returns the successor's UID.
-async fn replace(run: &mut Run<'_>, record: &mut Recreation, size: TemplateSize<'_>) -> Result<String, Halt> {
+async fn replace(run: &mut Run<'_>, record: &mut Recreation, change: Change<'_>) -> Result<String, Halt> {
     let cluster = run.cluster()?;
     let mut saved = record.manifest.as_ref().and_then(FullStatefulSet::from_json).ok_or(GONE)?;
     let token = saved.token().cloned().ok_or(GONE)?;
@@ -111,7 +111,7 @@ async fn replace(run: &mut Run<'_>, record: &mut Recreation, size: TemplateSize<
             }
             Ok(Some(live)) => {
                 // Edits by others are kept. The retention policy is the one field that this step has changed.
-                saved = size.apply(live.clone()).with_retention_of(&saved).with_token(token.clone());
+                saved = change.apply(live.clone()).with_retention_of(&saved).with_token(token.clone());
                 record.manifest = Some(saved.to_json());
                 record.is_deleting |= !live.owns_claims() && live.is_observed();
                 save(run, record).await?;

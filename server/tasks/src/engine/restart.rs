@@ -10,6 +10,7 @@ use menagerie_model::{
 };
 
 use super::{
+    adopt,
     conditions::{self, ExpectedVoters},
     data_loss, eviction,
     halt::Halt,
@@ -19,14 +20,16 @@ use super::{
     upgrade,
 };
 
-/// Moves the current leader's restart after all other pending restarts.
+/// Moves the current leader's restart after all other pending restarts of the same round.
 pub(super) fn put_leader_last(run: &mut Run<'_>) {
     if !matches!(run.progress.steps[run.step_index].step, Step::RestartMember { .. }) {
         return;
     }
     let leader = Snapshot::take(run.services, &run.name).and_then(|snapshot| snapshot.leader().map(|leader| leader.myid));
     if let Some(leader) = leader {
-        operation::move_leader_last(&mut run.progress.steps[run.step_index..], leader);
+        let steps = &mut run.progress.steps[run.step_index..];
+        let round = steps.iter().take_while(|record| !matches!(record.step, Step::Adoption(_))).count();
+        operation::move_leader_last(&mut steps[..round], leader);
     }
 }
 
@@ -42,7 +45,8 @@ pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid
         eviction::remove_pod(run, myid, (pod, old_uid)).await?;
     }
     let watermark = run.progress.steps[run.step_index].watermark;
-    let uid = old_uid.as_deref().unwrap_or(uid);
+    // In an adoption the planned pod itself may have the right template already.
+    let uid = old_uid.as_deref().unwrap_or(if run.plan.intent.action().is_adoption() { "" } else { uid });
     let expected = ExpectedVoters { voters: run.plan.now.voters.len() as u16, down: run.planned_down_voters() };
     let steady_s = run.services.config.operation.steady_s;
     let version = match &run.plan.intent {
@@ -70,6 +74,9 @@ pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid
 /// A pod with another UID than planned has already been restarted, externally or by this operation before a crash. It needs another restart
 /// only if it doesn't run the upgrade's image.
 async fn uid_to_remove(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<Option<String>, Halt> {
+    if run.plan.intent.action().is_adoption() {
+        return adopt::uid_to_remove(run, pod).await;
+    }
     loop {
         if let Some(snapshot) = run.snapshot().await? {
             let is_old = |facts: &&PodFacts| !facts.terminating && (facts.uid == uid || upgrade::runs_another_image(run, facts));

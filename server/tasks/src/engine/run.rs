@@ -6,6 +6,7 @@ use menagerie_core::clock::Clock;
 use menagerie_kubernetes::Cluster;
 use menagerie_model::{
     EnsembleName, Operation, OperationId, Timestamp,
+    action::adoption::AdoptionStep,
     operation::{Condition, ControlRequest, FailureReason, StepState},
     plan::{Plan, Step},
 };
@@ -17,10 +18,10 @@ use tokio_util::sync::CancellationToken;
 use tracing::warn;
 
 use super::{
-    cluster_lease, create, data_loss, delete, expand_volumes,
+    adopt, cluster_lease, create, data_loss, delete, expand_volumes,
     halt::Halt,
     operator_scale, pods,
-    recreate::{self, TemplateSize},
+    recreate::{self, Change},
     repair, replace, restart, rollback, rollout, scale, settings, stop, trigger, upgrade, votes,
 };
 
@@ -121,7 +122,8 @@ impl<'a> Run<'a> {
     /// Returns whether an earlier engine may have left the pods without their StatefulSet. Nothing may end the operation then.
     fn must_finish_step(&self) -> bool {
         let record = &self.progress.steps[self.step_index];
-        matches!(record.step, Step::RecreateStatefulSet { .. }) && record.state == StepState::Running
+        matches!(record.step, Step::RecreateStatefulSet { .. } | Step::Adoption(AdoptionStep::Recreate { .. }))
+            && record.state == StepState::Running
     }
 
     /// Saves the progress and honours a pause or abort request, unless that would leave the ensemble with two voters.
@@ -203,8 +205,9 @@ impl<'a> Run<'a> {
             Step::ExpandClaims { claims, storage } => expand_volumes::expand_claims(self, &claims, &storage).await,
             Step::RecoverMembers { pods } => expand_volumes::recover_members(self, &pods).await,
             Step::RecreateStatefulSet { template, storage } => {
-                recreate::recreate(self, TemplateSize { template: &template, storage: &storage }).await
+                recreate::recreate(self, Change::TemplateSize { template: &template, storage: &storage }).await
             }
+            Step::Adoption(step) => Box::pin(adopt::run_step(self, &step)).await,
             Step::TriggerRestart { trigger, pods } => trigger::trigger(self, &trigger, &pods).await,
             Step::AwaitRestart { pods, .. } => trigger::await_restart(self, &pods).await,
             Step::AwaitRollout { version, .. } => rollout::await_rollout(self, &version).await,

@@ -23,7 +23,7 @@ use super::{
 /// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the image.
 const MAX_ATTEMPTS: usize = 8;
 /// The kubelet's reasons for an image pull that it retries forever, or not at all. `ErrImagePull` alone may be transient.
-const PULL_FAILURES: [&str; 3] = ["ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"];
+pub(super) const PULL_FAILURES: [&str; 3] = ["ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"];
 
 /// Rechecks the guards and writes the image, unless it is already set.
 ///

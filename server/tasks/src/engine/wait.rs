@@ -58,6 +58,7 @@ impl Run<'_> {
             }
             if let Some(snapshot) = &snapshot {
                 self.check_image_pull(snapshot)?;
+                self.check_adopted_pod(snapshot)?;
                 self.check_scheduling(snapshot)?;
                 self.check_quorum_margin(snapshot)?;
                 eviction::force_delete_on_lost_node(self, snapshot).await?;
