@@ -1,4 +1,4 @@
-//! Endpoints that create, scale, restart, upgrade, repair, stop, start or delete an ensemble, replace a member or expand volumes.
+//! Endpoints that create, adopt, scale, restart, upgrade, repair, stop, start or delete an ensemble, replace a member or expand volumes.
 //!
 //! Each returns the plan with `dryRun=true`, and otherwise starts an operation or files a change request.
 
@@ -151,6 +151,36 @@ pub(super) async fn expand_volumes(
     }
     let submitted = services.request_expand_volumes(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
     respond_submitted(&services, &cx, submitted).await
+}
+
+/// Makes a plain or Helm-made StatefulSet one of Menagerie's own by rolling restarts, or continues an interrupted adoption.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/adopt", tag = "ensembles", operation_id = "adoptEnsemble",
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
+pub(super) async fn adopt(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
+    headers: HeaderMap,
+    ApiJson(confirm): ApiJson<Confirm>,
+) -> Result<Response, ApiError> {
+    plan_or_start(&services, cx, &path.into(), Intent::Adopt, params, &headers, confirm).await
+}
+
+/// Takes an unfinished adoption back: restores the original pod template, and restarts the members that were converted.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/undo-adoption", tag = "ensembles", operation_id = "undoAdoption",
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
+pub(super) async fn undo_adoption(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
+    headers: HeaderMap,
+    ApiJson(confirm): ApiJson<Confirm>,
+) -> Result<Response, ApiError> {
+    plan_or_start(&services, cx, &path.into(), Intent::UndoAdoption, params, &headers, confirm).await
 }
 
 /// Stops all members and keeps their volumes. The ensemble serves no clients until it is started again.

@@ -147,6 +147,8 @@ fn endpoints() -> Vec<Endpoint> {
         route!(actions::repair),
         route!(actions::replace),
         route!(actions::expand_volumes),
+        route!(actions::adopt),
+        route!(actions::undo_adoption),
         route!(actions::stop),
         route!(actions::start),
         route!(settings::configure),

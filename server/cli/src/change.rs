@@ -28,6 +28,10 @@ pub enum Change {
     Replace(Replace),
     /// Expand the members' volumes.
     ExpandVolumes(ExpandVolumes),
+    /// Make a plain or Helm-made StatefulSet one of Menagerie's own.
+    Adopt(Adopt),
+    /// Take an unfinished adoption back.
+    UndoAdoption(Adopt),
     /// Change settings.
     Configure(Configure),
     /// Change the pod template.
@@ -127,6 +131,15 @@ pub struct Upgrade {
 /// Arguments of `repair`.
 #[derive(Args, Debug)]
 pub struct Repair {
+    /// `cluster/namespace/name`.
+    pub ensemble: String,
+    #[command(flatten)]
+    pub confirm: Confirm,
+}
+
+/// Arguments of `adopt` and `undo-adoption`.
+#[derive(Args, Debug)]
+pub struct Adopt {
     /// `cluster/namespace/name`.
     pub ensemble: String,
     #[command(flatten)]

@@ -28,7 +28,9 @@ mod znode;
 use std::path::PathBuf;
 
 pub use bulk::Bulk;
-pub use change::{Change, Configure, Confirm, Delete, ExpandVolumes, PodTemplate, Repair, Replace, Restart, Scale, Start, Stop, Upgrade};
+pub use change::{
+    Adopt, Change, Configure, Confirm, Delete, ExpandVolumes, PodTemplate, Repair, Replace, Restart, Scale, Start, Stop, Upgrade,
+};
 use clap::{Args, Subcommand, ValueEnum};
 pub use clusters::Clusters;
 pub use create::Create;
@@ -106,6 +108,10 @@ pub enum ClientCommand {
     Replace(Replace),
     /// Expand the members' volumes while they are in use.
     ExpandVolumes(ExpandVolumes),
+    /// Make a plain or Helm-made StatefulSet one of Menagerie's own.
+    Adopt(Adopt),
+    /// Take an unfinished adoption back.
+    UndoAdoption(Adopt),
     /// Change settings and restart the members, leader last.
     Configure(Configure),
     /// Manage OpenSaola packages.

@@ -79,6 +79,12 @@ impl ClientCommand {
             Self::Repair(args) | Self::Plan(Change::Repair(args)) => {
                 actions.submit(&args.ensemble, "repair", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
             }
+            Self::Adopt(args) | Self::Plan(Change::Adopt(args)) => {
+                actions.submit(&args.ensemble, "adopt", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
+            }
+            Self::UndoAdoption(args) | Self::Plan(Change::UndoAdoption(args)) => {
+                actions.submit(&args.ensemble, "undo-adoption", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
+            }
             Self::Replace(args) | Self::Plan(Change::Replace(args)) => {
                 let body = |reason, plan| wire::ReplaceMember { member: args.member, reason, plan };
                 actions.submit(&args.ensemble, "replace", &args.confirm, body).await

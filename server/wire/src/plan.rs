@@ -22,7 +22,8 @@ pub struct Plan {
     pub cluster: String,
     pub namespace: String,
     pub ensemble: String,
-    /// `create`, `scale`, `restart`, `configure`, `pod_template`, `upgrade`, `repair`, `replace`, `expand_volumes`, `stop`, `start` or `delete`.
+    /// `create`, `scale`, `restart`, `configure`, `pod_template`, `upgrade`, `repair`, `replace`, `expand_volumes`, `adopt`,
+    /// `undo_adoption`, `stop`, `start` or `delete`.
     pub action: String,
     /// `allowed`, `warned` or `blocked`.
     pub verdict: String,

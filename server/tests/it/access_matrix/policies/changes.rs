@@ -15,8 +15,8 @@ pub enum Stage {
     Stopped,
     /// Its member can't start from a new template.
     Broken,
-    /// The change needs three members, OpenSaola or expandable volumes. Its plan shows the policy, but submitting it ends with this
-    /// problem.
+    /// The change needs three members, OpenSaola, expandable volumes or a real start script. Its plan shows the policy, but submitting it
+    /// ends with this problem.
     Blocked(&'static str),
 }
 use Stage::{Blocked, Broken, Empty, Managed, Running, Stopped, WithZnodes};
@@ -191,6 +191,22 @@ pub const CHANGES: &[Change] = &[
         plans: &["/ensembles/{e}/expand-volumes?storage=1Gi&review=yes", "/ui/get_expand_volumes?{n}&form[storage]=1Gi&form[review]=yes"],
         form: ("/ensembles/{e}/expand-volumes", "storage=1Gi"),
         rest: Some(("/api/v1/ensembles/{e}/expand-volumes", r#"{"storage":"1Gi","reason":"x"}"#)),
+    },
+    Change {
+        action: Action::Upgrade,
+        verb: Verb::Admin,
+        stage: Blocked("blocked"),
+        plans: &["/ensembles/{e}/adopt", "/ui/plan_simple_action?{n}&action=adopt"],
+        form: ("/ensembles/{e}/adopt", "typed=zk"),
+        rest: Some(("/api/v1/ensembles/{e}/adopt", r#"{"reason":"x"}"#)),
+    },
+    Change {
+        action: Action::Repair,
+        verb: Verb::Upgrade,
+        stage: Blocked("blocked"),
+        plans: &["/ensembles/{e}/undo-adoption", "/ui/plan_simple_action?{n}&action=undo_adoption"],
+        form: ("/ensembles/{e}/undo-adoption", "typed=zk"),
+        rest: Some(("/api/v1/ensembles/{e}/undo-adoption", r#"{"reason":"x"}"#)),
     },
     Change {
         action: Action::Replace,
