@@ -51,6 +51,12 @@ for_operator() {
   image "$1" '' '"zookeeperStart.sh"' "$(home "$2")" "$(environment "$2")" "$work/base" "$work/zookeeper-$2" "$work/contract"
 }
 
+# stand_in NAME VERSION USER SCRIPT PATH: the same server behind a start script that takes another image's variables.
+stand_in() {
+  install -D -m 755 "$LOCAL/images/$4" "$work/$4$5"
+  user=$3 image "docker.io/local/$1:$2" '' "\"$5\"" / "$(environment "$2")" "$work/base" "$work/zookeeper-$2" "$work/$4"
+}
+
 contract() {
   local root=$work/contract
   mkdir -p "$root"/{usr/local/bin,opt/membership}
@@ -61,6 +67,8 @@ contract() {
 
 base "$work/base"
 for version in $ZOOKEEPER_VERSIONS; do official "$version"; done
+stand_in bitnami/zookeeper 3.8.6 1001 bitnami-entrypoint.sh /entrypoint.sh
+stand_in cp-zookeeper 3.8.6 1000 confluent-run.sh /etc/confluent/docker/run
 
 contract
 for version in $ZOOKEEPER_VERSIONS; do for_operator "docker.io/local/pravega-zookeeper:$version" "$version"; done

@@ -13,7 +13,7 @@ install() {
   timed "Kubernetes, etcd and CoreDNS" "$LOCAL/binaries.sh" kubernetes etcd coredns
   timed "Images" "$LOCAL/images.sh"
   timed "pravega operator" "$LOCAL/operators.sh"
-  timed "Programs" "$SERVICES/programs.sh" cargo-nextest kubectl helm openssl
+  timed "Programs" "$SERVICES/programs.sh" cargo-nextest kubectl helm openssl python-kazoo
   timed "Build the cluster tests" cargo build "${NATIVE_CRATES[@]}" --bins --test cluster
 }
 

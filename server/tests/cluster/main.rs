@@ -20,6 +20,7 @@ mod driver_stackable;
 mod forbidden;
 mod installed;
 mod logs;
+mod operation_adopt;
 mod operation_api_outage;
 mod operation_configure;
 mod operation_data_loss;

@@ -1,7 +1,12 @@
 //! Runs kazoo, a ZooKeeper client that shares no code with Menagerie's.
 
+use std::process::Stdio;
+
 use serde_json::Value;
-use tokio::process::Command;
+use tokio::{
+    io::{AsyncBufReadExt, BufReader, Lines},
+    process::{Child, ChildStdout, Command},
+};
 
 use super::environment::program_path;
 
@@ -18,7 +23,36 @@ zk.sync('/')
 /// Runs lines of Python that have a client `zk` and the path `root`. Returns what they assign to `result`.
 pub async fn kazoo(address: &str, root: &str, lines: &[&str]) -> Value {
     let script = format!("{PRELUDE}{}\nprint(json.dumps(result))\nzk.stop()", lines.join("\n"));
-    let mut python = Command::new(std::fs::read_link(program_path("python-kazoo")).unwrap());
-    let output = python.args(["-c", &script, address, root]).output().await.unwrap();
+    let output = python().args(["-c", &script, address, root]).output().await.unwrap();
     serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)))
+}
+
+fn python() -> Command {
+    Command::new(std::fs::read_link(program_path("python-kazoo")).unwrap())
+}
+
+/// A client that holds an ephemeral znode and keeps writing below `/held`.
+pub struct SessionHolder {
+    process: Child,
+    output: Lines<BufReader<ChildStdout>>,
+}
+
+impl SessionHolder {
+    pub async fn start(address: &str) -> Self {
+        let mut command = python();
+        command.args(["-c", include_str!("session_holder.py"), address]).stdin(Stdio::piped()).stdout(Stdio::piped()).kill_on_drop(true);
+        let mut process = command.spawn().unwrap();
+        let mut output = BufReader::new(process.stdout.take().unwrap()).lines();
+        assert_eq!(output.next_line().await.unwrap().as_deref(), Some("ready"));
+        Self { process, output }
+    }
+
+    /// Asserts that it still has its session and every acknowledged write, and prints the longest stalls.
+    pub async fn assert_nothing_lost(mut self) {
+        drop(self.process.stdin.take());
+        let report: Value = serde_json::from_str(&self.output.next_line().await.unwrap().expect("a report")).unwrap();
+        self.process.wait().await.unwrap();
+        println!("{report}");
+        assert!(report["writes"].as_u64() > Some(0) && report["lost"][0].is_null() && report["has_session"] == true, "{report}");
+    }
 }

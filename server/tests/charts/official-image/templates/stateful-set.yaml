@@ -22,6 +22,7 @@ spec:
           image: {{ .Values.image }}
           command: [bash, -c, 'ZOO_MY_ID=$((${HOSTNAME##*-} + 1)) exec /docker-entrypoint.sh zkServer.sh start-foreground']
           env:
+            - {name: ZOO_CFG_EXTRA, value: quorumListenOnAllIPs=true}
             - name: ZOO_SERVERS
               value: "{{ range until (int .Values.replicaCount) }}server.{{ add1 . }}={{ $.Release.Name }}-{{ . }}.{{ $.Release.Name }}-headless:2888:3888;2181 {{ end }}"
           ports:

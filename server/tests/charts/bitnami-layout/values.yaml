@@ -1,0 +1,5 @@
+replicaCount: 3
+minServerId: 1
+dataLogDir: ""
+auth: false
+commonAnnotations: {}
