@@ -21,7 +21,6 @@ data:
     set -e
     mkdir -p /data/log
     echo $((${HOSTNAME##*-} + 1)) >/data/myid
-    export SERVER_JVMFLAGS="-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1 $SERVER_JVMFLAGS"
     exec zkServer.sh start-foreground
 ---
 apiVersion: v1
@@ -63,7 +62,7 @@ spec:
       - name: zookeeper
         image: docker.io/local/zookeeper:3.9.4
         command: [bash, /conf/start.sh]
-        env: [{name: ZK_SERVER_HEAP, value: "96"}]
+        env: [{name: ZK_SERVER_HEAP, value: "96"}, {name: SERVER_JVMFLAGS, value: -Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1}]
         ports: [{name: client, containerPort: 2181}, {name: follower, containerPort: 2888}, {name: election, containerPort: 3888}]
         readinessProbe: {tcpSocket: {port: client}, periodSeconds: 1}
         resources: {requests: {cpu: 10m, memory: 96Mi}}

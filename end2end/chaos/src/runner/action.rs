@@ -18,6 +18,8 @@ pub enum Action {
     ExpandVolumes(u16),
     Upgrade(&'static str),
     Repair,
+    Adopt,
+    UndoAdoption,
     /// Replaces the lost member with this `myid`.
     Replace(usize),
     Stop,
@@ -39,6 +41,8 @@ impl Action {
             Self::ExpandVolumes(_) => "expand-volumes",
             Self::Upgrade(_) => "upgrade",
             Self::Repair => "repair",
+            Self::Adopt => "adopt",
+            Self::UndoAdoption => "undo-adoption",
             Self::Replace(_) => "replace",
             Self::Stop => "stop",
             Self::Start => "start",
@@ -63,7 +67,7 @@ impl Action {
             Self::Heap(mb) => json!({ "fields": { "heapMb": mb.to_string() } }),
             Self::ExpandVolumes(mib) => json!({ "storage": format!("{mib}Mi") }),
             Self::Upgrade(version) => json!({ "version": version }),
-            Self::Repair | Self::Stop | Self::Start => json!({}),
+            Self::Repair | Self::Adopt | Self::UndoAdoption | Self::Stop | Self::Start => json!({}),
             Self::Replace(member) => json!({ "member": member }),
             Self::Delete { volumes } => json!({ "volumes": volumes }),
         }

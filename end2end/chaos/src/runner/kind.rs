@@ -66,6 +66,8 @@ impl Kind {
             (if is_own || is_pravega { 4 } else { 1 }, Action::Upgrade(if runner.version == "3.9.4" { "3.8.6" } else { "3.9.4" })),
             (weight_if(is_own || is_pravega, 3), Action::Upgrade(UNPULLABLE_VERSION)),
             (1, Action::Repair),
+            (weight_if(is_external, 12), Action::Adopt),
+            (weight_if(is_external && runner.last_action == Some(Action::Adopt), 20), Action::UndoAdoption),
             (if is_own { 3 } else { 1 }, Action::Stop),
             (2, Action::Delete { volumes: rng.percent(60) }),
         ];

@@ -76,7 +76,8 @@ impl Runner {
             Some(Action::Heap(_)) => Some(Action::Heap(self.heap_mb)),
             _ => None,
         };
-        let first = [Some(Action::Repair), undo, Some(Action::Scale(self.size)), Some(Action::Restart("panel"))];
+        let first =
+            [Some(Action::Repair), Some(Action::UndoAdoption), undo, Some(Action::Scale(self.size)), Some(Action::Restart("panel"))];
         let last = [Action::Scale(if self.size == 3 { 5 } else { 3 }), Action::Start];
         first.into_iter().flatten().chain(lost.map(|ordinal: usize| Action::Replace(ordinal + 1))).chain(last).collect()
     }

@@ -1,12 +1,21 @@
 //! The actions that users request, and the mapping from plan steps to effects on the world.
 
 use super::{
-    super::{GuardFact, Plan, RestartBy, Step, example::Example, pod_template, repair, replace, restart, scale, start, stop},
+    super::{
+        GuardFact, Plan, RestartBy, Step,
+        adopt::{self, AdoptionInputs, PlannedConversion},
+        example::Example,
+        pod_template, repair, replace, restart, scale, start, stop,
+    },
     server::Template,
+    world::Owner,
 };
 use crate::{
     MyId,
-    action::pod_template::{PodChange, PodKey},
+    action::{
+        adoption::{AdoptionStage, AdoptionStep},
+        pod_template::{PodChange, PodKey},
+    },
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -21,6 +30,9 @@ pub enum Action {
     Replace(MyId),
     Stop,
     Start,
+    /// An adoption whose template works or doesn't.
+    Adopt(Template),
+    UndoAdoption,
 }
 
 /// A plan step, reduced to what it changes or waits for.
@@ -43,6 +55,10 @@ pub enum Effect {
     /// Waits until the owner has replaced all pods for a new template. `AwaitRestart` is the equivalent for a triggered restart.
     AwaitPods,
     AwaitRestart,
+    /// Enters a stage of an adoption, with its template.
+    EnterStage(AdoptionStage, Template),
+    /// Ends an adoption under this owner.
+    EndAdoption(Owner),
 }
 
 impl Action {
@@ -52,7 +68,8 @@ impl Action {
         let members = (1..=max_servers as MyId).flat_map(|myid| [Self::Replace(myid), Self::RestartMember(myid)]);
         let templates = [Self::Template(Template::New), Self::Template(Template::Bad)];
         let others = [Self::Restart, Self::RestartByOwner, Self::Repair, Self::Stop, Self::Start];
-        others.into_iter().chain(templates).chain(sizes).chain(members)
+        let adoptions = [Self::Adopt(Template::New), Self::Adopt(Template::Bad), Self::UndoAdoption];
+        others.into_iter().chain(adoptions).chain(templates).chain(sizes).chain(members)
     }
 
     pub fn plan(self, example: &Example) -> Plan {
@@ -66,6 +83,13 @@ impl Action {
             Self::Replace(myid) => example.replace(myid),
             Self::Stop => example.stop(),
             Self::Start => example.start(),
+            Self::Adopt(_) => {
+                let cx = example.context();
+                let conversion = cx.adoption.is_none().then(PlannedConversion::default);
+                let is_reverted = cx.adoption.is_some_and(|adoption| adoption.stage == AdoptionStage::Undoing);
+                adopt::plan(&cx, &AdoptionInputs { conversion, is_reverted, has_second_round: true, ..AdoptionInputs::default() })
+            }
+            Self::UndoAdoption => adopt::plan_undo(&example.context(), &AdoptionInputs::default()),
         }
     }
 
@@ -80,6 +104,8 @@ impl Action {
             Self::Replace(myid) => replace::blocker(&cx, myid),
             Self::Stop => stop::blocker(&cx),
             Self::Start => start::blocker(&cx),
+            Self::Adopt(_) => adopt::blocker(&cx),
+            Self::UndoAdoption => adopt::undo_blocker(&cx),
         }
     }
 
@@ -107,6 +133,13 @@ impl Action {
             Step::GrowByOwner { members, .. } | Step::ShrinkByOwner { members, .. } => Effect::SetOperatorSize(usize::from(*members)),
             Step::AwaitPods { .. } => Effect::AwaitPods,
             Step::AwaitRestart { .. } => Effect::AwaitRestart,
+            Step::Adoption(AdoptionStep::Begin { .. } | AdoptionStep::Reapply) => {
+                Effect::EnterStage(AdoptionStage::Begun, if self == Self::Adopt(Template::Bad) { Template::Bad } else { Template::New })
+            }
+            Step::Adoption(AdoptionStep::Commit) => Effect::EnterStage(AdoptionStage::Committed, Template::New),
+            Step::Adoption(AdoptionStep::RestoreTemplate) => Effect::EnterStage(AdoptionStage::Undoing, Template::Verified),
+            Step::Adoption(AdoptionStep::Finish) => Effect::EndAdoption(Owner::Menagerie),
+            Step::Adoption(AdoptionStep::CleanUp) => Effect::EndAdoption(Owner::Plain),
             other => unreachable!("no plan for these ensembles has {other:?}"),
         })
     }

@@ -3,9 +3,9 @@
 use super::{
     action::Effect,
     server::{Data, Disk, Pod, Server},
-    world::World,
+    world::{Owner, World},
 };
-use crate::MyId;
+use crate::{MyId, action::adoption::AdoptionStage};
 
 const fn to_ordinal(id: MyId) -> usize {
     id as usize - 1
@@ -15,6 +15,7 @@ impl Effect {
     /// Applies the effect. Returns `None` if the state that it was planned on was changed externally, which fails the operation.
     pub fn apply(&self, world: &World) -> Option<World> {
         let mut next = world.clone();
+        let is_rolled_out = world.servers.iter().all(|server| server.pod == Pod::Running && server.template == world.newest);
         match self {
             Self::Restart(id) => next.terminate(to_ordinal(*id)),
             Self::StartMember(id) => next.replicas = write_replicas(world.replicas, to_ordinal(*id), usize::from(*id))?,
@@ -41,6 +42,20 @@ impl Effect {
                 next.replicas = write_replicas(world.replicas, 0, *members)?;
             }
             Self::SetOperatorSize(members) => next.replicas = *members,
+            Self::EnterStage(stage, _) if world.adoption == Some(*stage) => {}
+            Self::EnterStage(AdoptionStage::Committed, _) | Self::EndAdoption(_) if !is_rolled_out => return None,
+            Self::EnterStage(stage, template) => {
+                if *stage == AdoptionStage::Committed {
+                    next.write_template(*template);
+                }
+                next.adoption = Some(*stage);
+                next.newest = *template;
+            }
+            Self::EndAdoption(owner) => {
+                next.adoption = None;
+                next.owner = *owner;
+                next.empty_can_elect = *owner == Owner::Plain;
+            }
             Self::AwaitServing | Self::AwaitPods | Self::AwaitRestart => {}
         }
         Some(next)

@@ -30,6 +30,8 @@ pub struct Engine {
     pub omits_action: fn(Action) -> bool,
     /// Off in most searches, because it adds a plan per member to every world.
     pub restarts_single_members: bool,
+    /// Off in most searches, because the layouts that an adoption refuses aren't modelled.
+    pub adopts: bool,
     pub bug: Option<Bug>,
 }
 
@@ -57,10 +59,13 @@ pub enum Bug {
 }
 
 impl Engine {
-    pub const CORRECT: Self = Self { ignores_guard: |_| false, omits_action: |_| false, restarts_single_members: false, bug: None };
+    pub const CORRECT: Self =
+        Self { ignores_guard: |_| false, omits_action: |_| false, restarts_single_members: false, adopts: false, bug: None };
 
     pub fn offers(&self, action: Action) -> bool {
-        !(self.omits_action)(action) && (self.restarts_single_members || !matches!(action, Action::RestartMember(_)))
+        !(self.omits_action)(action)
+            && (self.restarts_single_members || !matches!(action, Action::RestartMember(_)))
+            && (self.adopts || !matches!(action, Action::Adopt(_) | Action::UndoAdoption))
     }
 
     /// Returns the world as this engine sees it, which differs if a bug miscounts the voters.

@@ -43,6 +43,9 @@ pub fn observe(world: &World) -> Example {
 }
 
 fn apply_owner(world: &World, example: Example) -> Example {
+    if let Some(stage) = world.adoption {
+        return example.third_party().on_delete().adopting(stage, revision(Template::Verified));
+    }
     let example = match world.owner {
         Owner::Menagerie => return example.on_delete().with_recorded_revision(revision(Template::Verified)),
         Owner::Pravega => example.run_by_pravega(),

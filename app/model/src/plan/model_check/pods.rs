@@ -4,6 +4,7 @@ use super::{
     server::{Data, Disk, Pod, Server, Template},
     world::{Owner, World},
 };
+use crate::action::adoption::AdoptionStage;
 
 impl World {
     /// Removes a pod, along with any data that doesn't outlive it.
@@ -49,6 +50,7 @@ impl World {
         let mut next = self.clone();
         let is_old = |ordinal: &usize| self.servers[*ordinal].template != self.newest;
         let ordinal = match self.owner {
+            _ if self.adoption.is_some() => return None,
             Owner::Menagerie => return None,
             Owner::Stackable => (0..self.replicas).rev().find(|index| is_old(index) || !self.servers[*index].is_ready()).filter(is_old)?,
             Owner::Pravega | Owner::Plain => (0..self.replicas).rev().find(is_old).filter(|_| self.are_ready(self.replicas))?,
@@ -70,7 +72,7 @@ impl World {
     pub fn verify_template(&mut self) {
         let runs = |ordinal: usize| self.servers[ordinal].pod == Pod::Running && self.servers[ordinal].template == Template::New;
         let is_verified = if self.owner == Owner::Menagerie { (0..self.replicas).any(runs) } else { (0..self.replicas).all(runs) };
-        if self.newest == Template::New && is_verified {
+        if self.newest == Template::New && is_verified && self.adoption.is_none() {
             self.write_template(Template::Verified);
         }
     }
@@ -82,7 +84,8 @@ impl World {
         let server = &mut self.servers[ordinal];
         server.template = newest;
         server.pod = if owner == Owner::Plain { Pod::Starting } else { Pod::Running };
-        if newest == Template::Bad || server.disk == Disk::Lost {
+        let refuses_volume = self.adoption == Some(AdoptionStage::Begun) && server.data == Data::Empty;
+        if newest == Template::Bad || refuses_volume || server.disk == Disk::Lost {
             server.pod = Pod::Stuck;
         } else if owner == Owner::Pravega && (!server.votes || server.data == Data::Empty) {
             // The server requests its vote from the others, which needs a quorum.
@@ -103,6 +106,6 @@ impl World {
     }
 
     const fn is_parallel(&self) -> bool {
-        matches!(self.owner, Owner::Menagerie | Owner::Stackable)
+        matches!(self.owner, Owner::Menagerie | Owner::Stackable) || self.adoption.is_some()
     }
 }

@@ -91,6 +91,22 @@ fn restart_of_one_member_is_safe_only_with_its_guards() {
 }
 
 #[test]
+fn adoption_is_safe_and_needs_its_guards_and_its_way_back() {
+    let original = |voters| World::new(Owner::Plain, voters, voters);
+    let omits_action =
+        |action| !matches!(action, Action::Adopt(_) | Action::UndoAdoption | Action::Restart | Action::Replace(_) | Action::Scale(3));
+    let engine = Engine { adopts: true, omits_action, ..Engine::CORRECT };
+    assert_safe([("one", original(1), 1, 100), ("three", original(3), 1, 1_000)], engine);
+    assert!(StateGraph::explore(original(3), 0, engine).worlds().any(|world| world.owner == Owner::Menagerie));
+
+    let one_way = Engine { omits_action: |action| !matches!(action, Action::Adopt(_)), ..engine };
+    for (engine, expected) in [(one_way, Violation::Unrecoverable), (Engine { ignores_guard: |_| true, ..one_way }, Violation::QuorumLost)]
+    {
+        assert_eq!(StateGraph::explore(original(3), 0, engine).violation().map(|(violation, _)| violation), Some(expected));
+    }
+}
+
+#[test]
 fn recovery_never_requires_resizing() {
     let same_size = Engine { omits_action: |action| matches!(action, Action::Scale(to) if to != 3), ..Engine::CORRECT };
     assert_safe([("three", native(3), 1, 1_000), ("three with their data in the pods", native(3).ephemeral(), 1, 100)], same_size);

@@ -3,7 +3,7 @@
 //! The model is minimal, so that every state can be explored.
 
 use super::server::{Data, Disk, Pod, Server, Template};
-use crate::MyId;
+use crate::{MyId, action::adoption::AdoptionStage};
 
 /// The controller that creates and replaces the pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -32,6 +32,8 @@ pub struct World {
     /// The previous size, while the ensemble is deliberately stopped.
     pub stopped: Option<usize>,
     pub newest: Template,
+    /// While this is set, pods start in parallel and nothing rolls them.
+    pub adoption: Option<AdoptionStage>,
     /// Whether committed data is permanently lost.
     pub has_lost_data: bool,
 }
@@ -54,6 +56,7 @@ impl World {
             replicas: voters,
             stopped: None,
             newest: template,
+            adoption: None,
             has_lost_data: false,
         }
     }
