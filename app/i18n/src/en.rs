@@ -14,6 +14,7 @@ mod connect;
 mod create;
 mod data_at_risk;
 mod delete;
+mod deployment;
 mod destinations;
 mod direct_change;
 mod ensemble;

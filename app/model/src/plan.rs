@@ -145,6 +145,11 @@ impl Plan {
         self.policy = Some(decision);
     }
 
+    /// Returns whether the user deploys the change, and Menagerie only restarts the members.
+    pub fn awaits_deployment(&self) -> bool {
+        self.steps.iter().any(|planned| matches!(planned.step, Step::AwaitDeployment { .. }))
+    }
+
     /// Returns the typical duration of all steps.
     pub fn estimate_s(&self) -> u32 {
         self.steps.iter().map(|planned| u32::from(planned.estimate_s)).sum()

@@ -7,7 +7,7 @@ use menagerie_model::{
 };
 
 use super::{
-    adoption, configure, count, data_at_risk, expand_volumes,
+    adoption, configure, count, data_at_risk, deployment, expand_volumes,
     finding::down_cause,
     list, node,
     owner::OWNER,
@@ -46,6 +46,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::Setting(risk) => configure::risk(risk),
         GuardFact::Expansion(fact) => expand_volumes::guard(fact),
         GuardFact::Adoption(fact) => adoption::guard(fact),
+        GuardFact::Deployment(fact) => deployment::guard(fact),
         GuardFact::DeployedBy { deployer, .. } => format!("Deployed from {deployer}."),
         GuardFact::ManagedByOther { kind, name } => format!("Managed by {kind} {name}."),
         GuardFact::ServerListFormat { understood: true } => "The server list can be changed.".into(),
@@ -193,6 +194,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::Setting(risk) => configure::risk_note(risk).into(),
         GuardFact::Expansion(fact) => expand_volumes::guard_note(fact).into(),
         GuardFact::Adoption(fact) => adoption::guard_note(fact),
+        GuardFact::Deployment(fact) => deployment::guard_note(fact).into(),
         GuardFact::DeployedBy { deployer, is_deletion } => deployer_note(deployer.kind, *is_deletion).into(),
         GuardFact::ManagedByOther { .. } => "It would revert Menagerie's changes. Make the change there.".into(),
         GuardFact::ServerListFormat { understood: false } => "With more replicas alone, the new members would be in no server list. Adopt it first, or scale it where it is defined, such as its Helm chart.".into(),

@@ -126,7 +126,7 @@ fn step_result(step: &Step, took: &str) -> String {
         Step::ReplaceMember { .. } => format!("Replaced and in sync after {took}"),
         Step::ExpandClaims { .. } => format!("Expanded after {took}"),
         Step::RecreateStatefulSet { .. } => format!("Recreated after {took}"),
-        Step::Adoption(_) => format!("Done after {took}"),
+        Step::Adoption(_) | Step::AwaitDeployment { .. } => format!("Done after {took}"),
         Step::StartMember { .. } => format!("Started and in sync after {took}"),
         Step::GiveVote { .. } | Step::GrowByOwner { .. } => format!("Voting after {took}"),
         Step::TakeVote { .. } => format!("No longer voting after {took}"),

@@ -233,6 +233,7 @@ fn step(step: &Step) -> String {
         Step::RecoverMembers { pods } => expand_volumes::recover_step(pods),
         Step::RecreateStatefulSet { storage, .. } => format!("Recreate the StatefulSet, so that new members get {storage}"),
         Step::Adoption(step) => adoption::step(step).into(),
+        Step::AwaitDeployment { version, .. } => format!("Wait until you have deployed the image tag {version}"),
         Step::TriggerRestart { trigger, .. } => restart::step(trigger),
         Step::AwaitRestart { pods, .. } => format!("Wait until {} restarted", count(pods.len() as u64, "member has", "members have")),
     }
@@ -292,6 +293,9 @@ fn step_note(step: &Step) -> String {
         Step::RecoverMembers { .. } => expand_volumes::RECOVER_NOTE.into(),
         Step::RecreateStatefulSet { .. } => expand_volumes::RECREATE_NOTE.into(),
         Step::Adoption(step) => adoption::step_note(step).into(),
+        Step::AwaitDeployment { .. } => {
+            "Through Helm or Git. The operation pauses if that takes long, or changes more than the tag.".into()
+        }
         Step::TriggerRestart { trigger, .. } => restart::step_note(trigger).into(),
         Step::AwaitRestart { .. } => restart::AWAIT_NOTE.into(),
         Step::AwaitRollout { .. } => "Its operator replaces one pod at a time, highest number first, regardless of the leader.".into(),

@@ -7,7 +7,7 @@ use menagerie_model::{
 };
 
 use super::{
-    adoption, configure, count, data_at_risk, expand_volumes,
+    adoption, configure, count, data_at_risk, deployment, expand_volumes,
     finding::down_cause,
     list, node,
     owner::OWNER,
@@ -46,6 +46,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::Setting(risk) => configure::risk(risk),
         GuardFact::Expansion(fact) => expand_volumes::guard(fact),
         GuardFact::Adoption(fact) => adoption::guard(fact),
+        GuardFact::Deployment(fact) => deployment::guard(fact),
         GuardFact::DeployedBy { deployer, .. } => format!("它由 {deployer} 部署。"),
         GuardFact::ManagedByOther { kind, name } => format!("它由 {kind} {name} 管理。"),
         GuardFact::ServerListFormat { understood: true } => "Menagerie 了解其成员列表的写法。".into(),
@@ -179,6 +180,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::Setting(risk) => configure::risk_note(risk).into(),
         GuardFact::Expansion(fact) => expand_volumes::guard_note(fact).into(),
         GuardFact::Adoption(fact) => adoption::guard_note(fact),
+        GuardFact::Deployment(fact) => deployment::guard_note(fact).into(),
         GuardFact::DeployedBy { deployer, is_deletion } => deployer_note(deployer.kind, *is_deletion).into(),
         GuardFact::ManagedByOther { .. } => "它会撤销 Menagerie 的写入。请在那里修改。".into(),
         GuardFact::ServerListFormat { understood: false } => {

@@ -208,6 +208,7 @@ fn step(step: &Step) -> String {
         Step::RecoverMembers { pods } => expand_volumes::recover_step(pods),
         Step::RecreateStatefulSet { storage, .. } => format!("重建 StatefulSet，使新成员获得 {storage}"),
         Step::Adoption(step) => adoption::step(step).into(),
+        Step::AwaitDeployment { version, .. } => format!("等待你部署镜像标签 {version}"),
         Step::TriggerRestart { trigger, .. } => restart::step(trigger),
         Step::AwaitRestart { pods, .. } => format!("等待{}重启完毕", count(pods.len() as u64, "个成员")),
     }
@@ -266,6 +267,7 @@ fn step_note(step: &Step) -> String {
         Step::RecoverMembers { .. } => expand_volumes::RECOVER_NOTE.into(),
         Step::RecreateStatefulSet { .. } => expand_volumes::RECREATE_NOTE.into(),
         Step::Adoption(step) => adoption::step_note(step).into(),
+        Step::AwaitDeployment { .. } => "通过 Helm 或 Git 部署。如果耗时过长，或改动不止标签，操作会暂停。".into(),
         Step::TriggerRestart { trigger, .. } => restart::step_note(trigger).into(),
         Step::AwaitRestart { .. } => restart::AWAIT_NOTE.into(),
         Step::AwaitRollout { .. } => "其 Operator 一次替换一个 Pod，从编号最大的开始，不考虑谁是 Leader。Menagerie 观察 Pod 和成员。".into(),

@@ -3,8 +3,12 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    TriggerBlocker, Unverified, configure::SettingRisk, data_loss::DataAtRisk, expand_volumes::ExpansionFact, scale::StaticListRisk,
-    upgrade::VersionChange,
+    TriggerBlocker, Unverified,
+    configure::SettingRisk,
+    data_loss::DataAtRisk,
+    expand_volumes::ExpansionFact,
+    scale::StaticListRisk,
+    upgrade::{VersionChange, deployed::DeploymentFact},
 };
 use crate::{
     MyId, OperationId, Permission, ServerFault,
@@ -527,6 +531,7 @@ pub enum GuardFact {
     Policy(Box<PolicyCheck>),
     Expansion(ExpansionFact),
     Adoption(AdoptionFact),
+    Deployment(DeploymentFact),
 }
 
 impl GuardFact {
@@ -542,6 +547,7 @@ impl GuardFact {
                 | Self::StopUnsupported { .. }
                 | Self::SeveralObjects { .. }
                 | Self::ListsStatic { .. }
+                | Self::Deployment(DeploymentFact::NeedsOnDelete)
                 | Self::Adoption(AdoptionFact::NotAdoptable)
                 | Self::Expansion(ExpansionFact::NoClaims { .. } | ExpansionFact::ClassForbids { .. })
         )

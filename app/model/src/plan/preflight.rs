@@ -49,6 +49,11 @@ pub struct TemplateChange {
     pub volumes: bool,
 }
 
+impl TemplateChange {
+    /// The length at which `lines` is cut off.
+    pub const MAX_LINES: usize = 60;
+}
+
 /// One resource of a ResourceQuota, with quantities in Kubernetes notation.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct QuotaUsage {

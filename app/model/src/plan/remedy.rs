@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use self::kubectl::Kubectl;
 pub use self::{alert::for_alert, version::manual_upgrade};
-use super::{GuardFact, PlanContext, configure, pod_template, replace};
+use super::{GuardFact, PlanContext, configure, pod_template, replace, upgrade::deployed};
 use crate::{
     MyId, ServerFault,
     action::{ActionKind, create::VersionOffer},
@@ -124,6 +124,8 @@ fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         | Finding::OomKilled { .. }
         | Finding::Faulty { fault: ServerFault::HeapExhausted, .. } => action(ActionKind::PodTemplate),
         Finding::ConnectionsNearLimit { .. } => action(ActionKind::Configure),
+        // A restart refuses to roll out another owner's image.
+        Finding::RestartNeeded { .. } | Finding::MixedVersions { .. } if deployed::has_pending_version(cx) => action(ActionKind::Upgrade),
         Finding::RestartNeeded { .. }
         | Finding::SettingsPending { .. }
         | Finding::Owner { problem: OperatorProblem::RestartIgnored { .. }, .. } => action(ActionKind::Restart),

@@ -193,6 +193,11 @@ pub enum Step {
         storage: String,
     },
     Adoption(AdoptionStep),
+    /// Wait until Helm or GitOps has written a template with this version, and check what else it has changed.
+    AwaitDeployment {
+        version: String,
+        replicas: u16,
+    },
 }
 
 impl Step {

@@ -1,13 +1,14 @@
 //! Plans a change of the ZooKeeper version.
 //!
 //! For its own StatefulSets, Menagerie writes the image and replaces the pods, the leader last. For the pravega operator it writes the tag,
-//! and the operator replaces them. Other ensembles aren't supported, because their images can't be guessed.
+//! and the operator replaces them. Under Helm or GitOps the user deploys the tag (`deployed`). Other ensembles aren't supported.
 //!
 //! # Invariants
 //!
 //! - While Menagerie upgrades its own StatefulSet, Kubernetes restarts no pod by itself.
 //! - An older minor or major release never replaces a newer one on its data. An older patch release only causes a warning.
 
+pub mod deployed;
 mod version;
 
 use serde::{Deserialize, Serialize};
@@ -64,7 +65,9 @@ pub fn plan(cx: &PlanContext<'_>, target: &Target) -> Plan {
         if !target.image_seen {
             guards.push(Guard::warns(GuardFact::ImagePull { image: image.clone() }));
         }
-        if change != VersionChange::SameImage && is_supported(cx) {
+        if change != VersionChange::SameImage && deployed::applies(cx) {
+            guards.extend(deployed::simulate(&mut sim, cx, &version, image));
+        } else if change != VersionChange::SameImage && is_supported(cx) {
             simulate(&mut sim, cx, &version, image);
         }
     }
@@ -83,7 +86,8 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let tolerated = rollback::tolerated_voters(cx);
     let mut guards = rollback::common_guards(cx, &tolerated);
-    if !is_supported(cx) && !cx.is_foreign() {
+    guards.extend(deployed::check_strategy(cx));
+    if !is_supported(cx) && !deployed::applies(cx) && !cx.is_foreign() {
         guards.push(Guard::blocks(GuardFact::UpgradeUnsupported { driver: cx.status.driver }));
     }
     guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_upgrade));
@@ -115,10 +119,11 @@ pub fn current_version(status: &EnsembleStatus, last_good: &LastKnownGood) -> Op
 }
 
 fn classify_change(status: &EnsembleStatus, from: Option<&str>, version: &str, image: &str) -> VersionChange {
-    match status.image.as_deref() {
-        Some(current) if current == image => VersionChange::SameImage,
-        _ => VersionChange::between(from, version),
-    }
+    let is_current = match deployed::image_for(status, version) {
+        Some(_) => deployed::is_complete(status, version),
+        None => status.image.as_deref() == Some(image),
+    };
+    if is_current { VersionChange::SameImage } else { VersionChange::between(from, version) }
 }
 
 /// An offered version, and the kind of change that it would be.
@@ -133,7 +138,11 @@ impl UpgradeChoice {
     /// Classifies an offer for an ensemble that runs version `from`.
     pub fn new(status: &EnsembleStatus, from: Option<&str>, offer: &VersionOffer) -> Self {
         let change = classify_change(status, from, &offer.version, &offer.image);
-        Self { version: offer.version.clone(), image: offer.image.clone(), change }
+        Self {
+            version: offer.version.clone(),
+            image: deployed::image_for(status, &offer.version).unwrap_or_else(|| offer.image.clone()),
+            change,
+        }
     }
 }
 

@@ -12,7 +12,6 @@ use serde_json::Value;
 use super::{GET_REVISIONS, ok_or_log};
 use crate::{Cluster, template_diff::diff_lines, write::with_timeout};
 
-const MAX_DIFF_LINES: usize = 60;
 const DATALESS_VOLUME_KINDS: [&str; 4] = ["configMap", "secret", "projected", "downwardAPI"];
 
 impl Cluster {
@@ -72,7 +71,7 @@ fn next_revision(set: &StatefulSet, pod: &str) -> Option<String> {
 
 /// Diffs two templates line by line, returning `None` if they are equal. `image` is the running pod's ZooKeeper image.
 fn diff_templates(before: &Value, after: &Value, image: Option<&str>) -> Option<TemplateChange> {
-    let lines: Vec<DiffLine> = diff_lines(before, after, |name| format!("[{name}]")).into_iter().take(MAX_DIFF_LINES).collect();
+    let lines: Vec<DiffLine> = diff_lines(before, after, |name| format!("[{name}]")).into_iter().take(TemplateChange::MAX_LINES).collect();
     if lines.is_empty() {
         return None;
     }

@@ -89,7 +89,8 @@ impl Services {
         Guard::first_blocker(plan::preflight::guards(&preflight))
     }
 
-    async fn run_preflight(&self, observed: &ObservedEnsemble, intent: &Intent, pods: &[String]) -> Option<Preflight> {
+    /// Reads what the pods would be recreated from, and what could prevent it.
+    pub async fn run_preflight(&self, observed: &ObservedEnsemble, intent: &Intent, pods: &[String]) -> Option<Preflight> {
         let cluster = self.clusters.find(&observed.name.cluster).filter(|_| !pods.is_empty())?;
         let requirements = match intent {
             Intent::PodTemplate { changes } => observed.requirements.clone().with_changes(changes),

@@ -7,7 +7,7 @@ use menagerie_model::{
     action::{ActionKind, create::VersionOffer, forms::UpgradePage},
     plan::{
         GuardFact, remedy, upgrade,
-        upgrade::{Target, UpgradeChoice},
+        upgrade::{Target, UpgradeChoice, deployed},
     },
 };
 
@@ -33,7 +33,10 @@ impl Services {
     /// Resolves a version to the image for this ensemble.
     pub(super) fn upgrade_target(&self, status: &EnsembleStatus, version: &str) -> Target {
         let version = version.trim();
-        let image = self.offered_versions(status).find(|offer| offer.version == version).map(|offer| offer.image.clone());
+        let image = self
+            .offered_versions(status)
+            .find(|offer| offer.version == version)
+            .map(|offer| deployed::image_for(status, version).unwrap_or_else(|| offer.image.clone()));
         let image_seen = image.as_ref().is_some_and(|image| self.is_image_in_use(&status.name.cluster, image));
         Target { version: version.to_owned(), image, image_seen }
     }

@@ -7,8 +7,9 @@ use menagerie_model::{
     access::Scope,
     action::ActionKind,
     bulk::{BulkAction, BulkChange, BulkForm, BulkItem, BulkPlan, BulkSpec, ItemPlan},
+    ensemble::driver::DriverKind,
     error::AppError,
-    plan::{GuardFact, Intent},
+    plan::{Guard, GuardFact, Intent},
     request::{Cause, warnings},
 };
 use menagerie_store::StoredRequest;
@@ -86,6 +87,13 @@ impl Services {
             }
             BulkAction::Configure(form) => self.plan_configure(cx, name, form).await,
         };
+        // The whole change would wait for a person to deploy this one.
+        let planned = planned.map(|mut plan| {
+            if plan.awaits_deployment() {
+                plan.add_guard(Guard::blocks(GuardFact::UpgradeUnsupported { driver: DriverKind::StatefulSet }));
+            }
+            plan
+        });
         planned.map_or_else(|error| ItemPlan::Unavailable(to_cause(error)), ItemPlan::from)
     }
 

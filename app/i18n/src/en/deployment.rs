@@ -1,0 +1,31 @@
+//! English messages about upgrades that Helm or GitOps deploys.
+
+use menagerie_model::plan::upgrade::deployed::DeploymentFact;
+
+pub fn guard(fact: &DeploymentFact) -> String {
+    match fact {
+        DeploymentFact::NeedsOnDelete => "Kubernetes would restart the members itself, regardless of the leader.".into(),
+        DeploymentFact::AwaitsImage { image } => format!("You deploy the image {image}; Menagerie waits for it."),
+        DeploymentFact::UnplannedChanges { fields } => {
+            format!("The deployment also changes {}. Continuing restarts the members with these changes.", fields.join(", "))
+        }
+        DeploymentFact::ImageNotPulled { pod, image } => {
+            format!(
+                "{pod} can't pull {image}. Deploy a tag that exists, and upgrade to its version, which can be the previous one. Without a quorum, delete the pod instead of upgrading."
+            )
+        }
+    }
+}
+
+pub const fn guard_note(fact: &DeploymentFact) -> &'static str {
+    match fact {
+        DeploymentFact::NeedsOnDelete => {
+            "First deploy the value updateStrategy: {type: OnDelete, rollingUpdate: null}, which restarts nothing. Or adopt the ensemble."
+        }
+        DeploymentFact::AwaitsImage { .. } => {
+            "In most charts the value is image.tag, below the subchart's name if there is one. Check that the tag exists; it can have a suffix."
+        }
+        DeploymentFact::UnplannedChanges { .. } => "No member has restarted yet.",
+        DeploymentFact::ImageNotPulled { .. } => "No further member is restarted.",
+    }
+}

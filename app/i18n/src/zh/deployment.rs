@@ -1,0 +1,29 @@
+//! Chinese messages about upgrades that Helm or GitOps deploys.
+
+use menagerie_model::plan::upgrade::deployed::DeploymentFact;
+
+pub fn guard(fact: &DeploymentFact) -> String {
+    match fact {
+        DeploymentFact::NeedsOnDelete => "Kubernetes 会自行重启成员，而不考虑 leader。".into(),
+        DeploymentFact::AwaitsImage { image } => format!("镜像 {image} 由你部署，Menagerie 会等待它生效。"),
+        DeploymentFact::UnplannedChanges { fields } => format!("此次部署还更改了 {}。继续操作会带着这些更改重启成员。", fields.join("、")),
+        DeploymentFact::ImageNotPulled { pod, image } => {
+            format!(
+                "{pod} 无法拉取 {image}。请部署一个存在的标签并升级到对应版本，也可以是原来的版本。如果已失去法定人数，请在部署后直接删除该 Pod。"
+            )
+        }
+    }
+}
+
+pub const fn guard_note(fact: &DeploymentFact) -> &'static str {
+    match fact {
+        DeploymentFact::NeedsOnDelete => {
+            "请先部署 updateStrategy: {type: OnDelete, rollingUpdate: null}，这不会重启任何成员。也可以接管此集群。"
+        }
+        DeploymentFact::AwaitsImage { .. } => {
+            "多数 chart 中对应的值是 image.tag，子 chart 需加上其名称。请确认该标签存在，标签可以带后缀。"
+        }
+        DeploymentFact::UnplannedChanges { .. } => "目前尚未重启任何成员。",
+        DeploymentFact::ImageNotPulled { .. } => "不会再重启其他成员。",
+    }
+}
