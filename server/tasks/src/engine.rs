@@ -8,6 +8,7 @@ mod conditions;
 mod create;
 mod data_loss;
 mod delete;
+mod deployment;
 mod eviction;
 mod expand_volumes;
 mod guard;

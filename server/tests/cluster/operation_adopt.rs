@@ -1,12 +1,15 @@
 //! Adopting StatefulSets that Helm or kubectl created, while an independent client writes and holds a session.
 
 mod faults;
+mod staying_with_helm;
 
 use menagerie_model::{
     EnsembleName, Operation, OperationId,
     action::{
         adoption::{AdoptionFact, AdoptionStep},
         create::VersionOffer,
+        pod_template::{PodChange, PodKey},
+        setting::{SettingChange, SettingKey},
     },
     ensemble::driver::ScalingMethod,
     operation::{ControlRequest, FailureReason, OperationState, StepState},
@@ -255,8 +258,18 @@ async fn demo_with_reconfig_and_logs_in_pods_becomes_durable() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn demo_with_mounted_configuration_is_adopted() {
-    Fixture::from_demo("zk-inventory", "inventory").await.adopt().await;
+async fn demo_with_mounted_configuration_takes_new_settings() {
+    let fixture = Fixture::from_demo("zk-inventory", "inventory").await;
+    fixture.adopt().await;
+    let changes = vec![SettingChange { key: SettingKey::MaxBuffer, before: None, after: Some("4000000".into()) }];
+    fixture.run(Intent::Configure { changes, later: true }).await;
+    fixture
+        .run(Intent::PodTemplate {
+            changes: vec![PodChange { key: PodKey::HeapMb, before: Some("128".into()), after: Some("160".into()) }],
+        })
+        .await;
+    let command = fixture.kubectl(&["exec", "zk-0", "--", "cat", "/proc/1/cmdline"]);
+    assert!(command.contains("-Djute.maxbuffer=4000000") && command.contains("-Xmx160m"), "{command}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -100,8 +100,8 @@ async fn unknown_actions_do_not_break_audit_or_operation_list() {
     let newer_schema = "alter table operation drop constraint operation_action_check;
         alter table audit_event drop constraint audit_event_action_check, disable trigger user;
         update audit_event set action = 'teleport' where action = 'sign_in';";
-    let rows =
-        [(1, "restart"), (2, "restart"), (3, "teleport"), (4, "teleport"), (5, "restart")].map(|(number, action)| operation(number, action));
+    let rows = [(1, "restart"), (2, "restart"), (3, "teleport"), (4, "teleport"), (5, "restart")]
+        .map(|(number, action)| operation(number, action));
     execute(&database, newer_schema.to_owned() + &rows.concat()).await;
 
     let actions = column(&admin.get("/audit").await.1, "action");

@@ -16,6 +16,7 @@ use tokio::time::Instant;
 
 use super::{
     conditions::check,
+    deployment,
     guard::{self, Target},
     halt::Halt,
     run::Run,
@@ -34,6 +35,7 @@ pub(super) async fn remove_pod(run: &mut Run<'_>, myid: MyId, (pod, uid): (&str,
     let namespace = run.name.namespace.clone();
     loop {
         guard::await_pass(run, Target::Member(myid)).await?;
+        deployment::ensure_unchanged(run).await?;
         let is_serving = run.snapshot().await?.and_then(|snapshot| snapshot.member(myid).map(|member| member.state.is_serving()));
         let result = if is_serving == Some(true) {
             cluster.evict_pod(&namespace, &stateful_set(run), pod, uid).await

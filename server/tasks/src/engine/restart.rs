@@ -12,7 +12,7 @@ use menagerie_model::{
 use super::{
     adopt,
     conditions::{self, ExpectedVoters},
-    data_loss, eviction,
+    data_loss, deployment, eviction,
     halt::Halt,
     last_known_good, pods, preflight,
     run::Run,
@@ -41,6 +41,7 @@ pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid
     let old_uid = uid_to_remove(run, pod, uid).await?;
     if let Some(old_uid) = &old_uid {
         preflight::await_pass(run, pod).await?;
+        deployment::ensure_startable(run).await?;
         data_loss::record_watermark(run, Some(myid)).await?;
         eviction::remove_pod(run, myid, (pod, old_uid)).await?;
     }

@@ -18,7 +18,7 @@ use tokio_util::sync::CancellationToken;
 use tracing::warn;
 
 use super::{
-    adopt, cluster_lease, create, data_loss, delete, expand_volumes,
+    adopt, cluster_lease, create, data_loss, delete, deployment, expand_volumes,
     halt::Halt,
     operator_scale, pods,
     recreate::{self, Change},
@@ -151,6 +151,7 @@ impl<'a> Run<'a> {
                 | Step::StartMember { .. }
                 | Step::StartAll { .. }
                 | Step::AwaitServing { .. }
+                | Step::AwaitDeployment { .. }
                 | Step::Watch { .. }
         );
         let can_abort = only_waits && record.state == StepState::Running && self.plan.can_pause_after(self.step_index);
@@ -194,7 +195,10 @@ impl<'a> Run<'a> {
             Step::AwaitPods { object } => pods::await_pods(self, &object).await,
             Step::StopAll { members, .. } => stop::stop_all(self, members).await,
             Step::StartAll { members, .. } => stop::start_all(self, members).await,
-            Step::Watch { seconds } => create::watch(self, seconds).await,
+            Step::Watch { seconds } => {
+                create::watch(self, seconds).await?;
+                deployment::ensure_complete(self).await
+            }
             Step::WriteImage { image, .. } => upgrade::write_image(self, &image).await,
             Step::RestoreImage { image, .. } => repair::restore_image(self, &image).await,
             Step::ClearUpgrade { image, .. } => repair::clear_upgrade(self, &image).await,
@@ -208,6 +212,7 @@ impl<'a> Run<'a> {
                 recreate::recreate(self, Change::TemplateSize { template: &template, storage: &storage }).await
             }
             Step::Adoption(step) => Box::pin(adopt::run_step(self, &step)).await,
+            Step::AwaitDeployment { version, replicas } => deployment::await_deployment(self, &version, replicas).await,
             Step::TriggerRestart { trigger, pods } => trigger::trigger(self, &trigger, &pods).await,
             Step::AwaitRestart { pods, .. } => trigger::await_restart(self, &pods).await,
             Step::AwaitRollout { version, .. } => rollout::await_rollout(self, &version).await,

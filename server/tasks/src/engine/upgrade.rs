@@ -8,7 +8,10 @@ use menagerie_model::{
     Member,
     ensemble::member::PodFacts,
     operation::{Check, Condition, FailureReason},
-    plan::Intent,
+    plan::{
+        GuardFact, Intent,
+        upgrade::deployed::{self, DeploymentFact},
+    },
 };
 
 use super::{
@@ -55,14 +58,20 @@ pub(super) fn version_reported(snapshot: &Snapshot, member: &Member, version: &s
 /// Returns whether the pod lacks the upgrade's image. If it was replaced externally before the image was written, it needs a restart
 /// despite its new UID.
 pub(super) fn runs_another_image(run: &Run<'_>, facts: &PodFacts) -> bool {
-    matches!(&run.plan.intent, Intent::Upgrade { image, .. } if facts.image.as_ref() != Some(image))
+    let Intent::Upgrade { image, version } = &run.plan.intent else { return false };
+    if run.plan.awaits_deployment() { !deployed::has_version(facts.image.as_deref(), version) } else { facts.image.as_ref() != Some(image) }
 }
 
 impl Run<'_> {
     /// Fails the operation if a pod can't pull the new image, since waiting won't help. The failure names the pod and the reason.
     pub fn check_image_pull(&self, snapshot: &Snapshot) -> Result<(), Halt> {
         let Intent::Upgrade { image, .. } = &self.plan.intent else { return Ok(()) };
+        let image = snapshot.observed.image.as_ref().filter(|_| self.plan.awaits_deployment()).unwrap_or(image);
         let Some((pod, reason)) = find_pull_failure(snapshot, image) else { return Ok(()) };
+        if self.plan.awaits_deployment() {
+            let fact = GuardFact::Deployment(DeploymentFact::ImageNotPulled { pod, image: image.clone() });
+            return Err(Halt::Failed(FailureReason::GuardFailed { fact }));
+        }
         let object = match (&snapshot.observed.size, &snapshot.observed.stateful_set) {
             (Some(size), _) => size.object.clone(),
             (None, Some(set)) => format!("StatefulSet {set}"),

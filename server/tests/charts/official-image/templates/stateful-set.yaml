@@ -11,6 +11,7 @@ spec:
   replicas: {{ .Values.replicaCount }}
   serviceName: {{ .Release.Name }}-headless
   podManagementPolicy: Parallel
+  updateStrategy: {{ toJson .Values.updateStrategy }}
   selector:
     matchLabels: {app.kubernetes.io/instance: {{ .Release.Name }}}
   template:
@@ -19,9 +20,11 @@ spec:
     spec:
       containers:
         - name: zookeeper
-          image: {{ .Values.image }}
+          image: {{ .Values.image.repository }}:{{ .Values.image.tag }}
+          imagePullPolicy: Never
           command: [bash, -c, 'ZOO_MY_ID=$((${HOSTNAME##*-} + 1)) exec /docker-entrypoint.sh zkServer.sh start-foreground']
           env:
+            - {name: ZK_SERVER_HEAP, value: {{ quote .Values.heapSize }}}
             - {name: ZOO_CFG_EXTRA, value: quorumListenOnAllIPs=true}
             - name: ZOO_SERVERS
               value: "{{ range until (int .Values.replicaCount) }}server.{{ add1 . }}={{ $.Release.Name }}-{{ . }}.{{ $.Release.Name }}-headless:2888:3888;2181 {{ end }}"
