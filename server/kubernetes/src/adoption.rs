@@ -49,7 +49,7 @@ const CONFIG_VOLUME: &str = "menagerie-config";
 /// The largest size to which an ensemble can be scaled.
 const MAX_MEMBERS: MyId = 9;
 
-/// What the running members report.
+/// The configuration that the running members report.
 #[derive(Clone, Debug, Default)]
 pub struct Running {
     /// Each server's ID and line in `/zookeeper/config`, by ID. A standalone server has none.

@@ -71,7 +71,7 @@ pub enum AdoptionStep {
     CleanUp,
 }
 
-/// What the guards of an adoption establish.
+/// The result of one guard of an adoption.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AdoptionFact {

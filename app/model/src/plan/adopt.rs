@@ -32,7 +32,7 @@ const BACKUP_S: u16 = 5;
 /// The size for which [`REJOIN_S`] was measured.
 const ZNODES_PER_REJOIN: u64 = 200_000;
 
-/// What the service has read for a plan.
+/// The inputs of a plan that the service reads from the cluster and the configuration.
 #[derive(Clone, Debug, Default)]
 pub struct AdoptionInputs {
     pub facts: Vec<AdoptionFact>,

@@ -32,17 +32,9 @@ pub enum Step {
     #[serde(rename = "check_again")]
     Recheck,
     /// Delete the member's pod with this UID, and wait for the restart checks to pass.
-    RestartMember {
-        myid: MyId,
-        pod: String,
-        uid: String,
-        leads: bool,
-    },
+    RestartMember { myid: MyId, pod: String, uid: String, leads: bool },
     /// Write `spec.replicas` so that this member starts and joins without a vote, and wait until the leader reports it as synced.
-    StartMember {
-        myid: MyId,
-        pod: String,
-    },
+    StartMember { myid: MyId, pod: String },
     /// Promote this member and those in `others` to voters in one `reconfig`.
     GiveVote {
         myid: MyId,
@@ -57,147 +49,69 @@ pub enum Step {
         others: Vec<MyId>,
     },
     /// Write `spec.replicas` so that the highest member's pod terminates.
-    StopMember {
-        myid: MyId,
-        pod: String,
-    },
+    StopMember { myid: MyId, pod: String },
     /// Raise the operator's size to include this member, and wait until each new member votes and the operator has caught up.
-    GrowByOwner {
-        object: String,
-        myid: MyId,
-        members: u16,
-    },
+    GrowByOwner { object: String, myid: MyId, members: u16 },
     /// Lower the operator's size so that the highest member gives up its vote and terminates, and wait until the operator has caught up.
-    ShrinkByOwner {
-        object: String,
-        myid: MyId,
-        pod: String,
-        members: u16,
-    },
+    ShrinkByOwner { object: String, myid: MyId, pod: String, members: u16 },
     /// Delete the volume of a removed member, so that a later member doesn't start with its data.
-    DeleteVolume {
-        claim: String,
-    },
+    DeleteVolume { claim: String },
     /// Remove a finalizer that no controller handles any more, so that the deletion can finish.
-    RemoveFinalizer {
-        object: ObjectRef,
-        finalizer: String,
-    },
+    RemoveFinalizer { object: ObjectRef, finalizer: String },
     /// Delete the top-level object with the planned UID, and wait until it and the members' pods are gone.
-    DeleteObject {
-        object: ObjectRef,
-        stateful_sets: Vec<String>,
-    },
+    DeleteObject { object: ObjectRef, stateful_sets: Vec<String> },
     /// Delete the other objects that Menagerie created with the StatefulSet. The super-user's Secret is retained if the data is.
     #[serde(rename = "delete_beside")]
-    DeleteAuxiliary {
-        secret: bool,
-    },
+    DeleteAuxiliary { secret: bool },
     /// Write the objects of a new ensemble.
-    WriteObjects {
-        count: u16,
-    },
+    WriteObjects { count: u16 },
     /// Wait until this many voters serve under one leader.
-    AwaitServing {
-        voters: u16,
-    },
+    AwaitServing { voters: u16 },
     /// Write the changed settings, conditional on the observed version, and wait until they reach the ConfigMap that members read.
-    WriteSettings {
-        object: SettingsObject,
-    },
+    WriteSettings { object: SettingsObject },
     /// Write the changed pod template fields, conditional on the observed version, and wait until the controller has observed them.
-    WritePodTemplate {
-        object: PodObject,
-    },
+    WritePodTemplate { object: PodObject },
     /// Wait until the owner has replaced every pod, one at a time, with one that has the new values.
-    AwaitPods {
-        object: PodObject,
-    },
+    AwaitPods { object: PodObject },
     /// Scale to zero and record the previous size. Wait until every pod is gone, and check that every claim remains.
-    StopAll {
-        object: String,
-        members: u16,
-    },
+    StopAll { object: String, members: u16 },
     /// Scale back up to this many members.
-    StartAll {
-        object: String,
-        members: u16,
-    },
+    StartAll { object: String, members: u16 },
     /// Check that the ensemble stays healthy for this long.
-    Watch {
-        seconds: u16,
-    },
+    Watch { seconds: u16 },
     /// Write the image. On Menagerie's own StatefulSets, also set `OnDelete` so that Kubernetes replaces no pod itself.
-    WriteImage {
-        object: String,
-        image: String,
-    },
+    WriteImage { object: String, image: String },
     /// Wait until the operator has replaced every pod, one at a time, with one of this version.
-    AwaitRollout {
-        object: String,
-        version: String,
-    },
+    AwaitRollout { object: String, version: String },
     /// Restore the pre-upgrade image in the operator's object.
     #[serde(rename = "put_image_back")]
-    RestoreImage {
-        object: String,
-        image: String,
-    },
+    RestoreImage { object: String, image: String },
     /// Clear the upgrade from the status of the operator's object, and wait until its StatefulSet has the image.
-    ClearUpgrade {
-        object: String,
-        image: String,
-    },
+    ClearUpgrade { object: String, image: String },
     /// Restore this template revision in one of Menagerie's own StatefulSets, and wait until new pods would use it.
     #[serde(rename = "put_template_back")]
-    RestoreTemplate {
-        object: String,
-        revision: String,
-    },
+    RestoreTemplate { object: String, revision: String },
     /// Restore the previous settings, and wait until members can read them.
     #[serde(rename = "put_settings_back")]
-    RestoreSettings {
-        object: SettingsObject,
-        changes: Vec<SettingChange>,
-    },
+    RestoreSettings { object: SettingsObject, changes: Vec<SettingChange> },
     /// Delete these non-serving pods, and wait until each has been recreated.
-    ReplacePods {
-        pods: Vec<PlannedPod>,
-    },
+    ReplacePods { pods: Vec<PlannedPod> },
     /// Delete a lost member's pod and claims, and wait until its replacement has synced.
-    ReplaceMember {
-        lost: LostMember,
-    },
+    ReplaceMember { lost: LostMember },
     /// Trigger a restart by the owner, and wait until it has begun. The trigger is removed if nothing reacts to it.
-    TriggerRestart {
-        trigger: RestartTrigger,
-        pods: Vec<PlannedPod>,
-    },
+    TriggerRestart { trigger: RestartTrigger, pods: Vec<PlannedPod> },
     /// Wait until each of these pods has been recreated and all members serve again.
-    AwaitRestart {
-        object: String,
-        pods: Vec<PlannedPod>,
-    },
+    AwaitRestart { object: String, pods: Vec<PlannedPod> },
     /// Request this size for the claims, and wait until each reports it as its capacity.
-    ExpandClaims {
-        claims: Vec<GrowingClaim>,
-        storage: String,
-    },
+    ExpandClaims { claims: Vec<GrowingClaim>, storage: String },
     /// Wait until these members, whose disks were full, are in sync. Delete a crashed pod if that is safe, to skip its back-off.
-    RecoverMembers {
-        pods: Vec<PlannedPod>,
-    },
+    RecoverMembers { pods: Vec<PlannedPod> },
     /// Delete the StatefulSet without its pods, create it with this size in a claim template, and wait until it has adopted them.
-    RecreateStatefulSet {
-        template: String,
-        storage: String,
-    },
+    RecreateStatefulSet { template: String, storage: String },
+    /// Run one step of an adoption, or of undoing it.
     Adoption(AdoptionStep),
     /// Wait until Helm or GitOps has written a template with this version, and check what else it has changed.
-    AwaitDeployment {
-        version: String,
-        replicas: u16,
-    },
+    AwaitDeployment { version: String, replicas: u16 },
 }
 
 impl Step {

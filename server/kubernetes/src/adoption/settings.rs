@@ -11,7 +11,7 @@ pub(super) type Settings = BTreeMap<String, String>;
 
 const MAX_BUFFER: &str = "jute.maxbuffer";
 const WHITELIST: &str = "4lw.commands.whitelist";
-/// What Menagerie's start script and scaling need.
+/// The settings that Menagerie's start script and scaling need.
 const REQUIRED: [(&str, &str); 3] = [("standaloneEnabled", "false"), ("reconfigEnabled", "true"), ("quorumListenOnAllIPs", "true")];
 /// ZooKeeper's defaults where new ensembles have other values, the limits that a standalone server does without, and the AdminServer's
 /// commands that copy or replace all data.

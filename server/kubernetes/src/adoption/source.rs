@@ -236,7 +236,7 @@ impl Reader {
         let mut heap_mb = from_flags.or(self.take_heap(HEAP_VAR)?);
         if family == ImageFamily::Bitnami {
             let size = self.take_heap("ZOO_HEAP_SIZE")?;
-            // That image appends its own size, unless the flags have both bounds.
+            // Bitnami's image appends its own heap size, unless the flags have both `-Xms` and `-Xmx`.
             if !has_config_file && jvm_flags.iter().filter(|flag| flag.starts_with("-Xms") || flag.starts_with("-Xmx")).count() < 2 {
                 heap_mb = size;
             }
