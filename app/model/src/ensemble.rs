@@ -20,6 +20,7 @@ pub mod past;
 pub mod polling;
 pub mod quorum;
 pub mod release;
+pub mod security;
 pub mod series;
 pub mod server_fault;
 pub mod status;
