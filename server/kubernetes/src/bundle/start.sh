@@ -84,6 +84,8 @@ fi
 
 cat /config/zoo.cfg >"$conf/zoo.cfg.new"
 printf %s "$extra_settings" >>"$conf/zoo.cfg.new"
+# A member that has had TLS keeps a server list without client ports.
+echo clientPort=2181 >>"$conf/zoo.cfg.new"
 echo "dynamicConfigFile=$dynamic" >>"$conf/zoo.cfg.new"
 mv "$conf/zoo.cfg.new" "$conf/zoo.cfg"
 
@@ -100,4 +102,4 @@ exec java ${max_buffer:+"-Djute.maxbuffer=$max_buffer"} "-Xmx${HEAP_MB}m" -XX:+E
   -Dzookeeper.leaderConnectDelayDuringRetryMs=1000 \
   "${jvm_flags[@]}" -Dzookeeper.db.autocreate=false \
   "-Dzookeeper.DigestAuthenticationProvider.superDigest=$SUPER_DIGEST" \
-  -cp "$jars/config" Probes "$conf/zoo.cfg"
+  -cp "$jars/config" ${LAUNCHER:+"$LAUNCHER"} Probes "$conf/zoo.cfg"
