@@ -1,11 +1,10 @@
-//! Verifies the super-user password. A Kubernetes object only claims that one is set; logging in shows whether a member accepts it.
+//! Verifies passwords. A Kubernetes object only claims that one is set; logging in shows whether a member accepts it.
 
 use std::time::Duration;
 
 use tokio::time::timeout;
-use zookeeper_client::Client;
 
-use super::session::Hosts;
+use super::session::{Host, Hosts};
 
 /// The time allowed per member to open a session and query its identities.
 const LOGIN_TIMEOUT: Duration = Duration::from_secs(3);
@@ -14,17 +13,22 @@ const LOGIN_TIMEOUT: Duration = Duration::from_secs(3);
 /// `None` if none does.
 pub async fn is_super_password(hosts: &Hosts, password: &str) -> Option<bool> {
     for host in &hosts.hosts {
-        let address = host.address.to_string();
-        if let Ok(Ok(is_super)) = timeout(LOGIN_TIMEOUT, try_login(&address, password)).await {
+        if let Ok(Ok(is_super)) = timeout(LOGIN_TIMEOUT, try_login(host, password)).await {
             return Some(is_super);
         }
     }
     None
 }
 
-async fn try_login(address: &str, password: &str) -> Result<bool, zookeeper_client::Error> {
+/// Returns whether the member serves a session with the host's SASL login, or without one. `None` if it doesn't respond in time.
+pub async fn is_served(host: &Host) -> Option<bool> {
+    let request = async { host.connector().with_fail_eagerly().connect(&host.address.to_string()).await?.get_config().await };
+    timeout(LOGIN_TIMEOUT, request).await.ok().map(|response| response.is_ok())
+}
+
+async fn try_login(host: &Host, password: &str) -> Result<bool, zookeeper_client::Error> {
     let identity = format!("super:{password}");
-    let client = Client::connector().with_fail_eagerly().with_auth("digest", identity.as_bytes()).connect(address).await?;
+    let client = host.connector().with_fail_eagerly().with_auth("digest", identity.as_bytes()).connect(&host.address.to_string()).await?;
     // A client that sends the password of `-Dzookeeper.DigestAuthenticationProvider.superDigest` gets a `super` identity in addition to its
     // `digest` one.
     Ok(client.list_auth_users().await?.iter().any(|user| user.scheme() == "super"))

@@ -9,9 +9,12 @@ use std::{net::SocketAddr, time::Duration};
 use menagerie_model::MyId;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::time::timeout;
-use zookeeper_client::{Acls, Client, CreateMode, EnsembleUpdate, Error};
+use zookeeper_client::{Acls, Client, Connector, CreateMode, EnsembleUpdate, Error};
 
-use super::config::{self, ConfigVersion, EnsembleConfig};
+use super::{
+    config::{self, ConfigVersion, EnsembleConfig},
+    session::Host,
+};
 
 /// The timeout for connecting, and for each request. A reconfig takes 0.03–0.2 s (3.7.2 to 3.9.4), and seconds on a slow disk.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(8);
@@ -102,21 +105,29 @@ impl SuperUser {
     /// Connects through the first member that accepts the session. A wrong password is only detected by the first change, as
     /// [`ReconfigError::NoAuth`].
     pub async fn connect(members: &[SocketAddr], password: &SecretString) -> Result<Self, ReconfigError> {
-        Self::open(members, Some(password)).await
+        Self::open(Client::connector(), members, Some(password)).await
     }
 
     /// Connects without credentials. Members that check no ACLs (`skipACL=yes`) let any client change the configuration.
     pub async fn connect_anonymously(members: &[SocketAddr]) -> Result<Self, ReconfigError> {
-        Self::open(members, None).await
+        Self::open(Client::connector(), members, None).await
     }
 
-    async fn open(members: &[SocketAddr], password: Option<&SecretString>) -> Result<Self, ReconfigError> {
+    /// Like [`Self::connect`], for members that may require SASL. Skips those that need another login than the first.
+    pub async fn connect_to_hosts(hosts: &[Host], password: &SecretString) -> Result<Self, ReconfigError> {
+        let login = |host: &Host| host.sasl.as_ref().map(|login| login.user.clone());
+        let first_login = hosts.first().and_then(login);
+        let members: Vec<SocketAddr> = hosts.iter().filter(|host| login(host) == first_login).map(|host| host.address).collect();
+        Self::open(hosts.first().map_or_else(Client::connector, Host::connector), &members, Some(password)).await
+    }
+
+    async fn open(connector: Connector, members: &[SocketAddr], password: Option<&SecretString>) -> Result<Self, ReconfigError> {
         if members.is_empty() {
             // No member is serving during a leader handover.
             return Err(ReconfigError::NoResponse(Some(Error::NoHosts)));
         }
         let hosts = members.iter().map(SocketAddr::to_string).collect::<Vec<_>>().join(",");
-        let mut connector = Client::connector().with_session_timeout(SESSION_TIMEOUT).with_fail_eagerly();
+        let mut connector = connector.with_session_timeout(SESSION_TIMEOUT).with_fail_eagerly();
         if let Some(password) = password {
             connector = connector.with_auth("digest", format!("super:{}", password.expose_secret()).as_bytes());
         }

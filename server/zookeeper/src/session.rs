@@ -41,6 +41,26 @@ pub struct Host {
     pub uses_tls: bool,
     /// Multi-reads need ZooKeeper 3.6 or later.
     pub supports_multi_read: bool,
+    /// Menagerie's own login, if the member refuses clients without SASL.
+    pub sasl: Option<SaslLogin>,
+}
+
+/// A user name and password for DIGEST-MD5.
+#[derive(Clone, Debug)]
+pub struct SaslLogin {
+    pub user: String,
+    pub password: SecretString,
+}
+
+impl Host {
+    /// Returns a connector that this member accepts.
+    pub fn connector(&self) -> Connector {
+        let connector = Client::connector();
+        match &self.sasl {
+            Some(login) => connector.with_sasl(SaslOptions::digest_md5(login.user.clone(), login.password.expose_secret().to_owned())),
+            None => connector,
+        }
+    }
 }
 
 /// The members to try, and the resources that keep their addresses valid, such as a port-forward bridge.
@@ -179,7 +199,8 @@ async fn connect(hosts: &[Host], logins: &[(Credential, SecretString)], credenti
         let user_names = credentials.map(|credential| credential.user.clone()).collect();
         let Ok(relay) = Relay::open(host.address).await.map(Arc::new) else { continue };
         let address = relay.address.to_string();
-        let connector = Client::connector().with_session_timeout(SESSION_TIMEOUT).with_readonly(true).with_fail_eagerly();
+        // A SASL credential among the logins replaces the host's.
+        let connector = host.connector().with_session_timeout(SESSION_TIMEOUT).with_readonly(true).with_fail_eagerly();
         let connector = logins.iter().fold(connector, add_auth);
         let connecting = connector.connect(&address);
         match timeout(if host.uses_tls { CONNECT_TIMEOUT + HANDSHAKE_TIMEOUT } else { CONNECT_TIMEOUT }, connecting).await {

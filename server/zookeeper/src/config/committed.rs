@@ -5,10 +5,10 @@
 use std::time::Duration;
 
 use tokio::time::timeout;
-use zookeeper_client::{Client, Error};
+use zookeeper_client::Error;
 
 use super::{EnsembleConfig, parse};
-use crate::session::Hosts;
+use crate::session::{Host, Hosts};
 
 /// The timeout for connecting to one member and reading.
 const MEMBER_TIMEOUT: Duration = Duration::from_secs(3);
@@ -18,7 +18,7 @@ const SESSION_TIMEOUT: Duration = Duration::from_secs(6);
 /// Returns `None` if no member responded, and `Some(None)` if there is no readable configuration.
 pub async fn read_committed(hosts: &Hosts) -> Option<Option<EnsembleConfig>> {
     for host in &hosts.hosts {
-        match timeout(MEMBER_TIMEOUT, read(&host.address.to_string())).await {
+        match timeout(MEMBER_TIMEOUT, read(host)).await {
             Ok(Ok(text)) => return Some(str::from_utf8(&text).ok().and_then(parse)),
             // Standalone servers and those before 3.5 have no such znode. Before 3.5.3 only the super-user may read it.
             Ok(Err(Error::NoNode | Error::NoAuth)) => return Some(None),
@@ -28,7 +28,7 @@ pub async fn read_committed(hosts: &Hosts) -> Option<Option<EnsembleConfig>> {
     None
 }
 
-async fn read(address: &str) -> Result<Vec<u8>, Error> {
-    let client = Client::connector().with_session_timeout(SESSION_TIMEOUT).with_fail_eagerly().connect(address).await?;
+async fn read(host: &Host) -> Result<Vec<u8>, Error> {
+    let client = host.connector().with_session_timeout(SESSION_TIMEOUT).with_fail_eagerly().connect(&host.address.to_string()).await?;
     client.get_config().await.map(|(text, _)| text)
 }
