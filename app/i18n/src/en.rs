@@ -57,6 +57,7 @@ mod risk;
 mod roles;
 mod scale;
 mod search;
+mod security;
 mod server_fault;
 mod shell;
 mod status;
@@ -144,6 +145,7 @@ pub static PAGES: PageMessages = PageMessages {
     publish: publish::PUBLISH,
     replace: replace::REPLACE,
     expand_volumes: expand_volumes::EXPAND_VOLUMES,
+    security: security::SECURITY,
     request: request::REQUEST,
     restart: restart::RESTART,
     upgrade: upgrade::UPGRADE,

@@ -58,6 +58,7 @@ pub mod request;
 pub mod restart;
 pub mod roles;
 pub mod search;
+pub mod security;
 pub mod shell;
 pub mod status;
 pub mod team;
@@ -166,6 +167,7 @@ pub struct PageMessages {
     pub publish: publish::PublishMessages,
     pub replace: replace::ReplaceMessages,
     pub expand_volumes: expand_volumes::ExpandVolumesMessages,
+    pub security: security::SecurityMessages,
     pub upgrade: upgrade::UpgradeMessages,
     pub znode_change: znode_change::ZnodeChangeMessages,
     pub znode_compare: znode_compare::ZnodeCompareMessages,

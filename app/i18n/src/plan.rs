@@ -240,12 +240,15 @@ impl Impact {
 }
 
 pub(crate) fn has_form(intent: &Intent) -> bool {
-    matches!(intent, Intent::Create(_) | Intent::Configure { .. } | Intent::PodTemplate { .. } | Intent::ExpandVolumes { .. })
+    matches!(
+        intent,
+        Intent::Create(_) | Intent::Configure { .. } | Intent::PodTemplate { .. } | Intent::ExpandVolumes { .. } | Intent::Security(_)
+    )
 }
 
 pub(crate) fn has_form_input(intent: &Intent) -> bool {
     match intent {
-        Intent::Create(_) | Intent::ExpandVolumes { .. } => true,
+        Intent::Create(_) | Intent::ExpandVolumes { .. } | Intent::Security(_) => true,
         Intent::Configure { changes, .. } => !changes.is_empty(),
         Intent::PodTemplate { changes } => !changes.is_empty(),
         _ => false,

@@ -5,6 +5,7 @@ pub mod create;
 pub mod expand_volumes;
 pub mod forms;
 pub mod pod_template;
+pub mod security;
 pub mod setting;
 pub mod size;
 
@@ -46,15 +47,18 @@ pub enum ActionKind {
     Adopt,
     /// Takes an unfinished adoption back.
     UndoAdoption,
+    /// Changes TLS, SASL users and passwords.
+    Security,
 }
 
 impl ActionKind {
-    pub const ALL: [ActionKind; 14] = [
+    pub const ALL: [ActionKind; 15] = [
         ActionKind::Create,
         ActionKind::Scale,
         ActionKind::Restart,
         ActionKind::Configure,
         ActionKind::PodTemplate,
+        ActionKind::Security,
         ActionKind::ExpandVolumes,
         ActionKind::Upgrade,
         ActionKind::Stop,
@@ -67,7 +71,7 @@ impl ActionKind {
     ];
 
     /// The actions on an existing ensemble, in the order that its page and the REST API list them.
-    pub const MENU: [ActionKind; 13] = [
+    pub const MENU: [ActionKind; 14] = [
         ActionKind::Repair,
         ActionKind::Replace,
         ActionKind::Scale,
@@ -75,6 +79,7 @@ impl ActionKind {
         ActionKind::Upgrade,
         ActionKind::Configure,
         ActionKind::PodTemplate,
+        ActionKind::Security,
         ActionKind::ExpandVolumes,
         ActionKind::Stop,
         ActionKind::Start,
@@ -97,6 +102,8 @@ impl ActionKind {
             Self::Configure => Descriptor::new("configure", Verb::Configure, AuditAction::Configure),
             // Like the settings, the pod template determines how members are started.
             Self::PodTemplate => Descriptor::new("pod-template", Verb::Configure, AuditAction::PodTemplate),
+            // A new user gets whatever the ACLs grant to its name.
+            Self::Security => Descriptor::new("security", Verb::Admin, AuditAction::Security),
             Self::Stop => Descriptor {
                 simple: Some(SimpleAction { intent: &Intent::Stop, needs_typed_name: true }),
                 ..Descriptor::new("stop", Verb::Stop, AuditAction::Stop)
@@ -136,6 +143,11 @@ impl ActionKind {
 
     pub const fn is_adoption(self) -> bool {
         matches!(self, Self::Adopt | Self::UndoAdoption)
+    }
+
+    /// Returns whether the action may restart a member more than once, so that its plan can't know every pod's UID.
+    pub const fn has_rounds(self) -> bool {
+        self.is_adoption() || matches!(self, Self::Security)
     }
 
     /// Returns the key used in query strings, responses and the database.

@@ -77,6 +77,10 @@ pub enum AuditAction {
     ExpandVolumes,
     Adopt,
     UndoAdoption,
+    /// Change TLS, SASL users or passwords.
+    Security,
+    /// Menagerie renews a certificate that its CA has issued.
+    RenewCertificate,
     /// Publish an OpenSaola package.
     PublishPackage,
     EnablePackage,
@@ -151,7 +155,7 @@ pub enum AuditAction {
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [AuditAction; 84] = [
+    pub const ALL: [AuditAction; 86] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
         AuditAction::Create,
@@ -193,6 +197,8 @@ impl AuditAction {
         AuditAction::ExpandVolumes,
         AuditAction::Adopt,
         AuditAction::UndoAdoption,
+        AuditAction::Security,
+        AuditAction::RenewCertificate,
         AuditAction::PublishPackage,
         AuditAction::EnablePackage,
         AuditAction::DisablePackage,

@@ -7,6 +7,7 @@ use crate::{
     action::{
         create::platform::MissingPrerequisite,
         pod_template::{PodFieldError, PodKey},
+        security::{SecurityFact, SecurityField},
         setting::{SettingError, SettingKey},
         size::SizeError,
     },
@@ -120,6 +121,7 @@ pub enum Field {
     CertificateAuthority,
     BearerToken,
     Bulk(BulkField),
+    Security(SecurityField),
 }
 
 impl Field {
@@ -183,6 +185,7 @@ impl Field {
             Field::Setting(key) => key.key(),
             Field::Pod(key) => key.key(),
             Field::Bulk(field) => field.key(),
+            Field::Security(field) => field.key(),
             Field::ApiServer => "server",
             Field::CertificateAuthority => "certificateAuthority",
             Field::BearerToken => "token",
@@ -366,4 +369,16 @@ pub enum FieldError {
     Bulk(BulkError),
     /// Invalid input for a znode.
     Znode(ZnodeInputError),
+    /// The name belongs to ZooKeeper or Menagerie.
+    Reserved {
+        value: String,
+    },
+    /// The same request adds and removes the user.
+    AlsoRemoved {
+        value: String,
+    },
+    /// Only ensembles that Menagerie runs itself have the feature.
+    NeedsOwnDriver,
+    /// The other fields contradict this one.
+    Security(SecurityFact),
 }

@@ -25,6 +25,7 @@ pub mod restart;
 mod rollback;
 pub mod scale;
 mod scheduling;
+pub mod security;
 mod simulation;
 pub mod start;
 mod step;

@@ -19,6 +19,7 @@ use menagerie_model::{
         finding::SkippedBy,
         member::{Mntr, Observation, PeerType, PodFacts, Source, SpareVolume, Srvr, Volume},
         operator_problem::OperatorProblem,
+        security::SecurityState,
         status::{Evidence, KubeEvent},
         stopped::Stopped,
     },
@@ -309,6 +310,8 @@ pub struct Startup {
     pub listed_voters: Vec<MyId>,
     /// Set while members may start either in their original way or in Menagerie's.
     pub adoption: Option<Box<Adoption>>,
+    /// Set if the template or a pod has TLS or SASL from Menagerie.
+    pub security: Option<Box<SecurityState>>,
 }
 
 impl Startup {
@@ -322,6 +325,7 @@ impl Startup {
             secure_port: self.secure_port.or(other.secure_port),
             listed_voters: Vec::new(),
             adoption: None,
+            security: self.security.or(other.security),
             tls_candidates: if self.tls_candidates.is_empty() { other.tls_candidates } else { self.tls_candidates },
         }
     }

@@ -76,7 +76,9 @@ const fn from_action(action: ActionKind) -> Option<Maintenance> {
         ActionKind::Upgrade => Maintenance::Upgrading,
         ActionKind::Scale => Maintenance::Scaling,
         ActionKind::Repair | ActionKind::Replace => Maintenance::Repairing,
-        ActionKind::Configure | ActionKind::PodTemplate | ActionKind::Adopt | ActionKind::UndoAdoption => Maintenance::Changing,
+        ActionKind::Configure | ActionKind::PodTemplate | ActionKind::Security | ActionKind::Adopt | ActionKind::UndoAdoption => {
+            Maintenance::Changing
+        }
         // It stops no member, so it explains no outage.
         ActionKind::ExpandVolumes => return None,
     })

@@ -1,5 +1,6 @@
 //! English messages of a plan's guards: the fact that was found, and a note on why it matters.
 
+use super::security;
 use menagerie_model::{
     action::{create::VolumePolicy, size::SizeError},
     ensemble::{deployer::DeployerKind, driver::DriverKind},
@@ -46,6 +47,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::Setting(risk) => configure::risk(risk),
         GuardFact::Expansion(fact) => expand_volumes::guard(fact),
         GuardFact::Adoption(fact) => adoption::guard(fact),
+        GuardFact::Security(fact) => security::guard(fact),
         GuardFact::Deployment(fact) => deployment::guard(fact),
         GuardFact::DeployedBy { deployer, .. } => format!("Deployed from {deployer}."),
         GuardFact::ManagedByOther { kind, name } => format!("Managed by {kind} {name}."),
@@ -194,6 +196,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::Setting(risk) => configure::risk_note(risk).into(),
         GuardFact::Expansion(fact) => expand_volumes::guard_note(fact).into(),
         GuardFact::Adoption(fact) => adoption::guard_note(fact),
+        GuardFact::Security(fact) => security::guard_note(fact).into(),
         GuardFact::Deployment(fact) => deployment::guard_note(fact).into(),
         GuardFact::DeployedBy { deployer, is_deletion } => deployer_note(deployer.kind, *is_deletion).into(),
         GuardFact::ManagedByOther { .. } => "It would revert Menagerie's changes. Make the change there.".into(),

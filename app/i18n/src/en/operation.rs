@@ -112,6 +112,7 @@ fn summary(row: &OperationRow) -> String {
         ActionKind::ExpandVolumes => "Volumes expanded",
         ActionKind::Adopt => "Adopted",
         ActionKind::UndoAdoption => "Adoption undone",
+        ActionKind::Security => "TLS and SASL changed",
     };
     match (row.action, row.sizes) {
         (ActionKind::Scale, Some((from, to))) => format!("{done} from {from} to {to} by {by}"),
@@ -126,7 +127,7 @@ fn step_result(step: &Step, took: &str) -> String {
         Step::ReplaceMember { .. } => format!("Replaced and in sync after {took}"),
         Step::ExpandClaims { .. } => format!("Expanded after {took}"),
         Step::RecreateStatefulSet { .. } => format!("Recreated after {took}"),
-        Step::Adoption(_) | Step::AwaitDeployment { .. } => format!("Done after {took}"),
+        Step::Adoption(_) | Step::Security(_) | Step::AwaitDeployment { .. } => format!("Done after {took}"),
         Step::StartMember { .. } => format!("Started and in sync after {took}"),
         Step::GiveVote { .. } | Step::GrowByOwner { .. } => format!("Voting after {took}"),
         Step::TakeVote { .. } => format!("No longer voting after {took}"),
@@ -195,6 +196,8 @@ const fn condition(condition: Condition) -> &'static str {
         Condition::VolumesExpanded => "Volumes expanded",
         Condition::PodsAdopted => "New StatefulSet owns the pods",
         Condition::BackedUp => "Complete backup",
+        Condition::AccessVerified => "Accepts and refuses clients as configured",
+        Condition::CertificateReady => "Usable certificate",
         Condition::SizeWritten => "Replicas set",
         Condition::OwnerCaughtUp => "The operator has caught up",
         Condition::ObjectGone => "Object gone",

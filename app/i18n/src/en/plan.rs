@@ -1,3 +1,4 @@
+use super::security;
 use menagerie_model::{
     Timestamp,
     action::{ActionKind, expand_volumes::VolumePurpose, pod_template::PodTemplateSource, setting::SettingsSource},
@@ -25,6 +26,7 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Repair => ("Repair".into(), String::new()),
         Intent::Adopt => ("Adopt".into(), String::new()),
         Intent::UndoAdoption => ("Undo the adoption of".into(), String::new()),
+        Intent::Security(_) => ("Change TLS and SASL of".into(), String::new()),
         Intent::Replace { myid } => (format!("Replace member {myid} of"), String::new()),
         Intent::ExpandVolumes { volume: VolumePurpose::Data, storage } => ("Expand the data volumes of".into(), format!("to {storage}")),
         Intent::ExpandVolumes { volume: VolumePurpose::Log, storage } => ("Expand the log volumes of".into(), format!("to {storage}")),
@@ -40,6 +42,7 @@ pub const PLAN: PlanMessages = PlanMessages {
         ActionKind::Repair => "Repair",
         ActionKind::Adopt => "Adopt",
         ActionKind::UndoAdoption => "Undo adoption",
+        ActionKind::Security => "Security",
         ActionKind::Replace => "Replace member",
         ActionKind::ExpandVolumes => "Expand volumes",
         ActionKind::Start => "Start",
@@ -84,6 +87,7 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Repair => "Repair".into(),
         Intent::Adopt => "Adopt the ensemble".into(),
         Intent::UndoAdoption => "Undo adoption".into(),
+        Intent::Security(_) => "Change TLS and SASL".into(),
         Intent::Replace { myid } => format!("Replace member {myid}"),
         Intent::ExpandVolumes { storage, .. } => format!("Expand to {storage}"),
         Intent::Start => "Start every member".into(),
@@ -131,6 +135,7 @@ const fn action_noun(action: ActionKind) -> &'static str {
         ActionKind::Repair => "repair",
         ActionKind::Adopt => "adoption",
         ActionKind::UndoAdoption => "undoing the adoption",
+        ActionKind::Security => "security change",
         ActionKind::Replace => "member replacement",
         ActionKind::ExpandVolumes => "volume expansion",
         ActionKind::Start => "start",
@@ -233,6 +238,7 @@ fn step(step: &Step) -> String {
         Step::RecoverMembers { pods } => expand_volumes::recover_step(pods),
         Step::RecreateStatefulSet { storage, .. } => format!("Recreate the StatefulSet, so that new members get {storage}"),
         Step::Adoption(step) => adoption::step(step).into(),
+        Step::Security(step) => security::step(step),
         Step::AwaitDeployment { version, .. } => format!("Wait until you have deployed the image tag {version}"),
         Step::TriggerRestart { trigger, .. } => restart::step(trigger),
         Step::AwaitRestart { pods, .. } => format!("Wait until {} restarted", count(pods.len() as u64, "member has", "members have")),
@@ -293,6 +299,7 @@ fn step_note(step: &Step) -> String {
         Step::RecoverMembers { .. } => expand_volumes::RECOVER_NOTE.into(),
         Step::RecreateStatefulSet { .. } => expand_volumes::RECREATE_NOTE.into(),
         Step::Adoption(step) => adoption::step_note(step).into(),
+        Step::Security(step) => security::step_note(step).into(),
         Step::AwaitDeployment { .. } => {
             "Through Helm or Git. The operation pauses if that takes long, or changes more than the tag.".into()
         }

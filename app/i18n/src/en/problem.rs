@@ -1,3 +1,4 @@
+use super::security;
 use menagerie_model::{
     access::{PemError, TlsError, Verb},
     action::{create::platform::MissingPrerequisite, pod_template::PodKey, setting::SettingError, size::SizeError},
@@ -99,6 +100,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Bulk(BulkField::Canary) => "Canary",
         Field::Bulk(BulkField::Concurrency) => "At a time",
         Field::Pod(key) => (POD_TEMPLATE.label)(key),
+        Field::Security(field) => security::label(field),
     },
 };
 
@@ -342,6 +344,10 @@ fn field_error(field: Field, error: &FieldError) -> String {
         }
         FieldError::Bulk(BulkError::NothingToChange) => "Every selected ensemble has this version or these settings already.".into(),
         FieldError::Pod(cause) => (POD_TEMPLATE.error)(cause),
+        FieldError::Security(fact) => security::guard(fact),
+        FieldError::Reserved { value } => format!("“{value}” is reserved. Choose another name."),
+        FieldError::AlsoRemoved { value } => format!("“{value}” is also to be removed. For a new password, rotate it."),
+        FieldError::NeedsOwnDriver => "Only ensembles that Menagerie runs itself support this.".into(),
         FieldError::Missing if field == Field::Reason => "Enter a reason; the audit log keeps it.".into(),
         FieldError::Missing => "Required.".into(),
         FieldError::Label(LabelError::Empty) => "Required.".into(),

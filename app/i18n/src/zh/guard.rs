@@ -1,5 +1,6 @@
 //! Chinese messages of a plan's guards: the fact that was found, and a note on why it matters.
 
+use super::security;
 use menagerie_model::{
     action::create::VolumePolicy,
     ensemble::{deployer::DeployerKind, driver::DriverKind},
@@ -46,6 +47,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::Setting(risk) => configure::risk(risk),
         GuardFact::Expansion(fact) => expand_volumes::guard(fact),
         GuardFact::Adoption(fact) => adoption::guard(fact),
+        GuardFact::Security(fact) => security::guard(fact),
         GuardFact::Deployment(fact) => deployment::guard(fact),
         GuardFact::DeployedBy { deployer, .. } => format!("它由 {deployer} 部署。"),
         GuardFact::ManagedByOther { kind, name } => format!("它由 {kind} {name} 管理。"),
@@ -180,6 +182,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::Setting(risk) => configure::risk_note(risk).into(),
         GuardFact::Expansion(fact) => expand_volumes::guard_note(fact).into(),
         GuardFact::Adoption(fact) => adoption::guard_note(fact),
+        GuardFact::Security(fact) => security::guard_note(fact).into(),
         GuardFact::Deployment(fact) => deployment::guard_note(fact).into(),
         GuardFact::DeployedBy { deployer, is_deletion } => deployer_note(deployer.kind, *is_deletion).into(),
         GuardFact::ManagedByOther { .. } => "它会撤销 Menagerie 的写入。请在那里修改。".into(),

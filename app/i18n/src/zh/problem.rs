@@ -1,3 +1,4 @@
+use super::security;
 use menagerie_model::{
     access::{PemError, TlsError, Verb},
     action::{create::platform::MissingPrerequisite, pod_template::PodKey, setting::SettingError, size::SizeError},
@@ -99,6 +100,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Bulk(BulkField::Canary) => "金丝雀",
         Field::Bulk(BulkField::Concurrency) => "并发数",
         Field::Pod(key) => (POD_TEMPLATE.label)(key),
+        Field::Security(field) => security::label(field),
     },
 };
 
@@ -313,6 +315,10 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::Bulk(BulkError::Blocked { ensemble }) => format!("{ensemble} 的计划被阻止。请解决计划中指出的问题，或不选此集群。"),
         FieldError::Bulk(BulkError::NothingToChange) => "所选集群均已是此版本或已有这些配置。".into(),
         FieldError::Pod(cause) => (POD_TEMPLATE.error)(cause),
+        FieldError::Security(fact) => security::guard(fact),
+        FieldError::Reserved { value } => format!("“{value}”是保留名称，请换一个。"),
+        FieldError::AlsoRemoved { value } => format!("“{value}”同时在删除之列。如需新密码，请使用轮换。"),
+        FieldError::NeedsOwnDriver => "仅 Menagerie 自己运行的集群支持此项。".into(),
         FieldError::Missing if field == Field::Reason => "请说明原因；审计会保存。".into(),
         FieldError::Missing => "请填写。".into(),
         FieldError::Label(LabelError::Empty) => "请填写。".into(),

@@ -29,6 +29,9 @@ pub struct ClientSession {
     pub znodes: Vec<ZnodePath>,
     /// The pod with the client's address. `None` if there is none, as with a proxy or the host network.
     pub pod: Option<ClientPod>,
+    /// Whether it is connected to a separate TLS port. `None` if the member doesn't report that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub uses_tls: Option<bool>,
 }
 
 /// A pod that a client runs in.

@@ -98,4 +98,8 @@ pub enum Condition {
     PodsAdopted,
     /// A complete backup has been written and read back.
     BackedUp,
+    /// A connection shows that the member accepts or refuses clients as its TLS and SASL settings say.
+    AccessVerified,
+    /// The Secret has a certificate with which members can start.
+    CertificateReady,
 }

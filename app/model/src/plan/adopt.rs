@@ -79,10 +79,7 @@ pub fn plan(cx: &PlanContext<'_>, inputs: &AdoptionInputs) -> Plan {
     guards.extend(inputs.facts.iter().cloned().map(guard).chain(inputs.dry_run.clone()));
     let mut sim = QuorumSimulation::new(cx);
     if inputs.conversion.is_some() || cx.adoption.is_some() {
-        guards.extend(restart::writes_pause(cx).map(|pause| match pause.fact {
-            GuardFact::WritesPause { seconds } if inputs.has_second_round => Guard::warns(GuardFact::WritesPause { seconds: 2 * seconds }),
-            _ => pause,
-        }));
+        guards.extend(restart::writes_pause_in_rounds(cx, if inputs.has_second_round { 2 } else { 1 }));
         guards.extend((cx.voters().count() == 1).then(|| guard(AdoptionFact::Pause { seconds: pause_s(cx) })));
         guards.extend((inputs.conversion.is_some() && !inputs.can_back_up).then(|| guard(AdoptionFact::NoBackup)));
         guards.extend((stage(cx) != Some(AdoptionStage::Committed)).then(|| guard(AdoptionFact::WayBack)));

@@ -8,6 +8,7 @@ use crate::{
         driver::{DriverKind, Membership, OwnerSize, RolloutBlocker},
         member::{Member, Volume},
         operator_problem::OperatorProblem,
+        security::SecurityState,
         stopped::Stopped,
     },
     kubernetes::node::PodRequirements,
@@ -38,6 +39,8 @@ pub struct PlanContext<'a> {
     pub stopped: Option<&'a Stopped>,
     pub last_good: &'a LastKnownGood,
     pub adoption: Option<&'a Adoption>,
+    /// `None` if neither the template nor any pod has TLS or SASL from Menagerie.
+    pub security: Option<&'a SecurityState>,
     /// `RollingUpdate` or `OnDelete`.
     pub update_strategy: &'a str,
     /// The reason why Kubernetes wouldn't replace the pods one at a time by itself, if any.

@@ -174,6 +174,7 @@ impl Example {
 
     pub fn context(&self) -> PlanContext<'_> {
         PlanContext {
+            security: None,
             adoption: self.adoption.as_ref(),
             status: &self.status,
             stateful_set: &self.status.name.name,

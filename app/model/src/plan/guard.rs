@@ -1,5 +1,6 @@
 //! Guards, the safety checks of a plan. Their messages are in the catalogue.
 
+use crate::action::security::SecurityFact;
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -532,6 +533,7 @@ pub enum GuardFact {
     Expansion(ExpansionFact),
     Adoption(AdoptionFact),
     Deployment(DeploymentFact),
+    Security(SecurityFact),
 }
 
 impl GuardFact {
@@ -549,6 +551,7 @@ impl GuardFact {
                 | Self::ListsStatic { .. }
                 | Self::Deployment(DeploymentFact::NeedsOnDelete)
                 | Self::Adoption(AdoptionFact::NotAdoptable)
+                | Self::Security(SecurityFact::Unsupported)
                 | Self::Expansion(ExpansionFact::NoClaims { .. } | ExpansionFact::ClassForbids { .. })
         )
     }

@@ -5,7 +5,10 @@ use serde::{Deserialize, Serialize};
 use super::RestartBy;
 use crate::{
     MyId,
-    action::{ActionKind, create::CreateSpec, expand_volumes::VolumePurpose, pod_template::PodChange, setting::SettingChange},
+    action::{
+        ActionKind, create::CreateSpec, expand_volumes::VolumePurpose, pod_template::PodChange, security::SecurityChange,
+        setting::SettingChange,
+    },
 };
 
 /// A requested change, before any checks.
@@ -63,6 +66,8 @@ pub enum Intent {
     Adopt,
     /// Take an unfinished adoption back.
     UndoAdoption,
+    /// Change TLS, SASL users or passwords.
+    Security(Box<SecurityChange>),
 }
 
 impl Intent {
@@ -93,6 +98,7 @@ impl Intent {
             Intent::ExpandVolumes { .. } => ActionKind::ExpandVolumes,
             Intent::Adopt => ActionKind::Adopt,
             Intent::UndoAdoption => ActionKind::UndoAdoption,
+            Intent::Security(_) => ActionKind::Security,
         }
     }
 }

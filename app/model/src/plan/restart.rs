@@ -171,6 +171,14 @@ pub(super) fn writes_pause(cx: &PlanContext<'_>) -> Option<Guard> {
     }
 }
 
+/// Like [`writes_pause`], for a plan that restarts the leader once in each of several rounds.
+pub(super) fn writes_pause_in_rounds(cx: &PlanContext<'_>, rounds: u16) -> Option<Guard> {
+    writes_pause(cx).map(|pause| match pause.fact {
+        GuardFact::WritesPause { seconds } => Guard::warns(GuardFact::WritesPause { seconds: rounds * seconds }),
+        _ => pause,
+    })
+}
+
 /// Warns of members without which there is no quorum: either of two voters, or one with a decisive weight.
 pub(super) fn quorum_stops(cx: &PlanContext<'_>) -> Option<Guard> {
     let votes = cx.status.votes();

@@ -1,5 +1,6 @@
 //! The steps of an operation, and their writes.
 
+use crate::action::security::SecurityStep;
 use serde::{Deserialize, Serialize};
 
 use super::{LostMember, PlannedPod, RestartTrigger, expand_volumes::GrowingClaim};
@@ -110,6 +111,8 @@ pub enum Step {
     RecreateStatefulSet { template: String, storage: String },
     /// Run one step of an adoption, or of undoing it.
     Adoption(AdoptionStep),
+    /// Run one step of a change to TLS or SASL.
+    Security(SecurityStep),
     /// Wait until Helm or GitOps has written a template with this version, and check what else it has changed.
     AwaitDeployment { version: String, replicas: u16 },
 }

@@ -78,7 +78,7 @@ impl From<ActionKind> for PolicyAction {
             ActionKind::Restart => Self::Restart,
             ActionKind::Delete => Self::Delete,
             ActionKind::Upgrade | ActionKind::Adopt => Self::Upgrade,
-            ActionKind::Configure => Self::Configure,
+            ActionKind::Configure | ActionKind::Security => Self::Configure,
             ActionKind::PodTemplate => Self::PodTemplate,
             ActionKind::Stop => Self::Stop,
             ActionKind::Start => Self::Start,

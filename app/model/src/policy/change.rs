@@ -85,6 +85,7 @@ impl<'a> ProposedChange<'a> {
             | Intent::Start
             | Intent::Repair
             | Intent::UndoAdoption
+            | Intent::Security(_)
             | Intent::Replace { .. } => change,
         }
     }

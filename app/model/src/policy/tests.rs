@@ -48,6 +48,7 @@ fn actions_share_keys_with_operations() {
     for kind in ActionKind::ALL {
         let expected = match kind {
             ActionKind::ExpandVolumes => "scale",
+            ActionKind::Security => "configure",
             ActionKind::Adopt => "upgrade",
             ActionKind::UndoAdoption => "repair",
             _ => kind.key(),

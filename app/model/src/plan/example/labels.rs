@@ -41,6 +41,7 @@ pub fn step_labels(plan: &Plan) -> Vec<String> {
         Step::RecreateStatefulSet { .. } => "recreate".into(),
         Step::AwaitDeployment { .. } => "await deployment".into(),
         Step::Adoption(step) => serde_json::json!(step)["phase"].as_str().unwrap().into(),
+        Step::Security(step) => serde_json::json!(step)["phase"].as_str().unwrap().into(),
         Step::TriggerRestart { trigger, .. } => format!("trigger {}", trigger.object()),
         Step::AwaitRestart { object, pods } => format!("await {} of {object}", pods.len()),
     };

@@ -1,0 +1,34 @@
+//! Messages of the page that changes TLS and SASL.
+
+use menagerie_model::{action::security::SecurityField, ensemble::security::CertificateSource};
+
+/// Supplements the messages that all plan pages share.
+pub struct SecurityMessages {
+    pub label: fn(SecurityField) -> &'static str,
+    pub hint: fn(SecurityField) -> &'static str,
+    /// The label of a field's value.
+    pub choice: fn(SecurityField, &str) -> &'static str,
+    pub encryption: &'static str,
+    pub authentication: &'static str,
+    pub unfinished: &'static str,
+    pub unfinished_note: &'static str,
+    pub finish: &'static str,
+    /// Says when the certificate expires, and who renews it.
+    pub expiry: fn(&CertificateSource, &str) -> String,
+    pub plaintext_clients: &'static str,
+    pub no_plaintext_clients: &'static str,
+    /// Names the members whose clients are unknown.
+    pub unknown_clients: fn(&str) -> String,
+    pub all_clients: &'static str,
+    /// The headings for a client and its number of sessions.
+    pub client_columns: [&'static str; 2],
+    pub users: &'static str,
+    pub users_note: &'static str,
+    /// The headings for a user, its logins with their Secrets, and its buttons.
+    pub user_columns: [&'static str; 3],
+    pub super_user_note: &'static str,
+    pub old_password: &'static str,
+    pub rotate: &'static str,
+    pub retire: &'static str,
+    pub remove: &'static str,
+}
