@@ -1,4 +1,5 @@
-# Permissions to create, adopt, scale, restart, configure, upgrade, repair, stop, start and delete ensembles, replace members and expand volumes.
+# Permissions to create, adopt, scale, restart, configure, secure, upgrade, repair, stop, start and delete ensembles,
+# replace members and expand volumes.
 # Every write is planned, confirmed and recorded first. Every delete is conditional on the observed UID, and every size change on the
 # resourceVersion. Each rule names the operations that need it.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -21,6 +22,7 @@ rules:
   # Stop and start: the same, and record the previous replica count.
   # Upgrade: the same for the image.
   # Pod template: patch the changed fields.
+  # Security: patch the variables and the volume for TLS and SASL.
   # Configure: record when the settings were written.
   # Restart by Kubernetes: annotate the pod template.
   # Create and delete: the StatefulSet itself.
@@ -44,6 +46,7 @@ rules:
   # `get` ensures that Menagerie never adopts or deletes an object of the same name that it didn't create.
   # Configure: patch the changed lines of a ConfigMap that Menagerie created, using the resourceVersion read just before. ConfigMaps created
   # by operators are only read.
+  # Security: the Service of the TLS port, and the ConfigMap with the certificates of Menagerie's CA, which it also renews.
   - apiGroups: [""]
     resources: [configmaps, services]
     verbs: [get, patch, create, delete]
@@ -59,6 +62,10 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [get, patch, create, delete]
+  # Create and security: ask cert-manager for the members' certificate. Without this rule, only the other sources of certificates work.
+  - apiGroups: [cert-manager.io]
+    resources: [certificates]
+    verbs: [get, create, delete]
   # The custom resources of operator-managed ensembles. Rules for kinds that the cluster doesn't serve have no effect.
   # Scale, stop, start, configure, pod template and upgrade: patch only the replica count, stop flag, settings, pod fields or image.
   # Create and delete: the resource itself.
@@ -101,6 +108,7 @@ rules:
 ---
 # Access to each ensemble's super-user Secret, `NAME-super`. It is created once with a random password, read when the list of voters
 # changes, and deleted together with the data that it gives access to.
+# Security: create and delete the Secrets with SASL passwords and private keys, and read them and the members' certificate.
 # Kubernetes can't limit a rule to names that aren't known yet, so this is a separate role that you can bind per namespace.
 # It can't list, watch or modify Secrets, so a Secret can only be found by its name.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -10,7 +10,7 @@ mod formed;
 mod opensaola;
 mod policy;
 mod pravega;
-mod secret;
+pub(crate) mod secret;
 mod stackable;
 pub(crate) mod stateful_set;
 
@@ -120,7 +120,7 @@ pub(super) fn needs_secret(spec: &CreateSpec) -> bool {
 }
 
 /// Renders an object as added lines of YAML.
-fn yaml_lines(value: &Value) -> Vec<DiffLine> {
+pub(crate) fn yaml_lines(value: &Value) -> Vec<DiffLine> {
     let text = serde_saphyr::to_string(value).unwrap_or_else(|_| value.to_string());
     text.lines().map(|line| DiffLine::Added(line.to_owned())).collect()
 }

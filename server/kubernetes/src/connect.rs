@@ -122,6 +122,11 @@ impl Cluster {
         self.bridge(target, None).await
     }
 
+    /// Returns whether the port accepts a connection at the pod's address. False if members are reached by port-forward.
+    pub async fn is_open_directly(&self, target: &PodPort) -> bool {
+        self.transport(target) == Some(Transport::Direct) && connect_direct(target).await.is_ok()
+    }
+
     /// Returns a plaintext loopback endpoint that forwards to a TLS port.
     pub async fn tls_endpoint(self: &Arc<Self>, target: PodPort, tls: Tls) -> Result<MemberEndpoint, ConnectError> {
         self.bridge(target, Some(tls)).await

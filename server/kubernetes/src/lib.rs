@@ -32,6 +32,7 @@ pub mod manifest;
 mod mark;
 mod node;
 mod orphans;
+mod owned;
 mod owners;
 mod permissions;
 mod platform;
@@ -40,6 +41,7 @@ mod preflight;
 mod prune;
 mod recreated;
 mod reflect;
+mod security;
 mod template_diff;
 mod watcher;
 mod write;
@@ -56,6 +58,7 @@ pub use orphans::HiddenStatefulSet;
 pub use permissions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions};
 pub use platform::PackageStatus;
 pub use preflight::PreflightRequest;
+pub use security::{LiveSecurity, MANAGE_CERTIFICATES};
 pub use write::{
     DeleteOutcome, EarlierTemplate, EvictOutcome, Expansion, FullStatefulSet, ImageTarget, LeaseHolder, LeaseState, LiveImage,
     LiveOperator, LivePackage, LivePodTemplate, LiveReplicas, LiveSettings, LiveSize, LiveStopState, LiveTrigger, RestartRequest,

@@ -43,6 +43,9 @@ pub fn is_adopted(meta: &ObjectMeta) -> bool {
     meta.annotations.as_ref().and_then(|annotations| annotations.get(BUNDLE)).is_some_and(|version| version == ADOPTED_BUNDLE)
 }
 
+/// The annotation on a pod template, and so on its pods, with their TLS and SASL configuration as JSON.
+pub const SECURITY: &str = "menagerie.dev/security";
+
 /// The annotation on a managed StatefulSet whose ensemble has served. From then on, a member with an empty volume joins and never
 /// bootstraps a new ensemble.
 pub const FORMED: &str = "menagerie.dev/formed";

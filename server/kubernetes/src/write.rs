@@ -8,6 +8,7 @@ mod evict;
 mod expand;
 mod image;
 mod lease;
+mod network_policy;
 mod operator;
 mod owner;
 mod package;
@@ -22,6 +23,7 @@ mod trigger;
 
 use std::time::Duration;
 
+pub(crate) use delete::is_part_of;
 pub use error::WriteError;
 pub use evict::EvictOutcome;
 pub use expand::Expansion;
@@ -39,7 +41,10 @@ pub use operator::LiveOperator;
 pub use owner::LiveSize;
 pub use package::LivePackage;
 pub use pod_template::LivePodTemplate;
-pub(crate) use pod_template::{apply_pod_changes, declared_values as declared_pod_values, template_values as template_pod_values};
+pub(crate) use pod_template::{
+    apply_pod_changes, declared_values as declared_pod_values, is_effective as is_template_effective,
+    template_values as template_pod_values,
+};
 pub use recreate::FullStatefulSet;
 pub use revisions::EarlierTemplate;
 use serde::de::DeserializeOwned;
@@ -120,7 +125,7 @@ pub struct LiveReplicas {
 }
 
 /// Deletes the object if it has this UID. Without `propagation`, the kind's default policy applies.
-async fn delete_by_uid<K>(
+pub(crate) async fn delete_by_uid<K>(
     api: &Api<K>,
     object: String,
     name: &str,
@@ -140,6 +145,10 @@ where
         Err(WriteError::Conflict { .. }) => Ok(DeleteOutcome::Replaced),
         Err(error) => Err(error),
     }
+}
+
+pub(crate) fn patch_params(dry_run: bool) -> PatchParams {
+    PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() }
 }
 
 /// Awaits a request for up to `REQUEST_TIMEOUT`. `object` names its target in errors.

@@ -70,15 +70,7 @@ impl Cluster {
 
     /// Reads the super-user's password of an ensemble created by Menagerie.
     pub async fn read_super_secret(&self, namespace: &str, secret: &str) -> Result<SecretString, WriteError> {
-        let secrets: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
-        let object = format!("Secret {secret}");
-        let existing = with_timeout(object.clone(), secrets.get(secret)).await?;
-        let password =
-            existing.data.and_then(|mut data| data.remove(secret::PASSWORD_KEY)).and_then(|bytes| String::from_utf8(bytes.0).ok());
-        password.map(SecretString::from).ok_or_else(|| {
-            let message = format!("it has no key `{}` with text", secret::PASSWORD_KEY);
-            WriteError::Refused { object, message }
-        })
+        self.read_secret_key(namespace, secret, secret::PASSWORD_KEY).await
     }
 
     fn bundle_target(&self, name: &EnsembleName) -> Target {

@@ -58,6 +58,23 @@ pub(crate) fn add_max_buffer(script: &str) -> Option<String> {
     is_known.then(|| script.replace(START_COMMAND, lines))
 }
 
+/// What every released script has, and what today's has before it for TLS and SASL.
+const LAUNCHER_INSERTIONS: [(&str, &str); 2] = [
+    (
+        r#"echo "dynamicConfigFile=$dynamic" >>"$conf/zoo.cfg.new""#,
+        "# A member that has had TLS keeps a server list without client ports.\necho clientPort=2181 >>\"$conf/zoo.cfg.new\"\n",
+    ),
+    (r#"Probes "$conf/zoo.cfg""#, r#"${LAUNCHER:+"$LAUNCHER"} "#),
+];
+
+/// Makes a script start the server through the class that `LAUNCHER` names, if any. Returns `None` if it starts it in an unknown way.
+pub(crate) fn add_launcher(script: &str) -> Option<String> {
+    LAUNCHER_INSERTIONS.iter().try_fold(script.to_owned(), |script, (anchor, insertion)| {
+        let both = format!("{insertion}{anchor}");
+        (script.matches(anchor).count() == 1).then(|| if script.contains(&both) { script.clone() } else { script.replace(anchor, &both) })
+    })
+}
+
 /// Builds the ConfigMap. Set `has_served` when adopting volumes, so that members without data join those that have it.
 pub(super) fn body(has_served: bool) -> Value {
     let mut body = json!({
@@ -113,6 +130,16 @@ mod tests {
                 assert_eq!(first_jvm_argument(script, zoo_cfg), expected, "{zoo_cfg}");
             }
         }
+    }
+
+    #[test]
+    fn add_launcher_brings_an_older_script_up_to_date() {
+        let older = LAUNCHER_INSERTIONS.iter().fold(START_SCRIPT.to_owned(), |script, (_, insertion)| script.replace(insertion, ""));
+        assert!(!older.contains("LAUNCHER") && !older.contains("clientPort"));
+        for script in [&older, START_SCRIPT] {
+            assert_eq!(add_launcher(script).as_deref(), Some(START_SCRIPT));
+        }
+        assert_eq!(add_launcher("exec zkServer.sh start-foreground\n"), None);
     }
 
     #[test]

@@ -8,15 +8,15 @@ use serde_json::{Value, json};
 use sha1::{Digest, Sha1};
 
 pub(crate) const PASSWORD_KEY: &str = "password";
-pub(super) const DIGEST_KEY: &str = "digest";
+pub(crate) const DIGEST_KEY: &str = "digest";
 /// 190 bits of entropy, so that the unsalted digest can't be brute-forced.
 const PASSWORD_LENGTH: usize = 32;
 
-pub(super) fn generate_password() -> SecretString {
+pub(crate) fn generate_password() -> SecretString {
     rand::rng().sample_iter(Alphanumeric).take(PASSWORD_LENGTH).map(char::from).collect::<String>().into()
 }
 
-pub(super) fn body(password: &SecretString) -> Value {
+pub(crate) fn body(password: &SecretString) -> Value {
     json!({"type": "Opaque", "stringData": {PASSWORD_KEY: password.expose_secret(), DIGEST_KEY: digest(password.expose_secret())}})
 }
 

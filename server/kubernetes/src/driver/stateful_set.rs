@@ -160,7 +160,7 @@ fn summarise_set(objects: &StatefulSetObjects, driver: DriverKind) -> Option<Sum
         volumes_deleted_by: deletes_volumes(spec, |policy| policy.when_deleted.as_deref()).then(title),
         volumes_deleted_on_scale_by: deletes_volumes(spec, |policy| policy.when_scaled.as_deref()).then(title),
         stopped: stopped::stopped(objects, spec),
-        super_secret: layout::super_secret(&set.metadata),
+        super_secret: layout::super_secret(set),
         events: objects.events.clone(),
     })
 }

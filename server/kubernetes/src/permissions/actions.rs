@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind, plan::RestartBy};
 
-use crate::{chroots::LIST_CHROOTS, log::READ_LOG, preflight::PERMISSIONS};
+use crate::{MANAGE_CERTIFICATES, chroots::LIST_CHROOTS, log::READ_LOG, preflight::PERMISSIONS};
 
 /// Reaches members to which there is no direct route.
 pub(crate) const PORT_FORWARD: Permission = Permission::new("get", "", "pods/portforward");
@@ -196,6 +196,23 @@ const ADOPT: &[Permission] = &[
     Permission::new("delete", "", "pods"),
 ];
 
+/// Creates and deletes passwords, certificates and the TLS Service, updates the template, and recreates the pods one at a time.
+const SECURITY: &[Permission] = &[
+    Permission::new("get", "apps", "statefulsets"),
+    Permission::new("patch", "apps", "statefulsets"),
+    Permission::new("get", "", "configmaps"),
+    Permission::new("patch", "", "configmaps"),
+    Permission::new("create", "", "configmaps"),
+    Permission::new("delete", "", "configmaps"),
+    Permission::new("get", "", "services"),
+    Permission::new("create", "", "services"),
+    Permission::new("delete", "", "services"),
+    Permission::new("get", "", "secrets"),
+    Permission::new("create", "", "secrets"),
+    Permission::new("delete", "", "secrets"),
+    Permission::new("delete", "", "pods"),
+];
+
 /// Restores the previous tag, fixes the resource's status, and replaces the pod that can't start.
 const REPAIR_PRAVEGA: &[Permission] = &[
     Permission::new("get", PRAVEGA, "zookeeperclusters"),
@@ -315,6 +332,8 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::ExpandVolumes, _) => EXPAND_VOLUMES,
         (ActionKind::Adopt | ActionKind::UndoAdoption, DriverKind::StatefulSet) => ADOPT,
         (ActionKind::Adopt | ActionKind::UndoAdoption, _) => &[],
+        (ActionKind::Security, DriverKind::StatefulSet) => SECURITY,
+        (ActionKind::Security, _) => &[],
         (ActionKind::Stop | ActionKind::Start, DriverKind::StatefulSet) => STOP,
         (ActionKind::Stop | ActionKind::Start, DriverKind::Stackable) => SCALE_STACKABLE,
         (ActionKind::Stop | ActionKind::Start, _) => &[],
@@ -358,6 +377,7 @@ pub(super) fn all_permissions() -> BTreeSet<Permission> {
         .chain(restarts)
         .chain(MANAGE_NETWORK_POLICY)
         .chain(MANAGE_LEASE)
+        .chain(MANAGE_CERTIFICATES)
         .cloned()
         .chain(others)
         .collect()

@@ -97,7 +97,7 @@ impl Cluster {
 }
 
 /// Returns whether Menagerie created the object for this ensemble.
-fn is_part_of(meta: &ObjectMeta, ensemble: &str) -> bool {
+pub(crate) fn is_part_of(meta: &ObjectMeta, ensemble: &str) -> bool {
     let instance = meta.labels.as_ref().and_then(|labels| labels.get("app.kubernetes.io/instance"));
     mark::is_managed(meta) && instance.is_some_and(|instance| instance == ensemble)
 }

@@ -20,6 +20,7 @@ use menagerie_model::{
 };
 use serde_json::Value;
 
+pub(crate) use self::read::is_effective;
 use super::{WriteError, with_timeout};
 use crate::{Cluster, mark};
 
@@ -47,7 +48,7 @@ impl Cluster {
             let Some(set) = with_timeout(object.title(), sets.get_opt(&object.name)).await? else { return Ok(None) };
             let unsupported = self.unsupported_pod_fields(namespace, &object.name).await?;
             let metadata = set.metadata.clone();
-            let is_effective = read::is_effective(&set);
+            let is_effective = is_effective(&set);
             let body = serde_json::to_value(&set).unwrap_or_default();
             let live = live_template(object, metadata, body, is_effective, unsupported);
             return Ok(Some(LivePodTemplate { uid: self.ensemble_uid(&live.uid), ..live }));

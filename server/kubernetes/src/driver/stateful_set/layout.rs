@@ -1,21 +1,24 @@
 //! Reads the members' start-up configuration: whether Menagerie generated it, and what its environment variables set.
 
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use k8s_openapi::{api::apps::v1::StatefulSet, apimachinery::pkg::apis::meta::v1::ObjectMeta};
 use menagerie_model::{
     MyId,
-    ensemble::{driver::ScalingMethod, member::PeerType},
+    ensemble::{driver::ScalingMethod, member::PeerType, security::SUPER_USER},
 };
 
 use super::Container;
-use crate::mark;
+use crate::{mark, security};
 
 /// Returns `Menagerie` if Menagerie created the object with a supported bundle version.
 pub(super) fn scaling(meta: &ObjectMeta) -> ScalingMethod {
     if mark::is_managed(meta) { ScalingMethod::Menagerie } else { ScalingMethod::Other }
 }
 
-pub(super) fn super_secret(meta: &ObjectMeta) -> Option<String> {
-    mark::is_managed(meta).then(|| meta.name.as_deref().map(mark::super_secret)).flatten()
+/// Returns the Secret with the super-user's current password, which every member accepts.
+pub(super) fn super_secret(set: &StatefulSet) -> Option<String> {
+    let name = set.metadata.name.as_deref().filter(|_| mark::is_managed(&set.metadata))?;
+    let security = security::from_metadata(set.spec.as_ref().and_then(|spec| spec.template.metadata.as_ref())).unwrap_or_default();
+    Some(security.super_user.current.secret(name, SUPER_USER))
 }
 
 /// Returns a variable's literal value, or `None` if it is unset or uses `valueFrom`.

@@ -4,7 +4,11 @@
 use menagerie_core::observed::Startup;
 use menagerie_model::{
     MyId,
-    ensemble::{driver::DriverKind, finding::SkippedBy},
+    ensemble::{
+        driver::DriverKind,
+        finding::SkippedBy,
+        security::{Security, SecurityState, TLS_PORT},
+    },
     kubernetes::quantity::Quantity,
 };
 
@@ -15,7 +19,7 @@ use crate::{
         EnsembleObjects, OwnerObject,
         facts::{str_at, value_at},
     },
-    flags, mark,
+    flags, mark, security,
 };
 
 /// Variables that set the heap in MiB, for ZooKeeper's start script and for Bitnami's.
@@ -31,7 +35,18 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
         let heap_mb = variable(container, flags::HEAP_MB_VAR).and_then(|heap_mb| heap_mb.parse().ok());
         let mut settings = variable(container, "JVMFLAGS").unwrap_or_default().split_whitespace().filter_map(flags::parse_setting);
         let acls_skipped = settings.any(|setting| setting == (flags::SKIP_ACL, "yes")).then_some(SkippedBy::Settings);
-        return Startup { heap_mb, acls_skipped, heap_above_limit: above_limit(container, heap_mb), ..Startup::default() };
+        let security = security_state(set);
+        let configurations = || security.iter().flat_map(|state| state.pods.values());
+        let has_tls = configurations().next().is_some() && configurations().all(|security| security.tls.is_some());
+        return Startup {
+            heap_mb,
+            acls_skipped,
+            heap_above_limit: above_limit(container, heap_mb),
+            secure_port: has_tls.then_some(TLS_PORT),
+            tls_candidates: Vec::from_iter(configurations().any(|security| !security.allows_plaintext()).then_some(TLS_PORT)),
+            security,
+            ..Startup::default()
+        };
     }
     let operator = objects.owners.last().filter(|owner| owner.driver == DriverKind::Pravega);
     let is_official_config = directories::uses_official_config(container);
@@ -57,7 +72,22 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
         listed_voters: listed_voters(container, set.stateful_set.metadata.name.as_deref().unwrap_or_default()),
         tls_candidates: tls_candidates(container, configured_port),
         adoption: mark::adoption(&set.stateful_set.metadata).map(Box::new),
+        security: None,
     }
+}
+
+/// Returns `None` unless the template or a pod has TLS or SASL.
+fn security_state(set: &StatefulSetObjects) -> Option<Box<SecurityState>> {
+    let mut is_unreadable = false;
+    let mut read = |meta| {
+        let parsed = security::from_metadata(meta);
+        is_unreadable |= parsed.is_none();
+        parsed.unwrap_or_default()
+    };
+    let template = read(set.stateful_set.spec.as_ref()?.template.metadata.as_ref());
+    let pods = set.pods.iter().filter_map(|pod| Some((pod.metadata.name.clone()?, read(Some(&pod.metadata))))).collect();
+    let state = SecurityState { template, pods, is_unreadable };
+    (is_unreadable || !state.all().all(Security::is_default)).then(|| Box::new(state))
 }
 
 fn above_limit(container: &Container, heap_mb: Option<u32>) -> Option<(u32, u32)> {

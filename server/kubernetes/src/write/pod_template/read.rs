@@ -157,7 +157,7 @@ fn topologies<'a>(terms: &[&'a Value]) -> Vec<&'a str> {
 }
 
 /// Returns whether the controller has observed the latest generation and the strategy is `OnDelete`, so that it replaces no pods by itself.
-pub(super) fn is_effective(set: &StatefulSet) -> bool {
+pub(crate) fn is_effective(set: &StatefulSet) -> bool {
     let observed = set.status.as_ref().and_then(|status| status.observed_generation);
     let strategy = set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref()).and_then(|strategy| strategy.type_.as_deref());
     set.metadata.generation.is_none_or(|generation| observed.is_some_and(|observed| observed >= generation)) && strategy == Some("OnDelete")

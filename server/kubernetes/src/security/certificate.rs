@@ -1,0 +1,203 @@
+//! Reads the members' certificate, and checks it before any member starts with it.
+
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
+
+use k8s_openapi::api::core::v1::{ConfigMap, Secret};
+use kube::Api;
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    action::security::{CertificateProblem, SecurityFact},
+    ensemble::{
+        diagnostics::Validity,
+        security::{CertificateSource, tls_service},
+    },
+};
+use rustls::{
+    CertificateError, RootCertStore, SignatureAlgorithm,
+    client::{verify_server_cert_signed_by_trust_anchor, verify_server_name},
+    crypto::ring,
+    pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime, pem::PemObject},
+    server::{ParsedCertificate, WebPkiClientVerifier},
+    sign::CertifiedKey,
+};
+use x509_cert::{Certificate, der::Decode, time::Time};
+
+use super::dependency::certificate_resource;
+use crate::{Cluster, WriteError, write::with_timeout};
+
+/// The keys of a Secret or ConfigMap.
+type Files = BTreeMap<String, Vec<u8>>;
+
+impl Cluster {
+    /// Reads the certificates of the source's CA, as PEM.
+    pub async fn read_ca(&self, name: &EnsembleName, source: &CertificateSource) -> Result<Option<String>, WriteError> {
+        let files = self.certificate_files(name, source).await?;
+        Ok(files.and_then(|mut files| String::from_utf8(files.remove("ca.crt")?).ok()))
+    }
+
+    /// Returns when the members' certificate is valid, or `None` if there is no readable one.
+    pub async fn certificate_validity(&self, name: &EnsembleName, source: &CertificateSource) -> Result<Option<Validity>, WriteError> {
+        Ok(self.certificate_files(name, source).await?.and_then(|files| validity(certificates(&files, "tls.crt").ok()?.first()?)))
+    }
+
+    /// Checks what can be known about a source before anything is created.
+    pub async fn check_source(
+        &self,
+        name: &EnsembleName,
+        headless_service: &str,
+        source: &CertificateSource,
+        now: Timestamp,
+    ) -> Result<Option<SecurityFact>, WriteError> {
+        match source {
+            CertificateSource::Menagerie => Ok(None),
+            CertificateSource::Issuer(_) | CertificateSource::ClusterIssuer(_) => {
+                Ok((!self.serves(&certificate_resource()).await?).then_some(SecurityFact::NoCertManager))
+            }
+            CertificateSource::Secret(secret) => {
+                let files = self.certificate_files(name, source).await?;
+                let hosts = [tls_service(&name.name), format!("{}-0.{headless_service}", name.name)];
+                let hosts = hosts.map(|host| format!("{host}.{}.svc", name.namespace));
+                Ok(match files.ok_or(CertificateProblem::NoSecret).and_then(|files| check(&files, now)) {
+                    Ok(leaf) => Some(missing_names(&leaf, hosts))
+                        .filter(|names| !names.is_empty())
+                        .map(|names| SecurityFact::NamesMissing { names }),
+                    Err(problem) => Some(SecurityFact::Certificate { secret: secret.clone(), problem }),
+                })
+            }
+        }
+    }
+
+    /// Returns why members couldn't start with the certificate in the source's Secret now.
+    pub async fn certificate_problem(
+        &self,
+        name: &EnsembleName,
+        source: &CertificateSource,
+        now: Timestamp,
+    ) -> Result<Option<CertificateProblem>, WriteError> {
+        if *source == CertificateSource::Menagerie {
+            return Ok(None);
+        }
+        Ok(self.certificate_files(name, source).await?.ok_or(CertificateProblem::NoSecret).and_then(|files| check(&files, now)).err())
+    }
+
+    async fn certificate_files(&self, name: &EnsembleName, source: &CertificateSource) -> Result<Option<Files>, WriteError> {
+        let object = source.object_name(&name.name);
+        if *source == CertificateSource::Menagerie {
+            let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &name.namespace);
+            let map = with_timeout(format!("ConfigMap {object}"), maps.get_opt(&object)).await?;
+            return Ok(map.map(|map| map.data.into_iter().flatten().map(|(key, text)| (key, text.into_bytes())).collect()));
+        }
+        let secrets: Api<Secret> = Api::namespaced(self.client.clone(), &name.namespace);
+        let secret = with_timeout(format!("Secret {object}"), secrets.get_opt(&object)).await?;
+        Ok(secret.map(|secret| secret.data.into_iter().flatten().map(|(key, bytes)| (key, bytes.0)).collect()))
+    }
+}
+
+/// Checks that members can present the certificate, as servers and to each other, and returns it.
+fn check(files: &Files, now: Timestamp) -> Result<CertificateDer<'static>, CertificateProblem> {
+    let provider = Arc::new(ring::default_provider());
+    let mut chain = certificates(files, "tls.crt")?;
+    let trusted = certificates(files, "ca.crt")?;
+    let key = files.get("tls.key").and_then(|text| PrivateKeyDer::from_pem_slice(text).ok());
+    let key = key.ok_or_else(|| CertificateProblem::Missing("tls.key".into()))?;
+    let key = provider.key_provider.load_private_key(key).map_err(|_| CertificateProblem::WrongKey)?;
+    let leaf = chain.remove(0);
+    let parsed = ParsedCertificate::try_from(&leaf).map_err(|_| CertificateProblem::Missing("tls.crt".into()))?;
+    let is_supported = matches!(key.algorithm(), SignatureAlgorithm::RSA | SignatureAlgorithm::ECDSA);
+    if !is_supported || CertifiedKey::new(vec![leaf.clone()], key).keys_match().is_err() {
+        return Err(CertificateProblem::WrongKey);
+    }
+    if !validity(&leaf).is_some_and(|validity| (validity.from..=validity.until).contains(&now)) {
+        return Err(CertificateProblem::NotValidNow);
+    }
+    if !trusted.contains(&leaf) {
+        let mut roots = RootCertStore::empty();
+        roots.add_parsable_certificates(trusted);
+        let now = UnixTime::since_unix_epoch(Duration::from_millis(now.ms().unsigned_abs()));
+        let algorithms = provider.signature_verification_algorithms.all;
+        verify_server_cert_signed_by_trust_anchor(&parsed, &roots, &chain, now, algorithms).map_err(classify)?;
+        let verifier = WebPkiClientVerifier::builder_with_provider(roots.into(), provider).build();
+        verifier.map_err(|_| CertificateProblem::Untrusted)?.verify_client_cert(&leaf, &chain, now).map_err(classify)?;
+    }
+    Ok(leaf.clone())
+}
+
+fn classify(error: rustls::Error) -> CertificateProblem {
+    match error {
+        rustls::Error::InvalidCertificate(CertificateError::InvalidPurpose | CertificateError::InvalidPurposeContext { .. }) => {
+            CertificateProblem::WrongUsage
+        }
+        _ => CertificateProblem::Untrusted,
+    }
+}
+
+/// Returns at least one certificate.
+fn certificates(files: &Files, key: &str) -> Result<Vec<CertificateDer<'static>>, CertificateProblem> {
+    let parsed = files.get(key).and_then(|text| CertificateDer::pem_slice_iter(text).collect::<Result<Vec<_>, _>>().ok());
+    parsed.filter(|parsed| !parsed.is_empty()).ok_or_else(|| CertificateProblem::Missing(key.into()))
+}
+
+fn validity(certificate: &CertificateDer<'_>) -> Option<Validity> {
+    let to_timestamp = |time: Time| Some(Timestamp::from_ms(time.to_unix_duration().as_millis().try_into().ok()?));
+    let validity = Certificate::from_der(certificate).ok()?.tbs_certificate.validity;
+    Some(Validity { from: to_timestamp(validity.not_before)?, until: to_timestamp(validity.not_after)? })
+}
+
+fn missing_names(leaf: &CertificateDer<'_>, hosts: impl IntoIterator<Item = String>) -> Vec<String> {
+    let is_named = |host: &str| {
+        let parsed = ParsedCertificate::try_from(leaf).ok().zip(ServerName::try_from(host).ok());
+        parsed.is_some_and(|(certificate, name)| verify_server_name(&certificate, &name).is_ok())
+    };
+    hosts.into_iter().filter(|host| !is_named(host)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use rcgen::KeyPair;
+
+    use super::{super::authority::issue, *};
+    use crate::owned::Parent;
+
+    const NOW: Timestamp = Timestamp::from_ms(1_795_442_537_000);
+
+    fn issued(ca_key: &KeyPair) -> Files {
+        let parent = Parent {
+            ensemble: EnsembleName::new("alpha", "shop", "zk"),
+            config_map_uid: String::new(),
+            is_adopted: false,
+            headless_service: "peers".into(),
+            selector: BTreeMap::new(),
+            now: NOW,
+        };
+        let key = KeyPair::generate().unwrap();
+        let mut files = issue(&parent, ca_key, &key).unwrap();
+        files["tls.key"] = key.serialize_pem().into();
+        files.as_object().unwrap().iter().map(|(key, text)| (key.clone(), text.as_str().unwrap().into())).collect()
+    }
+
+    #[test]
+    fn renewed_certificate_passes_with_an_earlier_copy_of_the_ca() {
+        let ca_key = KeyPair::generate().unwrap();
+        let mut renewed = issued(&ca_key);
+        renewed.insert("ca.crt".into(), issued(&ca_key)["ca.crt"].clone());
+        let leaf = check(&renewed, NOW).unwrap();
+        let hosts = ["zk-tls.shop.svc", "zk-8.peers.shop.svc.cluster.local", "zk-tls.other.svc"].map(String::from);
+        assert_eq!(missing_names(&leaf, hosts), ["zk-tls.other.svc"]);
+    }
+
+    #[test]
+    fn check_names_what_is_wrong() {
+        let [good, other] = [(); 2].map(|()| issued(&KeyPair::generate().unwrap()));
+        for (key, content, problem) in [
+            ("ca.crt", Vec::new(), CertificateProblem::Missing("ca.crt".into())),
+            ("tls.key", b"\xff\xfe".into(), CertificateProblem::Missing("tls.key".into())),
+            ("tls.key", other["tls.key"].clone(), CertificateProblem::WrongKey),
+            ("ca.crt", other["ca.crt"].clone(), CertificateProblem::Untrusted),
+        ] {
+            let mut files = good.clone();
+            files.insert(key.into(), content);
+            assert_eq!(check(&files, NOW), Err(problem), "{key}");
+        }
+        assert_eq!(check(&good, NOW.plus_ms(366 * 86_400_000)), Err(CertificateProblem::NotValidNow));
+    }
+}
