@@ -14,7 +14,7 @@ use serde_json::Value;
 use tokio::task::JoinHandle;
 use tracing::error;
 
-use super::{Services, operation, package::ChangeOutcome};
+use super::{Services, account::Visitor, operation, package::ChangeOutcome};
 
 /// A pending change, as described in the audit log.
 pub struct Change<'a> {
@@ -34,6 +34,24 @@ impl Change<'_> {
 }
 
 impl Services {
+    /// Returns the audit entry for something that Menagerie does by itself.
+    pub(crate) fn internal_intent(&self, action: AuditAction) -> AuditIntent {
+        let Visitor { origin, request_id } = Visitor::internal();
+        AuditIntent {
+            at: self.clock.now(),
+            actor: origin.clone(),
+            action,
+            ensemble: None,
+            reason: None,
+            origin,
+            request_id,
+            operation: None,
+            before: None,
+            after: None,
+            token: None,
+        }
+    }
+
     /// Validates the reason, audits `result` if it is a refusal, and returns it. Permission denials are audited by the authorisation check
     /// instead.
     pub(super) async fn audit_refused_change<T>(&self, cx: &RequestContext, change: &Change<'_>, result: Result<T>) -> Result<T> {

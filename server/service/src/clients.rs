@@ -70,6 +70,15 @@ impl Services {
         Ok(clients)
     }
 
+    /// Lists the clients that aren't known to use the TLS port, with their pods.
+    pub(crate) async fn plaintext_clients(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Clients> {
+        let mut clients = self.connected_clients(cx, name, MAX_AGE).await?;
+        clients.sessions.retain(|session| session.uses_tls != Some(true));
+        clients.sessions.iter_mut().for_each(|session| session.znodes.clear());
+        self.resolve_client_pods(name, &mut clients.sessions).await;
+        Ok(clients)
+    }
+
     /// Lists the connected clients without resolving their pods, which would cost a Kubernetes request per address.
     async fn connected_clients(&self, cx: &RequestContext, name: &EnsembleName, max_age: Duration) -> Result<Clients> {
         cx.authorize(Verb::ZnodeRead, name)?;
@@ -248,6 +257,7 @@ fn client_session(target: &PodPort, connection: Connection) -> (i64, ClientSessi
         znodes: Vec::new(),
         watches: None,
         pod: None,
+        uses_tls: connection.is_secure,
     };
     (connection.session, session)
 }

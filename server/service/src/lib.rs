@@ -35,6 +35,7 @@ mod policy_pages;
 pub mod receiver;
 pub mod request;
 mod search;
+mod security;
 pub mod settings;
 mod status_link;
 pub mod stream;

@@ -7,6 +7,7 @@ mod expand_volumes;
 mod inputs;
 mod preflight;
 mod remedies;
+mod security;
 mod upgrade;
 
 use std::{sync::Arc, time::Duration};
@@ -77,6 +78,7 @@ impl Services {
             Intent::Stop => Ok(plan::stop::plan(&context)),
             Intent::Adopt => Ok(plan::adopt::plan(&context, &inputs.adoption)),
             Intent::UndoAdoption => Ok(plan::adopt::plan_undo(&context, &inputs.adoption)),
+            Intent::Security(change) => Ok(plan::security::plan(&context, change, &inputs.security)),
             Intent::Start => Ok(plan::start::plan(&context)),
             Intent::Repair => Ok(plan::repair::plan(&context, &inputs.rollback)),
             Intent::Replace { myid } => Ok(plan::replace::plan(&context, *myid, &inputs.resources)),
@@ -105,6 +107,7 @@ impl Services {
             Intent::Stop => plan::stop::blocker(context),
             Intent::Adopt => plan::adopt::blocker(context),
             Intent::UndoAdoption => plan::adopt::undo_blocker(context),
+            Intent::Security(_) => plan::security::blocker(context),
             Intent::Start => plan::start::blocker(context),
             Intent::Repair => plan::repair::blocker(context),
             Intent::Replace { myid } => plan::replace::blocker(context, *myid),
@@ -191,6 +194,7 @@ impl Services {
             stopped: observed.stopped.as_ref(),
             last_good: &observed.last_known_good,
             adoption: observed.startup.adoption.as_deref(),
+            security: observed.startup.security.as_deref(),
             update_strategy: &observed.update_strategy,
             rollout_blocker: observed.rollout_blocker.as_ref(),
             membership: observed.membership,

@@ -28,6 +28,7 @@ mod rollback;
 mod rollout;
 mod run;
 mod scale;
+mod security;
 mod settings;
 mod snapshot;
 mod stop;

@@ -9,6 +9,7 @@ pub mod added_clusters;
 pub mod alerts;
 pub mod backups;
 pub mod candidates;
+pub mod certificates;
 pub mod committed_config;
 pub mod crash_log;
 pub mod default_password;
@@ -84,6 +85,7 @@ async fn run_database_tasks(services: Arc<Services>, stop: CancellationToken) {
         events::run(services.clone(), stop.clone()),
         notes::run(services.clone(), stop.clone()),
         history::run(services.clone(), stop.clone()),
+        certificates::run(services.clone(), stop.clone()),
         usage::run(services.clone(), stop.clone()),
         backups::run(services.clone(), stop.clone())
     );

@@ -23,6 +23,9 @@ pub struct Connection {
     pub outstanding: u64,
     #[serde(rename = "avg_latency")]
     pub latency_ms: f64,
+    /// Whether it is on the secure client port. Only the AdminServer tells.
+    #[serde(skip)]
+    pub is_secure: Option<bool>,
 }
 
 pub type PathsBySession = HashMap<i64, Vec<String>>;
@@ -37,7 +40,10 @@ pub struct Connections {
 
 impl Connections {
     pub fn into_sessions(self) -> Vec<Connection> {
-        self.connections.into_iter().chain(self.secure_connections).filter(|connection| connection.session != 0).collect()
+        let mark = |list: Vec<Connection>, is_secure| {
+            list.into_iter().map(move |connection| Connection { is_secure: Some(is_secure), ..connection })
+        };
+        mark(self.connections, false).chain(mark(self.secure_connections, true)).filter(|connection| connection.session != 0).collect()
     }
 }
 
@@ -79,6 +85,7 @@ fn parse_connection(line: &str) -> Option<Connection> {
         requests: number("recved").unsigned_abs(),
         outstanding: number("queued").unsigned_abs(),
         latency_ms: number("avglat") as f64,
+        is_secure: None,
     })
 }
 
@@ -111,7 +118,7 @@ mod tests {
         let admin: Connections = serde_json::from_str(include_str!("fixtures/3.8.0-follower.connections.json")).unwrap();
         let parsed = parse_cons(include_str!("fixtures/3.8.0-follower.cons.txt"));
         let admin = admin.into_sessions();
-        assert_eq!(parsed, admin);
+        assert_eq!(Vec::from_iter(parsed.into_iter().map(|connection| Connection { is_secure: Some(false), ..connection })), admin);
         assert_eq!((admin[0].address.as_str(), admin[0].session, admin[0].timeout_ms), ("127.0.0.1:47776", 0x0100_002d_52c2_0001, 30_000));
     }
 

@@ -9,12 +9,11 @@ use menagerie_model::{
     audit::AuditAction,
     error::AppError,
 };
-use menagerie_store::{AccessChange, AuditIntent};
+use menagerie_store::AccessChange;
 use serde_json::json;
 use uuid::Uuid;
 
 use super::{Services, validate};
-use crate::account::Visitor;
 
 impl Services {
     /// Binds a role to an account permanently.
@@ -46,21 +45,7 @@ impl Services {
 
     /// Deletes and audits expired bindings. They grant nothing even before this runs.
     pub async fn sweep_expired_bindings(&self) -> Result<()> {
-        let Visitor { origin, request_id } = Visitor::internal();
-        let intent = AuditIntent {
-            at: self.clock.now(),
-            actor: origin.clone(),
-            action: AuditAction::ExpireRole,
-            ensemble: None,
-            reason: None,
-            origin,
-            request_id,
-            operation: None,
-            before: None,
-            after: None,
-            token: None,
-        };
-        Ok(self.store.sweep_temporary_bindings(&intent).await?)
+        Ok(self.store.sweep_temporary_bindings(&self.internal_intent(AuditAction::ExpireRole)).await?)
     }
 
     /// Removes a binding and returns the account that had it.

@@ -47,6 +47,7 @@ impl Services {
             | Intent::Configure { .. }
             | Intent::Adopt
             | Intent::UndoAdoption
+            | Intent::Security(_)
             | Intent::Stop => {
                 return None;
             }

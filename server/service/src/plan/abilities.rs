@@ -30,6 +30,7 @@ impl Services {
         let is_listed = |action: &ActionKind| match action {
             ActionKind::Repair => plan::repair::is_needed(&context),
             ActionKind::Adopt => plan::adopt::is_adoptable(status),
+            ActionKind::Security => plan::security::is_supported(status),
             ActionKind::UndoAdoption => plan::adopt::can_undo(&context),
             ActionKind::Replace => running.is_none() && plan::replace::candidate(&context).is_some(),
             _ => ActionKind::MENU.contains(action),
@@ -65,6 +66,7 @@ impl Services {
             ActionKind::Upgrade => plan::upgrade::blocker(context),
             ActionKind::Configure => plan::configure::blocker(context),
             ActionKind::PodTemplate => plan::pod_template::blocker(context),
+            ActionKind::Security => plan::security::blocker(context),
             ActionKind::Delete => plan::delete::blocker(context),
             ActionKind::Replace => plan::replace::blocker(context, plan::replace::candidate(context)?),
             ActionKind::ExpandVolumes => plan::expand_volumes::blocker(context, &self.member_claims(context.status)),

@@ -21,7 +21,7 @@ use crate::Services;
 impl Services {
     /// Checks that the API server would accept the first write. Later writes are of the same kind, and differ only by a name or number.
     pub(super) async fn dry_run(&self, plan: &mut Plan) -> Result<()> {
-        // An adoption's dry run is among its inputs.
+        // The dry run of an adoption or a security change is among its inputs.
         if plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::DryRun { .. })) {
             return Ok(());
         }

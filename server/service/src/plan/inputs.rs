@@ -1,5 +1,5 @@
 //! Fetches the planning inputs that are not in memory: the previous template and settings for a repair, a member's resources for a
-//! replacement, quotas and the claim template for an expansion, and the whole layout for an adoption.
+//! replacement, quotas and the claim template for an expansion, the whole layout for an adoption, and the certificate for TLS.
 
 use menagerie_core::error::{Error, Result};
 use menagerie_kubernetes::WriteError;
@@ -19,6 +19,7 @@ use menagerie_model::{
         repair::RollbackTarget,
         replace,
         replace::{MemberResources, PlannedClaim},
+        security::SecurityInputs,
     },
 };
 
@@ -33,6 +34,7 @@ pub(super) struct PlanInputs {
     pub resources: MemberResources,
     pub expansion: ExpansionInputs,
     pub adoption: AdoptionInputs,
+    pub security: SecurityInputs,
 }
 
 impl Services {
@@ -47,6 +49,7 @@ impl Services {
             Intent::Adopt | Intent::UndoAdoption => {
                 Ok(PlanInputs { adoption: self.adoption_inputs(name, intent).await?, ..PlanInputs::default() })
             }
+            Intent::Security(change) => Ok(PlanInputs { security: self.security_inputs(name, change).await?, ..PlanInputs::default() }),
             _ => Ok(PlanInputs::default()),
         }
     }
@@ -121,7 +124,7 @@ impl Services {
 }
 
 /// Turns a refusal into `None`, because a guard reports missing permissions. Fails only if the cluster is unreachable.
-fn ignore_refusal<T>(name: &EnsembleName, result: Result<T, WriteError>) -> Result<Option<T>> {
+pub(super) fn ignore_refusal<T>(name: &EnsembleName, result: Result<T, WriteError>) -> Result<Option<T>> {
     match result {
         Ok(value) => Ok(Some(value)),
         Err(error) if error.is_unreachable() => {

@@ -82,10 +82,10 @@ impl Services {
 
     /// Returns what would stop one pod from being recreated. Call this just before deleting it.
     pub async fn preflight_blocker(&self, observed: &ObservedEnsemble, intent: &Intent, pod: &str) -> Option<GuardFact> {
-        // By now an adoption has written its template, which is meant to differ from the pod's.
-        let is_adoption = intent.action().is_adoption();
-        let mut preflight = self.run_preflight(observed, if is_adoption { &Intent::RESTART } else { intent }, &[pod.to_owned()]).await?;
-        preflight.owns_template |= is_adoption;
+        // By now the round has written its template, which is meant to differ from the pod's.
+        let has_rounds = intent.action().has_rounds();
+        let mut preflight = self.run_preflight(observed, if has_rounds { &Intent::RESTART } else { intent }, &[pod.to_owned()]).await?;
+        preflight.owns_template |= has_rounds;
         Guard::first_blocker(plan::preflight::guards(&preflight))
     }
 
@@ -111,7 +111,7 @@ impl Services {
 
 /// Returns whether the plan itself defines the new pods, in which case its other guards cover them.
 const fn writes_template(intent: &Intent) -> bool {
-    matches!(intent, Intent::Upgrade { .. } | Intent::PodTemplate { .. } | Intent::Repair | Intent::Adopt | Intent::UndoAdoption)
+    matches!(intent, Intent::Upgrade { .. } | Intent::PodTemplate { .. } | Intent::Repair) || intent.action().has_rounds()
 }
 
 /// Returns the pods to be replaced, in order: those that Menagerie deletes or, if the owner replaces them, all from the highest ordinal

@@ -2,6 +2,7 @@
 //!
 //! Sessions connect to serving members, followers first to spare the leader, with the credentials that the user may use.
 
+mod secured;
 mod tls;
 
 use menagerie_core::context::RequestContext;
@@ -164,10 +165,12 @@ impl Services {
         let mut hosts = Vec::new();
         let mut endpoints = Vec::new();
         let members = self.connectable_members(name);
+        let secured = self.secured_access(name, &members).await;
         for transport in tls_policy.transports() {
             for member in &members {
-                if let Some((host, endpoint)) = self.resolve_host(name, member, transport.clone()).await {
-                    hosts.push(host);
+                let access = secured.for_pod(&member.pod);
+                if let Some((host, endpoint)) = self.resolve_host(name, member, transport.clone().or(access.transport)).await {
+                    hosts.push(Host { sasl: access.sasl, ..host });
                     endpoints.push(endpoint);
                 }
             }
@@ -188,7 +191,7 @@ impl Services {
         let endpoint = endpoint.ok()?;
         let supports_multi_read =
             member.current_srvr().and_then(|srvr| parse_version(&srvr.value.version)).is_some_and(|number| number >= (3, 6, 0));
-        Some((Host { pod: member.pod.clone(), address: endpoint.address, uses_tls, supports_multi_read }, endpoint))
+        Some((Host { pod: member.pod.clone(), address: endpoint.address, uses_tls, supports_multi_read, sasl: None }, endpoint))
     }
 
     pub(crate) fn connectable_members(&self, name: &EnsembleName) -> Vec<Member> {

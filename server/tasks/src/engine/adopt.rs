@@ -2,10 +2,7 @@
 //!
 //! A StatefulSet leaves a stage only when all its pods have that stage's template. The exception is a change of direction.
 
-use menagerie_kubernetes::{
-    WriteError,
-    adoption::{LiveSet, Transition},
-};
+use menagerie_kubernetes::adoption::{LiveSet, Transition};
 use menagerie_model::{
     Zxid,
     action::adoption::{AdoptionFact, AdoptionStage, AdoptionStep},
@@ -79,7 +76,7 @@ async fn begin(run: &mut Run<'_>, image: &str, digest: &str) -> Result<(), Halt>
         }
         match cluster.begin_adoption(&live, &conversion, zxid, false).await {
             Ok(()) => return Ok(()),
-            Err(error) => wait_to_retry(run, error).await?,
+            Err(error) => run.wait_to_rewrite_template(error).await?,
         }
     }
 }
@@ -106,7 +103,7 @@ async fn advance(run: &mut Run<'_>, transition: Transition) -> Result<(), Halt> 
         }
         match cluster.advance_adoption(&live, transition).await {
             Ok(()) => return Ok(()),
-            Err(error) => wait_to_retry(run, error).await?,
+            Err(error) => run.wait_to_rewrite_template(error).await?,
         }
     }
 }
@@ -138,15 +135,6 @@ async fn read_settled(run: &mut Run<'_>) -> Result<(LiveSet, Snapshot), Halt> {
         run.check_deadline(Condition::TemplateWritten)?;
         run.tick().await?;
     }
-}
-
-/// Also retries a conflict, which is probably just a status update.
-async fn wait_to_retry(run: &mut Run<'_>, error: WriteError) -> Result<(), Halt> {
-    if !matches!(error, WriteError::Conflict { .. }) {
-        return run.wait_to_retry(error).await;
-    }
-    run.check_deadline(Condition::TemplateWritten)?;
-    run.tick().await
 }
 
 impl Run<'_> {

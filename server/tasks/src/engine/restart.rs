@@ -16,6 +16,7 @@ use super::{
     halt::Halt,
     last_known_good, pods, preflight,
     run::Run,
+    security,
     snapshot::{Snapshot, serving_srvr},
     upgrade,
 };
@@ -28,7 +29,7 @@ pub(super) fn put_leader_last(run: &mut Run<'_>) {
     let leader = Snapshot::take(run.services, &run.name).and_then(|snapshot| snapshot.leader().map(|leader| leader.myid));
     if let Some(leader) = leader {
         let steps = &mut run.progress.steps[run.step_index..];
-        let round = steps.iter().take_while(|record| !matches!(record.step, Step::Adoption(_))).count();
+        let round = steps.iter().take_while(|record| !matches!(record.step, Step::Adoption(_) | Step::Security(_))).count();
         operation::move_leader_last(&mut steps[..round], leader);
     }
 }
@@ -46,8 +47,8 @@ pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid
         eviction::remove_pod(run, myid, (pod, old_uid)).await?;
     }
     let watermark = run.progress.steps[run.step_index].watermark;
-    // In an adoption the planned pod itself may have the right template already.
-    let uid = old_uid.as_deref().unwrap_or(if run.plan.intent.action().is_adoption() { "" } else { uid });
+    // In a round, the planned pod itself may have the right template already.
+    let uid = old_uid.as_deref().unwrap_or(if run.plan.intent.action().has_rounds() { "" } else { uid });
     let expected = ExpectedVoters { voters: run.plan.now.voters.len() as u16, down: run.planned_down_voters() };
     let steady_s = run.services.config.operation.steady_s;
     let version = match &run.plan.intent {
@@ -66,6 +67,7 @@ pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid
         checks
     })
     .await?;
+    Box::pin(security::verify_member(run, pod)).await?;
     last_known_good::record(run).await?;
     pods::verify_new_pod(run, pod).await
 }
@@ -77,6 +79,9 @@ pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid
 async fn uid_to_remove(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<Option<String>, Halt> {
     if run.plan.intent.action().is_adoption() {
         return adopt::uid_to_remove(run, pod).await;
+    }
+    if matches!(run.plan.intent, Intent::Security(_)) {
+        return security::uid_to_remove(run, pod).await;
     }
     loop {
         if let Some(snapshot) = run.snapshot().await? {

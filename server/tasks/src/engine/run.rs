@@ -22,7 +22,7 @@ use super::{
     halt::Halt,
     operator_scale, pods,
     recreate::{self, Change},
-    repair, replace, restart, rollback, rollout, scale, settings, stop, trigger, upgrade, votes,
+    repair, replace, restart, rollback, rollout, scale, security, settings, stop, trigger, upgrade, votes,
 };
 
 /// The delay between attempts to reach Postgres. The heartbeat decides when the outage has lasted too long.
@@ -212,6 +212,7 @@ impl<'a> Run<'a> {
                 recreate::recreate(self, Change::TemplateSize { template: &template, storage: &storage }).await
             }
             Step::Adoption(step) => Box::pin(adopt::run_step(self, &step)).await,
+            Step::Security(step) => Box::pin(security::run_step(self, &step)).await,
             Step::AwaitDeployment { version, replicas } => deployment::await_deployment(self, &version, replicas).await,
             Step::TriggerRestart { trigger, pods } => trigger::trigger(self, &trigger, &pods).await,
             Step::AwaitRestart { pods, .. } => trigger::await_restart(self, &pods).await,

@@ -197,7 +197,7 @@ async fn connect(run: &Run<'_>, credentials: &Credentials) -> Result<ReconfigSes
     let hosts = run.services.hosts_of(&run.name).await;
     let addresses: Vec<_> = hosts.hosts.iter().map(|host| host.address).collect();
     let user = match credentials {
-        Credentials::Password(password) => SuperUser::connect(&addresses, password).await?,
+        Credentials::Password(password) => SuperUser::connect_to_hosts(&hosts.hosts, password).await?,
         Credentials::Anonymous => SuperUser::connect_anonymously(&addresses).await?,
     };
     let config = user.config().await?;

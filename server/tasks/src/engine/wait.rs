@@ -136,6 +136,15 @@ impl Run<'_> {
         self.sleep(RETRY_DELAY).await
     }
 
+    /// Like [`Self::wait_to_retry`], but also after a conflict, which is probably just a status update.
+    pub async fn wait_to_rewrite_template(&mut self, error: WriteError) -> Result<(), Halt> {
+        if !matches!(error, WriteError::Conflict { .. }) {
+            return self.wait_to_retry(error).await;
+        }
+        self.check_deadline(Condition::TemplateWritten)?;
+        self.tick().await
+    }
+
     /// Retries a request until the API server responds or the step's deadline passes. The request must be idempotent.
     pub async fn with_retry<T, F>(&mut self, request: impl Fn() -> F) -> Result<T, Halt>
     where

@@ -53,7 +53,8 @@ impl Services {
         let Some(observed) = self.state.observed(name) else { return TlsPolicy::default() };
         let row = self.state.statuses.find(name);
         let members = || row.iter().flat_map(|row| &row.status.members);
-        let is_required = members().any(|member| self.is_tls_only(name, member));
+        // Menagerie knows the CA of the ensembles to which it gave TLS, and needs no stored credential for them.
+        let is_required = observed.startup.security.is_none() && members().any(|member| self.is_tls_only(name, member));
         let found_port = members().find_map(|member| self.state.tls_port(name, &member.pod, &member.facts.as_ref()?.uid));
         let encrypted = credentials.iter().find(|encrypted| encrypted.credential.scheme == Scheme::Tls);
         let certificates = encrypted.and_then(|encrypted| self.credentials.password(encrypted));

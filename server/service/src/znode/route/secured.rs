@@ -1,0 +1,127 @@
+//! Connects to members that Menagerie has given TLS or SASL, and verifies whom they serve.
+//!
+//! Each pod's own configuration decides, so Menagerie keeps its access in the middle of a round.
+
+use std::collections::BTreeMap;
+
+use menagerie_kubernetes::{Cluster, Tls};
+use menagerie_model::{
+    EnsembleName, Member,
+    ensemble::security::{CertificateSource, Generation, MENAGERIE_USER, SUPER_USER, Security, TLS_PORT},
+};
+use menagerie_zookeeper::{
+    certificates::Certificates,
+    login,
+    session::{Host, Hosts, SaslLogin},
+};
+use secrecy::ExposeSecret;
+use tracing::warn;
+
+use crate::Services;
+
+/// What one member requires of a client.
+#[derive(Clone, Default)]
+pub(super) struct MemberAccess {
+    pub transport: Option<(u16, Tls)>,
+    pub sasl: Option<SaslLogin>,
+}
+
+/// The requirements of the members that have any, by pod.
+#[derive(Default)]
+pub(super) struct SecuredAccess(BTreeMap<String, MemberAccess>);
+
+impl SecuredAccess {
+    pub(super) fn for_pod(&self, pod: &str) -> MemberAccess {
+        self.0.get(pod).cloned().unwrap_or_default()
+    }
+}
+
+impl Services {
+    pub(super) async fn secured_access(&self, name: &EnsembleName, members: &[Member]) -> SecuredAccess {
+        let Some((observed, cluster)) = self.state.observed(name).zip(self.clusters.find(&name.cluster)) else {
+            return SecuredAccess::default();
+        };
+        let Some(state) = &observed.startup.security else { return SecuredAccess::default() };
+        // Usually all members are alike, so their Secrets are read once.
+        let mut known: Vec<(&Security, MemberAccess)> = Vec::new();
+        let mut by_pod = BTreeMap::new();
+        for member in members {
+            let Some(security) = state.pods.get(&member.pod) else { continue };
+            let access = match known.iter().find(|(other, _)| *other == security) {
+                Some((_, access)) => access.clone(),
+                None => {
+                    let access = required_access(&cluster, name, security).await;
+                    known.push((security, access.clone()));
+                    access
+                }
+            };
+            by_pod.insert(member.pod.clone(), access);
+        }
+        SecuredAccess(by_pod)
+    }
+
+    /// Connects to a member as clients would. Returns each expectation, and whether the member meets it.
+    ///
+    /// Of the users' passwords, it tries those that `before` lacks.
+    pub async fn verify_access(&self, name: &EnsembleName, member: &Member, before: &Security, security: &Security) -> Vec<(String, bool)> {
+        let Some(cluster) = self.clusters.find(&name.cluster) else { return vec![(name.cluster.clone(), false)] };
+        let required = required_access(&cluster, name, security).await;
+        let resolve = async |transport, sasl| {
+            let (host, endpoint) = self.resolve_host(name, member, transport).await?;
+            Some(Hosts { hosts: vec![Host { sasl, ..host }], resources: Box::new(endpoint) })
+        };
+        let is_served = async |transport, sasl| login::is_served(resolve(transport, sasl).await?.hosts.first()?).await;
+        let mut results = vec![("Menagerie".to_owned(), is_served(required.transport.clone(), required.sasl.clone()).await == Some(true))];
+        if let Some(source) = security.certificate_source() {
+            let transport = tls_transport(&cluster, name, source).await;
+            results
+                .push((format!("TLS {TLS_PORT}"), transport.is_some() && is_served(transport, required.sasl.clone()).await == Some(true)));
+        }
+        for (user, generation) in security.passwords().filter(|password| before.passwords().all(|old| old != *password)) {
+            let sasl = sasl_login(&cluster, name, user, generation).await;
+            results.push((generation.login(user), sasl.is_some() && is_served(required.transport.clone(), sasl).await == Some(true)));
+        }
+        for generation in security.super_user.all().filter(|_| security.super_user != before.super_user) {
+            let password = cluster.read_super_secret(&name.namespace, &generation.secret(&name.name, SUPER_USER)).await.ok();
+            let is_accepted = match password.zip(resolve(required.transport.clone(), required.sasl.clone()).await) {
+                // Before 3.7 a member can't tell.
+                Some((password, hosts)) => login::is_super_password(&hosts, password.expose_secret()).await != Some(false),
+                None => false,
+            };
+            results.push((generation.login(SUPER_USER), is_accepted));
+        }
+        if security.requires_sasl {
+            results.push(("no session without SASL".into(), is_served(required.transport.clone(), None).await == Some(false)));
+        }
+        if !security.allows_plaintext() {
+            // A port-forward would arrive on the loopback address, where the port stays open.
+            for (port, _) in self.member_ports(name, std::slice::from_ref(member)) {
+                results.push(("no plaintext".into(), !cluster.is_open_directly(&port).await));
+            }
+        }
+        results
+    }
+}
+
+async fn required_access(cluster: &Cluster, name: &EnsembleName, security: &Security) -> MemberAccess {
+    let mut access = MemberAccess::default();
+    if let Some(source) = security.certificate_source().filter(|_| !security.allows_plaintext()) {
+        access.transport = tls_transport(cluster, name, source).await;
+    }
+    if security.requires_sasl {
+        access.sasl = sasl_login(cluster, name, MENAGERIE_USER, security.super_user.current).await;
+    }
+    access
+}
+
+async fn tls_transport(cluster: &Cluster, name: &EnsembleName, source: &CertificateSource) -> Option<(u16, Tls)> {
+    let ca =
+        cluster.read_ca(name, source).await.inspect_err(|error| warn!(ensemble.name = %name, %error, "could not read the members' CA"));
+    Some((TLS_PORT, Tls::new(Certificates::parse(&ca.ok()??).ok()?.config)))
+}
+
+async fn sasl_login(cluster: &Cluster, name: &EnsembleName, user: &str, generation: Generation) -> Option<SaslLogin> {
+    let password = cluster.read_sasl_password(name, user, generation).await;
+    let password = password.inspect_err(|error| warn!(ensemble.name = %name, %error, "could not read a SASL password")).ok()?;
+    Some(SaslLogin { user: generation.login(user), password })
+}
