@@ -42,6 +42,7 @@ pub mod problem;
 mod receivers;
 mod requests;
 mod route;
+mod security;
 mod sessions;
 mod settings;
 mod status_links;
@@ -147,6 +148,8 @@ fn endpoints() -> Vec<Endpoint> {
         route!(actions::repair),
         route!(actions::replace),
         route!(actions::expand_volumes),
+        route!(security::get_security),
+        route!(security::change_security),
         route!(actions::adopt),
         route!(actions::undo_adoption),
         route!(actions::stop),

@@ -1,5 +1,6 @@
 //! Arguments of the subcommands that change an ensemble.
 
+use super::Security;
 use clap::{Args, Subcommand, ValueEnum};
 use menagerie_wire::RestartStrategy;
 
@@ -28,6 +29,8 @@ pub enum Change {
     Replace(Replace),
     /// Expand the members' volumes.
     ExpandVolumes(ExpandVolumes),
+    /// Change TLS, SASL users or passwords.
+    Security(Security),
     /// Make a plain or Helm-made StatefulSet one of Menagerie's own.
     Adopt(Adopt),
     /// Take an unfinished adoption back.

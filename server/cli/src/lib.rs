@@ -18,6 +18,7 @@ mod receiver;
 mod request;
 mod roles;
 mod run;
+mod security;
 mod table;
 mod teams;
 mod wait;
@@ -42,6 +43,7 @@ pub use policies::{Onboard, Policies};
 pub use receiver::ReceiverCommand;
 pub use request::{Requests, Schedule};
 pub use roles::Roles;
+pub use security::Security;
 pub use teams::Teams;
 pub use znode::ZnodeCommand;
 
@@ -108,6 +110,8 @@ pub enum ClientCommand {
     Replace(Replace),
     /// Expand the members' volumes while they are in use.
     ExpandVolumes(ExpandVolumes),
+    /// Change TLS, SASL users or passwords, in rounds of restarts.
+    Security(Security),
     /// Make a plain or Helm-made StatefulSet one of Menagerie's own.
     Adopt(Adopt),
     /// Take an unfinished adoption back.

@@ -93,6 +93,9 @@ impl ClientCommand {
                 let body = |reason, plan| wire::ExpandVolumes { storage: args.storage.clone(), log: args.log, reason, plan };
                 actions.submit(&args.ensemble, "expand-volumes", &args.confirm, body).await
             }
+            Self::Security(args) | Self::Plan(Change::Security(args)) => {
+                actions.submit(&args.ensemble, "security", &args.confirm, |reason, plan| args.body(reason, plan)).await
+            }
             Self::Configure(args) | Self::Plan(Change::Configure(args)) => {
                 let body = |reason, plan| wire::Configure { settings: setting_values(args), later: args.later, reason, plan };
                 actions.submit(&args.ensemble, "configure", &args.confirm, body).await

@@ -42,6 +42,7 @@ mod policy;
 mod problem;
 mod receiver;
 mod request;
+mod security;
 mod setting;
 mod stream;
 mod team;
@@ -88,6 +89,7 @@ pub use policy::{Policy, PolicyCeilings, PolicyDifference, PolicyPods, PolicyPre
 pub use problem::Problem;
 pub use receiver::{AllowedHost, Delivery, Receiver, ReceiverPreview, ReceiverSettings};
 pub use request::{ChangeRequest, RecordedDecision, RequestCause, RequestDecision, RequestPreview, RequestState};
+pub use security::{ChangeSecurity, Password, Security};
 pub use setting::{Setting, Settings};
 pub use stream::StreamEvent;
 pub use team::{EnsembleUsage, ResourceUsage, TeamUsage};

@@ -22,7 +22,7 @@ pub struct Plan {
     pub cluster: String,
     pub namespace: String,
     pub ensemble: String,
-    /// `create`, `scale`, `restart`, `configure`, `pod_template`, `upgrade`, `repair`, `replace`, `expand_volumes`, `adopt`,
+    /// `create`, `scale`, `restart`, `configure`, `pod_template`, `security`, `upgrade`, `repair`, `replace`, `expand_volumes`, `adopt`,
     /// `undo_adoption`, `stop`, `start` or `delete`.
     pub action: String,
     /// `allowed`, `warned` or `blocked`.
