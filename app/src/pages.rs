@@ -43,6 +43,7 @@ mod requests;
 mod restart;
 mod scale;
 mod search;
+mod security;
 mod sessions;
 mod simple_action;
 #[cfg(feature = "ssr")]

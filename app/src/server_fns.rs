@@ -17,6 +17,7 @@ use menagerie_model::{
         expand_volumes::{ExpandForm, ExpandPage},
         forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
         pod_template::PodForm,
+        security::{SecurityForm, SecurityPage},
         setting::ConfigureForm,
     },
     alert::{
@@ -183,6 +184,8 @@ reads! {
     "plan_replace" => fn plan_replace(name: EnsembleName, myid: MyId) -> Result<Plan, AppError>;
     /// Loads the form that expands volumes, with its plan on review.
     "get_expand_volumes" => fn get_expand_volumes(name: EnsembleName, form: ExpandForm) -> Result<ExpandPage, AppError>;
+    /// Loads the page for TLS and SASL, with its plan on review.
+    "get_security" => fn get_security(name: EnsembleName, form: SecurityForm) -> Result<SecurityPage, AppError>;
     /// Plans scaling an ensemble.
     "plan_scale" => fn plan_scale(name: EnsembleName, to: u16) -> Result<Plan, AppError>;
     /// Plans a version change. The image comes from Menagerie's configuration.

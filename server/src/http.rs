@@ -48,6 +48,7 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/delete", post(forms::delete))
         .route("/ensembles/{cluster}/{namespace}/{name}/replace", post(forms::replace))
         .route("/ensembles/{cluster}/{namespace}/{name}/expand-volumes", post(forms::expand_volumes))
+        .route("/ensembles/{cluster}/{namespace}/{name}/security", post(forms::security))
         .route("/ensembles/{cluster}/{namespace}/{name}/upgrade", post(forms::upgrade))
         .route("/ensembles/{cluster}/{namespace}/{name}/configure", post(forms::configure))
         .route("/ensembles/{cluster}/{namespace}/{name}/pod-template", post(forms::pod_template))

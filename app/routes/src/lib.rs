@@ -42,7 +42,9 @@ pub use history::{logs, logs_file, logs_in, timeline, timeline_in};
 pub use list::ListQuery;
 use menagerie_model::{
     EnsembleName, MyId, OperationId,
-    action::{ActionKind, create::CreateForm, expand_volumes::ExpandForm, pod_template::PodForm, setting::ConfigureForm},
+    action::{
+        ActionKind, create::CreateForm, expand_volumes::ExpandForm, pod_template::PodForm, security::SecurityForm, setting::ConfigureForm,
+    },
     audit::AuditQuery,
     error::AppError,
     fleet::{FleetQuery, object_action::ObjectAction},
@@ -179,6 +181,11 @@ pub fn delete_choice(name: &EnsembleName, volumes: bool) -> Href {
 pub fn expand_volumes(name: &EnsembleName, form: &ExpandForm) -> Href {
     let pairs = [("volume", form.volume.key().to_owned()), ("storage", form.storage.clone()), ("review", form.review.clone())];
     Href(format!("{}?{}", action_path(name, ActionKind::ExpandVolumes), query::encode_pairs(&pairs)))
+}
+
+/// Links to the page for TLS and SASL, or to the plan for a change.
+pub fn security(name: &EnsembleName, form: &SecurityForm) -> Href {
+    Href(format!("{}{}", action_path(name, ActionKind::Security), query::suffix(form)))
 }
 
 /// Links to the plan for replacing a lost member, or to the choice of member.

@@ -30,6 +30,7 @@ const IN_FRAME: &[(&str, Page)] = &[
     ("/configure", Page::Configure),
     ("/pod-template", Page::PodTemplate),
     ("/expand-volumes", Page::ExpandVolumes),
+    ("/security", Page::Security),
     ("/package", Page::PackageUpdate),
     ("/manifest", Page::Manifest),
     ("/clients", Page::Clients),

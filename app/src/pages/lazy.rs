@@ -56,7 +56,7 @@ lazy_pages! {
     alerts { alert_rules::AlertRules alerts::Alerts alerts::EnsembleAlerts receivers::Receivers status_links::StatusLinks what_if::WhatIf }
     change {
         configure::Configure create::Create delete::Delete package_update::PackageUpdate pod_template::PodTemplate replace::Replace
-        expand_volumes::ExpandVolumes
+        expand_volumes::ExpandVolumes security::Security
         bulk::Bulk request::Request requests::Requests restart::Restart scale::Scale simple_action::SimpleActionPlan upgrade::Upgrade
         operation::Operation operations::EnsembleOperations operations::Operations
     }

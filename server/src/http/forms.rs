@@ -27,6 +27,7 @@ use menagerie_model::{
         create::CreateForm,
         expand_volumes::{ExpandForm, VolumePurpose},
         pod_template::PodForm,
+        security::SecurityForm,
         setting::ConfigureForm,
     },
     bulk_page::BulkQuery,
@@ -147,6 +148,25 @@ pub(crate) async fn expand_volumes(
     let change =
         async |cx: RequestContext| services.request_expand_volumes(&cx, &name, &input, &form.reason, Some(&form.fingerprint)).await;
     submit_change(&cx, &submit, change, |kind| routes::expand_volumes(&name, &input).with_problem(kind, &form.reason)).await
+}
+
+/// The confirmation form for a change to TLS or SASL.
+#[derive(Deserialize)]
+pub struct ConfirmSecurity {
+    #[serde(flatten)]
+    input: SecurityForm,
+    #[serde(flatten)]
+    form: ConfirmForm,
+}
+
+pub(crate) async fn security(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): EnsemblePath,
+    WithSubmit(ConfirmSecurity { input, form }, submit): WithSubmit<ConfirmSecurity>,
+) -> Response {
+    let change = async |cx: RequestContext| services.request_security(&cx, &name, &input, &form.reason, Some(&form.fingerprint)).await;
+    submit_change(&cx, &submit, change, |kind| routes::security(&name, &input).with_problem(kind, &form.reason)).await
 }
 
 /// Confirms a deletion. The user must type the ensemble's name.

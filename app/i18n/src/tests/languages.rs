@@ -6,6 +6,7 @@ use std::{fs, path::Path};
 
 /// Proper names and technical terms that are the same in every language.
 const UNTRANSLATED_TERMS: &[&str] = &[
+    "cluster-issuer",
     "SASL",
     "Pod",
     "ACL",

@@ -54,7 +54,7 @@ pub const SECURITY: SecurityMessages = SecurityMessages {
 
 pub const fn label(field: SecurityField) -> &'static str {
     match field {
-        SecurityField::Tls => "TLS",
+        SecurityField::Tls => "TLS 加密",
         SecurityField::TlsName => "Secret 或签发者的名称",
         SecurityField::Plaintext => "明文端口 2181",
         SecurityField::MemberSasl => "成员之间的 SASL",

@@ -1,6 +1,7 @@
 //! The `curl` command that does the same as the confirmation button. It includes the plan's fingerprint, so only the reviewed plan can run.
 
 use leptos::prelude::*;
+use menagerie_model::action::security::TlsChoice;
 use menagerie_model::{
     action::expand_volumes::VolumePurpose,
     ensemble::driver::DriverKind,
@@ -54,6 +55,15 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
         Intent::PodTemplate { changes } => {
             let fields: Map<String, Value> = changes.iter().map(|change| (change.key.key().to_owned(), json!(change.after))).collect();
             into_object(json!({ "fields": fields }))
+        }
+        Intent::Security(change) => {
+            let mut body = into_object(json!({
+                "tls": change.tls.as_ref().map(TlsChoice::key), "plaintext": change.allows_plaintext, "memberSasl": change.member_sasl,
+                "requireSasl": change.requires_sasl, "addUsers": change.add_users, "removeUsers": change.remove_users,
+                "rotate": change.rotate, "retire": change.retire,
+            }));
+            body.retain(|_, value| !value.is_null() && *value != json!([]));
+            body
         }
         Intent::Create(spec) => {
             let name = &plan.ensemble;

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsemblePage, EnsembleStatus, MyId,
-    action::{expand_volumes::ExpandForm, pod_template::PodForm, setting::ConfigureForm},
+    action::{expand_volumes::ExpandForm, pod_template::PodForm, security::SecurityForm, setting::ConfigureForm},
     ensemble::page::ActionButton,
     error::AppError,
     operation::OperationRow,
@@ -87,6 +87,9 @@ fn recheck(plan: StoredValue<Plan>, is_outdated: RwSignal<bool>) {
             }
             Intent::PodTemplate { changes } => {
                 server_fns::get_pod_template(name, PodForm::from_changes(&changes)).await.and_then(|page| require_plan(page.plan))
+            }
+            Intent::Security(change) => {
+                server_fns::get_security(name, SecurityForm::from_change(&change)).await.and_then(|page| require_plan(page.plan))
             }
             Intent::Delete { volumes } => server_fns::plan_delete(name, volumes).await,
             Intent::Replace { myid } => server_fns::plan_replace(name, myid).await,

@@ -78,7 +78,7 @@ fn action_link(name: &EnsembleName, button: &ActionButton, class: &'static str, 
         ActionKind::Repair => (IconName::Check, None),
         ActionKind::Replace => (IconName::Restart, None),
         ActionKind::ExpandVolumes => (IconName::Plus, None),
-        ActionKind::Configure | ActionKind::PodTemplate => (IconName::File, None),
+        ActionKind::Configure | ActionKind::PodTemplate | ActionKind::Security => (IconName::File, None),
         ActionKind::Scale => (IconName::Scale, Some("s")),
         _ => (IconName::Right, None),
     };

@@ -18,6 +18,7 @@ use menagerie_model::{
         expand_volumes::{ExpandForm, ExpandPage},
         forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
         pod_template::PodForm,
+        security::{SecurityForm, SecurityPage},
         setting::ConfigureForm,
     },
     alert::{
@@ -289,6 +290,10 @@ impl Backend for UserBackend {
     }
     async fn get_expand_volumes(&self, name: EnsembleName, form: ExpandForm) -> Result<ExpandPage, AppError> {
         self.map_error(self.services.get_expand_volumes(&self.cx, &name, form).await)
+    }
+
+    async fn get_security(&self, name: EnsembleName, form: SecurityForm) -> Result<SecurityPage, AppError> {
+        self.map_error(self.services.get_security(&self.cx, &name, form).await)
     }
 
     async fn plan_replace(&self, name: EnsembleName, myid: MyId) -> Result<Plan, AppError> {
