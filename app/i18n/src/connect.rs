@@ -15,6 +15,12 @@ pub struct ConnectMessages {
     pub no_member: &'static str,
     pub tls_required: &'static str,
     pub tls_optional: fn(u16) -> String,
+    /// Introduces TLS that Menagerie has set up, with or without an open plaintext port.
+    pub own_tls: fn(bool) -> &'static str,
+    pub ca: &'static str,
+    pub ca_hint: &'static str,
+    /// Names the Secrets with the users' passwords.
+    pub secrets_hint: fn(&str) -> String,
     pub client: &'static str,
     pub authentication: &'static str,
     pub method: fn(Authentication) -> &'static str,

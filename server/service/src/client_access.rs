@@ -1,9 +1,12 @@
 //! What a client needs to connect to an ensemble, as far as the objects, the polls and the stored credentials show it.
 
 use menagerie_model::{
-    EnsembleStatus,
+    EnsembleName, EnsembleStatus,
     access::{Rights, Scheme},
-    ensemble::connect::{Authentication, ClientAccess, member_connect_string},
+    ensemble::{
+        connect::{Authentication, ClientAccess, OwnTls, member_connect_string},
+        security::{Generation, Security, SecurityState, TLS_PORT, tls_service},
+    },
 };
 
 use crate::Services;
@@ -22,13 +25,43 @@ impl Services {
             Scheme::Sasl => Authentication::Sasl,
             Scheme::Super | Scheme::Tls => Authentication::Anonymous,
         });
-        ClientAccess {
+        let access = ClientAccess {
             port,
             service: status.client_endpoint.clone().filter(|_| port == observed.client_port),
             members: member_connect_string(&self.state.server_hosts(name), &name.namespace, port),
             requires_tls,
             optional_tls_port: observed.startup.secure_port.filter(|_| !requires_tls),
             authentication: methods.max().unwrap_or_default(),
+            ..ClientAccess::default()
+        };
+        match &observed.startup.security {
+            Some(state) => self.with_own_security(name, state, access),
+            None => access,
+        }
+    }
+
+    /// Recommends what Menagerie has set up, as soon as every member offers it.
+    fn with_own_security(&self, name: &EnsembleName, state: &SecurityState, mut access: ClientAccess) -> ClientAccess {
+        for (user, passwords) in &state.template.users {
+            let is_everywhere =
+                |generation: &&Generation| state.all().all(|security| security.passwords().any(|known| known == (user, **generation)));
+            access.user_secrets.extend(passwords.all().find(is_everywhere).map(|generation| generation.secret(&name.name, user)));
+        }
+        if !access.user_secrets.is_empty() {
+            access.authentication = Authentication::Sasl;
+        }
+        let Some(source) = state.template.certificate_source().filter(|_| state.all().all(|security| security.tls.is_some())) else {
+            return access;
+        };
+        let ca_command = source.ca_command(&name.namespace, &name.name);
+        ClientAccess {
+            port: TLS_PORT,
+            service: Some(format!("{}.{}.svc:{TLS_PORT}", tls_service(&name.name), name.namespace)),
+            members: member_connect_string(&self.state.server_hosts(name), &name.namespace, TLS_PORT),
+            requires_tls: true,
+            optional_tls_port: None,
+            own_tls: Some(OwnTls { ca_command, allows_plaintext: state.all().all(Security::allows_plaintext) }),
+            ..access
         }
     }
 }

@@ -15,6 +15,15 @@ pub const CONNECT: ConnectMessages = ConnectMessages {
     no_member: "The port-forward command appears when a member is serving.",
     tls_required: "This ensemble accepts only TLS. The examples read its CA certificate from ca.pem, and your key and certificate from client.pem. If it requires no client certificate, remove that setting.",
     tls_optional: |port| format!("These addresses are unencrypted. The pods also declare the TLS port {port}."),
+    own_tls: |allows_plaintext| match allows_plaintext {
+        true => "These addresses use TLS. The plaintext port 2181 is open too, for clients that haven't moved yet.",
+        false => "This ensemble accepts only TLS.",
+    },
+    ca: "CA certificate",
+    ca_hint: "The examples read it from ca.pem. Clients need no certificate of their own.",
+    secrets_hint: |secrets| {
+        format!("USER and PASSWORD are the keys username and password of your Secret, which also has jaas.conf: {secrets}.")
+    },
     client: "Client library",
     authentication: "Authentication",
     method: |method| match method {

@@ -15,6 +15,13 @@ pub const CONNECT: ConnectMessages = ConnectMessages {
     no_member: "有成员提供服务后，将显示端口转发命令。",
     tls_required: "此集群只接受 TLS。示例从 ca.pem 读取 CA 证书，从 client.pem 读取你的私钥和证书。如果不要求客户端证书，请删除该设置。",
     tls_optional: |port| format!("以下地址不加密。Pod 还声明了 TLS 端口 {port}。"),
+    own_tls: |allows_plaintext| match allows_plaintext {
+        true => "以下地址使用 TLS。明文端口 2181 也保持开放，供尚未迁移的客户端使用。",
+        false => "此集群只接受 TLS。",
+    },
+    ca: "CA 证书",
+    ca_hint: "示例从 ca.pem 读取该证书。客户端无需自己的证书。",
+    secrets_hint: |secrets| format!("USER 和 PASSWORD 取自你的 Secret 中的 username 和 password，其中还有 jaas.conf：{secrets}。"),
     client: "客户端库",
     authentication: "认证方式",
     method: |method| match method {

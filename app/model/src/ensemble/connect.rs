@@ -14,19 +14,33 @@ pub struct ClientAccess {
     pub service: Option<String>,
     /// A connect string that names each member.
     pub members: Option<String>,
+    /// Whether that port speaks TLS.
     pub requires_tls: bool,
     /// A second port for clients that choose TLS.
     pub optional_tls_port: Option<u16>,
     /// How Menagerie authenticates for the viewer. The members don't report what they require.
     pub authentication: Authentication,
+    /// Set if Menagerie has given the members TLS. They then need no client certificate.
+    #[serde(default)]
+    pub own_tls: Option<OwnTls>,
+    /// The Secrets with the current password of each SASL user that Menagerie has created.
+    #[serde(default)]
+    pub user_secrets: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OwnTls {
+    /// A command that saves the CA's certificate as `ca.pem`.
+    pub ca_command: String,
+    pub allows_plaintext: bool,
 }
 
 impl ClientAccess {
-    /// Returns the connect string to recommend. A Service outlives scaling, but certificates usually name the members.
+    /// Returns the connect string to recommend. A Service outlives scaling, but others' certificates usually name the members.
     pub fn connect_string(&self) -> Option<&str> {
         let service = self.service.as_deref();
         let members = self.members.as_deref();
-        if self.requires_tls { members.or(service) } else { service.or(members) }
+        if self.requires_tls && self.own_tls.is_none() { members.or(service) } else { service.or(members) }
     }
 }
 
@@ -75,7 +89,8 @@ impl Authentication {
 #[derive(Clone, Copy, Debug)]
 pub struct Snippet {
     pub name: &'static str,
-    /// A line that starts with `[condition]` is only for that transport or authentication.
+    /// A line that starts with `[condition]` is only for that transport or authentication. `mtls` is TLS with a client
+    /// certificate.
     template: &'static str,
 }
 
@@ -90,12 +105,13 @@ impl Snippet {
     /// Returns the program, or `None` if the library can't authenticate in that way.
     pub fn code(self, access: &ClientAccess, authentication: Authentication) -> Option<String> {
         let transport = if access.requires_tls { "tls" } else { "plain" };
+        let has_client_certificate = access.requires_tls && access.own_tls.is_none();
         let mut is_supported = authentication == Authentication::Anonymous;
         let mut lines = Vec::new();
         for line in self.template.lines() {
             let (condition, code) = line.strip_prefix('[').and_then(|rest| rest.split_once(']')).unwrap_or((transport, line));
             is_supported |= condition == authentication.key();
-            if condition == transport || condition == authentication.key() {
+            if condition == transport || condition == authentication.key() || condition == "mtls" && has_client_certificate {
                 lines.push(code);
             }
         }

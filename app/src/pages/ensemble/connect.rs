@@ -69,8 +69,13 @@ fn addresses(access: &ClientAccess, command: Option<String>, cluster: &str) -> A
         (_, false) => text.forward_hint,
     };
     let forward = copyable(text.forward, command, hint.to_owned());
-    let tls = if access.requires_tls { Some(text.tls_required.to_owned()) } else { access.optional_tls_port.map(text.tls_optional) };
-    erased(view! { <div class="stack">{tls.map(|tls| view! { <p>{tls}</p> })}{address}{members}{forward}</div> })
+    let tls = match &access.own_tls {
+        Some(own) => Some((text.own_tls)(own.allows_plaintext).to_owned()),
+        None if access.requires_tls => Some(text.tls_required.to_owned()),
+        None => access.optional_tls_port.map(text.tls_optional),
+    };
+    let ca = access.own_tls.as_ref().map(|own| copyable(text.ca, Some(own.ca_command.clone()), text.ca_hint.to_owned()));
+    erased(view! { <div class="stack">{tls.map(|tls| view! { <p>{tls}</p> })}{address}{ca}{members}{forward}</div> })
 }
 
 fn example(name: &EnsembleName, access: &ClientAccess, query: &ConnectQuery) -> AnyView {
@@ -88,11 +93,12 @@ fn example(name: &EnsembleName, access: &ClientAccess, query: &ConnectQuery) -> 
         .map(|other| choice((text.method)(other), other == method, ConnectQuery { auth: other.key().into(), ..query.clone() }));
     let code = snippet.code(access, method);
     let hint = match (&code, method) {
-        (None, _) => text.unsupported,
-        (_, Authentication::Anonymous) => text.anonymous_hint,
-        _ => text.password_hint,
+        (None, _) => text.unsupported.to_owned(),
+        (_, Authentication::Anonymous) => text.anonymous_hint.to_owned(),
+        (_, Authentication::Sasl) if !access.user_secrets.is_empty() => (text.secrets_hint)(&access.user_secrets.join(", ")),
+        _ => text.password_hint.to_owned(),
     };
-    let code = copyable(text.example, code, hint.to_owned());
+    let code = copyable(text.example, code, hint);
     erased(view! {
         <div class="stack tight">
             <div class="row">
