@@ -13,6 +13,7 @@ pub struct ConfigureMessages {
     pub time_note: &'static str,
     pub clients: &'static str,
     pub znodes: &'static str,
+    pub providers: &'static str,
     pub disk: &'static str,
     /// A setting's meaning, unit and default.
     pub hint: fn(&CurrentSetting) -> String,

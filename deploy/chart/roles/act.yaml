@@ -66,6 +66,10 @@ rules:
   - apiGroups: [cert-manager.io]
     resources: [certificates]
     verbs: [get, create, delete]
+  # Create and configure: a ServiceMonitor for ZooKeeper's Prometheus provider. Without this rule the metrics have only their Service.
+  - apiGroups: [monitoring.coreos.com]
+    resources: [servicemonitors]
+    verbs: [get, create, delete]
   # The custom resources of operator-managed ensembles. Rules for kinds that the cluster doesn't serve have no effect.
   # Scale, stop, start, configure, pod template and upgrade: patch only the replica count, stop flag, settings, pod fields or image.
   # Create and delete: the resource itself.

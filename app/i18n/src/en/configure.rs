@@ -13,6 +13,7 @@ pub const CONFIGURE: ConfigureMessages = ConfigureMessages {
     time_note: "initLimit and syncLimit count ticks",
     clients: "Connections",
     znodes: "Znodes",
+    providers: "Metrics and authentication",
     disk: "Snapshots and transaction log",
     hint,
     when_to_apply: "When to apply",
@@ -36,6 +37,9 @@ pub const CONFIGURE: ConfigureMessages = ConfigureMessages {
 fn hint(setting: &CurrentSetting) -> String {
     if setting.effect == SettingEffect::Ignored {
         return format!("{} Ignored by this ensemble's operator.", meaning(setting.key));
+    }
+    if matches!(setting.key, SettingKey::AuthProvider | SettingKey::MetricsProvider) {
+        return format!("{} {}.", meaning(setting.key), unit(setting.key.setting().unit));
     }
     let default = setting.default.as_deref().map_or_else(|| "Must be set".to_owned(), |default| format!("Default {default}"));
     match setting.bounds {
@@ -68,6 +72,10 @@ const fn meaning(key: SettingKey) -> &'static str {
         SettingKey::EnforceQuota => "true rejects writes above a hard quota, from ZooKeeper 3.7 on.",
         SettingKey::ExtendedTypes => "true allows znodes with a time to live. It can't be turned off again.",
         SettingKey::MaxBuffer => "Largest request or znode. Java clients need the same value. It can't be lowered again.",
+        SettingKey::AuthProvider => "An authentication provider from the image. For SASL users, choose Security under More.",
+        SettingKey::MetricsProvider => {
+            "prometheus serves metrics on port 7000, with a Service and, where that kind exists, a ServiceMonitor."
+        }
     }
 }
 
@@ -85,6 +93,8 @@ const fn unit(unit: SettingUnit) -> &'static str {
         SettingUnit::Commands => "Four-letter commands, comma-separated",
         SettingUnit::YesOrNo => "yes or no",
         SettingUnit::TrueOrFalse => "true or false",
+        SettingUnit::Class => "A Java class",
+        SettingUnit::MetricsProvider => "prometheus or default",
     }
 }
 
@@ -96,6 +106,7 @@ fn error(key: SettingKey, error: &SettingError) -> String {
             format!("Between {} and {}.", thousands(u64::from(*min)), thousands(u64::from(*max)))
         }
         SettingError::NotACommand { value } => format!("“{value}” is not a four-letter command."),
+        SettingError::NotAClass { value } => format!("“{value}” is not the full name of a Java class."),
         SettingError::NotOneOf { choices } => format!("Use {}.", choices.join(" or ")),
         SettingError::MustKeep { commands } => format!("Keep {}: Menagerie and the probes need them.", commands.join(", ")),
         SettingError::Ignored => "This ensemble's operator ignores it.".into(),

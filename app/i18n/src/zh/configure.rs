@@ -13,6 +13,7 @@ pub const CONFIGURE: ConfigureMessages = ConfigureMessages {
     time_note: "initLimit 和 syncLimit 以 tick 计",
     clients: "连接",
     znodes: "Znode",
+    providers: "指标与认证",
     disk: "快照与事务日志",
     hint,
     when_to_apply: "何时生效",
@@ -33,6 +34,9 @@ pub const CONFIGURE: ConfigureMessages = ConfigureMessages {
 fn hint(setting: &CurrentSetting) -> String {
     if setting.effect == SettingEffect::Ignored {
         return format!("{}此集群的管理者不会传递它。", meaning(setting.key));
+    }
+    if matches!(setting.key, SettingKey::AuthProvider | SettingKey::MetricsProvider) {
+        return format!("{}{}。", meaning(setting.key), unit(setting.key.setting().unit));
     }
     let default = setting.default.as_deref().map_or_else(|| "必须设置".to_owned(), |default| format!("默认 {default}"));
     match setting.bounds {
@@ -65,6 +69,8 @@ const fn meaning(key: SettingKey) -> &'static str {
         SettingKey::EnforceQuota => "设为 true 时拒绝超过硬配额的写入，需要 ZooKeeper 3.7 或更高版本。",
         SettingKey::ExtendedTypes => "设为 true 时允许带存活时间的 znode。开启后不能再关闭。",
         SettingKey::MaxBuffer => "单个请求或 znode 的上限。Java 客户端需要设置相同的值。调高后不能再调低。",
+        SettingKey::AuthProvider => "镜像中的认证提供者。如需 SASL 用户，请在“更多”中选择“安全”。",
+        SettingKey::MetricsProvider => "设为 prometheus 时在 7000 端口提供指标，并创建 Service；若集群支持，还会创建 ServiceMonitor。",
     }
 }
 
@@ -82,6 +88,8 @@ const fn unit(unit: SettingUnit) -> &'static str {
         SettingUnit::Commands => "四字命令，以逗号分隔",
         SettingUnit::YesOrNo => "yes 或 no",
         SettingUnit::TrueOrFalse => "true 或 false",
+        SettingUnit::Class => "Java 类名",
+        SettingUnit::MetricsProvider => "prometheus 或 default",
     }
 }
 
@@ -93,6 +101,7 @@ fn error(key: SettingKey, error: &SettingError) -> String {
             format!("应在 {} 与 {} 之间。", thousands(u64::from(*min)), thousands(u64::from(*max)))
         }
         SettingError::NotACommand { value } => format!("“{value}”不是四字命令。"),
+        SettingError::NotAClass { value } => format!("“{value}”不是完整的 Java 类名。"),
         SettingError::NotOneOf { choices } => format!("请使用 {}。", choices.join(" 或 ")),
         SettingError::MustKeep { commands } => format!("请保留 {}：Menagerie 和探针要用。", commands.join("、")),
         SettingError::Ignored => "此集群的管理者不会传递它。".into(),

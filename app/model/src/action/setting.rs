@@ -15,7 +15,7 @@ pub use error::SettingError;
 pub use form::{ConfigureForm, SettingInput};
 use serde::{Deserialize, Serialize};
 pub use source::{SettingsObject, SettingsSource};
-pub use table::{Setting, SettingKey, SettingUnit};
+pub use table::{PROMETHEUS_PROVIDER, Setting, SettingKey, SettingUnit};
 
 /// The current values. Unset settings are absent.
 pub type SettingValues = BTreeMap<SettingKey, String>;

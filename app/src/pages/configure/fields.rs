@@ -25,6 +25,7 @@ const CLIENTS: [SettingKey; 5] = [
     SettingKey::ListenOnAllIps,
 ];
 const ZNODES: [SettingKey; 3] = [SettingKey::MaxBuffer, SettingKey::EnforceQuota, SettingKey::ExtendedTypes];
+const PROVIDERS: [SettingKey; 2] = [SettingKey::MetricsProvider, SettingKey::AuthProvider];
 const DISK: [SettingKey; 5] =
     [SettingKey::SnapCount, SettingKey::SnapRetainCount, SettingKey::PurgeInterval, SettingKey::PreAllocSize, SettingKey::CommitLogCount];
 
@@ -34,15 +35,14 @@ pub fn Fields(page: ConfigurePage) -> impl IntoView {
     let group = |keys: &[SettingKey]| keys.iter().filter_map(|key| field(&page, *key)).collect_view();
     let time = group(&TIME);
     let clients = group(&CLIENTS);
-    let has_znode_settings = page.settings.iter().any(|setting| ZNODES.contains(&setting.key));
-    let znodes = has_znode_settings.then(|| {
-        let fields = group(&ZNODES);
-        view! {
-            <Panel id="znode-settings" title=text.znodes>
-                <div class="body g3">{fields}</div>
-            </Panel>
-        }
-    });
+    let optional_panel = |id: &'static str, title: &'static str, keys: &[SettingKey]| {
+        page.settings.iter().any(|setting| keys.contains(&setting.key)).then(|| {
+            let fields = group(keys);
+            view! { <Panel id title><div class="body g3">{fields}</div></Panel> }
+        })
+    };
+    let znodes = optional_panel("znode-settings", text.znodes, &ZNODES);
+    let providers = optional_panel("providers", text.providers, &PROVIDERS);
     let disk = group(&DISK);
     view! {
         <Panel id="time" title=text.time note=text.time_note>
@@ -55,6 +55,7 @@ pub fn Fields(page: ConfigurePage) -> impl IntoView {
         <Panel id="disk" title=text.disk>
             <div class="body g3">{disk}</div>
         </Panel>
+        {providers}
     }
 }
 
@@ -101,7 +102,7 @@ mod tests {
 
     #[test]
     fn every_setting_is_in_one_group() {
-        let mut grouped = [TIME.as_slice(), &CLIENTS, &ZNODES, &DISK].concat();
+        let mut grouped = [TIME.as_slice(), &CLIENTS, &ZNODES, &PROVIDERS, &DISK].concat();
         grouped.sort();
         assert_eq!(grouped, SettingKey::ALL);
     }

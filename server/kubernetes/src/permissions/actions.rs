@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind, plan::RestartBy};
 
-use crate::{MANAGE_CERTIFICATES, chroots::LIST_CHROOTS, log::READ_LOG, preflight::PERMISSIONS};
+use crate::{MANAGE_CERTIFICATES, chroots::LIST_CHROOTS, log::READ_LOG, metrics::MANAGE_SERVICE_MONITORS, preflight::PERMISSIONS};
 
 /// Reaches members to which there is no direct route.
 pub(crate) const PORT_FORWARD: Permission = Permission::new("get", "", "pods/portforward");
@@ -378,6 +378,7 @@ pub(super) fn all_permissions() -> BTreeSet<Permission> {
         .chain(MANAGE_NETWORK_POLICY)
         .chain(MANAGE_LEASE)
         .chain(MANAGE_CERTIFICATES)
+        .chain(MANAGE_SERVICE_MONITORS)
         .cloned()
         .chain(others)
         .collect()

@@ -2,7 +2,9 @@
 
 use futures::future::try_join_all;
 use menagerie_core::error::Result;
+use menagerie_kubernetes::metrics_switch;
 use menagerie_kubernetes::{ImageTarget, RestartRequest, StopCommand, StopTarget, WriteError};
+use menagerie_model::plan::Write;
 use menagerie_model::{
     action::{
         pod_template::{PodChange, PodObject},
@@ -51,6 +53,7 @@ impl Services {
             _ => None,
         });
         let mut settings_guards = Vec::new();
+        let mut metrics_writes = Vec::new();
         let result = match first {
             Some(FirstWrite::Pod(pod, uid)) => cluster.delete_pod(&name.namespace, &pod, &uid, true).await.map(|_| ()),
             Some(FirstWrite::Replicas(replicas)) => {
@@ -85,7 +88,13 @@ impl Services {
                     if !live.can_apply(&changes) {
                         settings_guards.push(Guard::blocks(GuardFact::Setting(SettingRisk::StartScriptUnknown)));
                     }
-                    cluster.write_settings(&name.namespace, &object, &live, &changes, true).await
+                    let dry_run = async {
+                        if let Some(is_on) = metrics_switch(&changes) {
+                            metrics_writes = cluster.expose_metrics(name, is_on, plan.planned_at, true).await?;
+                        }
+                        cluster.write_settings(&name.namespace, &object, &live, &changes, true).await
+                    };
+                    dry_run.await
                 }
                 Ok(None) => Err(WriteError::NotFound { object: object.title() }),
                 Err(error) => Err(error),
@@ -114,6 +123,9 @@ impl Services {
             }
             None => return Ok(()),
         };
+        // They belong to the step of the first write, the settings.
+        let step = plan.writes.first().map_or(0, |write| write.step);
+        plan.writes.splice(..0, metrics_writes.into_iter().map(|(object, lines)| Write { object, step, lines }));
         settings_guards.into_iter().chain([dry_run_guard(result)]).for_each(|guard| plan.add_guard(guard));
         Ok(())
     }

@@ -7,7 +7,7 @@
 //!
 //! - Members are never restarted for settings that they can't read yet.
 
-use menagerie_kubernetes::{LiveSettings, WriteError};
+use menagerie_kubernetes::{LiveSettings, WriteError, metrics_switch};
 use menagerie_model::{
     Timestamp,
     action::setting::{SettingChange, SettingValues, SettingsObject, SettingsSource},
@@ -42,6 +42,12 @@ pub(super) async fn write(run: &mut Run<'_>, object: &SettingsObject) -> Result<
 /// Writes these changes and waits for the ConfigMap, without recording the time of the write.
 pub(super) async fn write_changes(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
     apply_changes(run, object, changes).await?;
+    if let Some(is_on) = metrics_switch(changes) {
+        let cluster = run.cluster()?;
+        let name = run.name.clone();
+        let now = run.services.clock.now();
+        run.with_retry(|| cluster.expose_metrics(&name, is_on, now, false)).await?;
+    }
     loop {
         let values = read_effective(run, object).await?;
         let met = values.as_ref().is_some_and(|values| changes.iter().all(|change| change.is_applied(values, object.source)));

@@ -19,6 +19,8 @@ pub enum SettingError {
     },
     /// Not a four-letter command.
     NotACommand { value: String },
+    /// Not the full name of a Java class.
+    NotAClass { value: String },
     /// Not one of the allowed values.
     NotOneOf {
         #[serde(rename = "words")]

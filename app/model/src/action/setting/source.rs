@@ -51,7 +51,9 @@ impl SettingsSource {
             | SettingKey::MaxSessionTimeout
             | SettingKey::EnforceQuota
             | SettingKey::ExtendedTypes
-            | SettingKey::MaxBuffer => is_own,
+            | SettingKey::MaxBuffer
+            | SettingKey::AuthProvider
+            | SettingKey::MetricsProvider => is_own,
             _ => true,
         }
     }

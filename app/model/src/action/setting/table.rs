@@ -41,6 +41,10 @@ pub enum SettingKey {
     ExtendedTypes,
     #[serde(rename = "jute.maxbuffer")]
     MaxBuffer,
+    #[serde(rename = "authProvider.1")]
+    AuthProvider,
+    #[serde(rename = "metricsProvider.className")]
+    MetricsProvider,
 }
 
 /// The unit or type of a setting's value.
@@ -62,6 +66,10 @@ pub enum SettingUnit {
     YesOrNo,
     /// `true` or `false`.
     TrueOrFalse,
+    /// A Java class.
+    Class,
+    /// The class of one of ZooKeeper's metrics providers.
+    MetricsProvider,
 }
 
 impl SettingUnit {
@@ -70,6 +78,7 @@ impl SettingUnit {
         match self {
             SettingUnit::YesOrNo => &["yes", "no"],
             SettingUnit::TrueOrFalse => &["true", "false"],
+            SettingUnit::MetricsProvider => &[PROMETHEUS, NO_METRICS],
             _ => &[],
         }
     }
@@ -88,6 +97,13 @@ pub struct Setting {
     pub default: Option<&'static str>,
 }
 
+/// Stands for [`PROMETHEUS_PROVIDER`], which is hard to type.
+pub(super) const PROMETHEUS: &str = "prometheus";
+/// Stands for [`DEFAULT_PROVIDER`].
+pub(super) const NO_METRICS: &str = "default";
+pub const PROMETHEUS_PROVIDER: &str = "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
+pub(super) const DEFAULT_PROVIDER: &str = "org.apache.zookeeper.metrics.impl.DefaultMetricsProvider";
+
 /// ZooKeeper's value for a session timeout that follows `tickTime`.
 pub(super) const FROM_TICK_TIME: &str = "-1";
 
@@ -98,7 +114,7 @@ const fn row(key: SettingKey, name: &'static str, unit: SettingUnit, bounds: (u3
 /// ZooKeeper itself raises `commitLogCount` to at least 500 and `autopurge.snapRetainCount` to at least 3.
 ///
 /// The maximum of `jute.maxbuffer` keeps a znode well within a line of a backup file, and within the smallest heap.
-const TABLE: [Setting; 18] = [
+const TABLE: [Setting; 20] = [
     row(SettingKey::TickTime, "tickTime", SettingUnit::Milliseconds, (100, 60_000), Some("3000")),
     row(SettingKey::InitLimit, "initLimit", SettingUnit::Ticks, (1, 1_000), None),
     row(SettingKey::SyncLimit, "syncLimit", SettingUnit::Ticks, (1, 1_000), None),
@@ -117,11 +133,13 @@ const TABLE: [Setting; 18] = [
     row(SettingKey::EnforceQuota, "enforceQuota", SettingUnit::TrueOrFalse, (0, 0), Some("false")),
     row(SettingKey::ExtendedTypes, "extendedTypesEnabled", SettingUnit::TrueOrFalse, (0, 0), Some("false")),
     row(SettingKey::MaxBuffer, "jute.maxbuffer", SettingUnit::Bytes, (1_048_575, 16_777_216), Some("1048575")),
+    row(SettingKey::AuthProvider, "authProvider.1", SettingUnit::Class, (0, 0), Some("")),
+    row(SettingKey::MetricsProvider, "metricsProvider.className", SettingUnit::MetricsProvider, (0, 0), Some(DEFAULT_PROVIDER)),
 ];
 
 impl SettingKey {
     /// All settings, in form order.
-    pub const ALL: [SettingKey; 18] = [
+    pub const ALL: [SettingKey; 20] = [
         SettingKey::TickTime,
         SettingKey::InitLimit,
         SettingKey::SyncLimit,
@@ -140,6 +158,8 @@ impl SettingKey {
         SettingKey::EnforceQuota,
         SettingKey::ExtendedTypes,
         SettingKey::MaxBuffer,
+        SettingKey::AuthProvider,
+        SettingKey::MetricsProvider,
     ];
 
     /// Returns the setting's definition.

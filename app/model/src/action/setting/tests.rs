@@ -137,3 +137,13 @@ fn form_round_trips_through_changes_and_url() {
     let pairs = form.pairs().into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
     assert_eq!(ConfigureForm::from_pairs(pairs), form);
 }
+
+#[test]
+fn providers_are_classes_and_nothing_else() {
+    assert_eq!(SettingKey::MetricsProvider.check(" Prometheus", (0, 0)).as_deref(), Ok(PROMETHEUS_PROVIDER));
+    assert!(SettingKey::MetricsProvider.check("com.example.Missing", (0, 0)).is_err(), "no member would start");
+    assert_eq!(SettingKey::AuthProvider.check(" com.example.Ldap ", (0, 0)).as_deref(), Ok("com.example.Ldap"));
+    for input in ["sasl", "a.B\nskipACL=yes", "a..B", "a.B\\"] {
+        assert!(matches!(SettingKey::AuthProvider.check(input, (0, 0)), Err(SettingError::NotAClass { .. })), "{input}");
+    }
+}

@@ -1,25 +1,34 @@
-//! Validates and normalises setting values. Only digits, letters, commas and `*` are allowed, because values are written into files and
+//! Validates and normalises setting values. Only digits, letters and `,*._$` are allowed, because values are written into files and
 //! templates.
 
-use super::{SettingError, SettingKey};
+use super::{
+    SettingError, SettingKey,
+    table::{DEFAULT_PROVIDER, NO_METRICS, PROMETHEUS, PROMETHEUS_PROVIDER},
+};
 
 /// The commands that Menagerie and the probes use.
 const REQUIRED_COMMANDS: [&str; 3] = ["srvr", "mntr", "ruok"];
 const ALL_COMMANDS: &str = "*";
+const MAX_CLASS_LEN: usize = 200;
 
 impl SettingKey {
     /// Normalises a value, so that equivalent values compare equal.
     pub fn normalize(self, value: &str) -> String {
         match self {
             SettingKey::Whitelist => commands(value).collect::<Vec<_>>().join(","),
+            SettingKey::MetricsProvider if value.trim().eq_ignore_ascii_case(PROMETHEUS) => PROMETHEUS_PROVIDER.into(),
+            SettingKey::MetricsProvider if value.trim().eq_ignore_ascii_case(NO_METRICS) => DEFAULT_PROVIDER.into(),
             _ => value.trim().parse::<u32>().map_or_else(|_| value.trim().to_owned(), |number| number.to_string()),
         }
     }
 
     /// Validates and normalises a value.
     pub fn check(self, value: &str, bounds: (u32, u32)) -> Result<String, SettingError> {
-        if self == SettingKey::Whitelist {
-            return check_commands(value);
+        match (self, self.normalize(value)) {
+            (SettingKey::Whitelist, _) => return check_commands(value),
+            (SettingKey::AuthProvider, class) => return check_class(class),
+            (SettingKey::MetricsProvider, class) if [PROMETHEUS_PROVIDER, DEFAULT_PROVIDER].contains(&class.as_str()) => return Ok(class),
+            _ => {}
         }
         let (min, max) = bounds;
         let input = value.trim();
@@ -34,6 +43,14 @@ impl SettingKey {
         let number = input.parse::<u32>().ok().filter(|number| (min..=max).contains(number));
         number.map(|number| number.to_string()).ok_or(SettingError::OutOfBounds { min, max })
     }
+}
+
+fn check_class(name: String) -> Result<String, SettingError> {
+    let is_identifier = |part: &str| {
+        part.starts_with(|c: char| c.is_ascii_alphabetic()) && part.chars().all(|c| c.is_ascii_alphanumeric() || "_$".contains(c))
+    };
+    let is_class = name.len() <= MAX_CLASS_LEN && name.contains('.') && name.split('.').all(is_identifier);
+    if is_class { Ok(name) } else { Err(SettingError::NotAClass { value: name }) }
 }
 
 fn commands(value: &str) -> impl Iterator<Item = &str> {
