@@ -194,7 +194,8 @@ pub struct Configure {
 pub struct PodTemplate {
     /// `cluster/namespace/name`.
     pub ensemble: String,
-    /// `field=value`: cpu, memory, heapMb, nodeSelector, tolerations, antiAffinity, labels, annotations, logLevel; `\n` between lines.
+    /// `field=value`: cpu, memory, heapMb, nodeSelector, tolerations, antiAffinity, labels, annotations, logLevel, logFormat, jvmOptions,
+    /// nodeAffinity, zoneSpread; `\n` between lines.
     #[arg(required = true, value_parser = parse_key_value)]
     pub fields: Vec<(String, Option<String>)>,
     #[command(flatten)]

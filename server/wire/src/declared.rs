@@ -126,6 +126,18 @@ pub struct Pods {
     /// `ERROR`, `WARN`, `INFO`, `DEBUG` or `TRACE`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub log_level: Option<String>,
+    /// `text` or `json`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub log_format: Option<String>,
+    /// Such as `-XX:MaxGCPauseMillis=50`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub jvm_options: Option<Vec<String>>,
+    /// Such as `topology.kubernetes.io/zone in (a,b)`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub node_affinity: Option<Vec<String>>,
+    /// `off`, `preferred` or `required`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub zone_spread: Option<String>,
 }
 
 /// Choices that can't be changed later. They have no effect on an ensemble that exists.

@@ -19,7 +19,7 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     scheduling_note: "by nodes and by each other",
     metadata: "Labels and annotations",
     metadata_note: "of each pod",
-    log: "Log",
+    log: "Log and JVM",
     volume: "Volume",
     volume_text,
     volume_note: "To make the volumes larger, choose Expand volumes under More. Their StorageClass can't be changed.",
@@ -66,6 +66,10 @@ const fn label(key: PodKey) -> &'static str {
         PodKey::Labels => "Labels",
         PodKey::Annotations => "Annotations",
         PodKey::LogLevel => "Log level",
+        PodKey::LogFormat => "Log format",
+        PodKey::JvmOptions => "JVM options",
+        PodKey::NodeAffinity => "Node affinity",
+        PodKey::ZoneSpread => "Zone spread",
     }
 }
 
@@ -85,6 +89,10 @@ const fn meaning(key: PodKey) -> &'static str {
         PodKey::Labels => "key=value, one per line.",
         PodKey::Annotations => "key=value, one per line.",
         PodKey::LogLevel => "Of each ZooKeeper server.",
+        PodKey::LogFormat => "JSON has one object per line.",
+        PodKey::JvmOptions => "For tuning, such as -XX:MaxGCPauseMillis=50 or -Xlog:gc. The heap has its own field.",
+        PodKey::NodeAffinity => "One rule per line, as in kubectl: zone in (a,b), disk!=hdd, gpu or !spot. Nodes must meet all.",
+        PodKey::ZoneSpread => "Evens out members across zones. It moves no member whose volume is bound to a zone.",
     }
 }
 
@@ -94,11 +102,17 @@ const fn refusal(reason: ReadOnlyReason) -> &'static str {
         ReadOnlyReason::LogByImage => "The log settings are part of the image and can't be changed here.",
         ReadOnlyReason::LogByOperator => "Managed by the operator. Change logging in its ZookeeperCluster.",
         ReadOnlyReason::LogByOldConfigMap => "Not supported: the ensemble was created by an earlier version of Menagerie.",
+        ReadOnlyReason::NotOwnEnsemble => "Menagerie changes it only for its own ensembles.",
+        ReadOnlyReason::CustomAffinity => "It has alternatives or operators that this field can't show. Change it with kubectl.",
     }
 }
 
-fn choice(_: PodKey, value: &str) -> String {
+fn choice(key: PodKey, value: &str) -> String {
     match AntiAffinity::from_key(value) {
+        _ if (key, value) == (PodKey::ZoneSpread, "preferred") => "Preferred".into(),
+        None if value == "required" => "Required".into(),
+        None if value == "text" => "Text".into(),
+        None if value == "json" => "JSON".into(),
         Some(AntiAffinity::Off) => "Off".into(),
         Some(AntiAffinity::Preferred) => "Preferred: other nodes, other zones".into(),
         Some(AntiAffinity::PreferredHostname) => "Preferred: other nodes".into(),
@@ -128,6 +142,10 @@ fn error(error: &PodFieldError) -> String {
             format!(
                 "“{line}” is not a taint; write key=value:NoSchedule, PreferNoSchedule or NoExecute. After NoExecute you may add “for 300s”."
             )
+        }
+        PodFieldError::NotANodeRule { line } => format!("“{line}” is not a rule. Write key in (a,b), key notin (a), key or !key."),
+        PodFieldError::NotAJvmOption { option } => {
+            format!("“{option}” isn't allowed. Use up to 40 of -XX:+Flag, -XX:Name=number, -Xms, -Xmn, -Xss, -Xlog:gc and -Duser.timezone.")
         }
         PodFieldError::TemplateUnsafe { value } => {
             format!("“{value}” would break OpenSaola's templates. Use only letters, digits, spaces and -_./:,=@+.")

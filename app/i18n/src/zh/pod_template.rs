@@ -19,7 +19,7 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     scheduling_note: "相对于节点和彼此",
     metadata: "标签与注解",
     metadata_note: "每个 Pod",
-    log: "日志",
+    log: "日志与 JVM",
     volume: "卷",
     volume_text,
     volume_note: "如需增大卷，请在“更多”中选择“卷扩容”。卷的 StorageClass 无法修改。",
@@ -64,6 +64,10 @@ const fn label(key: PodKey) -> &'static str {
         PodKey::Labels => "标签",
         PodKey::Annotations => "注解",
         PodKey::LogLevel => "日志级别",
+        PodKey::LogFormat => "日志格式",
+        PodKey::JvmOptions => "JVM 选项",
+        PodKey::NodeAffinity => "节点亲和性",
+        PodKey::ZoneSpread => "可用区分布",
     }
 }
 
@@ -83,6 +87,10 @@ const fn meaning(key: PodKey) -> &'static str {
         PodKey::Labels => "每行一个 key=value。",
         PodKey::Annotations => "每行一个 key=value。",
         PodKey::LogLevel => "每个服务器日志的级别。",
+        PodKey::LogFormat => "JSON 格式每行一个对象。",
+        PodKey::JvmOptions => "用于调优，例如 -XX:MaxGCPauseMillis=50 或 -Xlog:gc。堆内存有单独的字段。",
+        PodKey::NodeAffinity => "按 kubectl 的写法，每行一条：zone in (a,b)、disk!=hdd、gpu 或 !spot。节点必须满足全部规则。",
+        PodKey::ZoneSpread => "使成员均匀分布在各可用区。卷已绑定可用区的成员不会迁移。",
     }
 }
 
@@ -92,11 +100,17 @@ const fn refusal(reason: ReadOnlyReason) -> &'static str {
         ReadOnlyReason::LogByImage => "镜像自带日志设置；Pod 中的任何内容都不会改变它。",
         ReadOnlyReason::LogByOperator => "其 Operator 把它写入 ConfigMap，从 Pod 上看不出是否生效。请在它自己的对象中修改 logging。",
         ReadOnlyReason::LogByOldConfigMap => "此集群由 Menagerie 的早期版本创建；其日志设置不读取级别。",
+        ReadOnlyReason::NotOwnEnsemble => "Menagerie 只为自己管理的集群修改此项。",
+        ReadOnlyReason::CustomAffinity => "其中含有此字段无法表示的备选项或运算符。请使用 kubectl 修改。",
     }
 }
 
-fn choice(_: PodKey, value: &str) -> String {
+fn choice(key: PodKey, value: &str) -> String {
     match AntiAffinity::from_key(value) {
+        _ if (key, value) == (PodKey::ZoneSpread, "preferred") => "尽量".into(),
+        None if value == "required" => "必须".into(),
+        None if value == "text" => "文本".into(),
+        None if value == "json" => "JSON".into(),
         Some(AntiAffinity::Off) => "关闭".into(),
         Some(AntiAffinity::Preferred) => "尽量：不同节点、不同可用区".into(),
         Some(AntiAffinity::PreferredHostname) => "尽量：不同节点".into(),
@@ -122,6 +136,10 @@ fn error(error: &PodFieldError) -> String {
         PodFieldError::Duplicate { key } => format!("“{key}”出现了两次。"),
         PodFieldError::NotAToleration { line } => {
             format!("“{line}”不是污点；请写 key=value:NoSchedule、PreferNoSchedule 或 NoExecute。NoExecute 之后可以加“for 300s”。")
+        }
+        PodFieldError::NotANodeRule { line } => format!("“{line}”不是有效的规则。请写成 key in (a,b)、key notin (a)、key 或 !key。"),
+        PodFieldError::NotAJvmOption { option } => {
+            format!("不允许使用“{option}”。可使用 -XX:+Flag、-XX:Name=数值、-Xms、-Xmn、-Xss、-Xlog:gc 和 -Duser.timezone，最多 40 个。")
         }
         PodFieldError::TemplateUnsafe { value } => {
             format!("OpenSaola 的模板会把“{value}”当作自己的语法。只能用字母、数字、空格和 -_./:,=@+。")

@@ -1,4 +1,4 @@
-//! The editable fields of an ensemble's pod template: resources, heap, placement, labels, annotations and log level.
+//! The editable fields of an ensemble's pod template: resources, the JVM, placement, labels, annotations and the log.
 //!
 //! Defines where each driver stores them, and turns form input into validated changes.
 //!
@@ -8,6 +8,7 @@
 
 mod error;
 mod form;
+mod jvm_options;
 mod pairs;
 mod requirements;
 mod source;
@@ -21,7 +22,7 @@ pub use pairs::{is_reserved, pairs};
 use serde::{Deserialize, Serialize};
 pub use source::{PodObject, PodTemplateSource, ReadOnlyReason};
 
-pub use crate::kubernetes::pod::{AntiAffinity, LOG_LEVELS, PodKey, PodValueFormat, Toleration, TolerationEffect};
+pub use crate::kubernetes::pod::{AntiAffinity, LOG_LEVELS, NodeRule, PodKey, PodValueFormat, Toleration, TolerationEffect};
 
 /// The current values, normalised. Unset fields are absent.
 pub type PodValues = BTreeMap<PodKey, String>;

@@ -107,6 +107,11 @@ pub fn parse_version(version: &str) -> Option<VersionNumber> {
     Some((major, minor, patch))
 }
 
+/// Returns whether the release logs with Logback, as it does from 3.8 on. An unknown version counts as recent.
+pub fn has_logback(version: &str) -> bool {
+    parse_version(version).is_none_or(|version| version >= (3, 8, 0))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -122,7 +122,7 @@ fn guards(name: &EnsembleName, spec: &CreateSpec, cx: &CreateContext) -> Vec<Gua
 
 /// Checks scheduling if the spec constrains the choice of nodes. Resource requests were already checked with their form fields.
 fn check_scheduling(spec: &CreateSpec, nodes: Option<&[Node]>) -> Vec<Guard> {
-    let affects_scheduling = |key| matches!(key, PodKey::NodeSelector | PodKey::Tolerations | PodKey::AntiAffinity);
+    let affects_scheduling = |key| matches!(key, PodKey::NodeSelector | PodKey::Tolerations | PodKey::AntiAffinity | PodKey::NodeAffinity);
     match nodes {
         _ if !spec.pods.iter().any(|change| affects_scheduling(change.key)) => Vec::new(),
         Some(nodes) => scheduling::check_pods(&spec.pod_requirements(), spec.members, nodes),

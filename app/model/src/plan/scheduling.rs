@@ -50,7 +50,8 @@ pub(super) fn check_pods(requirements: &PodRequirements, members: u16, nodes: &[
 
 fn tightens_scheduling(change: &PodChange) -> bool {
     match change.key {
-        PodKey::NodeSelector => !change.line_diff().1.is_empty(),
+        PodKey::NodeSelector | PodKey::NodeAffinity => !change.line_diff().1.is_empty(),
+        PodKey::ZoneSpread => change.after.as_deref() == Some("required"),
         PodKey::Tolerations => !change.line_diff().0.is_empty(),
         PodKey::Cpu | PodKey::Memory => change.key.may_exceed(change.after.as_deref(), change.before.as_deref()),
         _ => false,

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::kubernetes::pod::{PodKey, Toleration, is_label_value, is_qualified_name};
+use crate::kubernetes::pod::{NodeRule, PodKey, Toleration, is_label_value, is_qualified_name};
 
 /// The patterns that new entries of a pod template must match. `None` allows any entry, and an empty list allows none.
 ///
@@ -21,10 +21,18 @@ impl PodAllowLists {
     pub fn patterns(&self, key: PodKey) -> Option<&[String]> {
         match key {
             PodKey::Tolerations => self.tolerations.as_deref(),
-            PodKey::NodeSelector => self.node_selectors.as_deref(),
+            // Otherwise an affinity would select the nodes that a selector may not.
+            PodKey::NodeSelector | PodKey::NodeAffinity => self.node_selectors.as_deref(),
             PodKey::Labels => self.labels.as_deref(),
             PodKey::Annotations => self.annotations.as_deref(),
-            PodKey::Cpu | PodKey::Memory | PodKey::HeapMb | PodKey::AntiAffinity | PodKey::LogLevel => None,
+            PodKey::Cpu
+            | PodKey::Memory
+            | PodKey::HeapMb
+            | PodKey::AntiAffinity
+            | PodKey::LogLevel
+            | PodKey::LogFormat
+            | PodKey::JvmOptions
+            | PodKey::ZoneSpread => None,
         }
     }
 
@@ -35,6 +43,12 @@ impl PodAllowLists {
         if field == PodKey::Tolerations {
             // A toleration without a key tolerates every taint. As the empty key, it only matches `*`.
             Toleration::parse(line).is_some_and(|entry| is_listed(entry.key.as_deref().unwrap_or_default(), entry.value.as_deref()))
+        } else if field == PodKey::NodeAffinity {
+            // Any other operator can select every value but one.
+            NodeRule::parse(line).is_some_and(|rule| match rule.operator {
+                "In" => rule.values.iter().all(|value| is_listed(&rule.key, Some(value))),
+                _ => is_listed(&rule.key, None),
+            })
         } else {
             line.split_once('=').is_some_and(|(key, value)| is_listed(key, Some(value)))
         }
@@ -59,5 +73,24 @@ pub(super) fn is_pattern(field: PodKey, pattern: &str) -> bool {
         (Some((key, value)), _) => is_qualified_name(key) && is_value(value),
         (None, Some(prefix)) => is_qualified_name(&format!("{prefix}x")),
         (None, None) => is_qualified_name(pattern),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn node_affinity_is_limited_like_a_node_selector() {
+        let lists = PodAllowLists { node_selectors: Some(vec!["pool=shared".into(), "disk".into()]), ..PodAllowLists::default() };
+        for (line, is_allowed) in [
+            ("pool in (shared)", true),
+            ("disk notin (hdd)", true),
+            ("pool in (shared,gpu)", false),
+            ("pool notin (shared)", false),
+            ("gpu", false),
+        ] {
+            assert_eq!(lists.allows(PodKey::NodeAffinity, line), is_allowed, "{line}");
+        }
     }
 }

@@ -16,9 +16,9 @@ use crate::{
 };
 
 const RESOURCES: [PodKey; 3] = [PodKey::Cpu, PodKey::Memory, PodKey::HeapMb];
-const SCHEDULING: [PodKey; 3] = [PodKey::NodeSelector, PodKey::Tolerations, PodKey::AntiAffinity];
+const SCHEDULING: [PodKey; 5] = [PodKey::NodeSelector, PodKey::NodeAffinity, PodKey::Tolerations, PodKey::AntiAffinity, PodKey::ZoneSpread];
 const METADATA: [PodKey; 2] = [PodKey::Labels, PodKey::Annotations];
-const LOG: [PodKey; 1] = [PodKey::LogLevel];
+const LOG: [PodKey; 3] = [PodKey::LogLevel, PodKey::LogFormat, PodKey::JvmOptions];
 /// The height of a multi-line field.
 const ROWS: u8 = 4;
 

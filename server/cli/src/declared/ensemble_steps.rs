@@ -1,5 +1,6 @@
 //! Derives the actions that take an ensemble to its declared state.
 
+use menagerie_model::action::pod_template::NodeRule;
 use std::collections::{BTreeMap, BTreeSet};
 
 use menagerie_model::{
@@ -215,6 +216,7 @@ fn pod_text(pods: &Pods, key: PodKey) -> Option<String> {
     let join = |lines: BTreeSet<String>| Vec::from_iter(lines).join("\n");
     let pairs = |map: &BTreeMap<String, String>| join(map.iter().map(|(key, value)| format!("{key}={}", value.trim())).collect());
     let toleration = |line: &String| Toleration::parse(line).map_or_else(|| line.clone(), |toleration| toleration.to_string());
+    let node_rule = |line: &String| NodeRule::parse(line).map_or_else(|| line.clone(), |rule| rule.to_string());
     match key {
         PodKey::Cpu => pods.cpu.clone(),
         PodKey::Memory => pods.memory.clone(),
@@ -225,22 +227,34 @@ fn pod_text(pods: &Pods, key: PodKey) -> Option<String> {
         PodKey::Labels => pods.labels.as_ref().map(pairs),
         PodKey::Annotations => pods.annotations.as_ref().map(pairs),
         PodKey::LogLevel => pods.log_level.clone(),
+        PodKey::LogFormat => pods.log_format.clone(),
+        PodKey::JvmOptions => pods
+            .jvm_options
+            .as_ref()
+            .map(|options| join(options.iter().flat_map(|line| line.split_whitespace()).map(str::to_owned).collect())),
+        PodKey::NodeAffinity => pods.node_affinity.as_ref().map(|lines| join(lines.iter().map(node_rule).collect())),
+        PodKey::ZoneSpread => pods.zone_spread.clone(),
     }
 }
 
 pub fn to_pods(fields: &[PodField]) -> Pods {
     let text = |key: PodKey| fields.iter().find(|field| field.key == key.key()).and_then(|field| field.value.clone());
+    let lines = |key| text(key).map(|text| text.lines().map(str::to_owned).collect());
     let map = |key| text(key).map(|text| pairs(&text).into_iter().map(|(key, value)| (key.to_owned(), value.to_owned())).collect());
     Pods {
         cpu: text(PodKey::Cpu),
         memory: text(PodKey::Memory),
         heap_mb: text(PodKey::HeapMb).and_then(|mb| mb.parse().ok()),
         node_selector: map(PodKey::NodeSelector),
-        tolerations: text(PodKey::Tolerations).map(|text| text.lines().map(str::to_owned).collect()),
+        tolerations: lines(PodKey::Tolerations),
         anti_affinity: text(PodKey::AntiAffinity),
         labels: map(PodKey::Labels),
         annotations: map(PodKey::Annotations),
         log_level: text(PodKey::LogLevel),
+        log_format: text(PodKey::LogFormat),
+        jvm_options: lines(PodKey::JvmOptions),
+        node_affinity: lines(PodKey::NodeAffinity),
+        zone_spread: text(PodKey::ZoneSpread),
     }
 }
 

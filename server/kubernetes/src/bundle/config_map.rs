@@ -9,6 +9,8 @@ use serde_json::{Value, json};
 /// The key that marks the ensemble as having served.
 pub(super) const FORMED_KEY: &str = "formed";
 pub(crate) const SCRIPT_KEY: &str = "start.sh";
+pub(crate) const JSON_LOG_KEY: &str = "logback-json.xml";
+pub(crate) const JSON_LOG: &str = include_str!("logback-json.xml");
 
 /// `Probes.java`, compiled for Java 8 and later: `javac --release 8 -g:none Probes.java`.
 const PROBES: &[u8] = include_bytes!("Probes.class");
@@ -82,6 +84,7 @@ pub(super) fn body(has_served: bool) -> Value {
             SCRIPT_KEY: START_SCRIPT,
             "zoo.cfg": if has_served { [ZOO_CFG, FOR_RETAINED_DATA].concat() } else { ZOO_CFG.to_owned() },
             "logback.xml": include_str!("logback.xml"),
+            JSON_LOG_KEY: JSON_LOG,
             "log4j.properties": include_str!("log4j.properties"),
             // Members don't read this. It documents the compiled class.
             "Probes.java": include_str!("Probes.java"),

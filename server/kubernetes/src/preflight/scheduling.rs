@@ -39,7 +39,10 @@ impl SetContext<'_> {
     pub(super) fn requirements(&self, pod: &str, volumes: Vec<NodeTerms>) -> PodRequirements {
         let affinity = self.pod_spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
         let required = affinity.and_then(|affinity| affinity.required_during_scheduling_ignored_during_execution.as_ref());
-        let node_affinity = required.map(|required| to_node_terms(&required.node_selector_terms)).into_iter().collect();
+        // A plan that changes the affinity brings its own.
+        let planned = &self.request.requirements.affinity;
+        let current = required.map(|required| to_node_terms(&required.node_selector_terms));
+        let node_affinity = if planned.is_empty() { Vec::from_iter(current) } else { planned.clone() };
         let spread_by_zone = self.request.requirements.anti_affinity.and_then(AntiAffinity::required_by_zone);
         let occupied = spread_by_zone
             .zip(self.nodes.as_ref())

@@ -16,13 +16,19 @@ use kube::{
 };
 use menagerie_model::{
     action::pod_template::{AntiAffinity, PodChange, PodKey, PodObject, PodTemplateSource, PodValues, ReadOnlyReason},
-    ensemble::driver::DriverKind,
+    ensemble::{driver::DriverKind, release},
+    kubernetes::image::split,
 };
 use serde_json::Value;
 
 pub(crate) use self::read::is_effective;
-use super::{WriteError, with_timeout};
-use crate::{Cluster, mark};
+use super::{WriteError, patch_params, with_timeout};
+use crate::{
+    Cluster,
+    bundle::config_map::{JSON_LOG, JSON_LOG_KEY},
+    driver::server_container,
+    mark,
+};
 
 /// The variable that a start script reads if it supports setting the log level.
 const LOG_LEVEL: &str = "LOG_LEVEL";
@@ -46,7 +52,7 @@ impl Cluster {
         if object.source == PodTemplateSource::StatefulSet {
             let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
             let Some(set) = with_timeout(object.title(), sets.get_opt(&object.name)).await? else { return Ok(None) };
-            let unsupported = self.unsupported_pod_fields(namespace, &object.name).await?;
+            let unsupported = self.unsupported_pod_fields(namespace, &set).await?;
             let metadata = set.metadata.clone();
             let is_effective = is_effective(&set);
             let body = serde_json::to_value(&set).unwrap_or_default();
@@ -70,6 +76,9 @@ impl Cluster {
         patch["metadata"] = serde_json::json!({"resourceVersion": live.resource_version});
         let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
         if object.source == PodTemplateSource::StatefulSet {
+            if changes.iter().any(|change| change.key == PodKey::LogFormat) {
+                self.ensure_json_log(namespace, &object.name, dry_run).await?;
+            }
             let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
             // A strategic merge patch matches containers and variables by name.
             return with_timeout(object.title(), sets.patch_metadata(&object.name, &params, &Patch::Strategic(&patch))).await.map(|_| ());
@@ -92,12 +101,31 @@ impl Cluster {
     }
 
     /// Returns the fields that can't be changed. The log level can be set only if the start script reads it.
-    async fn unsupported_pod_fields(&self, namespace: &str, stateful_set: &str) -> Result<Vec<(PodKey, ReadOnlyReason)>, WriteError> {
-        let name = format!("{stateful_set}-start");
+    async fn unsupported_pod_fields(&self, namespace: &str, set: &StatefulSet) -> Result<Vec<(PodKey, ReadOnlyReason)>, WriteError> {
+        let name = format!("{}-start", set.metadata.name.as_deref().unwrap_or_default());
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
         let map = with_timeout(format!("ConfigMap {name}"), maps.get_opt(&name)).await?;
         let supports_log_level = map.and_then(|map| map.data?.remove("start.sh")).is_some_and(|script| script.contains(LOG_LEVEL));
-        Ok(if supports_log_level { Vec::new() } else { vec![(PodKey::LogLevel, ReadOnlyReason::LogByOldConfigMap)] })
+        let pod = serde_json::json!(set.spec.as_ref().and_then(|spec| spec.template.spec.as_ref()));
+        let image = server_container(set).and_then(|server| server.image.as_deref());
+        let unsupported = [
+            (!supports_log_level, PodKey::LogLevel, ReadOnlyReason::LogByOldConfigMap),
+            (image.is_some_and(|image| !release::has_logback(split(image).1)), PodKey::LogFormat, ReadOnlyReason::LogByImage),
+            (read::node_affinity(&pod).is_none(), PodKey::NodeAffinity, ReadOnlyReason::CustomAffinity),
+        ];
+        Ok(unsupported.into_iter().filter(|(applies, ..)| *applies).map(|(_, key, reason)| (key, reason)).collect())
+    }
+
+    /// Adds the JSON log's configuration to the ConfigMap of an older ensemble. Without it, Logback would log at DEBUG.
+    async fn ensure_json_log(&self, namespace: &str, stateful_set: &str, dry_run: bool) -> Result<(), WriteError> {
+        let name = format!("{stateful_set}-start");
+        let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
+        let map = with_timeout(format!("ConfigMap {name}"), maps.get(&name)).await?;
+        if map.data.is_some_and(|data| data.contains_key(JSON_LOG_KEY)) {
+            return Ok(());
+        }
+        let patch = Patch::Merge(serde_json::json!({"data": {JSON_LOG_KEY: JSON_LOG}}));
+        with_timeout(format!("ConfigMap {name}"), maps.patch_metadata(&name, &patch_params(dry_run), &patch)).await.map(drop)
     }
 
     fn pod_template_api(&self, namespace: &str, source: PodTemplateSource) -> Api<kube::api::DynamicObject> {

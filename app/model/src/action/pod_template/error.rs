@@ -29,6 +29,10 @@ pub enum PodFieldError {
     Duplicate { key: String },
     /// Not a taint in kubectl syntax.
     NotAToleration { line: String },
+    /// Not a label selector for nodes.
+    NotANodeRule { line: String },
+    /// Not one of the JVM options that may be set, or one too many.
+    NotAJvmOption { option: String },
     /// A template would misinterpret the value.
     #[serde(rename = "not_for_templates")]
     TemplateUnsafe { value: String },

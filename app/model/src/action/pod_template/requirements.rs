@@ -1,7 +1,10 @@
 //! Applies pod template changes to a pod's scheduling requirements.
 
-use super::{AntiAffinity, PodChange, PodKey, Toleration, pairs};
-use crate::kubernetes::node::PodRequirements;
+use super::{AntiAffinity, NodeRule, PodChange, PodKey, Toleration, pairs};
+use crate::kubernetes::{
+    node::{NodeTerms, PodRequirements, Requirement},
+    pod::ZONE,
+};
 
 impl PodRequirements {
     /// Returns the requirements after `changes`.
@@ -16,11 +19,26 @@ impl PodRequirements {
                 }
                 PodKey::Tolerations => self.tolerations = text.lines().filter_map(Toleration::parse).collect(),
                 PodKey::AntiAffinity => self.anti_affinity = AntiAffinity::from_key(text),
-                PodKey::HeapMb | PodKey::Labels | PodKey::Annotations | PodKey::LogLevel => {}
+                PodKey::NodeAffinity => self.affinity.push(to_terms(text)),
+                // A required constraint rules out the nodes without a zone.
+                PodKey::ZoneSpread if text == "required" => self.affinity.push(to_terms(ZONE)),
+                PodKey::HeapMb
+                | PodKey::Labels
+                | PodKey::Annotations
+                | PodKey::LogLevel
+                | PodKey::LogFormat
+                | PodKey::JvmOptions
+                | PodKey::ZoneSpread => {}
             }
         }
         self
     }
+}
+
+fn to_terms(rules: &str) -> NodeTerms {
+    let requirement = |rule: NodeRule| Requirement { label: Some(rule.key), operator: rule.operator.into(), values: rule.values };
+    let term: Vec<Requirement> = rules.lines().filter_map(NodeRule::parse).map(requirement).collect();
+    NodeTerms(if term.is_empty() { Vec::new() } else { vec![term] })
 }
 
 #[cfg(test)]

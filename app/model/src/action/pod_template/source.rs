@@ -35,6 +35,10 @@ pub enum ReadOnlyReason {
     /// The ConfigMap was created by an older version of Menagerie and ignores the log level.
     #[serde(rename = "log_of_earlier_panel")]
     LogByOldConfigMap,
+    /// Menagerie offers the field only for its own ensembles.
+    NotOwnEnsemble,
+    /// The node affinity has alternatives or operators that the field can't express.
+    CustomAffinity,
 }
 
 /// The object that stores the pod template.
@@ -89,6 +93,13 @@ impl PodTemplateSource {
             (Self::StatefulSet, PodKey::Memory) => "resources.{requests,limits}.memory",
             (Self::StatefulSet, PodKey::HeapMb) => "env.HEAP_MB",
             (Self::StatefulSet, PodKey::LogLevel) => "env.LOG_LEVEL",
+            (Self::StatefulSet, PodKey::LogFormat) => "env.JAVA_TOOL_OPTIONS, log format",
+            (Self::StatefulSet, PodKey::JvmOptions) => "env.JAVA_TOOL_OPTIONS",
+            (Self::StatefulSet, PodKey::NodeAffinity) => "spec.affinity.nodeAffinity",
+            (Self::StatefulSet, PodKey::ZoneSpread) => "spec.topologySpreadConstraints",
+            (_, PodKey::LogFormat | PodKey::JvmOptions | PodKey::NodeAffinity | PodKey::ZoneSpread) => {
+                return Err(ReadOnlyReason::NotOwnEnsemble);
+            }
             (Self::StatefulSet, PodKey::NodeSelector) => "spec.nodeSelector",
             (Self::StatefulSet, PodKey::Tolerations) => "spec.tolerations",
             (Self::StatefulSet, PodKey::AntiAffinity) => "spec.affinity.podAntiAffinity",

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{PodFieldError, PodKey, PodTemplateSource, PodValueFormat, Toleration, pairs};
+use super::{NodeRule, PodFieldError, PodKey, PodTemplateSource, PodValueFormat, Toleration, jvm_options, pairs};
 use crate::{
     action::create::{MIN_CPU, MIN_HEAP_MB, MIN_MEMORY, check_heap_share, normalize_quantity, stackable},
     form_field::FieldError,
@@ -50,6 +50,8 @@ impl PodKey {
             PodValueFormat::Mebibytes => check_heap(input.trim()),
             PodValueFormat::Pairs => pairs::check(source, self, input).map_err(FieldError::Pod),
             PodValueFormat::Taints => check_tolerations(input).map_err(FieldError::Pod),
+            PodValueFormat::NodeRules => check_node_rules(input).map_err(FieldError::Pod),
+            PodValueFormat::JvmOptions => jvm_options::check(input).map_err(FieldError::Pod),
             PodValueFormat::OneOf(choices) => match choices.iter().find(|choice| **choice == input.trim()) {
                 Some(choice) => Ok((*choice).to_owned()),
                 None => Err(FieldError::NotOffered { value: input.trim().to_owned() }),
@@ -97,4 +99,12 @@ fn check_tolerations(input: &str) -> Result<String, PodFieldError> {
     }
     lines.sort();
     Ok(lines.join("\n"))
+}
+
+/// Returns the rules as sorted lines, or the first error.
+fn check_node_rules(input: &str) -> Result<String, PodFieldError> {
+    let parse =
+        |line: &str| NodeRule::parse(line).map(|rule| rule.to_string()).ok_or_else(|| PodFieldError::NotANodeRule { line: line.into() });
+    let lines: BTreeSet<String> = input.lines().map(str::trim).filter(|line| !line.is_empty()).map(parse).collect::<Result<_, _>>()?;
+    Ok(Vec::from_iter(lines).join("\n"))
 }

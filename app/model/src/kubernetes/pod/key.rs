@@ -27,6 +27,16 @@ pub enum PodKey {
     /// The servers' log level.
     #[strum(serialize = "logLevel")]
     LogLevel,
+    #[strum(serialize = "logFormat")]
+    LogFormat,
+    #[strum(serialize = "jvmOptions")]
+    JvmOptions,
+    /// The required node affinity.
+    #[strum(serialize = "nodeAffinity")]
+    NodeAffinity,
+    /// A topology spread constraint, which unlike anti-affinity also works with more members than zones.
+    #[strum(serialize = "zoneSpread")]
+    ZoneSpread,
 }
 
 /// The format of a field's value.
@@ -40,6 +50,10 @@ pub enum PodValueFormat {
     Pairs,
     /// One taint per line, in kubectl syntax.
     Taints,
+    /// One label selector per line.
+    NodeRules,
+    /// One option of the JVM per line.
+    JvmOptions,
     /// One of these values.
     OneOf(&'static [&'static str]),
 }
@@ -49,7 +63,7 @@ pub const LOG_LEVELS: [&str; 5] = ["ERROR", "WARN", "INFO", "DEBUG", "TRACE"];
 
 impl PodKey {
     /// All fields, in form order.
-    pub const ALL: [PodKey; 9] = [
+    pub const ALL: [PodKey; 13] = [
         PodKey::Cpu,
         PodKey::Memory,
         PodKey::HeapMb,
@@ -59,6 +73,10 @@ impl PodKey {
         PodKey::Labels,
         PodKey::Annotations,
         PodKey::LogLevel,
+        PodKey::LogFormat,
+        PodKey::JvmOptions,
+        PodKey::NodeAffinity,
+        PodKey::ZoneSpread,
     ];
 
     /// Returns the key used in forms and API responses.
@@ -78,11 +96,15 @@ impl PodKey {
             PodKey::Tolerations => PodValueFormat::Taints,
             PodKey::AntiAffinity => PodValueFormat::OneOf(&ANTI_AFFINITIES),
             PodKey::LogLevel => PodValueFormat::OneOf(&LOG_LEVELS),
+            PodKey::LogFormat => PodValueFormat::OneOf(&["text", "json"]),
+            PodKey::JvmOptions => PodValueFormat::JvmOptions,
+            PodKey::NodeAffinity => PodValueFormat::NodeRules,
+            PodKey::ZoneSpread => PodValueFormat::OneOf(&["off", "preferred", "required"]),
         }
     }
 
     /// Returns whether the value consists of independent lines.
     pub const fn is_multiline(self) -> bool {
-        matches!(self.format(), PodValueFormat::Pairs | PodValueFormat::Taints)
+        matches!(self.format(), PodValueFormat::Pairs | PodValueFormat::Taints | PodValueFormat::NodeRules | PodValueFormat::JvmOptions)
     }
 }

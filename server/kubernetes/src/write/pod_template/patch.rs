@@ -4,11 +4,13 @@
 
 use menagerie_model::action::{
     create::platform::cpu_limit,
-    pod_template::{AntiAffinity, PodChange, PodKey, PodObject, PodTemplateSource, Toleration},
+    pod_template::{AntiAffinity, NodeRule, PodChange, PodKey, PodObject, PodTemplateSource, Toleration},
 };
+use menagerie_model::kubernetes::pod::ZONE;
 use serde_json::{Map, Value, json};
 
-use super::read::{CONTAINER, heap_var_name};
+use super::read::{self, CONTAINER, JSON_LOG_OPTION, REQUIRED_AFFINITY, heap_var_name};
+use crate::flags::TOOL_OPTIONS_VAR;
 
 /// Builds a strategic merge patch for a StatefulSet, or a JSON merge patch for a custom resource.
 pub(super) fn build(object: &PodObject, body: &Value, changes: &[PodChange]) -> Value {
@@ -24,6 +26,9 @@ pub(super) fn build(object: &PodObject, body: &Value, changes: &[PodChange]) -> 
         }
     }
     if object.source == PodTemplateSource::StatefulSet {
+        if let Some(options) = tool_options(object, body, changes) {
+            set_path(&mut patch, &["spec", "template", "spec", "container", "env", TOOL_OPTIONS_VAR], json!(options));
+        }
         expand_container(&mut patch);
     }
     patch
@@ -49,6 +54,12 @@ fn fields(object: &PodObject, body: &Value, change: &PodChange) -> Vec<Field> {
             vec![(under_root(&["spec", "container", "env", heap_var_name(source)]), json!(after))]
         }
         (PodTemplateSource::StatefulSet, PodKey::LogLevel) => vec![(under_root(&["spec", "container", "env", "LOG_LEVEL"]), json!(after))],
+        (PodTemplateSource::StatefulSet, PodKey::NodeAffinity) => {
+            vec![(under_root(&["spec", "affinity", "nodeAffinity", REQUIRED_AFFINITY]), node_affinity(after))]
+        }
+        (PodTemplateSource::StatefulSet, PodKey::ZoneSpread) => {
+            vec![(under_root(&["spec", "topologySpreadConstraints"]), json!([zone_spread(object, body, after)]))]
+        }
         (PodTemplateSource::Pravega, PodKey::Cpu) => vec![(under_root(&["resources", "requests", "cpu"]), json!(after))],
         (PodTemplateSource::Pravega, PodKey::Memory) => {
             vec![
@@ -79,7 +90,9 @@ fn fields(object: &PodObject, body: &Value, change: &PodChange) -> Vec<Field> {
         (_, PodKey::Tolerations) => vec![(under_root(&field_path(source, PodKey::Tolerations)), tolerations(source, after))],
         (_, PodKey::AntiAffinity) => vec![(under_root(&field_path(source, PodKey::AntiAffinity)), anti_affinity(object, body, after))],
         // Field validation rejects these.
-        (PodTemplateSource::Stackable, PodKey::HeapMb) | (_, PodKey::LogLevel) => Vec::new(),
+        (PodTemplateSource::Stackable, PodKey::HeapMb) | (_, PodKey::LogLevel | PodKey::NodeAffinity | PodKey::ZoneSpread) => Vec::new(),
+        // They share a variable, which `tool_options` builds.
+        (_, PodKey::LogFormat | PodKey::JvmOptions) => Vec::new(),
     }
 }
 
@@ -194,6 +207,32 @@ fn anti_affinity(object: &PodObject, body: &Value, after: &str) -> Value {
         "requiredDuringSchedulingIgnoredDuringExecution": list(required),
         "preferredDuringSchedulingIgnoredDuringExecution": list(preferred),
     })
+}
+
+/// Builds the value of `JAVA_TOOL_OPTIONS`, if a change affects it.
+fn tool_options(object: &PodObject, body: &Value, changes: &[PodChange]) -> Option<String> {
+    let changed = |key: PodKey| changes.iter().find(|change| change.key == key);
+    changed(PodKey::LogFormat).or_else(|| changed(PodKey::JvmOptions))?;
+    let current = read::values(object, &body["spec"]["template"]);
+    let value = |key: PodKey| changed(key).map_or_else(|| current.get(&key), |change| change.after.as_ref()).map_or("", String::as_str);
+    let log = (value(PodKey::LogFormat) == "json").then_some(JSON_LOG_OPTION);
+    Some(value(PodKey::JvmOptions).lines().chain(log).collect::<Vec<_>>().join(" "))
+}
+
+fn node_affinity(after: &str) -> Value {
+    let expression = |rule: NodeRule| json!({"key": rule.key, "operator": rule.operator, "values": rule.values});
+    let expressions: Vec<Value> = after.lines().filter_map(NodeRule::parse).map(expression).collect();
+    if expressions.is_empty() { Value::Null } else { json!({"nodeSelectorTerms": [{"matchExpressions": expressions}]}) }
+}
+
+/// Builds the entry of a strategic merge patch, which leaves the constraints for other topologies alone.
+fn zone_spread(object: &PodObject, body: &Value, after: &str) -> Value {
+    let action = match after {
+        "required" => "DoNotSchedule",
+        "preferred" => "ScheduleAnyway",
+        _ => return json!({"topologyKey": ZONE, "$patch": "delete"}),
+    };
+    json!({"topologyKey": ZONE, "maxSkew": 1, "whenUnsatisfiable": action, "labelSelector": {"matchLabels": selector(object, body)}})
 }
 
 /// Returns the labels that select the ensemble's members.

@@ -3,17 +3,24 @@
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use menagerie_model::action::pod_template::{
-    AntiAffinity, PodKey, PodObject, PodTemplateSource, PodValues, Toleration, TolerationEffect, is_reserved,
+    AntiAffinity, NodeRule, PodKey, PodObject, PodTemplateSource, PodValues, Toleration, TolerationEffect, is_reserved,
 };
+use menagerie_model::kubernetes::pod::ZONE;
 use serde_json::{Value, json};
 
-use crate::{custom::HEAP_VAR, flags::HEAP_MB_VAR};
+use crate::{
+    custom::HEAP_VAR,
+    flags::{HEAP_MB_VAR, TOOL_OPTIONS_VAR},
+};
 
 /// The name of the ZooKeeper container in every deployment method.
 pub(super) const CONTAINER: &str = "zookeeper";
 /// The value shown for an anti-affinity that matches none of the presets.
 const OTHER: &str = "other";
 const DEFAULT_LOG_LEVEL: &str = "INFO";
+/// Goes into `JAVA_TOOL_OPTIONS` with the JVM options. The JVM reads that variable itself, so it works with every start script.
+pub(super) const JSON_LOG_OPTION: &str = "-Dlogback.configurationFile=/config/logback-json.xml";
+pub(super) const REQUIRED_AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 /// Returns the name of the variable that sets the heap in MiB.
 pub(super) const fn heap_var_name(source: PodTemplateSource) -> &'static str {
@@ -87,7 +94,45 @@ pub(super) fn values(object: &PodObject, template: &Value) -> PodValues {
                 .then(|| variable(container, "LOG_LEVEL").unwrap_or_else(|| DEFAULT_LOG_LEVEL.to_owned())),
         ),
     ];
-    fields.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
+    let own_fields = (source == PodTemplateSource::StatefulSet).then(|| own_fields(spec));
+    fields.into_iter().chain(own_fields.into_iter().flatten()).filter_map(|(key, value)| Some((key, value?))).collect()
+}
+
+/// Extracts the fields that only Menagerie's own ensembles have.
+fn own_fields(spec: &Value) -> [(PodKey, Option<String>); 4] {
+    let options = variable(container(spec), TOOL_OPTIONS_VAR).unwrap_or_default();
+    let (log, options): (Vec<&str>, Vec<&str>) = options.split_whitespace().partition(|option| *option == JSON_LOG_OPTION);
+    let zones = spec["topologySpreadConstraints"].as_array().and_then(|all| all.iter().find(|spread| spread["topologyKey"] == ZONE));
+    let zone_spread = match zones {
+        None => "off",
+        Some(spread) if spread["maxSkew"] != 1 => OTHER,
+        Some(spread) if spread["whenUnsatisfiable"] == "DoNotSchedule" => "required",
+        Some(_) => "preferred",
+    };
+    [
+        (PodKey::LogFormat, Some(if log.is_empty() { "text" } else { "json" }.to_owned())),
+        (PodKey::JvmOptions, (!options.is_empty()).then(|| options.join("\n"))),
+        (PodKey::NodeAffinity, node_affinity(spec).filter(|lines| !lines.is_empty())),
+        (PodKey::ZoneSpread, Some(zone_spread.to_owned())),
+    ]
+}
+
+/// Formats the required node affinity as sorted lines. Returns `None` if lines can't express it.
+pub(super) fn node_affinity(spec: &Value) -> Option<String> {
+    let terms = spec["affinity"]["nodeAffinity"][REQUIRED_AFFINITY]["nodeSelectorTerms"].as_array().map(Vec::as_slice).unwrap_or_default();
+    let expressions = match terms {
+        [] => return Some(String::new()),
+        [only] if only["matchFields"].is_null() => only["matchExpressions"].as_array()?,
+        _ => return None,
+    };
+    let line = |expression: &Value| {
+        let operator = NodeRule::OPERATORS.into_iter().find(|operator| expression["operator"] == *operator)?;
+        let values = expression["values"].as_array().into_iter().flatten().filter_map(text).collect();
+        Some(NodeRule { key: text(&expression["key"])?, operator, values }.to_string())
+    };
+    let mut lines: Vec<String> = expressions.iter().map(line).collect::<Option<_>>()?;
+    lines.sort();
+    Some(lines.join("\n"))
 }
 
 fn container(spec: &Value) -> &Value {
